@@ -1,4 +1,4 @@
-/** The content of a message. It must be plain data, as in JSON. */
+/** The content of a message. It must be plain data: what JSON can hold, and sets and maps. */
 export interface Body {
   /** The message's type, which selects the receiver's handler under `on`. */
   type: string;
@@ -26,12 +26,21 @@ export interface Actions {
    */
   reply(request: Message, body?: Partial<Body>): void;
   /**
+   * Sends a request, and waits up to `timeoutMs` milliseconds for its reply. The first reply goes to its handler under `on`, which gets
+   * `context` as its third argument. Without a reply in time, `timeouts[body.type]` runs instead. Later and duplicate replies are ignored,
+   * and so are replies to calls from before a crash. The call sets the request's `msg_id`, and never resends it.
+   */
+  call(to: string, body: Body, timeoutMs: number, context?: any): void;
+  /**
    * Starts or restarts the timer whose handler is `timers[name]`. It fires once: after `ms` milliseconds, or after a random delay between
    * `ms` and `maxMs`. A delay must be from 1 ms to one hour.
+   *
+   * A `key` is an object such as `{ peer }`. Timers with different keys run independently, and the handler gets the key and `data`. Before
+   * a key, `maxMs` can be left out: `setTimer("retry", 50, { peer }, { attempt: 2 })`.
    */
-  setTimer(name: string, ms: number, maxMs?: number): void;
-  /** Stops a timer, if it is running. */
-  clearTimer(name: string): void;
+  setTimer(name: string, ms: number, maxMs?: number | object, key?: any, data?: any): void;
+  /** Stops the timer with this name and key, if it is running. Without a key, stops all timers with this name. */
+  clearTimer(name: string, key?: object): void;
   /** Returns the time on this node's clock, in milliseconds. */
   now(): number;
   /**
@@ -45,8 +54,8 @@ export interface Actions {
    */
   why(text: string, source?: string, weight?: "ordinary" | "key" | "routine"): void;
   /**
-   * Adds a line to this step's explanation, as `console.log` does. A step keeps 20 lines of 300 characters. Lines from the initial call
-   * of `start` are not shown, because that call is not a step.
+   * Adds a line to this step's explanation, as `console.log` does. A step keeps 20 lines of 300 characters. The debugger's console
+   * lists the lines of all steps.
    */
   log(...values: unknown[]): void;
 }
@@ -87,6 +96,20 @@ export interface Call {
   lost: boolean;
   /** True for the first call whose reply failed the workload's check. */
   invalid?: boolean;
+  /** The true time of the request, in milliseconds. Reading it needs `timed`. */
+  requestedAtMs: number;
+  /** The true time of the reply, or `null` if there is none yet. Reading it needs `timed`. */
+  repliedAtMs: number | null;
+}
+
+/** A call whose reply has not come in time. To retry it, pass its parts to `node.call` again. */
+export interface Timeout {
+  /** The node or service that was called. */
+  to: string;
+  /** The request. */
+  body: Body;
+  /** The caller's context. */
+  context: any;
 }
 
 /** The second argument of a property. */
@@ -95,6 +118,8 @@ export interface Run {
   params: Node["params"];
   /** The clients' requests so far, oldest first. A property can read them only if the program declares `requests`. */
   calls: Call[];
+  /** The true time in milliseconds, which faults of clocks do not affect. Reading it needs `timed`. */
+  nowMs: number;
   /**
    * An object in which this property can keep plain data between calls, such as the leader of each past term. It starts empty. An
    * `eventually` property has no memory.
@@ -365,6 +390,12 @@ export interface Program<State = any> {
    */
   nodes?: number | Record<string, number>;
   /**
+   * The group of nodes that are the clients, such as `"c"` with `nodes: { c: 2, s: 3 }`. Only they get the requests. They pass them to the
+   * servers in messages, which faults can lose, and reply when they have an answer. A test partitions clients, but does not crash them. It
+   * cannot be combined with `services`.
+   */
+  clients?: string;
+  /**
    * The parameters with their defaults: `{ waitMs: 100, fast: false, mode: ["push", "pull"] }`. In a list of choices, the first is the
    * default. Handlers read the values from `node.params`.
    */
@@ -375,10 +406,12 @@ export interface Program<State = any> {
   durable?: (keyof State)[];
   /** Runs when a node starts or restarts. A crash clears all timers, so set them here. */
   start?(node: Node<State>): void;
-  /** A handler for each type of message. */
-  on?: Record<string, (node: Node<State>, msg: Message) => void>;
-  /** A handler for each timer. */
-  timers?: Record<string, (node: Node<State>) => void>;
+  /** A handler for each type of message. For the reply to a `node.call`, it also gets that call's context. */
+  on?: Record<string, (node: Node<State>, msg: Message, context: any) => void>;
+  /** A handler for each timer. For a timer with a key, it also gets the key and the data. */
+  timers?: Record<string, (node: Node<State>, key: any, data: any) => void>;
+  /** A handler for each type of request that `node.call` sends. It runs if no reply has come in time. */
+  timeouts?: Record<string, (node: Node<State>, call: Timeout) => void>;
   /**
    * Invariants, by name. Each must return `true` at the start and after every step. To fail, it returns `false` or a string that says
    * what is wrong. It is called only when something that it can see has changed, and does not hold if it throws.
@@ -392,19 +425,26 @@ export interface Program<State = any> {
    */
   eventually?: Record<string, (nodes: Snapshot<State>[], run: Run) => boolean | string>;
   /**
+   * Gives properties, measures and figures the true time, and the times of `calls`. Properties then run after every step of a node. The
+   * model checker has no time, so it proves nothing about such a program.
+   */
+  timed?: boolean;
+  /**
    * Your own types of client request, instead of a `workload`. Give each field its maximum value or its choices:
    * `{ propose: { value: 9 }, order: { plan: ["attack", "retreat"] } }`. Every such request counts as an update.
    */
   requests?: Record<string, Record<string, number | string[]>>;
   /** A built-in workload, which supplies the clients' requests and checks the replies. */
-  workload?: "echo" | "unique-ids" | "broadcast" | "g-set" | "g-counter" | "pn-counter" | "lin-kv" | "register";
+  workload?: "echo" | "unique-ids" | "broadcast" | "g-set" | "g-counter" | "pn-counter" | "lin-kv" | "register" | "txn-list-append" | "txn-rw-register";
+  /** The isolation level that a workload of transactions checks, such as `snapshot-isolation`. The default is `strict-serializable`. */
+  isolation?: string;
   /**
    * The key-value stores to which nodes can send `read`, `write` and `cas`. Their replies go to the handlers `read_ok`, `write_ok`,
    * `cas_ok` and `error`, and are ignored if that handler is missing.
    */
   services?: ("lin-kv" | "seq-kv" | "lww-kv")[];
   /** The faults that a test injects. The default is `partition` and `delay`, and also `crash` if a field is durable. */
-  faults?: ("partition" | "delay" | "loss" | "duplication" | "crash" | "pause")[];
+  faults?: ("partition" | "delay" | "loss" | "duplication" | "crash" | "pause" | "clock")[];
   /** How long the nodes may take to catch up or to reply once there is no fault, in milliseconds. The default is 3,000. */
   settleMs?: number;
   /** Adds the property `latency`: every request must succeed within this many milliseconds, even during faults, unless its node crashes. */
@@ -440,7 +480,7 @@ export interface Program<State = any> {
     arrangement?: "ring" | "line" | "hub";
     /**
      * Returns the label of a message's arrow, or nothing for the default. The default is the message's type and, if it fits, one value:
-     * its only field, or else its field `value`, or else its only boolean.
+     * its only field, or else a field `value`, or else its only boolean or number.
      */
     label?(body: Body): string | null | undefined;
     /** Returns the cards, links, phases and subject of the current step. */

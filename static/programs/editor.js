@@ -6,18 +6,33 @@ import { javascriptLanguage } from "@codemirror/lang-javascript";
 import { bracketMatching, indentOnInput } from "@codemirror/language";
 import { lintGutter, setDiagnostics } from "@codemirror/lint";
 import { StateEffect, StateField, Transaction } from "@codemirror/state";
-import { Decoration, EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
+import { Decoration, EditorView, highlightSpecialChars, keymap } from "@codemirror/view";
+import { breakpointField, breakpoints, linesOf } from "./breakpoints.js";
 import { completeProgram } from "./completion.js";
+import { Debugger } from "./debugger/debugger.js";
+import { createSplitters } from "./splitters.js";
 import { theme } from "./theme.js";
 
-/** @type {import("@codemirror/state").StateEffectType<import("@codemirror/view").DecorationSet>} */
-const setMark = StateEffect.define();
-const lineMark = Decoration.line({ class: "cm-marked-line" });
-const markField = StateField.define({
-  create: () => Decoration.none,
-  update: (mark, { effects, changes }) => effects.find((effect) => effect.is(setMark))?.value ?? mark.map(changes),
-  provide: (field) => EditorView.decorations.from(field),
-});
+/** The marks of the current step's handler, and of the lines that have run in it. */
+const [handlerMarks, runMarks] = [markField(), markField()];
+const [HANDLER, RAN, TARGET] = [lineMark("cm-marked-line"), lineMark("cm-ran-line"), lineMark("cm-target-line")];
+
+/** @param {string} name */
+function lineMark(name) {
+  return Decoration.line({ class: name });
+}
+
+/** Returns a field of decorations, and the effect that replaces them. */
+function markField() {
+  /** @type {import("@codemirror/state").StateEffectType<import("@codemirror/view").DecorationSet>} */
+  const replace = StateEffect.define();
+  const field = StateField.define({
+    create: () => Decoration.none,
+    update: (marks, { effects, changes }) => effects.find((effect) => effect.is(replace))?.value ?? marks.map(changes),
+    provide: (own) => EditorView.decorations.from(own),
+  });
+  return { field, replace };
+}
 
 /** Replaces a selection by typed text. Chromium would do that with inline styles, which the content policy reports as errors. */
 const typeOverSelection = EditorView.domEventHandlers({
@@ -33,10 +48,11 @@ const typeOverSelection = EditorView.domEventHandlers({
 const extensions = [
   javascriptLanguage,
   theme,
-  markField,
+  handlerMarks.field,
+  runMarks.field,
   typeOverSelection,
   lintGutter(),
-  lineNumbers(),
+  breakpoints,
   history(),
   highlightSpecialChars(),
   indentOnInput(),
@@ -52,6 +68,11 @@ const extensions = [
 /** An editor. Lines count from 1, and one out of range stands for the nearest. */
 export class Editor {
   #view;
+  #parent;
+  /** The lines that `markRun` has last got. */
+  #marked = "";
+  /** Called when a breakpoint has been set, removed or moved. */
+  onBreakpoints = () => {};
 
   /**
    * @param {HTMLElement} parent The editor fills its shadow root. Only there does CodeMirror add styles in a way that the
@@ -66,13 +87,45 @@ export class Editor {
       onTest();
       return true;
     };
-    const listener = EditorView.updateListener.of(({ transactions, state }) => {
+    const listener = EditorView.updateListener.of(({ transactions, state, startState }) => {
+      if (state.field(breakpointField) !== startState.field(breakpointField)) this.onBreakpoints();
       if (transactions.some((own) => own.docChanged && !own.annotation(Transaction.remote))) onChange(state.doc.toString());
     });
     const callbacks = [keymap.of([{ key: "Mod-Enter", run: test }]), listener];
     this.#view = new EditorView({ doc: text, root, parent: root, extensions: [callbacks, extensions] });
+    this.#parent = parent;
+    // The element's own children follow the text, and keep the page's styles.
+    root.append(document.createElement("slot"));
+    parent.append(...createSplitters(parent));
     // Outside the shadow root, the page's shortcuts cannot tell that a key was typed into a text.
     for (const type of ["keydown", "keyup"]) this.#view.dom.addEventListener(type, (event) => event.stopPropagation());
+  }
+
+  /**
+   * Creates the debugger that works with this editor.
+   *
+   * @param {HTMLElement} parent
+   * @param {(step: number) => void} onSeek
+   * @param {(hasAny: boolean) => void} onBreakpoints
+   */
+  attachDebugger(parent, onSeek, onBreakpoints) {
+    return new Debugger(this, parent, onSeek, onBreakpoints);
+  }
+
+  /**
+   * Shows an element under the text, in the place of an earlier one.
+   *
+   * @param {HTMLElement} footer
+   */
+  setFooter(footer) {
+    this.#parent.querySelector(":scope > :not(.editor-splitter)")?.remove();
+    this.#parent.prepend(footer);
+  }
+
+  /** Returns the lines that have a breakpoint. */
+  breakpoints() {
+    const { state } = this.#view;
+    return linesOf(state.field(breakpointField), state);
   }
 
   /**
@@ -106,17 +159,46 @@ export class Editor {
    * @param {number} line
    */
   markLine(line) {
+    const marks = Decoration.set(line ? [HANDLER.range(this.#line(line).from)] : []);
+    this.#view.dispatch({ effects: handlerMarks.replace.of(marks) });
+    if (line && !this.#view.root.activeElement) this.#reveal([line]);
+  }
+
+  /**
+   * Highlights the lines that have run, and one that the user has asked for unless that is 0. Scrolls to that line, or else to as many
+   * of the first lines as fit, unless the editor has the focus.
+   *
+   * @param {number[]} lines
+   * @param {number} target
+   */
+  markRun(lines, target) {
+    const marked = `${lines} ${target}`;
+    if (marked === this.#marked) return;
+    this.#marked = marked;
+    const marks = [...lines.map((line) => RAN.range(this.#line(line).from)), ...(target ? [TARGET.range(this.#line(target).from)] : [])];
+    this.#view.dispatch({ effects: runMarks.replace.of(Decoration.set(marks, true)) });
+    if (target || !this.#view.root.activeElement) this.#reveal(target ? [target] : lines);
+  }
+
+  /**
+   * Scrolls to the first of some lines, and to as many of the next as fit with it. CodeMirror's `scrollIntoView` would scroll the page too.
+   *
+   * @param {number[]} lines
+   */
+  #reveal(lines) {
     const view = this.#view;
-    const { from } = this.#line(line);
-    view.dispatch({ effects: setMark.of(Decoration.set(line ? [lineMark.range(from)] : [])) });
-    if (!line || view.root.activeElement) return;
-    // CodeMirror's `scrollIntoView` would scroll the page too.
+    if (lines.length === 0) return;
     view.requestMeasure({
-      key: markField,
-      read: () => view.lineBlockAt(this.#line(line).from),
-      write({ top, bottom }, { scrollDOM, defaultLineHeight }) {
+      key: this,
+      read: () => lines.map((line) => view.lineBlockAt(this.#line(line).from)),
+      write(blocks, { scrollDOM, defaultLineHeight }) {
         const { scrollTop, clientHeight } = scrollDOM;
-        if (top < scrollTop || bottom + defaultLineHeight > scrollTop + clientHeight) scrollDOM.scrollTop = top - clientHeight / 3;
+        let [top, bottom] = [Infinity, 0];
+        for (const block of blocks) {
+          const [from, to] = [Math.min(top, block.top - defaultLineHeight), Math.max(bottom, block.bottom + defaultLineHeight)];
+          if (bottom === 0 || to - from <= clientHeight) [top, bottom] = [from, to];
+        }
+        if (top < scrollTop || bottom > scrollTop + clientHeight) scrollDOM.scrollTop = top - (clientHeight - (bottom - top)) / 3;
       },
     });
   }

@@ -3,8 +3,10 @@
 // It calls the C functions of quickjs-wasi's module. That package's own wrapper cannot replace an instance synchronously.
 // Each value of QuickJS is a pointer here.
 
+import RUNTIME from "./runtime.js";
+
 /** @typedef {(name: string, x: number, y: number) => number} MathFunction */
-/** @typedef {[runtime: string, math: MathFunction, memoryBytesMax: number, pollsMax: number]} Settings */
+/** @typedef {[math: MathFunction, memoryBytesMax: number, pollsMax: number]} Settings */
 
 /**
  * The stack that a program may use in the module's memory: about 500 calls. A recursive function must exhaust it before the
@@ -184,11 +186,11 @@ function allocated(pointer) {
  * @param {Settings} settings See `core/program/src/interpreter.rs`.
  * @returns {Promise<(input: string) => string>}
  */
-export async function startInterpreter(wasm, [runtime, math, memoryBytesMax, pollsMax]) {
+export async function startInterpreter(wasm, [math, memoryBytesMax, pollsMax]) {
   const module = await WebAssembly.compile(wasm);
   /** @type {Instance | undefined} */
   let instance = new Instance(module, math, pollsMax);
-  const { entryPoint, snapshot } = instance.start(runtime, memoryBytesMax);
+  const { entryPoint, snapshot } = instance.start(RUNTIME, memoryBytesMax);
   return (input) => {
     instance ??= new Instance(module, math, pollsMax).restore(snapshot);
     try {

@@ -34,16 +34,21 @@ const hangingIndent = EditorView.decorations.compute(["doc"], ({ doc }) => {
 });
 
 const parts = EditorView.theme({
-  "&": { height: "100%", color: "var(--ink-1)", background: "var(--surface-1)", fontSize: "var(--text-s)" },
+  "&": { flex: "1 1 0", minHeight: 0, color: "var(--ink-1)", background: "var(--surface-1)", fontSize: "var(--text-s)" },
   "&.cm-focused": { outline: "none" },
   // The gutter would cover an outline.
   "&.cm-focused::after": { content: '""', position: "absolute", inset: 0, border: "2px solid var(--accent)", pointerEvents: "none" },
-  ".cm-scroller": { fontFamily: "var(--font-code)", lineHeight: 1.55, overflow: "auto" },
+  ".cm-scroller": { fontFamily: "var(--font-code)", lineHeight: 1.38, overflow: "auto" },
   ".cm-content": { padding: "var(--space-2) 0", caretColor: "var(--ink-1)" },
   ".cm-line": { paddingLeft: "calc(var(--hang, 0px) + var(--space-2))", textIndent: "calc(-1 * var(--hang, 0px))" },
   ".cm-gutters": { color: "var(--ink-3)", background: "var(--surface-1)", borderColor: "var(--hairline)" },
   ".cm-specialChar": { color: "var(--danger)" },
   ".cm-marked-line": { background: "var(--changed)", boxShadow: "inset 3px 0 var(--edge)" },
+  ".cm-ran-line": { background: "var(--changed)", boxShadow: "inset 3px 0 var(--tone-b)" },
+  ".cm-target-line": { background: "var(--accent-soft)", boxShadow: "inset 3px 0 var(--accent)" },
+  ".cm-lineNumbers .cm-gutterElement": { cursor: "pointer" },
+  ".cm-lineNumbers .cm-gutterElement:hover": { background: "var(--danger-soft)" },
+  ".cm-lineNumbers .cm-gutterElement.cm-breakpoint": { color: "var(--surface-1)", background: "var(--danger)", borderRadius: "0 9px 9px 0" },
   "&.cm-focused .cm-matchingBracket": { background: "var(--surface-2)", outline: "1px solid var(--edge)" },
   "&.cm-focused .cm-nonmatchingBracket": { background: "var(--danger-soft)" },
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use walkdir::WalkDir;
 
 use crate::command::{program, root, run};
@@ -14,23 +14,40 @@ use crate::libraries::Libraries;
 pub(crate) fn write(folder: &Path) -> Result<()> {
     let libraries = Libraries::install()?;
     let mut esbuild = program(libraries.esbuild());
-    esbuild.args(["editor.js", "interpreter.js"].map(|name| root().join("static/programs").join(name)));
-    esbuild.args(["--bundle", "--minify", "--format=esm", "--target=es2022", "--loader:.d.ts=text"]);
+    esbuild.arg(root().join("static/programs/editor.js"));
+    esbuild.args(["--bundle", "--minify", "--format=esm", "--target=es2022"]);
+    esbuild.args(["--loader:.d.ts=text", "--loader:.css=text"]);
     esbuild.arg("--log-level=warning").arg(format!("--outdir={}", std::path::absolute(folder)?.display()));
     // An alias is resolved in the working folder. The workspace's own `node_modules` may be absent or outdated.
     esbuild.args(libraries.packages.iter().map(|package| format!("--alias:{0}={0}", package.name())));
     run(esbuild.current_dir(&libraries.folder))?;
+    fs::write(folder.join("interpreter.js"), interpreter()?)?;
     fs::write(folder.join("systems.js"), systems()?)?;
     Ok(fs::write(folder.join("quickjs.wasm"), fs::read(libraries.quickjs_wasm())?)?)
 }
 
+/// Returns the script of the interpreter, with the runtime of programs inside. So no wasm module holds the runtime.
+pub(crate) fn interpreter() -> Result<String> {
+    const IMPORT: &str = r#"import RUNTIME from "./runtime.js";"#;
+    let script = fs::read_to_string(root().join("static/programs/interpreter.js"))?;
+    ensure!(script.contains(IMPORT), "interpreter.js does not import the runtime");
+    let parts = String::from_iter(scripts("runtime")?.into_values());
+    let runtime = serde_json::to_string(&format!("(() => {{ 'use strict';{parts}return start; }})()"))?;
+    Ok(script.replacen(IMPORT, &format!("const RUNTIME = {runtime};"), 1))
+}
+
 /// Returns a module that exports the sources of the built-in programs as strings, by slug.
 pub(crate) fn systems() -> Result<String> {
+    Ok(format!("export default {};\n", serde_json::to_string_pretty(&scripts("systems")?)?))
+}
+
+/// Returns the scripts in a folder of `core/program/`, by their names without the ending.
+fn scripts(folder: &str) -> Result<BTreeMap<String, String>> {
     let mut sources = BTreeMap::new();
-    for file in WalkDir::new(root().join("core/program/systems")).into_iter().flatten() {
-        if let Some(slug) = file.file_name().to_string_lossy().strip_suffix(".js") {
-            sources.insert(slug.to_owned(), fs::read_to_string(file.path())?);
+    for file in WalkDir::new(root().join("core/program").join(folder)).into_iter().flatten() {
+        if let Some(name) = file.file_name().to_string_lossy().strip_suffix(".js") {
+            sources.insert(name.to_owned(), fs::read_to_string(file.path())?);
         }
     }
-    Ok(format!("export default {};\n", serde_json::to_string_pretty(&sources)?))
+    Ok(sources)
 }

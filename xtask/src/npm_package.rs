@@ -87,10 +87,7 @@ fn files(bindings: &Path) -> Result<Files> {
         files.insert(format!("{BINDINGS_FOLDER}/{name}"), read(&bindings.join(name))?);
     }
     files.insert(format!("{BINDINGS_FOLDER}/quickjs.wasm"), read(&Libraries::install()?.quickjs_wasm())?);
-    files.insert(
-        format!("{BINDINGS_FOLDER}/interpreter.js"),
-        read(&root().join("static/programs/interpreter.js"))?,
-    );
+    files.insert(format!("{BINDINGS_FOLDER}/interpreter.js"), crate::bundle::interpreter()?.into());
     files.insert(format!("{BINDINGS_FOLDER}/systems.js"), crate::bundle::systems()?.into());
     files.insert("program.d.ts".into(), read(&root().join("core/program/program.d.ts"))?);
     let declarations = String::from_utf8(read(&bindings.join("engine.d.ts"))?)?;

@@ -1,6 +1,9 @@
 // Plain data: what states and messages are made of.
+//
+// In JSON, a set or a map is an array that begins with a tag. `src/data.rs` reads the same tags.
 
-/* exported FUNCTION_PROTOTYPE, STRICT_NODE, STRICT_RUN, STRICT_STATE, fail, failAt, isRecord, keysOf, paramsOf, parse, stateOf, stringify, toJson */
+/* exported FUNCTION_PROTOTYPE, NativeMap, NativeSet, STRICT_NODE, STRICT_RUN, STRICT_STATE, UNTIMED_CALL, fail, failAt, fromJson */
+/* exported isRecord, keysOf, lineOfError, paramsOf, parse, stateOf, stringify, tagCollection, toJson, toUntaggedJson */
 
 const DEPTH_MAX = 32;
 /** `lockDown` removes the global `Function`. */
@@ -9,11 +12,27 @@ const FUNCTION_PROTOTYPE = Function.prototype;
 // The runtime's own work is not counted, so it keeps these functions as they are before `limitWork`.
 const { parse, stringify } = JSON;
 const { getPrototypeOf, keys: keysOf, prototype: OBJECT_PROTOTYPE } = Object;
+const { includes } = String.prototype;
+const [NativeSet, NativeMap] = [Set, Map];
+
+/** Each tag begins with this noncharacter, which Unicode reserves for such uses. */
+const TAG_START = "\ufdd0";
+const [SET_TAG, MAP_TAG] = [`${TAG_START}Set`, `${TAG_START}Map`];
+/** Whether the last call of `checkPlain` has met a set or a map. JSON without them is written faster. */
+let hasCollection = false;
 
 const STRICT_NODE = strictPrototype((key) => `a node has id, up and state, but no ${key}`);
 const STRICT_PARAMS = strictPrototype((key) => `there is no parameter “${key}” under “params”`);
-const STRICT_RUN = strictPrototype((key) => `this property gets no ${key}: there are params, calls with “requests”, and memory except in “eventually”`);
+const STRICT_RUN = strictPrototype((key) => `this property gets no ${key}: there are params, calls with “requests”, nowMs with “timed”, and memory except in “eventually”`);
 const STRICT_STATE = strictPrototype((key) => `there is no field “${key}” under “state”`);
+const UNTIMED_CALL = Object.freeze({
+  get requestedAtMs() {
+    return fail("calls have times only with “timed: true”");
+  },
+  get repliedAtMs() {
+    return this.requestedAtMs;
+  },
+});
 
 /**
  * Returns a prototype that makes reading an unknown key an error. A property with a misspelt field would otherwise always hold.
@@ -46,17 +65,26 @@ function failAt(line, message) {
 }
 
 /**
+ * Returns the innermost line of the program in an error's stack, or 0.
+ *
+ * @param {Error} error
+ */
+function lineOfError({ stack }) {
+  return Number(/<input>:(\d+)/.exec(String(stack))?.[1] ?? 0);
+}
+
+/**
  * @param {unknown} value
  * @returns {value is Record<string, any>}
  */
 function isRecord(value) {
   if (typeof value !== "object" || value === null) return false;
   const prototype = getPrototypeOf(value);
-  return prototype === OBJECT_PROTOTYPE || [null, STRICT_STATE, STRICT_NODE, STRICT_PARAMS].includes(prototype);
+  return prototype === OBJECT_PROTOTYPE || [null, STRICT_STATE, STRICT_NODE, STRICT_PARAMS, UNTIMED_CALL].includes(prototype);
 }
 
 /**
- * Returns the first part of a value that JSON would change, such as `.votes is a Set`. An undefined property is only left out.
+ * Returns the first part of a value that JSON would change, such as `.log is a function`. An undefined property is only left out.
  *
  * @param {any} value
  * @param {number} depth
@@ -75,7 +103,14 @@ function findNonPlainPart(value, depth) {
     }
     return keysOf(value).length > value.length ? " is an array with named properties" : undefined;
   }
-  if (!isRecord(value)) return ` is a ${value.constructor?.name}`;
+  if (!isRecord(value)) {
+    const prototype = getPrototypeOf(value);
+    if (prototype !== NativeSet.prototype && prototype !== NativeMap.prototype) return ` is a ${value.constructor?.name}`;
+    hasCollection = true;
+    // `map[key] = value` adds no entry.
+    if (keysOf(value).length > 0) return ` is a ${value.constructor.name} with named properties`;
+    return findNonPlainPart([...value], depth);
+  }
   for (const key in value) {
     const part = value[key];
     // Most parts are strings and small integers, and a call is slow.
@@ -90,10 +125,52 @@ function findNonPlainPart(value, depth) {
  * @param {unknown} value
  * @param {string} name What an error calls the value.
  */
-function toJson(value, name) {
+function checkPlain(value, name) {
+  hasCollection = false;
   const found = findNonPlainPart(value, 0);
-  if (found) fail(`${name}${found}: wanted plain data, which is null, a boolean, a finite number, a string, an array or an object`);
-  return stringify(value);
+  if (found) fail(`${name}${found}: wanted plain data, which is null, a boolean, a finite number, a string, an array, an object, a Set or a Map`);
+}
+
+/**
+ * A replacer for `JSON.stringify`.
+ *
+ * @param {string} _
+ * @param {unknown} value
+ */
+function tagCollection(_, value) {
+  return value instanceof NativeSet ? [SET_TAG, ...value] : value instanceof NativeMap ? [MAP_TAG, ...value] : value;
+}
+
+/**
+ * Returns JSON from which {@link fromJson} makes the same value again.
+ *
+ * @param {unknown} value
+ * @param {string} name What an error calls the value.
+ */
+function toJson(value, name) {
+  checkPlain(value, name);
+  return stringify(value, hasCollection ? tagCollection : undefined);
+}
+
+/**
+ * Returns JSON for a reader outside the program, with an array for each set and an object for each map.
+ *
+ * @param {unknown} value
+ * @param {string} name What an error calls the value.
+ */
+function toUntaggedJson(value, name) {
+  checkPlain(value, name);
+  if (!hasCollection) return stringify(value);
+  return stringify(value, (_, own) => (own instanceof NativeSet ? [...own] : own instanceof NativeMap ? Object.fromEntries(own) : own));
+}
+
+/** @param {string} json */
+function fromJson(json) {
+  if (!includes.call(json, TAG_START)) return parse(json);
+  return parse(json, (_, value) => {
+    if (!Array.isArray(value)) return value;
+    return value[0] === SET_TAG ? new NativeSet(value.slice(1)) : value[0] === MAP_TAG ? new NativeMap(value.slice(1)) : value;
+  });
 }
 
 /** @param {Record<string, unknown>} values */

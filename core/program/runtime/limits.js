@@ -1,6 +1,6 @@
 // Limits the work of built-in functions, since QuickJS counts a call as one instruction however much it copies.
 
-/* exported HOOKS, WORK_MAX, exceed, hooks, limitWork, withLimits */
+/* exported CONVERT, HOOKS, WORK_MAX, addWork, exceed, hooks, limitWork, withLimits */
 /* global FUNCTION_PROTOTYPE, fail, keysOf, stringify */
 
 /** The most work of one call. The unit is a comparison of one element or character. */
@@ -82,6 +82,8 @@ const HOOKS = {
  *   exceeded?: Error | null, // The error of the first limit that was exceeded.
  *   throwSite?: Error, // An error with the line of the last `throw` of another kind of value.
  *   watched?: unknown[], // The module's variables, while it is being evaluated.
+ *   trace?: Trace, // What a handler has done, while `trace.js` runs it.
+ *   reads?: Set<string>, // What a property has read, while `trace.js` runs it.
  *   eval?: unknown, // The global `eval`, while `module.js` looks for variables.
  * }}
  */

@@ -1,18 +1,18 @@
 // Evaluates a program and its specs, and describes them for `src/definition.rs`. `src/spec.rs` says what a spec is.
 
 /* exported loadProgram */
-/* global Module, fail, failAt, isRecord, parse, toJson */
+/* global Module, fail, failAt, isRecord, parse, toJson, toUntaggedJson */
 
 const SPEC_MARKER = "\n//# spec\n";
 const PROPERTY_GROUPS = ["always", "sometimes", "eventually"];
-const FUNCTION_GROUPS = ["on", "timers", ...PROPERTY_GROUPS];
+const FUNCTION_GROUPS = ["on", "timers", "timeouts", ...PROPERTY_GROUPS];
 const OTHER_GROUPS = ["nodes", "params", "requests", "scenarios", "state", "assumes", "measures", "anomalies"];
 /** The members of an assumption, a measure or an anomaly that are functions. */
 const FUNCTION_MEMBERS = ["holds", "value", "theory", "detect"];
 /** The members of `show` that are functions. */
 const SHOW_FUNCTIONS = ["label", "topology"];
 /** The keys that a program keeps under a spec. None of them can make a test easier. */
-const OWN_KEYS = ["title", "params", "state", "durable", "start", "on", "timers", "roles", "show", "scenarios"];
+const OWN_KEYS = ["title", "params", "state", "durable", "start", "on", "timers", "timeouts", "roles", "show", "scenarios"];
 
 /**
  * @typedef {object} LoadedProgram
@@ -59,7 +59,7 @@ function describe({ definition, source }) {
     }
   };
   /** @type {(value: unknown, name: string) => unknown} */
-  const plain = (value, name) => parse(toJson(value, name));
+  const plain = (value, name) => parse(toUntaggedJson(value, name));
   /** @type {typeof plain} */
   const plainEntries = (value, name) => (isRecord(value) ? plain(Object.entries(value), name) : fail(`${name} must be an object`));
   /** @type {typeof plain} */
@@ -76,6 +76,10 @@ function describe({ definition, source }) {
     if (key === "fifo" && typeof value === "function") return [key, true];
     if (key === "start" || key === "figure") return [key, convertAt([key], value, lineOf)];
     const isGroup = FUNCTION_GROUPS.includes(key);
+    if (typeof value === "function" && !isGroup && !OTHER_GROUPS.includes(key)) {
+      const advice = "put a handler of messages inside “on”, and declare any other function outside “export default”";
+      failAt(source.lineOfKey([key]), `“${key}” is a function beside “on”: ${advice}`);
+    }
     // A misspelt group gets a suggestion from `src/definition.rs`.
     const isUnknownGroup = !isGroup && !OTHER_GROUPS.includes(key) && isRecord(value) && typeof Object.values(value)[0] === "function";
     if (isUnknownGroup) return [key, true];
@@ -104,7 +108,7 @@ function applySpecs(own, specs) {
   merged.scenarios = scenarios.filter(([, value]) => !value?.params);
   for (const spec of specs) {
     for (const [key, value] of Object.entries(describe(spec))) {
-      if (["start", "on", "timers"].includes(key)) failAt(spec.source.lineOfKey([key]), "a spec has no handlers");
+      if (["start", "on", "timers", "timeouts"].includes(key)) failAt(spec.source.lineOfKey([key]), "a spec has no handlers");
       else if (key === "state") merged.specState.push(...value);
       else merged[key] = PROPERTY_GROUPS.includes(key) ? [...(merged[key] ?? []), ...value] : value;
     }

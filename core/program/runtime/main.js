@@ -1,7 +1,9 @@
-// The runtime's entry point. `src/interpreter.rs` joins the scripts of this folder into one function.
+// The runtime's entry point. The scripts of this folder are joined into one function, in alphabetical order: by
+// `src/interpreter.rs` for the native interpreter, and by `xtask/src/bundle.rs` for the others.
 
 /* exported start */
 /* global NODE, checkProperties, endHandler, fail, isFifo, hooks, labelOf, limitWork, loadProgram, lockDown, query, runHandler, withLimits */
+/* global traceHandler, traceProperty */
 
 const OUTPUT_CHARS_MAX = 1 << 20;
 
@@ -28,6 +30,8 @@ function start(math) {
     if (input.startsWith("query")) return query(program, content);
     if (input.startsWith("label")) return labelOf(program, content);
     if (input.startsWith("fifo")) return isFifo(program, content);
+    if (input.startsWith("trace")) return traceHandler(program, content);
+    if (input.startsWith("reads")) return traceProperty(program, content);
     return input.startsWith("handle") ? program.module.run(runHandler, content) : checkProperties(program, content);
   };
   const call = (/** @type {string} */ input) => {

@@ -10,7 +10,7 @@ const HIDDEN_STATE = "Nodes share no memory, and only node.state lasts from one 
 /** Matches a source that can make getters, or properties that `Object.keys` leaves out, or a handler that can name itself. */
 const HAS_RARE_PROPERTIES = /\b(prototype|Symbol|defineProp\w+|class)\b|\bget (\[|[\w$]+\s*\()|:\s*function\s+\w/;
 const GENERATOR_PROTOTYPE = Object.getPrototypeOf(function* () {}).prototype;
-const NAME = /(?<![\w$]|[^.]\.)[\p{L}_$][\p{L}\d_$]*/gu;
+const NAME = /(?<![\w$]|[^.]\.)[\p{L}_$][\p{L}\p{M}\d_$]*/gu;
 
 /** @typedef {[name: string, read: () => unknown]} Variable */
 
@@ -105,6 +105,9 @@ class Snapshots {
 }
 
 class Module {
+  /** @type {((runtime: unknown) => any) | undefined} The module as `trace.js` compiles it, once a handler has been traced. */
+  traced;
+
   /** @param {string} text */
   constructor(text) {
     const source = (this.source = new Source(text));

@@ -1,7 +1,8 @@
 // The `node` that a handler gets. `program.d.ts` describes it, and `src/call.rs` reads its effects.
 
 /* exported NODE, endHandler, runHandler */
-/* global HOOKS, exceed, fail, isRecord, keysOf, paramsOf, parse, stateOf, stringify, toJson */
+/* global HOOKS, Pending, exceed, fail, fromJson, hooks, isRecord, keysOf, lineOfError, paramsOf, stateOf, stringify, tagCollection */
+/* global toJson, toUntaggedJson, watchWrites */
 
 const SENDS_MAX = 1000;
 const LOGS_MAX = 20;
@@ -12,6 +13,12 @@ const CHOICES_MAX = 3;
 const SEEDS = 2 ** 31;
 /** The missing input of a handler that reads its clock. Any other is the number of options of a random choice. */
 const CLOCK = 0;
+/** What to use in the place of members that programmers expect `node` to have. */
+const REPLACEMENTS = new Map([
+  ...["rpc", "request", "syncRpc"].map((name) => /** @type {const} */ ([name, "node.call(), and handle the reply under “on”"])),
+  ...["setTimeout", "setInterval", "schedule"].map((name) => /** @type {const} */ ([name, "node.setTimer()"])),
+  ...["clearTimeout", "clearInterval", "cancelTimer"].map((name) => /** @type {const} */ ([name, "node.clearTimer()"])),
+]);
 
 /**
  * @typedef {object} Setup What all calls of a run share.
@@ -28,7 +35,20 @@ const CLOCK = 0;
  * @property {number} choices
  * @property {number} [seed]
  * @property {number} [now]
- * @property {{ missingInput?: number, sent: [string, string, string][], timers: [string, number[]?][], logs: string[], whys?: string[][] }} effects
+ * @property {Pending} [pending] It is created when it is first needed.
+ * @property {[(Entry | null)[], number]} stored The entries and the count of calls with which it is created.
+ * @property {{ name: string, line: number }} [unknownMember] The last member that the handler has read but `node` lacks.
+ * @property {Effects} effects
+ *
+ * @typedef {object} Effects
+ * @property {number} [missingInput]
+ * @property {[to: string, type: string, json: string][]} sent
+ * @property {[path: string, slot: number, delayUs?: number[]][]} timers
+ * @property {string[]} logs
+ * @property {string[][]} [whys]
+ * @property {string} [given] The JSON of what the handler has got besides the node and a message.
+ * @property {boolean} [isLateReply]
+ * @property {[entries: string, callCount: number]} [pending]
  */
 
 /** @type {Call | undefined} */
@@ -64,13 +84,40 @@ function nextFraction() {
 }
 
 /**
+ * Returns the path of a handler, which must exist.
+ *
+ * @param {string} group
  * @param {string} name
- * @param {number[]} [delayUs]
  */
-function changeTimer(name, delayUs) {
-  const { definition, effects } = current();
-  if (!Object.hasOwn(definition.timers ?? {}, name)) fail(`there is no handler timers.${name}`);
-  effects.timers.push([String(name), delayUs]);
+function pathOf(group, name) {
+  if (!Object.hasOwn(current().definition[group] ?? {}, name)) fail(`there is no handler ${group}.${name}`);
+  return `${group}.${name}`;
+}
+
+/** @type {ChangeTimer} */
+function changeTimer(path, slot, delayUs) {
+  current().effects.timers.push([path, slot, delayUs]);
+  hooks.trace?.timers.push(lineOfError(new Error()));
+}
+
+function pending() {
+  const call = current();
+  return (call.pending ??= new Pending(...call.stored, changeTimer));
+}
+
+/**
+ * Returns a range of delays in microseconds.
+ *
+ * @param {any} minMs
+ * @param {any} maxMs
+ * @param {string} [advice] What an error adds.
+ */
+function delayOf(minMs, maxMs = minMs, advice = "") {
+  if (!(1 <= minMs && +minMs <= +maxMs && maxMs <= TIMER_MS_MAX)) {
+    const given = [...new Set([minMs, maxMs])].map((own) => (typeof own === "object" ? stringify(own) : String(own)));
+    fail(`wanted a delay from 1 to ${TIMER_MS_MAX} ms, or two with the shorter first, not ${given}${advice}`);
+  }
+  return [Math.round(minMs * 1000), Math.round(maxMs * 1000)];
 }
 
 /**
@@ -91,8 +138,9 @@ function send(to, body, json) {
     fail(`there is no node ${JSON.stringify(to)}: wanted one of ${[...setup.nodes, ...setup.services].join(", ")}`);
   }
   if (effects.sent.length === SENDS_MAX) exceed(`it sends more than ${SENDS_MAX} messages in one step`);
-  json ??= toJson(body, "message");
+  json ??= (to === "client" ? toUntaggedJson : toJson)(body, "message");
   effects.sent.push([to, body.type, json]);
+  hooks.trace?.sent.push(lineOfError(new Error()));
   return json;
 }
 
@@ -111,14 +159,27 @@ const NODE = {
     if (body !== undefined && !isRecord(body)) fail("wanted the reply's fields as an object, as in node.reply(msg, { value: 1 })");
     send(request.src, { type: `${request.type}_ok`, ...body, in_reply_to: request.msg_id });
   },
-  setTimer(name, minMs, maxMs = minMs) {
-    if (!(1 <= minMs && +minMs <= +maxMs && maxMs <= TIMER_MS_MAX)) {
-      fail(`wanted a delay from 1 to ${TIMER_MS_MAX} ms, or two with the shorter first, not ${[...new Set([minMs, maxMs])].map(String)}`);
-    }
-    changeTimer(name, [Math.round(minMs * 1000), Math.round(maxMs * 1000)]);
+  call(to, body, timeoutMs, context) {
+    if (to === "client") fail("a client takes only replies: use node.reply(msg)");
+    const [{ id: own, setup }, open] = [current(), pending()];
+    const id = `${own}#${++open.callCount}`;
+    send(to, isRecord(body) ? { ...body, msg_id: id } : body);
+    if (setup.services.includes(to)) pathOf("on", `${body.type}_ok`);
+    const call = fromJson(toJson({ to, body, context }, "call"));
+    open.set({ path: pathOf("timeouts", body.type), id, values: [call] }, delayOf(timeoutMs));
   },
-  clearTimer(name) {
-    changeTimer(name);
+  setTimer(/** @type {string} */ name, /** @type {number} */ minMs, /** @type {any[]} */ ...rest) {
+    const maxMs = isRecord(rest[0]) ? undefined : rest.shift();
+    const advice = typeof maxMs === "string" || maxMs < minMs ? `. A key is an object, as in node.setTimer("retry", 50, { peer })` : "";
+    const [delayUs, path, [key, data = null]] = [delayOf(minMs, maxMs, advice), pathOf("timers", name), rest];
+    if (!isRecord(key)) return changeTimer(path, 0, delayUs);
+    pending().set({ path, id: Pending.idOf(key), values: [fromJson(toJson(key, "key")), fromJson(toJson(data, "data"))] }, delayUs);
+  },
+  clearTimer(name, key) {
+    const [path, id] = [pathOf("timers", name), isRecord(key) ? Pending.idOf(key) : undefined];
+    if (id === undefined) changeTimer(path, 0);
+    const cleared = pending().clear((entry) => entry.path === path && entry.id === (id ?? entry.id));
+    if (cleared.length > 0 && key !== undefined && id === undefined) fail(`a key is an object, as in node.clearTimer("retry", { peer })`);
   },
   now() {
     return (current().now ??= ask(CLOCK) / 1000);
@@ -137,10 +198,55 @@ const NODE = {
   log(...values) {
     const logs = running?.effects.logs;
     if (!logs || logs.length > LOGS_MAX) return;
-    const words = values.map((value) => (typeof value === "object" ? JSON.stringify(value) : String(value)));
+    const words = values.map((value) => (typeof value === "object" ? JSON.stringify(value, tagCollection) : String(value)));
     logs.push(logs.length === LOGS_MAX ? "(further lines are left out)" : words.join(" ").toWellFormed());
   },
 };
+
+// Reading an unknown member is no error by itself, but explains one that follows in the same line.
+Object.setPrototypeOf(
+  NODE,
+  new Proxy(Object.freeze({}), {
+    get(target, name, receiver) {
+      if (running && typeof name === "string" && !(name in target)) running.unknownMember = { name, line: lineOfError(new Error()) };
+      return Reflect.get(target, name, receiver);
+    },
+  }),
+);
+
+/**
+ * Returns the message for an error of a handler.
+ *
+ * @param {Error} error
+ * @param {Call} call
+ */
+function explain(error, { unknownMember, definition }) {
+  if (!(error instanceof TypeError) || unknownMember?.line !== lineOfError(error)) return error.message;
+  const { name } = unknownMember;
+  const replacement = Object.hasOwn(definition.state ?? {}, name) ? `node.state.${name}` : REPLACEMENTS.get(name);
+  const members = ["id", "nodes", "peers", "params", "state", ...keysOf(NODE)].join(", ");
+  return `there is no node.${name}: ${replacement ? `use ${replacement}` : `a node has ${members}`}`;
+}
+
+/**
+ * Returns what a handler gets after the node; nothing if its message is a reply to a call that has ended.
+ *
+ * @param {any} message
+ * @param {number} slot That of the timer that has fired, or 0.
+ * @returns {unknown[] | undefined}
+ */
+function takeArguments(message, slot) {
+  const { id, stored, effects } = current();
+  if (slot > 0) {
+    const { values } = pending().take(slot);
+    effects.given = toJson(values[0], "key");
+    return values;
+  }
+  const answered = message?.in_reply_to;
+  if (stored[1] === 0 || typeof answered !== "string" || !answered.startsWith(`${id}#`)) return [message];
+  const [entry] = pending().clear((own) => own.id === answered);
+  return entry && [message, entry.values[0].context];
+}
 
 /**
  * Runs a handler. Returns its effects as a line of JSON, and then a line for each field of the new state.
@@ -149,25 +255,29 @@ const NODE = {
  * @param {string} input
  */
 function runHandler(definition, input) {
-  /** @type {[Setup, string, string, string, unknown[], any, string, number[]]} */
-  const [setup, id, group, name, fields, message, src, answers] = parse(input);
+  /** @type {[Setup, string, string, string, unknown[], any, string, number[], (Entry | null)[]?, number?, number?]} */
+  const [setup, id, group, name, fields, message, src, answers, entries = [], callCount = 0, slot = 0] = fromJson(input);
   const declared = definition.state ?? {};
   const names = keysOf(declared);
   const peers = setup.nodes.filter((own) => own !== id);
   const node = { __proto__: NODE, id, nodes: [...setup.nodes], peers, params: paramsOf(setup.params), state: stateOf(names, fields) };
+  if (hooks.trace) watchWrites(node, hooks.trace);
   const keyCount = keysOf(node).length;
   const handler = group ? definition[group][name] : definition[name];
-  /** @type {Call["effects"]} */
+  /** @type {Effects} */
   const effects = { sent: [], timers: [], logs: [] };
-  running = { definition, setup, id, answers, choices: 0, effects };
+  /** @type {Call} */
+  const call = (running = { definition, setup, id, answers, choices: 0, stored: [entries, callCount], effects });
   try {
     if (message) message.src = src;
-    handler(node, message);
+    const values = takeArguments(message, slot);
+    if (values) handler(node, ...values);
+    else effects.isLateReply = true;
   } catch (error) {
     if (effects.missingInput === undefined) {
       if (!(error instanceof Error) || error.message in HOOKS.limits) throw error;
       // What it has logged so far helps to find the cause.
-      const [text, stack] = [error.message, error.stack].map((own) => String(own).toWellFormed());
+      const [text, stack] = [explain(error, call), error.stack].map((own) => String(own).toWellFormed());
       return stringify({ logs: effects.logs, thrown: { message: text, stack } });
     }
   } finally {
@@ -177,6 +287,7 @@ function runHandler(definition, input) {
   const added = keysOf(node)[keyCount];
   if (added) fail(`it sets node.${added}, which would not last: use node.state.${added}`);
   for (const key in node.state) if (!Object.hasOwn(declared, key)) fail(`it sets state.${key}: declare that field under “state”`);
+  if (call.pending) effects.pending = [call.pending.toJson(), call.pending.callCount];
   let output = stringify(effects);
   for (const key of names) output += "\n" + toJson(node.state[key], "state." + key);
   return output;

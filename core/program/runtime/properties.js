@@ -1,20 +1,24 @@
 // Calls a program's properties, and its other functions of a whole run. `src/ghost.rs` and `src/call.rs` have the other side.
 
 /* exported checkProperties, isFifo, labelOf, query */
-/* global STRICT_NODE, STRICT_RUN, STRICT_STATE, fail, paramsOf, parse, stateOf, stringify, toJson */
+/* global STRICT_NODE, STRICT_RUN, STRICT_STATE, UNTIMED_CALL, fail, fromJson, paramsOf, parse, stateOf, stringify, toJson */
+/* global toUntaggedJson, watchReads */
 
 /**
  * Returns the nodes and the run, as a property gets them.
  *
- * @param {[Setup, string[], [boolean, unknown[]][], unknown[]]} seen
+ * @param {[Setup, string[], [boolean, unknown[]][], object[] | null, number?]} seen
  * @param {object} more Further members of the run.
  */
-function argumentsOf([{ nodes, params }, fields, states, calls], more) {
+function argumentsOf([{ nodes, params }, fields, states, calls, nowMs], more) {
   const snapshots = states.map(([up, values], position) => {
     const state = Object.setPrototypeOf(stateOf(fields, values), STRICT_STATE);
-    return { __proto__: STRICT_NODE, id: nodes[position], up, state };
+    return { __proto__: STRICT_NODE, id: nodes[position], up, state: watchReads(state, `${position} `) };
   });
-  return [snapshots, Object.freeze({ __proto__: STRICT_RUN, params: paramsOf(params), ...(calls && { calls }), ...more })];
+  const times = nowMs === undefined ? undefined : { nowMs };
+  if (calls && !times) for (const call of calls) Object.setPrototypeOf(call, UNTIMED_CALL);
+  const run = Object.freeze({ __proto__: STRICT_RUN, params: paramsOf(params), ...(calls && { calls }), ...times, ...more });
+  return [snapshots, watchReads(run, "run ")];
 }
 
 /**
@@ -24,11 +28,11 @@ function argumentsOf([{ nodes, params }, fields, states, calls], more) {
  * @param {string} input The function's path, what properties see, and further members of the run.
  */
 function query({ ownerOf }, input) {
-  const [path, seen, more] = parse(input);
+  const [path, seen, more] = fromJson(input);
   return ownerOf(path[0]).run((definition) => {
     let member = definition;
     for (const key of path) member = member[key];
-    return toJson(member(...argumentsOf(seen, more)) ?? null, "the result");
+    return toUntaggedJson(member(...argumentsOf(seen, more)) ?? null, "the result");
   }, input);
 }
 
@@ -47,7 +51,7 @@ function isFifo({ ownerOf }, setup) {
  * @param {string} body
  */
 function labelOf({ ownerOf }, body) {
-  return ownerOf("show").run(({ show: { label } }) => toJson(label(parse(body)) ?? null, "the result"), body);
+  return ownerOf("show").run(({ show: { label } }) => toUntaggedJson(label(fromJson(body)) ?? null, "the result"), body);
 }
 
 /**
@@ -58,7 +62,7 @@ function labelOf({ ownerOf }, body) {
  */
 function checkProperties({ properties }, input) {
   const lineEnd = input.indexOf("\n");
-  const [first, memories] = parse(input.slice(0, lineEnd));
+  const [first, memories] = fromJson(input.slice(0, lineEnd));
   const wanted = properties.slice(first, first + memories.length);
   const results = [];
   // Evaluating a module costs more than most properties do, so consecutive ones share an evaluation.
@@ -83,7 +87,7 @@ function checkProperties({ properties }, input) {
  * @param {unknown} memory
  */
 function checkProperty(definition, { group, name }, json, memory) {
-  const [snapshots, run] = argumentsOf(parse(json), group === "eventually" ? {} : { memory });
+  const [snapshots, run] = argumentsOf(fromJson(json), group === "eventually" ? {} : { memory });
   const property = definition[group][name];
   const result = property(snapshots, run);
   const isWitness = typeof result === "string" && group !== "sometimes";

@@ -1,7 +1,7 @@
 // Leaves a program only the built-in objects that are deterministic, and freezes them, so that none can hold state.
 
 /* exported BUILT_INS, evaluateScript, lockDown */
-/* global FUNCTION_PROTOTYPE, HOOKS, fail, hooks, toJson */
+/* global CONVERT, FUNCTION_PROTOTYPE, HOOKS, addWork, createConsole, fail, fromJson, hooks, toJson */
 
 const GLOBALS = `Array Boolean Error Infinity Iterator JSON Map Math NaN Number Object RangeError ReferenceError Reflect RegExp Set String
   Symbol SyntaxError TypeError globalThis isFinite isNaN parseFloat parseInt undefined`.split(/\s+/);
@@ -16,7 +16,7 @@ const ALTERNATIVES = {
   performance: "node.now()",
   setTimeout: "node.setTimer()",
   setInterval: "node.setTimer()",
-  Promise: "a handler for the reply",
+  Promise: "node.call() and a handler for the reply",
   fetch: "node.send()",
 };
 
@@ -93,8 +93,12 @@ function lockDown(math, node) {
   for (const name of INEXACT) Reflect.set(Math, name, (x = NaN, y = NaN) => math(name, +x, +y));
   Math.hypot = (...values) => values.reduce((sum, value) => math("hypot", sum, +value), 0);
   Math.random = () => node.random();
-  Reflect.set(globalThis, "console", { log: node.log, debug: node.log, info: node.log, warn: node.log, error: node.log });
-  Reflect.set(globalThis, "structuredClone", (/** @type {unknown} */ value) => JSON.parse(toJson(value, "the clone")));
+  Reflect.set(globalThis, "console", createConsole(node.log));
+  Reflect.set(globalThis, "structuredClone", (/** @type {unknown} */ value) => {
+    const json = toJson(value, "the clone");
+    addWork(CONVERT * json.length);
+    return fromJson(json);
+  });
   const parseJson = JSON.parse;
   JSON.parse = (text, reviver) => {
     try {

@@ -2,8 +2,8 @@
 //
 // A parser would have to run inside QuickJS, at every load. So this only finds tokens, and keeps an insertion if QuickJS compiles it.
 
-/* exported Source */
-/* global FUNCTION_PROTOTYPE, WORK_MAX, evaluateScript, failAt, hooks */
+/* exported LETTER, Source */
+/* global FUNCTION_PROTOTYPE, WORK_MAX, evaluateScript, failAt, hooks, lineOfError */
 
 /** How much of the text around a token is looked at. */
 const CONTEXT_CHARS = 60;
@@ -13,8 +13,10 @@ const TRIAL_WORK = 20_000;
 const COMMENT = /^#!.*|\/\/.*|\/\*[^]*?\*\//;
 const STRING = /"(?:[^"\\\n]|\\[^])*"|'(?:[^'\\\n]|\\[^])*'/;
 const REGEXP = /\/(?:[^/\\[\n]|\\.|\[(?:[^\]\\\n]|\\.)*\])+\//;
-const KEYWORD = /\b(?<![.$])(?:async|const|do|export(?: +default)?|for|if|import|in|let|throw|try|while)(?![\w$])/;
-const BIGINT = /\b\d(?<![$\xaa-\uffff].)\w*n\b/;
+/** Matches a letter of a name. Outside ASCII, anything but white space and punctuation counts as one. */
+const LETTER = /[\w$\xaa\xb5\xba\xc0-\u167f\u1681-\u1fff\u2070-\u2fff\u3001-\ufefe\uff00-\uffff]/.source;
+const KEYWORD = new RegExp(`\\b(?<!\\.|${LETTER})(?:async|const|do|export(?: +default)?|for|if|import|in|let|throw|try|while)(?!${LETTER})`);
+const BIGINT = new RegExp(`\\b\\d(?<!${LETTER}.)\\w*n\\b`);
 /** What a word processor or a chat puts in the place of quotes, minus signs and dots, and the invisible signs that it adds. */
 const TYPOGRAPHY = /[“”„‘’«»–—−…\u200b\u2060]/;
 const PUNCTUATION = /[`{}()[\];#\n]|\.\.\.|=>|=(?<![=!<>].)(?!=)/;
@@ -24,6 +26,18 @@ const SPACE = new RegExp(`(?:\\s+|${COMMENT.source})*`, "y");
 const TEMPLATE_TEXT = /(?:\\[^]|[^\\])*?(`|\$\{|\\?$)/y;
 /** Matches a text that ends with a value, and not with a keyword. */
 const VALUE_END = /[\w$\]](?<!\b(?:break\b.*|case|continue\b.*|default|delete|do|else|in|instanceof|new|of|return|throw|typeof|void|yield))\s*$/;
+/** Matches the usual declarations, annotations and casts of TypeScript, in a line that is no valid JavaScript. */
+const TYPESCRIPT = new RegExp(
+  [
+    /^\s*(export +)?(interface|enum|type|declare|private|public|readonly) +\w/,
+    /\b(const|let|var) +\w+\s*:/,
+    /\(\s*([\w$]+\s*,\s*)*([\w$]+|\{[^{}]*\})\??\s*:\s*([A-Z{]|string\b|number\b|boolean\b|any\b|unknown\b)/,
+    /\)\s*:\s*[\w<>[\]]+\s*(\{|=>)/,
+    /[\w)\]}] (as|satisfies) +([A-Z]|const\b|string\b|number\b|any\b)/,
+    /\b(Set|Map|Array)<\w/,
+  ].map((own) => own.source).join("|"),
+);
+const TYPESCRIPT_ADVICE = "this is TypeScript, and a program is JavaScript: remove the types, or move them into JSDoc comments";
 /** Matches what follows the dots of the usual rest parameters and patterns. */
 const REST = /^[\w$]+\s*((\}\s*)?\) *\{|[\]}\s]*\)\s*=>|\]\s*=(?!=)|[\]}] of\b)/;
 
@@ -117,7 +131,8 @@ function refusePasted(source, position) {
 }
 
 /**
- * Returns a source's tokens, and its text with spaces in the place of comments.
+ * Returns a source's tokens, its text with spaces in the place of comments, and the end of each literal by its start. The parts of a
+ * template between its expressions count as literals.
  *
  * @param {string} source
  */
@@ -128,6 +143,8 @@ function tokenize(source) {
   /** @type {Token | undefined} */
   let closed;
   let previous = "";
+  /** @type {Record<number, number>} */
+  const literals = {};
   const closeLast = (/** @type {number} */ close) => Object.assign((closed = open.pop()) ?? { text: "" }, { close }).text;
   TOKEN.lastIndex = 0;
   for (let match; (match = TOKEN.exec(source)); ) {
@@ -151,6 +168,7 @@ function tokenize(source) {
         closeLast(token.start);
       }
     }
+    if (/^["'/]/.exec(text) && token.end > token.start + 1) literals[token.start] = token.end;
     token.parent = open[open.length - 1];
     if (text === "(" && /^(for|if|while)$/.exec(previous)) token.keyword = previous;
     previous = text;
@@ -160,38 +178,50 @@ function tokenize(source) {
       TEMPLATE_TEXT.lastIndex = token.end;
       const delimiter = { ...token, text: TEMPLATE_TEXT.exec(source)?.[1] ?? "", end: TEMPLATE_TEXT.lastIndex };
       if (delimiter.text === "${") for (const list of [tokens, open]) list.push(delimiter);
-      TOKEN.lastIndex = delimiter.end;
+      TOKEN.lastIndex = literals[token.start] = delimiter.end;
     }
     if (text === ")" && closed?.keyword === "for" && !isFollowedBy(source, token.end, /^\{/)) {
       Object.assign(token, { text: "loop", head: source.slice(closed.end, token.start), parent: closed.parent });
       for (const list of [tokens, open]) list.push(token);
     }
   }
-  return { tokens, code: code + source.slice(code.length) };
+  return { tokens, literals, code: code + source.slice(code.length) };
 }
 
 /** A module's text, as the body of a function that returns the default export. */
 class Source {
   /** @param {string} source */
   constructor(source) {
-    const { tokens, code } = tokenize(source);
+    const { tokens, literals, code } = tokenize(source);
     this.text = code;
     this.tokens = tokens;
+    this.literals = literals;
     for (const { text, start, end } of this.tokens.filter((own) => /^(#|\d|import|export)/.exec(own.text))) {
       const after = this.after(end);
       const refuse = (/** @type {string} */ message) => failAt(this.lineAt(start), message);
       const replace = (/** @type {string} */ other) => (this.text = this.text.slice(0, start) + other.padEnd(text.length) + code.slice(end));
       if (text === "#" && /^[\w$]/.test(after)) refuse("a program has no private fields, which could hide state: leave out the “#”");
       if (/^\d/.exec(text)) refuse("a program has no BigInt: use a number");
+      if (text === "import" && /^ +type\b/.test(after)) refuse(TYPESCRIPT_ADVICE);
       if (text === "import" && !/^\s*(:|\([^()]*\)\s*\{)/.test(after)) refuse("a program is one file, and cannot import another");
       if (text === "export" && /^ +(const|let|var|function|class)/.test(after)) replace("");
       if (text === "export" && /^\s*[{*]/.test(after)) refuse("a program has no list of exports: write “export default { … }”");
       if (text.endsWith("default")) replace("let $default =");
     }
-    this.compile([]);
+    this.checkSyntax();
     this.refuseAsync();
     const exported = this.tokens.find(({ text }) => text.endsWith("default"));
     this.exportStart = exported?.start ?? failAt(this.lineAt(source.trimEnd().length), "a program needs “export default { … }”");
+  }
+
+  checkSyntax() {
+    try {
+      this.compile([]);
+    } catch (error) {
+      const line = error instanceof SyntaxError ? lineOfError(error) : 0;
+      if (TYPESCRIPT.exec(this.text.split("\n")[line - 1] ?? "")) failAt(line, TYPESCRIPT_ADVICE);
+      throw error;
+    }
   }
 
   /** Refuses async functions, which would swallow exceptions and never go on after `await`. Only a keyword cannot be renamed. */

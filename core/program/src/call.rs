@@ -2,11 +2,13 @@
 //!
 //! A call is a pure function of its input, so results are cached: heartbeats, seeking and shortening repeat most calls.
 
+use crate::data::readable;
 use crate::definition::names;
 use crate::description::reason;
 use crate::error::{ProgramError, one_line};
 use crate::interpreter::{Exception, Interpreter};
 use crate::program::Program;
+use crate::state::Pending;
 use playground_engine::internal::ProgramSource;
 use playground_engine::rule::{Weight, Wording};
 use serde::Deserialize;
@@ -100,6 +102,9 @@ pub(crate) fn call_for_json(program: &'static Program, input: String) -> Result<
     })
 }
 
+/// The path of a timer's handler, its slot, and the range of its delay in microseconds unless it is cleared.
+pub(crate) type TimerChange = (String, u16, Option<(u64, u64)>);
+
 /// What a handler has done.
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
@@ -108,9 +113,14 @@ pub(crate) struct Handled {
     pub(crate) missing_input: Option<u32>,
     /// The receiver, the type and the JSON of each message.
     pub(crate) sent: Vec<(String, String, String)>,
-    /// The name of each timer that it has changed, with the range of its delay in microseconds unless it was cleared.
-    pub(crate) timers: Vec<(String, Option<(u64, u64)>)>,
-    logs: Vec<String>,
+    pub(crate) timers: Vec<TimerChange>,
+    /// Its keyed timers and open calls afterwards, if they may have changed.
+    pub(crate) pending: Option<Pending>,
+    /// The JSON of its timer's key, or of the call that has timed out.
+    pub(crate) given: Option<String>,
+    /// Whether it has not run, because its message answers a call that has ended.
+    pub(crate) is_late_reply: bool,
+    pub(crate) logs: Vec<String>,
     /// The text, section and weight of each call of `node.why`.
     whys: Vec<(String, String, String)>,
     /// Those as rules, each with the rest of its sentence.
@@ -154,6 +164,12 @@ impl Handled {
         {
             return Err(format!("its state or a message is larger than {} KiB", DATA_BYTES_MAX >> 10));
         }
+        if handled.pending.as_ref().is_some_and(|own| own.entries.len() > DATA_BYTES_MAX) {
+            return Err(format!(
+                "its keyed timers and open calls hold more than {} KiB",
+                DATA_BYTES_MAX >> 10
+            ));
+        }
         definition.role(&values)?;
         let pairs = names(&definition.state).into_iter().zip(before.lines().zip(values));
         let changes = Vec::from_iter(
@@ -166,6 +182,7 @@ impl Handled {
     fn described(self, message: Option<(&str, &str)>, changes: &[(&str, &str, &str)]) -> Self {
         let mut reports =
             Vec::from_iter(message.map(|(src, json)| format!("gets {} from {src}", one_line(json))));
+        reports.extend(self.given.iter().map(|json| format!("gets {}", one_line(json))));
         reports.extend(self.logs.iter().map(|line| format!("logs “{}”", one_line(line))));
         let assignments = Vec::from_iter(
             changes.iter().map(|(name, old, new)| format!("{name} = {}", from_difference(old, new))),
@@ -203,6 +220,7 @@ impl Handled {
 
 /// Returns a new value as one short line. A long one begins shortly before its first difference from the old one.
 fn from_difference(old: &str, new: &str) -> String {
+    let (old, new) = (&*readable(old), &*readable(new));
     let same_chars = old.chars().zip(new.chars()).take_while(|(old, new)| old == new).count();
     match same_chars.checked_sub(SUMMARY_BYTES_MAX) {
         Some(skipped @ 1..) => one_line(&String::from_iter("…".chars().chain(new.chars().skip(skipped)))),

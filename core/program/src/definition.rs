@@ -17,6 +17,7 @@ use playground_engine::param::ParamSpec;
 use playground_engine::protocol::{ROLES_MAX, Twin};
 use playground_engine::scenario::Scenario;
 use playground_engine::script::did_you_mean;
+use playground_transactions::Model;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
@@ -41,6 +42,8 @@ type Entries<T> = Vec<(String, T)>;
 pub(crate) struct Definition {
     pub(crate) title: String,
     pub(crate) nodes: Entries<u64>,
+    /// The prefix of the nodes that get the requests, if not all do.
+    pub(crate) clients: Option<String>,
     /// `n`, and then its own.
     pub(crate) params: &'static [ParamSpec],
     pub(crate) twins: &'static [Twin],
@@ -50,9 +53,12 @@ pub(crate) struct Definition {
     pub(crate) start: Option<u32>,
     pub(crate) on: Entries<u32>,
     pub(crate) timers: Entries<u32>,
+    pub(crate) timeouts: Entries<u32>,
     pub(crate) always: Entries<u32>,
     pub(crate) sometimes: Entries<u32>,
     pub(crate) eventually: Entries<u32>,
+    /// Whether its properties see times.
+    pub(crate) is_timed: bool,
     /// Under specs, the fields that they declare. Their properties see no others.
     pub(crate) spec_state: Option<Entries<String>>,
     pub(crate) workload: Option<Workload>,
@@ -121,6 +127,7 @@ impl Definition {
                 keys.take::<Option<String>>("title", "a string")?.as_deref().unwrap_or("Program"),
             ),
             nodes,
+            clients: keys.take("clients", "a prefix of “nodes”")?,
             params,
             twins,
             state: keys.take("state", "an object")?,
@@ -128,9 +135,11 @@ impl Definition {
             start: keys.take("start", "a function")?,
             on: keys.take("on", "functions")?,
             timers: keys.take("timers", "functions")?,
+            timeouts: keys.take("timeouts", "functions")?,
             always: keys.take("always", "functions")?,
             sometimes: keys.take("sometimes", "functions")?,
             eventually: keys.take("eventually", "functions")?,
+            is_timed: keys.take("timed", "true or false")?,
             spec_state,
             workload: keys.take_workload()?,
             services: keys.take("services", "a list of lin-kv, seq-kv or lww-kv")?,
@@ -179,6 +188,7 @@ impl Definition {
             ("state", names(&self.state), "_"),
             ("on", names(&self.on), "_-"),
             ("timers", names(&self.timers), "_-"),
+            ("timeouts", names(&self.timeouts), "_-"),
             ("scenarios", self.scenarios.iter().map(|own| own.id).collect(), "-"),
             ("measures", self.measures.iter().map(|own| own.id).collect(), "-"),
             ("roles", self.roles.iter().map(String::as_str).collect(), "-"),
@@ -186,14 +196,14 @@ impl Definition {
         ] {
             keys.require(key, all.len() <= NAMES_MAX, &format!("at most {NAMES_MAX} names"))?;
             for (index, name) in all.iter().enumerate() {
-                let is_word = name.starts_with(|letter: char| letter.is_ascii_alphabetic())
-                    && name.chars().all(|letter| letter.is_ascii_alphanumeric() || signs.contains(letter));
+                let is_word = name.starts_with(char::is_alphabetic)
+                    && name.chars().all(|letter| letter.is_alphanumeric() || signs.contains(letter));
                 keys.require(
                     key,
-                    is_word && name.len() <= NAME_CHARS_MAX,
+                    is_word && name.chars().count() <= NAME_CHARS_MAX,
                     &format!("a name of up to {NAME_CHARS_MAX} letters and digits, not “{name}”"),
                 )?;
-                let is_new = !all[..index].iter().any(|own| own.eq_ignore_ascii_case(name));
+                let is_new = !all[..index].iter().any(|own| own.to_lowercase() == name.to_lowercase());
                 keys.require(
                     key,
                     is_new,
@@ -237,6 +247,13 @@ impl Definition {
             self.reply_ms.is_none() || self.workload.is_some(),
             "a workload or requests",
         )?;
+        if let Some(prefix) = &self.clients {
+            let is_one_of_several = self.nodes.len() > 1 && names(&self.nodes).contains(&prefix.as_str());
+            let wanted = "one of several prefixes, as in “nodes: { c: 2, s: 3 }, clients: \"c\"”";
+            keys.require("clients", is_one_of_several, wanted)?;
+            keys.require("clients", self.workload.is_some(), "a workload or requests")?;
+            keys.require("clients", self.services.is_empty(), "a program without services")?;
+        }
         for name in names(&self.about.properties) {
             let is_known = self.always.iter().chain(&self.sometimes).any(|(own, _)| own == name);
             keys.require("about", is_known, &format!("a property “{name}” under “always” or “sometimes”"))?;
@@ -335,8 +352,19 @@ impl Keys<'_> {
     }
 
     fn take_workload(&mut self) -> Result<Option<Workload>, ProgramError> {
-        let built_in: Option<Workload> =
-            self.take("workload", &format!("one of {}", WORKLOADS.join(", ")))?;
+        let workloads = format!("one of {}", WORKLOADS.join(", "));
+        let name: Option<String> = self.take("workload", &workloads)?;
+        let mut built_in = name.as_deref().and_then(Workload::named);
+        self.require("workload", built_in.is_some() == name.is_some(), &workloads)?;
+        let models = format!("one of {}", Model::ALL.map(Model::name).join(", "));
+        let isolation: Option<String> = self.take("isolation", &models)?;
+        if let Some(name) = isolation {
+            let Some(Workload::TxnListAppend(model) | Workload::TxnRwRegister(model)) = &mut built_in else {
+                return Err(self.error("isolation", "“isolation” needs a workload of transactions"));
+            };
+            let unknown = || self.error("isolation", &format!("“isolation” needs {models}"));
+            *model = Model::named(&name).ok_or_else(unknown)?;
+        }
         let requests: Entries<Entries<Argument>> =
             self.take("requests", "the greatest value of each field, or a list of words")?;
         self.require("requests", built_in.is_none() || requests.is_empty(), "a program without a workload")?;

@@ -7,9 +7,10 @@ use crate::definition::{Definition, names};
 use crate::services;
 use crate::view::{PLAIN_ROLE, SERVICE_ROLE};
 use playground_engine::internal::SENTENCE_RULE;
-use playground_engine::protocol::{MessageKind, Meta, Tone};
+use playground_engine::protocol::{MessageKind, Meta, OperationSpec, Tone};
 use playground_engine::rule::{Weight, Wording};
 use playground_engine::scenario::Scenario;
+use playground_engine::view::MemberKind;
 use std::sync::{Mutex, PoisonError};
 
 /// The id of the rule for each detail of a step: its message, a logged line, a long value, or a reply to a client.
@@ -20,9 +21,11 @@ const REASONS_MAX: usize = 1_000;
 
 /// One of a program's handlers.
 pub(crate) struct Handler {
-    /// `on`, `timers`, or empty for `start`.
+    /// `on`, `timers`, `timeouts`, or empty for `start`.
     pub(crate) group: &'static str,
     pub(crate) name: &'static str,
+    /// What its timer is called.
+    pub(crate) label: &'static str,
     pub(crate) line: u32,
     /// The rule that names it. Its id is the handler's path, such as `on.ping`.
     pub(crate) runs: Wording,
@@ -40,7 +43,8 @@ impl Handler {
         let [runs_routinely, reports] =
             [wording(path, runs.says, section), wording(REPORT_RULE, "{me} ", section)]
                 .map(|own| Wording { weight: Weight::Background, ..own });
-        Self { group, name, line, runs, runs_routinely, reports }
+        let label = if group == "timeouts" { format!("{name} timeout").leak() } else { name };
+        Self { group, name, label, line, runs, runs_routinely, reports }
     }
 }
 
@@ -72,6 +76,8 @@ pub(crate) fn meta(slug: &'static str, definition: &'static Definition) -> Meta 
         definition.roles.is_empty().then_some(PLAIN_ROLE),
         definition.services.first().map(|_| SERVICE_ROLE),
     ];
+    let operations = definition.workload.iter().flat_map(|workload| workload.operations());
+    let on = if definition.clients.is_some() { MemberKind::Client } else { MemberKind::Server };
     let About { group, question, without, summary, sources, .. } = definition.about;
     Meta {
         group,
@@ -81,7 +87,7 @@ pub(crate) fn meta(slug: &'static str, definition: &'static Definition) -> Meta 
         sources,
         params: definition.params,
         twins: definition.twins,
-        operations: definition.workload.map_or(&[], |workload| workload.operations()),
+        operations: leaked(operations.map(|own| OperationSpec { on, ..*own })),
         measures: definition.measures,
         messages: messages(definition),
         roles: leaked(roles.chain(other_roles.into_iter().flatten())),
@@ -94,7 +100,7 @@ pub(crate) fn scenarios(definition: &'static Definition) -> &'static [Scenario] 
     if !definition.scenarios.is_empty() {
         return &definition.scenarios;
     }
-    let node = format!("{}1", definition.nodes[0].0);
+    let node = format!("{}1", definition.clients.as_ref().unwrap_or(&definition.nodes[0].0));
     let operations = definition.workload.iter().flat_map(|workload| workload.operations());
     let requests = String::from_iter(operations.map(|own| format!("{node} {}\nrun 200 ms\n", own.id)));
     let text = format!("run 500 ms\n{requests}").leak();

@@ -2,7 +2,8 @@
 
 use crate::call;
 use crate::error::ProgramError;
-use crate::protocol::{Interpreted, State};
+use crate::protocol::Interpreted;
+use crate::state::State;
 use playground_engine::protocol::{Cell, Past};
 use playground_engine::view::Status;
 use serde_json::Value as Json;
@@ -22,8 +23,9 @@ pub(crate) fn query(
     let paused = Json::from_iter(paused.map(|(member, _)| member.name.as_str()));
     let failures = (0..definition.always.len()).filter_map(|index| ghost.verdict(index).err());
     let violations = Json::from_iter(failures.chain(ghost.clients.invalid.clone()));
-    let calls =
-        definition.workload.map_or_else(|| "[]".into(), |own| ghost.clients.to_json(own, &protocol.roster));
+    let calls = definition
+        .workload
+        .map_or_else(|| "[]".into(), |own| ghost.clients.to_json(own, definition.is_timed, &protocol.roster));
     let current = current(protocol, past);
     let run = format!(
         r#"{{"steps":[{steps}],"messages":[{messages}],"current":{current},"paused":{paused},"violations":{violations},"calls":{calls}}}"#

@@ -81,6 +81,7 @@ impl std::error::Error for ProgramError {}
 
 /// Returns a program's text as one short line.
 pub(crate) fn one_line(text: &str) -> String {
+    let text = crate::data::readable(text);
     let start =
         text.chars().take(TEXT_CHARS_MAX).map(|letter| if letter.is_control() { ' ' } else { letter });
     start.chain(text.chars().nth(TEXT_CHARS_MAX).map(|_| '…')).collect()

@@ -1,14 +1,18 @@
 //! Follows a run with a program's own properties and with its clients. `runtime/properties.js` has the other side.
 
 use crate::call::{DATA_BYTES_MAX, call};
+use crate::data;
 use crate::definition::{Definition, names};
 use crate::error::{ProgramError, one_line};
 use crate::program::Program;
 use crate::protocol::Interpreted;
-use crate::workload::{Clients, ObservedStep, Workload};
+use crate::workload::{Clients, ObservedStep, Workload, milliseconds};
 use playground_engine::prelude::*;
 use playground_engine::time::MS;
+use playground_engine::toolkit::shown::Shown;
+use playground_engine::view::MemberKind;
 use serde_json::Value as Json;
+use std::borrow::Cow;
 use std::sync::Arc;
 
 /// What the checks read.
@@ -24,6 +28,8 @@ pub(crate) struct Ghost {
     error: Option<ProgramError>,
     /// What is wrong with the first “eventually” property that did not hold although the run had settled.
     pub(crate) unmet: Option<String>,
+    /// That property's index among all.
+    pub(crate) unmet_index: Shown<Option<usize>>,
     pub(crate) clients: Clients,
 }
 
@@ -54,15 +60,15 @@ impl Ghost {
         }
         let seen = self.what_properties_see(protocol, nodes);
         if count > 0 && *self.seen != seen {
-            let memories = Vec::from_iter(
-                (0..count).map(|index| self.results.get(index).map_or("{}", |own| &own.memory)),
-            );
+            let memories = Vec::from_iter((0..count).map(|index| self.memory(index)));
             (self.results, self.error) = evaluate(program, 0, &memories, &seen);
             (self.seen, self.sometimes_start) = (seen.as_str().into(), definition.always.len());
         }
         if is_due {
             let (results, error) = evaluate(program, count, &vec!["{}"; definition.eventually.len()], &seen);
             let witness = results.iter().find_map(|own| own.verdict.as_ref().err());
+            self.unmet_index =
+                Shown(results.iter().position(|own| own.verdict.is_err()).map(|index| count + index));
             self.unmet = witness.map(|text| format!("after the run has settled, {text}"));
             self.error = self.error.take().or(error);
         }
@@ -73,6 +79,11 @@ impl Ghost {
         nodes.up().find_map(|(_, state)| state.error.as_ref()).or(self.error.as_ref())
     }
 
+    /// Returns the JSON of the memory with which a property is called next.
+    pub(crate) fn memory(&self, index: usize) -> &str {
+        self.results.get(index).map_or("{}", |own| &own.memory)
+    }
+
     pub(crate) fn has_reached(&self, index: usize) -> bool {
         self.results.get(self.sometimes_start + index).is_some_and(|own| own.verdict.is_ok())
     }
@@ -81,7 +92,7 @@ impl Ghost {
         self.results.get(index).map_or(Ok(()), |own| own.verdict.clone())
     }
 
-    /// Returns the setup, the names of the fields, the nodes and the calls, as JSON.
+    /// Returns the setup, the names of the fields, the nodes, the calls and, in a timed program, the time, as JSON.
     pub(crate) fn what_properties_see(&self, protocol: &Interpreted, nodes: &Nodes<Interpreted>) -> String {
         self.to_json(protocol, nodes, protocol.program.definition.spec_state.as_deref())
     }
@@ -97,11 +108,18 @@ impl Ghost {
         nodes: &Nodes<Interpreted>,
         spec_state: Option<&[(String, String)]>,
     ) -> String {
-        let Definition { state, workload, .. } = protocol.program.definition;
+        let Definition { state, workload, is_timed, .. } = protocol.program.definition;
         let is_seen = |name: &str| spec_state.iter().all(|own| own.iter().any(|(own, _)| own == name));
+        // Where a spec declares an array or an object, the program may have a set or a map.
+        let in_specs_form = |name: &str, json: &'_ str| -> Option<String> {
+            let (_, initial) = spec_state?.iter().find(|(own, _)| own == name)?;
+            (data::has_tags(json) && !data::has_tags(initial))
+                .then(|| Some(data::parse(json)?.to_string()))?
+        };
         let values = |fields: &str| {
             let seen = state.iter().zip(fields.lines()).filter(|((name, _), _)| is_seen(name));
-            Vec::from_iter(seen.map(|(_, value)| value)).join(",")
+            let value = |name, json| in_specs_form(name, json).map_or(Cow::Borrowed(json), Cow::Owned);
+            Vec::from_iter(seen.map(|((name, _), json)| value(name, json))).join(",")
         };
         let states =
             nodes.iter().filter(|(id, _)| protocol.service(*id).is_none()).map(|(_, cell)| match cell {
@@ -109,11 +127,16 @@ impl Ghost {
                 Cell::Down(disk) => format!("[false,[{}]]", values(&protocol.restored(disk.clone()).fields)),
             });
         let calls = match workload {
-            Some(own @ Workload::Own(_)) => self.clients.to_json(*own, nodes.roster()),
+            Some(own @ Workload::Own(_)) => self.clients.to_json(*own, *is_timed, nodes.roster()),
             _ => "null".into(),
         };
         let fields = Json::from_iter(names(state).into_iter().filter(|name| is_seen(name)));
-        format!("[{},{fields},[{}],{calls}]", protocol.setup, Vec::from_iter(states).join(","))
+        let now = if *is_timed {
+            format!(",{}", milliseconds(nodes.now().unwrap_or(Time(0))))
+        } else {
+            String::new()
+        };
+        format!("[{},{fields},[{}],{calls}{now}]", protocol.setup, Vec::from_iter(states).join(","))
     }
 }
 
@@ -122,9 +145,10 @@ fn observed_step<'a>(
     nodes: &'a Nodes<Interpreted>,
     node: NodeId,
 ) -> ObservedStep<'a> {
-    let Definition { services, tolerates, reply_ms, settle_ms, .. } = protocol.program.definition;
+    let Definition { services, clients, tolerates, reply_ms, settle_ms, .. } = protocol.program.definition;
     let up_count = nodes.up().filter(|(id, _)| protocol.service(*id).is_none()).count();
     let node_count = nodes.roster().len() - services.len();
+    let up_clients = nodes.up().filter(|(id, _)| nodes.roster()[id.index()].kind == MemberKind::Client);
     let can_recover = up_count >= node_count.saturating_sub(*tolerates as usize).max(1)
         && nodes.up().count() == up_count + services.len()
         && nodes.up().all(|(_, own)| own.error.is_none());
@@ -135,7 +159,7 @@ fn observed_step<'a>(
         recovery: nodes.recovery().filter(|_| can_recover),
         settle_us: u64::from(*settle_ms) * MS,
         reply_us: reply_ms.map(|own| u64::from(own) * MS),
-        up_count,
+        up_count: if clients.is_some() { up_clients.count() } else { up_count },
     }
 }
 

@@ -6,17 +6,23 @@ pub const MEMORY_BYTES_MAX: usize = 64 << 20;
 pub const POLLS_MAX: u32 = 100;
 
 /// A script whose value is a function. Called with [`math`], that returns the function behind an [`Interpreter`].
+///
+/// The page and the npm package get the same text with their interpreter, from `xtask/src/bundle.rs`.
 pub const RUNTIME: &str = concat!(
     "(() => { 'use strict';",
+    include_str!("../runtime/console.js"),
     include_str!("../runtime/data.js"),
     include_str!("../runtime/limits.js"),
-    include_str!("../runtime/sandbox.js"),
-    include_str!("../runtime/source.js"),
+    include_str!("../runtime/load.js"),
+    include_str!("../runtime/main.js"),
     include_str!("../runtime/module.js"),
     include_str!("../runtime/node.js"),
-    include_str!("../runtime/load.js"),
+    include_str!("../runtime/pending.js"),
     include_str!("../runtime/properties.js"),
-    include_str!("../runtime/main.js"),
+    include_str!("../runtime/sandbox.js"),
+    include_str!("../runtime/source.js"),
+    include_str!("../runtime/statements.js"),
+    include_str!("../runtime/trace.js"),
     "return start; })()",
 );
 

@@ -12,6 +12,7 @@ mod anomalies;
 mod assumptions;
 mod call;
 pub mod catalogue;
+mod data;
 mod definition;
 mod description;
 mod drawn_run;
@@ -29,7 +30,9 @@ mod reader;
 mod sentences;
 mod services;
 pub mod spec;
+mod state;
 mod topology;
+pub mod trace;
 mod view;
 mod workload;
 

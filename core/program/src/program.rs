@@ -29,6 +29,7 @@ pub struct Program {
     pub(crate) interpreter: Interpreter,
     pub(crate) start: Option<Handler>,
     pub(crate) on: &'static [Handler],
+    /// Those of `timers`, and then those of `timeouts`.
     pub(crate) timers: &'static [Handler],
     pub(crate) values: &'static [ValueSpec],
     pub(crate) words: ProgramWords,
@@ -147,7 +148,7 @@ fn load_source(source: &'static ProgramSource) -> Result<&'static Program, Progr
         )));
     }
     let handlers = |group, all: &'static [(String, u32)]| {
-        leaked(all.iter().map(|(name, line)| Handler::new(group, name, *line)))
+        all.iter().map(move |(name, line)| Handler::new(group, name, *line))
     };
     let program: &Program = Box::leak(Box::new(Program {
         entry,
@@ -155,8 +156,10 @@ fn load_source(source: &'static ProgramSource) -> Result<&'static Program, Progr
         source,
         interpreter,
         start: definition.start.map(|line| Handler::new("", "start", line)),
-        on: handlers("on", &definition.on),
-        timers: handlers("timers", &definition.timers),
+        on: leaked(handlers("on", &definition.on)),
+        timers: leaked(
+            handlers("timers", &definition.timers).chain(handlers("timeouts", &definition.timeouts)),
+        ),
         values: crate::view::values(definition),
         words: crate::sentences::words_of(&source.text),
         checks,

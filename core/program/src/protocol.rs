@@ -8,8 +8,10 @@ use crate::ghost::Ghost;
 use crate::measures;
 use crate::program::{self, Program};
 use crate::properties::{LATENCY, LIVENESS};
-use crate::services::{self, CONVERGE_US, Service, Store};
+use crate::services::{self, CONVERGE_US, Service};
+use crate::state::{Msg, Pending, State, Timer};
 use crate::topology;
+use crate::trace::{HandlerCall, Recorder};
 use crate::view;
 use crate::workload::{ClientEvent, Reply, Workload};
 use playground_engine::entry::OpenError;
@@ -18,7 +20,7 @@ use playground_engine::internal::Declarations;
 use playground_engine::measure::{Disturbances, Evidence};
 use playground_engine::param::ParamKind;
 use playground_engine::prelude::*;
-use playground_engine::protocol::{Message, Past, StateTest};
+use playground_engine::protocol::{Past, StateTest};
 use playground_engine::recipe::Recipe;
 use playground_engine::rule::Wording;
 use playground_engine::timeline::params_of;
@@ -29,11 +31,11 @@ use std::sync::Arc;
 
 /// A node that sends while more events than this are scheduled has flooded the network.
 const SCHEDULED_MAX: usize = 10_000;
-/// The timer at which `lww-kv` converges.
-const CONVERGE: u8 = u8::MAX;
 
 static STOPS: Wording = wording("stop", "{me} has stopped: ", "the program");
 static IGNORES: Wording = wording("ignore", "{me} has no handler for ", "the program");
+static IGNORES_REPLY: Wording =
+    wording("ignore", "{me} ignores a reply to a call that has ended: ", "the program");
 
 /// A program with the parameters of a run.
 #[derive(Clone)]
@@ -45,31 +47,18 @@ pub(crate) struct Interpreted {
     pub(crate) setup: Arc<str>,
     /// Whether its links keep order.
     pub(crate) is_fifo: bool,
+    /// Notes the calls of handlers, while the run is being traced.
+    pub(crate) recorder: Recorder,
 }
 
-/// The state of a node or a service. A disk holds one too, in which only the durable parts differ from the initial state.
-#[derive(Debug, Clone, Default, Hash)]
-pub(crate) struct State {
-    /// A line of JSON for each of the program's fields.
-    pub(crate) fields: Arc<str>,
-    /// The data of a service.
-    pub(crate) store: Store,
-    /// The error that has stopped the node.
-    pub(crate) error: Option<ProgramError>,
-    /// The requests and replies of its last handler, for the ghost.
-    pub(crate) client_events: Vec<ClientEvent>,
-}
-
-#[derive(Debug, Clone, Hash)]
-pub(crate) struct Msg {
-    kind: u8,
-    pub(crate) json: Arc<str>,
-}
-
-impl Message for Msg {
-    fn kind(&self) -> u8 {
-        self.kind
-    }
+/// What a handler is called for.
+#[derive(Clone, Copy)]
+pub(crate) enum Trigger<'a> {
+    Start,
+    /// A message, with its sender and its JSON.
+    Message(&'a str, &'a str),
+    /// A timer, with its [slot](Timer::slot).
+    Timer(u16),
 }
 
 impl Interpreted {
@@ -77,7 +66,9 @@ impl Interpreted {
         let (definition, mut roster) = (program.definition, vec![]);
         for (index, (prefix, count)) in definition.nodes.iter().enumerate() {
             let count = if index + 1 == definition.nodes.len() { params.get("n") } else { *count };
-            roster.extend((1..=count).map(|number| Member::server(format!("{prefix}{number}"))));
+            let member =
+                if definition.clients.as_ref() == Some(prefix) { Member::client } else { Member::server };
+            roster.extend((1..=count).map(|number| member(format!("{prefix}{number}"))));
         }
         let values = params.iter().map(|(spec, value)| match spec.kind {
             ParamKind::Number { .. } => (spec.id, json!(value)),
@@ -94,7 +85,13 @@ impl Interpreted {
         roster.extend(services.into_iter().map(Member::client));
         let is_fifo =
             definition.has_fifo && *call(program, format!("fifo {setup}"), |output| Ok(output == "true"))?;
-        Ok(Self { program, roster: roster.into(), setup: setup.to_string().into(), is_fifo })
+        Ok(Self {
+            program,
+            roster: roster.into(),
+            setup: setup.to_string().into(),
+            is_fifo,
+            recorder: Recorder::default(),
+        })
     }
 
     /// Returns the service that a member is, if it is one.
@@ -118,21 +115,29 @@ impl Interpreted {
         Some(self.program.definition.workload?.request(operation))
     }
 
-    /// Runs a handler, unless the node has stopped. `message` is its sender and its JSON.
+    /// Runs a handler, unless the node has stopped.
     fn run(
         &self,
         ctx: &mut Ctx<'_, Self>,
         state: &mut State,
         handler: &'static Handler,
-        message: Option<(&str, &str)>,
+        trigger: Trigger<'_>,
     ) {
         state.client_events.clear();
         if state.error.is_none() {
             let me = ctx.me();
+            if self.program.definition.is_timed {
+                // The model checker has no times to give to properties. Once a clock has been read, it proves nothing.
+                ctx.clock();
+            }
             let mut answer = |missing_input| {
                 if missing_input == CLOCK { ctx.clock().0 } else { ctx.choose(missing_input).into() }
             };
-            let result = self.evaluate(me, state, handler, message, &mut answer).and_then(|handled| {
+            let result = self.evaluate(me, state, handler, trigger, &mut answer).and_then(|handled| {
+                if handled.is_late_reply {
+                    ctx.why_with_text(&IGNORES_REPLY, &handler.name.into());
+                    return Ok(());
+                }
                 handled.reasons.iter().for_each(|(rule, text)| ctx.why_with_text(rule, text));
                 // A reason or an error takes the place of the step's usual sentence.
                 let is_minor = handled.is_routine || handled.thrown.is_some() || !handled.reasons.is_empty();
@@ -154,41 +159,59 @@ impl Interpreted {
     }
 
     /// Calls a handler again and again, with one more answer each time, until it has no [missing input](Handled::missing_input).
-    fn evaluate(
+    pub(crate) fn evaluate(
         &self,
         node: NodeId,
         state: &State,
-        handler: &Handler,
-        message: Option<(&str, &str)>,
+        handler: &'static Handler,
+        trigger: Trigger<'_>,
         answer: &mut dyn FnMut(u32) -> u64,
     ) -> Result<Arc<Handled>, ProgramError> {
+        let (message, slot) = match trigger {
+            Trigger::Start => (None, 0),
+            Trigger::Message(src, json) => (Some((src, json)), 0),
+            Trigger::Timer(slot) => (None, slot),
+        };
         let (Handler { group, name, .. }, (src, json)) = (handler, message.unwrap_or(("", "null")));
         let (setup, id, fields) =
             (&self.setup, &self.roster[node.index()].name, state.fields.replace('\n', ","));
+        let Pending { entries, call_count } = &state.pending;
+        let input = |answers: &[u64]| {
+            format!(
+                r#"handle [{setup},"{id}","{group}","{name}",[{fields}],{json},"{src}",{answers:?},[{entries}],{call_count},{slot}]"#
+            )
+        };
         let mut answers = vec![];
         loop {
-            let input = format!(
-                r#"handle [{setup},"{id}","{group}","{name}",[{fields}],{json},"{src}",{answers:?}]"#
-            );
             let read = |output: &str| Handled::read(self.program, &state.fields, message, output);
-            let handled = call(self.program, input, read)?;
-            let Some(missing_input) = handled.missing_input else { return Ok(handled) };
+            let handled = call(self.program, input(&answers), read)?;
+            let Some(missing_input) = handled.missing_input else {
+                let message = || message.map(|(_, json)| json.into());
+                self.recorder.note(|| HandlerCall {
+                    node,
+                    handler,
+                    input: input(&answers),
+                    message: message(),
+                    slot,
+                    handled: handled.clone(),
+                });
+                return Ok(handled);
+            };
             answers.push(answer(missing_input));
         }
     }
 
     fn apply(&self, ctx: &mut Ctx<'_, Self>, state: &mut State, handled: &Handled) -> Result<(), String> {
         state.fields = handled.fields.clone();
-        for (name, delay) in &handled.timers {
-            let timer = self
-                .program
-                .timers
-                .iter()
-                .position(|own| own.name == name)
-                .ok_or("it sets an unknown timer")?;
+        if let Some(pending) = &handled.pending {
+            state.pending = pending.clone();
+        }
+        for (path, slot, delay) in &handled.timers {
+            let handler = self.program.timers.iter().position(|own| own.runs.id == path);
+            let timer = Timer { handler: handler.ok_or("it sets an unknown timer")? as u8, slot: *slot };
             match *delay {
-                Some((min_us, max_us)) => ctx.set_timer(timer as u8, min_us, max_us),
-                None => ctx.cancel_timer(timer as u8),
+                Some((min_us, max_us)) => ctx.set_timer(timer, min_us, max_us),
+                None => ctx.cancel_timer(timer),
             }
         }
         for (to, kind, json) in &handled.sent {
@@ -231,8 +254,7 @@ impl Protocol for Interpreted {
 
     type State = State;
     type Msg = Msg;
-    /// An index among the program's timers, or [`CONVERGE`].
-    type Timer = u8;
+    type Timer = Timer;
     type Durable = Option<State>;
     type Ghost = Ghost;
 
@@ -280,7 +302,7 @@ impl Protocol for Interpreted {
         let (Some(start), mut draws) = (&self.program.start, false) else { return false };
         for node in (0..self.roster.len()).map(NodeId::at).filter(|node| self.service(*node).is_none()) {
             // An error is reported by the run itself.
-            _ = self.evaluate(node, &self.restored(None), start, None, &mut |missing_input| {
+            _ = self.evaluate(node, &self.restored(None), start, Trigger::Start, &mut |missing_input| {
                 draws |= missing_input != CLOCK;
                 0
             });
@@ -305,7 +327,7 @@ impl Protocol for Interpreted {
         // A crash has cleared the timer for this.
         state.store.converge();
         if let (Some(handler), None) = (&self.program.start, self.service(ctx.me())) {
-            self.run(ctx, &mut state, handler, None);
+            self.run(ctx, &mut state, handler, Trigger::Start);
         }
         state
     }
@@ -318,6 +340,7 @@ impl Protocol for Interpreted {
         Some(State {
             fields: Vec::from_iter(kept).join("\n").into(),
             store: state.store.clone(),
+            pending: Pending { call_count: state.pending.call_count, ..Pending::default() },
             ..State::default()
         })
     }
@@ -328,20 +351,25 @@ impl Protocol for Interpreted {
             let mut choose = |count| ctx.choose(count as u32) as usize;
             let (kind, json) = services::answer(&mut state.store, service, from, &msg.json, &mut choose);
             ctx.send(from, self.message(kind, &json).expect("the kinds include those of services"));
-            if service == Service::LastWriteWins && !state.store.has_converged() && !ctx.is_set(CONVERGE) {
-                ctx.set_timer(CONVERGE, CONVERGE_US, CONVERGE_US);
+            if service == Service::LastWriteWins
+                && !state.store.has_converged()
+                && !ctx.is_set(Timer::CONVERGE)
+            {
+                ctx.set_timer(Timer::CONVERGE, CONVERGE_US, CONVERGE_US);
             }
         } else if let Some(handler) = self.program.on.get(kind) {
-            self.run(ctx, state, handler, Some((&self.roster[from.index()].name, &msg.json)));
+            self.run(ctx, state, handler, Trigger::Message(&self.roster[from.index()].name, &msg.json));
         } else {
             ctx.why_with_text(&IGNORES, &self.program.entry.meta.messages[kind].name.into());
         }
     }
 
-    fn on_timer(&self, ctx: &mut Ctx<'_, Self>, state: &mut State, timer: u8) {
+    fn on_timer(&self, ctx: &mut Ctx<'_, Self>, state: &mut State, timer: Timer) {
         match timer {
-            CONVERGE => state.store.converge(),
-            _ => self.run(ctx, state, &self.program.timers[usize::from(timer)], None),
+            Timer::CONVERGE => state.store.converge(),
+            Timer { handler, slot } => {
+                self.run(ctx, state, &self.program.timers[usize::from(handler)], Trigger::Timer(slot))
+            }
         }
     }
 
@@ -354,7 +382,7 @@ impl Protocol for Interpreted {
             .iter()
             .find(|own| request["type"] == own.name)
             .expect("each request has a handler");
-        self.run(ctx, state, handler, Some((CLIENT, &request.to_string())));
+        self.run(ctx, state, handler, Trigger::Message(CLIENT, &request.to_string()));
         state.client_events.insert(0, ClientEvent::Request(operation.clone()));
     }
 
@@ -400,11 +428,15 @@ impl Protocol for Interpreted {
         view::message(&msg.json, &self.roster)
     }
 
-    fn timer_label(&self, timer: u8) -> &'static str {
-        if timer == CONVERGE { "converge" } else { self.program.timers[usize::from(timer)].name }
+    fn timer_label(&self, timer: Timer) -> &'static str {
+        if timer == Timer::CONVERGE {
+            "converge"
+        } else {
+            self.program.timers[usize::from(timer.handler)].label
+        }
     }
 
     fn heap_bytes(&self, state: &State) -> usize {
-        state.fields.len()
+        state.fields.len() + state.pending.entries.len()
     }
 }

@@ -1,5 +1,6 @@
 //! Shows states and messages, which are any JSON.
 
+use crate::data;
 use crate::definition::Definition;
 use crate::description::leaked;
 use crate::error::one_line;
@@ -7,13 +8,15 @@ use crate::protocol::Interpreted;
 use playground_engine::prelude::*;
 use playground_engine::value::Phrase;
 use playground_engine::view::{CellState, LogCell, LogView};
-use serde_json::{Map, Value as Json};
+use serde_json::Value as Json;
 use std::collections::BTreeSet;
 use std::sync::Mutex;
 
 /// The role of each node of a program without roles.
 pub(crate) const PLAIN_ROLE: &str = "running";
 pub(crate) const SERVICE_ROLE: &str = "service";
+/// The fields of a message that only route it.
+pub(crate) const ENVELOPE: [&str; 4] = ["type", "src", "msg_id", "in_reply_to"];
 /// The most different names of messages' fields that become labels, which are leaked.
 const LABELS_MAX: usize = 10_000;
 /// The longest list or object that a message's summary spells out.
@@ -44,7 +47,7 @@ pub(crate) fn node(protocol: &Interpreted, nodes: &Nodes<Interpreted>, id: NodeI
     let kept = |name: &String| if definition.durable.contains(name) { Kept::Durable } else { Kept::Volatile };
     let value = |name: &String| {
         let json = fields[definition.field(name).filter(|_| is_up || kept(name) == Kept::Durable)?];
-        Some(serde_json::from_str(json).unwrap_or_else(|_| Json::from(json)))
+        Some(data::parse(json).unwrap_or_else(|| json.into()))
     };
     let fact = |name: &'static String| Some(Fact::new(name, phrase(&value(name)?, nodes.roster())));
     let role = if is_up { definition.role(&fields).ok().flatten().unwrap_or(PLAIN_ROLE) } else { "crashed" };
@@ -71,8 +74,8 @@ pub(crate) fn node(protocol: &Interpreted, nodes: &Nodes<Interpreted>, id: NodeI
 
 /// Returns the fields of a message, without its type.
 pub(crate) fn message(json: &str, roster: &[Member]) -> Vec<Fact> {
-    let facts = serde_json::from_str::<Map<String, Json>>(json).ok().and_then(|fields| {
-        let others = fields.iter().filter(|(name, _)| *name != "type");
+    let facts = data::parse(json).and_then(|body| {
+        let others = body.as_object()?.iter().filter(|(name, _)| *name != "type");
         others.map(|(name, value)| Some(Fact::new(label(name)?, phrase(value, roster)))).collect()
     });
     facts.unwrap_or_else(|| vec![Fact::new("content", one_line(json))])
@@ -80,8 +83,13 @@ pub(crate) fn message(json: &str, roster: &[Member]) -> Vec<Fact> {
 
 /// Returns the fields of a message in brief, without empty lists. Commas separate only fields, since a label breaks its lines there.
 pub(crate) fn summary(json: &str, roster: &[Member]) -> String {
-    let Ok(fields) = serde_json::from_str::<Map<String, Json>>(json) else { return one_line(json) };
-    let parts = fields.iter().filter(|(name, _)| *name != "type").filter_map(|(name, value)| {
+    data::parse(json).map_or_else(|| one_line(json), |body| summary_without(&body, &["type"], roster))
+}
+
+/// Like [`summary`], without the fields that have these names.
+pub(crate) fn summary_without(body: &Json, omitted: &[&str], roster: &[Member]) -> String {
+    let fields = body.as_object().into_iter().flatten();
+    let parts = fields.filter(|(name, _)| !omitted.contains(&name.as_str())).filter_map(|(name, value)| {
         let text = phrase(value, roster).say(roster);
         let is_long = text.chars().count() > NESTED_CHARS_MAX;
         let brief = match value {

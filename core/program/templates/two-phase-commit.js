@@ -9,7 +9,7 @@ export default {
   title: "Atomic commit",
   nodes: { c: 1, p: 2 },
   roles: ["working", "prepared", "aborted", "committed"],
-  state: { role: "working", votes: [] },
+  state: { role: "working", votes: new Set() },
   durable: ["role"],
   start(node) {
     if (node.id === COORDINATOR) node.setTimer("giveUp", 1000);
@@ -31,8 +31,7 @@ export default {
     yes(node, msg) {
       const { role, votes } = node.state;
       if (role !== "working") return node.send(msg.src, { type: "decision", outcome: role });
-      if (!votes.includes(msg.src)) votes.push(msg.src);
-      if (votes.length === node.peers.length) decide(node, "committed");
+      if (votes.add(msg.src).size === node.peers.length) decide(node, "committed");
     },
     decision(node, msg) {
       node.state.role = msg.outcome;

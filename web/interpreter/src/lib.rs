@@ -3,7 +3,7 @@
 use js_sys::{Array, Function, Promise, Reflect};
 use playground_program::ProgramSource;
 use playground_program::catalogue::PROGRAM_NAMES;
-use playground_program::interpreter::{Exception, Interpreter, MEMORY_BYTES_MAX, POLLS_MAX, RUNTIME, math};
+use playground_program::interpreter::{Exception, Interpreter, MEMORY_BYTES_MAX, POLLS_MAX, math};
 use std::cell::OnceCell;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
@@ -22,8 +22,7 @@ pub fn is_connected() -> bool {
 pub async fn connect(load: &Function) -> Result<Interpreter, JsValue> {
     if !is_connected() {
         let math = Closure::<dyn Fn(String, f64, f64) -> f64>::new(|name: String, x, y| math(&name, x, y));
-        let arguments =
-            Array::of4(&RUNTIME.into(), &math.into_js_value(), &MEMORY_BYTES_MAX.into(), &POLLS_MAX.into());
+        let arguments = Array::of3(&math.into_js_value(), &MEMORY_BYTES_MAX.into(), &POLLS_MAX.into());
         let loading: Promise = load.apply(&JsValue::NULL, &arguments)?.unchecked_into();
         let entry_point = JsFuture::from(loading).await?;
         _ = ENTRY_POINT.with(|cell| cell.set(entry_point.unchecked_into()));

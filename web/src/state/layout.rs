@@ -51,6 +51,8 @@ pub enum MainPicture {
     Topology,
     /// The space-time diagram.
     SpaceTime,
+    /// The debugger of a program. While the editor is closed, the figure.
+    Debugger,
 }
 
 /// The selected thing. There is one selection for the whole page.

@@ -1,6 +1,6 @@
 //! `quorum check --lab`.
 
-use super::{Check, style_of};
+use super::{Check, evidence, style_of};
 use crate::error::{Result, Status, error};
 use crate::input::file::read_text;
 use crate::output::report::{LITERAL, PLAIN, Report, STRONG};
@@ -31,7 +31,7 @@ impl Check {
         let result = lab::Report::new(&stages, results);
         console.offer(|| result.stages.iter().find_map(|stage| stage.failure.as_ref()).map(Page::run));
         if self.format.wants_summary(console) {
-            console.report(|report| summarize(&stages, &result, report))?;
+            console.report(|report| summarize(&stages, &result, self.hints, report))?;
         } else {
             let stages = Vec::from_iter(stages.iter().zip(&result.stages).map(|(stage, own)| {
                 json!({
@@ -66,11 +66,14 @@ impl Check {
     }
 }
 
-fn summarize(stages: &[Stage], result: &lab::Report, report: &mut Report) {
+fn summarize(stages: &[Stage], result: &lab::Report, has_hints: bool, report: &mut Report) {
     for (stage, own) in stages.iter().zip(&result.stages) {
         report.paragraph(STRONG, &stage.title);
         report.paragraph(style_of(own.verdict), &own.sentence);
-        for hint in stage.hints.iter().filter(|_| own.verdict != Verdict::Passed) {
+        if let Some(failure) = &own.failure {
+            evidence::add(failure, report);
+        }
+        for hint in stage.hints.iter().filter(|_| has_hints && own.verdict != Verdict::Passed) {
             report.paragraph(PLAIN, &format!("Hint: {hint}"));
         }
         if let Some(failure) = &own.failure {
@@ -82,4 +85,9 @@ fn summarize(stages: &[Stage], result: &lab::Report, report: &mut Report) {
         report.blank();
     }
     report.paragraph(STRONG, &result.sentence);
+    let has_hint =
+        |(stage, own): (&Stage, &lab::StageResult)| own.verdict != Verdict::Passed && !stage.hints.is_empty();
+    if !has_hints && stages.iter().zip(&result.stages).any(has_hint) {
+        report.paragraph(PLAIN, "Add --hints for hints.");
+    }
 }

@@ -1,5 +1,6 @@
 //! `quorum check`.
 
+mod evidence;
 mod lab;
 
 use crate::args::values;
@@ -28,7 +29,7 @@ Examples:
 
 /// Test a program in JavaScript under many seeds and faults
 ///
-/// Prints the verdict, and the first failing run without the actions that it does not need. The exit status is 0 if the program
+/// Prints the verdict, the evidence of a failure, and the failing run without the actions that it does not need. The exit status is 0 if the program
 /// passes, 1 if it fails or the test is inconclusive, and 2 if it cannot be loaded.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES, mut_arg("work_limit", |own| own.requires("lab")))]
@@ -38,7 +39,7 @@ pub(crate) struct Check {
     /// Set a parameter; repeat it for several
     #[arg(long, value_name = "K=V")]
     set: Vec<String>,
-    /// Some of partition, delay, loss, duplication, crash and pause, or none [default: the program's own]
+    /// Some of partition, delay, loss, duplication, crash, pause and clock, or none [default: the program's own]
     #[arg(long, value_name = "LIST", value_delimiter = ',')]
     faults: Option<Vec<String>>,
     /// The number of runs
@@ -50,6 +51,9 @@ pub(crate) struct Check {
     /// Test only the stages with these numbers, from 1
     #[arg(long, value_name = "LIST", value_delimiter = ',', requires = "lab")]
     stage: Vec<usize>,
+    /// Print the hints of each stage that does not pass
+    #[arg(long, requires = "lab")]
+    hints: bool,
     /// The seed of the first run
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = values::within(0, u64::MAX))]
     seed: u64,
@@ -134,6 +138,7 @@ impl Check {
         report.blank();
         report.paragraph(style_of(result.verdict), &result.sentence);
         let Some(failure) = &result.failure else { return };
+        evidence::add(&failure.recipe, report);
         report.blank();
         failure.text.lines().for_each(|line| report.line(&[(PLAIN, "  "), (PLAIN, line)]));
         report.blank();

@@ -21,7 +21,7 @@ const LOAD_SECONDS: u64 = 2;
 /// A kind of fault.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Fault {
-    /// The servers are split into two sides.
+    /// The servers are split into two sides, with the clients if those take the requests.
     Partition,
     /// A message is delayed by up to 4 s.
     Delay,
@@ -33,17 +33,20 @@ pub enum Fault {
     Crash,
     /// A server pauses.
     Pause,
+    /// A server's clock jumps by up to 16 s, or runs up to 50 % too fast or too slow.
+    Clock,
 }
 
 impl Fault {
     /// Every kind, with its name.
-    pub const ALL: [(Self, &'static str); 6] = [
+    pub const ALL: [(Self, &'static str); 7] = [
         (Self::Partition, "partition"),
         (Self::Delay, "delay"),
         (Self::Loss, "loss"),
         (Self::Duplication, "duplication"),
         (Self::Crash, "crash"),
         (Self::Pause, "pause"),
+        (Self::Clock, "clock"),
     ];
 
     /// Returns the kind with a name, or else a clause that lists the names.
@@ -142,8 +145,9 @@ fn settle_and_ask(session: &mut dyn Session, settings: &Settings, random: &mut S
             continue;
         };
         let earlier = session.operations().len();
-        for args in final_arguments(&session.meta().operations[operation]) {
-            for node in nodes_where(&frame, &|node| node.kind == MemberKind::Server) {
+        let spec = &session.meta().operations[operation];
+        for args in final_arguments(spec) {
+            for node in nodes_where(&frame, &|node| node.kind == spec.on) {
                 session
                     .command(Command::Operate { node, operation: operation as u8, args: args.clone() })
                     .ok();
@@ -211,14 +215,16 @@ fn draw_action(generator: &mut Generator<'_>, frame: &Frame, fault: Option<Fault
     match fault? {
         // As in Maelstrom, both sides still reach the services.
         Fault::Partition => {
-            let servers = nodes_where(frame, &|node| node.kind == MemberKind::Server);
-            let (from, to): (Vec<_>, Vec<_>) = servers.into_iter().partition(|_| generator.one_in(2));
+            let has_clients = generator.meta.operations.iter().any(|own| own.on == MemberKind::Client);
+            let nodes = nodes_where(frame, &|node| has_clients || node.kind == MemberKind::Server);
+            let (from, to): (Vec<_>, Vec<_>) = nodes.into_iter().partition(|_| generator.one_in(2));
             (!from.is_empty() && !to.is_empty())
                 .then(|| vec![Command::Cut { from, to, ways: Ways::Both, fate: CutFate::Lose }])
         }
         Fault::Delay | Fault::Loss | Fault::Duplication => None,
         Fault::Crash => generator.draw(AtNode(&up, &OneOf(&[(1, Crash), (1, Reboot)]))),
         Fault::Pause => generator.draw(AtNode(&up, &Pause)),
+        Fault::Clock => generator.draw(AtNode(&up, &OneOf(&[(2, LongClockJump), (1, LargeClockDrift)]))),
     }
 }
 
@@ -235,6 +241,6 @@ fn draw_message_fault(
         Fault::Duplication => {
             Some([generator.draw(Draw::Duplicate)?, generator.draw(Draw::LongDelay)?].concat())
         }
-        Fault::Partition | Fault::Crash | Fault::Pause => None,
+        Fault::Partition | Fault::Crash | Fault::Pause | Fault::Clock => None,
     }
 }

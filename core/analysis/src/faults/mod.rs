@@ -59,7 +59,7 @@ pub(super) enum Draw<'a> {
 
 /// Draws commands for one step of a run.
 pub(super) struct Generator<'a> {
-    meta: &'static Meta,
+    pub(super) meta: &'static Meta,
     frame: &'a Frame,
     random: &'a mut Stream,
     /// The targets of the next draw.

@@ -5,16 +5,17 @@
 //! | `solution.js` | the reference solution |
 //! | `other*.js` | correct solutions of other designs |
 //! | `mistakes.txt` | wrong solutions: each a line `## TITLE`, the `stage:` that catches it, and edits of the reference or of a `file:` |
-//! | `failures.txt` | what the student is told about each; `UPDATE_EXPECT=1` writes it |
+//! | `failures.txt` | what the student is told about each, with the evidence; `UPDATE_EXPECT=1` writes it |
 //!
 //! In an edit, the lines that begin with `+` replace those that begin with `-`. Indentation does not count.
 
 use expect_test::expect_file;
 use playground_course::lesson::{self, Stage};
 use playground_program::TEMPLATES;
-use playground_service::Task;
+use playground_program::trace::Trace;
 use playground_service::check::Verdict;
 use playground_service::lab::{Report, Request, TestLab};
+use playground_service::{Parallel, Status, Task};
 use std::fs::{read_dir, read_to_string};
 use std::path::{Path, PathBuf};
 
@@ -82,6 +83,20 @@ impl Lab {
             let result = test(&source, &self.published.stages[number - 1..number]).stages.remove(0);
             assert!(result.failure.is_some(), "{title}: {}", result.sentence);
             failures += &format!("{title}\n  stage {number}: {}\n", result.sentence);
+            let run = result.failure.unwrap();
+            let trace = Trace::of(&run, run.length).unwrap();
+            // A traced handler with another result would have no lines.
+            assert!(
+                trace.steps.iter().all(|step| step.handler.is_none() || !step.lines.is_empty()),
+                "{title}"
+            );
+            if let Some(evidence) = trace.evidence {
+                let lines = [evidence.title.clone()]
+                    .into_iter()
+                    .chain(evidence.lines())
+                    .chain([evidence.explanation]);
+                failures.extend(lines.filter(|line| !line.is_empty()).map(|line| format!("    {line}\n")));
+            }
         }
         expect_file![self.folder.join("failures.txt")].assert_eq(&failures);
     }
@@ -104,6 +119,25 @@ fn test(source: &str, stages: &[Stage]) -> Report {
         TestLab::start(&[], Request { source: source.into(), stages: stages.to_vec(), seed: 1 }).unwrap();
     task.advance_until(|_| false);
     task.report()
+}
+
+#[test]
+fn a_test_on_several_workers_has_the_report_of_one() {
+    let lab = Lab::read("exactly_once");
+    let source = lab.file("solution.js").replace(r#""positions", "#, "");
+    let wanted = test(&source, &lab.published.stages);
+    assert!(!wanted.has_passed && wanted.stages[0].verdict == Verdict::Passed);
+    let mut task = TestLab::start(&[], Request { source, stages: lab.published.stages, seed: 1 }).unwrap();
+    let (mut helper, mut played) = (TestLab::start(&[], task.helper_request()).unwrap(), 0);
+    loop {
+        let parts = task.next_parts();
+        if parts.is_empty() && task.advance() == Status::Finished {
+            break;
+        }
+        played += parts.len();
+        parts.into_iter().rev().for_each(|part| task.add(helper.play(part)));
+    }
+    assert_eq!((task.report(), played >= 35), (wanted, true));
 }
 
 fn edited(source: &str, edits: &str) -> String {

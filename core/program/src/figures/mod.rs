@@ -6,7 +6,8 @@ mod own;
 mod timeline;
 
 use crate::error::one_line;
-use crate::protocol::{Interpreted, State};
+use crate::protocol::Interpreted;
+use crate::state::State;
 use crate::topology;
 use crate::view::phrase;
 use playground_engine::prelude::*;
@@ -85,7 +86,7 @@ pub(crate) fn field(protocol: &Interpreted, node: &NodeState, name: &str) -> Opt
         Cell::Down(_) => return None,
     };
     let json = state.fields.lines().nth(definition.field(name)?)?;
-    Some(serde_json::from_str(json).unwrap_or_else(|_| json.into()))
+    Some(crate::data::parse(json).unwrap_or_else(|| json.into()))
 }
 
 /// Returns a node's role, or why it takes no steps. It may be empty.

@@ -3,13 +3,11 @@
 use super::{fits, shortened};
 use crate::figures::{field, text};
 use crate::protocol::Interpreted;
+use crate::view::ENVELOPE;
 use playground_engine::prelude::*;
 use playground_engine::protocol::Past;
 use playground_engine::view::NodeCard;
 use serde_json::Value as Json;
-
-/// The fields of a message that only route it.
-const ENVELOPE: [&str; 4] = ["type", "src", "msg_id", "in_reply_to"];
 
 /// Sets the role and the headline, as far as a crash has left them.
 pub(super) fn complete_card(
@@ -39,26 +37,36 @@ fn named_value(name: &str, value: &Json) -> String {
 
 /// Returns a message's type in words, with its value if that fits.
 pub(super) fn label(kind: &str, json: &str) -> String {
-    let (kind, body) = (words(kind), serde_json::from_str(json).unwrap_or_default());
-    let with_value = main_field(&body).map(|(name, value)| match value {
+    let (kind, body) = (words(kind), crate::data::parse(json).unwrap_or_default());
+    let with_value = main_field(&body).map(|(name, value, is_only)| match value {
         Json::Bool(true) => format!("{kind} {}", words(name)),
         Json::Bool(false) => format!("{kind} not {}", words(name)),
-        // A bare key or error code would be taken for a value.
-        _ if name == "key" || name == "code" => format!("{kind} {name} {}", text(value)),
+        // A bare key, error code or one of several fields would be taken for the value.
+        _ if name == "key" || name == "code" || !is_only && name != "value" => {
+            format!("{kind} {name} {}", text(value))
+        }
         _ => format!("{kind} {}", text(value)),
     });
     with_value.filter(|own| fits(own)).unwrap_or_else(|| shortened(kind))
 }
 
-/// Returns the field that stands for a message: its only one, else `value`, else its only flag.
-fn main_field(body: &Json) -> Option<(&String, &Json)> {
-    let mut fields =
+/// Returns the field that stands for a message, and whether it is the only one. Among several it is `value`, also inside another field;
+/// else the only flag; else the only number that is no `id`.
+fn main_field(body: &Json) -> Option<(&str, &Json, bool)> {
+    let fields =
         Vec::from_iter(body.as_object()?.iter().filter(|(name, _)| !ENVELOPE.contains(&name.as_str())));
-    if fields.len() > 1 {
-        let has_value = body.get("value").is_some();
-        fields.retain(|(name, value)| if has_value { *name == "value" } else { value.is_boolean() });
-    }
-    fields.pop().filter(|_| fields.is_empty())
+    let inner = Vec::from_iter(fields.iter().filter_map(|(_, own)| own.get("value")));
+    let value = body.get("value").or(inner.first().copied().filter(|_| inner.len() == 1));
+    let only = |is_wanted: fn(&str, &Json) -> bool| {
+        let mut wanted = fields.iter().filter(|(name, value)| is_wanted(name, value));
+        wanted.next().filter(|_| wanted.next().is_none()).map(|&(name, value)| (name.as_str(), value))
+    };
+    let (name, value) = value
+        .map(|value| ("value", value))
+        .or_else(|| only(|_, _| true))
+        .or_else(|| only(|_, value| value.is_boolean()))
+        .or_else(|| only(|name, value| value.is_number() && name != "id"))?;
+    Some((name, value, fields.len() == 1))
 }
 
 /// Returns `request vote` for `request_vote` and `requestVote`.

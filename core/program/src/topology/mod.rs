@@ -6,7 +6,8 @@ mod phases;
 
 pub(crate) use own::read_subject;
 
-use crate::protocol::{Interpreted, Msg};
+use crate::protocol::Interpreted;
+use crate::state::Msg;
 use playground_engine::prelude::*;
 use playground_engine::protocol::Past;
 use playground_engine::view::{Annotations, Arrangement, StepSubject};

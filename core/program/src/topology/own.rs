@@ -2,8 +2,9 @@
 
 use super::{phases, shortened};
 use crate::call::call_for_json;
-use crate::protocol::{Interpreted, Msg};
+use crate::protocol::Interpreted;
 use crate::reader::Reader;
+use crate::state::Msg;
 use crate::{drawn_run, view};
 use playground_engine::prelude::*;
 use playground_engine::protocol::Past;

@@ -1,7 +1,7 @@
 //! Checks the latest reply against all calls so far.
 
 use super::clients::Call;
-use super::{Reply, Workload};
+use super::{Reply, Workload, transactions};
 use playground_engine::history::{self, History};
 use playground_engine::linearizability::{Checker, ModelKind, Spec, Verdict};
 use playground_engine::value::{Phrase, Say};
@@ -45,6 +45,17 @@ pub(super) fn check(
         (Workload::Own(_), _) => Ok(()),
         _ if reply.is_error() && !body["code"].is_u64() => Err(malformed("a number as the error's “code”")),
         (Workload::LinKv | Workload::Register, _) if reply.is_error() => linearizable(calls, call),
+        (Workload::TxnListAppend(model) | Workload::TxnRwRegister(model), _) => {
+            if !reply.is_error()
+                && (body["type"] != kind || !transactions::is_well_formed(workload, &request, body))
+            {
+                return Err(malformed(&format!(
+                    "the type “{kind}” and {} as “txn”, with the results of its reads",
+                    request["txn"]
+                )));
+            }
+            transactions::check(workload, model, &Vec::from_iter(calls.iter().map(Arc::as_ref)))
+        }
         (_, "read" | "echo" | "generate") if reply.is_error() => {
             Err(Problem::Behind(("answers “", call.name, "” with an error").phrase()))
         }
@@ -91,13 +102,13 @@ pub(super) fn available(calls: &[Arc<Call>], latest: &Call, server_count: usize)
 }
 
 /// Returns the updates that may have taken effect.
-fn updates(calls: &[Arc<Call>]) -> impl Iterator<Item = &Arc<Call>> {
+pub(super) fn updates(calls: &[Arc<Call>]) -> impl Iterator<Item = &Arc<Call>> {
     calls.iter().filter(|call| {
         call.name != "read" && !call.reply.as_ref().is_some_and(|(_, reply)| reply.is_refusal())
     })
 }
 
-fn is_acknowledged_before(update: &Call, read: &Call) -> bool {
+pub(super) fn is_acknowledged_before(update: &Call, read: &Call) -> bool {
     update.reply.as_ref().is_some_and(|(position, reply)| *position < read.invoked && !reply.is_error())
 }
 
@@ -159,10 +170,19 @@ fn counter(calls: &[Arc<Call>], read: &Call, value: i64) -> Result<(), Problem> 
 fn linearizable(calls: &[Arc<Call>], latest: &Call) -> Result<(), Problem> {
     let key = latest.operation.args[0];
     let calls = Vec::from_iter(calls.iter().map(Arc::as_ref).filter(|call| call.operation.args[0] == key));
-    match Checker::check(&history_of(&calls), &Spec::new(ModelKind::Kv), CHECK_STEPS_MAX) {
-        Ok(Verdict::Explained(_)) => Ok(()),
-        Ok(Verdict::Unexplained(_)) => Err(invalid(unexplained(&calls, latest))),
-        Ok(Verdict::CutShort) | Err(_) => Err(Problem::Undecided),
+    if is_linearizable(&calls).ok_or(Problem::Undecided)? {
+        Ok(())
+    } else {
+        Err(invalid(unexplained(&calls, latest)))
+    }
+}
+
+/// Returns whether some order explains the replies to calls; `None` if the check gives up.
+pub(super) fn is_linearizable(calls: &[&Call]) -> Option<bool> {
+    match Checker::check(&history_of(calls), &Spec::new(ModelKind::Kv), CHECK_STEPS_MAX) {
+        Ok(Verdict::Explained(_)) => Some(true),
+        Ok(Verdict::Unexplained(_)) => Some(false),
+        Ok(Verdict::CutShort) | Err(_) => None,
     }
 }
 
@@ -185,7 +205,7 @@ fn unexplained(calls: &[&Call], latest: &Call) -> Phrase {
 }
 
 /// Returns what a node's reply about a key claims, as a predicate.
-fn result_of(call: &Call) -> String {
+pub(super) fn result_of(call: &Call) -> String {
     let body = call.reply.as_ref().map_or(&Value::Null, |(_, reply)| &reply.body);
     match call.operation.args[1..] {
         _ if call.is_rejected() => format!("refuses “{}”", call.name),
@@ -199,15 +219,9 @@ fn result_of(call: &Call) -> String {
 /// Returns calls as the history of a key-value store. A client stays with one node, and has one open call at most.
 pub(super) fn history_of(calls: &[&Call]) -> History {
     use history::Value::{Int, Nil};
-    let mut events = vec![];
-    for (index, call) in calls.iter().enumerate() {
-        events.push((call.invoked, index, None));
-        events.extend(call.reply.iter().map(|(position, reply)| (*position, index, Some(reply))));
-    }
-    events.sort_by_key(|(position, ..)| *position);
     let mut history = key_value::history();
     let clients = clients_of(calls);
-    for (_, index, reply) in events {
+    for (index, reply) in events_of(calls) {
         let Call { name, operation, .. } = calls[index];
         let keyed = |value| history::Value::list([Int(operation.args[0].cast_signed()), value]);
         let input = match operation.args[1..] {
@@ -228,8 +242,21 @@ pub(super) fn history_of(calls: &[&Call]) -> History {
     history
 }
 
+/// Returns the requests and replies of calls in their order, each with the index of its call.
+pub(super) fn events_of<'a>(
+    calls: &[&'a Call],
+) -> impl Iterator<Item = (usize, Option<&'a Reply>)> + use<'a> {
+    let mut events = vec![];
+    for (index, call) in calls.iter().enumerate() {
+        events.push((call.invoked, index, None));
+        events.extend(call.reply.iter().map(|(position, reply)| (*position, index, Some(reply))));
+    }
+    events.sort_by_key(|(position, ..)| *position);
+    events.into_iter().map(|(_, index, reply)| (index, reply))
+}
+
 /// Returns the number of each call's client.
-fn clients_of(calls: &[&Call]) -> Vec<usize> {
+pub(super) fn clients_of(calls: &[&Call]) -> Vec<usize> {
     let mut last_calls = Vec::<&Call>::new();
     let numbers = calls.iter().map(|call| {
         let has_ended =

@@ -30,21 +30,21 @@ pub(crate) struct ObservedStep<'a> {
     pub(crate) settle_us: u64,
     /// The time within which each request must succeed, despite faults.
     pub(crate) reply_us: Option<u64>,
-    /// The number of the program's nodes that are not crashed.
+    /// The number of the nodes that take requests and are not crashed.
     pub(crate) up_count: usize,
 }
 
 /// A request, with its first reply.
 #[derive(Debug, Clone, Hash)]
-pub(super) struct Call {
-    pub(super) operation: Operation,
+pub(crate) struct Call {
+    pub(crate) operation: Operation,
     /// The id of the operation's declaration, such as `read`.
-    pub(super) name: &'static str,
-    pub(super) node: NodeId,
+    pub(crate) name: &'static str,
+    pub(crate) node: NodeId,
     /// The position of the request among all requests and replies.
     pub(super) invoked: u64,
     /// The reply, with its position.
-    pub(super) reply: Option<(u64, Reply)>,
+    pub(crate) reply: Option<(u64, Reply)>,
     /// If the run had settled at the request: the step at which its recovery began, and the time by which the reply is due.
     pub(super) settled: Option<(u64, Time)>,
     /// Whether the run had settled and, for a read, the last update had had as long to spread.
@@ -55,6 +55,8 @@ pub(super) struct Call {
     is_lost: bool,
     /// Whether its reply is the run's first invalid one.
     is_invalid: Shown<bool>,
+    /// The times of the request and of the reply.
+    times: Shown<(Time, Option<Time>)>,
 }
 
 impl Call {
@@ -69,7 +71,7 @@ impl Call {
 
 #[derive(Debug, Clone, Default, Hash)]
 pub(crate) struct Clients {
-    calls: Vec<Arc<Call>>,
+    pub(crate) calls: Vec<Arc<Call>>,
     event_count: u64,
     /// The time of the last request for an update.
     updated_us: u64,
@@ -79,6 +81,8 @@ pub(crate) struct Clients {
     pub(crate) overdue: Option<String>,
     /// The first request that has missed its deadline.
     pub(crate) late: Option<String>,
+    /// The index of the call that the first of those three is about.
+    pub(crate) blamed: Shown<Option<usize>>,
     /// Whether a check has given up.
     pub(crate) is_undecided: bool,
 }
@@ -101,9 +105,11 @@ impl Clients {
         self.check_deadlines(observed, observed.recovery.is_some_and(|own| own.is_idle));
         let Some(recovery) = observed.recovery.filter(|_| self.overdue.is_none()) else { return };
         let is_overdue = |(step, due)| step == recovery.step && (recovery.is_idle || observed.now > due);
-        if let Some(call) =
-            self.calls.iter().find(|call| call.reply.is_none() && call.settled.is_some_and(is_overdue))
+        if let Some(index) =
+            self.calls.iter().position(|call| call.reply.is_none() && call.settled.is_some_and(is_overdue))
         {
+            self.blamed.0.get_or_insert(index);
+            let call = &self.calls[index];
             let end = if recovery.is_idle {
                 "and nothing is pending".into()
             } else {
@@ -131,13 +137,18 @@ impl Clients {
     }
 
     /// Returns the calls as a property gets them.
-    pub(crate) fn to_json(&self, workload: Workload, roster: &[Member]) -> String {
+    pub(crate) fn to_json(&self, workload: Workload, is_timed: bool, roster: &[Member]) -> String {
         let calls = self.calls.iter().map(|call| {
             let (node, request) = (&roster[call.node.index()].name, workload.request(&call.operation));
             let reply = call.reply.as_ref().map_or("null", |(_, reply)| &reply.json);
             let invalid = if call.is_invalid.0 { r#","invalid":true"# } else { "" };
+            let times = Some(call.times.0).filter(|_| is_timed).map(|(requested, replied)| {
+                let replied = replied.map_or("null".into(), milliseconds);
+                format!(r#","requestedAtMs":{},"repliedAtMs":{replied}"#, milliseconds(requested))
+            });
+            let times = times.unwrap_or_default();
             format!(
-                r#"{{"node":"{node}","request":{request},"reply":{reply},"lost":{}{invalid}}}"#,
+                r#"{{"node":"{node}","request":{request},"reply":{reply},"lost":{}{invalid}{times}}}"#,
                 call.is_lost
             )
         });
@@ -155,7 +166,7 @@ impl Clients {
 
     fn check_deadlines(&mut self, observed: &ObservedStep<'_>, is_idle: bool) {
         let Some(reply_us) = observed.reply_us.filter(|_| self.late.is_none()) else { return };
-        self.late = self.calls.iter().find_map(|call| {
+        self.late = self.calls.iter().enumerate().find_map(|(index, call)| {
             let what = match &call.reply {
                 Some((_, reply)) if call.is_rejected() => {
                     format!("refuses “{}”: {}", call.name, one_line(&reply.json))
@@ -165,6 +176,7 @@ impl Clients {
                 }
                 _ => return None,
             };
+            self.blamed.0.get_or_insert(index);
             Some((call.node, " ", what).say(observed.roster))
         });
     }
@@ -201,6 +213,7 @@ impl Clients {
                 deadline: observed.reply_us.map(|own| observed.now.after(own)),
                 is_lost: false,
                 is_invalid: Shown(false),
+                times: Shown((observed.now, None)),
             }
             .into(),
         );
@@ -217,7 +230,8 @@ impl Clients {
             return;
         }
         let position = self.count_event();
-        Arc::make_mut(&mut self.calls[index]).reply = Some((position, reply.clone()));
+        let answered = Arc::make_mut(&mut self.calls[index]);
+        (answered.reply, answered.times.0.1) = (Some((position, reply.clone())), Some(observed.now));
         let call = &self.calls[index];
         let has_settled =
             call.settled.zip(observed.recovery).is_some_and(|((step, _), own)| step == own.step);
@@ -237,6 +251,7 @@ impl Clients {
             Err(Problem::Behind(_)) | Ok(()) => return,
         };
         finding.get_or_insert(one_line(&text.say(observed.roster)));
+        self.blamed.0.get_or_insert(index);
     }
 
     /// Returns the position of a new request or reply.
@@ -244,4 +259,9 @@ impl Clients {
         self.event_count += 1;
         self.event_count
     }
+}
+
+/// Returns a time in milliseconds, as JSON.
+pub(crate) fn milliseconds(time: Time) -> String {
+    format!("{}.{:03}", time.us() / 1_000, time.us() % 1_000)
 }

@@ -1,16 +1,21 @@
 //! Workloads: the requests of clients, in Maelstrom's shapes, and the checks of the replies.
 //!
-//! A request is an operation at a node. As in Maelstrom, it and its reply take no time, and no fault affects them.
+//! A request is an operation at a node. As in Maelstrom, it and its reply take no time, and no fault affects them. In a program with
+//! `clients` that node is itself the client, and its messages to the servers are ordinary ones.
 
 mod checks;
 mod clients;
+mod conflict;
+mod transactions;
 
-pub(crate) use clients::{ClientEvent, Clients, ObservedStep};
+pub(crate) use clients::{Call, ClientEvent, Clients, ObservedStep, milliseconds};
+pub(crate) use conflict::{Conflict, conflict};
 
 use crate::description::leaked;
 use playground_engine::id::OperationId;
 use playground_engine::protocol::{ArgSpec, Operation, OperationKind, OperationSpec, Outcome};
 use playground_engine::view::MemberKind;
+use playground_transactions::Model;
 use playground_workload::error;
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -47,11 +52,20 @@ const LIN_KV: &[OperationSpec] = &[
 const REGISTER: &[OperationSpec] = &[WRITE_KEY, READ_KEY];
 
 /// The names of the built-in workloads.
-pub const WORKLOADS: [&str; 8] =
-    ["echo", "unique-ids", "broadcast", "g-set", "g-counter", "pn-counter", "lin-kv", "register"];
+pub const WORKLOADS: [&str; 10] = [
+    "echo",
+    "unique-ids",
+    "broadcast",
+    "g-set",
+    "g-counter",
+    "pn-counter",
+    "lin-kv",
+    "register",
+    "txn-list-append",
+    "txn-rw-register",
+];
 
-#[derive(Debug, Clone, Copy, Deserialize)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Debug, Clone, Copy)]
 pub(crate) enum Workload {
     Echo,
     UniqueIds,
@@ -62,8 +76,11 @@ pub(crate) enum Workload {
     LinKv,
     /// `lin-kv` without compare-and-swap, which would need consensus.
     Register,
+    /// Transactions on lists, which must keep an isolation level.
+    TxnListAppend(Model),
+    /// The same on registers.
+    TxnRwRegister(Model),
     /// The requests that a program declares. Its own properties judge the replies.
-    #[serde(skip)]
     Own(&'static [OperationSpec]),
 }
 
@@ -86,6 +103,14 @@ impl Argument {
 }
 
 impl Workload {
+    /// Returns the built-in workload with a name.
+    pub(crate) fn named(name: &str) -> Option<Self> {
+        use Workload::*;
+        let [lists, registers] = [TxnListAppend, TxnRwRegister].map(|with| with(Model::default()));
+        let all = [Echo, UniqueIds, Broadcast, GSet, GCounter, PnCounter, LinKv, Register, lists, registers];
+        WORKLOADS.iter().position(|own| *own == name).map(|index| all[index])
+    }
+
     /// Returns the workload of some types of request, each with its fields.
     pub(crate) fn own(requests: &'static [(String, Vec<(String, Argument)>)]) -> Self {
         let arg = |(name, argument): &'static (String, Argument)| match argument {
@@ -102,7 +127,7 @@ impl Workload {
         })))
     }
 
-    /// Returns the workload of Maelstrom that has its messages.
+    /// Returns the workload of Maelstrom that makes its requests from their arguments.
     const fn in_maelstrom(self) -> Option<playground_workload::Workload> {
         use playground_workload::Workload as Shared;
         Some(match self {
@@ -113,12 +138,20 @@ impl Workload {
             Self::GCounter => Shared::GCounter,
             Self::PnCounter => Shared::PnCounter,
             Self::LinKv | Self::Register => Shared::LinKv,
-            Self::Own(_) => return None,
+            Self::TxnListAppend(_) | Self::TxnRwRegister(_) | Self::Own(_) => return None,
         })
     }
 
     pub(crate) const fn is_linearizable(self) -> bool {
         matches!(self, Self::LinKv | Self::Register)
+    }
+
+    /// Returns the isolation level that its transactions must keep, if it has any.
+    const fn isolation(self) -> Option<Model> {
+        match self {
+            Self::TxnListAppend(model) | Self::TxnRwRegister(model) => Some(model),
+            _ => None,
+        }
     }
 
     /// Returns its operations. Links store their indices.
@@ -132,25 +165,31 @@ impl Workload {
             Self::PnCounter => PN_COUNTER,
             Self::LinKv => LIN_KV,
             Self::Register => REGISTER,
+            Self::TxnListAppend(_) | Self::TxnRwRegister(_) => transactions::OPERATIONS,
             Self::Own(operations) => operations,
         }
     }
 
     /// Returns the types of its requests.
     pub(crate) fn request_types(self) -> impl Iterator<Item = &'static str> {
-        self.operations()
-            .iter()
-            .map(|own| own.id)
-            .filter(move |id| !matches!((self, *id), (Self::PnCounter, "subtract")))
+        self.operations().iter().map(|own| own.id).filter(move |id| {
+            !matches!(
+                (self, *id),
+                (Self::PnCounter, "subtract") | (Self::TxnListAppend(_) | Self::TxnRwRegister(_), "read")
+            )
+        })
     }
 
     /// Returns the message that a client sends for an operation.
-    pub(crate) fn request(self, Operation { id, operation, args }: &Operation) -> Value {
+    pub(crate) fn request(self, whole @ Operation { id, operation, args }: &Operation) -> Value {
         let OperationSpec { id: kind, args: specs, .. } = self.operations()[usize::from(*operation)];
         let numbers = Vec::from_iter(args.iter().map(|arg| arg.cast_signed()));
         let mut body = match (self.in_maelstrom(), &numbers[..]) {
             (Some(workload), [delta]) if kind == "subtract" => workload.request("add", &[-delta]),
             (Some(workload), _) => workload.request(kind, &numbers),
+            (None, _) if self.isolation().is_some() => {
+                json!({ "type": "txn", "txn": transactions::steps(self, whole) })
+            }
             (None, _) => {
                 let fields = specs
                     .iter()
@@ -173,6 +212,9 @@ impl Workload {
             Self::UniqueIds => ["No id is given out twice.", ANSWERS],
             Self::Broadcast | Self::GSet => ["A read invents and repeats no value.", CONVERGES],
             Self::GCounter | Self::PnCounter => ["A read returns the sum of some of the updates.", CONVERGES],
+            Self::TxnListAppend(_) | Self::TxnRwRegister(_) => {
+                ["The transactions keep their isolation level.", ANSWERS]
+            }
             Self::Own(_) => ["Each reply belongs to a request.", ANSWERS],
             Self::LinKv | Self::Register => ["The replies are linearizable.", ANSWERS],
         }
@@ -184,7 +226,7 @@ impl Workload {
 pub(crate) struct Reply {
     pub(crate) request: OperationId,
     json: Arc<str>,
-    body: Arc<Value>,
+    pub(crate) body: Arc<Value>,
 }
 
 impl Reply {

@@ -1,23 +1,25 @@
 //! Tests a program: plays its workload under many seeds and faults, and shortens the first run that fails.
 
 mod report;
+mod run;
 mod watched;
 
 pub use playground_analysis::chaos::test_run::Fault;
 pub(crate) use report::failure_sentence;
 pub use report::{Failure, Report, Verdict};
+pub use run::{Played, Run};
 
-use crate::text::counted;
-use crate::{Status, Task};
-use playground_analysis::chaos::test_run::{self, Settings};
+use crate::{Parallel, Status, Task};
+use playground_analysis::chaos::test_run::Settings;
 use playground_analysis::search::Shortener;
 use playground_course::lesson::Stage;
 use playground_engine::entry::Entry;
 use playground_engine::recipe::Recipe;
-use playground_engine::script::play_on;
-use playground_engine::session::{Ran, Session};
+use playground_engine::session::Session;
 use playground_program::Program;
+use run::Outcome;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 
 /// The number of runs of a test, unless the user asks for another.
 pub const DEFAULT_RUNS: u64 = 200;
@@ -25,6 +27,8 @@ pub const DEFAULT_RUNS: u64 = 200;
 const SHORTEN_STEPS_MAX: u64 = 2_000_000;
 /// A test ends after this many runs that do not end, since each takes the most steps that a run may. A stage ends after one.
 const ENDLESS_RUNS_MAX: u64 = 5;
+/// The fewest and the most runs that workers play at once. A failure is known only when all have ended, so the first rounds are short.
+const ROUND_RUNS: (u64, u64) = (4, 24);
 /// What stands for the property of a failure if a stage's line cannot be played, and the stage does not say what that means.
 pub(crate) const UNPLAYABLE: &str = "unplayable line";
 
@@ -61,14 +65,16 @@ pub struct Check {
     stage: Option<Stage>,
     progress: Progress,
     /// The “sometimes” properties that have not held yet.
-    unreached: Vec<&'static str>,
+    unreached: Vec<String>,
     /// The ids of the operations that have not succeeded yet.
-    unanswered: Vec<&'static str>,
+    unanswered: Vec<String>,
     /// The runs that reached the limit of steps.
     endless: Unjudged,
     /// The runs that violated an assumption.
     outside_assumptions: Unjudged,
     failed: Option<FailedRun>,
+    /// The runs that have been played before their turn, by their indices.
+    early: BTreeMap<u64, Played>,
 }
 
 /// The runs without a failure that do not count as passed, for one reason.
@@ -87,7 +93,7 @@ impl Unjudged {
 }
 
 struct FailedRun {
-    property: &'static str,
+    property: String,
     /// What is wrong with the run as a whole, if no property of the program fails in it.
     witness: Option<String>,
     /// The shortest run so far.
@@ -115,11 +121,12 @@ impl Task for Check {
             stage: None,
             request,
             progress: Progress::default(),
-            unreached: program.sometimes().collect(),
-            unanswered: program.entry.meta.operations.iter().map(|own| own.id).collect(),
+            unreached: program.sometimes().map(String::from).collect(),
+            unanswered: program.entry.meta.operations.iter().map(|own| own.id.into()).collect(),
             endless: Unjudged::default(),
             outside_assumptions: Unjudged::default(),
             failed: None,
+            early: BTreeMap::new(),
         })
     }
 
@@ -127,11 +134,11 @@ impl Task for Check {
         if let Some(failed) = &mut self.failed {
             return failed.shorten();
         }
-        let endless_max = if self.stage.is_some() { 1 } else { ENDLESS_RUNS_MAX };
-        if self.progress.runs == self.request.runs || self.endless.count == endless_max {
+        if !self.needs_runs() {
             return Status::Finished;
         }
-        self.play();
+        let played = self.play(self.run(self.progress.runs));
+        self.add(played);
         Status::Running
     }
 
@@ -144,6 +151,34 @@ impl Task for Check {
     }
 }
 
+impl Parallel for Check {
+    type Part = Run;
+    type PartResult = Played;
+
+    fn helper_request(&self) -> Request {
+        self.request.clone()
+    }
+
+    fn next_parts(&mut self) -> Vec<Run> {
+        let first = self.progress.runs;
+        let count = if self.needs_runs() { first.clamp(ROUND_RUNS.0, ROUND_RUNS.1) } else { 0 };
+        (first..self.request.runs.min(first + count)).map(|index| self.run(index)).collect()
+    }
+
+    fn play(&mut self, run: Run) -> Played {
+        run.play(self)
+    }
+
+    fn add(&mut self, played: Played) {
+        self.early.insert(played.index, played);
+        while self.needs_runs()
+            && let Some(next) = self.early.remove(&self.progress.runs)
+        {
+            self.count(next);
+        }
+    }
+}
+
 impl Check {
     /// Starts the random runs of a lab's stage. The program has the stage's specs.
     pub(crate) fn of_stage(start: Recipe, stage: &Stage) -> Result<Self, String> {
@@ -152,89 +187,49 @@ impl Check {
         Ok(Self { stage: Some(stage.clone()), ..check })
     }
 
-    fn play(&mut self) {
-        let seed = self.request.start.seed.wrapping_add(self.progress.runs);
-        let start = Recipe { seed, commands: vec![], length: 0, ..self.request.start.clone() };
-        let mut session = self.program.entry.open(&start).expect("the parameters have been checked");
-        let scripted = self.stage.iter().try_for_each(|stage| play_script(&mut *session, stage));
-        let played = match scripted {
-            Ok(()) => test_run::play(&mut *session, &self.settings),
-            Err(_) => test_run::Played { faults: 0, end: None },
-        };
-        let progress = Progress {
-            runs: self.progress.runs + 1,
-            steps: self.progress.steps + session.present(),
-            requests: self.progress.requests + session.operations().len() as u64,
-            faults: self.progress.faults + played.faults,
-        };
+    fn needs_runs(&self) -> bool {
+        let endless_max = if self.stage.is_some() { 1 } else { ENDLESS_RUNS_MAX };
+        self.failed.is_none() && self.progress.runs < self.request.runs && self.endless.count < endless_max
+    }
 
-        let properties = session.findings().properties;
-        if let Some((property, step, _)) = first_violation(&*session) {
-            session.seek(step);
-            let recipe = session.recipe_here();
-            self.failed = Some(FailedRun {
-                property,
-                recipe,
-                shortener: Shortener::for_failure(session, 0, property),
-                steps: 0,
-                witness: None,
-            });
-        } else if let Err((kind, witness)) = scripted {
-            self.failed = Some(FailedRun::whole(kind, witness, &*session));
-        } else if let Some(witness) = self.excess_of_messages(&*session) {
-            self.failed = Some(FailedRun::whole("messages", witness, &*session));
-        } else if played.end == Some(Ran::OutOfSteps) {
-            self.endless.add(format!(
-                "the run with seed {seed} has not ended after {} steps",
-                crate::text::grouped(session.present())
-            ));
-        } else if let Some((assumption, violation)) =
-            properties.iter().find_map(|own| own.violated_assumption())
-        {
-            self.outside_assumptions.add(format!(
-                "The program assumes that {}. In the run with seed {seed}, that is not so: {}",
-                assumption.text, violation.text
-            ));
-        } else {
-            self.note_coverage(&mut *session);
+    fn run(&self, index: u64) -> Run {
+        Run { index, unreached: self.unreached.clone() }
+    }
+
+    fn count(&mut self, Played { progress, outcome, .. }: Played) {
+        match outcome {
+            Outcome::Violation { property, recipe } => {
+                let session = self.program.entry.open(&recipe).expect("the test has played this run");
+                let shortener = Shortener::for_failure(session, 0, &property);
+                self.failed = Some(FailedRun { property, witness: None, recipe, shortener, steps: 0 });
+            }
+            Outcome::Failure { kind, witness, recipe } => {
+                self.failed = Some(FailedRun {
+                    property: kind,
+                    witness: Some(witness),
+                    recipe,
+                    shortener: None,
+                    steps: 0,
+                });
+            }
+            Outcome::Endless(text) => self.endless.add(text),
+            Outcome::OutsideAssumptions(text) => self.outside_assumptions.add(text),
+            Outcome::Passed { reached, answered } => {
+                self.unreached.retain(|name| !reached.contains(name));
+                self.unanswered.retain(|id| !answered.contains(id));
+            }
         }
         // A run that is cut off before it has been judged must not count as passed.
-        self.progress = progress;
-    }
-
-    fn excess_of_messages(&self, session: &dyn Session) -> Option<String> {
-        let (limit, requests) = (self.stage.as_ref()?.messages_max?, session.operations().len() as u64);
-        let sent: u64 = self.program.entry.measure(session).sent.iter().sum();
-        (sent > u64::from(limit) * requests).then(|| {
-            let tenths = (sent * 10).div_ceil(requests.max(1));
-            let (sent, requests) = (counted(sent, "message"), counted(requests, "request"));
-            format!(
-                "the nodes send {sent} for {requests}: {}.{} for each, and the limit is {limit}",
-                tenths / 10,
-                tenths % 10
-            )
-        })
-    }
-
-    fn note_coverage(&mut self, session: &mut dyn Session) {
-        for operation in session.operations().iter().filter(|own| own.returned.is_some() && !own.is_refused) {
-            self.unanswered.retain(|id| operation.call.split(' ').next() != Some(id));
-        }
-        for step in 0..=session.present() {
-            if self.unreached.is_empty() {
-                return;
-            }
-            session.seek(step);
-            self.unreached.retain(|name| !self.program.holds(name, session));
-        }
+        self.progress = Progress {
+            runs: self.progress.runs + progress.runs,
+            steps: self.progress.steps + progress.steps,
+            requests: self.progress.requests + progress.requests,
+            faults: self.progress.faults + progress.faults,
+        };
     }
 }
 
 impl FailedRun {
-    fn whole(property: &'static str, witness: String, session: &dyn Session) -> Self {
-        Self { property, witness: Some(witness), recipe: session.recipe_here(), shortener: None, steps: 0 }
-    }
-
     fn shorten(&mut self) -> Status {
         let Some(mut shortener) = self.shortener.take() else { return Status::Finished };
         self.steps += self.recipe.length;
@@ -243,19 +238,6 @@ impl FailedRun {
         self.shortener = goes_on.then_some(shortener);
         Status::Running
     }
-}
-
-/// Plays the lines with which a stage's runs begin. The error is the kind of failure, and its witness.
-fn play_script(
-    session: &mut dyn Session,
-    Stage { script, explanations, .. }: &Stage,
-) -> Result<(), (&'static str, String)> {
-    let Err(error) = play_on(session, script) else { return Ok(()) };
-    let line = script.lines().nth(error.line as usize - 1).unwrap_or_default().trim();
-    Err(match explanations.iter().find(|(number, _)| *number == error.line) {
-        Some((_, text)) => ("script", text.clone()),
-        None => (UNPLAYABLE, format!("the test's line “{line}” cannot be played: {}", error.text)),
-    })
 }
 
 /// Returns the property that has failed first up to the current step, with its step and its witness.

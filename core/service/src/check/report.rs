@@ -80,7 +80,7 @@ impl Failure {
         let findings = entry.open(recipe).expect("the test has played this run").findings();
         let of_property = findings.property(property).and_then(witness_of);
         Self {
-            property: (*property).into(),
+            property: property.clone(),
             witness: witness.clone().or(of_property).unwrap_or_default(),
             recipe: recipe.clone(),
             text: script::write(entry, recipe, recipe.length).expect("the test has played this run"),

@@ -7,9 +7,9 @@ mod validation;
 pub use limited::{Tester, Undecided};
 pub use validation::validate;
 
-use crate::check::Verdict;
+use crate::check::{self, Verdict};
 use crate::text::counted;
-use crate::{Status, Task};
+use crate::{Parallel, Status, Task};
 use playground_course::lesson::Stage;
 use playground_engine::entry::Entry;
 use playground_engine::recipe::Recipe;
@@ -68,6 +68,8 @@ pub struct TestLab {
     request: Request,
     results: Vec<StageResult>,
     current: StageTest,
+    /// The stage whose runs this task plays as a part of its own or of another worker's test, with its index.
+    played: Option<(usize, StageTest)>,
 }
 
 impl Task for TestLab {
@@ -77,7 +79,7 @@ impl Task for TestLab {
     type Report = Report;
 
     fn start(_: &'static [Entry], request: Request) -> Result<Self, Infallible> {
-        Ok(Self { request, results: vec![], current: StageTest::NotStarted })
+        Ok(Self { request, results: vec![], current: StageTest::NotStarted, played: None })
     }
 
     fn advance(&mut self) -> Status {
@@ -95,6 +97,36 @@ impl Task for TestLab {
 
     fn report(&self) -> Report {
         Report::new(&self.request.stages, self.results.clone())
+    }
+}
+
+impl Parallel for TestLab {
+    /// The index of a stage, and one of its random runs.
+    type Part = (usize, check::Run);
+    type PartResult = check::Played;
+
+    fn helper_request(&self) -> Request {
+        self.request.clone()
+    }
+
+    fn next_parts(&mut self) -> Vec<Self::Part> {
+        let runs = self.current.random_runs().map(|check| check.next_parts()).unwrap_or_default();
+        runs.into_iter().map(|run| (self.results.len(), run)).collect()
+    }
+
+    fn play(&mut self, (index, run): Self::Part) -> check::Played {
+        let Request { source, stages, seed } = &self.request;
+        self.played.take_if(|(own, _)| *own != index);
+        let (_, test) = self.played.get_or_insert_with(|| {
+            let mut test = StageTest::NotStarted;
+            test.advance(&stages[index], source, *seed);
+            (index, test)
+        });
+        test.random_runs().expect("the stage has started in another task").play(run)
+    }
+
+    fn add(&mut self, played: check::Played) {
+        self.current.random_runs().expect("a stage waits for its parts").add(played);
     }
 }
 

@@ -74,6 +74,11 @@ impl StageTest {
         })
     }
 
+    /// Returns the stage's random runs, while those are being played.
+    pub(super) fn random_runs(&mut self) -> Option<&mut Check> {
+        if let Self::Running { check, .. } = self { Some(check) } else { None }
+    }
+
     pub(super) fn runs(&self) -> u64 {
         match self {
             Self::NotStarted => 0,

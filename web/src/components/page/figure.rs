@@ -12,6 +12,7 @@ use crate::components::narration::{Announcer, Finding, PhaseRibbon, StepSummary,
 use crate::components::spacetime::{FullDiagram, Timeline};
 use crate::components::stage::Stage;
 use crate::components::tools::Question;
+use crate::components::tools::program::{DebuggerPicture, has_debugger};
 use crate::navigation::query::Controls;
 use crate::state::{
     Layout, LayoutAction, MainPicture, RunState, SidePanel, Tool, use_dispatcher, use_layout, use_query,
@@ -85,7 +86,7 @@ pub(super) fn has_overview(run: &RunState) -> bool {
 
 /// Returns whether those stand beside the topology. Otherwise the side panel has them.
 pub(super) fn has_room_for_overview(run: &RunState, layout: &Layout) -> bool {
-    !layout.is_narrow && shown_picture(layout.picture, !run.figures.is_empty()) == MainPicture::Topology
+    !layout.is_narrow && shown_picture(run, layout) == MainPicture::Topology
 }
 
 /// Renders the tables and charts that belong beside the topology, if there are any.
@@ -100,7 +101,7 @@ fn overview(run: &RunState) -> Option<Html> {
 
 /// Returns whether the main area has the topology, alone or with the figure.
 fn shows_topology(run: &RunState, layout: &Layout) -> bool {
-    let picture = shown_picture(layout.picture, !run.figures.is_empty());
+    let picture = shown_picture(run, layout);
     let has_room_for_both =
         !layout.is_narrow && !matches!(layout.panel, SidePanel::Tool(tool) if tool != Tool::Program);
     picture == MainPicture::Topology
@@ -112,7 +113,7 @@ fn shows_topology(run: &RunState, layout: &Layout) -> bool {
 fn StageBox() -> Html {
     let (scene, settings) = (use_scene(), use_settings());
     let (layout, run) = (use_layout(), use_run());
-    let picture = shown_picture(layout.picture, !run.figures.is_empty());
+    let picture = shown_picture(&run, &layout);
     html! {
         <div class="stage-box" id={STAGE_ID} tabindex="-1">
             if !shows_topology(&run, &layout) {
@@ -127,6 +128,8 @@ fn StageBox() -> Html {
                 <Figures />
             } else if picture == MainPicture::SpaceTime {
                 <FullDiagram />
+            } else if picture == MainPicture::Debugger {
+                <DebuggerPicture />
             } else if let Some(panels) = overview(&run).filter(|_| has_room_for_overview(&run, &layout)) {
                 <div class="overview" tabindex="0">
                     <h2 class="hidden">{ "The run as a whole" }</h2>
@@ -189,8 +192,9 @@ fn OverviewLine() -> Html {
 fn PictureChoice() -> Html {
     let (run, layout, dispatcher) = (use_run(), use_layout(), use_dispatcher());
     let has_figures = !run.figures.is_empty();
-    let shown = shown_picture(layout.picture, has_figures);
+    let shown = shown_picture(&run, &layout);
     let choices = [
+        (MainPicture::Debugger, "Debugger", has_debugger(&run, &layout)),
         (MainPicture::Figure, "Figure", has_figures),
         (MainPicture::Topology, "Topology", true),
         (MainPicture::SpaceTime, "Space-time", !large_cluster::is_needed(&run.frame)),
@@ -213,6 +217,11 @@ fn PictureChoice() -> Html {
 }
 
 /// Returns the picture to show for the user's choice. A system without figures has the topology in their place.
-fn shown_picture(chosen: MainPicture, has_figures: bool) -> MainPicture {
-    if chosen == MainPicture::Figure && !has_figures { MainPicture::Topology } else { chosen }
+fn shown_picture(run: &RunState, layout: &Layout) -> MainPicture {
+    match layout.picture {
+        MainPicture::Debugger if has_debugger(run, layout) => MainPicture::Debugger,
+        MainPicture::Debugger | MainPicture::Figure if run.figures.is_empty() => MainPicture::Topology,
+        MainPicture::Debugger => MainPicture::Figure,
+        chosen => chosen,
+    }
 }

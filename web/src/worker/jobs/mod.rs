@@ -90,12 +90,12 @@ jobs! {
         OpenRecording;
         Shorten;
         SweepVariants;
-        TestLab;
-        TestProgram;
     }
     parallel tasks {
         Find then Find::find_another;
         MeasureCurve;
+        TestLab;
+        TestProgram;
     }
     calls {
         /// Checks a lesson as [`CheckLesson`] does. The report also has its Markdown without the sample solutions, or why not.
@@ -144,6 +144,8 @@ jobs! {
         /// Plays a run text or an address. The progress is a step, and the address of the run up to there.
         PlayText(String) -> Result<text::Played, TextError>, (u64, String) =
             |text, call| Ok(text::play(&text, call.on_progress));
+        /// Traces a program's run up to a step, for the debugger. The report is the run again, and the trace as JSON.
+        TraceRun((Recipe, u64)) -> (Recipe, String), () = |(recipe, until), _| program::trace(recipe, until);
         /// Writes the run with an address in the run language.
         WriteRun(String) -> String, () = |address, _| text::write(&address);
     }

@@ -6,6 +6,7 @@ use crate::navigation::fragment;
 use crate::protocols;
 use playground_engine::recipe::Recipe;
 use playground_program::ProgramError;
+use playground_program::trace::Trace;
 use playground_service::edit;
 use serde::{Deserialize, Serialize};
 
@@ -51,4 +52,9 @@ pub(super) fn scenario(slug: &str, id: &str) -> Result<String, String> {
     let opened =
         protocols::find(slug).and_then(|entry| entry.scenario(id)).map_err(|error| error.to_string())?;
     Ok(fragment::of_session(&*opened.session, opened.opens_at))
+}
+
+pub(super) fn trace(recipe: Recipe, until: u64) -> Result<(Recipe, String), String> {
+    let json = serde_json::to_string(&Trace::of(&recipe, until)?).expect("a trace is plain data");
+    Ok((recipe, json))
 }

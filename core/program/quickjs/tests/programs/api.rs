@@ -172,3 +172,20 @@ fn the_check_of_a_history_agrees_with_the_workload() {
         assert_eq!(failure(&*session).is_empty(), verdict != "Not linearizable");
     }
 }
+
+#[test]
+fn the_console_has_its_usual_functions() {
+    let body = "console.assert(true, 'no'); console.assert(0, 'x is', 0); console.table([{ a: 1 }]); console.group('g'); console.groupEnd();
+        console.time('t'); console.timeEnd('t'); console.count(); console.dir(new Set([1])); console.trace('here')";
+    let mut session = play(&with_handler("", body), "step");
+    assert_eq!(logs(&mut *session), ["Assertion failed: x is 0", r#"0: {"a":1}"#, "g", "Set [1]", "here"]);
+}
+
+#[test]
+fn names_can_have_any_letter() {
+    let source = "const importância = 2, éif = 1, número1n = 0, 数 = () => importância + éif + número1n;
+        export default { nodes: 1, state: { größe: 0 }, start: (node) => node.setTimer('später', 5),
+            timers: { später: (node) => node.send('n1', { type: 'привет' }) }, on: { привет(node) { node.state.größe = 数() } } }";
+    let session = play(source, "fire n1 später; deliver привет");
+    assert!(Predicate::parse(&*session, "größe of n1 is 3").unwrap().holds(&*session, 0));
+}

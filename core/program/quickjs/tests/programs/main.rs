@@ -3,6 +3,8 @@
 mod api;
 mod asking;
 mod assumptions;
+mod calls;
+mod collections;
 mod edits;
 mod figures;
 mod listed_questions;
@@ -12,7 +14,10 @@ mod requirements;
 mod system_pictures;
 mod systems;
 mod teaching;
+mod times;
 mod topology;
+mod tracing;
+mod transactions;
 mod workloads;
 
 use playground_core::recipe::Recipe;
@@ -59,6 +64,15 @@ fn test(source: &str) -> Report {
         Check::start(&[], Request { start: start(source), runs: DEFAULT_RUNS, faults: None }).unwrap();
     check.advance_until(|_| false);
     check.report()
+}
+
+/// Returns the lines that a run has logged.
+fn logs(session: &mut dyn Session) -> Vec<String> {
+    let whys = session.steps(1..session.present() + 1).into_iter().flat_map(|step| step.whys);
+    whys.filter_map(|why| {
+        Some(why.sentence.plain().split_once(" logs ")?.1.trim_matches(['“', '”']).to_owned())
+    })
+    .collect()
 }
 
 fn edited(source: &str, old: &str, new: &str) -> String {

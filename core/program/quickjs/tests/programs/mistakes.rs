@@ -24,7 +24,7 @@ fn a_program_that_cannot_be_loaded() {
         "export default {\n  workload: 'kafka' }",
         "export default {\n  faults: ['fire'] }",
         "export default {\n  state: { term: 0 },\n  durable: ['trem'] }",
-        "export default {\n  state: { seen: new Set() } }",
+        "export default {\n  state: { seen: /a/ } }",
         "export default {\n  on: { 'a b'() {} } }",
         "export default {\n  on: { async ping() {} } }",
         "// async (really)\nconst f = async () => 1\nexport default {}",
@@ -185,7 +185,8 @@ fn nothing_carries_over_to_the_next_program() {
 #[test]
 fn a_state_that_is_not_plain_data() {
     let values = [
-        "new Map()",
+        "Object.assign(new Map(), { n1: 1 })",
+        "new Set([undefined])",
         "{ a: [NaN] }",
         "undefined",
         "() => 1",
@@ -408,4 +409,22 @@ fn damage_from_pasting_is_named() {
         line 1: there is an invisible character (U+200B): type the line again"#]]
     .assert_eq(&errors.join("\n"));
     assert!(crate::load("// ``` “a”\nexport default { title: '“b”' + `– ${/’/.source}…` + `` };").is_ok());
+}
+
+#[test]
+fn what_is_refused_comes_with_its_replacement() {
+    let loaded = [
+        "interface State { x: number }\nexport default {}",
+        "export default { on: {\n ping(node: Node, msg: Message) {} } }",
+        "const all: string[] = []\nexport default {}",
+        "function f(a): number { return a }\nexport default {}",
+        "import type { Program } from 'quorum-playground/program'\nexport default {}",
+        "export default {} satisfies Program",
+        "export default { on: { ping(node) { node.send('n1', { type: 'a' b: 1 }) } } }",
+        "export default { on: {},\n helper(node) {} }",
+    ];
+    let loaded = loaded.map(|source| crate::load(source).err().unwrap().to_string());
+    let run = ["node.rpc('n1', {})", "node.x.push(1)", "node.sendAll({})", "if (!node.cache)\nnull.a"];
+    let run = run.map(|body| first_error(("", body)));
+    expect![""].assert_eq(&[&loaded[..], &run[..]].concat().join("\n"));
 }

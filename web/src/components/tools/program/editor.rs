@@ -1,5 +1,6 @@
 //! The text editor. `static/programs/editor.js` has the other side.
 
+use super::debugger::use_debugger;
 use super::state::{ProgramState, use_program};
 use crate::components::draft::DraftAction;
 use crate::state::{LayoutAction, use_dispatcher, use_layout};
@@ -16,7 +17,7 @@ use yew::prelude::*;
 #[wasm_bindgen]
 extern "C" {
     #[derive(Clone, PartialEq)]
-    type Editor;
+    pub(super) type Editor;
 
     #[wasm_bindgen(catch, js_namespace = playgroundLoader, js_name = createEditor)]
     async fn create_editor(
@@ -48,11 +49,13 @@ pub(super) struct CodeEditorProps {
     pub(super) mistake: Option<Mistake>,
     /// The line of the handler that has just run.
     pub(super) marked_line: Option<u32>,
+    /// Whether the run is on screen.
+    pub(super) shows_run: bool,
 }
 
 /// The draft's text.
 #[component]
-pub(super) fn CodeEditor(CodeEditorProps { mistake, marked_line }: &CodeEditorProps) -> Html {
+pub(super) fn CodeEditor(CodeEditorProps { mistake, marked_line, shows_run }: &CodeEditorProps) -> Html {
     let (state, layout, dispatcher) = (use_program(), use_layout(), use_dispatcher());
     let failure = use_state(|| None::<String>);
     let (editor, element) = state.editor.0.get().cloned().unzip();
@@ -71,8 +74,9 @@ pub(super) fn CodeEditor(CodeEditorProps { mistake, marked_line }: &CodeEditorPr
         _ => editor.set_error(0, ""),
     });
     use_editor(&editor, *marked_line, |editor, line| editor.mark_line(line.unwrap_or(0)));
+    use_debugger(editor.clone(), *shows_run);
     use_effect_with(editor.zip(layout.wanted_line), move |wanted| {
-        // A panel that has just opened takes the focus first.
+        // Deferred, so that a panel that is opening does not take the focus back.
         let timer = wanted.clone().map(|(editor, line)| {
             Timeout::new(0, move || {
                 editor.go_to_line(line);

@@ -1,5 +1,6 @@
 //! The editor of programs, with the *Test* button and what the current step has logged.
 
+mod debugger;
 mod editor;
 mod files;
 mod output;
@@ -8,6 +9,7 @@ mod stage_tests;
 mod stages;
 mod state;
 
+pub use debugger::{DebuggerPicture, has_debugger};
 pub use files::add_stored_sources;
 pub(super) use files::on_save;
 pub use state::ProgramProvider;
@@ -15,7 +17,9 @@ pub use state::ProgramProvider;
 use crate::components::draft::not_stored_warning;
 use crate::components::inspector::SelectionDetails;
 use crate::components::panel::ToolPanel;
-use crate::state::{LayoutAction, Phase, RunState, Selection, Tool, use_dispatcher, use_layout, use_run};
+use crate::state::{
+    LayoutAction, MainPicture, Phase, RunState, Selection, Tool, use_dispatcher, use_layout, use_run,
+};
 use crate::ui::hooks::use_change;
 use crate::ui::{Button, Fold, Icon, IconButton, dom};
 use crate::worker::jobs::program::Mistake;
@@ -72,14 +76,14 @@ pub fn ProgramTool() -> Html {
             if !state.draft.is_stored {
                 { not_stored_warning(on_save(state.draft.text.clone(), &dispatcher)) }
             }
-            <CodeEditor mistake={mistake.clone()} marked_line={handler.map(|(_, line)| line)} />
+            <CodeEditor mistake={mistake.clone()} marked_line={handler.map(|(_, line)| line)} {shows_run} />
             { stages.map(|tests| stage_list(tests, state.next_lab.clone())) }
             <div ref={output} class="program-output" role="group" aria-label="Output" tabindex="0">
                 if has_status {
                     { status(&state, mistake, &run, &dispatcher) }
                 }
                 { stages.map(|tests| stage_result(tests, &run, &dispatcher)) }
-                if let Some(handler) = handler {
+                if let Some(handler) = handler.filter(|_| layout.picture != MainPicture::Debugger) {
                     { step_log(handler, &run, &dispatcher) }
                 }
                 if stages.is_none() && !specs.is_empty() {

@@ -43,7 +43,8 @@ pub(super) fn status(
         play.result().and_then(|result| (*result).clone().ok()).filter(|own| own.recipe == *run.recipe);
     let failure = run.program().and_then(|_| first_failure(&*run.session.borrow()));
     let (class, content) = if test.phase().is_busy() {
-        ("", html! { "Testing…" })
+        let has_failed = test.report().is_some_and(|report| report.failure.is_some());
+        ("", if has_failed { "A run fails. Shortening it…" } else { "Testing…" }.into())
     } else if let Some(Mistake { line, text }) = mistake {
         let place = line
             .map_or(html! { "Error" }, |line| line_button(format!("Error at line {line}"), line, dispatcher));

@@ -1,7 +1,7 @@
 //! Tests the draft against a lab's stages, and keeps the latest result of each.
 
 use crate::playback::lesson::lab::{self, LabState, SavedResult};
-use crate::state::{LayoutAction, RunAction, TaskHandle, use_dispatcher, use_layout, use_task};
+use crate::state::{LayoutAction, MainPicture, RunAction, TaskHandle, use_dispatcher, use_layout, use_task};
 use crate::ui::hooks::{use_change, use_latest};
 use crate::worker::jobs::TestLab;
 use playground_course::lesson::{Lab, Stage};
@@ -19,6 +19,8 @@ pub(super) struct StageTests {
     pub(super) task: TaskHandle<TestLab>,
     /// The index of the stage whose result is shown.
     pub(super) selected: UseStateHandle<usize>,
+    /// The index of the stage whose hints were last asked for, and how many.
+    pub(super) hints_asked: UseStateHandle<(usize, usize)>,
     /// Tests the stage with an index, or all.
     pub(super) on_test: Callback<Option<usize>>,
     results: Rc<[Option<SavedResult>]>,
@@ -54,7 +56,7 @@ impl StageTests {
 /// Returns the tests of a lab's draft; `None` outside a lab. A test goes on while the student edits.
 #[hook]
 pub(super) fn use_stage_tests(state: Option<LabState>, text: Rc<str>) -> Option<StageTests> {
-    let (task, dispatcher) = (use_task::<TestLab>(), use_dispatcher());
+    let task = use_task::<TestLab>();
     let results = use_results(state.clone(), &task);
     let is_unsolved =
         |result: &Option<SavedResult>| result.as_ref().is_none_or(|own| own.verdict != Verdict::Passed);
@@ -63,38 +65,50 @@ pub(super) fn use_stage_tests(state: Option<LabState>, text: Rc<str>) -> Option<
     let fingerprints = use_memo(text.clone(), |text| {
         lab.iter().flat_map(|lab| &lab.stages).map(|stage| fingerprint(text, stage)).collect()
     });
-    let layout = use_layout();
-    let (latest, own_task) = (use_latest((text, layout)), task.clone());
-    let on_test =
-        use_callback((lab.clone(), selected.setter()), move |only: Option<usize>, (lab, select)| {
-            let Some(lab) = lab else { return };
-            let tested = latest.borrow().0.clone();
-            let stages = only.map_or(&lab.stages[..], |index| &lab.stages[index..=index]).to_vec();
-            // A failure names its source only by a hash.
-            for stage in &stages {
-                ProgramSource::add(&spec::apply(&tested, &stage.specs));
+    use_first_failure(lab.clone(), &task, text.clone(), selected.setter());
+    let (latest, own_task) = (use_latest(text), task.clone());
+    let on_test = use_callback(lab.clone(), move |only: Option<usize>, lab| {
+        let Some(lab) = lab else { return };
+        let source = latest.borrow().to_string();
+        let stages = only.map_or(&lab.stages[..], |index| &lab.stages[index..=index]).to_vec();
+        // A failure names its source only by a hash.
+        for stage in &stages {
+            ProgramSource::add(&spec::apply(&source, &stage.specs));
+        }
+        own_task.start(Request { source, stages, seed: Recipe::new("").seed });
+    });
+    let hints_asked = use_state_eq(|| (0, 0));
+    Some(StageTests { lab: lab?, task, selected, hints_asked, on_test, results, fingerprints })
+}
+
+/// Selects the first stage of a test that does not pass, and opens its run. The test goes on with the later stages.
+#[hook]
+fn use_first_failure(
+    lab: Option<Rc<Lab>>,
+    task: &TaskHandle<TestLab>,
+    text: Rc<str>,
+    select: UseStateSetter<usize>,
+) {
+    let (layout, dispatcher, report) = (use_layout(), use_dispatcher(), task.report());
+    let index =
+        report.iter().flat_map(|report| &report.stages).position(|own| own.verdict != Verdict::Passed);
+    use_change(task.request().zip(index), move |first| {
+        let (Some((request, index)), Some(lab), Some(report)) = (first, lab, report) else { return };
+        lab.stages
+            .iter()
+            .position(|own| *own == request.stages[*index])
+            .into_iter()
+            .for_each(|own| select.set(own));
+        let failure = report.stages[*index].failure.as_ref();
+        if let Some(failure) = failure.filter(|_| *text == request.source && layout.dialog.is_none()) {
+            dispatcher.send_background(RunAction::OpenFragment(failure.to_link()));
+            dispatcher.send_background(LayoutAction::ShowPicture(MainPicture::Debugger));
+            // In one column, the result would move from under the student's eyes.
+            if !layout.is_column() {
+                dispatcher.send_background(LayoutAction::ShowLabRun(true));
             }
-            let request = Request { source: tested.to_string(), stages, seed: Recipe::new("").seed };
-            let (latest, select, dispatcher) = (latest.clone(), select.clone(), dispatcher.clone());
-            own_task.start_then(request, move |report| {
-                let (text, layout) = latest.borrow().clone();
-                let mut results = report.iter().flat_map(|report| &report.stages).enumerate();
-                let Some((index, result)) = results.find(|(_, own)| own.verdict != Verdict::Passed) else {
-                    return;
-                };
-                select.set(only.unwrap_or(index));
-                if let Some(failure) =
-                    result.failure.as_ref().filter(|_| text == tested && layout.dialog.is_none())
-                {
-                    dispatcher.send_background(RunAction::OpenFragment(failure.to_link()));
-                    // In one column, the result would move from under the student's eyes.
-                    if !layout.is_column() {
-                        dispatcher.send_background(LayoutAction::ShowLabRun(true));
-                    }
-                }
-            });
-        });
-    Some(StageTests { lab: lab?, task, selected, on_test, results, fingerprints })
+        }
+    });
 }
 
 /// Returns the latest result of each stage. Each is stored as it arrives, so a cancelled test keeps those that it has.

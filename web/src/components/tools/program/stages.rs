@@ -3,7 +3,7 @@
 use super::output::{test_progress, verdict_class};
 use super::stage_tests::StageTests;
 use crate::components::panel::WorkerFailure;
-use crate::state::{Dispatcher, LayoutAction, RunAction, RunState, TaskHandle};
+use crate::state::{Dispatcher, LayoutAction, MainPicture, RunAction, RunState, TaskHandle};
 use crate::ui::{Button, dom};
 use playground_service::check::Verdict;
 use playground_service::lab::score_sentence;
@@ -25,13 +25,15 @@ pub(super) fn stage_list(tests: &StageTests, next_lab: Option<Html>) -> Html {
     }
 }
 
-/// Renders the result of the selected stage, with its hints.
+/// Renders the result of the selected stage, with the hints that the student has asked for.
 pub(super) fn stage_result(tests: &StageTests, run: &RunState, dispatcher: &Dispatcher) -> Html {
     let index = *tests.selected;
     let (stage, result, is_outdated) =
         (&tests.lab.stages[index], tests.result(index), tests.is_outdated(index));
     let class = tests.verdict(index).map(verdict_class);
-    let hints = stage.hints.iter().filter(|_| result.is_some_and(|own| own.verdict != Verdict::Passed));
+    let hints = if result.is_some_and(|own| own.verdict != Verdict::Passed) { &stage.hints[..] } else { &[] };
+    let shown_hints = if tests.hints_asked.0 == index { tests.hints_asked.1.min(hints.len()) } else { 0 };
+    let set_hints_asked = tests.hints_asked.setter();
     let on_show = result.and_then(|result| result.failure.clone()).map(|link| {
         let (dispatcher, open) = (dispatcher.clone(), run.recipe.clone());
         Callback::from(move |_| {
@@ -41,6 +43,7 @@ pub(super) fn stage_result(tests: &StageTests, run: &RunState, dispatcher: &Disp
             } else {
                 RunAction::OpenFragment(link.clone())
             });
+            dispatcher.send(LayoutAction::ShowPicture(MainPicture::Debugger));
             dispatcher.send(LayoutAction::ShowLabRun(true));
             dom::scroll_page_to(0.0);
         })
@@ -59,8 +62,12 @@ pub(super) fn stage_result(tests: &StageTests, run: &RunState, dispatcher: &Disp
                 if let Some(onclick) = on_show {
                     <Button label={if is_outdated { "Replay its run" } else { "Show its run" }} {onclick} />
                 }
+                if !hints.is_empty() {
+                    <Button label="Show a hint" onclick={move |_| set_hints_asked.set((index, shown_hints + 1))}
+                        disabled_reason={(shown_hints == hints.len()).then(|| AttrValue::from("there is no further hint"))} />
+                }
             </div>
-            <div class="lab-hints">{ for hints.map(|hint| html! { <p><b>{ "Hint: " }</b>{ hint }</p> }) }</div>
+            <div class="lab-hints" role="status">{ for hints[..shown_hints].iter().map(|hint| html! { <p><b>{ "Hint: " }</b>{ hint }</p> }) }</div>
         </>
     }
 }

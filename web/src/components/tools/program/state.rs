@@ -14,9 +14,10 @@ use crate::navigation::location;
 use crate::playback::lesson::lab::{LabState, specs_of};
 use crate::protocols::is_program;
 use crate::state::{
-    LayoutAction, RunAction, RunState, TaskHandle, Tool, use_dispatcher, use_drafts, use_layout, use_run,
-    use_task,
+    LayoutAction, MainPicture, RunAction, RunState, TaskHandle, Tool, use_dispatcher, use_drafts, use_layout,
+    use_run, use_task,
 };
+use crate::ui::dom;
 use crate::ui::hooks::{use_change, use_latest};
 use crate::ui::storage::Storage;
 use crate::worker::jobs::program::{Edit, Mistake};
@@ -28,6 +29,7 @@ use playground_service::check::{DEFAULT_RUNS, Request};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
+use web_sys::Element;
 use yew::prelude::*;
 
 /// How long typing must pause before the run is played again.
@@ -52,6 +54,8 @@ pub(super) struct ProgramState {
     pub(super) play: TaskHandle<PlayProgram>,
     pub(super) test: TaskHandle<TestProgram>,
     pub(super) editor: EditorSlot,
+    /// The element into which the debugger draws.
+    pub(super) debugger: Element,
     pub(super) on_change: Callback<DraftAction>,
     pub(super) on_test: Callback<()>,
 }
@@ -192,6 +196,8 @@ pub fn ProgramProvider(ProgramProviderProps { lab, next_lab, children }: &Progra
     let on_test =
         use_memo((), |()| stages.as_ref().map_or(on_test, |stages| stages.on_test.reform(|()| None)));
     let editor = (*use_memo((), |()| EditorSlot::default())).clone();
+    let debugger =
+        use_memo((), |()| dom::document().create_element("section").expect("that is a valid name"));
     let state = ProgramState {
         draft: (*draft).clone(),
         source,
@@ -202,6 +208,7 @@ pub fn ProgramProvider(ProgramProviderProps { lab, next_lab, children }: &Progra
         play,
         test,
         editor,
+        debugger: (*debugger).clone(),
         on_change,
         on_test: (*on_test).clone(),
     };
@@ -282,6 +289,7 @@ fn use_test(
                 && *is_open.borrow()
             {
                 dispatcher.send_background(RunAction::OpenFragment(failure.recipe.to_link()));
+                dispatcher.send_background(LayoutAction::ShowPicture(MainPicture::Debugger));
             }
         });
     });

@@ -38,8 +38,8 @@ impl Choices {
     /// Returns the picture on the screen. A range leads up to its step or, from the start of a run, onwards.
     pub(super) fn on_screen(run: &RunState, picture: MainPicture) -> Self {
         let subject = match picture {
-            MainPicture::Figure if !run.figures.is_empty() => Subject::Figure,
-            MainPicture::Figure | MainPicture::Topology => Subject::Topology,
+            MainPicture::Figure | MainPicture::Debugger if !run.figures.is_empty() => Subject::Figure,
+            MainPicture::Figure | MainPicture::Debugger | MainPicture::Topology => Subject::Topology,
             MainPicture::SpaceTime => Subject::SpaceTime,
         };
         let (step, steps_max) = (run.frame.step, PICTURES_MAX as u64);

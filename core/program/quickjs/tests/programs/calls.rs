@@ -1,0 +1,113 @@
+//! Timers with keys, calls with timeouts, and clients that are nodes.
+
+use super::*;
+use expect_test::expect;
+
+/// n1 calls n2 for each request, and logs how each call ends.
+const CALLER: &str = "export default { nodes: 2, requests: { ask: { word: 9 } }, on: {
+    ask: (node, msg) => node.call('n2', { type: 'ping' }, 100, { word: msg.word }),
+    ping: (node, msg) => node.reply(msg),
+    ping_ok: (node, msg, context) => node.log('reply', context),
+  }, timeouts: { ping: (node, call) => node.log('timeout', call) } }";
+
+/// A register at one server. A client repeats a request until it has an answer.
+const REGISTER: &str = "export default { nodes: { c: 2, s: 1 }, clients: 'c', workload: 'register', faults: ['partition', 'loss', 'delay'],
+  state: { values: new Map(), answers: new Map() },
+  on: {
+    read: ask, write: ask,
+    execute(node, msg) {
+      const { values, answers } = node.state, { type, key, value, msg_id } = msg.request;
+      if (answers.has(msg_id)) return node.reply(msg, answers.get(msg_id));
+      if (type === 'write') values.set(key, value);
+      answers.set(msg_id, { value: values.get(key) });
+      node.reply(msg, answers.get(msg_id));
+    },
+    execute_ok: (node, { value }, request) => node.reply(request, { value }),
+  },
+  timeouts: { execute: (node, { context }) => ask(node, context) } };
+  function ask(node, request) { node.call('s1', { type: 'execute', request }, 100, request) }";
+
+fn timers_after(start: &str) -> Vec<String> {
+    let source = format!(
+        "export default {{ start(node) {{ if (node.id === 'n1') {{ {start} }} }},
+            timers: {{ retry: (node, key, data) => node.log(node.now(), key, data) }} }}"
+    );
+    let mut session = play(&source, "run 1 s");
+    assert_eq!(failure(&*session), "");
+    logs(&mut *session)
+}
+
+#[test]
+fn each_key_has_a_timer_of_its_own() {
+    assert_eq!(
+        timers_after(
+            "node.peers.forEach((peer, at) => node.setTimer('retry', 50 - at, { peer }, [at])); node.setTimer('retry', 60)"
+        ),
+        [r#"49 {"peer":"n3"} [1]"#, r#"50 {"peer":"n2"} [0]"#, "60 null undefined"]
+    );
+    assert_eq!(timers_after("node.setTimer('retry', 7, 7, { a: 1 })"), [r#"7 {"a":1} null"#]);
+}
+
+#[test]
+fn a_key_restarts_or_clears_only_its_timer() {
+    let two =
+        "node.setTimer('retry', 5, { a: 1, b: 2 }, 'old'); node.setTimer('retry', 6, { a: 2 }, 'other');";
+    assert_eq!(
+        timers_after(&format!("{two} node.setTimer('retry', 9, {{ b: 2, a: 1 }}, 'new')")),
+        [r#"6 {"a":2} other"#, r#"9 {"b":2,"a":1} new"#]
+    );
+    assert_eq!(
+        timers_after(&format!("{two} node.clearTimer('retry', {{ b: 2, a: 1 }})")),
+        [r#"6 {"a":2} other"#]
+    );
+    assert_eq!(timers_after(&format!("{two} node.clearTimer('retry')")), [""; 0]);
+}
+
+#[test]
+fn a_misused_key_or_call_is_explained() {
+    let errors = [
+        "node.setTimer('tick', 50, 'n2')",
+        "node.setTimer('tick', 50, { id: 1 }); node.clearTimer('tick', 1)",
+        "for (let id = 0; ; id++) node.setTimer('tick', 50, { id })",
+        "node.call('n1', { type: 'ping' }, 100)",
+    ]
+    .map(|body| failure(&*play(&with_handler("", body), "step")));
+    expect![""].assert_eq(&errors.join("\n"));
+}
+
+#[test]
+fn a_call_ends_once_with_its_reply_or_its_timeout() {
+    let (reply, timeout) =
+        (r#"reply {"word":7}"#, r#"timeout {"to":"n2","body":{"type":"ping"},"context":{"word":7}}"#);
+    for (lines, ends) in [
+        ("n1 ask 7", &[reply][..]),
+        ("links double 100 %; n1 ask 7", &[reply]),
+        ("crash n2; n1 ask 7", &[timeout]),
+        ("pause n2; n1 ask 7; run 200 ms; resume n2", &[timeout]),
+        // The reply to the first call must not be taken for that to the second.
+        ("n1 ask 1; crash n1; restart n1; n1 ask 7", &[reply]),
+    ] {
+        assert_eq!(logs(&mut *play(CALLER, &format!("{lines}; run 1 s"))), ends, "{lines}");
+    }
+}
+
+#[test]
+fn a_test_loses_the_messages_of_clients_so_that_they_must_retry_safely() {
+    assert_eq!(test(REGISTER).sentence, "Passed 200 runs. Random runs are no proof.");
+    for (old, new, property) in
+        [("ask(node, context)", "0", "liveness"), ("if (answers.has(msg_id))", "if (false)", "valid-replies")]
+    {
+        assert_eq!(test(&edited(REGISTER, old, new)).failure.unwrap().property, property);
+    }
+}
+
+#[test]
+fn only_clients_take_requests() {
+    let mut session = play(REGISTER, "c1 writes 0 3; run 50 ms; c2 reads 0; run 50 ms");
+    assert!(session.operations()[1].returned.as_ref().unwrap().2.contains('3'));
+    assert!(play_on(&mut *session, "s1 reads 0").is_err());
+    let errors = [("clients: 'c'", "clients: 'x'"), ("faults:", "services: ['lin-kv'], faults:")];
+    expect![""].assert_eq(
+        &errors.map(|(old, new)| load(&edited(REGISTER, old, new)).err().unwrap().to_string()).join("\n"),
+    );
+}

@@ -1,0 +1,80 @@
+//! The states, messages and timers of a program's run. A fingerprint is their hash, so what a program does not use must add nothing to it.
+
+use crate::error::ProgramError;
+use crate::services::Store;
+use crate::workload::ClientEvent;
+use playground_engine::protocol::Message;
+use std::hash::{Hash, Hasher};
+use std::sync::Arc;
+
+/// The state of a node or a service. A disk holds one too, in which only the durable parts differ from the initial state.
+#[derive(Debug, Clone, Default, Hash)]
+pub(crate) struct State {
+    /// A line of JSON for each of the program's fields.
+    pub(crate) fields: Arc<str>,
+    /// The data of a service.
+    pub(crate) store: Store,
+    /// The error that has stopped the node.
+    pub(crate) error: Option<ProgramError>,
+    /// The requests and replies of its last handler, for the ghost.
+    pub(crate) client_events: Vec<ClientEvent>,
+    pub(crate) pending: Pending,
+}
+
+/// A node's keyed timers and open calls, which only `runtime/pending.js` reads.
+#[derive(Debug, Clone, Default, serde::Deserialize)]
+#[serde(from = "(String, u64)")]
+pub(crate) struct Pending {
+    /// Their JSON, without brackets.
+    pub(crate) entries: Arc<str>,
+    /// The number of the node's calls so far.
+    pub(crate) call_count: u64,
+}
+
+impl From<(String, u64)> for Pending {
+    fn from((entries, call_count): (String, u64)) -> Self {
+        Self { entries: entries.into(), call_count }
+    }
+}
+
+impl Hash for Pending {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        if !self.entries.is_empty() || self.call_count > 0 {
+            (&self.entries, self.call_count).hash(hasher);
+        }
+    }
+}
+
+#[derive(Debug, Clone, Hash)]
+pub(crate) struct Msg {
+    pub(crate) kind: u8,
+    pub(crate) json: Arc<str>,
+}
+
+impl Message for Msg {
+    fn kind(&self) -> u8 {
+        self.kind
+    }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Timer {
+    /// An index among the handlers of the program's timers.
+    pub(crate) handler: u8,
+    /// Its position among the [`Pending`] entries, from 1; 0 for a timer without a key.
+    pub(crate) slot: u16,
+}
+
+impl Timer {
+    /// The timer at which `lww-kv` converges.
+    pub(crate) const CONVERGE: Self = Self { handler: u8::MAX, slot: 0 };
+}
+
+impl Hash for Timer {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        self.handler.hash(hasher);
+        if self.slot > 0 {
+            self.slot.hash(hasher);
+        }
+    }
+}

@@ -1,0 +1,148 @@
+//! Shows which nodes had a value when, or what each counter would have returned, and where a lost value stopped.
+//!
+//! The program itself says what a node has: its handler of reads is called on each of the node's states.
+
+use super::player::Played;
+use super::{Event, Evidence, Row, Span};
+use crate::call::{CLIENT, CLOCK};
+use crate::data;
+use crate::protocol::Trigger;
+use crate::state::State;
+use crate::view::ENVELOPE;
+use crate::workload::{Call, Workload};
+use playground_engine::id::NodeId;
+use playground_engine::view::StepKind;
+use serde_json::Value as Json;
+
+/// The most nodes that get a row, and the most intervals in one. The latest are kept.
+const ROWS_MAX: usize = 6;
+const SPANS_MAX: usize = 5;
+
+/// What a read at a node would return from a step on.
+type Results = Vec<(u64, Json)>;
+
+/// Adds a row for each node to the evidence about a wrong read, unless the program cannot answer a read at once.
+pub(super) fn add(
+    evidence: &mut Evidence,
+    played: &Played,
+    workload: Workload,
+    read: &Call,
+    missing: Option<u64>,
+) {
+    let mut results = vec![Results::new(); played.node_ids().count()];
+    for record in played.records.iter().take_while(|own| own.step <= evidence.step) {
+        let Some((node, state, _)) = &record.node else { continue };
+        let Some(mut result) = result_of_read(played, workload, read, *node, state) else { return };
+        if let Some(value) = missing {
+            result = result.as_array().is_some_and(|all| all.contains(&value.into())).into();
+        }
+        let own = &mut results[node.index()];
+        if own.last().is_none_or(|(_, last)| *last != result) {
+            own.push((record.step, result));
+        }
+    }
+    // The reader comes first, and then the nodes whose result has changed most.
+    let mut nodes = Vec::from_iter(played.node_ids());
+    nodes.sort_by_key(|node| (*node != read.node, usize::MAX - results[node.index()].len()));
+    nodes.truncate(ROWS_MAX);
+    nodes.sort();
+    let rows = nodes.iter().map(|node| Row {
+        name: played.protocol.roster[node.index()].name.clone(),
+        spans: spans(&results[node.index()], missing, *node == read.node),
+    });
+    evidence.rows.extend(rows);
+    evidence.explanation = "A node's row shows what a read there would return.".into();
+    if let Some(value) = missing {
+        add_stops(evidence, played, &results, read.node, value);
+    }
+}
+
+fn result_of_read(
+    played: &Played,
+    workload: Workload,
+    read: &Call,
+    node: NodeId,
+    state: &State,
+) -> Option<Json> {
+    let handler = played.protocol.program.on.iter().find(|own| own.name == "read")?;
+    let request = workload.request(&read.operation).to_string();
+    let mut needs_clock = false;
+    let handled =
+        played.protocol.evaluate(node, state, handler, Trigger::Message(CLIENT, &request), &mut |input| {
+            needs_clock |= input == CLOCK;
+            0
+        });
+    let handled = handled.ok().filter(|_| !needs_clock)?;
+    let (.., json) = handled.sent.iter().find(|(to, ..)| to == CLIENT)?;
+    Some(workload.read_result(&data::parse(json)?).clone())
+        .filter(|result| result.is_array() || result.is_number())
+}
+
+fn spans(results: &Results, missing: Option<u64>, is_reader: bool) -> Vec<Span> {
+    let spans = results.iter().enumerate().filter_map(|(index, (from, result))| {
+        let to = results.get(index + 1).map(|(next, _)| next - 1);
+        let is_wrong = is_reader && to.is_none();
+        let text = match missing {
+            Some(value) if *result == true => format!("has {value}"),
+            Some(value) if index > 0 => format!("has lost {value}"),
+            Some(value) => to.is_none().then(|| format!("never has {value}"))?,
+            None => result.to_string(),
+        };
+        Some(Span { from: *from, to, text, is_call: false, is_wrong })
+    });
+    spans.skip(results.len().saturating_sub(SPANS_MAX)).collect()
+}
+
+/// Adds the steps at which a node lost a value, and those at which a message with it did not bring it to the reader.
+fn add_stops(evidence: &mut Evidence, played: &Played, results: &[Results], reader: NodeId, value: u64) {
+    let has = |node: NodeId, step| {
+        let mut own = results.get(node.index()).into_iter().flatten().rev();
+        own.find(|(from, _)| *from <= step).is_some_and(|(_, result)| *result == true)
+    };
+    let (mut arrivals, mut losses) = (vec![], vec![]);
+    for view in played.views.iter().filter(|own| own.step <= evidence.step) {
+        let event = |remark: String| Event { step: view.step, text: view.title.plain() + &remark };
+        if view.node.is_some_and(|node| has(node, view.step - 1) && !has(node, view.step)) {
+            evidence.events.push(event(format!(", and loses {value}")));
+        }
+        let Some(message) =
+            played.message_of(view).filter(|own| !has(own.to, view.step) && has(own.from, own.sent_step))
+        else {
+            continue;
+        };
+        if played
+            .content(message)
+            .and_then(|(json, _)| data::parse(json))
+            .is_some_and(|body| mentions(&body, value))
+        {
+            match view.kind {
+                StepKind::Dropped => losses.push((message.to, event(format!(". It has {value}")))),
+                _ => arrivals.push((message.to, event(format!(", which has {value}, but does not keep it")))),
+            }
+        }
+    }
+    let name = &played.protocol.roster[reader.index()].name;
+    if results[reader.index()].len() == 1 && arrivals.iter().all(|(to, _)| *to != reader) {
+        evidence.explanation += &format!(" No message with the number {value} reaches {name}.");
+    }
+    // A message is often repeated, so the first and the last to the reader stand for all, or else those to any node.
+    for mut all in [arrivals, losses] {
+        if all.iter().any(|(to, _)| *to == reader) {
+            all.retain(|(to, _)| *to == reader);
+        }
+        evidence
+            .events
+            .extend([all.first(), all.last()].into_iter().flatten().map(|(_, event)| event.clone()));
+    }
+}
+
+/// Returns whether a message has a number anywhere but in its ids, also as a key.
+fn mentions(json: &Json, number: u64) -> bool {
+    match json {
+        Json::Array(items) => items.iter().any(|item| mentions(item, number)),
+        Json::Object(fields) => fields.iter().any(|(key, value)| {
+            key.parse() == Ok(number) || !ENVELOPE.contains(&key.as_str()) && mentions(value, number)
+        }),
+        _ => *json == number,
+    }
+}

@@ -1,0 +1,139 @@
+//! The data of the debugger: for each step of a run, the lines that ran and the fields that changed, and the evidence of a failure.
+//!
+//! A test pays nothing for this. [`Trace::of`] plays the run again, and repeats each call of a handler in a copy of the program that
+//! reports its lines. `runtime/trace.js` has the other side.
+
+mod evidence;
+mod holders;
+mod player;
+mod reads;
+mod recorder;
+mod relevance;
+
+pub use evidence::{Event, Evidence, FieldValue, Row, Span};
+pub(crate) use recorder::{HandlerCall, Recorder};
+
+use player::Played;
+use playground_engine::recipe::Recipe;
+use serde::{Deserialize, Serialize};
+
+/// The most steps of one trace.
+pub const STEPS_MAX: u64 = 2_000;
+
+/// Consecutive steps of a program's run.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Trace {
+    /// The names of the nodes, without the services.
+    pub nodes: Vec<String>,
+    /// The name of each field, and whether it is durable.
+    pub fields: Vec<(String, bool)>,
+    /// The steps. The first number has one for each node, which lists all of its fields as changed.
+    pub steps: Vec<TracedStep>,
+    /// What shows the run's first failure, if that is among these steps.
+    pub evidence: Option<Evidence>,
+}
+
+/// One step at one node.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct TracedStep {
+    /// Its number.
+    pub step: u64,
+    /// The index of its node; `None` for a step of the network or of a service.
+    pub node: Option<usize>,
+    /// What happened, without a full stop.
+    pub title: String,
+    /// The path and the line of the handler that ran.
+    pub handler: Option<(String, u32)>,
+    /// The message, timer key or call that the handler got.
+    pub input: Option<String>,
+    /// Where that message was sent, or that timer set.
+    pub cause: Option<Origin>,
+    /// The lines that ran, in the order in which each first did.
+    pub lines: Vec<u32>,
+    /// The fields that changed.
+    pub changes: Vec<Change>,
+    /// The messages and replies that it sent.
+    pub sent: Vec<Sent>,
+    /// The names of the node's timers that are running afterwards.
+    pub timers: Vec<String>,
+    /// The lines that it logged.
+    pub logs: Vec<String>,
+    /// Whether it can have affected the failure. It is `true` in a run without one.
+    pub is_relevant: bool,
+}
+
+/// A step, and the line in it that had an effect.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Origin {
+    /// The step's number.
+    pub step: u64,
+    /// The index of its node, unless that is a service.
+    pub node: Option<usize>,
+    /// The line; `None` if no line of the program had the effect, as in a crash.
+    pub line: Option<u32>,
+}
+
+/// A new value of a field.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Change {
+    /// The field's index.
+    pub field: usize,
+    /// The value, as it is displayed.
+    pub value: String,
+    /// The line that changed it last in the step.
+    pub line: Option<u32>,
+}
+
+/// A message that a step sent.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Sent {
+    /// The receiver's name.
+    pub to: String,
+    /// The message, as it is displayed.
+    pub text: String,
+    /// The line that sent it.
+    pub line: Option<u32>,
+    /// The step at which it arrived or was lost.
+    pub end: Option<u64>,
+    /// Whether it was lost.
+    pub is_lost: bool,
+}
+
+impl Trace {
+    /// Traces a run up to the step `until`, which may lie beyond its recipe. Of a longer run it has the last [`STEPS_MAX`] steps.
+    ///
+    /// # Errors
+    /// The run cannot be opened, or is not that of a program. The error is a clause.
+    pub fn of(recipe: &Recipe, until: u64) -> Result<Self, String> {
+        let mut played = Played::new(recipe, until)?;
+        let definition = played.protocol.program.definition;
+        let mut trace = Self {
+            nodes: played.node_ids().map(|node| played.protocol.roster[node.index()].name.clone()).collect(),
+            fields: definition
+                .state
+                .iter()
+                .map(|(name, _)| (name.clone(), definition.durable.contains(name)))
+                .collect(),
+            steps: played.traced_steps(),
+            evidence: None,
+        };
+        if let Some(failure) = played.failure() {
+            let evidence = Evidence::of(&mut played, &trace, &failure);
+            relevance::mark(&mut trace, &played, &failure, &evidence);
+            trace.evidence = Some(evidence);
+        }
+        Ok(trace)
+    }
+
+    /// Returns the last change of a node's field up to a step.
+    pub fn last_change(&self, node: usize, field: usize, step: u64) -> Option<(Origin, &Change)> {
+        let mut steps = self.steps.iter().rev().filter(|own| own.step <= step && own.node == Some(node));
+        steps.find_map(|own| {
+            let change = own.changes.iter().find(|change| change.field == field)?;
+            Some((Origin { step: own.step, node: own.node, line: change.line }, change))
+        })
+    }
+}

@@ -1,0 +1,266 @@
+//! Plays a run step by step, and keeps each step's handler, lines and state.
+
+use super::recorder::{HandlerCall, Lines};
+use super::{Change, Origin, STEPS_MAX, Sent, TracedStep};
+use crate::data;
+use crate::definition::names;
+use crate::error::one_line;
+use crate::protocol::Interpreted;
+use crate::state::State;
+use crate::view::phrase;
+use playground_engine::prelude::*;
+use playground_engine::recipe::Recipe;
+use playground_engine::session::Session;
+use playground_engine::view::{ExcerptMessage, StepKind, StepView, StrokeEnd};
+use playground_engine::world::World;
+use serde_json::Value as Json;
+use std::sync::Arc;
+
+/// Longer values are cut, in characters.
+const VALUE_CHARS_MAX: usize = 2_000;
+/// After this many calls that could not be traced, no more are tried: each costs a new interpreter.
+const UNTRACED_CALLS_MAX: usize = 3;
+
+/// A run that has been played.
+pub(super) struct Played {
+    pub(super) protocol: Interpreted,
+    pub(super) session: Box<dyn Session>,
+    /// The first step that has records.
+    pub(super) since: u64,
+    /// One for each node at `since`, and then one for each step.
+    pub(super) records: Vec<Record>,
+    /// The steps after `since`.
+    pub(super) views: Vec<StepView>,
+    pub(super) messages: Vec<ExcerptMessage>,
+}
+
+/// What a step has done to a node.
+pub(super) struct Record {
+    pub(super) step: u64,
+    /// The node, with its state and its running timers afterwards; `None` for a step of the network or of a service.
+    pub(super) node: Option<(NodeId, State, Vec<String>)>,
+    call: Option<(HandlerCall, Arc<Lines>)>,
+}
+
+/// The first violation of a property.
+pub(super) struct Failure {
+    pub(super) property: &'static str,
+    pub(super) step: u64,
+}
+
+impl Played {
+    pub(super) fn new(recipe: &Recipe, until: u64) -> Result<Self, String> {
+        let program = crate::find(&recipe.protocol).ok_or("only a program can be traced")?;
+        let mut session = program.entry.open(recipe).map_err(|error| error.to_string())?;
+        let until = session.seek(until);
+        let since = until.saturating_sub(STEPS_MAX);
+        session.seek(since);
+        let protocol = world_of(&*session).protocol().clone();
+        let mut played = Self { protocol, session, since, records: vec![], views: vec![], messages: vec![] };
+        played.record(recipe.seed, until);
+        played.views = played.session.steps(since + 1..until + 1);
+        played.messages = played.session.excerpt(since, until).messages;
+        Ok(played)
+    }
+
+    fn record(&mut self, seed: u64, until: u64) {
+        let (protocol, mut untraced) = (self.protocol.clone(), 0);
+        let mut traced = |call: HandlerCall| {
+            let lines = (untraced < UNTRACED_CALLS_MAX).then(|| call.lines(protocol.program)).flatten();
+            untraced += usize::from(lines.is_none());
+            (call, lines.unwrap_or_default())
+        };
+        // The session has started its nodes before anything was recorded.
+        let mut starts =
+            protocol.recorder.during(|| drop((self.since == 0).then(|| World::new(protocol.clone(), seed))));
+        for node in self.node_ids() {
+            let call =
+                starts.iter().position(|call| call.node == node).map(|index| traced(starts.remove(index)));
+            self.records.push(Record { step: self.since, node: self.state_of(node), call });
+        }
+        for step in self.since + 1..=until {
+            let call = protocol.recorder.during(|| _ = self.session.step()).pop().map(&mut traced);
+            let node = self.session.timeline().actor().and_then(|node| self.state_of(node));
+            self.records.push(Record { step, node, call });
+        }
+    }
+
+    pub(super) fn world(&self) -> &World<Interpreted> {
+        world_of(&*self.session)
+    }
+
+    /// Returns the program's nodes, without the services.
+    pub(super) fn node_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.protocol.roster.len() - self.protocol.program.definition.services.len()).map(NodeId::at)
+    }
+
+    fn state_of(&self, node: NodeId) -> Option<(NodeId, State, Vec<String>)> {
+        let frame = self.session.node(node, &Lens::BARE).filter(|_| self.protocol.service(node).is_none())?;
+        let state = match self.world().nodes().cell(node) {
+            Cell::Up(state) => state.clone(),
+            Cell::Down(disk) => self.protocol.restored(disk.clone()),
+        };
+        Some((node, state, frame.timers.iter().map(|timer| timer.label.into()).collect()))
+    }
+
+    /// Returns the run's first failure, if that is among the records.
+    pub(super) fn failure(&self) -> Option<Failure> {
+        let properties = self.session.findings().properties.into_iter();
+        let failures =
+            properties.filter_map(|own| Some(Failure { property: own.id, step: own.failure?.step }));
+        failures.min_by_key(|own| own.step).filter(|own| own.step > self.since || self.since == 0)
+    }
+
+    pub(super) fn view(&self, step: u64) -> Option<&StepView> {
+        self.views.get(step.checked_sub(self.since + 1)? as usize)
+    }
+
+    /// Returns the message that a step has delivered or lost.
+    pub(super) fn message_of(&self, step: &StepView) -> Option<&ExcerptMessage> {
+        let index = self.messages.binary_search_by_key(&step.message?, |own| own.id).ok()?;
+        Some(&self.messages[index]).filter(|_| matches!(step.kind, StepKind::Delivered | StepKind::Dropped))
+    }
+
+    fn call_at(&self, step: u64, node: NodeId) -> Option<&(HandlerCall, Arc<Lines>)> {
+        let records = &self.records[self.records.partition_point(|own| own.step < step)..];
+        let mut calls = records.iter().take_while(|own| own.step == step).filter_map(|own| own.call.as_ref());
+        calls.find(|(call, _)| call.node == node)
+    }
+
+    /// Returns the JSON of a message, and the line that has sent it.
+    pub(super) fn content(&self, message: &ExcerptMessage) -> Option<(&str, Option<u32>)> {
+        let (call, lines) = self.call_at(message.sent_step, message.from)?;
+        let route = |own: &ExcerptMessage| (own.sent_step, own.from, own.to, own.kind);
+        let earlier = &self.messages[..self.messages.partition_point(|own| own.id < message.id)];
+        let alike = earlier.iter().filter(|own| route(own) == route(message) && !own.is_duplicate).count();
+        let (to, kind) = (&self.protocol.roster[message.to.index()].name, self.kind_of(message));
+        let sent = call.handled.sent.iter().enumerate().filter(|(_, own)| own.0 == *to && own.1 == kind);
+        // A duplicate comes after its original.
+        let (index, (.., json)) = sent.take(alike + usize::from(!message.is_duplicate)).last()?;
+        Some((json, known(lines.sent.get(index))))
+    }
+
+    pub(super) fn kind_of(&self, message: &ExcerptMessage) -> &'static str {
+        self.protocol.program.entry.meta.messages[usize::from(message.kind)].name
+    }
+
+    pub(super) fn traced_steps(&self) -> Vec<TracedStep> {
+        let mut latest = vec![""; self.protocol.roster.len()];
+        let steps = self.records.iter().map(|record| {
+            let mut step = self.traced_step(record);
+            if let Some((node, state, timers)) = &record.node {
+                step.timers.clone_from(timers);
+                let before = std::mem::replace(&mut latest[node.index()], &state.fields);
+                step.changes = self.changes(record, before, &state.fields);
+            }
+            step
+        });
+        let mut steps = Vec::from_iter(steps);
+        self.add_ends(&mut steps);
+        steps
+    }
+
+    fn traced_step(&self, record: &Record) -> TracedStep {
+        let (view, node) = (self.view(record.step), record.node.as_ref().map(|(node, ..)| *node));
+        let name = node.map_or("", |node| &self.protocol.roster[node.index()].name);
+        let first_title =
+            || format!("{name} {}", if self.since == 0 { "starts" } else { "after the earlier steps" });
+        let mut step = TracedStep {
+            step: record.step,
+            node: node.map(NodeId::index),
+            title: view.map_or_else(first_title, |view| view.title.plain()),
+            cause: view.and_then(|view| self.cause(view, record)),
+            is_relevant: true,
+            ..TracedStep::default()
+        };
+        let Some((call, lines)) = &record.call else { return step };
+        if call.handled.is_late_reply {
+            step.title += ", and ignores it because its call has ended";
+            return step;
+        }
+        step.handler = Some((call.handler.runs.id.into(), call.handler.line));
+        step.input =
+            call.message.as_ref().or(call.handled.given.as_ref()).map(|json| self.display_message(json));
+        step.lines.clone_from(&lines.lines);
+        step.logs = call.handled.logs.iter().map(|line| one_line(line)).collect();
+        let sent = call.handled.sent.iter().enumerate().map(|(index, (to, _, json))| {
+            let (text, line) = (self.display_message(json), known(lines.sent.get(index)));
+            Sent { to: to.clone(), text, line, end: None, is_lost: false }
+        });
+        step.sent = sent.collect();
+        step
+    }
+
+    /// Notes how each message has ended. A step's messages to one node have their ids in the order of sending.
+    fn add_ends(&self, steps: &mut [TracedStep]) {
+        let mut originals = Vec::from_iter(self.messages.iter().filter(|own| !own.is_duplicate));
+        originals.sort_by_key(|own| own.sent_step);
+        for step in steps {
+            let later = &originals[originals.partition_point(|own| own.sent_step < step.step)..];
+            let of_step = later.iter().take_while(|own| own.sent_step == step.step);
+            let mut own = Vec::from_iter(of_step.filter(|own| Some(own.from.index()) == step.node));
+            for sent in &mut step.sent {
+                let index = own.iter().position(|own| self.protocol.roster[own.to.index()].name == sent.to);
+                (sent.end, sent.is_lost) = match index.map(|index| own.remove(index).end) {
+                    Some(StrokeEnd::Delivered { step, .. }) => (Some(step), false),
+                    Some(StrokeEnd::Lost { step, .. }) => (Some(step), true),
+                    _ => (None, false),
+                };
+            }
+        }
+    }
+
+    fn cause(&self, view: &StepView, record: &Record) -> Option<Origin> {
+        let index = |node: NodeId| self.protocol.service(node).is_none().then(|| node.index());
+        if let Some(message) = self.message_of(view) {
+            let line = self.content(message).and_then(|(_, line)| line);
+            return Some(Origin { step: message.sent_step, node: index(message.from), line });
+        }
+        let (fired, _) = record.call.as_ref().filter(|_| view.kind == StepKind::Fired)?;
+        let step = view.cause.unwrap_or(0);
+        let line = self.call_at(step, fired.node).and_then(|(call, lines)| {
+            let is_fired = |(path, slot, _): &crate::call::TimerChange| {
+                path == fired.handler.runs.id && *slot == fired.slot
+            };
+            known(lines.timers.get(call.handled.timers.iter().rposition(is_fired)?))
+        });
+        Some(Origin { step, node: index(fired.node), line })
+    }
+
+    /// Returns the fields that differ between two states. If the first is empty, all do.
+    fn changes(&self, record: &Record, before: &str, after: &str) -> Vec<Change> {
+        let (names, mut old) = (names(&self.protocol.program.definition.state), before.lines());
+        let changed = after.lines().enumerate().filter(|(_, new)| old.next() != Some(new));
+        let changes = changed.map(|(field, json)| {
+            let line = record.call.as_ref().and_then(|(_, lines)| known(lines.writes.get(names[field])));
+            Change { field, value: self.display(data::parse(json), json), line }
+        });
+        changes.collect()
+    }
+
+    /// Returns a message as its type and its other fields.
+    fn display_message(&self, json: &str) -> String {
+        let Some(Json::Object(mut fields)) = data::parse(json) else { return one_line(json) };
+        let Some(kind) = fields.get("type").and_then(Json::as_str).map(one_line) else {
+            return self.display(Some(fields.into()), json);
+        };
+        fields.remove("type");
+        if fields.is_empty() { kind } else { format!("{kind} {}", self.display(Some(fields.into()), json)) }
+    }
+
+    fn display(&self, value: Option<Json>, json: &str) -> String {
+        let text = match value {
+            Some(Json::String(_)) | None => data::readable(json).into_owned(),
+            Some(value) => phrase(&value, &[]).say(&[]),
+        };
+        text.chars().take(VALUE_CHARS_MAX).chain(text.chars().nth(VALUE_CHARS_MAX).map(|_| '…')).collect()
+    }
+}
+
+fn world_of(session: &dyn Session) -> &World<Interpreted> {
+    session.timeline().world().expect("the session is that of a program")
+}
+
+fn known(line: Option<&u32>) -> Option<u32> {
+    line.copied().filter(|line| *line > 0)
+}

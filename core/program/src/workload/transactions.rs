@@ -1,0 +1,111 @@
+//! The workloads of transactions. `playground_transactions` judges their histories.
+
+use super::checks::{Problem, clients_of, events_of};
+use super::clients::Call;
+use super::{Workload, query, update};
+use playground_engine::history::{self, History};
+use playground_engine::protocol::{ArgSpec, Operation, OperationSpec};
+use playground_engine::value::Say;
+use playground_transactions::{Anomaly, Checker, Model, Options, Verdict};
+use serde_json::{Value, json};
+
+const KEYS: u64 = 3;
+/// The steps that a transaction can have: a read or a write of each key, or none.
+const STEPS: &[&str] = &["r0", "w0", "r1", "w1", "r2", "w2", "none"];
+
+const fn step(id: &'static str, default: u64) -> ArgSpec {
+    ArgSpec::named(id, 2 * KEYS, default, STEPS)
+}
+
+/// A `read` is a transaction that reads every key.
+pub(super) const OPERATIONS: &[OperationSpec] = &[
+    update(
+        "txn",
+        "Transaction",
+        &[step("first", 0), step("second", 1), step("third", 2 * KEYS), step("fourth", 2 * KEYS)],
+    ),
+    query("read", "Read all keys", &[]),
+];
+
+/// Returns the steps of a transaction. No two writes have the same value, which the checker relies on.
+pub(super) fn steps(workload: Workload, Operation { id, args, .. }: &Operation) -> Value {
+    let write = if matches!(workload, Workload::TxnListAppend(_)) { "append" } else { "w" };
+    let codes = if args.is_empty() { (0..KEYS).map(|key| 2 * key).collect() } else { args.clone() };
+    let steps = (1..).zip(codes).filter(|(_, code)| *code < 2 * KEYS);
+    steps
+        .map(|(position, code)| match code % 2 {
+            0 => json!(["r", code / 2, null]),
+            _ => json!([write, code / 2, 10 * id.0 + position]),
+        })
+        .collect()
+}
+
+/// Checks the transactions so far.
+pub(super) fn check(workload: Workload, model: Model, calls: &[&Call]) -> Result<(), Problem> {
+    let Some(anomaly) = first_anomaly(workload, model, calls)? else { return Ok(()) };
+    let places = anomaly
+        .transactions
+        .iter()
+        .map(|own| (own.name.clone(), " is at ", calls[own.operation as usize].node));
+    let text =
+        format!("gives a reply that {} forbids ({}). {} ", model.name(), anomaly.kind, anomaly.sentence);
+    Err(Problem::Invalid((text, Vec::from_iter(places)).phrase()))
+}
+
+/// Returns the gravest anomaly that a model forbids. Its transactions are indices in `calls`.
+pub(super) fn first_anomaly(
+    workload: Workload,
+    model: Model,
+    calls: &[&Call],
+) -> Result<Option<Anomaly>, Problem> {
+    let (mut history, clients) = (History::default(), clients_of(calls));
+    for (index, reply) in events_of(calls) {
+        let operation = &calls[index].operation;
+        match reply {
+            None => {
+                let client = history::Value::Int(clients[index] as i64);
+                history.invoke(client, "txn", value(&steps(workload, operation)), operation.id.0);
+            }
+            Some(reply) if reply.is_refusal() => history.fail(index, history::Value::Nil),
+            Some(reply) if reply.is_error() => history.info(index, history::Value::Nil),
+            Some(reply) => history.ok(index, value(&reply.body["txn"])),
+        }
+    }
+    // Maelstrom makes the same assumption.
+    let options = Options { models: vec![model], writes_follow_reads: true };
+    let mut checker = Checker::new(&history, options).map_err(|_| Problem::Undecided)?;
+    while !checker.advance() {}
+    let report = checker.report();
+    if report.verdict == Verdict::Unknown {
+        Err(Problem::Undecided)
+    } else {
+        Ok(report.anomalies.into_iter().next())
+    }
+}
+
+/// Returns whether a reply repeats the steps of its request, with a result of the right form for each read.
+pub(super) fn is_well_formed(workload: Workload, request: &Value, reply: &Value) -> bool {
+    let is_result = |result: &Value| match (workload, result) {
+        (Workload::TxnListAppend(_), Value::Array(elements)) => elements.iter().all(Value::is_i64),
+        (Workload::TxnListAppend(_), _) => result.is_null(),
+        _ => result.is_null() || result.is_i64(),
+    };
+    let answers = |(asked, answered): (&Value, &Value)| match answered.as_array().map(Vec::as_slice) {
+        Some([action, key, result]) if asked[0] == "r" => {
+            *action == asked[0] && *key == asked[1] && is_result(result)
+        }
+        _ => asked == answered,
+    };
+    let steps = request["txn"].as_array().zip(reply["txn"].as_array());
+    steps.is_some_and(|(asked, answered)| {
+        asked.len() == answered.len() && asked.iter().zip(answered).all(answers)
+    })
+}
+
+fn value(json: &Value) -> history::Value {
+    match json {
+        Value::Array(items) => history::Value::list(items.iter().map(value)),
+        Value::String(action) => history::Value::Keyword(action.as_str().into()),
+        _ => json.as_i64().map_or(history::Value::Nil, history::Value::Int),
+    }
+}
