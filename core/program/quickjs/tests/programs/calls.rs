@@ -72,7 +72,11 @@ fn a_misused_key_or_call_is_explained() {
         "node.call('n1', { type: 'ping' }, 100)",
     ]
     .map(|body| failure(&*play(&with_handler("", body), "step")));
-    expect![""].assert_eq(&errors.join("\n"));
+    expect![[r#"
+        no-errors at 1: n1, line 4: timers.tick fails: wanted a delay from 1 to 3600000 ms, or two with the shorter first, not 50,n2. A key is an object, as in node.setTimer("retry", 50, { peer })
+        no-errors at 1: n1, line 4: timers.tick fails: a key is an object, as in node.clearTimer("retry", { peer })
+        no-errors at 1: n1, line 4: timers.tick fails: it has more than 1000 keyed timers and open calls
+        no-errors at 1: n1, line 4: timers.tick fails: there is no handler timeouts.ping"#]].assert_eq(&errors.join("\n"));
 }
 
 #[test]
@@ -107,7 +111,9 @@ fn only_clients_take_requests() {
     assert!(session.operations()[1].returned.as_ref().unwrap().2.contains('3'));
     assert!(play_on(&mut *session, "s1 reads 0").is_err());
     let errors = [("clients: 'c'", "clients: 'x'"), ("faults:", "services: ['lin-kv'], faults:")];
-    expect![""].assert_eq(
+    expect![[r#"
+        line 1: “clients” needs one of several prefixes, as in “nodes: { c: 2, s: 3 }, clients: "c"”
+        line 1: “clients” needs a program without services"#]].assert_eq(
         &errors.map(|(old, new)| load(&edited(REGISTER, old, new)).err().unwrap().to_string()).join("\n"),
     );
 }

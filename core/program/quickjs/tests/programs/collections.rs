@@ -23,7 +23,21 @@ fn a_client_gets_a_set_as_an_array() {
     assert_eq!(test(SETS).sentence, "Passed 200 runs. Random runs are no proof.");
     let told =
         tell(&format!("protocol {}\nn1 broadcasts 7\nn1 reads\nshow n1", start(SETS).protocol)).unwrap();
-    expect![""].assert_eq(told.split_once('\n').unwrap().1);
+    expect![[r#"
+        n1 broadcasts 7
+        > n1 runs on.broadcast: seen = Set [7] — line 2
+        > n1 gets {"message":7,"msg_id":1,"type":"broadcast"} from client — line 2
+        > n1 tells the client {"type":"broadcast_ok","in_reply_to":1} — line 2
+        >   n1->n2 GOSS: seen [7]
+        >   n1->n3 GOSS: seen [7]
+        n1 reads
+        > n1 runs on.read and sends read_ok — line 4
+        > n1 gets {"msg_id":2,"type":"read"} from client — line 4
+        > n1 tells the client {"type":"read_ok","messages":[7],"in_reply_to":2} — line 4
+        show n1
+        > running
+        > Durable fields: seen [7]
+    "#]].assert_eq(told.split_once('\n').unwrap().1);
 }
 
 #[test]

@@ -48,10 +48,10 @@ fn a_program_that_cannot_be_loaded() {
         line 2: a program has no key “timer” (did you mean “timers”?)
         line 2: “nodes” needs 1 to 32 nodes
         line 2: “workload” needs a handler on.echo
-        line 2: “workload” needs one of echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, register
-        line 2: there is no fault “fire”: wanted one of partition, delay, loss, duplication, crash, pause
+        line 2: “workload” needs one of echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, register, txn-list-append, txn-rw-register
+        line 2: there is no fault “fire”: wanted one of partition, delay, loss, duplication, crash, pause, clock
         line 3: “durable” needs a field “trem” under “state” (did you mean “term”?)
-        line 2: state.seen is a Set: wanted plain data, which is null, a boolean, a finite number, a string, an array or an object
+        line 2: state.seen is a RegExp: wanted plain data, which is null, a boolean, a finite number, a string, an array, an object, a Set or a Map
         line 2: “on” needs a name of up to 40 letters and digits, not “a b”
         line 2: a program has no async functions: handle each reply in a handler of its own
         line 2: a program has no async functions: handle each reply in a handler of its own
@@ -196,7 +196,8 @@ fn a_state_that_is_not_plain_data() {
     ];
     let errors = values.map(|value| first_error(("", &format!("node.state.x = {value}"))));
     expect![[r#"
-        1: n1, line 3: timers.tick fails: state.x is a Map
+        1: n1, line 3: timers.tick fails: state.x is a Map with named properties
+        1: n1, line 3: timers.tick fails: state.x[0] is undefined
         1: n1, line 3: timers.tick fails: state.x.a[0] is NaN
         1: n1, line 3: timers.tick fails: state.x is undefined
         1: n1, line 3: timers.tick fails: state.x is a function
@@ -375,7 +376,7 @@ fn a_mistake_at_the_start_or_in_a_property_fails_the_test() {
         edited(ELECTION, "state.role = \"leader\"", "state.role = \"boss\""),
     ];
     expect![[r#"
-        Error at step 0: n1, line 3: start fails: it calls something that is not a function, in “node.go() } }”.
+        Error at step 0: n1, line 3: start fails: there is no node.go: a node has id, nodes, peers, params, state, send, broadcast, reply, call, setTimer, clearTimer, now, random, why, log.
         Failed: “never” is violated at step 0: the function at line 1 returns false.
         Error at step 4: line 42: a property fails: there is no field “trem” under “state”.
         Error at step 0: line 41: a property fails: “one leader in a term” returns undefined: wanted true or false.
@@ -426,5 +427,17 @@ fn what_is_refused_comes_with_its_replacement() {
     let loaded = loaded.map(|source| crate::load(source).err().unwrap().to_string());
     let run = ["node.rpc('n1', {})", "node.x.push(1)", "node.sendAll({})", "if (!node.cache)\nnull.a"];
     let run = run.map(|body| first_error(("", body)));
-    expect![""].assert_eq(&[&loaded[..], &run[..]].concat().join("\n"));
+    expect![[r#"
+        line 1: this is TypeScript, and a program is JavaScript: remove the types, or move them into JSDoc comments
+        line 2: this is TypeScript, and a program is JavaScript: remove the types, or move them into JSDoc comments
+        line 1: this is TypeScript, and a program is JavaScript: remove the types, or move them into JSDoc comments
+        line 1: this is TypeScript, and a program is JavaScript: remove the types, or move them into JSDoc comments
+        line 1: this is TypeScript, and a program is JavaScript: remove the types, or move them into JSDoc comments
+        line 1: this is TypeScript, and a program is JavaScript: remove the types, or move them into JSDoc comments
+        line 1: Unexpected identifier 'b'
+        line 2: “helper” is a function beside “on”: put a handler of messages inside “on”, and declare any other function outside “export default”
+        1: n1, line 4: timers.tick fails: there is no node.rpc: use node.call(), and handle the reply under “on”
+        1: n1, line 4: timers.tick fails: there is no node.x: use node.state.x
+        1: n1, line 4: timers.tick fails: there is no node.sendAll: a node has id, nodes, peers, params, state, send, broadcast, reply, call, setTimer, clearTimer, now, random, why, log
+        1: n1, line 5: timers.tick fails: cannot read property 'a' of null"#]].assert_eq(&[&loaded[..], &run[..]].concat().join("\n"));
 }

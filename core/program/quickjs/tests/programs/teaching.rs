@@ -76,7 +76,7 @@ fn a_wrong_figure_says_what_is_wrong() {
         “figure” needs exactly one of grid, ring, trees and lanes
         “figure.grid.rows[0].cells” needs a list of at most 1 items
         “figure.ring.arcs[0].at” needs a number from 0 to below 1
-        the result.ring.items[0].at is NaN: wanted plain data, which is null, a boolean, a finite number, a string, an array or an object
+        the result.ring.items[0].at is NaN: wanted plain data, which is null, a boolean, a finite number, a string, an array, an object, a Set or a Map
         “figure.ring.items” needs a list of at most 400 items
         “figure.trees[0].tone” needs a whole number from 0 to 4
         “figure.trees[0].children[0].children[0]” has no key “children”: wanted one of text, note, look, tone

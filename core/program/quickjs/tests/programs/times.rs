@@ -21,7 +21,9 @@ fn reading_a_time_without_the_key_is_an_error() {
     let untimed = edited(SLOW, "timed: true,", "");
     let errors = [&untimed, &edited(&untimed, ", nowMs }", " }")]
         .map(|source| failure(&*play(source, "n1 ask; run 1 s")));
-    expect![""].assert_eq(&errors.join("\n"));
+    expect![[r#"
+        no-errors at 0: line 4: a property fails: this property gets no nowMs: there are params, calls with “requests”, nowMs with “timed”, and memory except in “eventually”
+        no-errors at 2: line 4: a property fails: calls have times only with “timed: true”"#]].assert_eq(&errors.join("\n"));
 }
 
 #[test]

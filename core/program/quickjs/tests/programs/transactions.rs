@@ -40,7 +40,11 @@ fn write_skew_is_allowed_by_snapshot_isolation_but_is_not_serializable() {
     let lines = "n2 txn r0 w1; n3 txn r1 w0; run 1 s; n1 reads; run 1 s";
     let session = play(&edited(&source, "strict-serializable", "serializable"), lines);
     let evidence = Trace::of(&session.recipe(), session.present()).unwrap().evidence.unwrap();
-    expect![""].assert_eq(&format!(
+    expect![[r#"
+        valid-replies at 8: n1 gives a reply that serializable forbids (G2-item). T1 precedes T2, because T1 read key 0 as nil, and so missed that T2 appended 22 to key 0. T2 precedes T1, because T2 read key 1 as nil, and so missed that T1 appended 12 to key 1. So T1 would have to precede itself. T1 is at n2, T2 is at n3
+        Transactions with the anomaly G2-item
+        at n2, steps 1 to 8: T1: read key 0 as nil, append 12 to key 1
+        at n3, steps 2 to 7: T2: read key 1 as nil, append 22 to key 0"#]].assert_eq(&format!(
         "{}\n{}\n{}",
         failure(&*session),
         evidence.title,
@@ -53,5 +57,8 @@ fn a_wrong_level_or_reply_is_named() {
     let errors = [("strict-serializable", "strong"), ("txn-list-append", "echo")];
     let errors = errors.map(|(old, new)| load(&edited(STORE, old, new)).err().unwrap().to_string());
     let reply = failure(&*play(&edited(STORE, "view[key] ?? null", "7"), "n1 txn r0 w1; run 1 s"));
-    expect![""].assert_eq(&format!("{}\n{reply}", errors.join("\n")));
+    expect![[r#"
+        line 1: “isolation” needs one of read-uncommitted, read-committed, repeatable-read, snapshot-isolation, serializable, strong-session-read-uncommitted, strong-session-read-committed, strong-session-snapshot-isolation, strong-session-serializable, strong-read-uncommitted, strong-read-committed, strong-snapsho…
+        line 1: “isolation” needs a workload of transactions
+        valid-replies at 4: n1 answers “txn” without the type “txn_ok” and [["r",0,null],["append",1,12]] as “txn”, with the results of its reads: {"type":"txn_ok","txn":[["r",0,7],["append",1,12]],"in_reply_to":1}"#]].assert_eq(&format!("{}\n{reply}", errors.join("\n")));
 }
