@@ -17,6 +17,7 @@ mod commands;
 mod error;
 mod input;
 mod output;
+mod protocols;
 mod site;
 mod work;
 
@@ -53,7 +54,6 @@ fn run_process(words: Vec<OsString>, environment: Environment) -> ExitCode {
 }
 
 fn run_on(words: Vec<OsString>, mut console: Console<'_>) -> Status {
-    playground_quickjs::install();
     let is_maelstrom = words.first().is_some_and(|word| word == "maelstrom");
     let result = dispatch(words, &mut console);
     match console.finish(result) {

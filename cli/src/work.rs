@@ -3,6 +3,7 @@
 use crate::args::values;
 use crate::error::Status;
 use crate::output::Environment;
+use crate::protocols::catalogue;
 use indicatif::{ProgressBar, ProgressStyle};
 use playground_core::explore::Job;
 use playground_service::Task;
@@ -63,7 +64,7 @@ pub(crate) struct WorkLimit {
 impl WorkLimit {
     /// Returns a tester that stops when the monitor says so.
     pub(crate) fn tester(&self, seed: u64, monitor: &Monitor) -> Tester {
-        let usual = Tester::default();
+        let usual = Tester::new(catalogue());
         Tester {
             seed,
             work_percent: self.work_limit.unwrap_or(usual.work_percent),

@@ -113,6 +113,6 @@ pub mod explore {
 ///
 /// `docs/run-language.md` in the repository describes the language.
 pub mod script {
-    pub use crate::registry::script::{Script, tell};
+    pub use crate::registry::script::{Script, tell, tell_with};
     pub use playground_engine::script::*;
 }

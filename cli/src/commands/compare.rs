@@ -5,7 +5,7 @@ use crate::error::{Error, Result, Status};
 use crate::input::run::{RUN_FORMS, Run};
 use crate::output::report::{PLAIN, Report, STRONG};
 use crate::output::{Console, FormatOptions};
-use playground_core::registry::catalogue;
+use crate::protocols::catalogue;
 use playground_course::side_by_side::Alignment;
 use playground_service::Task;
 use playground_service::compare::difference::{Difference, Event, FirstDifference, Request};

@@ -4,6 +4,7 @@ use super::file::read_text;
 use super::run::Run;
 use crate::error::{Result, error};
 use crate::output::Console;
+use crate::protocols::catalogue;
 use playground_core::recipe::Recipe;
 use playground_core::registry::Entry;
 use playground_core::script::{TEXT_BYTES_MAX, protocol_of};
@@ -35,7 +36,7 @@ fn holds_run_text(file: &str) -> bool {
 
 pub(crate) fn load(file: &str, console: &mut Console<'_>) -> Result<&'static Entry> {
     let (source, _) = read_text(Path::new(file), console.input, SOURCE_BYTES_MAX, "a program")?;
-    let program = playground_program::load(&source);
+    let program = catalogue().load(&source);
     Ok(&program
         .map_err(|error| error!("{file}{} {error}", if error.line.is_some() { "," } else { ":" }))?
         .entry)

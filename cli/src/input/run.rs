@@ -4,8 +4,9 @@ use super::file::read_text;
 use super::program;
 use crate::error::{Result, error};
 use crate::output::Console;
-use playground_core::registry::{Entry, Opened, catalogue};
-use playground_core::script::{Aliases, STEPS_MAX, Script, TEXT_BYTES_MAX};
+use crate::protocols::{catalogue, parse_script};
+use playground_core::registry::{Entry, Opened};
+use playground_core::script::{Aliases, STEPS_MAX, TEXT_BYTES_MAX};
 use playground_service::address::{Address, Target, find_protocol};
 use std::path::Path;
 
@@ -72,7 +73,7 @@ impl Run {
     /// Returns the names that a run text gives with `call`. A text that cannot be played has none.
     pub(crate) fn aliases(&self) -> Aliases {
         let Self::Text { text, .. } = self else { return Aliases::default() };
-        let script = Script::parse(text).ok().filter(|_| text.to_ascii_lowercase().contains("call"));
+        let script = parse_script(text).ok().filter(|_| text.to_ascii_lowercase().contains("call"));
         script
             .and_then(|script| script.play_with_aliases(STEPS_MAX).ok())
             .map(|(_, aliases)| aliases)
@@ -103,7 +104,7 @@ impl Run {
                 Ok(opened)
             }
             Self::Text { text, name } => {
-                let played = Script::parse(text).and_then(|script| script.play_with_notes(&mut |_| ()));
+                let played = parse_script(text).and_then(|script| script.play_with_notes(&mut |_| ()));
                 let (opened, notes) = played.map_err(|error| error!("{name}, {error}"))?;
                 notes.iter().for_each(|note| console.note(format!("{name}, {note}")));
                 Ok(opened)

@@ -3,10 +3,11 @@
 use super::run::Run;
 use crate::error::{Error, Result, error};
 use crate::output::Console;
+use crate::protocols::{catalogue, parse_script};
 use playground_core::param::Params;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, Opened, catalogue, find};
-use playground_core::script::{Script, did_you_mean, set_params};
+use playground_core::registry::{Entry, Opened};
+use playground_core::script::{did_you_mean, set_params};
 use playground_service::address::{Address, Target};
 pub(crate) use playground_service::text::system_title as title;
 
@@ -27,8 +28,8 @@ impl Setup {
         let entry = match &run {
             Run::Address(address) => address.entry(catalogue())?,
             Run::Text { text, name } => {
-                let script = Script::parse(text).map_err(|error| error!("{name}, {error}"))?;
-                find(&script.begins().protocol)?
+                let script = parse_script(text).map_err(|error| error!("{name}, {error}"))?;
+                catalogue().find(&script.begins().protocol)?
             }
         };
         let run = match scenario {

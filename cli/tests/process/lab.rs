@@ -128,11 +128,11 @@ fn the_time_limit_acts_within_a_run_and_blames_nobody() {
 fn a_stop_at_any_call_gives_no_verdict_and_leaves_no_trace() {
     playground_quickjs::install();
     let Lab { starter, stages, .. } = lab();
-    let whole = Tester::default().test(&starter, &stages[0]).unwrap();
+    let whole = Tester::new(playground_quickjs::catalogue(&[])).test(&starter, &stages[0]).unwrap();
     let mut results = (0..1_000).map(|calls_max| {
         let calls = AtomicU32::new(0);
         let should_stop = Arc::new(move || calls.fetch_add(1, Relaxed) >= calls_max);
-        Tester { should_stop, ..Tester::default() }.test(&starter, &stages[0])
+        Tester { should_stop, ..Tester::new(playground_quickjs::catalogue(&[])) }.test(&starter, &stages[0])
     });
     assert_eq!(whole.verdict, Verdict::Failed);
     assert_eq!(results.find(|own| *own != Err(Undecided::Stopped)), Some(Ok(whole)));

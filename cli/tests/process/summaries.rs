@@ -3,13 +3,12 @@
 use crate::support::{json, output};
 use playground_core::explore::Bounds;
 use playground_core::registry;
-use playground_program::catalogue;
 
 #[test]
 fn the_catalogue_describes_every_protocol() {
     let overview = output("catalogue --text", "");
     playground_quickjs::install();
-    for entry in catalogue::all(registry::catalogue()) {
+    for entry in playground_quickjs::catalogue(registry::catalogue()).all() {
         assert!(overview.contains(&format!("\n  {} ", entry.meta.slug)), "{}", entry.meta.slug);
         let details = output(&format!("catalogue {} --summary", entry.meta.slug), "");
         let ids = entry

@@ -44,7 +44,9 @@ fn goal_is_missed(bencher: Bencher<'_, '_>, goal: &str) {
 fn grade(bencher: Bencher<'_, '_>, start: &str, goal: &str, most_pass: bool, actions: fn(usize) -> String) {
     let markdown =
         format!("# Homework\n~~~run\n{start}\n~~~\n~~~task\nquestion: Do it.\ngoal: {goal}\nfaults: 1\n~~~");
-    let lesson = check(catalogue(), &markdown, &mut |_| ()).lesson.expect("the lesson has no mistake");
+    let lesson = check(playground_quickjs::catalogue(catalogue()), &markdown, &mut |_| ())
+        .lesson
+        .expect("the lesson has no mistake");
     let assignment = Assignment::new(&lesson, &markdown);
     let rows = (0..LINKS).map(|student| {
         let run = Script::parse(&format!("{start}\n{}", actions(student))).and_then(|script| script.play());
@@ -54,7 +56,8 @@ fn grade(bencher: Bencher<'_, '_>, start: &str, goal: &str, most_pass: bool, act
     let list: String = std::iter::once("Name,Link\n".into()).chain(rows).collect();
     let input = Input::of_file("answers.csv", list);
     bencher.counter(LINKS).bench(|| {
-        let plan = Plan::new(catalogue(), assignment.clone(), &input).expect("the list can be read");
+        let plan = Plan::new(playground_quickjs::catalogue(catalogue()), assignment.clone(), &input)
+            .expect("the list can be read");
         let results = plan.grade();
         assert!(plan.job_count() == LINKS && (results.totals().passed > LINKS / 2) == most_pass);
         results.to_csv("")

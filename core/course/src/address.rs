@@ -2,10 +2,12 @@
 //!
 //! It may stand alone, or after the `#` of a URL. The page, `quorum`, the npm package and lessons all read it here.
 
+use crate::catalogue;
 use percent_encoding::percent_decode_str;
-use playground_engine::entry::{Entry, OpenError, Opened, find_among};
+use playground_engine::entry::{Entry, OpenError, Opened};
 use playground_engine::recipe::{LINK_CHARS_MAX, LinkError, Recipe};
 use playground_engine::script::{did_you_mean, protocol_slug};
+use playground_program::Catalogue;
 use playground_program::catalogue::PROGRAM_NAMES;
 use std::fmt;
 use std::num::IntErrorKind;
@@ -74,11 +76,11 @@ impl Address {
     /// Returns the run's protocol.
     ///
     /// # Errors
-    /// It is not among `entries`.
-    pub fn entry(&self, entries: &'static [Entry]) -> Result<&'static Entry, AddressError> {
+    /// It is not in the catalogue.
+    pub fn entry(&self, catalogue: Catalogue) -> Result<&'static Entry, AddressError> {
         match &self.target {
-            Target::Link { recipe, .. } => Ok(find_among(entries, &recipe.protocol)?),
-            Target::Named { protocol, .. } => find_protocol(entries, protocol),
+            Target::Link { recipe, .. } => Ok(catalogue.find(&recipe.protocol)?),
+            Target::Named { protocol, .. } => find_protocol(catalogue, protocol),
         }
     }
 
@@ -86,8 +88,8 @@ impl Address {
     ///
     /// # Errors
     /// The protocol or the scenario is unknown, or the run cannot be played.
-    pub fn open(&self, entries: &'static [Entry]) -> Result<Opened, AddressError> {
-        let entry = self.entry(entries)?;
+    pub fn open(&self, catalogue: Catalogue) -> Result<Opened, AddressError> {
+        let entry = self.entry(catalogue)?;
         let mut opened = match &self.target {
             Target::Link { recipe, .. } => open_recipe(entry, recipe)?,
             Target::Named { scenario, .. } => open_scenario(entry, scenario.as_deref())?,
@@ -139,14 +141,16 @@ impl From<OpenError> for AddressError {
 /// Finds a protocol by its slug or its title, in any letter case.
 ///
 /// # Errors
-/// It is not among `entries`.
-pub fn find_protocol(entries: &'static [Entry], name: &str) -> Result<&'static Entry, AddressError> {
+/// It is not in the catalogue.
+pub fn find_protocol(catalogue: Catalogue, name: &str) -> Result<&'static Entry, AddressError> {
     let slug = protocol_slug(name);
-    let found =
-        find_among(entries, name).or_else(|error| slug.map_or(Err(error), |slug| find_among(entries, slug)));
+    let found = catalogue.find(name).or_else(|error| slug.map_or(Err(error), |slug| catalogue.find(slug)));
     found.map_err(|error| {
-        let slugs =
-            entries.iter().map(|entry| entry.meta.slug).chain(PROGRAM_NAMES.iter().map(|(slug, _)| *slug));
+        let slugs = catalogue
+            .protocols
+            .iter()
+            .map(|entry| entry.meta.slug)
+            .chain(PROGRAM_NAMES.iter().map(|(slug, _)| *slug));
         let suggestion = if slug.is_none() { did_you_mean(name, slugs) } else { String::new() };
         AddressError::Open { error, suggestion }
     })
@@ -197,7 +201,6 @@ fn open_scenario(entry: &Entry, id: Option<&str>) -> Result<Opened, AddressError
 #[cfg(test)]
 mod tests {
     use super::*;
-    use playground_core::registry::catalogue;
 
     fn link() -> String {
         Recipe { length: 120, ..Recipe::new("raft") }.to_link()

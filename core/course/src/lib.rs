@@ -22,3 +22,8 @@ pub mod side_by_side;
 pub mod stops;
 pub mod text;
 mod values;
+
+#[cfg(test)]
+fn catalogue() -> playground_program::Catalogue {
+    playground_program::Catalogue::without_programs(playground_core::registry::catalogue())
+}

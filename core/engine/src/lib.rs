@@ -91,6 +91,7 @@ pub mod script {
         Predicate, STEPS_MAX, ScriptError, TEXT_BYTES_MAX, WAIT_STEPS_MAX, Watch, first_at_which, play_on,
         play_what_fits, without_comment,
     };
+    pub use crate::protocol::RunTimeDefinition;
 }
 
 /// What the project's other crates need besides the public API. It may change in any release.

@@ -25,7 +25,7 @@ pub use paint::FontFile;
 pub use report::{Error, Exported, Progress, Size};
 pub use request::*;
 
-use playground_engine::entry::{Entry, find_among};
+use playground_service::Catalogue;
 use playground_service::{Status, Task};
 use series::Series;
 use trace::Trace;
@@ -54,9 +54,9 @@ impl Task for Export {
     /// An error if the task is not finished, or if the pictures turn out to be too large.
     type Report = Result<Exported, Error>;
 
-    fn start(protocols: &'static [Entry], Request { run, options }: Request) -> Result<Self, Error> {
+    fn start(catalogue: Catalogue, Request { run, options }: Request) -> Result<Self, Error> {
         let steps = options.check(run.length)?;
-        let entry = find_among(protocols, &run.protocol).map_err(Error::new)?;
+        let entry = catalogue.find(&run.protocol).map_err(Error::new)?;
         let mut session = entry.open(&run).map_err(Error::new)?;
         let title = options.title.clone().unwrap_or_else(|| entry.meta.title.into());
         let text = match options.format {

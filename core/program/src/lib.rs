@@ -1,6 +1,6 @@
 //! Programs: protocols that are written in JavaScript. `docs/programs.md` describes them.
 //!
-//! [`load`] turns a source into an ordinary [`Entry`](playground_engine::entry::Entry). The crate has no interpreter of its own: a
+//! [`Catalogue::load`] turns a source into an ordinary [`Entry`](playground_engine::entry::Entry). The crate has no interpreter of its own: a
 //! front end supplies an [`Interpreter`](interpreter::Interpreter). Its Rust API is internal to the front ends, and may change.
 //!
 //! The runtime refuses whatever could hide state outside a node: private fields, `eval`, and, outside a handler, iterators and the
@@ -36,10 +36,11 @@ pub mod trace;
 mod view;
 mod workload;
 
+pub use catalogue::{Catalogue, Programs};
 pub use description::REPORT_RULE;
 pub use error::ProgramError;
 pub use playground_engine::internal::{PROGRAM_PREFIX, ProgramSource, SOURCE_BYTES_MAX};
-pub use program::{Program, find, install, install_without_checker, load, questions};
+pub use program::Program;
 pub use properties::NO_ERRORS;
 pub use workload::WORKLOADS;
 

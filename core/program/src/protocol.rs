@@ -6,7 +6,7 @@ use crate::error::ProgramError;
 use crate::figures;
 use crate::ghost::Ghost;
 use crate::measures;
-use crate::program::{self, Program};
+use crate::program::Program;
 use crate::properties::{LATENCY, LIVENESS};
 use crate::services::{self, CONVERGE_US, Service};
 use crate::state::{Msg, Pending, State, Timer};
@@ -17,6 +17,7 @@ use crate::workload::{ClientEvent, Reply, Workload};
 use playground_engine::entry::OpenError;
 use playground_engine::history::History;
 use playground_engine::internal::Declarations;
+use playground_engine::internal::RunTimeDefinition;
 use playground_engine::measure::{Disturbances, Evidence};
 use playground_engine::param::ParamKind;
 use playground_engine::prelude::*;
@@ -262,8 +263,8 @@ impl Protocol for Interpreted {
         unreachable!("only a recipe names a program")
     }
 
-    fn open_for_recipe(recipe: &Recipe) -> Result<(Self, Params), OpenError> {
-        let program = program::find(&recipe.protocol)
+    fn open_for_recipe(recipe: &Recipe, definition: RunTimeDefinition) -> Result<(Self, Params), OpenError> {
+        let program = Program::defined_by(definition)
             .ok_or_else(|| OpenError::UnknownProtocol { slug: recipe.protocol.clone() })?;
         let params = params_of(recipe, program.entry.meta.params)?;
         let refusal =

@@ -4,7 +4,7 @@ use crate::check::{failure_sentence, first_violation};
 use crate::text::{counted, grouped};
 use playground_analysis::replay::{ByTime, Ties, by_time_on};
 use playground_engine::action::Command;
-use playground_engine::entry::{Entry, find_among};
+use playground_engine::entry::Entry;
 use playground_engine::param::Params;
 use playground_engine::recipe::Recipe;
 use playground_engine::session::{Ran, Session};

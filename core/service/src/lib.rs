@@ -25,4 +25,10 @@ pub mod transactions;
 pub mod watchdog;
 
 pub use playground_course::address;
+pub use playground_program::Catalogue;
 pub use task::{Parallel, Status, Task};
+
+#[cfg(test)]
+fn catalogue() -> Catalogue {
+    Catalogue::without_programs(playground_core::registry::catalogue())
+}

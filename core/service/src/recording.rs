@@ -1,9 +1,9 @@
 //! Opens a recording or a Maelstrom store, and judges it.
 
 use crate::{Status, Task};
-use playground_engine::entry::Entry;
 use playground_maelstrom::check::{self, Checker, Verdict};
 use playground_maelstrom::store::{self, File, Opened, Overrides};
+use playground_program::Catalogue;
 use playground_recording::Recording;
 use serde::{Deserialize, Serialize};
 
@@ -46,7 +46,7 @@ impl Task for Open {
     type Progress = ();
     type Report = Report;
 
-    fn start(_: &'static [Entry], request: Request) -> Result<Self, String> {
+    fn start(_: Catalogue, request: Request) -> Result<Self, String> {
         let opened = store::read(&request.files, &request.overrides).map_err(|error| error.to_string())?;
         Ok(Self { checker: Checker::new(&opened.recording), opened })
     }

@@ -1,6 +1,6 @@
 //! The interface of all long work.
 
-use playground_engine::entry::Entry;
+use playground_program::Catalogue;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -18,11 +18,11 @@ pub trait Task: Sized {
     /// The result, with its verdict.
     type Report: Serialize + DeserializeOwned;
 
-    /// Checks a request and prepares the task. `protocols` are those that the program links.
+    /// Checks a request and prepares the task.
     ///
     /// # Errors
     /// The request is invalid.
-    fn start(protocols: &'static [Entry], request: Self::Request) -> Result<Self, Self::Error>;
+    fn start(catalogue: Catalogue, request: Self::Request) -> Result<Self, Self::Error>;
 
     /// Does one slice of the work, which takes a few milliseconds. Does nothing once the task is finished.
     fn advance(&mut self) -> Status;

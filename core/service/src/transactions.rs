@@ -2,10 +2,10 @@
 
 use crate::history::{Error, Note, input};
 use crate::{Status, Task};
-use playground_engine::entry::Entry;
 use playground_engine::history::{End, EventOrder, Format, History, Unreadable};
 use playground_engine::internal::{ImportLimits, import_within};
 use playground_maelstrom::store::is_archive;
+use playground_program::Catalogue;
 use playground_recording::file::is_recording;
 use playground_recording::text::counted;
 use playground_transactions::{Checker, Model, Options, Progress, skipped_operations};
@@ -78,7 +78,7 @@ impl Task for Check {
     type Progress = Progress;
     type Report = Report;
 
-    fn start(_: &'static [Entry], request: Request) -> Result<Self, Error> {
+    fn start(_: Catalogue, request: Request) -> Result<Self, Error> {
         refuse_other_files(&request.bytes).map_err(Error::Text)?;
         let limits = ImportLimits { bytes_max: BYTES_MAX, operations_max: TRANSACTIONS_MAX };
         let imported =

@@ -1,7 +1,8 @@
 //! Run texts that may name any protocol of the catalogue.
 
-use super::{Entry, Opened, catalogue};
+use super::{Entry, Opened, catalogue, find, find_among};
 use crate::recipe::Recipe;
+use playground_engine::entry::Find;
 use playground_engine::internal::{RunText, annotate};
 use playground_engine::script::{Aliases, Doubts, Note, ScriptError, Watch};
 
@@ -22,7 +23,12 @@ impl Script {
     /// # Errors
     /// See [`Script::parse`].
     pub fn parse_among(entries: &'static [Entry], text: &str) -> Result<Self, ScriptError> {
-        RunText::parse(entries, text, None).map(Self)
+        Self::parse_with(&|slug| find_among(entries, slug), text)
+    }
+
+    #[doc(hidden)]
+    pub fn parse_with(find: Find<'_>, text: &str) -> Result<Self, ScriptError> {
+        RunText::parse(find, text, None).map(Self)
     }
 
     /// Parses a run text with the seed and parameters of `begins` in place of its own. Names refer to the nodes of that run.
@@ -30,7 +36,7 @@ impl Script {
     /// # Errors
     /// See [`Script::parse`].
     pub fn parse_as(text: &str, begins: Recipe) -> Result<Self, ScriptError> {
-        RunText::parse(catalogue(), text, Some(begins)).map(Self)
+        RunText::parse(&find, text, Some(begins)).map(Self)
     }
 
     /// Plays the text. The returned session has its commands in the recipe, and is at the step at which the run opens.
@@ -99,5 +105,10 @@ impl Script {
 /// # Errors
 /// See [`Script::parse`] and [`Script::play`].
 pub fn tell(text: &str) -> Result<String, ScriptError> {
-    annotate(catalogue(), text)
+    tell_with(&find, text)
+}
+
+#[doc(hidden)]
+pub fn tell_with(find: Find<'_>, text: &str) -> Result<String, ScriptError> {
+    annotate(find, text)
 }

@@ -48,8 +48,11 @@ fn scenarios_end_in_the_recorded_state_and_are_written_as_text() {
 fn a_link_names_the_slug_and_a_copy_of_the_source_is_another_program() {
     playground_quickjs::install();
     assert_eq!(Recipe::new("swim").to_link().len(), Recipe::new("raft").to_link().len());
-    let text = &ProgramSource::find("swim").unwrap().text;
-    assert_eq!(playground_program::load(text).unwrap().entry.meta.slug, ProgramSource::slug_of(text));
+    let text = include_str!("../../program/systems/swim.js");
+    assert_eq!(
+        playground_quickjs::catalogue(&[]).load(text).unwrap().entry.meta.slug,
+        ProgramSource::slug_of(text)
+    );
 }
 
 #[test]

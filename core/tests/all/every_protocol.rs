@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 
 fn program(source: &str) -> &'static Entry {
     playground_quickjs::install();
-    &playground_program::load(source).unwrap().entry
+    &playground_quickjs::catalogue(&[]).load(source).unwrap().entry
 }
 
 /// The systems that send messages without any request.
@@ -225,8 +225,7 @@ fn a_picture_is_bounded_and_agrees_with_itself() {
             }
             if let Some(last) = frame.last {
                 // A program's sentences quote JSON.
-                let holes: &[&str] =
-                    if playground_program::find(entry.meta.slug).is_some() { &["{me}"] } else { &["{", "}"] };
+                let holes: &[&str] = if entry.meta.is_program() { &["{me}"] } else { &["{", "}"] };
                 for why in &last.whys {
                     assert!(
                         !holes.iter().any(|hole| why.sentence.plain().contains(hole)),

@@ -37,7 +37,7 @@ use playground_core::world::World;
 /// Returns the core's protocols, and the systems that are programs.
 fn all_systems() -> impl Iterator<Item = &'static Entry> {
     playground_quickjs::install();
-    catalogue().iter().chain(playground_program::catalogue::programs())
+    catalogue().iter().chain(playground_quickjs::catalogue(&[]).all())
 }
 
 #[test]

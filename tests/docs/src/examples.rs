@@ -29,7 +29,9 @@ fn check_run(block: &Block) -> Result<(), (usize, String)> {
 fn failing_lessons(page: &Page) -> Vec<String> {
     let lessons = page.blocks.iter().filter(|block| block.language == "lesson");
     let problems = lessons.flat_map(|block| {
-        let found = lesson::check(catalogue(), &block.text, &mut |_| ()).diagnostics.into_iter();
+        let found = lesson::check(playground_quickjs::catalogue(catalogue()), &block.text, &mut |_| ())
+            .diagnostics
+            .into_iter();
         found.map(|diagnostic| page.problem(block.line + diagnostic.line as usize, &diagnostic.text))
     });
     problems.collect()

@@ -1,7 +1,7 @@
 //! The interpreter of the page, its worker and the npm package. `static/programs/interpreter.js` has the other side.
 
 use js_sys::{Array, Function, Promise, Reflect};
-use playground_program::ProgramSource;
+use playground_program::Programs;
 use playground_program::catalogue::PROGRAM_NAMES;
 use playground_program::interpreter::{Exception, Interpreter, MEMORY_BYTES_MAX, POLLS_MAX, math};
 use std::cell::OnceCell;
@@ -10,8 +10,7 @@ use wasm_bindgen_futures::JsFuture;
 
 thread_local!(static ENTRY_POINT: OnceCell<Function> = const { OnceCell::new() });
 
-/// Returns whether [`connect`] has succeeded.
-pub fn is_connected() -> bool {
+fn is_connected() -> bool {
     ENTRY_POINT.with(|cell| cell.get().is_some())
 }
 
@@ -30,11 +29,11 @@ pub async fn connect(load: &Function) -> Result<Interpreter, JsValue> {
     Ok(call)
 }
 
-/// Makes the built-in programs known. `systems` is what `systems.js` exports: their sources, by slug.
-pub fn add_sources(systems: &JsValue) {
+/// Adds the built-in programs. `systems` is what `systems.js` exports: their sources, by slug.
+pub fn add_sources(programs: &Programs, systems: &JsValue) {
     for &(slug, _) in PROGRAM_NAMES {
         if let Some(text) = Reflect::get(systems, &slug.into()).ok().and_then(|own| own.as_string()) {
-            ProgramSource::add_as(slug, &text);
+            programs.add_source(slug, &text);
         }
     }
 }

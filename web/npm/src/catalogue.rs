@@ -4,6 +4,7 @@ use crate::data::findings::AnomalyId;
 use crate::data::frame::NodeKind;
 use crate::data::{all_to_js, string_union};
 use crate::error::Result;
+use crate::protocols;
 use playground_core::param::{ParamKind, ParamSpec};
 use playground_core::protocol::{self, ArgSpec, OperationSpec};
 use playground_core::recipe::Recipe;
@@ -20,11 +21,7 @@ use wasm_bindgen::prelude::*;
 /// The systems that are programs, such as `swim`, are listed once `initPrograms` has loaded them.
 #[wasm_bindgen]
 pub fn catalogue() -> Result<Vec<Ts<ProtocolInfo>>> {
-    all_to_js(
-        playground_program::catalogue::all(registry::catalogue())
-            .map(ProtocolInfo::new)
-            .collect::<Result<Vec<_>>>()?,
-    )
+    all_to_js(protocols::catalogue().all().map(ProtocolInfo::new).collect::<Result<Vec<_>>>()?)
 }
 
 /// A protocol of the catalogue.

@@ -3,10 +3,10 @@
 use crate::arguments::{self, Callback, Whole, checked, wanted, whole_within};
 use crate::data::to_js;
 use crate::error::Result;
+use crate::protocols::catalogue;
 use crate::run::Run;
 use crate::task::drive;
 use playground_core::explore::{Bounds, NetworkKind, Order};
-use playground_core::registry::catalogue;
 use playground_service::Task;
 use playground_service::explore::{Explore, NoProof, Progress, Report, Request, Verdict, Wording};
 use serde::{Deserialize, Deserializer, Serialize};

@@ -3,10 +3,10 @@
 use crate::arguments::{self, Callback, Whole};
 use crate::data::to_js;
 use crate::error::{Error, Result};
+use crate::protocols::catalogue;
 use crate::run::Run;
 use crate::task::drive;
 use js_sys::{Array, Uint8Array};
-use playground_core::registry::catalogue;
 use playground_core::script::STEPS_MAX;
 use playground_export::{
     Export, Exported, Format, Options, Request, Steps, Subject, WIDTH, WIDTH_MAX, WIDTH_MIN,

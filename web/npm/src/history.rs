@@ -4,12 +4,12 @@ use crate::arguments::{self, Callback, Whole};
 use crate::data::{string_union, to_js};
 use crate::error::{Error, Result};
 use crate::open::SAFE_INTEGER_MAX;
+use crate::protocols::catalogue;
 use crate::run::Run;
 use crate::task::drive;
 use js_sys::Uint8Array;
 use playground_core::history::{self, EventOrder, Format, INPUT_BYTES_MAX, Value};
 use playground_core::linearizability::ModelKind;
-use playground_core::registry::catalogue;
 use playground_service::Task;
 use playground_service::history::{Check, Input, Options, Request, Source, Verdict};
 use serde::{Deserialize, Serialize};
@@ -195,7 +195,7 @@ impl Run {
     #[wasm_bindgen(js_name = checkHistory)]
     pub fn check_history(&self) -> Result<Ts<HistoryCheck>> {
         let meta = self.entry.meta;
-        if meta.objects.is_none() && playground_program::find(meta.slug).is_none() {
+        if meta.objects.is_none() && !meta.is_program() {
             return Err(Error::new(format!(
                 "{} has no model of its own: pass run.history() and a model to checkHistory",
                 meta.slug

@@ -29,6 +29,7 @@ mod history;
 mod inspect;
 mod open;
 mod program;
+mod protocols;
 mod run;
 mod search;
 mod task;

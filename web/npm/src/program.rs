@@ -3,6 +3,7 @@
 use crate::arguments::{self, Callback};
 use crate::data::to_js;
 use crate::error::{Error, Result};
+use crate::protocols::{PROGRAMS, catalogue};
 use crate::run::Run;
 use crate::task::drive;
 use js_sys::Function;
@@ -16,15 +17,15 @@ use wasm_bindgen::prelude::*;
 #[doc(hidden)]
 #[wasm_bindgen(js_name = connectInterpreter)]
 pub async fn connect_interpreter(load: Function, systems: JsValue) -> Result<()> {
-    playground_program::install(playground_interpreter::connect(&load).await?);
-    playground_interpreter::add_sources(&systems);
+    PROGRAMS.set_interpreter(playground_interpreter::connect(&load).await?);
+    playground_interpreter::add_sources(&PROGRAMS, &systems);
     Ok(())
 }
 
 #[doc(hidden)]
 #[wasm_bindgen(js_name = defineProgram)]
 pub fn define_program(#[wasm_bindgen(unchecked_param_type = "string")] source: &JsValue) -> Result<String> {
-    match playground_program::load(&arguments::text("source", source)?) {
+    match catalogue().load(&arguments::text("source", source)?) {
         Ok(program) => Ok(program.entry.meta.slug.into()),
         Err(error) => Err(Error::at(&error.to_string(), error.line, None)),
     }
@@ -73,7 +74,7 @@ impl Run {
             runs: runs.map_or(DEFAULT_RUNS, |runs| runs.get().into()),
             faults: faults.transpose()?,
         };
-        let mut task = Check::start(&[], request).map_err(Error::new)?;
+        let mut task = Check::start(catalogue(), request).map_err(Error::new)?;
         drive(&mut task, on_progress.as_ref(), |own| {
             Ok(serde_wasm_bindgen::to_value(&own).map_err(JsValue::from)?)
         })?;

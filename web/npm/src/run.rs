@@ -4,8 +4,9 @@ use crate::arguments::{self, Whole};
 use crate::data::micros;
 use crate::error::Result;
 use crate::open::SAFE_INTEGER_MAX;
+use crate::protocols::catalogue;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{self, Entry};
+use playground_core::registry::Entry;
 use playground_core::script::{self, Aliases, Predicate, STEPS_MAX};
 use playground_core::session::Session;
 use playground_core::timeline::BRANCHES_MAX;
@@ -36,7 +37,7 @@ pub struct HoldsOptions {
 
 impl Run {
     pub(crate) fn new(session: Box<dyn Session>, aliases: Aliases) -> Result<Self> {
-        let entry = registry::find(session.meta().slug)?;
+        let entry = catalogue().find(session.meta().slug)?;
         Ok(Self { entry, session: session.into(), aliases: aliases.into() })
     }
 

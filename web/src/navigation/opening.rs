@@ -100,7 +100,7 @@ pub fn open_fragment(fragment: &str, step: Option<u64>) -> Result<Option<Run>, A
 /// # Errors
 /// This build does not include it. The error is a clause that lists those that it does.
 pub fn protocol_of(address: &Address) -> Result<&'static Entry, String> {
-    address.entry(protocols::all()).map_err(|error| match error {
+    address.entry(protocols::catalogue()).map_err(|error| match error {
         address::AddressError::Open { error, suggestion } => protocols::describe(&error) + &suggestion,
         error => error.to_string(),
     })
@@ -159,5 +159,5 @@ fn open_named(entry: &'static Entry, scenario: Option<&str>, step: Option<u64>) 
 
 fn first_run_of_named_protocol(fragment: &str) -> Option<Run> {
     let Target::Named { protocol, .. } = fragment::parse(fragment).ok()?.target else { return None };
-    open_named(find_protocol(protocols::all(), &protocol).ok()?, None, None).ok()
+    open_named(find_protocol(protocols::catalogue(), &protocol).ok()?, None, None).ok()
 }

@@ -6,15 +6,17 @@ mod programs;
 pub use listing::Listing;
 
 use js_sys::Reflect;
-use playground_engine::entry::{Entry, OpenError, find_among};
+use playground_engine::entry::{Entry, OpenError};
 use playground_engine::internal::PROTOCOL_NAMES;
-use playground_program::PROGRAM_PREFIX;
 use playground_program::catalogue::is_built_in_program;
 use playground_program::interpreter::Interpreter;
+use playground_program::{Catalogue, PROGRAM_PREFIX, Programs};
 use std::sync::OnceLock;
 use wasm_bindgen::{JsCast, JsValue};
 
 static INCLUDED: OnceLock<Included> = OnceLock::new();
+/// It has no interpreter until a program is needed.
+pub static PROGRAMS: Programs = Programs::new();
 
 struct Included {
     entries: Vec<Entry>,
@@ -41,6 +43,11 @@ pub fn all() -> &'static [Entry] {
     &included().entries
 }
 
+/// Returns the included protocols, and the programs.
+pub fn catalogue() -> Catalogue {
+    Catalogue::new(all(), &PROGRAMS)
+}
+
 /// Returns the protocol that opens when the address names none.
 ///
 /// # Panics
@@ -54,7 +61,7 @@ pub fn first() -> &'static Entry {
 /// # Errors
 /// No included protocol has the slug.
 pub fn find(slug: &str) -> Result<&'static Entry, OpenError> {
-    find_among(all(), slug)
+    catalogue().find(slug)
 }
 
 /// Returns whether a slug is that of a user's program, and not of a built-in one.
@@ -65,8 +72,8 @@ pub fn is_program(slug: &str) -> bool {
 /// Loads the interpreter and the built-in programs, so that [`find`] finds programs. If that fails, opening one says so.
 pub async fn enable_programs() {
     if let Some(interpreter) = load_interpreter().await {
-        playground_interpreter::add_sources(&from_loader("systems").unwrap_or_default());
-        playground_program::install_without_checker(interpreter);
+        playground_interpreter::add_sources(&PROGRAMS, &from_loader("systems").unwrap_or_default());
+        PROGRAMS.set_interpreter_without_checker(interpreter);
     }
 }
 

@@ -51,7 +51,7 @@ struct Typed<T> {
 
 impl<T: Task> Typed<T> {
     fn start(request: &[u8], extend: Option<fn(&mut T)>) -> Result<Self, String> {
-        let task = T::start(protocols::all(), unpack(request).ok_or(UNREADABLE)?);
+        let task = T::start(protocols::catalogue(), unpack(request).ok_or(UNREADABLE)?);
         Ok(Self { task: task.map_err(|error| error.to_string())?, status: Status::Running, extend })
     }
 }

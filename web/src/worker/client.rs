@@ -5,10 +5,9 @@
 //! and do not report a worker that fails to load.
 
 use super::messages::{Reply, Request, pack, unpack};
-use crate::protocols;
+use crate::protocols::{self, PROGRAMS};
 use gloo_events::EventListener;
 use js_sys::{Array, Uint8Array};
-use playground_program::ProgramSource;
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -28,7 +27,7 @@ impl WorkerClient {
             connection: None,
             is_ready: false,
             is_defining: false,
-            source_count: 0,
+            sent_slugs: vec![],
             queue: VecDeque::new(),
             on_event,
         };
@@ -99,8 +98,8 @@ struct State {
     is_ready: bool,
     /// Whether it has yet to answer a [`Request::Define`].
     is_defining: bool,
-    /// The number of programs' sources that it has been given.
-    source_count: usize,
+    /// The programs whose sources it has been given.
+    sent_slugs: Vec<String>,
     /// Requests that are not sent yet. They wait here, because a Web Worker that fails to load would lose them.
     queue: VecDeque<Request>,
     on_event: Callback<Result<Reply, String>>,
@@ -109,9 +108,9 @@ struct State {
 impl State {
     fn send(&mut self, request: Request) {
         // A recipe or a run text names its program only by its slug.
-        let unsent = ProgramSource::all().into_iter().skip(self.source_count);
+        let unsent = PROGRAMS.sources().into_iter().filter(|own| !self.sent_slugs.contains(&own.slug));
         let sources = Vec::from_iter(unsent.map(|own| (own.slug.clone(), own.text.clone())));
-        self.source_count += sources.len();
+        self.sent_slugs.extend(sources.iter().map(|(slug, _)| slug.clone()));
         self.queue.extend((!sources.is_empty()).then_some(Request::Define(sources)));
         self.queue.push_back(request);
         self.flush();
@@ -199,7 +198,7 @@ fn on_message(state: &Rc<RefCell<State>>, event: &Event) {
         (state.is_ready, state.is_defining) = (true, false);
         if reply == Reply::Defined(false) {
             // The next request tries again. Until then, only the jobs that need a program are refused.
-            state.source_count = 0;
+            state.sent_slugs.clear();
         }
         state.flush();
     }

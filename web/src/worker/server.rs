@@ -4,11 +4,10 @@ use super::any_task::{AnyTask, UNREADABLE};
 use super::client::{message_bytes, post_bytes};
 use super::jobs::{self, Cache};
 use super::messages::{Job, Reply, Request, Update, pack, unpack};
-use crate::protocols;
+use crate::protocols::{self, PROGRAMS};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use js_sys::Date;
-use playground_program::ProgramSource;
 use playground_service::Status;
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
@@ -118,11 +117,13 @@ impl Server {
                 self.replace_task(&name, &request).iter().for_each(|own| reply(&self.port, own))
             }
             Request::Define(sources) => {
-                sources.iter().for_each(|(slug, text)| ProgramSource::add_as(slug, text));
+                sources.iter().for_each(|(slug, text)| PROGRAMS.add_source(slug, text));
                 let port = self.port.clone();
                 wasm_bindgen_futures::spawn_local(async move {
-                    let installed = protocols::load_interpreter().await.map(playground_program::install);
-                    reply(&port, &Reply::Defined(installed.is_some()));
+                    if let Some(interpreter) = protocols::load_interpreter().await {
+                        PROGRAMS.set_interpreter(interpreter);
+                    }
+                    reply(&port, &Reply::Defined(PROGRAMS.has_interpreter()));
                 });
             }
             Request::Play(parts) => self.play(parts),
@@ -137,8 +138,10 @@ impl Server {
 
     /// Starts a job. Only reading a lesson or a run text shows whether it needs the built-in programs.
     fn start_job(&mut self, name: String, request: Vec<u8>, may_ask_for_programs: bool) {
-        let (outcome, lacks_program) = ProgramSource::noting_misses(|| self.replace_task(&name, &request));
-        if lacks_program && may_ask_for_programs {
+        // What an earlier job lacked does not concern this one.
+        PROGRAMS.take_missing();
+        let outcome = self.replace_task(&name, &request);
+        if PROGRAMS.take_missing().is_some() && may_ask_for_programs {
             self.task = None;
             return reply(&self.port, &Reply::WantsPrograms(Request::Restart(name, request)));
         }

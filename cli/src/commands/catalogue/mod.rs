@@ -6,9 +6,8 @@ mod summary;
 use crate::error::{Result, Status};
 use crate::input::run::protocol;
 use crate::output::{Console, FormatOptions, Page};
+use crate::protocols::catalogue;
 use playground_core::recipe::Recipe;
-use playground_core::registry;
-use playground_program::catalogue;
 use serde_json::Value;
 
 const EXAMPLES: &str = "\
@@ -37,8 +36,7 @@ impl Catalogue {
             Some(chosen.map_or_else(Page::catalogue, |entry| Page::run(&Recipe::new(entry.meta.slug))))
         });
         if !self.format.wants_summary(console) {
-            let entries =
-                chosen.map_or_else(|| catalogue::all(registry::catalogue()).collect(), |entry| vec![entry]);
+            let entries = chosen.map_or_else(|| catalogue().all().collect(), |entry| vec![entry]);
             let entries = entries.into_iter().map(json::entry).collect::<Result<Value>>()?;
             console.print_json(format_args!("{entries:#}"))?;
         } else if let Some(entry) = chosen {

@@ -1,26 +1,24 @@
 //! The catalogue for a reader.
 
 use crate::output::report::{Cell, FAINT, LITERAL, PLAIN, Report, STRONG, cell};
+use crate::protocols::catalogue;
 use playground_core::param::{ParamGroup, ParamKind, ParamSpec};
 use playground_core::registry;
 use playground_core::registry::Entry;
 use playground_core::session::Session;
-use playground_program::catalogue;
 
 /// Lists all protocols, by group.
 pub(super) fn overview(report: &mut Report) {
-    let slug_width =
-        catalogue::all(registry::catalogue()).map(|entry| entry.meta.slug.len()).max().unwrap_or(0);
+    let slug_width = catalogue().all().map(|entry| entry.meta.slug.len()).max().unwrap_or(0);
     let mut groups = vec![];
-    for entry in catalogue::all(registry::catalogue()) {
+    for entry in catalogue().all() {
         if !groups.contains(&entry.meta.group) {
             groups.push(entry.meta.group);
         }
     }
     for group in groups {
         report.paragraph(STRONG, group);
-        let members =
-            catalogue::all(registry::catalogue()).map(|entry| entry.meta).filter(|meta| meta.group == group);
+        let members = catalogue().all().map(|entry| entry.meta).filter(|meta| meta.group == group);
         report.table(members.map(|meta| row(&format!("{:slug_width$}", meta.slug), meta.question)));
         report.blank();
     }

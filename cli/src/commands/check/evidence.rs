@@ -1,12 +1,15 @@
 //! The evidence of a failure, in words.
 
 use crate::output::report::{PLAIN, Report, STRONG};
+use crate::protocols::catalogue;
 use playground_core::recipe::Recipe;
 use playground_program::trace::Trace;
 
 /// Adds what shows the failure at the end of a run, if a property fails there.
 pub(super) fn add(run: &Recipe, report: &mut Report) {
-    let Some(evidence) = Trace::of(run, run.length).ok().and_then(|trace| trace.evidence) else { return };
+    let Some(evidence) = Trace::of(catalogue(), run, run.length).ok().and_then(|trace| trace.evidence) else {
+        return;
+    };
     let lines = evidence.lines();
     if lines.is_empty() {
         return;

@@ -11,6 +11,7 @@ use crate::input::setup::{Setup, title};
 use crate::output::report::{BAD, GOOD, LITERAL, PLAIN, Report, STRONG, WARNING};
 use crate::output::text::grouped;
 use crate::output::{Console, FormatOptions, Page};
+use crate::protocols::catalogue;
 use crate::work::{self, Monitor, Partial, TimeLimit, WorkLimit};
 use playground_core::recipe::Recipe;
 use playground_program::SOURCE_BYTES_MAX;
@@ -108,7 +109,7 @@ impl Check {
         let watchdog = Watchdog::new(Arc::new(monitor.stop_test()));
         // Loading runs the program's code too. `Setup` then finds it loaded, or reports the error.
         if let Some(Ok((source, _))) = file
-            && let Err(why) = watchdog.run(move || _ = playground_program::load(&source), || ())
+            && let Err(why) = watchdog.run(move || _ = catalogue().load(&source), || ())
         {
             return Ok((self.file.clone(), check::Report::abandoned(why), monitor.stop()));
         }

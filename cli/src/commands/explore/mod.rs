@@ -8,12 +8,13 @@ use crate::error::{Result, Status};
 use crate::input::run::RUN_FORMS;
 use crate::input::setup::Setup;
 use crate::output::{Console, FormatOptions, Page};
+use crate::protocols::catalogue;
 use crate::work::{self, Monitor, Partial, Threads, TimeLimit};
 use bounds::BoundOptions;
 use clap::ArgMatches;
 use playground_core::explore::{Bounds, NetworkKind};
 use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, catalogue};
+use playground_core::registry::Entry;
 use playground_service::Task;
 use playground_service::explore::{self, Progress, Report, Request};
 
@@ -128,7 +129,7 @@ impl Search {
     ) -> Result<Self> {
         let request = Request { start: start.clone(), bounds: bounds.clone(), is_symmetry_optional: false };
         let mut task = explore::Explore::start(catalogue(), request)?;
-        let is_program = playground_program::find(entry.meta.slug).is_some();
+        let is_program = entry.meta.is_program();
         let per_thread = if is_program { explore::PROGRAM_SLICE_STATES } else { SLICE_STATES };
         let slice = monitor.slice((per_thread * threads as u64).min(SLICE_STATES_MAX));
         monitor.phase(STATES_BAR);

@@ -11,9 +11,9 @@ pub(super) use lab::ShardRecord;
 
 use crate::error::{Error, Result, Status, error};
 use crate::output::{Console, FormatOptions, Page};
+use crate::protocols::catalogue;
 use crate::work::{self, Monitor, Threads, TimeLimit};
 use playground_core::explore::Job;
-use playground_core::registry::catalogue;
 use playground_course::homework::{Assignment, Choice, Input, Purpose};
 use playground_course::lesson::{self, Lab};
 use playground_service::Task;

@@ -6,7 +6,7 @@ mod variants;
 use crate::error::{Result, Status, error};
 use crate::input::file::read_whole;
 use crate::output::{Console, FormatOptions, Page};
-use playground_core::registry::catalogue;
+use crate::protocols::catalogue;
 use playground_course::lesson::{
     self, LESSON_BYTES_MAX, ProtectionVerdict, Severity, StudentId, Task, VariantCheck,
 };
@@ -119,7 +119,7 @@ impl Check {
             variants = check.tasks();
         }
         if let Some(lab) = checked.lesson.as_ref().and_then(|lesson| lesson.lab.as_ref()) {
-            checked.diagnostics.extend(validate(lab, &Tester::default()));
+            checked.diagnostics.extend(validate(lab, &Tester::new(catalogue())));
         }
         let tasks = checked.lesson.iter().flat_map(lesson::Lesson::tasks);
         let challenges = tasks.filter(|task| self.protections && task.protection.is_some());

@@ -3,8 +3,8 @@
 use crate::error::{Result, error};
 use crate::input::file::read_text;
 use crate::output::{Console, Environment};
+use crate::protocols::catalogue;
 use crate::work::{Monitor, TimeLimit};
-use playground_core::registry::catalogue;
 use playground_course::lesson::{StudentId, VariantCheck};
 use std::collections::BTreeSet;
 use std::path::Path;

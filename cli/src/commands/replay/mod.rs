@@ -6,7 +6,7 @@ mod summary;
 use crate::error::{Result, Status, error};
 use crate::input::run::{RUN_FORMS, Run};
 use crate::output::{Console, Page};
-use playground_core::registry::find;
+use crate::protocols::catalogue;
 use playground_core::script::{self, tell};
 use playground_core::session::Session;
 use playground_core::toolkit::vector_clock::Relation;
@@ -92,7 +92,7 @@ fn text_of(run: &Run, console: &mut Console<'_>) -> Result<String> {
     let opened = run.open(console)?;
     let recipe = opened.session.recipe();
     console.offer(|| Some(Page::run_at(&recipe, opened.opens_at)));
-    Ok(script::write(find(&recipe.protocol)?, &recipe, opened.opens_at)?)
+    Ok(script::write(catalogue().find(&recipe.protocol)?, &recipe, opened.opens_at)?)
 }
 
 /// A run at its last step.

@@ -7,7 +7,7 @@ use crate::input::setup::title;
 use crate::output::Console;
 use crate::output::report::{BAD, Cell, FAINT, GOOD, PLAIN, Report, STRONG, WARNING, cell};
 use crate::output::text::{counted, grouped};
-use playground_core::registry::find;
+use crate::protocols::catalogue;
 use playground_core::view::{Findings, PropertyView, Standing, StepKind, StepView};
 
 /// The most steps that are listed without `--all-steps`.
@@ -16,7 +16,7 @@ const LISTED_STEPS_MAX: usize = 40;
 pub(super) fn print(console: &mut Console<'_>, played: &mut Played, lists_all: bool) -> Result<()> {
     let session = &*played.session;
     let (recipe, findings) = (session.recipe(), session.findings());
-    let title = title(find(&recipe.protocol)?, &recipe.params);
+    let title = title(catalogue().find(&recipe.protocol)?, &recipe.params);
     let (steps, time, fingerprint) =
         (counted(session.present(), "step"), session.now(), session.fingerprint());
     console.report(|report| {

@@ -42,10 +42,10 @@ impl Ask {
         }
         let explain = |error| error!("{}: {error}", self.system);
         let Some(name) = &self.question else {
-            self.print_list(&questions::list(entry.meta.slug).map_err(explain)?, console)?;
+            self.print_list(&questions::list(entry).map_err(explain)?, console)?;
             return Ok(Status::Success);
         };
-        let question = questions::named(entry.meta.slug, name).map_err(explain)?;
+        let question = questions::named(entry, name).map_err(explain)?;
         let request = question.request(entry).map_err(explain)?;
         let outcome = search(entry, request, &self.resources, console)?;
         outcome.print(None, console, &self.format)

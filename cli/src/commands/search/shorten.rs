@@ -5,8 +5,8 @@ use crate::error::{Result, Status};
 use crate::output::report::{GOOD, STRONG, WARNING};
 use crate::output::text::{counted, grouped};
 use crate::output::{Console, FormatOptions, Page};
+use crate::protocols::catalogue;
 use crate::work::{self, Monitor, TimeLimit};
-use playground_core::registry::{catalogue, find};
 use playground_service::Task;
 use playground_service::shorten::{self, Request, describe_outcome};
 use serde_json::json;
@@ -35,7 +35,7 @@ impl Shorten {
     pub(in crate::commands) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
         let (run, aliases) = self.bad_run.open(console)?;
         let request = Request { run, outcome: self.bad_run.outcome(), aliases };
-        let title = find(&request.run.protocol)?.meta.title;
+        let title = catalogue().find(&request.run.protocol)?.meta.title;
         let mut task = shorten::Shorten::start(catalogue(), request).map_err(explain)?;
         let monitor = Monitor::start(console.environment, &self.time_limit);
         monitor.phase("{human_pos} of {human_len} actions left, {msg}");

@@ -5,9 +5,9 @@ use crate::error::{Error, Result, error};
 use crate::input::run::Run;
 use crate::input::setup::Setup;
 use crate::output::Console;
+use crate::protocols::{catalogue, parse_script};
 use crate::work::Monitor;
 use playground_core::fingerprint::Fingerprint;
-use playground_core::script::Script;
 use playground_service::sweep::{Plan, Report, Source};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
@@ -21,10 +21,10 @@ pub(super) fn source(setup: &Setup, console: &mut Console<'_>) -> Result<(Params
     let (params, source, hash) = match &setup.run {
         None => (vec![], Source::idle(), 0),
         Some(Run::Text { text, name }) => {
-            let script = Script::parse(text).map_err(|error| error!("{name}, {error}"))?;
+            let script = parse_script(text).map_err(|error| error!("{name}, {error}"))?;
             // Copies of a text on different machines may differ in line ends and byte order marks.
             let lines: Vec<&str> = text.trim_start_matches('\u{feff}').lines().collect();
-            let source = Source::text(playground_core::registry::catalogue(), text.clone(), name.clone());
+            let source = Source::text(catalogue(), text.clone(), name.clone());
             (script.begins().params.clone(), source, Fingerprint::of(&lines))
         }
         Some(run) => {

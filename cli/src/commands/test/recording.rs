@@ -3,7 +3,8 @@
 use crate::error::{Result, error};
 use crate::input::file::{Encoding, read_text};
 use crate::output::Console;
-use playground_core::script::{Script, ScriptError, TEXT_BYTES_MAX, protocol_of, tell};
+use crate::protocols::{catalogue, parse_script};
+use playground_core::script::{ScriptError, TEXT_BYTES_MAX, protocol_of, tell_with};
 use playground_service::edit::with_protocol;
 use std::path::{Path, PathBuf};
 
@@ -50,12 +51,12 @@ impl Recording {
 
     /// Checks all that can be checked without playing.
     pub(super) fn parse(&self) -> Result<()> {
-        self.map_runs(Script::parse).map(drop).map_err(|error| error!("{}, {error}", self.path.display()))
+        self.map_runs(parse_script).map(drop).map_err(|error| error!("{}, {error}", self.path.display()))
     }
 
     /// Plays every run, and returns the file with fresh `>` lines.
     pub(super) fn play(&self) -> std::result::Result<String, ScriptError> {
-        let played = self.map_runs(tell)?.concat();
+        let played = self.map_runs(|run| tell_with(&|slug| catalogue().find(slug), run))?.concat();
         if self.program.is_none() {
             return Ok(played);
         }

@@ -6,6 +6,7 @@ mod summary;
 use crate::error::{Result, Status, error};
 use crate::input::history::{HistoryOptions, read_history};
 use crate::output::{Console, FormatOptions};
+use crate::protocols::catalogue;
 use crate::work::{self, Monitor, Partial, TimeLimit};
 use playground_service::Task;
 use playground_service::transactions::{BYTES_MAX, Check, Report, Request};
@@ -97,7 +98,7 @@ impl Transactions {
                 writes_follow_reads: self.writes_follow_reads,
             },
         };
-        let mut task = Check::start(&[], request).map_err(|error| error!("{name}: {error}"))?;
+        let mut task = Check::start(catalogue(), request).map_err(|error| error!("{name}: {error}"))?;
         let monitor = Monitor::start(console.environment, &self.time_limit);
         monitor.phase(BAR);
         let partial = work::drive(&mut task, &monitor, Task::advance, |progress| {

@@ -29,8 +29,14 @@ pub(super) fn folder_with(name: &str, lesson: &str) -> Folder {
 
 /// Returns the sample solutions of a student's variant.
 pub(super) fn solutions(lesson: &str, id: &str) -> Answers {
-    let lesson =
-        check_for(catalogue(), lesson, Some(&StudentId::parse(id).unwrap()), &mut |_| ()).lesson.unwrap();
+    let lesson = check_for(
+        playground_quickjs::catalogue(catalogue()),
+        lesson,
+        Some(&StudentId::parse(id).unwrap()),
+        &mut |_| (),
+    )
+    .lesson
+    .unwrap();
     Answers(
         lesson.tasks().map(|task| (task.id.clone(), task.solution.as_ref().unwrap().run.to_link())).collect(),
     )

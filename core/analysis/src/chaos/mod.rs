@@ -201,7 +201,7 @@ fn broken_after(session: &dyn Session, from: u64) -> impl Iterator<Item = (&'sta
     session.findings().properties.into_iter().filter_map(move |property| {
         let step = property.failure.as_ref()?.step;
         // The released results of the protocols in Rust consider only the first violation.
-        let is_excused = if playground_engine::internal::ProgramSource::find(session.meta().slug).is_some() {
+        let is_excused = if session.meta().is_program() {
             let mut violations = property.assumptions.iter().filter_map(|own| own.violation.as_ref());
             violations.any(|violation| from < violation.step && violation.step <= step)
         } else {

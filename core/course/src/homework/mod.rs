@@ -5,7 +5,8 @@
 //! threads. Its [`Results`] have a verdict for each answer and a [`Mark`] for each student.
 //!
 //! ```
-//! use playground_core::registry::catalogue;
+//! use playground_core::registry;
+//! use playground_program::Catalogue;
 //! use playground_course::homework::{Assignment, Input, Plan, Refusal};
 //! use playground_course::lesson::check;
 //!
@@ -21,11 +22,12 @@
 //! solution:
 //!   crash leader
 //! ~~~";
-//! let lesson = check(catalogue(), markdown, &mut |_| ()).lesson.expect("it has no mistake");
+//! let catalogue = Catalogue::without_programs(registry::catalogue());
+//! let lesson = check(catalogue, markdown, &mut |_| ()).lesson.expect("it has no mistake");
 //! let assignment = Assignment::new(&lesson, markdown);
 //! let link = assignment.tasks[0].solution.as_ref().expect("it has one").run.to_link();
 //! let input = Input::of_file("answers.csv", format!("Name;Link\nStudent 1;{link}\nStudent 2;#raft"));
-//! let totals = Plan::new(catalogue(), assignment, &input)?.grade().totals();
+//! let totals = Plan::new(catalogue, assignment, &input)?.grade().totals();
 //! assert_eq!((totals.passed, totals.failed), (1, 1));
 //! # Ok::<(), Refusal>(())
 //! ```

@@ -9,8 +9,8 @@ use super::list::AnswerList;
 use super::results::Results;
 use super::{ids, read, verdicts};
 use crate::lesson::{Diagnostic, Grade, Grader, Lesson, StudentId, TASK_STEPS_MAX, Task, check_for};
-use playground_engine::entry::{Entry, find_among};
 use playground_engine::recipe::Recipe;
+use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 use std::collections::HashMap;
@@ -59,7 +59,7 @@ impl Assignment {
 /// The jobs that a list needs, with the results of those that are done. A job builds a variant or replays a link, and equal
 /// links share one.
 pub struct Plan {
-    entries: &'static [Entry],
+    catalogue: Catalogue,
     pub(super) assignment: Assignment,
     /// The index of the only task that is graded, if there is only one.
     pub(super) only_task: Option<usize>,
@@ -113,17 +113,17 @@ impl Plan {
     /// Reads the answers, and plans their grading.
     ///
     /// # Errors
-    /// A file cannot be read, a column has to be chosen, there is no such task, or its protocol is not among `entries`.
-    pub fn new(entries: &'static [Entry], assignment: Assignment, input: &Input) -> Result<Self, Refusal> {
+    /// A file cannot be read, a column has to be chosen, there is no such task, or its protocol is not in the catalogue.
+    pub fn new(catalogue: Catalogue, assignment: Assignment, input: &Input) -> Result<Self, Refusal> {
         let tasks = &assignment.tasks;
         let only_task = select(tasks, assignment.selected.as_deref())?;
         for task in tasks {
-            find_among(entries, &task.start.protocol).map_err(|error| error.to_string())?;
+            catalogue.find(&task.start.protocol).map_err(|error| error.to_string())?;
         }
-        let mut list = read::read(entries, input)?;
+        let mut list = read::read(catalogue.protocols, input)?;
         list.notes.extend(assignment.warnings.iter().map(|why| format!("In the lesson's {why}.")));
         let mut plan = Self {
-            entries,
+            catalogue,
             assignment,
             only_task,
             list,
@@ -212,7 +212,7 @@ impl Plan {
         if replayer.graders.is_empty() || replayer.variant != variant {
             let graders = tasks
                 .iter()
-                .map(|task| Grader::new(self.entries, task).expect("its protocol has been found"));
+                .map(|task| Grader::new(self.catalogue, task).expect("its protocol has been found"));
             *replayer = Replayer { variant, graders: graders.collect() };
         }
         replay.outcome.get_or_init(|| self.replay(replay, &mut replayer.graders));
@@ -231,7 +231,7 @@ impl Plan {
     }
 
     fn build_variant(&self, student: &StudentId) -> Result<Vec<Task>, String> {
-        let checked = check_for(self.entries, &self.assignment.markdown, Some(student), &mut |_| ());
+        let checked = check_for(self.catalogue, &self.assignment.markdown, Some(student), &mut |_| ());
         let tasks = checked.lesson.as_ref().map(|lesson| lesson.tasks().cloned().collect::<Vec<_>>());
         tasks.filter(|tasks| tasks.len() == self.assignment.tasks.len()).ok_or_else(|| {
             let cause = checked

@@ -6,8 +6,9 @@ use playground_analysis::search::{
     FaultKind, FindOptions, FindProgress, FindQuery, FindVerdict, Finder, Found, NoProof,
 };
 use playground_engine::action::Command;
-use playground_engine::entry::{Entry, find_among};
+use playground_engine::entry::Entry;
 use playground_engine::recipe::Recipe;
+use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
 
 /// A check gives up after this many runs that reach the goal against the task's rules.
@@ -84,10 +85,10 @@ impl ProtectionCheck {
     /// Starts the search, with the task's budget and kinds of fault.
     ///
     /// # Errors
-    /// The task has no protection, its protocol is not among `entries`, or its goal does not apply with the rule on.
-    pub fn new(entries: &'static [Entry], task: &Task) -> Result<Self, String> {
+    /// The task has no protection, its protocol is not in the catalogue, or its goal does not apply with the rule on.
+    pub fn new(catalogue: Catalogue, task: &Task) -> Result<Self, String> {
         let protection = task.protection.as_ref().ok_or("the task names no protecting rule")?;
-        let entry = find_among(entries, &task.start.protocol).map_err(|error| error.to_string())?;
+        let entry = catalogue.find(&task.start.protocol).map_err(|error| error.to_string())?;
         let allows = |action| task.allows_kind(action);
         let mut query = FindQuery::new(&task.whole_goal());
         query.kinds = FAULTS.iter().filter(|(_, action)| allows(*action)).map(|(kind, _)| *kind).collect();

@@ -7,8 +7,8 @@ use super::prose::{Prose, Tag};
 use super::run::LessonRun;
 use super::variant::Variant;
 use super::{Checked, Lesson, Next, Page, StudentId, Task, lab};
-use playground_engine::entry::Entry;
 use playground_engine::recipe::Recipe;
+use playground_program::Catalogue;
 
 /// How far [`check`] has come.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -19,30 +19,30 @@ pub struct Progress {
     pub total: usize,
 }
 
-/// Reads a lesson, and plays its runs, stops, predictions and sample solutions. Its protocols must be among `entries`.
+/// Reads a lesson, and plays its runs, stops, predictions and sample solutions. Its protocols must be in the catalogue.
 ///
 /// After a mistake in a run, the blocks up to the next `run` block are not played. Whatever varies has its first value.
-pub fn check(entries: &'static [Entry], markdown: &str, on_progress: &mut dyn FnMut(Progress)) -> Checked {
-    check_for(entries, markdown, None, on_progress)
+pub fn check(catalogue: Catalogue, markdown: &str, on_progress: &mut dyn FnMut(Progress)) -> Checked {
+    check_for(catalogue, markdown, None, on_progress)
 }
 
 /// Like [`check`], for a student's variant of the lesson.
 ///
 /// A sample solution that fails in that variant is left out, so that a lesson and its handout open for the same students.
 pub fn check_for(
-    entries: &'static [Entry],
+    catalogue: Catalogue,
     markdown: &str,
     student: Option<&StudentId>,
     on_progress: &mut dyn FnMut(Progress),
 ) -> Checked {
     let failed_solution = if student.is_some() { Severity::Warning } else { Severity::Error };
-    let checked = compile(entries, markdown, Braced::Played, student, failed_solution, on_progress);
+    let checked = compile(catalogue, markdown, Braced::Played, student, failed_solution, on_progress);
     let Some(error) = checked.first_error().filter(|_| blocks::has_braced_block(markdown)) else {
         return checked;
     };
     // A file that opened while such blocks were not played must keep opening.
     let Checked { lesson, mut diagnostics } =
-        compile(entries, markdown, Braced::ShownAsCode, student, failed_solution, on_progress);
+        compile(catalogue, markdown, Braced::ShownAsCode, student, failed_solution, on_progress);
     let Some(lesson) = lesson else { return checked };
     let text = format!(
         "no block with its kind in braces is played or graded, because of this mistake: {}",
@@ -55,7 +55,7 @@ pub fn check_for(
 
 /// Plays a lesson. `failed_solution` is the severity of a varied task's sample solution that does not pass.
 pub(super) fn compile(
-    entries: &'static [Entry],
+    catalogue: Catalogue,
     markdown: &str,
     braced: Braced,
     student: Option<&StudentId>,
@@ -68,7 +68,7 @@ pub(super) fn compile(
             Err(error) => return Checked { lesson: None, diagnostics: vec![error] },
         };
     let mut compiler = Compiler {
-        entries,
+        catalogue,
         student: student.cloned(),
         failed_solution,
         variant: Variant::default(),
@@ -118,7 +118,7 @@ fn take_title(blocks: &mut [Block], declared: Option<String>) -> Result<String, 
 }
 
 struct Compiler {
-    entries: &'static [Entry],
+    catalogue: Catalogue,
     student: Option<StudentId>,
     failed_solution: Severity,
     /// The student's values in the current run.
@@ -164,7 +164,7 @@ impl Compiler {
 
     fn play(&mut self, block: &Block, fields: &Fields) -> Result<(), Diagnostic> {
         if block.kind == BlockKind::Run {
-            self.run = Some(LessonRun::start(self.entries, block, fields, &mut self.diagnostics)?);
+            self.run = Some(LessonRun::start(self.catalogue, block, fields, &mut self.diagnostics)?);
             return Ok(());
         }
         let Some(run) = &mut self.run else { return Ok(()) };

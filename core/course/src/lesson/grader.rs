@@ -7,10 +7,11 @@ use super::missing;
 use super::replay::Replay;
 use super::task::Task;
 use playground_engine::action::Command;
-use playground_engine::entry::{Entry, find_among};
+use playground_engine::entry::Entry;
 use playground_engine::recipe::Recipe;
 use playground_engine::script::{Doubts, Predicate};
 use playground_engine::view::Lens;
+use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -113,12 +114,12 @@ pub struct Grader {
 }
 
 impl Grader {
-    /// Creates the grader of a task, whose protocol must be among `entries`.
+    /// Creates the grader of a task, whose protocol must be in the catalogue.
     ///
     /// # Errors
     /// It is not.
-    pub fn new(entries: &'static [Entry], task: &Task) -> Result<Self, String> {
-        let entry = find_among(entries, &task.start.protocol).map_err(|error| error.to_string())?;
+    pub fn new(catalogue: Catalogue, task: &Task) -> Result<Self, String> {
+        let entry = catalogue.find(&task.start.protocol).map_err(|error| error.to_string())?;
         let slug = entry.meta.slug;
         let alike = entry
             .scenarios

@@ -4,7 +4,8 @@
 //! no condition and no Markdown parser, since each [`Page`] holds its run and each [`Prediction`] its result.
 //!
 //! ```
-//! use playground_core::registry::catalogue;
+//! use playground_core::registry;
+//! use playground_program::Catalogue;
 //! use playground_course::lesson::{Next, check};
 //!
 //! let markdown = "
@@ -20,7 +21,8 @@
 //! crash leader
 //! run 2 s
 //! ~~~";
-//! let lesson = check(catalogue(), markdown, &mut |_| ()).lesson.expect("it has no mistake");
+//! let catalogue = Catalogue::without_programs(registry::catalogue());
+//! let lesson = check(catalogue, markdown, &mut |_| ()).lesson.expect("it has no mistake");
 //! let Next::Predict(prediction) = &lesson.pages[0].next else { panic!("the first page asks") };
 //! assert_eq!(prediction.options[prediction.correct], "Yes");
 //! ```

@@ -18,12 +18,13 @@ use super::task::{self, Solution, Task};
 use super::{OPTIONS_MAX, Prediction, RUN_STEPS_MAX};
 use crate::address::{Address, Target};
 use playground_analysis::search::unseen_negations;
-use playground_engine::entry::{Entry, Opened, find_among};
+use playground_engine::entry::Opened;
 use playground_engine::internal::RunText;
 use playground_engine::param::Params;
 use playground_engine::recipe::{LINK_CHARS_MAX, Recipe};
 use playground_engine::script::{Aliases, Predicate, set_params};
 use playground_engine::session::Session;
+use playground_program::Catalogue;
 
 /// A run is continued for this many steps to see whether it reaches a task's goal by itself, or after the sample solution.
 const RUN_ON_STEPS: u64 = 2_000;
@@ -35,7 +36,7 @@ const UNGRADED: &str = "this task is not graded";
 
 /// A run, at the step that the lesson has reached. If it came from a scenario or a link, its later commands are still ahead.
 pub(super) struct LessonRun {
-    entries: &'static [Entry],
+    catalogue: Catalogue,
     session: Box<dyn Session>,
     aliases: Aliases,
     /// The warning about an `until` that cannot be used. The run stays before that line.
@@ -45,7 +46,7 @@ pub(super) struct LessonRun {
 impl LessonRun {
     /// Plays a `run` block.
     pub(super) fn start(
-        entries: &'static [Entry],
+        catalogue: Catalogue,
         block: &Block,
         fields: &Fields,
         warnings: &mut Vec<Diagnostic>,
@@ -56,18 +57,18 @@ impl LessonRun {
             }
             (Some(address), None) | (None, Some(address)) => {
                 let session =
-                    open_address(entries, &address.value).map_err(|why| address.position.error(why))?;
-                let mut run = Self { entries, session, aliases: Aliases::default(), stopped: None };
+                    open_address(catalogue, &address.value).map_err(|why| address.position.error(why))?;
+                let mut run = Self { catalogue, session, aliases: Aliases::default(), stopped: None };
                 run.play_lines(block, fields, STOPPED, warnings)?;
                 run
             }
             (None, None) => {
-                let played = RunText::parse(entries, &fields.script, None)
+                let played = RunText::parse(&|slug| catalogue.find(slug), &fields.script, None)
                     .and_then(|script| script.play_stored(RUN_STEPS_MAX));
                 let (opened, aliases, doubts) =
                     played.map_err(|error| block.text_start().script_error(error))?;
                 let stopped = block.text_start().warn_of(doubts, STOPPED, warnings);
-                Self { entries, session: opened.session, aliases, stopped }
+                Self { catalogue, session: opened.session, aliases, stopped }
             }
         };
         run.check_result(block, fields, 0, warnings)?;
@@ -200,7 +201,7 @@ impl LessonRun {
         if task.ungraded.is_some() {
             return Ok(Task { protection: None, ..task });
         }
-        let mut grader = Grader::new(self.entries, &task).map_err(|why| block.position.error(why))?;
+        let mut grader = Grader::new(self.catalogue, &task).map_err(|why| block.position.error(why))?;
         let without_actions = Recipe { length: task.start.length + RUN_ON_STEPS, ..task.start.clone() };
         if let GoalStatus::Reached(step) = grader.grade(&without_actions).goal {
             return Err(goal
@@ -260,7 +261,7 @@ impl LessonRun {
 
     /// Returns a warning if a task's goal negates a part that is true neither in the sample solution nor in some random runs.
     pub(super) fn vacuous_goal(&self, task: &Task, goal: &Field) -> Option<Diagnostic> {
-        let entry = find_among(self.entries, &task.start.protocol).ok()?;
+        let entry = self.catalogue.find(&task.start.protocol).ok()?;
         let run = task.solution.as_ref().map_or(&task.start, |solution| &solution.run);
         let predicate = Predicate::parse_with(&*self.session, &task.goal, &self.aliases).ok()?;
         let unseen = unseen_negations(entry, run, task.start.length, &predicate).ok()?;
@@ -293,7 +294,7 @@ impl LessonRun {
             field.position.error(format!("the run so far cannot be replayed with these settings: {why}"))
         };
         let session =
-            open_recipe(self.entries, &Recipe { params: changed(&params), ..run }).map_err(unplayable)?;
+            open_recipe(self.catalogue, &Recipe { params: changed(&params), ..run }).map_err(unplayable)?;
         Ok(Protection { settings: field.value.clone(), start: session.recipe_here() })
     }
 
@@ -311,8 +312,9 @@ impl LessonRun {
                 .error("wanted “key: value”, or “solution:” before the lines of the sample solution"));
         }
         let Some(field) = field else { return Ok(None) };
-        let session = open_recipe(self.entries, &self.recipe()).map_err(|why| block.position.error(why))?;
-        let mut copy = Self { entries: self.entries, session, aliases: self.aliases.clone(), stopped: None };
+        let session = open_recipe(self.catalogue, &self.recipe()).map_err(|why| block.position.error(why))?;
+        let mut copy =
+            Self { catalogue: self.catalogue, session, aliases: self.aliases.clone(), stopped: None };
         copy.play_lines(block, fields, "the sample solution is left out", warnings)?;
         if copy.stopped.is_some() {
             return Ok(None);
@@ -433,22 +435,20 @@ impl<'a> PredictionOption<'a> {
     }
 }
 
-fn open_recipe(entries: &'static [Entry], recipe: &Recipe) -> Result<Box<dyn Session>, String> {
+fn open_recipe(catalogue: Catalogue, recipe: &Recipe) -> Result<Box<dyn Session>, String> {
     check_length(recipe)?;
-    find_among(entries, &recipe.protocol)
-        .and_then(|entry| entry.open(recipe))
-        .map_err(|error| error.to_string())
+    catalogue.find(&recipe.protocol).and_then(|entry| entry.open(recipe)).map_err(|error| error.to_string())
 }
 
 /// Opens an address. Its step must be within its run.
-fn open_address(entries: &'static [Entry], text: &str) -> Result<Box<dyn Session>, String> {
+fn open_address(catalogue: Catalogue, text: &str) -> Result<Box<dyn Session>, String> {
     // A URL's `?step=` does not count. Lessons have never read it, and a task that began elsewhere would reject links handed in.
     let fragment = text.rsplit('#').next().unwrap_or(text);
     let address = Address::parse(fragment).map_err(|error| error.to_string())?;
     if let Target::Link { recipe, .. } = &address.target {
         check_length(recipe)?;
     }
-    let Opened { session, opens_at } = address.open(entries).map_err(|error| error.to_string())?;
+    let Opened { session, opens_at } = address.open(catalogue).map_err(|error| error.to_string())?;
     match address.step {
         Some(step) if step > opens_at => Err(format!("the run ends at step {opens_at}, before step {step}")),
         _ => Ok(session),

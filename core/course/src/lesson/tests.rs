@@ -1,8 +1,9 @@
 //! Tests of the lesson format and the grader.
 
 use super::*;
+use crate::catalogue;
 use expect_test::expect;
-use playground_core::registry::{self, catalogue};
+use playground_core::registry;
 use playground_core::script::{Script, play_on};
 
 const START: &str = "protocol primary-backup\nwith mode async, ship-ms 300\nseed 5\nrun 100 ms\n";

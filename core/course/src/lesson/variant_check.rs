@@ -6,7 +6,7 @@ use super::diagnostic::{Diagnostic, Position, Severity, quoted};
 use super::grader::Grader;
 use super::student::StudentId;
 use super::task::Task;
-use playground_engine::entry::Entry;
+use playground_program::Catalogue;
 use std::collections::BTreeMap;
 
 /// The number of ids that are tried if there is no list of students.
@@ -27,7 +27,7 @@ pub struct TaskVariants {
 
 /// Plays a lesson for one student after another.
 pub struct VariantCheck<'a> {
-    entries: &'static [Entry],
+    catalogue: Catalogue,
     markdown: &'a str,
     students: usize,
     /// For each varied task, by its line: the result, and its variants so far by the link of their start.
@@ -38,8 +38,8 @@ pub struct VariantCheck<'a> {
 
 impl<'a> VariantCheck<'a> {
     /// Starts the check of a lesson.
-    pub fn new(entries: &'static [Entry], markdown: &'a str) -> Self {
-        Self { entries, markdown, students: 0, tasks: BTreeMap::new(), errors: BTreeMap::new() }
+    pub fn new(catalogue: Catalogue, markdown: &'a str) -> Self {
+        Self { catalogue, markdown, students: 0, tasks: BTreeMap::new(), errors: BTreeMap::new() }
     }
 
     /// Returns ids to try if there is no list of students.
@@ -50,8 +50,14 @@ impl<'a> VariantCheck<'a> {
     /// Plays one student's variant, with its sample solutions.
     pub fn add(&mut self, student: &StudentId) {
         self.students += 1;
-        let checked =
-            compile(self.entries, self.markdown, Braced::Played, Some(student), Severity::Error, &mut |_| ());
+        let checked = compile(
+            self.catalogue,
+            self.markdown,
+            Braced::Played,
+            Some(student),
+            Severity::Error,
+            &mut |_| (),
+        );
         for error in checked.diagnostics.into_iter().filter(|own| own.severity == Severity::Error) {
             self.errors.entry(error.line).or_insert_with(|| (error, student.clone(), 0)).2 += 1;
         }
@@ -59,14 +65,14 @@ impl<'a> VariantCheck<'a> {
         // One failed sample solution says nothing about the other tasks.
         let lesson = checked
             .lesson
-            .or_else(|| check_for(self.entries, self.markdown, Some(student), &mut |_| ()).lesson);
+            .or_else(|| check_for(self.catalogue, self.markdown, Some(student), &mut |_| ()).lesson);
         let is_counted = |task: &&Task| task.is_varied && (task.solution.is_some() || !has_failed);
         for task in lesson.iter().flat_map(|lesson| lesson.tasks()).filter(is_counted) {
             let empty = || (TaskVariants { task: task.id.clone(), solved: 0, shared: 0 }, BTreeMap::new());
             let (result, by_start) = self.tasks.entry(task.line).or_insert_with(empty);
             let earlier = by_start.entry(task.start.to_link()).or_default();
-            result.solved += usize::from(accepts_any(self.entries, task, std::slice::from_ref(task)));
-            if earlier.contains(task) || !earlier.is_empty() && accepts_any(self.entries, task, earlier) {
+            result.solved += usize::from(accepts_any(self.catalogue, task, std::slice::from_ref(task)));
+            if earlier.contains(task) || !earlier.is_empty() && accepts_any(self.catalogue, task, earlier) {
                 result.shared += 1;
             } else {
                 earlier.push(task.clone());
@@ -108,8 +114,8 @@ impl<'a> VariantCheck<'a> {
 }
 
 /// Returns whether the sample solution of one of some variants passes a task.
-fn accepts_any(entries: &'static [Entry], task: &Task, variants: &[Task]) -> bool {
+fn accepts_any(catalogue: Catalogue, task: &Task, variants: &[Task]) -> bool {
     let mut solutions = variants.iter().take(COMPARISONS_MAX).filter_map(|variant| variant.solution.as_ref());
-    Grader::new(entries, task)
+    Grader::new(catalogue, task)
         .is_ok_and(|mut grader| solutions.any(|solution| grader.grade(&solution.run).passes()))
 }

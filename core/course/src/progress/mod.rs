@@ -10,8 +10,8 @@ pub use record::Record;
 
 use crate::hand_in::Answers;
 use crate::lesson::{GoalStatus, Grader, Lesson, Next};
-use playground_engine::entry::Entry;
 use playground_engine::recipe::Recipe;
+use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
 
 /// A student's progress in one version of a lesson.
@@ -70,14 +70,14 @@ impl Progress {
     }
 
     /// Grades handed-in answers, and returns them as attempts, at the last page. Answers to unknown tasks are left out.
-    pub fn of_answers(entries: &'static [Entry], lesson: &Lesson, answers: &Answers) -> Self {
+    pub fn of_answers(catalogue: Catalogue, lesson: &Lesson, answers: &Answers) -> Self {
         let mut progress = Self { page: lesson.pages.len() - 1, ..Self::new(lesson) };
         for (page, own) in lesson.pages.iter().zip(&mut progress.pages) {
             let Next::Task(task) = &page.next else { continue };
             let Some((_, link)) = answers.0.iter().find(|(id, _)| *id == task.id) else { continue };
             let run =
                 SavedRun { link: link.clone(), step: Recipe::from_link(link).map_or(0, |run| run.length) };
-            own.passed = Grader::new(entries, task).ok().and_then(|mut grader| run.passing(&mut grader));
+            own.passed = Grader::new(catalogue, task).ok().and_then(|mut grader| run.passing(&mut grader));
             own.attempt = Some(run);
         }
         progress

@@ -2,11 +2,11 @@
 
 use super::{PageProgress, Progress, Record, SavedRun};
 use crate::lesson::{Grader, Lesson, Next};
-use playground_engine::entry::Entry;
+use playground_program::Catalogue;
 
 impl Record {
     /// Returns the progress in a lesson. No stored verdict is trusted: a task is passed only if a stored run passes it now.
-    pub fn progress(&self, entries: &'static [Entry], lesson: &Lesson) -> Progress {
+    pub fn progress(&self, catalogue: Catalogue, lesson: &Lesson) -> Progress {
         let mut progress = Progress::new(lesson);
         let places = self.places_of(&progress.pages);
         let unplaced: Vec<usize> =
@@ -21,7 +21,7 @@ impl Record {
                 }
                 // A grader is costly to create.
                 (Next::Task(task), _) if !self.pages.is_empty() => {
-                    let Ok(mut grader) = Grader::new(entries, task) else { continue };
+                    let Ok(mut grader) = Grader::new(catalogue, task) else { continue };
                     versions
                         .extend(unplaced.iter().filter(|place| self.pages[**place].is_version_of(&grader)));
                     own.restore(&mut grader, versions.iter().map(|place| &self.pages[*place]));

@@ -1,10 +1,10 @@
 //! The arguments with which a button offers an operation.
 
+use crate::catalogue;
 use crate::{attempt, open, tasks};
 use expect_test::expect_file;
 use playground_core::action::Command;
 use playground_core::id::NodeId;
-use playground_core::registry::catalogue;
 use playground_core::script::play_on;
 use playground_core::session::Session;
 use playground_core::view::{Lens, Rank, Status};
@@ -58,7 +58,7 @@ fn a_sum_that_nobody_wrote_is_not_written_again_even_in_a_long_run() {
 #[test]
 fn every_operation_of_every_system_gets_useful_arguments() {
     let mut text = String::new();
-    for entry in catalogue() {
+    for entry in catalogue().protocols {
         for spec in entry.meta.operations.iter().filter(|spec| !spec.args.is_empty()) {
             let session = &mut *entry.scenario(entry.scenarios[0].id).unwrap().session;
             session.seek(session.length());

@@ -1,8 +1,8 @@
 //! Attempts to get round a task's budget of faults, and goals that must last.
 
+use crate::catalogue;
 use crate::{attempt, tasks};
 use playground_core::recipe::Recipe;
-use playground_core::registry::catalogue;
 use playground_course::lesson::{Checked, GoalStatus, Grade, Grader, Problem, Severity, Task, check};
 
 const RAFT: &str = "protocol raft\nuntil there is a leader";

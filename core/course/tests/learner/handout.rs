@@ -1,6 +1,6 @@
 //! The students' copy has no solution and no note, and plays like the original. `LEAK` stands for what must not reach it.
 
-use playground_core::registry::catalogue;
+use crate::catalogue;
 use playground_core::script::without_comment;
 use playground_course::lesson::{Lesson, Next, Severity, StudentId, check, check_for, without_solutions};
 

@@ -1,7 +1,7 @@
 //! Lessons keep opening if they have a condition that a search refuses.
 
 use crate::attempt;
-use playground_core::registry::catalogue;
+use crate::catalogue;
 use playground_course::homework::{Assignment, Input, Plan, Verdict};
 use playground_course::lesson::{Grader, Lesson, check};
 use playground_course::progress::Progress;
@@ -103,7 +103,7 @@ fn a_goal_on_a_field_that_becomes_a_list_is_not_graded() {
     playground_quickjs::install();
     let source = "export default { nodes: 1, state: { x: null }, start(node) { node.setTimer('tick', 5) },
         timers: { tick(node) { node.state.x = [7] } } }";
-    let slug = playground_program::load(source).unwrap().entry.meta.slug;
+    let slug = playground_quickjs::catalogue(&[]).load(source).unwrap().entry.meta.slug;
     let task = "task; question: Q; goal: n1 is paused and x of n1 > 1; solution:; run 10 ms; pause n1";
     let (lesson, warnings) = opened(&[&format!("run; protocol {slug}"), task]);
     assert_eq!(warnings, [7]);

@@ -1,7 +1,7 @@
 //! The blocks of a lab, and its handout.
 
+use crate::catalogue;
 use expect_test::expect;
-use playground_core::registry::catalogue;
 use playground_course::lesson::{Checked, Lab, check, without_solutions};
 
 const TITLE: &str = "# Lab\n";

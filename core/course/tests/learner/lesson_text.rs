@@ -1,7 +1,7 @@
 //! A lesson's prose: dialects of Markdown, encodings, writing systems and formulas.
 
+use crate::catalogue;
 use crate::handout::{RUN, handout};
-use playground_core::registry::catalogue;
 use playground_course::lesson::{Checked, Prose, Tag, check, is_right_to_left};
 use playground_course::text::decode_lesson;
 

@@ -13,9 +13,13 @@ mod stops;
 mod variants;
 
 use playground_core::recipe::Recipe;
-use playground_core::registry::{self, catalogue};
+use playground_core::registry;
 use playground_core::session::Session;
 use playground_course::lesson::{Task, check};
+
+fn catalogue() -> playground_program::Catalogue {
+    playground_quickjs::catalogue(playground_core::registry::catalogue())
+}
 
 const COURSE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/course");
 

@@ -1,9 +1,9 @@
 //! What a task says while its goal is not reached.
 
+use crate::catalogue;
 use crate::{COURSE, attempt, tasks};
 use expect_test::{expect, expect_file};
 use playground_core::recipe::Recipe;
-use playground_core::registry::catalogue;
 use playground_course::lesson::{Grader, Task};
 use std::fmt::Write;
 

@@ -3,7 +3,7 @@
 //! `UPDATE_EXPECT=1 cargo test -p playground-course --test learner prechecked` writes them.
 
 use super::COURSE;
-use playground_core::registry::catalogue;
+use crate::catalogue;
 use playground_course::lesson::{Prechecked, check};
 use std::path::{Path, PathBuf};
 use std::{env, fs};

@@ -1,7 +1,7 @@
 //! Stored progress outlasts other tabs, other devices and edits of the lesson.
 
 use super::{COURSE, attempt};
-use playground_core::registry::catalogue;
+use crate::catalogue;
 use playground_course::hand_in::Answers;
 use playground_course::lesson::{Lesson, Next, check};
 use playground_course::progress::{Progress, Record, SavedRun};

@@ -1,7 +1,7 @@
 //! A variant of a lesson for each student.
 
+use crate::catalogue;
 use expect_test::expect;
-use playground_core::registry::catalogue;
 use playground_course::lesson::{Grader, StudentId, Task, VariantCheck, check, check_for, without_solutions};
 
 const EXAMPLE: &str = include_str!("../../../../docs/examples/variants.md");

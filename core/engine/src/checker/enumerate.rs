@@ -9,8 +9,6 @@ use super::trail::{Move, Step};
 use crate::language::Evaluator;
 use crate::protocol::Protocol;
 use crate::run::any_world::AnyWorld;
-use crate::run::open::OpenError;
-use crate::run::recipe::Recipe;
 use crate::run::timeline::Timeline;
 use crate::world::World;
 
@@ -52,24 +50,23 @@ pub trait Enumeration {
     fn omissions(&self) -> Omissions;
 }
 
-/// A function that starts an enumeration from the last step of a recipe, for one protocol.
-pub(crate) type Enumerate = fn(&Recipe, Bounds, Question) -> Result<Box<dyn Enumeration>, OpenError>;
+/// A function that starts an enumeration from a run's current step, for one protocol.
+pub(crate) type Enumerate = fn(&Timeline, Bounds, Question) -> Box<dyn Enumeration>;
 
 /// Starts an enumeration. It uses no symmetry, because a condition may name nodes.
-pub(crate) fn enumerate_recipe<P: Protocol>(
-    recipe: &Recipe,
+pub(crate) fn enumerate_from<P: Protocol>(
+    timeline: &Timeline,
     bounds: Bounds,
     question: Question,
-) -> Result<Box<dyn Enumeration>, OpenError> {
-    let timeline = Timeline::open::<P>(recipe)?;
+) -> Box<dyn Enumeration> {
     let world = timeline.world::<P>().expect("a timeline holds the world it was opened with");
     let explorer =
         Explorer::with_operations(world, Bounds { symmetry: false, ..bounds }, &question.operations);
-    Ok(Enumerator::start(
+    Enumerator::start(
         explorer.expect("only symmetry is refused").search,
         question,
         P::HAS_ERROR.and(Some(has_error::<P>)),
-    ))
+    )
 }
 
 fn has_error<P: Protocol>(world: &dyn AnyWorld) -> bool {

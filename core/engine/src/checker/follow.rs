@@ -58,7 +58,13 @@ pub fn explore_recipe<P: Protocol>(
     recipe: &Recipe,
     bounds: Bounds,
 ) -> Result<Box<dyn Exploration>, OpenError> {
-    let timeline = Timeline::open::<P>(recipe)?;
+    explore_from::<P>(&Timeline::open::<P>(recipe)?, bounds)
+}
+
+pub(crate) fn explore_from<P: Protocol>(
+    timeline: &Timeline,
+    bounds: Bounds,
+) -> Result<Box<dyn Exploration>, OpenError> {
     let world = timeline.world::<P>().expect("a timeline holds the world it was opened with");
     let explorer = Explorer::open(world, bounds);
     let explorer = explorer.map_err(|error| OpenError::Unexplorable { why: error.to_string() })?;

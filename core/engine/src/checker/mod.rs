@@ -25,9 +25,10 @@ mod trail;
 mod typed;
 
 pub use bounds::{Bounds, NetworkKind, Order};
-pub(crate) use enumerate::{Enumerate, enumerate_recipe};
+pub(crate) use enumerate::{Enumerate, enumerate_from};
 pub use enumerate::{Enumeration, Question, Transitions, Wanted};
 pub use explorer::Explorer;
+pub(crate) use follow::explore_from;
 pub use follow::{Exploration, Explore, explore_recipe};
 pub use operations::ExtraOperations;
 pub use report::{Counterexample, Ending, Omissions, Progress};

@@ -3,11 +3,9 @@
 pub(crate) mod run_header;
 pub(crate) mod run_text;
 
-use crate::checker::{
-    Bounds, Enumerate, Enumeration, Exploration, Explore, Question, enumerate_recipe, explore_recipe,
-};
+use crate::checker::{Bounds, Enumerate, Enumeration, Exploration, Question, enumerate_from, explore_from};
 use crate::language::play_on;
-use crate::protocol::Protocol;
+use crate::protocol::{Protocol, RunTimeDefinition};
 use crate::run::measure::Measure;
 use crate::run::meta::Meta;
 pub use crate::run::open::{OpenError, Opened};
@@ -21,12 +19,13 @@ use crate::spec::param::Twin;
 use crate::view::{GaugeView, Measures};
 use std::sync::OnceLock;
 
-/// Returns the entry of a program, or else why it cannot be loaded, as a clause.
-type LoadProgram = fn(&'static ProgramSource) -> Result<&'static Entry, String>;
-
-/// How [`find_among`] finds a program, whatever its list. It is set by the front ends that have an interpreter.
+/// Returns the entry of the protocol with a slug.
 #[doc(hidden)]
-pub static LOAD_PROGRAM: OnceLock<LoadProgram> = OnceLock::new();
+pub type Find<'a> = &'a (dyn Fn(&str) -> Result<&'static Entry, OpenError> + Sync);
+
+/// How the released lookups, which take no catalogue, find a program. No front end sets it.
+#[doc(hidden)]
+pub static RELEASED_FIND_PROGRAM: OnceLock<Find<'static>> = OnceLock::new();
 
 /// One protocol of the catalogue, with its type erased.
 #[derive(Clone, Copy)]
@@ -46,20 +45,24 @@ pub struct Entry {
     pub simplifications: &'static [&'static str],
     #[doc(hidden)]
     pub keywords: &'static [&'static str],
+    #[doc(hidden)]
+    pub definition: RunTimeDefinition,
     begin: Begin,
-    explore: Explore,
-    enumerate: Enumerate,
+    explore: Option<Explore>,
+    enumerate: Option<Enumerate>,
 }
 
 /// Opens a recipe at step 0.
-type Begin = fn(&Recipe) -> Result<Timeline, OpenError>;
+type Begin = fn(&Recipe, RunTimeDefinition) -> Result<Timeline, OpenError>;
+/// Starts a search from a run's current step.
+type Explore = fn(&Timeline, Bounds) -> Result<Box<dyn Exploration>, OpenError>;
 
 impl Entry {
     /// Creates the entry of a protocol. Other crates can use this to build their own catalogue.
     pub const fn of<P: Protocol>() -> Self {
         Self {
-            explore: explore_recipe::<P>,
-            enumerate: enumerate_recipe::<P>,
+            explore: Some(explore_from::<P>),
+            enumerate: Some(enumerate_from::<P>),
             ..Self::without_checker::<P>()
         }
     }
@@ -76,9 +79,10 @@ impl Entry {
             tale: P::TOUR,
             simplifications: P::SIMPLIFICATIONS,
             keywords: P::KEYWORDS,
-            begin: Timeline::begin::<P>,
-            explore: |_, _| Err(no_checker()),
-            enumerate: |_, _, _| Err(no_checker()),
+            definition: &(),
+            begin: Timeline::begin_defined::<P>,
+            explore: None,
+            enumerate: None,
         }
     }
 
@@ -97,7 +101,7 @@ impl Entry {
     /// # Errors
     /// A parameter is invalid.
     pub fn begin(&self, recipe: &Recipe) -> Result<Box<dyn Session>, OpenError> {
-        Ok(Box::new((self.begin)(recipe)?))
+        Ok(Box::new((self.begin)(recipe, self.definition)?))
     }
 
     /// Creates a model checker that starts from a recipe's last step.
@@ -105,7 +109,7 @@ impl Entry {
     /// # Errors
     /// The recipe can't be opened, or the bounds ask for a symmetry the protocol does not have.
     pub fn explore(&self, recipe: &Recipe, bounds: Bounds) -> Result<Box<dyn Exploration>, OpenError> {
-        (self.explore)(recipe, bounds)
+        self.explore.ok_or_else(no_checker)?(self.open(recipe)?.timeline(), bounds)
     }
 
     /// Starts listing the model checker's transitions from a recipe's last step.
@@ -116,7 +120,7 @@ impl Entry {
         bounds: Bounds,
         question: Question,
     ) -> Result<Box<dyn Enumeration>, OpenError> {
-        (self.enumerate)(recipe, bounds, question)
+        Ok(self.enumerate.ok_or_else(no_checker)?(self.open(recipe)?.timeline(), bounds, question))
     }
 
     /// Returns whether [`Bounds::symmetry`] can be used under a recipe's parameters. That requires the protocol to declare
@@ -194,14 +198,21 @@ impl Entry {
 /// # Errors
 /// There is no such protocol.
 pub fn find_among(entries: &'static [Entry], slug: &str) -> Result<&'static Entry, OpenError> {
-    if let Some(entry) = entries.iter().find(|entry| entry.meta.slug == slug) {
-        return Ok(entry);
+    match (entries.iter().find(|entry| entry.meta.slug == slug), RELEASED_FIND_PROGRAM.get()) {
+        (Some(entry), _) => Ok(entry),
+        (None, Some(find)) => find(slug),
+        (None, None) => Err(unknown_protocol(slug)),
     }
-    let source =
-        ProgramSource::find(slug).ok_or_else(|| OpenError::UnknownProtocol { slug: shortened(slug) })?;
-    let load =
-        LOAD_PROGRAM.get().ok_or_else(|| "this run is a program's, and the interpreter is not loaded".into());
-    load.and_then(|load| load(source)).map_err(|why| OpenError::Unexplorable { why })
+}
+
+/// Returns the error for a slug that a lookup does not have.
+#[doc(hidden)]
+pub fn unknown_protocol(slug: &str) -> OpenError {
+    if ProgramSource::find(slug).is_some() {
+        OpenError::Unexplorable { why: "this run is a program's, and the interpreter is not loaded".into() }
+    } else {
+        OpenError::UnknownProtocol { slug: shortened(slug) }
+    }
 }
 
 /// Declares the modules `entries` and `entries_without_checker`, with a function for each protocol of a crate that returns its [`Entry`].

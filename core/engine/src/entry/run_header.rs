@@ -1,6 +1,6 @@
 //! The lines that begin a run: `protocol`, then `with` and `seed` in any order.
 
-use super::{Entry, find_among};
+use super::{Entry, Find};
 use crate::base::protocol_names::{names, slugs};
 use crate::base::renamed_labels::is_released_name;
 use crate::base::suggest::{did_you_mean, folded, suggestion};
@@ -36,7 +36,7 @@ pub(super) struct Header<'a> {
 
 impl<'a> Header<'a> {
     pub(super) fn read(
-        entries: &'static [Entry],
+        find: Find<'_>,
         lines: &mut impl Iterator<Item = Source<'a>>,
     ) -> Result<Self, ParseError> {
         let nothing = || {
@@ -46,7 +46,7 @@ impl<'a> Header<'a> {
         let mut words = lines.next().ok_or_else(nothing)??;
         let (place, name) = protocol_name(&mut words)?;
         let slug = protocol_slug(&name);
-        let entry = find_among(entries, slug.unwrap_or(&name)).map_err(|error| {
+        let entry = find(slug.unwrap_or(&name)).map_err(|error| {
             let hint = if slug.is_none() { did_you_mean(&name, slugs()) } else { String::new() };
             place.error(format!("{error}{hint}"))
         })?;

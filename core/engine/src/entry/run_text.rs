@@ -1,7 +1,7 @@
 //! Whole run texts: a header that names a protocol of the catalogue, followed by lines of the run language.
 
-use super::Entry;
 use super::run_header::Header;
+use super::{Entry, Find};
 use crate::language::{
     Aliases, Cast, Doubts, Line, Note, Place, Player, ScriptError, Shown, Statement, Watch, cleaned,
     is_output, lines_of, read, write_recipe, write_timed_commands,
@@ -21,11 +21,11 @@ pub struct RunText {
 }
 
 impl RunText {
-    /// Parses a run text whose protocol is one of `entries`. `begins` replaces the seed and parameters of its header.
-    pub fn parse(entries: &'static [Entry], text: &str, begins: Option<Recipe>) -> Result<Self, ScriptError> {
+    /// Parses a run text whose protocol `find` has. `begins` replaces the seed and parameters of its header.
+    pub fn parse(find: Find<'_>, text: &str, begins: Option<Recipe>) -> Result<Self, ScriptError> {
         let text = cleaned(text)?;
         let mut lines = lines_of(&text);
-        let mut header = Header::read(entries, &mut lines)?;
+        let mut header = Header::read(find, &mut lines)?;
         let recipe = begins.unwrap_or_else(|| header.recipe());
         let session = header.entry.open(&recipe).map_err(|error| header.place.error(error.to_string()))?;
         let cast = Cast::new(&*session);
@@ -103,9 +103,9 @@ impl RunText {
     }
 }
 
-/// Plays a run text whose protocol is one of `entries`, and returns it annotated with the effects of each line.
-pub fn annotate(entries: &'static [Entry], text: &str) -> Result<String, ScriptError> {
-    let script = RunText::parse(entries, text, None)?;
+/// Plays a run text whose protocol `find` has, and returns it annotated with the effects of each line.
+pub fn annotate(find: Find<'_>, text: &str) -> Result<String, ScriptError> {
+    let script = RunText::parse(find, text, None)?;
     let mut session = script.open()?;
     let taken = bounded(session.meta().params, &session.recipe().params);
     let mut whole: String = taken.iter().flat_map(|line| ["> ", line, "\n"]).collect();

@@ -66,6 +66,10 @@ use declarations::Declarations;
 use std::fmt::Debug;
 use std::hash::Hash;
 
+/// What tells apart the protocols of a type that is defined at run time: a program. It is `()` for any other protocol.
+#[doc(hidden)]
+pub type RunTimeDefinition = &'static (dyn std::any::Any + Send + Sync + std::panic::RefUnwindSafe);
+
 /// A distributed protocol as a state machine without I/O.
 ///
 /// An implementation must be deterministic: no dependence on `HashMap` order, no floats in state, no `[usize]` in hashed
@@ -153,7 +157,7 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     /// Creates the protocol of a recipe, and returns it with its parameters. A type that stands for several protocols tells
     /// them apart by the recipe's slug.
     #[doc(hidden)]
-    fn open_for_recipe(recipe: &Recipe) -> Result<(Self, Params), OpenError> {
+    fn open_for_recipe(recipe: &Recipe, _: RunTimeDefinition) -> Result<(Self, Params), OpenError> {
         params_of(recipe, Self::META.params).map(|params| (Self::open(&params), params))
     }
 

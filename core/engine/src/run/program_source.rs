@@ -1,22 +1,17 @@
-//! The sources of programs: protocols that are defined at run time.
+//! The sources of users' programs, for their links.
 //!
-//! A recipe names a program by a hash of its source, and its link carries the source. Since a slug can only ever mean one text, one
-//! list serves the whole process, and no tool has to pass sources around. They are never freed.
-//!
-//! A built-in program has a stable slug instead, and its link carries no source.
+//! A recipe names a program by a hash of its source, and its link carries the source. The released `Recipe` has no field for it, and
+//! `Recipe::to_link` takes no argument. So sources are interned in one table for the process. A slug can only ever mean one text,
+//! so the table's content changes no result.
 
-use crate::base::protocol_names::{PROGRAM_PREFIX, is_built_in_program};
+use crate::base::protocol_names::PROGRAM_PREFIX;
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use sha2::{Digest, Sha256};
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
 /// The largest source.
 pub const SOURCE_BYTES_MAX: usize = 64 << 10;
-
-/// Whether [`ProgramSource::find`] has missed a built-in program.
-static HAS_MISSED: AtomicBool = AtomicBool::new(false);
 
 /// A program's source. It need not be valid.
 #[derive(Debug)]
@@ -34,9 +29,9 @@ impl ProgramSource {
         (text.len() <= SOURCE_BYTES_MAX).then(|| Self::new(text).register())
     }
 
-    /// Makes a source known under a slug that the caller vouches for.
-    pub fn add_as(slug: &str, text: &str) {
-        Self { slug: slug.into(), ..Self::new(text) }.register();
+    /// Returns the source of a built-in program. It has a stable slug, and no link carries it.
+    pub fn built_in(slug: &str, text: &str) -> Self {
+        Self { slug: slug.into(), ..Self::new(text) }
     }
 
     /// Returns the slug that a source has, without making it known.
@@ -46,18 +41,7 @@ impl ProgramSource {
 
     /// Returns the known source with a slug.
     pub fn find(slug: &str) -> Option<&'static Self> {
-        let found = known().iter().copied().rfind(|source| source.slug == slug);
-        if found.is_none() && is_built_in_program(slug) {
-            HAS_MISSED.store(true, Ordering::Relaxed);
-        }
-        found
-    }
-
-    /// Does some work, and also returns whether that looked for a built-in program whose source is not known yet. A front end with
-    /// one thread can then load the sources, and repeat the work.
-    pub fn noting_misses<T>(work: impl FnOnce() -> T) -> (T, bool) {
-        HAS_MISSED.store(false, Ordering::Relaxed);
-        (work(), HAS_MISSED.load(Ordering::Relaxed))
+        known().iter().copied().rfind(|source| source.slug == slug)
     }
 
     /// Returns the known sources, oldest first.

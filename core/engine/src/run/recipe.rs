@@ -69,9 +69,7 @@ impl Recipe {
     }
 
     fn source_for_link(&self) -> Option<&'static [u8]> {
-        let source = ProgramSource::find(&self.protocol)
-            .filter(|own| own.slug.starts_with(PROGRAM_PREFIX))?
-            .deflated();
+        let source = ProgramSource::find(&self.protocol)?.deflated();
         (self.to_bytes().len() + source.len() <= PAYLOAD_BYTES_MAX).then_some(source)
     }
 

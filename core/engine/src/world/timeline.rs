@@ -2,7 +2,7 @@
 
 use super::World;
 use crate::kernel::trace::Trigger;
-use crate::protocol::Protocol;
+use crate::protocol::{Protocol, RunTimeDefinition};
 use crate::run::open::OpenError;
 use crate::run::recipe::Recipe;
 use crate::run::timeline::{Keeper, Timeline};
@@ -23,7 +23,14 @@ impl Timeline {
     /// # Errors
     /// A parameter is invalid.
     pub fn begin<P: Protocol>(recipe: &Recipe) -> Result<Self, OpenError> {
-        let (protocol, params) = P::open_for_recipe(recipe)?;
+        Self::begin_defined::<P>(recipe, &())
+    }
+
+    pub(crate) fn begin_defined<P: Protocol>(
+        recipe: &Recipe,
+        definition: RunTimeDefinition,
+    ) -> Result<Self, OpenError> {
+        let (protocol, params) = P::open_for_recipe(recipe, definition)?;
         let world = World::new(protocol, recipe.seed);
         Ok(Self::new(recipe, params, Box::new(world)))
     }

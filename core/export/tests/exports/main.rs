@@ -3,11 +3,15 @@
 mod pictures;
 mod text;
 
-use playground_core::registry::{catalogue, find};
+use playground_core::registry::find;
 use playground_core::script::Script;
 use playground_core::session::Session;
 use playground_export::{Export, Exported, Options, Request};
 use playground_service::Task;
+
+fn catalogue() -> playground_service::Catalogue {
+    playground_service::Catalogue::without_programs(playground_core::registry::catalogue())
+}
 
 /// A run with a duplicate, a dropped message, a crash, a restart and a partition.
 const FAULTS: &str = "protocol two-phase-commit

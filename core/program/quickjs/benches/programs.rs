@@ -2,7 +2,7 @@
 
 use divan::Bencher;
 use playground_core::recipe::Recipe;
-use playground_program::{Program, load};
+use playground_program::Program;
 use playground_service::Task;
 use playground_service::check::{Check, DEFAULT_RUNS, Request, Verdict};
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -18,12 +18,16 @@ fn main() {
 /// Loads a source as after an edit, so that no call is cached.
 fn edited(source: &str) -> &'static Program {
     static EDITS: AtomicU32 = AtomicU32::new(0);
-    load(&format!("{source}// {}", EDITS.fetch_add(1, Ordering::Relaxed))).unwrap()
+    playground_quickjs::catalogue(&[])
+        .load(&format!("{source}// {}", EDITS.fetch_add(1, Ordering::Relaxed)))
+        .unwrap()
 }
 
 fn test(source: &str) -> Verdict {
     let start = Recipe::new(edited(source).entry.meta.slug);
-    let mut check = Check::start(&[], Request { start, runs: DEFAULT_RUNS, faults: None }).unwrap();
+    let mut check =
+        Check::start(playground_quickjs::catalogue(&[]), Request { start, runs: DEFAULT_RUNS, faults: None })
+            .unwrap();
     check.advance_until(|_| false);
     check.report().verdict
 }

@@ -1,11 +1,12 @@
 //! The native interpreter. It is a crate of its own because it compiles C, which the page's build must not need.
 
-use playground_program::ProgramSource;
+use playground_engine::entry::{Entry, RELEASED_FIND_PROGRAM};
 use playground_program::interpreter::{Exception, MEMORY_BYTES_MAX, POLLS_MAX, RUNTIME, math};
-use playground_program::meter;
+use playground_program::{Catalogue, Programs, meter};
 use rquickjs::{CaughtError, Context, Ctx, Function, Persistent, Runtime};
 use std::cell::Cell;
 use std::rc::Rc;
+use std::sync::LazyLock;
 
 /// The stack that a program may use. The smallest of a thread is 1 MiB, on Windows.
 const STACK_BYTES_MAX: usize = 512 << 10;
@@ -34,12 +35,20 @@ struct QuickJs {
     polls: Rc<Cell<u32>>,
 }
 
-/// Lets this process load programs, and find the built-in ones.
+/// Returns a catalogue of these protocols and the built-in programs, which can load users' programs.
+pub fn catalogue(protocols: &'static [Entry]) -> Catalogue {
+    static PROGRAMS: LazyLock<Programs> = LazyLock::new(|| {
+        let programs = Programs::new();
+        programs.set_interpreter(call);
+        SYSTEMS.iter().for_each(|(slug, text)| programs.add_source(slug, text));
+        programs
+    });
+    Catalogue::new(protocols, &PROGRAMS)
+}
+
+/// Lets the released lookups of `playground-core`, which take no catalogue, find programs too.
 pub fn install() {
-    playground_program::install(call);
-    for (slug, text) in SYSTEMS {
-        ProgramSource::add_as(slug, text);
-    }
+    _ = RELEASED_FIND_PROGRAM.set(&|slug| catalogue(&[]).find(slug));
 }
 
 /// The [`Interpreter`](playground_program::interpreter::Interpreter).

@@ -84,7 +84,7 @@ impl Lab {
             assert!(result.failure.is_some(), "{title}: {}", result.sentence);
             failures += &format!("{title}\n  stage {number}: {}\n", result.sentence);
             let run = result.failure.unwrap();
-            let trace = Trace::of(&run, run.length).unwrap();
+            let trace = Trace::of(playground_quickjs::catalogue(&[]), &run, run.length).unwrap();
             // A traced handler with another result would have no lines.
             assert!(
                 trace.steps.iter().all(|step| step.handler.is_none() || !step.lines.is_empty()),
@@ -115,8 +115,11 @@ impl Lab {
 
 fn test(source: &str, stages: &[Stage]) -> Report {
     playground_quickjs::install();
-    let mut task =
-        TestLab::start(&[], Request { source: source.into(), stages: stages.to_vec(), seed: 1 }).unwrap();
+    let mut task = TestLab::start(
+        playground_quickjs::catalogue(&[]),
+        Request { source: source.into(), stages: stages.to_vec(), seed: 1 },
+    )
+    .unwrap();
     task.advance_until(|_| false);
     task.report()
 }
@@ -127,8 +130,13 @@ fn a_test_on_several_workers_has_the_report_of_one() {
     let source = lab.file("solution.js").replace(r#""positions", "#, "");
     let wanted = test(&source, &lab.published.stages);
     assert!(!wanted.has_passed && wanted.stages[0].verdict == Verdict::Passed);
-    let mut task = TestLab::start(&[], Request { source, stages: lab.published.stages, seed: 1 }).unwrap();
-    let (mut helper, mut played) = (TestLab::start(&[], task.helper_request()).unwrap(), 0);
+    let mut task = TestLab::start(
+        playground_quickjs::catalogue(&[]),
+        Request { source, stages: lab.published.stages, seed: 1 },
+    )
+    .unwrap();
+    let (mut helper, mut played) =
+        (TestLab::start(playground_quickjs::catalogue(&[]), task.helper_request()).unwrap(), 0);
     loop {
         let parts = task.next_parts();
         if parts.is_empty() && task.advance() == Status::Finished {

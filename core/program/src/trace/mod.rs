@@ -13,6 +13,7 @@ mod relevance;
 pub use evidence::{Event, Evidence, FieldValue, Row, Span};
 pub(crate) use recorder::{HandlerCall, Recorder};
 
+use crate::Catalogue;
 use player::Played;
 use playground_engine::recipe::Recipe;
 use serde::{Deserialize, Serialize};
@@ -107,8 +108,8 @@ impl Trace {
     ///
     /// # Errors
     /// The run cannot be opened, or is not that of a program. The error is a clause.
-    pub fn of(recipe: &Recipe, until: u64) -> Result<Self, String> {
-        let mut played = Played::new(recipe, until)?;
+    pub fn of(catalogue: Catalogue, recipe: &Recipe, until: u64) -> Result<Self, String> {
+        let mut played = Played::new(catalogue, recipe, until)?;
         let definition = played.protocol.program.definition;
         let mut trace = Self {
             nodes: played.node_ids().map(|node| played.protocol.roster[node.index()].name.clone()).collect(),

@@ -2,6 +2,7 @@
 
 use super::recorder::{HandlerCall, Lines};
 use super::{Change, Origin, STEPS_MAX, Sent, TracedStep};
+use crate::Catalogue;
 use crate::data;
 use crate::definition::names;
 use crate::error::one_line;
@@ -49,8 +50,8 @@ pub(super) struct Failure {
 }
 
 impl Played {
-    pub(super) fn new(recipe: &Recipe, until: u64) -> Result<Self, String> {
-        let program = crate::find(&recipe.protocol).ok_or("only a program can be traced")?;
+    pub(super) fn new(catalogue: Catalogue, recipe: &Recipe, until: u64) -> Result<Self, String> {
+        let program = catalogue.program(&recipe.protocol).ok_or("only a program can be traced")?;
         let mut session = program.entry.open(recipe).map_err(|error| error.to_string())?;
         let until = session.seek(until);
         let since = until.saturating_sub(STEPS_MAX);

@@ -142,7 +142,7 @@ fn rounded(text: &str) -> String {
 fn the_catalogue_shows_each_system_by_its_current_figure() {
     playground_quickjs::install();
     let mut file = String::from("<svg xmlns=\"http://www.w3.org/2000/svg\" id=\"thumbnails\">\n");
-    for entry in catalogue().iter().chain(playground_program::catalogue::programs()) {
+    for entry in catalogue().iter().chain(playground_quickjs::catalogue(&[]).all()) {
         let (slug, Picture { width, height, shapes }) = (entry.meta.slug, picture(entry));
         let mut symbol = Symbol { elements: String::new(), height };
         shapes.into_iter().for_each(|shape| symbol.add(shape, Point::default()));

@@ -13,9 +13,9 @@ use crate::{Parallel, Status, Task};
 use playground_analysis::chaos::test_run::Settings;
 use playground_analysis::search::Shortener;
 use playground_course::lesson::Stage;
-use playground_engine::entry::Entry;
 use playground_engine::recipe::Recipe;
 use playground_engine::session::Session;
+use playground_program::Catalogue;
 use playground_program::Program;
 use run::Outcome;
 use serde::{Deserialize, Serialize};
@@ -110,9 +110,8 @@ impl Task for Check {
     type Progress = Progress;
     type Report = Report;
 
-    fn start(_: &'static [Entry], request: Request) -> Result<Self, String> {
-        let program =
-            playground_program::find(&request.start.protocol).ok_or("only a program can be tested")?;
+    fn start(catalogue: Catalogue, request: Request) -> Result<Self, String> {
+        let program = catalogue.program(&request.start.protocol).ok_or("only a program can be tested")?;
         program.entry.begin(&request.start).map_err(|error| error.to_string())?;
         let own = program.test_settings();
         Ok(Self {
@@ -181,8 +180,8 @@ impl Parallel for Check {
 
 impl Check {
     /// Starts the random runs of a lab's stage. The program has the stage's specs.
-    pub(crate) fn of_stage(start: Recipe, stage: &Stage) -> Result<Self, String> {
-        let mut check = Self::start(&[], Request { start, runs: stage.runs.into(), faults: None })?;
+    pub(crate) fn of_stage(catalogue: Catalogue, start: Recipe, stage: &Stage) -> Result<Self, String> {
+        let mut check = Self::start(catalogue, Request { start, runs: stage.runs.into(), faults: None })?;
         check.settings.rate = stage.rate;
         Ok(Self { stage: Some(stage.clone()), ..check })
     }

@@ -2,10 +2,10 @@
 
 use crate::{Status, Task};
 use playground_course::side_by_side::{self, Aligner, Alignment, DifferenceKind};
-use playground_engine::entry::{Entry, find_among};
 use playground_engine::recipe::Recipe;
 use playground_engine::session::Session;
 use playground_engine::time::Time;
+use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
 
 /// The number of events of each run in one slice.
@@ -40,9 +40,9 @@ impl Task for FirstDifference {
     type Progress = f64;
     type Report = Report;
 
-    fn start(protocols: &'static [Entry], Request { runs }: Request) -> Result<Self, String> {
+    fn start(catalogue: Catalogue, Request { runs }: Request) -> Result<Self, String> {
         let [first, second] = runs.map(|run| {
-            let session = find_among(protocols, &run.protocol).and_then(|entry| entry.begin(&run));
+            let session = catalogue.find(&run.protocol).and_then(|entry| entry.begin(&run));
             session.map_err(|error| error.to_string())
         });
         let mut sessions = [first?, second?];

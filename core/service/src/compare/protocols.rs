@@ -2,7 +2,8 @@
 
 use crate::{Status, Task};
 use playground_analysis::compare::{self, CONTESTANTS, Contestant, SCRIPTS, Script};
-use playground_engine::entry::{Entry, find_among};
+use playground_engine::entry::Entry;
+use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
 
 /// What a reader must know about every comparison.
@@ -41,9 +42,9 @@ impl Task for CompareProtocols {
     type Progress = Report;
     type Report = Report;
 
-    fn start(protocols: &'static [Entry], request: Request) -> Result<Self, String> {
+    fn start(catalogue: Catalogue, request: Request) -> Result<Self, String> {
         let script = SCRIPTS.get(request.script).ok_or("there is no such workload")?;
-        Ok(Self { script, request, systems: systems(protocols).collect(), rows: vec![], failure: None })
+        Ok(Self { script, request, systems: systems(catalogue).collect(), rows: vec![], failure: None })
     }
 
     fn advance(&mut self) -> Status {
@@ -71,9 +72,9 @@ impl Task for CompareProtocols {
     }
 }
 
-/// Returns the systems that are compared: those whose protocol is among `protocols`.
-pub fn systems(protocols: &'static [Entry]) -> impl Iterator<Item = (&'static Entry, &'static Contestant)> {
-    CONTESTANTS.iter().filter_map(move |system| Some((find_among(protocols, system.slug).ok()?, system)))
+/// Returns the systems that are compared: those whose protocol is in the catalogue.
+pub fn systems(catalogue: Catalogue) -> impl Iterator<Item = (&'static Entry, &'static Contestant)> {
+    CONTESTANTS.iter().filter_map(move |system| Some((catalogue.find(system.slug).ok()?, system)))
 }
 
 /// The results of the systems so far.

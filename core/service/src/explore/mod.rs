@@ -10,10 +10,11 @@ pub use verdict::{Counterexample, NoProof, Verdict, Wording};
 
 use crate::{Status, Task};
 use playground_analysis::chaos::Search;
-use playground_engine::entry::{Entry, OpenError, find_among};
+use playground_engine::entry::{Entry, OpenError};
 use playground_engine::explore::{Bounds, Job};
 use playground_engine::recipe::Recipe;
 use playground_engine::view::Findings;
+use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
 use verdict::Coverage;
 
@@ -110,9 +111,9 @@ impl Task for Explore {
     type Progress = Progress;
     type Report = Report;
 
-    fn start(protocols: &'static [Entry], request: Request) -> Result<Self, OpenError> {
+    fn start(catalogue: Catalogue, request: Request) -> Result<Self, OpenError> {
         let Request { start, mut bounds, is_symmetry_optional } = request;
-        let entry = find_among(protocols, &start.protocol)?;
+        let entry = catalogue.find(&start.protocol)?;
         if bounds.symmetry && is_symmetry_optional {
             bounds.symmetry = entry.is_symmetric(&start);
         }
@@ -122,7 +123,7 @@ impl Task for Explore {
     }
 
     fn advance(&mut self) -> Status {
-        let is_program = playground_program::find(self.entry.meta.slug).is_some();
+        let is_program = self.entry.meta.is_program();
         self.advance_on(if is_program { PROGRAM_SLICE_STATES } else { SLICE_STATES }, 1, &|_| {})
     }
 

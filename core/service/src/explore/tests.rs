@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::address::Address;
+use crate::catalogue;
 use playground_analysis::search;
-use playground_core::registry::catalogue;
 use playground_core::script::Script;
 
 const RAFT: &str = "protocol raft\nwith n 3, clients 0";

@@ -15,11 +15,12 @@ use playground_analysis::search::{
     FaultKind, FindOptions, FindProgress, FindQuery, FindVerdict, Finder, Found, NoProof, PlannedRun,
     PlayedRun, SearchError,
 };
-use playground_engine::entry::{Entry, find_among};
+use playground_engine::entry::Entry;
 use playground_engine::explore::Job;
 use playground_engine::recipe::Recipe;
 use playground_engine::script::{self, Aliases, Predicate};
 use playground_engine::session::Session;
+use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
 
 /// What to find.
@@ -180,9 +181,9 @@ impl Task for Find {
     type Progress = FindProgress;
     type Report = Report;
 
-    fn start(protocols: &'static [Entry], request: Request) -> Result<Self, SearchError> {
+    fn start(catalogue: Catalogue, request: Request) -> Result<Self, SearchError> {
         let Request { start, query, options, aliases, count, .. } = &request;
-        let entry = find_among(protocols, &start.protocol)?;
+        let entry = catalogue.find(&start.protocol)?;
         let finder = Finder::with_options(entry, start, query.clone(), aliases, *options)?;
         Ok(Self { entry, finder, request: Request { count: (*count).max(1), ..request }, found: vec![] })
     }

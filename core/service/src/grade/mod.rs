@@ -7,8 +7,8 @@ mod tests;
 use crate::text::{counted, grouped};
 use crate::{Status, Task, watchdog};
 use playground_course::homework::{Assignment, Choice, Input, Plan, Refusal, Replayer, Results, Totals};
-use playground_engine::entry::Entry;
 use playground_engine::explore::Job;
+use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
@@ -89,8 +89,8 @@ impl Task for Grading {
     /// The results, or the choice that the teacher has to make first.
     type Report = Result<Report, Choice>;
 
-    fn start(protocols: &'static [Entry], request: Request) -> Result<Self, String> {
-        let plan = match Plan::new(protocols, request.assignment, &request.input) {
+    fn start(catalogue: Catalogue, request: Request) -> Result<Self, String> {
+        let plan = match Plan::new(catalogue, request.assignment, &request.input) {
             Ok(plan) => Ok(Arc::new(plan)),
             Err(Refusal::Unclear(choice)) => Err(choice),
             Err(Refusal::Unusable(why)) => return Err(why),

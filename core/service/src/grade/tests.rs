@@ -1,7 +1,7 @@
 //! Tests of grading in slices and on threads.
 
 use super::*;
-use playground_core::registry::catalogue;
+use crate::catalogue;
 use playground_course::lesson;
 use playground_engine::recipe::Recipe;
 

@@ -1,10 +1,11 @@
 //! Reads a history from a text or from a run, and chooses its model.
 
-use playground_engine::entry::{Entry, OpenError, find_among};
+use playground_engine::entry::OpenError;
 use playground_engine::history::{self, EventOrder, Format, History, NilReads, Note, Unreadable, Value};
 use playground_engine::linearizability::{Misfit, ModelKind, Spec};
 use playground_engine::recipe::Recipe;
 use playground_engine::session::Session;
+use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -23,10 +24,10 @@ pub enum Source {
 }
 
 impl Source {
-    pub(super) fn read(&self, protocols: &'static [Entry]) -> Result<Input, Error> {
+    pub(super) fn read(&self, catalogue: Catalogue) -> Result<Input, Error> {
         match self {
             Self::Run(recipe) => {
-                let session = find_among(protocols, &recipe.protocol).and_then(|entry| entry.open(recipe));
+                let session = catalogue.find(&recipe.protocol).and_then(|entry| entry.open(recipe));
                 Ok(Input::of_session(&*session.map_err(Error::Run)?))
             }
             Self::Text { bytes, options } => Input::of_text(bytes, options),
@@ -85,7 +86,7 @@ impl Input {
         let history = session.history();
         let spec = match session.meta().objects {
             Some(objects) => Spec { initial: Some(Value::Int(objects.initial)), ..Spec::new(objects.model) },
-            None if playground_program::find(session.meta().slug).is_some() => Spec::new(ModelKind::Kv),
+            None if session.meta().is_program() => Spec::new(ModelKind::Kv),
             None => inferred_spec(&history),
         };
         Self { history, spec, notes: vec![] }

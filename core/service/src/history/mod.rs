@@ -11,9 +11,9 @@ pub use report::{Hint, HintKind, NoVerdict, Note, Placed, Progress, Report, Verd
 pub use weaker::WeakerModel;
 
 use crate::{Status, Task};
-use playground_engine::entry::Entry;
 use playground_engine::history::{History, NoteKind, Value};
 use playground_engine::linearizability::{self, Checker, Misfit, Spec, Stuck};
+use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
 
 /// The search steps in one slice.
@@ -103,8 +103,8 @@ impl Task for Check {
     type Progress = Progress;
     type Report = Report;
 
-    fn start(protocols: &'static [Entry], request: Request) -> Result<Self, Error> {
-        Self::new(request.source.read(protocols)?, request.steps_max).map_err(Error::Misfit)
+    fn start(catalogue: Catalogue, request: Request) -> Result<Self, Error> {
+        Self::new(request.source.read(catalogue)?, request.steps_max).map_err(Error::Misfit)
     }
 
     fn advance(&mut self) -> Status {

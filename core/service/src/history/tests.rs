@@ -1,7 +1,7 @@
 //! Tests of what a check claims.
 
 use super::*;
-use playground_core::registry::catalogue;
+use crate::catalogue;
 use playground_core::script::Script;
 use playground_engine::history::{EventOrder, Format, NilReads};
 use playground_engine::linearizability::ModelKind;

@@ -6,7 +6,7 @@ use crate::check::Verdict;
 use crate::watchdog::{Abandoned, Watchdog};
 use playground_course::lesson::Stage;
 use playground_engine::recipe::Recipe;
-use playground_program::meter;
+use playground_program::{Catalogue, meter};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use std::time::Duration;
@@ -21,6 +21,8 @@ const UNIT_NS_MAX: u64 = 5;
 /// How stages are tested.
 #[derive(Clone)]
 pub struct Tester {
+    /// What loads the programs.
+    pub catalogue: Catalogue,
     /// The seed of each stage's first run.
     pub seed: u64,
     /// The limit on a stage's work, relative to the usual one.
@@ -69,13 +71,12 @@ impl Undecided {
     }
 }
 
-impl Default for Tester {
-    fn default() -> Self {
-        Self { seed: 1, work_percent: 100, should_stop: Arc::new(|| false) }
-    }
-}
-
 impl Tester {
+    /// Creates a tester with seed 1 and the usual limits, which is never stopped.
+    pub fn new(catalogue: Catalogue) -> Self {
+        Self { catalogue, seed: 1, work_percent: 100, should_stop: Arc::new(|| false) }
+    }
+
     /// Tests a program against a stage.
     ///
     /// A new thread has a new interpreter and an empty cache, so the counted work does not depend on earlier tests.
@@ -118,7 +119,7 @@ impl Tester {
         let mut test = StageTest::NotStarted;
         let finished = self.within(work_max(stage, self.work_percent), || {
             loop {
-                if let Some(result) = test.advance(stage, source, self.seed) {
+                if let Some(result) = test.advance(self.catalogue, stage, source, self.seed) {
                     break result;
                 }
             }
@@ -129,7 +130,7 @@ impl Tester {
                 Err(Undecided::TooMuchWork) => test.failure().ok_or(Undecided::TooMuchWork),
                 other => other,
             }?;
-            match result.failure.as_ref().and_then(error_of_property) {
+            match result.failure.as_ref().and_then(|run| error_of_property(self.catalogue, run)) {
                 Some(error) => Err(Undecided::SpecThrows { error, result: result.into() }),
                 None => Ok(result),
             }
@@ -151,7 +152,7 @@ fn work_max(stage: &Stage, percent: u32) -> u64 {
 }
 
 /// Returns what a property throws at the end of a run.
-fn error_of_property(run: &Recipe) -> Option<String> {
-    let program = playground_program::find(&run.protocol)?;
+fn error_of_property(catalogue: Catalogue, run: &Recipe) -> Option<String> {
+    let program = catalogue.program(&run.protocol)?;
     Some(program.error_of_property(&*program.entry.open(run).ok()?)?.text)
 }

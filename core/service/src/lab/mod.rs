@@ -11,8 +11,8 @@ use crate::check::{self, Verdict};
 use crate::text::counted;
 use crate::{Parallel, Status, Task};
 use playground_course::lesson::Stage;
-use playground_engine::entry::Entry;
 use playground_engine::recipe::Recipe;
+use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
 use stage::StageTest;
 use std::convert::Infallible;
@@ -65,6 +65,7 @@ pub struct StageResult {
 
 /// The test of one program.
 pub struct TestLab {
+    catalogue: Catalogue,
     request: Request,
     results: Vec<StageResult>,
     current: StageTest,
@@ -78,13 +79,15 @@ impl Task for TestLab {
     type Progress = Progress;
     type Report = Report;
 
-    fn start(_: &'static [Entry], request: Request) -> Result<Self, Infallible> {
-        Ok(Self { request, results: vec![], current: StageTest::NotStarted, played: None })
+    fn start(catalogue: Catalogue, request: Request) -> Result<Self, Infallible> {
+        Ok(Self { catalogue, request, results: vec![], current: StageTest::NotStarted, played: None })
     }
 
     fn advance(&mut self) -> Status {
         let Some(stage) = self.request.stages.get(self.results.len()) else { return Status::Finished };
-        if let Some(result) = self.current.advance(stage, &self.request.source, self.request.seed) {
+        if let Some(result) =
+            self.current.advance(self.catalogue, stage, &self.request.source, self.request.seed)
+        {
             self.results.push(result);
             self.current = StageTest::NotStarted;
         }
@@ -119,7 +122,7 @@ impl Parallel for TestLab {
         self.played.take_if(|(own, _)| *own != index);
         let (_, test) = self.played.get_or_insert_with(|| {
             let mut test = StageTest::NotStarted;
-            test.advance(&stages[index], source, *seed);
+            test.advance(self.catalogue, &stages[index], source, *seed);
             (index, test)
         });
         test.random_runs().expect("the stage has started in another task").play(run)

@@ -6,11 +6,10 @@ use crate::explore::{self, Explore};
 use crate::text::counted;
 use crate::{Status, Task};
 use playground_course::lesson::Stage;
-use playground_engine::entry::find_among;
 use playground_engine::explore::Bounds;
 use playground_engine::recipe::Recipe;
 use playground_engine::script::play_on;
-use playground_program::spec;
+use playground_program::{Catalogue, spec};
 use std::error::Error;
 
 pub(super) enum StageTest {
@@ -21,18 +20,24 @@ pub(super) enum StageTest {
 
 impl StageTest {
     /// Does a slice of the work, and returns the result at its end.
-    pub(super) fn advance(&mut self, stage: &Stage, source: &str, seed: u64) -> Option<StageResult> {
+    pub(super) fn advance(
+        &mut self,
+        catalogue: Catalogue,
+        stage: &Stage,
+        source: &str,
+        seed: u64,
+    ) -> Option<StageResult> {
         let result = |verdict, sentence, failure| {
             let points = if verdict == Verdict::Passed { stage.points } else { 0 };
             Some(StageResult { verdict, points, sentence, failure, is_unplayable: false })
         };
         let next = match self {
-            Self::NotStarted => Self::running(stage, source, seed),
+            Self::NotStarted => Self::running(catalogue, stage, source, seed),
             Self::Running { check, start } => {
                 let report = (check.advance() == Status::Finished).then(|| check.report())?;
                 match &stage.bounds {
                     Some(bounds) if report.verdict == Verdict::Passed => {
-                        Self::exploring(stage, start, bounds.clone())
+                        Self::exploring(catalogue, stage, start, bounds.clone())
                     }
                     _ => {
                         return self.failure().or(result(report.verdict, report.sentence, None));
@@ -87,16 +92,21 @@ impl StageTest {
         }
     }
 
-    fn running(stage: &Stage, source: &str, seed: u64) -> Result<Self, Box<dyn Error>> {
-        let program = playground_program::load(&spec::apply(source, &stage.specs))?;
+    fn running(catalogue: Catalogue, stage: &Stage, source: &str, seed: u64) -> Result<Self, Box<dyn Error>> {
+        let program = catalogue.load(&spec::apply(source, &stage.specs))?;
         let start = Recipe { seed, ..Recipe::new(program.entry.meta.slug) };
-        Ok(Self::Running { check: Check::of_stage(start.clone(), stage)?.into(), start })
+        Ok(Self::Running { check: Check::of_stage(catalogue, start.clone(), stage)?.into(), start })
     }
 
-    fn exploring(stage: &Stage, start: &Recipe, bounds: Bounds) -> Result<Self, Box<dyn Error>> {
-        let mut session = find_among(&[], &start.protocol)?.open(start)?;
+    fn exploring(
+        catalogue: Catalogue,
+        stage: &Stage,
+        start: &Recipe,
+        bounds: Bounds,
+    ) -> Result<Self, Box<dyn Error>> {
+        let mut session = catalogue.find(&start.protocol)?.open(start)?;
         play_on(&mut *session, &stage.script)?;
         let request = explore::Request { start: session.recipe_here(), bounds, is_symmetry_optional: true };
-        Ok(Self::Exploring { explore: Explore::start(&[], request)?.into(), runs: stage.runs.into() })
+        Ok(Self::Exploring { explore: Explore::start(catalogue, request)?.into(), runs: stage.runs.into() })
     }
 }

@@ -5,13 +5,13 @@ use crate::check::Verdict;
 use playground_course::lesson::{Diagnostic, Lab, Severity, Stage};
 use playground_engine::recipe::Recipe;
 use playground_engine::script::play_on;
-use playground_program::{Program, ProgramError, load, spec};
+use playground_program::{Catalogue, Program, ProgramError, spec};
 
 /// Tests the starter and the solution against each stage. Returns the errors and warnings in the order of the file.
 pub fn validate(lab: &Lab, tester: &Tester) -> Vec<Diagnostic> {
     let mut diagnostics = vec![];
     for stage in &lab.stages {
-        match check_declarations(lab, stage) {
+        match check_declarations(tester.catalogue, lab, stage) {
             Ok(()) => diagnostics.extend(
                 test_starter(lab, stage, tester).into_iter().chain(test_solution(lab, stage, tester)),
             ),
@@ -23,8 +23,8 @@ pub fn validate(lab: &Lab, tester: &Tester) -> Vec<Diagnostic> {
     diagnostics
 }
 
-fn check_declarations(lab: &Lab, stage: &Stage) -> Result<(), Diagnostic> {
-    let starter = load_block(lab, stage, "starter", &lab.starter, lab.starter_line)?;
+fn check_declarations(catalogue: Catalogue, lab: &Lab, stage: &Stage) -> Result<(), Diagnostic> {
+    let starter = load_block(catalogue, lab, stage, "starter", &lab.starter, lab.starter_line)?;
     if !starter.has_requirements() {
         return Err(error(
             stage.line,
@@ -39,21 +39,23 @@ fn check_declarations(lab: &Lab, stage: &Stage) -> Result<(), Diagnostic> {
     {
         return Err(Diagnostic { column: own.column, ..error(stage.line + own.line, own.text) });
     }
-    lab.solution
-        .iter()
-        .try_for_each(|source| load_block(lab, stage, "solution", source, lab.solution_line).map(drop))
+    lab.solution.iter().try_for_each(|source| {
+        load_block(catalogue, lab, stage, "solution", source, lab.solution_line).map(drop)
+    })
 }
 
 /// Loads the program of the block at a line. An error is placed in the first block with which it occurs.
 fn load_block(
+    catalogue: Catalogue,
     lab: &Lab,
     stage: &Stage,
     name: &str,
     source: &str,
     line: u32,
 ) -> Result<&'static Program, Diagnostic> {
-    load(&spec::apply(source, &stage.specs)).map_err(|ProgramError { line: own_line, text }| {
-        let occurs_with = |specs: &str| load(&spec::apply(source, specs)).is_err_and(|own| own.text == text);
+    catalogue.load(&spec::apply(source, &stage.specs)).map_err(|ProgramError { line: own_line, text }| {
+        let occurs_with =
+            |specs: &str| catalogue.load(&spec::apply(source, specs)).is_err_and(|own| own.text == text);
         if occurs_with("") {
             return error(line + own_line.unwrap_or(0), format!("the {name} does not load: {text}"));
         }

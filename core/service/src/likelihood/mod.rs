@@ -9,12 +9,13 @@ use crate::{Parallel, Status, Task};
 use playground_analysis::search::{
     Batch, Curve, Estimator, Experiment, Jump, LaterActions, Outcome, Sampler, SearchError, Tally,
 };
-use playground_engine::entry::{Entry, find_among};
+use playground_engine::entry::Entry;
 use playground_engine::recipe::Recipe;
 use playground_engine::script::Aliases;
 use playground_engine::session::Session;
 use playground_engine::time::Time;
 use playground_engine::view::StepView;
+use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
 use std::cell::{OnceCell, RefCell};
 
@@ -89,9 +90,9 @@ impl Task for Likelihood {
     type Progress = Curve;
     type Report = Report;
 
-    fn start(protocols: &'static [Entry], request: Request) -> Result<Self, SearchError> {
+    fn start(catalogue: Catalogue, request: Request) -> Result<Self, SearchError> {
         let Request { run, outcome, aliases, later, horizon, samples } = request;
-        let entry = find_among(protocols, &run.protocol)?;
+        let entry = catalogue.find(&run.protocol)?;
         let sampler = Sampler::with_aliases(entry, &run, outcome, later, horizon, &aliases)?;
         let estimator = Estimator::new(&sampler, samples)?;
         Ok(Self {

@@ -3,10 +3,10 @@
 use crate::{Status, Task};
 use playground_analysis::search::FindProgress;
 use playground_course::lesson::{self, ProtectionCheck, ProtectionVerdict};
-use playground_engine::entry::{Entry, find_among};
 use playground_engine::param::{ParamGroup, ParamSpec};
 use playground_engine::protocol::Meta;
 use playground_engine::recipe::Recipe;
+use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
 
 /// The search. It has no report until it is finished.
@@ -23,9 +23,9 @@ impl Task for CheckProtection {
     type Progress = FindProgress;
     type Report = Option<Report>;
 
-    fn start(protocols: &'static [Entry], challenge: lesson::Task) -> Result<Self, String> {
-        let check = ProtectionCheck::new(protocols, &challenge)?;
-        let meta = find_among(protocols, &challenge.start.protocol).map_err(|error| error.to_string())?.meta;
+    fn start(catalogue: Catalogue, challenge: lesson::Task) -> Result<Self, String> {
+        let check = ProtectionCheck::new(catalogue, &challenge)?;
+        let meta = catalogue.find(&challenge.start.protocol).map_err(|error| error.to_string())?.meta;
         let is_correct = challenge.protection.is_some_and(|own| !is_faulty(meta, &own.start));
         Ok(Self {
             check,
@@ -58,9 +58,9 @@ impl Task for CheckProtection {
     }
 }
 
-/// Returns the question that the search answers; `None` unless the task is a challenge on one of `protocols`.
-pub fn question(protocols: &'static [Entry], challenge: &lesson::Task) -> Option<String> {
-    let meta = find_among(protocols, &challenge.start.protocol).ok()?.meta;
+/// Returns the question that the search answers; `None` unless the task is a challenge on a protocol of the catalogue.
+pub fn question(catalogue: Catalogue, challenge: &lesson::Task) -> Option<String> {
+    let meta = catalogue.find(&challenge.start.protocol).ok()?.meta;
     let protected = &challenge.protection.as_ref()?.start;
     let changed = meta.params.iter().filter(|spec| value(spec, protected) != value(spec, &challenge.start));
     let describe = |spec: &ParamSpec| match value(spec, protected) {

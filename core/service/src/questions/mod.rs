@@ -13,9 +13,11 @@ pub use filter::Matches;
 
 use crate::find::{Bounds, Request};
 use playground_engine::entry::Entry;
+use playground_engine::entry::Entry;
 use playground_engine::param::Params;
 use playground_engine::recipe::Recipe;
 use playground_engine::script::{Aliases, Predicate, set_params};
+use playground_program::Program;
 use serde::{Deserialize, Serialize};
 
 /// Maximum length of the run that [`Question::start`] plays, in steps.
@@ -90,17 +92,17 @@ impl Question {
 ///
 /// # Errors
 /// A program's declaration is invalid.
-pub fn list(slug: &str) -> Result<Vec<Question>, QuestionError> {
-    let json = built_in::json(slug).map(String::from).or_else(|| playground_program::questions(slug));
-    json.map_or(Ok(vec![]), |json| parse(&json))
+pub fn list(entry: &Entry) -> Result<Vec<Question>, QuestionError> {
+    let json = built_in::json(entry.meta.slug).or_else(|| Program::of(entry)?.questions());
+    json.map_or(Ok(vec![]), parse)
 }
 
 /// Returns the question with this id or this whole text.
 ///
 /// # Errors
 /// There is none. A similar question is never taken for it.
-pub fn named(slug: &str, name: &str) -> Result<Question, QuestionError> {
-    let all = list(slug)?;
+pub fn named(entry: &Entry, name: &str) -> Result<Question, QuestionError> {
+    let all = list(entry)?;
     let plain = |text: &str| text.trim().trim_end_matches('?').to_lowercase();
     let question = all.iter().find(|own| own.id == name || plain(&own.question) == plain(name));
     question.cloned().ok_or_else(|| QuestionError::unknown(name, &all))

@@ -7,9 +7,10 @@ pub(crate) use understanding::Understanding;
 use crate::text::{counted, property_name};
 use crate::{Status, Task};
 use playground_analysis::search::{Outcome, SearchError, ShortenProgress, Shortened, Shortener};
-use playground_engine::entry::{Entry, find_among};
+use playground_engine::entry::Entry;
 use playground_engine::recipe::Recipe;
 use playground_engine::script::{self, Aliases};
+use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
 
 /// What to shorten.
@@ -37,11 +38,8 @@ impl Task for Shorten {
     type Progress = ShortenProgress;
     type Report = Report;
 
-    fn start(
-        protocols: &'static [Entry],
-        Request { run, outcome, aliases }: Request,
-    ) -> Result<Self, SearchError> {
-        let entry = find_among(protocols, &run.protocol)?;
+    fn start(catalogue: Catalogue, Request { run, outcome, aliases }: Request) -> Result<Self, SearchError> {
+        let entry = catalogue.find(&run.protocol)?;
         let shortener = Shortener::with_aliases(entry, &run, outcome, &aliases)?;
         Ok(Self {
             entry,

@@ -12,8 +12,8 @@ pub use report::{Measure, Report, Verdict};
 pub use tally::Tally;
 
 use crate::{Status, Task};
-use playground_engine::entry::{Entry, find_among};
 use playground_engine::recipe::Recipe;
+use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
@@ -42,9 +42,9 @@ impl Task for Sweep {
     type Progress = u64;
     type Report = Report;
 
-    fn start(protocols: &'static [Entry], request: Request) -> Result<Self, String> {
+    fn start(catalogue: Catalogue, request: Request) -> Result<Self, String> {
         let Request { run, overrides, seeds } = request;
-        let entry = find_among(protocols, &run.protocol).map_err(|error| error.to_string())?;
+        let entry = catalogue.find(&run.protocol).map_err(|error| error.to_string())?;
         let source = if run.length == 0 { Source::idle() } else { Source::commands(entry, &run)? };
         let mut params = run.params;
         params.retain(|(id, _)| overrides.iter().all(|(other, _)| other != id));

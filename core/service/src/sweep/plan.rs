@@ -7,6 +7,7 @@ use playground_engine::internal::RunText;
 use playground_engine::recipe::Recipe;
 use playground_engine::script::{Note, did_you_mean};
 use playground_engine::view::MeasureView;
+use playground_program::Catalogue;
 
 /// The run of a sweep and its measures. Threads can share it.
 pub struct Plan {
@@ -90,11 +91,11 @@ impl Source {
     }
 
     /// A run text is played as it is written. `name` is what errors and notes call it.
-    pub fn text(protocols: &'static [Entry], text: String, name: String) -> Self {
+    pub fn text(catalogue: Catalogue, text: String, name: String) -> Self {
         let own_name = name.clone();
         let play = move |_: &Entry, start: Recipe| {
             let seed = start.seed;
-            let played = RunText::parse(protocols, &text, Some(start))
+            let played = RunText::parse(&|slug| catalogue.find(slug), &text, Some(start))
                 .and_then(|own| own.play_with_notes(&mut |_| ()));
             let (opened, notes, _) = played.map_err(|error| format!("{own_name}, seed {seed}, {error}"))?;
             let mut session = opened.session;

@@ -1,10 +1,11 @@
 //! Comparing two runs, and comparing protocols.
 
+use crate::catalogue;
 use crate::{finish, scenario, start};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{self, catalogue};
+use playground_core::registry;
 use playground_service::Task;
 use playground_service::compare::difference::{self, FirstDifference};
 use playground_service::compare::protocols::{self, CompareProtocols};

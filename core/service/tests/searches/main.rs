@@ -8,10 +8,14 @@ mod shorten;
 mod sweep;
 
 use playground_core::recipe::Recipe;
-use playground_core::registry::{self, catalogue};
+use playground_core::registry;
 use playground_service::{Parallel, Status, Task};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+
+fn catalogue() -> playground_service::Catalogue {
+    playground_service::Catalogue::without_programs(playground_core::registry::catalogue())
+}
 
 /// Returns the whole run of a scenario.
 fn scenario(slug: &str, id: &str) -> Recipe {

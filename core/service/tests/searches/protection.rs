@@ -1,6 +1,6 @@
 //! The check of a challenge's protecting rule.
 
-use playground_core::registry::catalogue;
+use crate::catalogue;
 use playground_course::lesson::check;
 use playground_service::protection::question;
 

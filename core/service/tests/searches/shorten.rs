@@ -1,8 +1,8 @@
 //! Shortening a run.
 
+use crate::catalogue;
 use crate::{finish, scenario, start};
 use playground_core::recipe::Recipe;
-use playground_core::registry::catalogue;
 use playground_core::search::SearchError;
 use playground_service::Task;
 use playground_service::shorten::{Request, Shorten, Verdict};

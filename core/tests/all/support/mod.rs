@@ -33,7 +33,7 @@ pub(crate) fn seeds(few: u64) -> std::ops::Range<u64> {
 /// The systems that are programs.
 pub(crate) fn built_in_programs() -> impl Iterator<Item = &'static Entry> {
     playground_quickjs::install();
-    playground_program::catalogue::programs()
+    playground_quickjs::catalogue(&[]).all()
 }
 
 /// The core's protocols, and the systems that are programs.

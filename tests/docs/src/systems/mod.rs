@@ -11,7 +11,6 @@ use playground_core::registry::Entry;
 use playground_core::scenario::GROUPS;
 use playground_core::time::{MS, S};
 use playground_core::view::{GoalView, MemberKind, PropertyView};
-use playground_program::catalogue;
 
 use crate::markdown::{Markdown, escape};
 use crate::page::root;
@@ -25,7 +24,9 @@ const EXAMPLE: &str = "ping-pong";
 #[test]
 fn the_pages_of_the_systems_match_the_catalogue() {
     playground_quickjs::install();
-    let systems = || catalogue::all(registry::catalogue()).filter(|entry| entry.meta.slug != EXAMPLE);
+    let systems = || {
+        playground_quickjs::catalogue(registry::catalogue()).all().filter(|entry| entry.meta.slug != EXAMPLE)
+    };
     check_page("systems", |out| {
         out.raw(include_str!("introduction.md"));
         out.table("## Index", ["system", "address", "question"], systems().map(index_row));

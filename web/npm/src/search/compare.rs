@@ -2,8 +2,8 @@
 
 use crate::data::{micros, to_js};
 use crate::error::{Error, Result};
+use crate::protocols::catalogue;
 use crate::run::Run;
-use playground_core::registry::catalogue;
 use playground_service::Task;
 use playground_service::compare::difference::{Event, FirstDifference, Request};
 use serde::Serialize;

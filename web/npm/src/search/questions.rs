@@ -4,7 +4,7 @@ use super::find::{FindResult, search};
 use crate::arguments::{self, Callback};
 use crate::data::to_js;
 use crate::error::{Error, Result};
-use playground_core::registry::find;
+use crate::protocols::catalogue;
 use playground_service::questions::{Question, QuestionError, list, named};
 use serde::{Deserialize, Serialize};
 use tsify::{Ts, Tsify};
@@ -35,7 +35,7 @@ pub struct AskOptions {
 pub fn questions(
     #[wasm_bindgen(unchecked_param_type = "string")] protocol: &JsValue,
 ) -> Result<Vec<Ts<ListedQuestion>>> {
-    let all = list(find(&arguments::text("protocol", protocol)?)?.meta.slug)?;
+    let all = list(catalogue().find(&arguments::text("protocol", protocol)?)?)?;
     all.into_iter()
         .map(|Question { id, question, condition, .. }| to_js(&ListedQuestion { id, question, condition }))
         .collect()
@@ -48,8 +48,8 @@ pub fn ask(
     #[wasm_bindgen(unchecked_param_type = "string")] question: &JsValue,
     options: Option<Ts<AskOptions>>,
 ) -> Result<Ts<FindResult>> {
-    let entry = find(&arguments::text("protocol", protocol)?)?;
-    let question = named(entry.meta.slug, &arguments::text("question", question)?)?;
+    let entry = catalogue().find(&arguments::text("protocol", protocol)?)?;
+    let question = named(entry, &arguments::text("question", question)?)?;
     search(question.request(entry)?, arguments::options(options)?.on_progress.as_ref())
 }
 

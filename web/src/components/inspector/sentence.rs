@@ -1,5 +1,6 @@
 //! Sentences in which nodes and messages are links, and the reasons that are made of them.
 
+use crate::protocols;
 use crate::state::{Dispatcher, LayoutAction, Scene, Selection};
 use playground_engine::view::{GuardView, Sentence, Span, WhyView};
 use yew::prelude::*;
@@ -21,7 +22,7 @@ pub(super) fn linked_sentence(sentence: &Sentence, dispatcher: &Dispatcher) -> H
 /// Renders why a rule fired: its sentence, its guards with their values, and its section in the paper or line in the program.
 pub(super) fn reason(why: &WhyView, scene: &Scene) -> Html {
     let dispatcher = &scene.dispatcher;
-    let line = playground_program::find(scene.meta.slug).and_then(|program| program.line_of(why.rule));
+    let line = protocols::catalogue().program(scene.meta.slug).and_then(|program| program.line_of(why.rule));
     html! {
         <div class="reason">
             <p>{ linked_sentence(&why.sentence, dispatcher) }{ "." }</p>

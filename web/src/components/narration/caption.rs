@@ -110,7 +110,7 @@ fn count_marks(meta: &Meta, marks: &[Mark]) -> String {
     let counts: Vec<String> = counts.collect();
     if !counts.is_empty() {
         format!("In total: {}.", counts.join(", "))
-    } else if meta.group == "Consensus" && playground_program::find(meta.slug).is_none() {
+    } else if meta.group == "Consensus" && !meta.is_program() {
         "Nothing was decided.".into()
     } else {
         // Other protocols are not meant to decide anything, and a program does not mark its decisions.

@@ -19,7 +19,11 @@ pub struct Grading {
 impl Grading {
     /// Starts grading one run; `None` if this build lacks the task's protocol.
     pub fn new(task: &Task) -> Option<Self> {
-        Some(Self { grader: Grader::new(protocols::all(), task).ok()?, graded: None, graded_at_ms: 0.0 })
+        Some(Self {
+            grader: Grader::new(protocols::catalogue(), task).ok()?,
+            graded: None,
+            graded_at_ms: 0.0,
+        })
     }
 
     /// Returns the grade of the run's current branch, if that has changed and a grade is due.

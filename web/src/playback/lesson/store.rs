@@ -51,7 +51,7 @@ impl ProgressStore {
     /// Returns the stored progress, if another writer has changed it. What `keep` changes in it does not count as new work.
     pub fn refresh(&mut self, lesson: &Lesson, keep: &dyn Fn(&mut Progress)) -> Option<Progress> {
         self.expected = Some(self.read()).filter(|record| *record != self.expected)?;
-        self.saved = self.expected.progress(protocols::all(), lesson);
+        self.saved = self.expected.progress(protocols::catalogue(), lesson);
         keep(&mut self.saved);
         Some(self.saved.clone())
     }

@@ -109,7 +109,7 @@ impl RunState {
 
     /// Returns the run's protocol if that is a program.
     pub fn program(&self) -> Option<&'static Program> {
-        playground_program::find(self.entry.meta.slug)
+        Program::of(self.entry)
     }
 
     /// Returns the fragment that opens the current branch at the current step: `v1.…@94`.

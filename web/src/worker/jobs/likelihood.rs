@@ -2,8 +2,8 @@
 
 use crate::playback::summary::main_reason;
 use playground_analysis::search::{Batch, Curve, Experiment, SearchError, Tally};
-use playground_engine::entry::Entry;
 use playground_engine::view::StepView;
+use playground_program::Catalogue;
 use playground_service::likelihood::{Likelihood, Report, Request};
 use playground_service::{Parallel, Status, Task};
 use serde::{Deserialize, Serialize};
@@ -37,8 +37,8 @@ impl Task for MeasureCurve {
     type Progress = (Experiment, Curve);
     type Report = Option<Explanation>;
 
-    fn start(protocols: &'static [Entry], request: Request) -> Result<Self, SearchError> {
-        Likelihood::start(protocols, request).map(Self)
+    fn start(catalogue: Catalogue, request: Request) -> Result<Self, SearchError> {
+        Likelihood::start(catalogue, request).map(Self)
     }
 
     fn advance(&mut self) -> Status {

@@ -30,7 +30,7 @@ use super::viewport::{DiagramDrawing, Viewport};
 use crate::navigation::TextError;
 use crate::protocols;
 use playground_course::lesson::{self, Checked};
-use playground_engine::entry::{Entry, find_among};
+use playground_engine::entry::Entry;
 use playground_engine::internal::{Completer, Completion};
 use playground_engine::recipe::Recipe;
 use playground_engine::script::Aliases;
@@ -100,21 +100,21 @@ jobs! {
     calls {
         /// Checks a lesson as [`CheckLesson`] does. The report also has its Markdown without the sample solutions, or why not.
         CheckDraft(String) -> (Checked, Result<String, String>), (usize, usize) = |markdown, call| {
-            let checked = lesson::check(protocols::all(), &markdown, &mut |own| (call.on_progress)((own.done, own.total)));
+            let checked = lesson::check(protocols::catalogue(), &markdown, &mut |own| (call.on_progress)((own.done, own.total)));
             let handout = checked.handout(&markdown).map_err(|error| error.to_string());
             Ok((checked, handout))
         };
         /// Reads a lesson's Markdown and plays its blocks. The progress is the number of blocks played, and their total.
         CheckLesson(String) -> Checked, (usize, usize) = |markdown, call| {
-            Ok(lesson::check(protocols::all(), &markdown, &mut |own| (call.on_progress)((own.done, own.total))))
+            Ok(lesson::check(protocols::catalogue(), &markdown, &mut |own| (call.on_progress)((own.done, own.total))))
         };
         /// Returns the students' copy of a lesson's Markdown.
         MakeHandout(String) -> String, () = |markdown, _| {
-            lesson::check(protocols::all(), &markdown, &mut |_| ()).handout(&markdown).map_err(|error| error.to_string())
+            lesson::check(protocols::catalogue(), &markdown, &mut |_| ()).handout(&markdown).map_err(|error| error.to_string())
         };
         /// Like [`CheckLesson`], for a student's variant.
         CheckVariant((String, Option<lesson::StudentId>)) -> Checked, (usize, usize) = |(markdown, student), call| {
-            Ok(lesson::check_for(protocols::all(), &markdown, student.as_ref(), &mut |own| (call.on_progress)((own.done, own.total))))
+            Ok(lesson::check_for(protocols::catalogue(), &markdown, student.as_ref(), &mut |own| (call.on_progress)((own.done, own.total))))
         };
         /// Returns the words that can follow the beginning of a condition, for a run with some names.
         CompleteCondition((String, Aliases, String)) -> Vec<Completion>, () = |(link, aliases, text), _| {
@@ -134,7 +134,7 @@ jobs! {
         IsSymmetric(String) -> bool, () = |link, _| recipe_of(&link).map(|(entry, recipe)| entry.is_symmetric(&recipe));
         /// Lists the questions of a run's system.
         ListQuestions(String) -> Vec<Question>, () =
-            |link, _| questions::list(recipe_of(&link)?.0.meta.slug).map_err(|error| error.to_string());
+            |link, _| questions::list(recipe_of(&link)?.0).map_err(|error| error.to_string());
         /// Measures a run up to its last step.
         Measure(String) -> measure::RunMeasures, () = |link, _| measure::run(&link);
         /// Loads a program, and plays a run with it.
@@ -161,7 +161,7 @@ pub(super) struct Cache {
 /// Returns a link's protocol and recipe.
 fn recipe_of(link: &str) -> Result<(&'static Entry, Recipe), String> {
     let recipe = Recipe::from_link(link).map_err(|error| error.to_string())?;
-    let entry = find_among(protocols::all(), &recipe.protocol).map_err(|error| error.to_string())?;
+    let entry = protocols::find(&recipe.protocol).map_err(|error| error.to_string())?;
     Ok((entry, recipe))
 }
 
@@ -174,7 +174,7 @@ fn session_of(link: &str) -> Result<Box<dyn Session>, String> {
 /// Returns the final report of a task.
 #[cfg(test)]
 fn finish<T: Task>(request: T::Request) -> Result<T::Report, String> {
-    let mut task = T::start(protocols::all(), request).map_err(|error| error.to_string())?;
+    let mut task = T::start(protocols::catalogue(), request).map_err(|error| error.to_string())?;
     task.advance_until(|_| false);
     Ok(task.report())
 }

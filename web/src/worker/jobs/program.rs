@@ -36,10 +36,10 @@ impl From<ProgramError> for Mistake {
 
 /// Returns the run or the program's mistake. It fails only without an interpreter.
 pub(super) fn play(Edit { source, run }: Edit) -> Result<Result<Replayed, Mistake>, String> {
-    if !playground_interpreter::is_connected() && source.len() <= playground_program::SOURCE_BYTES_MAX {
+    if !protocols::PROGRAMS.has_interpreter() && source.len() <= playground_program::SOURCE_BYTES_MAX {
         return Err("the interpreter could not be loaded".into());
     }
-    Ok(playground_program::load(&source).map_err(Mistake::from).and_then(|program| {
+    Ok(protocols::catalogue().load(&source).map_err(Mistake::from).and_then(|program| {
         let played = match run {
             Some((recipe, step)) => edit::replay(&program.entry, &recipe, step),
             None => edit::first_run(&program.entry),
@@ -55,6 +55,7 @@ pub(super) fn scenario(slug: &str, id: &str) -> Result<String, String> {
 }
 
 pub(super) fn trace(recipe: Recipe, until: u64) -> Result<(Recipe, String), String> {
-    let json = serde_json::to_string(&Trace::of(&recipe, until)?).expect("a trace is plain data");
+    let json = serde_json::to_string(&Trace::of(protocols::catalogue(), &recipe, until)?)
+        .expect("a trace is plain data");
     Ok((recipe, json))
 }

@@ -1,7 +1,7 @@
 //! Opens and judges a recording.
 
-use playground_engine::entry::Entry;
 use playground_maelstrom::store::{File, Overrides};
+use playground_program::Catalogue;
 use playground_service::recording::{Open, Report, Request};
 use playground_service::{Status, Task};
 use serde_bytes::ByteBuf;
@@ -19,10 +19,10 @@ impl Task for OpenRecording {
     type Progress = ();
     type Report = Option<Report>;
 
-    fn start(protocols: &'static [Entry], (files, overrides): Self::Request) -> Result<Self, String> {
+    fn start(catalogue: Catalogue, (files, overrides): Self::Request) -> Result<Self, String> {
         let files = files.into_iter().map(|(path, bytes)| File { path, bytes: bytes.into_vec() }).collect();
         let request = Request { files, overrides };
-        Ok(Self { task: Open::start(protocols, request)?, status: Status::Running })
+        Ok(Self { task: Open::start(catalogue, request)?, status: Status::Running })
     }
 
     fn advance(&mut self) -> Status {

@@ -1,6 +1,6 @@
 //! Sweeps several variants of a run, one after the other.
 
-use playground_engine::entry::Entry;
+use playground_program::Catalogue;
 use playground_service::sweep::{Report, Request, Sweep};
 use playground_service::{Status, Task};
 
@@ -17,8 +17,8 @@ impl Task for SweepVariants {
     type Progress = u64;
     type Report = Vec<Report>;
 
-    fn start(protocols: &'static [Entry], variants: Vec<Request>) -> Result<Self, String> {
-        let sweeps = variants.into_iter().map(|variant| Sweep::start(protocols, variant));
+    fn start(catalogue: Catalogue, variants: Vec<Request>) -> Result<Self, String> {
+        let sweeps = variants.into_iter().map(|variant| Sweep::start(catalogue, variant));
         Ok(Self { sweeps: sweeps.collect::<Result<_, _>>()?, finished: 0 })
     }
 

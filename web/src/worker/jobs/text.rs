@@ -71,7 +71,7 @@ pub(super) fn play(text: &str, on_progress: &mut dyn FnMut((u64, String))) -> Re
             on_progress((step, with_step(&session.recipe().to_link(), step)));
         }
     };
-    let script = RunText::parse(protocols::all(), text, None)?;
+    let script = RunText::parse(&protocols::find, text, None)?;
     let (opened, notes, aliases) = script.play_with_notes(&mut watch)?;
     let link = opened.session.recipe().to_link();
     if link.len() > LINK_CHARS_MAX {

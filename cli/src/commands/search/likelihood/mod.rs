@@ -6,8 +6,8 @@ use super::{BadRun, explain};
 use crate::args::values::{self, choice, within};
 use crate::error::{Result, Status};
 use crate::output::{Console, FormatOptions, Page};
+use crate::protocols::catalogue;
 use crate::work::{self, Monitor, Partial, Threads, TimeLimit};
-use playground_core::registry::{catalogue, find};
 use playground_core::search::{Batch, LaterActions, SAMPLES_MAX};
 use playground_core::time::Time;
 use playground_service::likelihood::{self, Request, SAMPLES_DEFAULT};
@@ -65,7 +65,7 @@ impl Likelihood {
         let result = task.report();
         console.offer(|| Some(Page::run(&run)));
         if self.format.wants_summary(console) {
-            let title = find(&run.protocol)?.meta.title;
+            let title = catalogue().find(&run.protocol)?.meta.title;
             console.report(|out| report::summarize(out, title, &result, &task.jump_steps(), partial))?;
         } else {
             console.print_json(report::to_json(&run, &result, partial))?;

@@ -6,9 +6,7 @@ use super::{FaultKind, FindOptions, FindQuery, NoProof};
 use playground_engine::action::Command;
 use playground_engine::entry::{Entry, OpenError};
 use playground_engine::explore::{Bounds, Ending, Move, NetworkKind};
-use playground_engine::internal::{
-    Dependence, Enumeration, ExtraOperations, ProgramSource, Question, Transitions, Wanted,
-};
+use playground_engine::internal::{Dependence, Enumeration, ExtraOperations, Question, Transitions, Wanted};
 use playground_engine::recipe::Recipe;
 use playground_engine::script::{Evaluator, Predicate};
 use playground_engine::session::Session;
@@ -97,9 +95,7 @@ impl Exhaustive {
         )?;
         let may_lie = !entry.meta.behaviours.is_empty() && query.budget_of(FaultKind::Byzantine) > 0;
         let gap = match dependence {
-            Dependence::History if ProgramSource::find(&start.protocol).is_some() => {
-                Some(NoProof::ProgramFields)
-            }
+            Dependence::History if entry.meta.is_program() => Some(NoProof::ProgramFields),
             Dependence::History => Some(NoProof::History),
             Dependence::FreeText => Some(NoProof::UnknownLabel),
             Dependence::Faults => Some(NoProof::Unmodelled),

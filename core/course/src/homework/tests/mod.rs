@@ -5,8 +5,8 @@ mod grading;
 mod links;
 
 use super::{Answer, Assignment, Input, Plan, Refusal, Replayer, Results, Verdict};
+use crate::catalogue;
 use crate::lesson::check;
-use playground_core::registry::catalogue;
 use playground_core::script::Script;
 
 const EXAMPLE: &str = include_str!("../../../../../docs/examples/lost-write.md");

@@ -144,7 +144,7 @@ fn a_chain_detects_stale_reads_and_lost_writes() {
 #[test]
 fn a_program_declares_its_questions() {
     let source = "export default { questions: [{ id: 'down', question: `Can n1\n    crash?`, condition: 'n1 crashes' }] }";
-    let questions = playground_service::questions::list(load(source).unwrap().entry.meta.slug).unwrap();
+    let questions = playground_service::questions::list(&load(source).unwrap().entry).unwrap();
     assert_eq!(Vec::from_iter(questions.iter().map(|own| &own.question)), ["Can n1 crash?"]);
     let errors = [
         "questions: { a: 1 }",

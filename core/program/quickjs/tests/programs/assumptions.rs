@@ -24,7 +24,8 @@ fn a_test_goes_on_after_a_run_that_violates_an_assumption() {
             assumes: {{ 'nobody draws': {{ holds: ([{{ state }}]) => state.x === 0 || 'n1 has drawn' }} }},
             always: {{ lucky: ([{{ state }}]) => state.x !== {bad} }} }}"
         ));
-        let mut check = Check::start(&[], Request { start, runs: 20, faults: Some(vec![]) }).unwrap();
+        let mut check =
+            Check::start(crate::catalogue(), Request { start, runs: 20, faults: Some(vec![]) }).unwrap();
         check.advance_until(|_| false);
         check.report()
     };

@@ -1,7 +1,8 @@
 //! The listed questions of all systems. They are tested here because five systems need the interpreter.
 
+use crate::catalogue;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{catalogue, find};
+use playground_core::registry::find;
 use playground_service::Task;
 use playground_service::find::{Bounds, Find, Report, Request, Verdict};
 use playground_service::questions::{Matches, list, named};
@@ -11,7 +12,7 @@ const PROGRAMS: [&str; 5] = ["snapshot", "byzantine-generals", "hash-ring", "cha
 
 fn slugs() -> impl Iterator<Item = &'static str> {
     playground_quickjs::install();
-    catalogue().iter().map(|entry| entry.meta.slug).chain(PROGRAMS)
+    catalogue().protocols.iter().map(|entry| entry.meta.slug).chain(PROGRAMS)
 }
 
 fn answer(request: Request) -> Report {
@@ -22,7 +23,7 @@ fn answer(request: Request) -> Report {
 
 /// Returns the ids that a filter leaves, and whether it warns that they may be other questions.
 fn filtered(slug: &str, typed: &str) -> (Vec<String>, bool) {
-    let all = list(slug).unwrap();
+    let all = list(find(slug).unwrap()).unwrap();
     let matches = Matches::of(&all, typed);
     (matches.indices.iter().map(|index| all[*index].id.clone()).collect(), matches.notice.is_some())
 }
@@ -31,7 +32,7 @@ fn filtered(slug: &str, typed: &str) -> (Vec<String>, bool) {
 fn every_question_gets_the_answer_that_its_reason_explains() {
     let (mut answers, mut unexplained) = (String::new(), vec![]);
     for slug in slugs() {
-        let (entry, questions) = (find(slug).unwrap(), list(slug).unwrap());
+        let (entry, questions) = (find(slug).unwrap(), list(find(slug).unwrap()).unwrap());
         assert!(questions.len() >= 6, "{slug}");
         for question in questions {
             assert_ne!(question.yes.is_some(), question.no.is_some(), "{slug} {}", question.id);
@@ -49,18 +50,19 @@ fn every_question_gets_the_answer_that_its_reason_explains() {
 
 #[test]
 fn a_reason_is_given_only_for_the_search_that_it_was_written_for() {
-    let (raft, question) = (find("raft").unwrap(), named("raft", "can two servers lead at once").unwrap());
+    let (raft, question) =
+        (find("raft").unwrap(), named(find("raft").unwrap(), "can two servers lead at once").unwrap());
     let bounds = Bounds { faults: Some(3), ..question.bounds.clone().into() };
     let report = answer(question.request_within(raft, &bounds).unwrap());
     assert_eq!((report.verdict, report.explanation()), (Verdict::Found, None));
 
-    let request = named("raft", "committed-entry-lost").unwrap().request(raft).unwrap();
+    let request = named(find("raft").unwrap(), "committed-entry-lost").unwrap().request(raft).unwrap();
     assert_eq!(Find::start(catalogue(), request).unwrap().report().explanation(), None, "it has not ended");
 }
 
 #[test]
 fn a_similar_question_is_not_answered() {
-    let error = named("raft", "Can an entry be lost?").unwrap_err().to_string();
+    let error = named(find("raft").unwrap(), "Can an entry be lost?").unwrap_err().to_string();
     assert!(error.starts_with("there is no question “Can an entry be lost?”: wanted one of "), "{error}");
 }
 
@@ -96,7 +98,7 @@ fn the_filter_says_when_no_question_has_every_word() {
 
 #[test]
 fn the_text_of_an_answer_is_about_the_finding_that_was_asked_for() {
-    let mut question = list("anti-entropy")
+    let mut question = list(find("anti-entropy").unwrap())
         .unwrap()
         .into_iter()
         .find(|own| own.condition == "a deleted key comes back" && own.yes.is_some())
@@ -111,19 +113,21 @@ fn the_text_of_an_answer_is_about_the_finding_that_was_asked_for() {
 
 #[test]
 fn the_answer_to_a_built_condition_names_the_condition() {
-    let request = named("raft", "split-vote").unwrap().request(find("raft").unwrap()).unwrap();
+    let request = named(find("raft").unwrap(), "split-vote").unwrap().request(find("raft").unwrap()).unwrap();
     let answer = answer(Request { question: None, ..request }).answer();
     assert!(answer.starts_with("This can happen: “there is a split vote” becomes true at step "), "{answer}");
 }
 
 #[test]
 fn a_question_without_a_run_says_which_runs_it_tried() {
-    let report = answer(named("quorum", "two-down").unwrap().request(find("quorum").unwrap()).unwrap());
+    let report =
+        answer(named(find("quorum").unwrap(), "two-down").unwrap().request(find("quorum").unwrap()).unwrap());
     let scope =
         "The runs begin with “crash n2, n3; c1 puts x 20”, and add no faults and no extra operations.";
     assert_eq!(report.scope.unwrap(), scope);
 
-    let request = named("raft", "outdated-leader").unwrap().request(find("raft").unwrap()).unwrap();
+    let request =
+        named(find("raft").unwrap(), "outdated-leader").unwrap().request(find("raft").unwrap()).unwrap();
     let scope = Find::start(catalogue(), request).unwrap().report().scope.unwrap();
     assert!(scope.contains("crash") && !scope.contains("byzantine"), "{scope}");
 }

@@ -27,6 +27,10 @@ use playground_program::{Program, ProgramError};
 use playground_service::Task;
 use playground_service::check::{Check, DEFAULT_RUNS, Report, Request};
 
+fn catalogue() -> playground_program::Catalogue {
+    playground_quickjs::catalogue(playground_core::registry::catalogue())
+}
+
 const ECHO: &str = include_str!("../../../../../docs/examples/echo.js");
 const BROADCAST: &str = include_str!("../../../../../docs/examples/broadcast.js");
 const COUNTER: &str = include_str!("../../../templates/counter.js");
@@ -36,7 +40,7 @@ const RAFT: &str = include_str!("raft.js");
 
 fn load(source: &str) -> Result<&'static Program, ProgramError> {
     playground_quickjs::install();
-    playground_program::load(source)
+    catalogue().load(source)
 }
 
 /// Loads a program, and returns the start of its default run.
@@ -61,7 +65,8 @@ fn failure(session: &dyn Session) -> String {
 
 fn test(source: &str) -> Report {
     let mut check =
-        Check::start(&[], Request { start: start(source), runs: DEFAULT_RUNS, faults: None }).unwrap();
+        Check::start(catalogue(), Request { start: start(source), runs: DEFAULT_RUNS, faults: None })
+            .unwrap();
     check.advance_until(|_| false);
     check.report()
 }

@@ -145,7 +145,7 @@ fn the_figure_follows_an_indirect_probe() {
 #[test]
 fn nothing_is_red_before_a_property_fails_and_the_conclusion_is_when_one_does() {
     playground_quickjs::install();
-    for entry in playground_program::catalogue::programs() {
+    for entry in playground_quickjs::catalogue(&[]).all() {
         for scenario in entry.scenarios {
             let mut session = entry.scenario(scenario.id).unwrap().session;
             for step in 0..=session.length() {

@@ -29,7 +29,7 @@ fn play(recipe: &Recipe, lines: &str) -> Box<dyn Session> {
 }
 
 fn test(start: Recipe, runs: u64) -> Report {
-    let mut check = Check::start(&[], Request { start, runs, faults: None }).unwrap();
+    let mut check = Check::start(crate::catalogue(), Request { start, runs, faults: None }).unwrap();
     check.advance_until(|_| false);
     check.report()
 }
@@ -160,7 +160,7 @@ fn the_master_of_a_chain_has_no_headline() {
 
 /// Returns a measure's mean over some seeds and its theory, in thousandths.
 fn measured(start: &Recipe, lines: &str, id: &str, seeds: u64) -> (u64, Option<u64>) {
-    let entry = playground_program::find(&start.protocol).unwrap().entry;
+    let entry = crate::catalogue().program(&start.protocol).unwrap().entry;
     let views = Vec::from_iter((0..seeds).map(|seed| {
         let session = play(&Recipe { seed, ..start.clone() }, lines);
         entry.measure(&*session).values.into_iter().find(|own| own.id == id).unwrap()
@@ -200,7 +200,7 @@ fn means_over_seeds_are_near_their_formulas_which_show_only_where_they_hold() {
 #[test]
 fn each_formula_is_shown_in_a_scenario() {
     playground_quickjs::install();
-    for entry in playground_program::catalogue::programs() {
+    for entry in playground_quickjs::catalogue(&[]).all() {
         let sessions = entry.scenarios.iter().map(|own| entry.scenario(own.id).unwrap().session.recipe());
         let views =
             Vec::from_iter(sessions.flat_map(|run| entry.measure(&*entry.open(&run).unwrap()).values));

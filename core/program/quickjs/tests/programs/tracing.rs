@@ -6,7 +6,7 @@ use playground_program::trace::{Origin, STEPS_MAX, Trace, TracedStep};
 
 fn trace(source: &str, lines: &str) -> Trace {
     let session = play(source, lines);
-    Trace::of(&session.recipe(), session.present()).unwrap()
+    Trace::of(crate::catalogue(), &session.recipe(), session.present()).unwrap()
 }
 
 /// Returns the first step of a program whose handler has these lines, from line 4.
@@ -124,7 +124,7 @@ fn only_what_happened_before_a_violation_is_relevant() {
 #[test]
 fn a_long_run_has_its_last_steps_and_a_trace_can_go_beyond_its_recipe() {
     let recipe = start(&with_handler("", "node.state.x++; node.setTimer('tick', 5)"));
-    let trace = Trace::of(&recipe, STEPS_MAX + 10).unwrap();
+    let trace = Trace::of(crate::catalogue(), &recipe, STEPS_MAX + 10).unwrap();
     let value = |step: &TracedStep| (step.step, step.changes[0].value.parse::<u64>().unwrap());
     assert!(trace.steps.iter().map(value).eq((10..=STEPS_MAX + 10).map(|step| (step, step))));
 }
@@ -133,9 +133,9 @@ fn a_long_run_has_its_last_steps_and_a_trace_can_go_beyond_its_recipe() {
 #[test]
 fn every_handler_of_the_built_in_systems_can_be_traced() {
     playground_quickjs::install();
-    for entry in playground_program::catalogue::programs() {
+    for entry in playground_quickjs::catalogue(&[]).all() {
         let recipe = entry.scenario(entry.scenarios[0].id).unwrap().session.recipe();
-        let steps = Trace::of(&recipe, recipe.length).unwrap().steps;
+        let steps = Trace::of(crate::catalogue(), &recipe, recipe.length).unwrap().steps;
         let handled = Vec::from_iter(steps.iter().filter(|own| own.handler.is_some()));
         assert!(handled.len() > 3 && handled.iter().all(|own| !own.lines.is_empty()), "{}", entry.meta.slug);
     }

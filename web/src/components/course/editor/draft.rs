@@ -31,6 +31,6 @@ mod tests {
 
     #[test]
     fn the_starter_has_no_error_or_warning() {
-        assert_eq!(check(protocols::all(), STARTER, &mut |_| ()).diagnostics, []);
+        assert_eq!(check(protocols::catalogue(), STARTER, &mut |_| ()).diagnostics, []);
     }
 }

@@ -136,7 +136,7 @@ mod tests {
     #[test]
     fn each_block_passes_the_check_after_the_first_run_of_the_starter() {
         for block in [STOP, PREDICTION, TASK] {
-            let checked = check(protocols::all(), &inserted(STARTER, 5, block), &mut |_| ());
+            let checked = check(protocols::catalogue(), &inserted(STARTER, 5, block), &mut |_| ());
             assert!(checked.lesson.is_some(), "{block}: {:?}", checked.diagnostics);
         }
     }

@@ -32,7 +32,7 @@ pub fn ProtectionSearch(ProtectionSearchProps { task }: &ProtectionSearchProps) 
             element.scroll_into_view_with_bool(false);
         }
     });
-    let Some(question) = question(protocols::all(), task) else { return Html::default() };
+    let Some(question) = question(protocols::catalogue(), task) else { return Html::default() };
     let onclick = {
         let (search, task) = (search.clone(), task.clone());
         move |_| search.start((*task).clone())

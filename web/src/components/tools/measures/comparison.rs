@@ -63,7 +63,7 @@ pub(crate) fn MeasuresProvider(props: &ChildrenProps) -> Html {
 pub(super) fn ComparisonSection() -> Html {
     let Comparison { form, task } = use_context().expect("a MeasuresProvider is an ancestor");
     let dispatcher = use_dispatcher();
-    let Some((_, first)) = systems(protocols::all()).next() else { return Html::default() };
+    let Some((_, first)) = systems(protocols::catalogue()).next() else { return Html::default() };
     let edit = |apply: fn(&mut Request, u64)| {
         let (form, task) = (form.clone(), task.clone());
         Callback::from(move |value: String| {
@@ -199,7 +199,8 @@ mod tests {
     #[test]
     fn a_row_has_a_value_for_each_label() {
         let mut task =
-            CompareProtocols::start(protocols::all(), Request { script: 0, faulty: 1, seed: 1 }).unwrap();
+            CompareProtocols::start(protocols::catalogue(), Request { script: 0, faulty: 1, seed: 1 })
+                .unwrap();
         task.advance();
         let raft = &task.report().rows[0];
         assert_eq!(raft.title, "Raft");

@@ -3,7 +3,7 @@
 use super::state::use_program;
 use crate::components::draft::{Draft, DraftAction, DraftKind};
 use crate::playback::lesson::lab::{EARLIER_PREFIX, LabState, TEXT_PREFIX};
-use crate::protocols::{Listing, enable_programs};
+use crate::protocols::{Listing, PROGRAMS, enable_programs};
 use crate::state::{Dispatcher, Drafts, Notice, NoticeAction, use_dispatcher};
 use crate::ui::file::{TextFileButton, file_stem, save_text};
 use crate::ui::storage::Storage;
@@ -31,7 +31,7 @@ const PROGRAMS: DraftKind = DraftKind {
 fn systems() -> impl Iterator<Item = (&'static str, &'static str)> {
     Listing::all()
         .iter()
-        .filter_map(|Listing { meta, .. }| Some((&*ProgramSource::find(meta.slug)?.text, meta.question)))
+        .filter_map(|Listing { meta, .. }| Some((&*PROGRAMS.source(meta.slug)?.text, meta.question)))
 }
 
 /// Returns the kind of a lab's drafts, or of those outside any lab.

@@ -12,7 +12,7 @@ use crate::components::draft::{Draft, DraftAction, use_draft};
 use crate::navigation::fragment::{EDITOR, with_step};
 use crate::navigation::location;
 use crate::playback::lesson::lab::{LabState, specs_of};
-use crate::protocols::is_program;
+use crate::protocols::{PROGRAMS, is_program};
 use crate::state::{
     LayoutAction, MainPicture, RunAction, RunState, TaskHandle, Tool, use_dispatcher, use_drafts, use_layout,
     use_run, use_task,
@@ -78,7 +78,8 @@ impl EditBase {
         let slug = run.entry.meta.slug;
         match &self.lab {
             Some(state) => state.covers(slug),
-            None => ProgramSource::find(slug)
+            None => PROGRAMS
+                .source(slug)
                 .is_some_and(|open| !self.is_replaced || title_of(&open.text) == title_of(draft)),
         }
     }
@@ -124,7 +125,7 @@ impl EditBase {
 
 /// Returns the slug of a draft. A built-in program that is open keeps its own until it is edited.
 fn slug_of(draft: &str, open: &str) -> String {
-    let is_unchanged = ProgramSource::find(open).is_some_and(|source| source.text == draft.trim_end());
+    let is_unchanged = PROGRAMS.source(open).is_some_and(|source| source.text == draft.trim_end());
     if is_unchanged { open.into() } else { ProgramSource::slug_of(draft) }
 }
 
@@ -165,7 +166,7 @@ pub fn ProgramProvider(ProgramProviderProps { lab, next_lab, children }: &Progra
         use_mut_ref(|| EditBase { lab: lab.clone(), slug: drafts.get(BASE_DRAFT), ..EditBase::default() });
     let source = use_memo((draft.text.clone(), run.id), |(text, _)| base.borrow().source(&run, text));
     let slug = use_memo((source.clone(), run.entry.meta.slug), |(source, open)| slug_of(source, open));
-    let open = ProgramSource::find(run.entry.meta.slug);
+    let open = PROGRAMS.source(run.entry.meta.slug);
     let is_current = *slug == run.entry.meta.slug;
     let mistake = play.result().filter(|_| !is_current).and_then(|result| (*result).clone().err());
     use_change(run.entry.meta.slug, move |slug| match open {
@@ -230,7 +231,7 @@ fn use_replay(
     let own_base = base.clone();
     use_effect_with((is_open, run.id), move |_| own_base.borrow_mut().forget_built_in());
     use_effect_with(key.clone(), move |_| {
-        let open = ProgramSource::find(run.entry.meta.slug).filter(|_| is_open);
+        let open = PROGRAMS.source(run.entry.meta.slug).filter(|_| is_open);
         let other = open.filter(|source| !base.borrow_mut().follow(&source.slug));
         let is_due = is_open && !state.is_current;
         if let Some(source) = other.filter(|_| is_due) {

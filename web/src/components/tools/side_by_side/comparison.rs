@@ -112,7 +112,7 @@ pub(super) fn use_comparison(pair: &Rc<RunPair>) -> Loading {
 fn work(pair: &Rc<RunPair>, paused: &mut Option<FirstDifference>) -> Result<Loading, String> {
     let start = || {
         let runs = [read_link(&pair.runs[0].1)?, read_link(&pair.runs[1].1)?];
-        FirstDifference::start(protocols::all(), Request { runs })
+        FirstDifference::start(protocols::catalogue(), Request { runs })
     };
     let (mut task, start_ms) = (paused.take().map_or_else(start, Ok)?, dom::wall_ms());
     if task.advance_until(|_| dom::wall_ms() - start_ms >= SLICE_MS) == Status::Running {
@@ -135,7 +135,7 @@ pub(super) fn read_link(text: &str) -> Result<Recipe, String> {
     match address.target {
         Target::Link { recipe, .. } => Ok(recipe),
         Target::Named { .. } => address
-            .open(protocols::all())
+            .open(protocols::catalogue())
             .map(|opened| opened.session.recipe())
             .map_err(|error| error.to_string()),
     }

@@ -190,7 +190,7 @@ impl Controller {
 
     fn show_answers(&mut self, answers: &Answers) {
         let Some(state) = &mut self.lesson else { return };
-        state.progress = Rc::new(Progress::of_answers(protocols::all(), &state.lesson, answers));
+        state.progress = Rc::new(Progress::of_answers(protocols::catalogue(), &state.lesson, answers));
         state.has_all_answers = true;
         let unknown = answers.0.iter().find_map(|(id, _)| page_of_task(&state.lesson, id).err());
         self.show_current_page(Mode::HandedIn);

@@ -143,7 +143,7 @@ impl Controller {
 
     /// Carries out an action, and returns whether the page must render.
     pub(super) fn handle(&mut self, action: RunAction) -> bool {
-        if !playground_interpreter::is_connected() && action.opens_program() {
+        if !crate::protocols::PROGRAMS.has_interpreter() && action.opens_program() {
             self.defer(action);
             return true;
         }

@@ -9,7 +9,7 @@ use crate::navigation::{
 use crate::playback::lesson::lab::specs_of;
 use crate::playback::rerun::{RerunError, rerun};
 use crate::playback::{LINK_FULL, Run, tour};
-use crate::protocols;
+use crate::protocols::{self, PROGRAMS};
 use crate::state::{LayoutAction, Notice, NoticeAction, RunAction, SidePanel, Tool};
 use crate::worker::jobs::PlayScenario;
 use crate::worker::messages::Request;
@@ -17,7 +17,6 @@ use crate::worker::pool::{WorkerEvent, WorkerPool};
 use playground_engine::entry::OpenError;
 use playground_engine::recipe::Recipe;
 use playground_engine::script::Aliases;
-use playground_program::ProgramSource;
 use std::rc::Rc;
 use yew::Callback;
 
@@ -212,7 +211,7 @@ impl Controller {
         let slug = self.player.run().entry.meta.slug;
         if is_own_program(slug) {
             self.history.push_entry(&self.player);
-        } else if ProgramSource::find(slug).is_some() {
+        } else if PROGRAMS.source(slug).is_some() {
             // The editor would show the source of this built-in program or lab in the place of the user's draft.
             self.replace_run(default_run(None), None, false);
         } else {

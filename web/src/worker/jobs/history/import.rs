@@ -1,8 +1,8 @@
 //! Checks an imported history: for linearizability, or as transactions.
 
 use super::{CheckHistory, CheckedHistory};
-use playground_engine::entry::Entry;
 use playground_engine::history;
+use playground_program::Catalogue;
 use playground_service::history::{Error, Options, Source};
 use playground_service::{Status, Task, transactions};
 use playground_transactions::is_transactional;
@@ -45,12 +45,12 @@ impl Task for CheckImport {
     type Progress = ();
     type Report = CheckedImport;
 
-    fn start(protocols: &'static [Entry], request: ImportRequest) -> Result<Self, Error> {
+    fn start(catalogue: Catalogue, request: ImportRequest) -> Result<Self, Error> {
         if request.is_transactions {
             return request.check_transactions().map(Self::Transactions);
         }
         let source = Source::Text { bytes: request.bytes.clone(), options: request.options.clone() };
-        let refusal = match CheckHistory::start(protocols, source) {
+        let refusal = match CheckHistory::start(catalogue, source) {
             Ok(check) => return Ok(Self::Operations(Box::new(check))),
             Err(refusal) => refusal,
         };
@@ -91,7 +91,7 @@ impl ImportRequest {
             order,
             options: self.isolation.clone(),
         };
-        transactions::Check::start(&[], request).map(Box::new)
+        transactions::Check::start(crate::protocols::catalogue(), request).map(Box::new)
     }
 
     /// Returns whether an operation is called a transaction, be it well formed or not.

@@ -13,11 +13,11 @@ pub use import::{CheckImport, CheckedImport, ImportRequest};
 
 use super::session_of;
 use layout::arrange;
-use playground_engine::entry::{Entry, find_among};
 use playground_engine::history::{self, End, Format, History, Operation, RECORDED, Value};
 use playground_engine::linearizability::Misfit;
 use playground_engine::protocol::Meta;
 use playground_engine::session::Session;
+use playground_program::Catalogue;
 use playground_scene::words::{capitalised, counted};
 use playground_service::history::{
     Check, Error, HintKind, Input, Report, Request, Source, Verdict, Violation,
@@ -45,12 +45,12 @@ impl Task for CheckHistory {
     type Progress = ();
     type Report = CheckedHistory;
 
-    fn start(protocols: &'static [Entry], source: Source) -> Result<Self, Error> {
+    fn start(catalogue: Catalogue, source: Source) -> Result<Self, Error> {
         let Source::Run(recipe) = source else {
-            let check = Check::start(protocols, Request { source, steps_max: STEPS_MAX })?;
+            let check = Check::start(catalogue, Request { source, steps_max: STEPS_MAX })?;
             return Ok(Self { check: Ok(check), session: None });
         };
-        let session = find_among(protocols, &recipe.protocol).and_then(|entry| entry.open(&recipe));
+        let session = catalogue.find(&recipe.protocol).and_then(|entry| entry.open(&recipe));
         let session = session.map_err(Error::Run)?;
         let check =
             Check::new(Input::of_session(&*session), STEPS_MAX).map_err(|misfit| (session.history(), misfit));
@@ -111,7 +111,7 @@ fn records_own_requests(meta: &Meta) -> bool {
 
 /// Returns the sentences that say which requests the history of a run leaves out.
 fn left_out(meta: &Meta, requested: usize, recorded: usize) -> Vec<String> {
-    if playground_program::find(meta.slug).is_some() {
+    if meta.is_program() {
         return Vec::from_iter(
             (recorded == 0)
                 .then(|| "This panel lists only the requests of the workloads lin-kv and register.".into()),
