@@ -38,7 +38,7 @@ pub struct TestOptions {
     /// The number of runs. The default is 200.
     #[tsify(optional, type = "number")]
     runs: Option<NonZeroU32>,
-    /// Some of `partition`, `delay`, `loss`, `duplication`, `crash` and `pause`. The default is the program's own.
+    /// Some of `partition`, `delay`, `loss`, `duplication`, `crash`, `pause` and `clock`. The default is the program's own.
     #[tsify(optional)]
     faults: Option<Vec<String>>,
     /// Called after each run. Return `false` to cancel.

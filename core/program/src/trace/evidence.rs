@@ -186,6 +186,7 @@ impl Evidence {
         let spans = spans.into_iter().map(|(name, Span { from, to, text, is_call, .. })| match to {
             Some(to) if to == from => format!("{name}, step {from}: {text}"),
             Some(to) => format!("{name}, steps {from} to {to}: {text}"),
+            None if *from == 0 => format!("{name}: {text}"),
             None => format!("{name}, since step {from}: {text}{}", if *is_call { " (open)" } else { "" }),
         });
         let nodes = self.fields.chunk_by(|one, other| one.node == other.node).map(|fields| {
