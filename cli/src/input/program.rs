@@ -57,7 +57,7 @@ pub(super) fn run(file: &str, run: Option<&str>, console: &mut Console<'_>) -> R
             {
                 (Recipe { protocol: slug.into(), ..recipe }, step)
             } else {
-                let replayed = edit::replay(entry, &recipe, step.unwrap_or(recipe.length))
+                let replayed = edit::replay(catalogue(), entry, &recipe, step.unwrap_or(recipe.length))
                     .map_err(|why| error!("{why}"))?;
                 console.note(format!("the link is of another version of {file}. {}", replayed.sentence));
                 (replayed.recipe, step.map(|_| replayed.step))

@@ -2,7 +2,6 @@
 //!
 //! It may stand alone, or after the `#` of a URL. The page, `quorum`, the npm package and lessons all read it here.
 
-use crate::catalogue;
 use percent_encoding::percent_decode_str;
 use playground_engine::entry::{Entry, OpenError, Opened};
 use playground_engine::recipe::{LINK_CHARS_MAX, LinkError, Recipe};
@@ -201,6 +200,7 @@ fn open_scenario(entry: &Entry, id: Option<&str>) -> Result<Opened, AddressError
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::catalogue;
 
     fn link() -> String {
         Recipe { length: 120, ..Recipe::new("raft") }.to_link()

@@ -91,7 +91,6 @@ pub mod script {
         Predicate, STEPS_MAX, ScriptError, TEXT_BYTES_MAX, WAIT_STEPS_MAX, Watch, first_at_which, play_on,
         play_what_fits, without_comment,
     };
-    pub use crate::protocol::RunTimeDefinition;
 }
 
 /// What the project's other crates need besides the public API. It may change in any release.
@@ -106,6 +105,7 @@ pub mod internal {
     pub use crate::entry::run_text::{RunText, annotate};
     pub use crate::history::import::{ImportLimits, import_within, read_edn_forms, read_json};
     pub use crate::language::{Completer, Completion, Dependence, operation_text, play_within, stem};
+    pub use crate::protocol::RunTimeDefinition;
     pub use crate::protocol::declarations::Declarations;
     pub use crate::protocol::recovery::Recovery;
     pub use crate::run::program_source::{ProgramSource, SOURCE_BYTES_MAX};

@@ -125,8 +125,10 @@ pub(crate) fn phrase(value: &Json, roster: &[Member]) -> Phrase {
         },
         Json::String(text) => match roster.iter().position(|member| member.name == *text) {
             Some(index) => NodeId::at(index).phrase(),
-            // Without its quotes, `"1"` would look like a number.
-            None if serde_json::from_str::<Json>(text).is_ok() => one_line(&value.to_string()).phrase(),
+            // Without its quotes, `"1"` would look like a number, and `""` like nothing.
+            None if text.is_empty() || serde_json::from_str::<Json>(text).is_ok() => {
+                one_line(&value.to_string()).phrase()
+            }
             None => one_line(text).phrase(),
         },
         Json::Array(items) => {

@@ -8,6 +8,7 @@ use playground_engine::entry::Entry;
 use playground_engine::param::Params;
 use playground_engine::recipe::Recipe;
 use playground_engine::session::{Ran, Session};
+use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
 
 /// The most steps that a replay may have beyond those of the original.
@@ -43,8 +44,8 @@ pub fn first_run(edited: &Entry) -> Result<Replayed, String> {
 ///
 /// # Errors
 /// The run cannot be opened, or the scenario cannot be played. The error is a clause.
-pub fn replay(edited: &Entry, run: &Recipe, step: u64) -> Result<Replayed, String> {
-    let earlier = find_among(&[], &run.protocol).map_err(|error| error.to_string())?;
+pub fn replay(catalogue: Catalogue, edited: &Entry, run: &Recipe, step: u64) -> Result<Replayed, String> {
+    let earlier = catalogue.find(&run.protocol).map_err(|error| error.to_string())?;
     let mut original = earlier.open(run).map_err(|error| error.to_string())?;
     let is_run = |id: &&str| earlier.scenario(id).is_ok_and(|opened| opened.session.recipe() == *run);
     let (mut session, remarks) = match earlier.scenarios.iter().map(|own| own.id).find(is_run) {

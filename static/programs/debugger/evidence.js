@@ -11,7 +11,7 @@ import { button, element, originText } from "./elements.js";
  */
 export function drawEvidence(evidence, goTo) {
   const { title, step, rows, fields, events, explanation } = evidence;
-  const items = events.map((own) => element("li", {}, stepButton(own.step, own.text, goTo)));
+  const items = events.map((own) => element("li", { class: own.isFault && "is-fault" }, stepButton(own.step, own.text, goTo)));
   return [
     element("header", {}, element("h2", {}, title), button({ class: "name" }, () => goTo({ step }), `Fails at step ${step}`)),
     rows.length > 0 && timeLine(evidence, goTo),
@@ -27,7 +27,7 @@ export function drawEvidence(evidence, goTo) {
  * @param {GoTo} goTo
  */
 function stepButton(step, text, goTo) {
-  return button({ class: "debug-row" }, () => goTo({ step }), element("span", { class: "debug-number" }, step), element("span", {}, text));
+  return button({ class: "debug-row" }, () => goTo({ step }), element("span", { class: "debug-link" }, `step ${step}`), element("span", {}, text));
 }
 
 /**
@@ -43,8 +43,8 @@ function timeLine({ rows, step: last }, goTo) {
     child.style.gridArea = `${row} / ${columns.replace(" ", " / auto / ")}`;
     return child;
   };
-  const bar = (/** @type {Span} */ { from, to, text, isCall, isWrong }) => {
-    const kinds = ["debug-span", isCall ? "is-call" : "is-state", isWrong && "is-wrong", isCall && to === null && "is-open"];
+  const bar = (/** @type {Span} */ { from, to, text, isCall, isLacking, isWrong }) => {
+    const kinds = ["debug-span", isCall ? "is-call" : "is-state", isLacking && "is-lacking", isWrong && "is-wrong", isCall && to === null && "is-open"];
     const when = to === null ? `since step ${from}` : to === from ? `step ${from}` : `steps ${from} to ${to}`;
     const attributes = { class: kinds.filter(Boolean).join(" "), title: `${text}, ${when}`, "aria-label": `${text}, ${when}` };
     const end = steps.filter((own) => own <= (to ?? last)).length + 2;

@@ -24,6 +24,7 @@ export class StepList {
   constructor(goTo) {
     this.#goTo = goTo;
     this.#filter.addEventListener("change", () => this.#draw());
+    new ResizeObserver(() => this.#markCurrent()).observe(this.#rows);
   }
 
   /**

@@ -33,7 +33,7 @@ export function drawStep(current, head, goTo) {
       { class: "debug-facts" },
       fact("Gets", input ? [element("dd", {}, element("code", {}, input))] : []),
       fact(isTimer ? "Set at" : "Sent at", cause ? [element("dd", {}, originLink(cause, goTo, "cause"))] : []),
-      fact("Runs", handler ? [element("dd", {}, lineLink(handler[1], handler[0]), lines.length > 0 && ": lines ", ranges.slice(1))] : []),
+      fact("Runs", handler ? [element("dd", {}, lineLink(handler[1], handler[0]), lines.length > 0 && (lines.length > 1 ? ": lines " : ": line "), ranges.slice(1))] : []),
       fact("Sends", [...sent.slice(0, SENT_MAX).map(message), ...more]),
       fact("Logs", logs.map((line) => element("dd", {}, element("code", {}, line)))),
     ),

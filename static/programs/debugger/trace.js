@@ -19,14 +19,14 @@
  * @property {string[]} logs
  * @property {boolean} isRelevant
  *
- * @typedef {{ from: number, to: number | null, text: string, isCall: boolean, isWrong: boolean }} Span
+ * @typedef {{ from: number, to: number | null, text: string, isCall: boolean, isLacking: boolean, isWrong: boolean }} Span
  *
  * @typedef {object} Evidence
  * @property {number} step
  * @property {string} title
  * @property {{ name: string, spans: Span[] }[]} rows
  * @property {{ node: string, field: string, value: string, origin: Origin }[]} fields
- * @property {{ step: number, text: string }[]} events
+ * @property {{ step: number, isFault: boolean, text: string }[]} events
  * @property {string} explanation
  *
  * @typedef {{ nodes: string[], fields: [name: string, isDurable: boolean][], steps: Step[], evidence: Evidence | null }} Trace

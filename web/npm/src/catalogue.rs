@@ -8,7 +8,6 @@ use crate::protocols;
 use playground_core::param::{ParamKind, ParamSpec};
 use playground_core::protocol::{self, ArgSpec, OperationSpec};
 use playground_core::recipe::Recipe;
-use playground_core::registry;
 use playground_core::registry::Entry;
 use playground_core::scenario::Scenario;
 use playground_core::view::{AnomalyKind, PropertyView};

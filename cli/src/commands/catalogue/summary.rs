@@ -3,7 +3,6 @@
 use crate::output::report::{Cell, FAINT, LITERAL, PLAIN, Report, STRONG, cell};
 use crate::protocols::catalogue;
 use playground_core::param::{ParamGroup, ParamKind, ParamSpec};
-use playground_core::registry;
 use playground_core::registry::Entry;
 use playground_core::session::Session;
 

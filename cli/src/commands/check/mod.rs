@@ -121,8 +121,8 @@ impl Check {
             Request { start, runs: self.runs, faults: self.faults.as_deref().map(faults).transpose()? };
         monitor.phase("[{bar:30}] {human_pos} of {human_len} runs");
         let show = |progress: Progress| monitor.show(progress.runs, self.runs, String::new);
-        let (report, has_ended) =
-            check::Check::run_watched(request, &watchdog, show).map_err(|why| error!("{why}"))?;
+        let (report, has_ended) = check::Check::run_watched(catalogue(), request, &watchdog, show)
+            .map_err(|why| error!("{why}"))?;
         Ok((title, report, monitor.stop().filter(|_| !has_ended)))
     }
 

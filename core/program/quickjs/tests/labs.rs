@@ -52,7 +52,7 @@ impl Lab {
     fn read(name: &str) -> Self {
         let name = name.replace('_', "-");
         let markdown = read_to_string(format!("{ROOT}/static/course/lab-{name}.md")).unwrap();
-        let checked = lesson::check(&[], &markdown, &mut |_| ());
+        let checked = lesson::check(playground_quickjs::catalogue(&[]), &markdown, &mut |_| ());
         assert_eq!(checked.diagnostics, []);
         Self {
             published: checked.lesson.unwrap().lab.unwrap(),

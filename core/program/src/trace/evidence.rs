@@ -55,6 +55,8 @@ pub struct Span {
     pub text: String,
     /// Whether it is a client's call. Otherwise it is a node's state, which begins at `from`.
     pub is_call: bool,
+    /// Whether it is a state in which the node lacks the missing value.
+    pub is_lacking: bool,
     /// Whether the failure is about it.
     pub is_wrong: bool,
 }
@@ -74,9 +76,12 @@ pub struct FieldValue {
 
 /// A step that helps to explain a failure.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Event {
     /// Its number.
     pub step: u64,
+    /// Whether it is only a fault. Otherwise a value or a request got no further in it.
+    pub is_fault: bool,
     /// What happened, without a full stop.
     pub text: String,
 }
@@ -114,9 +119,9 @@ impl Evidence {
         evidence.events = latest(evidence.events);
         let faults =
             played.views.iter().filter(|own| own.kind == StepKind::Fault && own.step <= failure.step);
-        evidence
-            .events
-            .extend(latest(faults.map(|own| Event { step: own.step, text: own.title.plain() }).collect()));
+        evidence.events.extend(latest(
+            faults.map(|own| Event { step: own.step, is_fault: true, text: own.title.plain() }).collect(),
+        ));
         evidence.events.sort();
         evidence.events.dedup_by_key(|own| own.step);
         evidence
@@ -164,6 +169,7 @@ impl Evidence {
                 to,
                 text,
                 is_call: true,
+                is_lacking: false,
                 is_wrong: blamed == Some(index),
             };
             let name = format!("at {}", played.protocol.roster[call.node.index()].name);
@@ -196,7 +202,7 @@ impl Evidence {
                 Vec::from_iter(fields.iter().map(FieldValue::describe)).join("; ")
             )
         });
-        let events = self.events.iter().map(|Event { step, text }| format!("step {step}: {text}"));
+        let events = self.events.iter().map(|Event { step, text, .. }| format!("step {step}: {text}"));
         spans.chain(nodes).chain(events).collect()
     }
 }
@@ -228,7 +234,7 @@ fn last_effects(played: &Played, operations: &[OperationView], call: &Call, unti
     let events = last.map(|view| {
         let remark =
             if view.kind == StepKind::Dropped || !view.sent.is_empty() { "" } else { ", and sends nothing" };
-        Event { step: view.step, text: view.title.plain() + remark }
+        Event { step: view.step, is_fault: false, text: view.title.plain() + remark }
     });
     events.collect()
 }

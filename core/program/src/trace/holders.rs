@@ -81,14 +81,15 @@ fn result_of_read(
 fn spans(results: &Results, missing: Option<u64>, is_reader: bool) -> Vec<Span> {
     let spans = results.iter().enumerate().filter_map(|(index, (from, result))| {
         let to = results.get(index + 1).map(|(next, _)| next - 1);
-        let is_wrong = is_reader && to.is_none();
+        let is_lacking = missing.is_some() && *result != true;
+        let is_wrong = is_reader && to.is_none() || is_lacking && index > 0;
         let text = match missing {
             Some(value) if *result == true => format!("has {value}"),
             Some(value) if index > 0 => format!("has lost {value}"),
             Some(value) => to.is_none().then(|| format!("never has {value}"))?,
             None => result.to_string(),
         };
-        Some(Span { from: *from, to, text, is_call: false, is_wrong })
+        Some(Span { from: *from, to, text, is_call: false, is_lacking, is_wrong })
     });
     spans.skip(results.len().saturating_sub(SPANS_MAX)).collect()
 }
@@ -101,7 +102,8 @@ fn add_stops(evidence: &mut Evidence, played: &Played, results: &[Results], read
     };
     let (mut arrivals, mut losses) = (vec![], vec![]);
     for view in played.views.iter().filter(|own| own.step <= evidence.step) {
-        let event = |remark: String| Event { step: view.step, text: view.title.plain() + &remark };
+        let event =
+            |remark: String| Event { step: view.step, is_fault: false, text: view.title.plain() + &remark };
         if view.node.is_some_and(|node| has(node, view.step - 1) && !has(node, view.step)) {
             evidence.events.push(event(format!(", and loses {value}")));
         }

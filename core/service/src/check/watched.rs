@@ -3,6 +3,7 @@
 use super::{Check, Progress, Report, Request, Verdict};
 use crate::watchdog::{Abandoned, Watchdog};
 use crate::{Status, Task};
+use playground_program::Catalogue;
 use playground_program::meter;
 use std::sync::mpsc::{Sender, channel};
 
@@ -12,13 +13,14 @@ impl Check {
     /// # Errors
     /// The test cannot be started.
     pub fn run_watched(
+        catalogue: Catalogue,
         request: Request,
         watchdog: &Watchdog,
         on_progress: impl Fn(Progress),
     ) -> Result<(Report, bool), String> {
         let ((sender, reports), should_stop) = (channel(), watchdog.should_stop.clone());
         let test = move || {
-            let mut check = Self::start(&[], request)?;
+            let mut check = Self::start(catalogue, request)?;
             let has_ended = meter::watch(move |_| should_stop(), || check.run_reporting(&sender)).is_some();
             Ok((check.report(), has_ended))
         };

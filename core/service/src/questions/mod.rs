@@ -13,7 +13,6 @@ pub use filter::Matches;
 
 use crate::find::{Bounds, Request};
 use playground_engine::entry::Entry;
-use playground_engine::entry::Entry;
 use playground_engine::param::Params;
 use playground_engine::recipe::Recipe;
 use playground_engine::script::{Aliases, Predicate, set_params};

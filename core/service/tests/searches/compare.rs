@@ -39,7 +39,9 @@ fn a_crash_is_the_first_difference_unless_it_is_impossible() {
 fn only_the_linked_protocols_are_compared() {
     let request = protocols::Request { script: 0, faulty: 1, seed: 1 };
     let only_raft = std::slice::from_ref(registry::find("raft").unwrap());
-    let mut task = CompareProtocols::start(only_raft, request.clone()).unwrap();
+    let mut task =
+        CompareProtocols::start(playground_service::Catalogue::without_programs(only_raft), request.clone())
+            .unwrap();
     let early = task.report();
     assert_eq!((early.verdict, early.next.as_deref()), (protocols::Verdict::Unfinished, Some("Raft")));
     let report = finish(&mut task);

@@ -97,7 +97,7 @@ fn write_scenarios(out: &mut Markdown, entry: &Entry) {
 /// Returns sentences that say where to find a system in the page, in run texts and in the code.
 fn locations(meta: &Meta) -> String {
     let slug = meta.slug;
-    let path = if catalogue::is_built_in_program(slug) {
+    let path = if playground_program::catalogue::is_built_in_program(slug) {
         format!("core/program/systems/{slug}.js")
     } else {
         folder_of(slug)

@@ -1,6 +1,6 @@
 //! Buttons that move in the run.
 
-use crate::state::{Dispatcher, RunAction};
+use crate::state::{Dispatcher, LayoutAction, RunAction, Selection};
 use yew::prelude::*;
 
 /// Renders a button that goes to a step.
@@ -10,7 +10,12 @@ pub(super) fn seek_button(dispatcher: &Dispatcher, step: u64, label: String) -> 
     }
 }
 
-/// Renders a button that goes to the step that caused a message or another step.
+/// Renders a button that goes to the step that caused a message or another step, and shows that step's details.
 pub(super) fn cause_button(dispatcher: &Dispatcher, step: u64) -> Html {
-    seek_button(dispatcher, step, format!("Go to its cause, step {step}"))
+    let dispatcher = dispatcher.clone();
+    let onclick = move |_| {
+        dispatcher.send(RunAction::Seek(step));
+        dispatcher.send(LayoutAction::Select(Selection::Step(step)));
+    };
+    html! { <button class="button" type="button" {onclick}>{ format!("Go to its cause, step {step}") }</button> }
 }

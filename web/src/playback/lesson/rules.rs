@@ -85,7 +85,7 @@ fn exceeded_budget(task: &Task, earlier: &[Command], new: &[Command]) -> Option<
 #[cfg(test)]
 mod tests {
     use super::*;
-    use playground_core::registry::catalogue;
+    use crate::protocols::catalogue;
     use playground_course::lesson::check;
     use playground_engine::id::NodeId;
 

@@ -41,7 +41,7 @@ pub(super) fn play(Edit { source, run }: Edit) -> Result<Result<Replayed, Mistak
     }
     Ok(protocols::catalogue().load(&source).map_err(Mistake::from).and_then(|program| {
         let played = match run {
-            Some((recipe, step)) => edit::replay(&program.entry, &recipe, step),
+            Some((recipe, step)) => edit::replay(protocols::catalogue(), &program.entry, &recipe, step),
             None => edit::first_run(&program.entry),
         };
         played.map_err(|text| Mistake { line: program.line_of_scenarios(), text })

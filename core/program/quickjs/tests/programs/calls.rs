@@ -113,7 +113,8 @@ fn only_clients_take_requests() {
     let errors = [("clients: 'c'", "clients: 'x'"), ("faults:", "services: ['lin-kv'], faults:")];
     expect![[r#"
         line 1: “clients” needs one of several prefixes, as in “nodes: { c: 2, s: 3 }, clients: "c"”
-        line 1: “clients” needs a program without services"#]].assert_eq(
+        line 1: “clients” needs a program without services"#]]
+    .assert_eq(
         &errors.map(|(old, new)| load(&edited(REGISTER, old, new)).err().unwrap().to_string()).join("\n"),
     );
 }

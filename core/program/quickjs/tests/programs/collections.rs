@@ -37,7 +37,8 @@ fn a_client_gets_a_set_as_an_array() {
         show n1
         > running
         > Durable fields: seen [7]
-    "#]].assert_eq(told.split_once('\n').unwrap().1);
+    "#]]
+    .assert_eq(told.split_once('\n').unwrap().1);
 }
 
 #[test]

@@ -9,7 +9,7 @@ use playground_service::edit::{first_run, replay};
 /// Returns the sentence and the text of a run, played with a source, without its first line.
 fn replayed(run: &Recipe, source: &str) -> String {
     let entry = &load(source).unwrap().entry;
-    let replayed = replay(entry, run, run.length).unwrap();
+    let replayed = replay(crate::catalogue(), entry, run, run.length).unwrap();
     let text = script::write(entry, &replayed.recipe, replayed.step).unwrap();
     format!("{}\n{}", replayed.sentence, text.split_once('\n').unwrap().1)
 }

@@ -39,7 +39,8 @@ fn write_skew_is_allowed_by_snapshot_isolation_but_is_not_serializable() {
     assert_eq!(test(&source).failure.unwrap().property, "valid-replies");
     let lines = "n2 txn r0 w1; n3 txn r1 w0; run 1 s; n1 reads; run 1 s";
     let session = play(&edited(&source, "strict-serializable", "serializable"), lines);
-    let evidence = Trace::of(crate::catalogue(), &session.recipe(), session.present()).unwrap().evidence.unwrap();
+    let evidence =
+        Trace::of(crate::catalogue(), &session.recipe(), session.present()).unwrap().evidence.unwrap();
     expect![[r#"
         valid-replies at 8: n1 gives a reply that serializable forbids (G2-item). T1 precedes T2, because T1 read key 0 as nil, and so missed that T2 appended 22 to key 0. T2 precedes T1, because T2 read key 1 as nil, and so missed that T1 appended 12 to key 1. So T1 would have to precede itself. T1 is at n2, T2 is at n3
         Transactions with the anomaly G2-item

@@ -3,7 +3,7 @@
 use super::state::use_program;
 use crate::components::draft::{Draft, DraftAction, DraftKind};
 use crate::playback::lesson::lab::{EARLIER_PREFIX, LabState, TEXT_PREFIX};
-use crate::protocols::{Listing, PROGRAMS, enable_programs};
+use crate::protocols::{self, Listing, enable_programs};
 use crate::state::{Dispatcher, Drafts, Notice, NoticeAction, use_dispatcher};
 use crate::ui::file::{TextFileButton, file_stem, save_text};
 use crate::ui::storage::Storage;
@@ -29,9 +29,9 @@ const PROGRAMS: DraftKind = DraftKind {
 
 /// Returns the source and the question of each built-in program. There are none until the interpreter has loaded.
 fn systems() -> impl Iterator<Item = (&'static str, &'static str)> {
-    Listing::all()
-        .iter()
-        .filter_map(|Listing { meta, .. }| Some((&*PROGRAMS.source(meta.slug)?.text, meta.question)))
+    Listing::all().iter().filter_map(|Listing { meta, .. }| {
+        Some((&*protocols::PROGRAMS.source(meta.slug)?.text, meta.question))
+    })
 }
 
 /// Returns the kind of a lab's drafts, or of those outside any lab.
