@@ -22,7 +22,7 @@ pub(crate) fn lesson() -> String {
 }
 
 pub(crate) fn lab() -> Lab {
-    check(&[], &lesson(), &mut |_| ()).lesson.unwrap().lab.unwrap()
+    check(playground_quickjs::catalogue(&[]), &lesson(), &mut |_| ()).lesson.unwrap().lab.unwrap()
 }
 
 pub(crate) fn solution() -> String {

@@ -1,6 +1,7 @@
 // Inserts calls of `$runtime` into a program's text, without moving any line. The limits need them, and so does `module.js`.
 //
-// A parser would have to run inside QuickJS, at every load. So this only finds tokens, and keeps an insertion if QuickJS compiles it.
+// This only finds tokens, and keeps an insertion if QuickJS compiles it. A parser would have to run inside QuickJS, at every load. There,
+// Acorn 8 needs 1.0 to 1.6 times as long to parse a program as the whole load takes now, and it is seven times the size of this scanner.
 
 /* exported LETTER, Source */
 /* global FUNCTION_PROTOTYPE, WORK_MAX, evaluateScript, failAt, hooks, lineOfError */

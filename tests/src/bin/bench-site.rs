@@ -115,7 +115,7 @@ fn editing(server: &Server) -> Result<Value> {
     let page = Page::open(&Visit::wide(), &server.url("#program"))?;
     page.wait_for(".program-status[aria-busy=false]")?;
     let test_ms =
-        page.eval_with(TIMES_AFTER_CLICK, &[json!(".program .primary"), json!([".program-step"])])?;
+        page.eval_with(TIMES_AFTER_CLICK, &[json!(".program .primary"), json!([".debug-evidence h2"])])?;
     let scenario =
         format!("until there is a leader\n{}run 400 steps", "leader writes 0 1\nrun 9 steps\n".repeat(10));
     let source = RAFT.replace("  on: {", &format!("scenarios: {{ writes: {scenario:?} }}, on: {{"));

@@ -46,6 +46,8 @@ fn a_failure_opens_as_a_run_and_an_edit_replays_it_under_the_same_specs() {
         test_all(page, "Passed 0 of 2 stages, for 0 of 3 points.")?;
         page.wait_for("[data-lab=run] .finding")?;
         page.click(".lab-stages li:last-child button")?;
+        assert!(!page.text(".program")?.contains("Who sends a lost message again?"));
+        click_text(page, ".program button", "Show a hint")?;
         says(page, ".lab-hints", "Who sends a lost message again?")?;
         says(page, ".lab-tabs", "Run (stage 1)")?;
         axe(page)?;

@@ -1,6 +1,7 @@
 //! Programs in the page: the editor, bad programs, and links.
 
 mod built_in;
+mod debugger;
 mod editing;
 mod labs;
 mod mistakes;

@@ -1,0 +1,150 @@
+//! The debugger: from a failure's evidence to the line that caused it.
+
+use super::{EDITOR, FLOOD, VISIT, find_lost_value, in_editor, open_source, status};
+use crate::lesson_editor::says;
+use crate::steps::{at_step, axe, click_text, texts};
+use anyhow::Result;
+use playground_tests::Page;
+
+/// n1 tells n2 a number, and n2 keeps it in line 8. What n3 does cannot matter.
+const TOO_LARGE: &str = r#"export default {
+  state: { number: 0, other: 0 },
+  start(node) {
+    console.warn("starts");
+    if (node.id === "n1") node.setTimer("tell", 50); else if (node.id === "n3") node.setTimer("idle", 10);
+  },
+  on: { number({ state }, msg) {
+    if (msg.number > 0) state.number = msg.number;
+    else
+      state.other = 1;
+  } },
+  timers: {
+    idle: () => console.log("idles"),
+    tell: (node) => node.send("n2", { type: "number", number: 7 }),
+  },
+  faults: [],
+  always: { small: ([, { state }]) => state.number < 5 },
+};"#;
+
+fn text_of_all(page: &Page, selector: &str) -> Result<Vec<String>> {
+    texts(page, &format!("return [...document.querySelectorAll('{selector}')].map(own => own.textContent)"))
+}
+
+fn open_failure(page: &Page) -> Result<()> {
+    status(page, "Nothing fails")?;
+    open_source(page, TOO_LARGE)?;
+    in_editor(page, ".cm-content", "small")?;
+    click_text(page, ".program button", "Test")?;
+    status(page, "That run is open")?;
+    says(page, ".debug-evidence", "What the property read")
+}
+
+fn toggle_breakpoint(page: &Page, line: u32) -> Result<()> {
+    let middle = page.eval(&format!(
+        "const box = [...{EDITOR}.querySelectorAll('.cm-lineNumbers > *')].find(own => own.textContent === '{line}').getBoundingClientRect();
+         return [box.x + box.width / 2, box.y + box.height / 2]"
+    ))?;
+    page.drag(&[serde_json::from_value(middle)?])
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_lost_value_leads_to_the_line_that_sent_it_on_one_screen() {
+    VISIT.run("debugger-lost-value", "#program", |page| {
+        status(page, "Nothing fails")?;
+        find_lost_value(page)?;
+        says(page, ".debug-evidence", "Who has 238")?;
+        assert_eq!(text_of_all(page, ".debug-span.is-state")?, ["has 238", "never has 238", "never has 238"]);
+        let off_screen = "return [...document.querySelectorAll('.debug-evidence, .debug-field, #program-editor')]
+            .filter(own => own.getBoundingClientRect().bottom > innerHeight).map(own => own.className)";
+        assert_eq!(texts(page, off_screen)?, [""; 0]);
+        let lines = page.eval(&format!(
+            "return {EDITOR}.querySelector('.cm-scroller').clientHeight / {EDITOR}.querySelector('.cm-line').offsetHeight"
+        ))?;
+        assert!(lines.as_f64() >= Some(30.0), "{lines}");
+        axe(page)?;
+        page.click(".debug-events li:not(.is-fault) button")?;
+        says(page, ".debug-step", "is lost in the partition")?;
+        page.click(".debug-step [data-key=cause]")?;
+        at_step(page, 2)?;
+        in_editor(page, ".cm-target-line", "node.broadcast(")?;
+        click_text(page, ".picture-choice button", "Space-time")?;
+        says(page, ".stage-box", "gossip 238")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_field_leads_to_its_last_change_and_to_the_sender_of_its_message() {
+    VISIT.run("debugger-field", "#program", |page| {
+        open_failure(page)?;
+        assert_eq!(text_of_all(page, ".debug-read :is(th, td)")?, ["node", "number", "n2", "7"]);
+        assert_eq!(
+            text_of_all(page, ".debug-row.is-dimmed")?,
+            ["0n3 starts", "1The timer “idle” of n3 fires"]
+        );
+        page.key("Home")?;
+        page.click(".debug-read button")?;
+        at_step(page, 3)?;
+        in_editor(page, ".cm-target-line", "state.number = msg.number")?;
+        let ran = format!(
+            "return [...{EDITOR}.querySelectorAll('.cm-ran-line')].map(own => own.textContent.trim())"
+        );
+        assert_eq!(texts(page, &ran)?, ["if (msg.number > 0) state.number = msg.number;"]);
+        page.click(".debug-step [data-key=cause]")?;
+        at_step(page, 2)?;
+        in_editor(page, ".cm-target-line", "node.send(")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn the_console_has_the_lines_of_all_steps_or_of_one_node() {
+    VISIT.run("debugger-console", "#program", |page| {
+        open_failure(page)?;
+        click_text(page, ".debug-list button", "Console (4)")?;
+        page.click(".debug-list option:last-child")?;
+        assert_eq!(text_of_all(page, ".debug-rows span:last-child")?, ["n3: starts", "n3: idles"]);
+        page.click(".debug-rows li:last-child button")?;
+        at_step(page, 1)
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_breakpoint_stops_playback_and_is_found_backwards() {
+    let source = FLOOD.replace("Flooding", "Another");
+    VISIT.run("debugger-breakpoint", "#program", |page| {
+        open_source(page, &source)?;
+        says(page, "h1", "Another")?;
+        status(page, "Nothing fails")?;
+        toggle_breakpoint(page, 21)?;
+        says(page, ".debug-breakpoints", "Reached in")?;
+        click_text(page, ".debug-breakpoints button", "Next breakpoint")?;
+        at_step(page, 1)?;
+        click_text(page, "button", "Play")?;
+        in_editor(page, ".cm-marked-line", "gossip(")?;
+        in_editor(page, ".cm-target-line", "messages.push")?;
+        at_step(page, 2)?;
+        click_text(page, ".debug-breakpoints button", "Previous breakpoint")?;
+        at_step(page, 1)
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn dragging_its_edges_resizes_the_editor() {
+    VISIT.run("debugger-resize", "#program", |page| {
+        status(page, "Nothing fails")?;
+        for (dimension, (right, down)) in [("width", (150.0, 0.0)), ("height", (0.0, -150.0))] {
+            let script = format!(
+                "return document.querySelector('#program-editor').getBoundingClientRect().{dimension}"
+            );
+            let size = || anyhow::Ok(page.eval(&script)?.as_f64().unwrap());
+            let (before, (x, y)) = (size()?, page.center(&format!(".editor-splitter.{dimension}"))?);
+            page.drag(&[(x, y), (x + right, y + down)])?;
+            assert!((135.0..165.0).contains(&(before - size()?)), "{dimension}: {before}, {}", size()?);
+        }
+        Ok(())
+    });
+}
