@@ -126,7 +126,6 @@ fn the_time_limit_acts_within_a_run_and_blames_nobody() {
 
 #[test]
 fn a_stop_at_any_call_gives_no_verdict_and_leaves_no_trace() {
-    playground_quickjs::install();
     let Lab { starter, stages, .. } = lab();
     let whole = Tester::new(playground_quickjs::catalogue(&[])).test(&starter, &stages[0]).unwrap();
     let mut results = (0..1_000).map(|calls_max| {

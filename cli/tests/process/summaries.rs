@@ -7,7 +7,6 @@ use playground_core::registry;
 #[test]
 fn the_catalogue_describes_every_protocol() {
     let overview = output("catalogue --text", "");
-    playground_quickjs::install();
     for entry in playground_quickjs::catalogue(registry::catalogue()).all() {
         assert!(overview.contains(&format!("\n  {} ", entry.meta.slug)), "{}", entry.meta.slug);
         let details = output(&format!("catalogue {} --summary", entry.meta.slug), "");

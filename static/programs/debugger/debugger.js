@@ -108,7 +108,8 @@ export class Debugger {
     const target = this.#target?.step === step ? this.#target : undefined;
     const here = trace?.steps.filter((own) => own.step === step) ?? [];
     const current = here.find((own) => own.node === target?.node) ?? here[0];
-    this.#editor.markRun(isCurrent ? (current?.lines ?? []) : [], isCurrent ? (target?.line ?? 0) : 0);
+    const line = target?.line ?? current?.changes.find((own) => own.isLost)?.line ?? 0;
+    this.#editor.markRun(isCurrent ? (current?.lines ?? []) : [], isCurrent ? line : 0);
     this.#drawBreakpointBar();
     if (!this.#status.isConnected) return;
     const waiting = isPlaying ? "Pause to trace this step." : "Tracing the run…";
@@ -119,7 +120,8 @@ export class Debugger {
     this.#list.root.hidden = !trace;
     if (trace) this.#list.show(trace, step, head);
     if (!trace || !current) return redraw(this.#step, []);
-    this.#node = Math.min(target?.node ?? current.node ?? this.#node, trace.nodes.length - 1);
+    const waitingNode = evidence?.step === step ? evidence.waitingNode : null;
+    this.#node = Math.min(target?.node ?? current.node ?? waitingNode ?? this.#node, trace.nodes.length - 1);
     redraw(this.#step, [...drawStep(current, head, this.#goTo), ...drawState(trace, this.#node, step, this.#goTo)]);
   }
 

@@ -5,19 +5,27 @@ import { button, element, originText } from "./elements.js";
 /** @import { GoTo } from "./elements.js" */
 /** @import { Evidence, Span } from "./trace.js" */
 
+/** More faults are folded away, to leave room for the current step. */
+const LISTED_FAULTS_MAX = 2;
+
 /**
  * @param {Evidence} evidence
  * @param {GoTo} goTo
  */
 export function drawEvidence(evidence, goTo) {
   const { title, step, rows, fields, events, explanation } = evidence;
-  const items = events.map((own) => element("li", { class: own.isFault && "is-fault" }, stepButton(own.step, own.text, goTo)));
+  const list = (/** @type {Evidence["events"]} */ some) =>
+    element("ol", { class: "debug-events" }, some.map((own) => element("li", { class: own.isFault && "is-fault" }, stepButton(own.step, own.text, goTo))));
+  const faults = events.filter((own) => own.isFault);
+  const areFolded = faults.length > LISTED_FAULTS_MAX;
+  const listed = events.filter((own) => !(areFolded && own.isFault));
   return [
     element("header", {}, element("h2", {}, title), button({ class: "name" }, () => goTo({ step }), `Fails at step ${step}`)),
     rows.length > 0 && timeLine(evidence, goTo),
     fields.length > 0 && fieldTable(evidence, goTo),
     explanation && element("p", { class: "debug-note" }, explanation),
-    events.length > 0 && element("ol", { class: "debug-events" }, items),
+    listed.length > 0 && list(listed),
+    areFolded && element("details", { class: "fold" }, element("summary", {}, "Faults before the failure"), list(faults)),
   ];
 }
 
@@ -43,8 +51,8 @@ function timeLine({ rows, step: last }, goTo) {
     child.style.gridArea = `${row} / ${columns.replace(" ", " / auto / ")}`;
     return child;
   };
-  const bar = (/** @type {Span} */ { from, to, text, isCall, isLacking, isWrong }) => {
-    const kinds = ["debug-span", isCall ? "is-call" : "is-state", isLacking && "is-lacking", isWrong && "is-wrong", isCall && to === null && "is-open"];
+  const bar = (/** @type {Span} */ { from, to, text, isCall, hasValue, isWrong }) => {
+    const kinds = ["debug-span", isCall ? "is-call" : "is-state", hasValue && "has-value", isWrong && "is-wrong", isCall && to === null && "is-open"];
     const when = to === null ? `since step ${from}` : to === from ? `step ${from}` : `steps ${from} to ${to}`;
     const attributes = { class: kinds.filter(Boolean).join(" "), title: `${text}, ${when}`, "aria-label": `${text}, ${when}` };
     const end = steps.filter((own) => own <= (to ?? last)).length + 2;

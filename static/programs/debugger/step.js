@@ -56,7 +56,7 @@ export function drawState(trace, node, step, goTo) {
     if (!last) return false;
     const isChanged = last.step === step && before !== undefined;
     const isInitial = before === undefined && !last.line;
-    const origin = isInitial ? `unchanged since step ${last.step}` : last.line ? originText(last) : `${originText(last)}, by no line`;
+    const origin = isInitial ? `unchanged since step ${last.step}` : `${last.isLost ? "not durable: lost at " : ""}${originText(last)}`;
     const attributes = { class: isChanged ? "debug-field is-changed" : "debug-field", "data-key": `field ${name}` };
     const label = element("span", {}, element("b", {}, name), isDurable && " (durable)");
     const value = button(attributes, () => goTo(last), label, element("span", { class: "debug-origin" }, origin), element("code", {}, last.value));

@@ -2,7 +2,7 @@
 
 /**
  * @typedef {{ step: number, node: number | null, line: number | null }} Origin
- * @typedef {{ field: number, value: string, line: number | null }} Change
+ * @typedef {{ field: number, value: string, line: number | null, isLost: boolean }} Change
  * @typedef {{ to: string, text: string, line: number | null, end: number | null, isLost: boolean }} Sent
  *
  * @typedef {object} Step
@@ -19,10 +19,11 @@
  * @property {string[]} logs
  * @property {boolean} isRelevant
  *
- * @typedef {{ from: number, to: number | null, text: string, isCall: boolean, isLacking: boolean, isWrong: boolean }} Span
+ * @typedef {{ from: number, to: number | null, text: string, isCall: boolean, hasValue: boolean, isWrong: boolean }} Span
  *
  * @typedef {object} Evidence
  * @property {number} step
+ * @property {number | null} waitingNode
  * @property {string} title
  * @property {{ name: string, spans: Span[] }[]} rows
  * @property {{ node: string, field: string, value: string, origin: Origin }[]} fields

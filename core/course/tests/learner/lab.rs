@@ -74,8 +74,8 @@ fn a_mistake_in_a_stage_has_its_place() {
         line 7, column 9: wanted a whole number of points up to 1000, not “1.5”
         line 7, column 7: wanted a whole number from 1 to 10000, not “0”
         line 7, column 8: wanted a whole number from 1 to 32, not “33”
-        line 7, column 11: wanted one of echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, register, not “brodcast” (did you mean “broadcast”?)
-        line 7, column 9: there is no fault “fire”: wanted one of partition, delay, loss, duplication, crash, pause
+        line 7, column 11: wanted one of echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, register, txn-list-append, txn-rw-register, not “brodcast” (did you mean “broadcast”?)
+        line 7, column 9: there is no fault “fire”: wanted one of partition, delay, loss, duplication, crash, pause, clock
         line 7, column 10: wanted a time such as 500 ms or 2 s, up to 10 min, not “soon”
         line 7, column 11: messages are counted under a steady load: add a line such as “rate: 25”
         line 8, column 9: a stage with “rate:” has no random faults: give them a stage of their own

@@ -20,6 +20,8 @@ const VALUE_CHARS_MAX: usize = 60;
 pub struct Evidence {
     /// The step at which the property fails.
     pub step: u64,
+    /// The index of the node whose request is unanswered, if one is.
+    pub waiting_node: Option<usize>,
     /// What it shows, as a heading.
     pub title: String,
     /// The rows of a time line.
@@ -55,8 +57,8 @@ pub struct Span {
     pub text: String,
     /// Whether it is a client's call. Otherwise it is a node's state, which begins at `from`.
     pub is_call: bool,
-    /// Whether it is a state in which the node lacks the missing value.
-    pub is_lacking: bool,
+    /// Whether it is a state in which the node has the missing value.
+    pub has_value: bool,
     /// Whether the failure is about it.
     pub is_wrong: bool,
 }
@@ -107,8 +109,19 @@ impl Evidence {
             if let Some(workload) = workload.filter(|_| read.has_calls) {
                 let calls =
                     clients.calls.iter().enumerate().map(|(index, call)| (index, workload.describe(call)));
-                evidence.add_calls(played, &operations, calls.collect(), None);
+                let has_just_ended = |call: &Arc<Call>| {
+                    let own = operations.iter().find(|own| own.id == call.operation.id);
+                    own.and_then(|own| own.returned.as_ref())
+                        .is_some_and(|(_, step, _)| *step == failure.step)
+                };
+                evidence.add_calls(
+                    played,
+                    &operations,
+                    calls.collect(),
+                    clients.calls.iter().position(has_just_ended),
+                );
                 for call in clients.calls.iter().filter(|call| call.reply.is_none()) {
+                    evidence.waiting_node.get_or_insert(call.node.index());
                     evidence.events.extend(last_effects(played, &operations, call, failure.step));
                 }
             }
@@ -140,6 +153,7 @@ impl Evidence {
         self.add_calls(played, operations, involved, Some(blamed));
         let call = &calls[blamed];
         if call.reply.is_none() {
+            self.waiting_node = Some(call.node.index());
             self.events = last_effects(played, operations, call, self.step);
         } else if call.name == "read"
             && (missing.is_some() || matches!(workload, Workload::GCounter | Workload::PnCounter))
@@ -169,7 +183,7 @@ impl Evidence {
                 to,
                 text,
                 is_call: true,
-                is_lacking: false,
+                has_value: false,
                 is_wrong: blamed == Some(index),
             };
             let name = format!("at {}", played.protocol.roster[call.node.index()].name);
@@ -220,7 +234,8 @@ impl FieldValue {
     }
 }
 
-/// Returns the steps that an unanswered call has led to, and that have themselves led to none by a step.
+/// Returns the steps that an unanswered call has led to, and that have themselves led to none by a step. The last one
+/// at the call's own node is always among them.
 fn last_effects(played: &Played, operations: &[OperationView], call: &Call, until: u64) -> Vec<Event> {
     let request = operations.iter().find(|own| own.id == call.operation.id).map(|own| own.invoked_step);
     let (mut effects, mut causes) = (BTreeSet::from_iter(request), BTreeSet::new());
@@ -229,6 +244,12 @@ fn last_effects(played: &Played, operations: &[OperationView], call: &Call, unti
             effects.insert(view.step);
             causes.insert(cause);
         }
+    }
+    let is_at_node = |step: &&u64| {
+        played.view(**step).is_some_and(|view| view.kind != StepKind::Dropped && view.node == Some(call.node))
+    };
+    if let Some(step) = effects.iter().rfind(is_at_node) {
+        causes.remove(step);
     }
     let last = effects.difference(&causes).filter_map(|step| played.view(*step));
     let events = last.map(|view| {

@@ -81,15 +81,15 @@ fn result_of_read(
 fn spans(results: &Results, missing: Option<u64>, is_reader: bool) -> Vec<Span> {
     let spans = results.iter().enumerate().filter_map(|(index, (from, result))| {
         let to = results.get(index + 1).map(|(next, _)| next - 1);
-        let is_lacking = missing.is_some() && *result != true;
-        let is_wrong = is_reader && to.is_none() || is_lacking && index > 0;
+        let has_value = *result == true;
+        let is_wrong = is_reader && to.is_none() || missing.is_some() && !has_value && index > 0;
         let text = match missing {
             Some(value) if *result == true => format!("has {value}"),
             Some(value) if index > 0 => format!("has lost {value}"),
             Some(value) => to.is_none().then(|| format!("never has {value}"))?,
             None => result.to_string(),
         };
-        Some(Span { from: *from, to, text, is_call: false, is_lacking, is_wrong })
+        Some(Span { from: *from, to, text, is_call: false, has_value, is_wrong })
     });
     spans.skip(results.len().saturating_sub(SPANS_MAX)).collect()
 }

@@ -72,19 +72,22 @@ pub struct Origin {
     pub step: u64,
     /// The index of its node, unless that is a service.
     pub node: Option<usize>,
-    /// The line; `None` if no line of the program had the effect, as in a crash.
+    /// The line; `None` if no line of the program had the effect.
     pub line: Option<u32>,
 }
 
 /// A new value of a field.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Change {
     /// The field's index.
     pub field: usize,
     /// The value, as it is displayed.
     pub value: String,
-    /// The line that changed it last in the step.
+    /// The line that changed it last in the step. If it was lost, the line that declares the durable fields, or else the state.
     pub line: Option<u32>,
+    /// Whether a crash has reset it.
+    pub is_lost: bool,
 }
 
 /// A message that a step sent.

@@ -4,8 +4,9 @@ use super::recorder::{HandlerCall, Lines};
 use super::{Change, Origin, STEPS_MAX, Sent, TracedStep};
 use crate::Catalogue;
 use crate::data;
-use crate::definition::names;
+use crate::definition::{line_of_key, names};
 use crate::error::one_line;
+use crate::program::Program;
 use crate::protocol::Interpreted;
 use crate::state::State;
 use crate::view::phrase;
@@ -174,6 +175,9 @@ impl Played {
             is_relevant: true,
             ..TracedStep::default()
         };
+        if view.and_then(|view| self.message_of(view)).is_some_and(|message| message.is_duplicate) {
+            step.title += ", a duplicate";
+        }
         let Some((call, lines)) = &record.call else { return step };
         if call.handled.is_late_reply {
             step.title += ", and ignores it because its call has ended";
@@ -230,11 +234,18 @@ impl Played {
 
     /// Returns the fields that differ between two states. If the first is empty, all do.
     fn changes(&self, record: &Record, before: &str, after: &str) -> Vec<Change> {
-        let (names, mut old) = (names(&self.protocol.program.definition.state), before.lines());
+        let Program { definition, source, .. } = self.protocol.program;
+        let (names, mut old) = (names(&definition.state), before.lines());
         let changed = after.lines().enumerate().filter(|(_, new)| old.next() != Some(new));
         let changes = changed.map(|(field, json)| {
-            let line = record.call.as_ref().and_then(|(_, lines)| known(lines.writes.get(names[field])));
-            Change { field, value: self.display(data::parse(json), json), line }
+            let is_durable = definition.durable.iter().any(|own| own == names[field]);
+            let is_lost = record.call.is_none() && !before.is_empty() && !is_durable;
+            let line = match &record.call {
+                Some((_, lines)) => known(lines.writes.get(names[field])),
+                None if is_lost => ["durable", "state"].iter().find_map(|key| line_of_key(&source.text, key)),
+                None => None,
+            };
+            Change { field, value: self.display(data::parse(json), json), line, is_lost }
         });
         changes.collect()
     }

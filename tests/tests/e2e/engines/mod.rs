@@ -119,8 +119,8 @@ fn labs_fail_a_wrong_program_and_pass_a_right_one(visit: Visit, name: &str) {
         page.wait_for("[data-lab][data-program]")?;
         page.click(".program .primary")?;
         says(page, ".lab-score", "Passed 0 of 3 stages")?;
-        page.wait_for("[data-lab=run] .finding")?;
-        painted(page, &[&[Part::of(".debug-evidence"), Part::of("#program-editor"), Part::of(".finding")]])?;
+        page.wait_for("[data-lab=run] .debug-evidence h2")?;
+        painted(page, &[&[Part::of(".debug-evidence"), Part::of("#program-editor")]])?;
         choose_file(page, "#program-file", include_bytes!("../../../labs/echo/solution.js"))?;
         says(page, ".program-status[aria-busy=false]", "Nothing fails")?;
         page.click(".program .primary")?;

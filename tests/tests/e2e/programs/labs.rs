@@ -44,7 +44,7 @@ fn a_failure_opens_as_a_run_and_an_edit_replays_it_under_the_same_specs() {
         says(page, ".specs", "every node has the greatest bid")?;
         axe(page)?;
         test_all(page, "Passed 0 of 2 stages, for 0 of 3 points.")?;
-        page.wait_for("[data-lab=run] .finding")?;
+        page.wait_for("[data-lab=run] .debug-evidence h2")?;
         page.click(".lab-stages li:last-child button")?;
         assert!(!page.text(".program")?.contains("Who sends a lost message again?"));
         click_text(page, ".program button", "Show a hint")?;
@@ -75,7 +75,7 @@ fn outside_its_lab_a_failure_keeps_its_specs_out_of_the_editor() {
     VISIT.run("lab-link", "#raft", |page| {
         open(page, LAB)?;
         test_all(page, "Passed 0 of 2")?;
-        page.wait_for("[data-lab=run] .finding")?;
+        page.wait_for("[data-lab=run] .debug-evidence h2")?;
         let fragment = page.eval("return location.hash")?;
         go(page, fragment.as_str().unwrap())?;
         says(page, ".program .fold", "specs apply")?;
@@ -179,7 +179,7 @@ fn a_failure_after_a_mere_wait_outlasts_an_edit_that_fixes_nothing() {
         says(page, "h2 + .lab-stage", "Stage 1:")?;
         says(page, ".lab-stage + p", "A term is")?;
         test_all(page, "Passed 0 of")?;
-        page.wait_for("[data-lab=run] .finding")?;
+        page.wait_for("[data-lab=run] .debug-evidence h2")?;
         type_at(page, 1, "0;")?;
         status(page, "nobody leads")
     });

@@ -63,7 +63,8 @@ pub(super) fn Figure() -> Html {
                         <NodeRow />
                     }
                     <Toolbar />
-                    if !is_tour {
+                    // The debugger shows the failure itself.
+                    if !is_tour && shown_picture(&run, &layout) != MainPicture::Debugger {
                         <Finding />
                     }
                     if query.embed && is_free {

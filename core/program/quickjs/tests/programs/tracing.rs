@@ -111,9 +111,22 @@ fn a_handler_that_throws_has_its_lines_up_to_the_error() {
 }
 
 #[test]
+fn a_field_that_a_crash_resets_leads_to_the_list_of_durable_fields() {
+    let source = "export default { nodes: 1, state: { kept: 0, lost: 0 },
+        durable: ['kept'], requests: { put: {} },
+        on: { put(node, msg) { node.state = { kept: 1, lost: 1 }; node.reply(msg) } } }";
+    let changes = trace(source, "n1 put; crash n1").steps.pop().unwrap().changes;
+    assert_eq!(
+        Vec::from_iter(changes.iter().map(|own| (own.field, own.line, own.is_lost))),
+        [(1, Some(2), true)]
+    );
+}
+
+#[test]
 fn only_what_happened_before_a_violation_is_relevant() {
     let source = "export default { requests: { put: {}, pass: {} }, state: { x: 0, y: 0 }, on: {
-        put({ state }) { state.x++ }, pass: (node) => node.send('n1', { type: 'put' }) },
+        put(node, msg) { node.state.x++; node.reply(msg) }, add({ state }) { state.x++ },
+        pass(node, msg) { node.send('n1', { type: 'add' }); node.reply(msg) } },
         always: { small: ([{ state }]) => state.x < 2 } }";
     let trace = trace(source, "n3 put; n2 put; n2 pass; n2 put; n1 put; run 1 s; n1 put");
     let relevant = trace.steps.iter().filter(|own| own.step > 0 && own.is_relevant).map(|own| own.step);
