@@ -176,3 +176,15 @@ fn lesson_check_runs_the_starter_and_the_solution() {
         -:38:1: error: the solution does not pass this stage. Error at step 1: n2, line 53: on.bid fails: amount is not defined
     "#]].assert_eq(&reports.concat());
 }
+
+#[test]
+fn a_failed_stage_shows_its_evidence_and_its_hints_only_on_request() {
+    let folder = Folder::new("lab-hints");
+    folder.write("a.md", EXAMPLE);
+    folder.write("a.js", lab().starter);
+    for (option, has_hint) in [("", false), (" --hints", true)] {
+        let (_, out, _) = folder.run(&format!("check a.js --lab a.md --stage 2 --summary{option}"));
+        assert!(out.contains("What the property read:"), "{out}");
+        assert_eq!(out.contains("Who sends a lost message again?"), has_hint, "{out}");
+    }
+}
