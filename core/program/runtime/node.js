@@ -2,7 +2,7 @@
 
 /* exported NODE, endHandler, runHandler */
 /* global HOOKS, Pending, exceed, fail, fromJson, hooks, isRecord, keysOf, lineOfError, paramsOf, stateOf, stringify, tagCollection */
-/* global toJson, toUntaggedJson, watchWrites */
+/* global statementLine, toJson, toUntaggedJson, watchWrites */
 
 const SENDS_MAX = 1000;
 const LOGS_MAX = 20;
@@ -47,6 +47,7 @@ const REPLACEMENTS = new Map([
  * @property {string[]} logs
  * @property {string[][]} [whys]
  * @property {string} [given] The JSON of what the handler has got besides the node and a message.
+ * @property {string} [context] The JSON of the context of the call that the message answers.
  * @property {boolean} [isLateReply]
  * @property {[entries: string, callCount: number]} [pending]
  */
@@ -97,7 +98,7 @@ function pathOf(group, name) {
 /** @type {ChangeTimer} */
 function changeTimer(path, slot, delayUs) {
   current().effects.timers.push([path, slot, delayUs]);
-  hooks.trace?.timers.push(lineOfError(new Error()));
+  hooks.trace?.timers.push(statementLine());
 }
 
 function pending() {
@@ -140,7 +141,7 @@ function send(to, body, json) {
   if (effects.sent.length === SENDS_MAX) exceed(`it sends more than ${SENDS_MAX} messages in one step`);
   json ??= (to === "client" ? toUntaggedJson : toJson)(body, "message");
   effects.sent.push([to, body.type, json]);
-  hooks.trace?.sent.push(lineOfError(new Error()));
+  hooks.trace?.sent.push(statementLine());
   return json;
 }
 
@@ -161,6 +162,7 @@ const NODE = {
   },
   call(to, body, timeoutMs, context) {
     if (to === "client") fail("a client takes only replies: use node.reply(msg)");
+    if (typeof context === "function") fail(`a call takes no callback: handle the reply in on.${body?.type}_ok, and pass it data as the context`);
     const [{ id: own, setup }, open] = [current(), pending()];
     const id = `${own}#${++open.callCount}`;
     send(to, isRecord(body) ? { ...body, msg_id: id } : body);
@@ -245,7 +247,9 @@ function takeArguments(message, slot) {
   const answered = message?.in_reply_to;
   if (stored[1] === 0 || typeof answered !== "string" || !answered.startsWith(`${id}#`)) return [message];
   const [entry] = pending().clear((own) => own.id === answered);
-  return entry && [message, entry.values[0].context];
+  const context = entry?.values[0].context;
+  if (context !== undefined) effects.context = toJson(context, "context");
+  return entry && [message, context];
 }
 
 /**

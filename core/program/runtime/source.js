@@ -127,7 +127,7 @@ function refusePasted(source, position) {
   if (sign === "`") failAt(line, "``` is a Markdown fence: keep only the code between the fences");
   const code = "U+" + sign.charCodeAt(0).toString(16).toUpperCase().padStart(4, "0");
   if ("\u200b\u2060".includes(sign)) failAt(line, `there is an invisible character (${code}): type the line again`);
-  const plain = sign === "…" ? "three dots" : "–—−".includes(sign) ? "a plain minus sign" : `a straight quote (")`;
+  const plain = sign === "…" ? "three dots" : "–—−".includes(sign) ? "a plain minus sign" : `a straight quote (${"‘’".includes(sign) ? "'" : '"'})`;
   failAt(line, `${sign} (${code}) is a typographic sign, as a word processor writes it: use ${plain}`);
 }
 

@@ -1,14 +1,18 @@
 // Runs a handler or a property once more, for the debugger: `src/trace/` has the other side. Tests never come here.
 
-/* exported traceHandler, traceProperty, watchReads, watchWrites */
+/* exported statementLine, traceHandler, traceProperty, watchReads, watchWrites */
 /* global NativeMap, NativeSet, checkProperties, hooks, keysOf, lineEdits, lineOfError, runHandler, stringify, tagCollection */
 
 /** `lockDown` removes the global `Proxy`. */
 const NativeProxy = Proxy;
+/** The most comparisons of a field that one call makes. Each counts towards the call's limits. */
+const COMPARISONS_MAX = 200;
 
 /**
  * @typedef {object} Trace
  * @property {Set<number>} lines The lines that have run, in the order in which each first did.
+ * @property {(line: number) => void} reach Called before each statement.
+ * @property {(line: number) => void} [onStatementEnd]
  * @property {Record<string, number>} writes The line that has last changed each field.
  * @property {number[]} sent The line that has sent each message.
  * @property {number[]} timers The line of each change of a timer.
@@ -23,10 +27,22 @@ const NativeProxy = Proxy;
 function traceHandler({ module }, input) {
   module.traced ??= module.source.compile([...lineEdits(module.source), ...module.source.hookEdits()]);
   const definition = module.traced(hooks);
+  let last = 0;
+  const reach = (/** @type {number} */ line) => {
+    trace.onStatementEnd?.(last);
+    trace.lines.add((last = line));
+  };
   /** @type {Trace} */
-  const trace = (hooks.trace = { lines: new NativeSet(), writes: {}, sent: [], timers: [] });
+  const trace = (hooks.trace = { lines: new NativeSet(), reach, writes: {}, sent: [], timers: [] });
   const output = runHandler(definition, input);
+  trace.onStatementEnd?.(last);
   return `${stringify({ ...trace, lines: [...trace.lines] })}\n${output}`;
+}
+
+/** Returns the first line of the program's statement that is running. */
+function statementLine() {
+  const line = lineOfError(new Error());
+  return Math.max(0, ...[...(hooks.trace?.lines ?? [])].filter((own) => own <= line));
 }
 
 /**
@@ -61,55 +77,72 @@ function watchReads(object, prefix) {
 }
 
 /**
- * Makes a node's state note the line of each change. An object that the handler adds is not watched, since that would change its
- * identity. A later change of it in the same step counts for the line that has added it.
+ * Makes a node's state note the line of each change. An object that the handler adds cannot be watched, since that would change its
+ * identity. So from then on its field is compared after each statement.
  *
  * @param {{ state: Record<string, any> }} node
  * @param {Trace} trace
  */
-function watchWrites(node, { writes }) {
-  const note = (/** @type {string | symbol} */ field) => void (writes[String(field)] = lineOfError(new Error()));
+function watchWrites(node, trace) {
+  /** @type {Map<string, string | undefined>} The JSON of each such field. It is undefined after a write that has been seen. */
+  const compared = new NativeMap();
+  let comparisons = 0;
+  /** @type {(field: string) => OnWrite} */
+  const noter = (field) => (isChange, value) => {
+    if (isChange) trace.writes[field] = statementLine();
+    if (compared.has(field) || (typeof value === "object" && value !== null)) compared.set(field, undefined);
+  };
+  trace.onStatementEnd = (line) => {
+    for (const [field, old] of compared) {
+      if (++comparisons > COMPARISONS_MAX) return compared.clear();
+      const json = jsonOf(state?.[field]);
+      if (old !== undefined && json !== old) trace.writes[field] = line;
+      compared.set(field, json);
+    }
+  };
   const fields = keysOf(node.state);
-  for (const field of fields) node.state[field] = watched(node.state[field], () => note(field));
-  let state = new NativeProxy(node.state, changeTraps(note));
+  for (const field of fields) node.state[field] = watched(node.state[field], noter(field));
+  let state = new NativeProxy(node.state, writeTraps((key) => noter(String(key))));
   Object.defineProperty(node, "state", {
     get: () => state,
     set(other) {
-      for (const field of fields) if (differs(state[field], other?.[field])) note(field);
+      for (const field of fields) noter(field)(differs(state[field], other?.[field]), other);
       state = other;
     },
   });
 }
 
+/** @typedef {(isChange: boolean, value?: unknown) => void} OnWrite */
+
 /**
- * Returns a stand-in for plain data, which reports each change at any depth.
+ * Returns a stand-in for plain data, which reports each write at any depth.
  *
  * @param {any} value
- * @param {() => void} onChange
+ * @param {OnWrite} onWrite
  * @returns {any}
  */
-function watched(value, onChange) {
+function watched(value, onWrite) {
   if (typeof value !== "object" || value === null) return value;
-  const inner = (/** @type {unknown} */ own) => watched(own, onChange);
-  if (value instanceof NativeSet) return withWatchedMethods(new NativeSet([...value].map(inner)), onChange);
-  if (value instanceof NativeMap) return withWatchedMethods(new NativeMap([...value].map(([key, own]) => [key, inner(own)])), onChange);
+  const inner = (/** @type {unknown} */ own) => watched(own, onWrite);
+  if (value instanceof NativeSet) return withWatchedMethods(new NativeSet([...value].map(inner)), onWrite);
+  if (value instanceof NativeMap) return withWatchedMethods(new NativeMap([...value].map(([key, own]) => [key, inner(own)])), onWrite);
   for (const key of keysOf(value)) value[key] = inner(value[key]);
-  return new NativeProxy(value, changeTraps(onChange));
+  return new NativeProxy(value, writeTraps(() => onWrite));
 }
 
 /**
  * A proxy would not do, because the methods of sets and maps refuse one.
  *
  * @param {any} collection
- * @param {() => void} onChange
+ * @param {OnWrite} onWrite
  */
-function withWatchedMethods(collection, onChange) {
+function withWatchedMethods(collection, onWrite) {
   for (const name of ["add", "set", "delete", "clear"].filter((own) => own in collection)) {
     const method = collection[name];
     const value = (/** @type {unknown} */ key, /** @type {unknown} */ own) => {
       const [size, old] = [collection.size, collection.get?.(key)];
       const result = method.call(collection, key, own);
-      if (collection.size !== size || differs(old, collection.get?.(key))) onChange();
+      onWrite(collection.size !== size || differs(old, collection.get?.(key)), own ?? key);
       return result;
     };
     Object.defineProperty(collection, name, { value });
@@ -118,17 +151,17 @@ function withWatchedMethods(collection, onChange) {
 }
 
 /**
- * @param {(key: string | symbol) => void} onChange
+ * @param {(key: string | symbol) => OnWrite} listenerOf
  * @returns {ProxyHandler<any>}
  */
-function changeTraps(onChange) {
+function writeTraps(listenerOf) {
   return {
     set(target, key, value) {
-      if (differs(target[key], value)) onChange(key);
+      listenerOf(key)(differs(target[key], value), value);
       return Reflect.set(target, key, value);
     },
     deleteProperty(target, key) {
-      if (Object.hasOwn(target, key)) onChange(key);
+      listenerOf(key)(Object.hasOwn(target, key));
       return Reflect.deleteProperty(target, key);
     },
   };
@@ -139,10 +172,15 @@ function changeTraps(onChange) {
  * @param {unknown} other
  */
 function differs(one, other) {
+  return one !== other && (typeof one !== "object" || jsonOf(one) !== jsonOf(other));
+}
+
+/** @param {unknown} value */
+function jsonOf(value) {
   try {
-    return one !== other && (typeof one !== "object" || stringify(one, tagCollection) !== stringify(other, tagCollection));
+    return stringify(value, tagCollection);
   } catch {
     // A value may contain itself until the handler ends.
-    return true;
+    return "";
   }
 }

@@ -118,6 +118,8 @@ pub(crate) struct Handled {
     pub(crate) pending: Option<Pending>,
     /// The JSON of its timer's key, or of the call that has timed out.
     pub(crate) given: Option<String>,
+    /// The JSON of the context of the call that its message answers.
+    pub(crate) context: Option<String>,
     /// Whether it has not run, because its message answers a call that has ended.
     pub(crate) is_late_reply: bool,
     pub(crate) logs: Vec<String>,

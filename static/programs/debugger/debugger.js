@@ -115,7 +115,11 @@ export class Debugger {
     const waiting = isPlaying ? "Pause to trace this step." : "Tracing the run…";
     this.#status.textContent = current ? "" : this.#error ? `The run cannot be traced: ${this.#error}.` : waiting;
     const evidence = trace?.evidence && trace.evidence.step <= head ? trace.evidence : null;
-    if (evidence !== this.#drawnEvidence) redraw(this.#evidence, evidence ? drawEvidence(evidence, this.#goTo) : []);
+    if (evidence !== this.#drawnEvidence) {
+      redraw(this.#evidence, evidence ? drawEvidence(evidence, this.#goTo) : []);
+      // The failure is at the end of the time line.
+      this.#evidence.querySelector(".debug-time-line")?.parentElement?.scrollTo({ left: 1e6 });
+    }
     this.#drawnEvidence = evidence;
     this.#list.root.hidden = !trace;
     if (trace) this.#list.show(trace, step, head);
@@ -126,11 +130,12 @@ export class Debugger {
   }
 
   #drawBreakpointBar() {
-    const { step, isCurrent } = this.#position;
+    const { step, head, isCurrent } = this.#position;
     const stops = isCurrent ? this.#stops : [];
     const goes = (/** @type {string} */ label, /** @type {Origin | undefined} */ stop) =>
       button({ class: "button", "data-key": label, "aria-disabled": !stop && "true" }, () => stop && this.#goTo(stop), label);
-    const count = stops.length === 1 ? "Reached in 1 step" : `Reached in ${stops.length} steps`;
+    const reached = stops.filter((own) => own.step <= head).length;
+    const count = reached === 1 ? "Reached in 1 step" : `Reached in ${reached} steps`;
     const bar = [
       goes("Previous breakpoint", stops.filter((own) => own.step < step).at(-1)),
       goes("Next breakpoint", stops.find((own) => own.step > step)),

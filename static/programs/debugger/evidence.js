@@ -23,8 +23,8 @@ export function drawEvidence(evidence, goTo) {
     element("header", {}, element("h2", {}, title), button({ class: "name" }, () => goTo({ step }), `Fails at step ${step}`)),
     rows.length > 0 && timeLine(evidence, goTo),
     fields.length > 0 && fieldTable(evidence, goTo),
-    explanation && element("p", { class: "debug-note" }, explanation),
     listed.length > 0 && list(listed),
+    explanation && element("p", { class: "debug-note" }, explanation),
     areFolded && element("details", { class: "fold" }, element("summary", {}, "Faults before the failure"), list(faults)),
   ];
 }

@@ -62,7 +62,7 @@ export class StepList {
     const since = trace.steps[0]?.step ?? 0;
     const notes = [
       since > 0 && `The lists begin at step ${since}.`,
-      this.#showsConsole && logs.length === 0 && "Lines of console.log() appear here.",
+      this.#showsConsole && logs.length === 0 && (node < 0 ? "Lines of console.log() appear here." : "This node has logged nothing."),
       this.#rows.querySelector(".is-dimmed") && DIMMED,
     ];
     this.#note.textContent = notes.filter(Boolean).join(" ");

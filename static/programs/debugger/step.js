@@ -15,7 +15,7 @@ const SENT_MAX = 8;
  * @param {GoTo} goTo
  */
 export function drawStep(current, head, goTo) {
-  const { step, node, title, handler, input, cause, lines, sent, logs } = current;
+  const { step, node, title, handler, input, context, cause, lines, sent, timerChanges, logs } = current;
   const lineLink = (/** @type {number} */ line, /** @type {string} */ text) =>
     button({ class: "name", "data-key": text }, () => goTo({ step, node, line }), text);
   const ranges = rangesOf(lines).flatMap(([first, last]) => [", ", lineLink(first, first === last ? `${first}` : `${first}–${last}`)]);
@@ -32,9 +32,11 @@ export function drawStep(current, head, goTo) {
       "dl",
       { class: "debug-facts" },
       fact("Gets", input ? [element("dd", {}, element("code", {}, input))] : []),
+      fact("Context", context ? [element("dd", {}, element("code", {}, context))] : []),
       fact(isTimer ? "Set at" : "Sent at", cause ? [element("dd", {}, originLink(cause, goTo, "cause"))] : []),
       fact("Runs", handler ? [element("dd", {}, lineLink(handler[1], handler[0]), lines.length > 0 && (lines.length > 1 ? ": lines " : ": line "), ranges.slice(1))] : []),
       fact("Sends", [...sent.slice(0, SENT_MAX).map(message), ...more]),
+      fact("Timers", timerChanges.map(([text, line]) => element("dd", {}, text, line ? [", ", lineLink(line, `line ${line}`)] : []))),
       fact("Logs", logs.map((line) => element("dd", {}, element("code", {}, line)))),
     ),
   ];

@@ -11,10 +11,12 @@
  * @property {string} title
  * @property {[path: string, line: number] | null} handler
  * @property {string | null} input
+ * @property {string | null} context
  * @property {Origin | null} cause
  * @property {number[]} lines
  * @property {Change[]} changes
  * @property {Sent[]} sent
+ * @property {[text: string, line: number | null][]} timerChanges
  * @property {string[]} timers
  * @property {string[]} logs
  * @property {boolean} isRelevant

@@ -11,7 +11,7 @@ use crate::state::State;
 use crate::view::ENVELOPE;
 use crate::workload::{Call, Workload};
 use playground_engine::id::NodeId;
-use playground_engine::view::StepKind;
+use playground_engine::view::{ExcerptMessage, StepKind, StepView};
 use serde_json::Value as Json;
 
 /// The most nodes that get a row, and the most intervals in one. The latest are kept.
@@ -32,7 +32,9 @@ pub(super) fn add(
     let mut results = vec![Results::new(); played.node_ids().count()];
     for record in played.records.iter().take_while(|own| own.step <= evidence.step) {
         let Some((node, state, _)) = &record.node else { continue };
-        let Some(mut result) = result_of_read(played, workload, read, *node, state) else { return };
+        let Some(mut result) = result_of_read(played, workload, read, *node, state) else {
+            return missing.into_iter().for_each(|value| add_lost_messages(evidence, played, value));
+        };
         if let Some(value) = missing {
             result = result.as_array().is_some_and(|all| all.contains(&value.into())).into();
         }
@@ -52,9 +54,30 @@ pub(super) fn add(
     });
     evidence.rows.extend(rows);
     evidence.explanation = "A node's row shows what a read there would return.".into();
+    if nodes.iter().any(|node| results[node.index()].len() > SPANS_MAX) {
+        evidence.explanation += &format!(" It has the last {SPANS_MAX} results.");
+    }
     if let Some(value) = missing {
         add_stops(evidence, played, &results, read.node, value);
     }
+}
+
+/// Adds the lost messages with a value, for a program whose nodes cannot be asked what they have.
+fn add_lost_messages(evidence: &mut Evidence, played: &Played, value: u64) {
+    evidence.title = format!("A read without {value}");
+    let lost = played.views.iter().filter(|own| own.kind == StepKind::Dropped && own.step <= evidence.step);
+    let with_value =
+        lost.filter(|view| played.message_of(view).is_some_and(|own| carries(played, own, value)));
+    let event = |view: &StepView| Event {
+        step: view.step,
+        is_fault: false,
+        text: format!("{}. It has {value}", view.title.plain()),
+    };
+    evidence.events = with_value.map(event).collect();
+}
+
+fn carries(played: &Played, message: &ExcerptMessage, value: u64) -> bool {
+    played.content(message).and_then(|(json, _)| data::parse(json)).is_some_and(|body| mentions(&body, value))
 }
 
 fn result_of_read(
@@ -112,11 +135,7 @@ fn add_stops(evidence: &mut Evidence, played: &Played, results: &[Results], read
         else {
             continue;
         };
-        if played
-            .content(message)
-            .and_then(|(json, _)| data::parse(json))
-            .is_some_and(|body| mentions(&body, value))
-        {
+        if carries(played, message, value) {
             match view.kind {
                 StepKind::Dropped => losses.push((message.to, event(format!(". It has {value}")))),
                 _ => arrivals.push((message.to, event(format!(", which has {value}, but does not keep it")))),

@@ -49,6 +49,8 @@ pub struct TracedStep {
     pub handler: Option<(String, u32)>,
     /// The message, timer key or call that the handler got.
     pub input: Option<String>,
+    /// The context of the call that the message answers.
+    pub context: Option<String>,
     /// Where that message was sent, or that timer set.
     pub cause: Option<Origin>,
     /// The lines that ran, in the order in which each first did.
@@ -57,6 +59,8 @@ pub struct TracedStep {
     pub changes: Vec<Change>,
     /// The messages and replies that it sent.
     pub sent: Vec<Sent>,
+    /// What it did to timers, such as `clears timers.retry`, each once and with its line.
+    pub timer_changes: Vec<(String, Option<u32>)>,
     /// The names of the node's timers that are running afterwards.
     pub timers: Vec<String>,
     /// The lines that it logged.

@@ -186,6 +186,14 @@ impl Played {
         step.handler = Some((call.handler.runs.id.into(), call.handler.line));
         step.input =
             call.message.as_ref().or(call.handled.given.as_ref()).map(|json| self.display_message(json));
+        step.context = call.handled.context.as_ref().map(|json| self.display(data::parse(json), json));
+        for (index, (path, _, delay)) in call.handled.timers.iter().enumerate() {
+            let verb = if delay.is_some() { "sets" } else { "clears" };
+            let change = (format!("{verb} {path}"), known(lines.timers.get(index)));
+            if !step.timer_changes.contains(&change) {
+                step.timer_changes.push(change);
+            }
+        }
         step.lines.clone_from(&lines.lines);
         step.logs = call.handled.logs.iter().map(|line| one_line(line)).collect();
         let sent = call.handled.sent.iter().enumerate().map(|(index, (to, _, json))| {

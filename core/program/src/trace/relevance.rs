@@ -2,6 +2,7 @@
 //!
 //! A safety property fails because of the steps that happened before its evidence (Lamport 1978). A lost message counts as if it had
 //! arrived, and every fault counts. Liveness fails because something did *not* happen, and any earlier step could have made it happen.
+//! The same holds for a timeout that leads to the failure: any earlier step could have sent the message that prevents it.
 
 use super::player::{Failure, Played};
 use super::{Evidence, Trace};
@@ -10,7 +11,7 @@ use playground_engine::view::StepKind;
 
 /// Sets `is_relevant` in each step.
 pub(super) fn mark(trace: &mut Trace, played: &Played, failure: &Failure, evidence: &Evidence) {
-    let needs_all = evidence.is_partial || [LIVENESS, LATENCY].contains(&failure.property);
+    let mut needs_all = evidence.is_partial || [LIVENESS, LATENCY].contains(&failure.property);
     // For each node, the last step that the failure depends on.
     let mut last = vec![None; played.protocol.roster.len()];
     for node in evidence.fields.iter().filter_map(|own| own.origin.node) {
@@ -36,6 +37,7 @@ pub(super) fn mark(trace: &mut Trace, played: &Played, failure: &Failure, eviden
         let is_cause = node.is_some_and(|node| last[node] >= Some(step.step));
         step.is_relevant =
             step.step == failure.step || step.step < failure.step && (needs_all || is_command || is_cause);
+        needs_all |= step.is_relevant && view.is_some_and(|view| view.kind == StepKind::Fired);
         if let Some(message) = message.filter(|_| step.is_relevant) {
             last[message.from.index()] = last[message.from.index()].max(Some(message.sent_step));
         }

@@ -11,7 +11,7 @@ const TOO_LARGE: &str = r#"export default {
   state: { number: 0, other: 0 },
   start(node) {
     console.warn("starts");
-    if (node.id === "n1") node.setTimer("tell", 50); else if (node.id === "n3") node.setTimer("idle", 10);
+    if (node.id === "n1") node.setTimer("tell", 50); else if (node.id === "n3") node.setTimer("idle", 52);
   },
   on: { number({ state }, msg) {
     if (msg.number > 0) state.number = msg.number;
@@ -79,10 +79,7 @@ fn a_field_leads_to_its_last_change_and_to_the_sender_of_its_message() {
     VISIT.run("debugger-field", "#program", |page| {
         open_failure(page)?;
         assert_eq!(text_of_all(page, ".debug-read :is(th, td)")?, ["node", "number", "n2", "7"]);
-        assert_eq!(
-            text_of_all(page, ".debug-row.is-dimmed")?,
-            ["0n3 starts", "1The timer “idle” of n3 fires"]
-        );
+        assert_eq!(text_of_all(page, ".debug-row.is-dimmed")?, ["2The timer “idle” of n3 fires"]);
         page.key("Home")?;
         page.click(".debug-read button")?;
         at_step(page, 3)?;
@@ -92,7 +89,7 @@ fn a_field_leads_to_its_last_change_and_to_the_sender_of_its_message() {
         );
         assert_eq!(texts(page, &ran)?, ["if (msg.number > 0) state.number = msg.number;"]);
         page.click(".debug-step [data-key=cause]")?;
-        at_step(page, 2)?;
+        at_step(page, 1)?;
         in_editor(page, ".cm-target-line", "node.send(")
     });
 }
@@ -106,7 +103,7 @@ fn the_console_has_the_lines_of_all_steps_or_of_one_node() {
         page.click(".debug-list option:last-child")?;
         assert_eq!(text_of_all(page, ".debug-rows span:last-child")?, ["n3: starts", "n3: idles"]);
         page.click(".debug-rows li:last-child button")?;
-        at_step(page, 1)
+        at_step(page, 2)
     });
 }
 
@@ -119,15 +116,15 @@ fn a_breakpoint_stops_playback_and_is_found_backwards() {
         says(page, "h1", "Another")?;
         status(page, "Nothing fails")?;
         toggle_breakpoint(page, 21)?;
-        says(page, ".debug-breakpoints", "Reached in")?;
+        says(page, ".debug-breakpoints", "Reached in 3 steps")?;
         click_text(page, ".debug-breakpoints button", "Next breakpoint")?;
-        at_step(page, 1)?;
+        at_step(page, 2)?;
         click_text(page, "button", "Play")?;
         in_editor(page, ".cm-marked-line", "gossip(")?;
         in_editor(page, ".cm-target-line", "messages.push")?;
-        at_step(page, 2)?;
+        at_step(page, 3)?;
         click_text(page, ".debug-breakpoints button", "Previous breakpoint")?;
-        at_step(page, 1)
+        at_step(page, 2)
     });
 }
 

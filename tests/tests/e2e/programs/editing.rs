@@ -20,6 +20,7 @@ fn the_tutorial_breaks_a_broadcast_and_an_edit_repairs_the_same_run() {
         axe(page)?;
         page.screenshot("program-failure")?;
 
+        click_text(page, ".picture-choice button", "Figure")?;
         click_text(page, ".program-step button", "on.read, line 13")?;
         page.wait_until(&format!("return {EDITOR}.activeElement !== null"))?;
         page.key("End")?;

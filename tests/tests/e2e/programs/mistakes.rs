@@ -22,7 +22,7 @@ fn each_mistake_is_shown_at_its_line_and_step_and_the_page_goes_on() {
             ("const down = () => 1 + down(); down()", "A recursion may be endless"),
             ("for (const all = [];;) all.push([0, 1, 2, 3, 4, 5, 6, 7, 8, 9], {}, {})", "64 MiB of memory"),
             ("for (;;) node.send('n1', { type: 'ping' })", "more than 1000 messages"),
-            ("node.state.x = new Set()", "state.x is a Set"),
+            ("node.state.x = /a/", "state.x is a RegExp"),
             ("hidden++", "“hidden”, which is outside the node"),
             ("document.title = ''", "document is not defined"),
             ("localStorage.clear()", "localStorage is not defined"),

@@ -405,7 +405,7 @@ fn damage_from_pasting_is_named() {
         line 1: ``` is a Markdown fence: keep only the code between the fences
         line 2: ``` is a Markdown fence: keep only the code between the fences
         line 2: “ (U+201C) is a typographic sign, as a word processor writes it: use a straight quote (")
-        line 1: ‘ (U+2018) is a typographic sign, as a word processor writes it: use a straight quote (")
+        line 1: ‘ (U+2018) is a typographic sign, as a word processor writes it: use a straight quote (')
         line 1: – (U+2013) is a typographic sign, as a word processor writes it: use a plain minus sign
         line 1: there is an invisible character (U+200B): type the line again"#]]
     .assert_eq(&errors.join("\n"));

@@ -89,7 +89,7 @@ fn a_field_leads_to_its_step_and_that_to_the_sender() {
     );
     assert_eq!(step.cause, Some(Origin { step: 1, node: Some(0), line: Some(22) }));
     let (crash, change) = trace.last_change(2, 0, 99).unwrap();
-    assert_eq!((crash.step, crash.line, &*change.value), (trace.steps.last().unwrap().step, None, "[]"));
+    assert_eq!((crash.step, crash.line, &*change.value), (trace.steps.last().unwrap().step, Some(4), "[]"));
 }
 
 #[test]
@@ -123,6 +123,28 @@ fn a_field_that_a_crash_resets_leads_to_the_list_of_durable_fields() {
 }
 
 #[test]
+fn a_change_of_an_added_object_or_over_several_lines_has_the_line_of_its_statement() {
+    for (body, line) in [
+        ("node.state.x = {}\nnode.state.x.a = new Set()\nnode.state.x.a.add(1)\nnode.log(1)", 6),
+        ("const all = node.state.x = []\nall.push(1)", 5),
+        ("node.state.x = Math.max(\nnode.state.x,\n5)", 4),
+    ] {
+        assert_eq!(first_step("", body).changes[0].line, Some(line), "{body}");
+    }
+}
+
+#[test]
+fn a_step_that_could_have_prevented_a_timeout_is_relevant() {
+    let source = "export default { state: { suspects: false },
+        start: (node) => node.id === 'n1' ? node.setTimer('check', 200) : node.setTimer('beat', 100),
+        timers: { check({ state }) { state.suspects = true }, beat: (node) => node.clearTimer('beat') },
+        always: { trusts: ([{ state }]) => !state.suspects } }";
+    let steps = trace(source, "run 3 steps").steps;
+    assert!(steps.iter().all(|own| own.is_relevant));
+    assert_eq!(steps[3].timer_changes, [("clears timers.beat".into(), Some(3))]);
+}
+
+#[test]
 fn only_what_happened_before_a_violation_is_relevant() {
     let source = "export default { requests: { put: {}, pass: {} }, state: { x: 0, y: 0 }, on: {
         put(node, msg) { node.state.x++; node.reply(msg) }, add({ state }) { state.x++ },
@@ -131,7 +153,7 @@ fn only_what_happened_before_a_violation_is_relevant() {
     let trace = trace(source, "n3 put; n2 put; n2 pass; n2 put; n1 put; run 1 s; n1 put");
     let relevant = trace.steps.iter().filter(|own| own.step > 0 && own.is_relevant).map(|own| own.step);
     assert_eq!(Vec::from_iter(relevant), [2, 3, 5, 6]);
-    expect![""].assert_eq(&trace.evidence.unwrap().lines().join("\n"));
+    expect!["n1: x = 2 (step 6, line 2)"].assert_eq(&trace.evidence.unwrap().lines().join("\n"));
 }
 
 #[test]
