@@ -63,7 +63,7 @@ function timeLine({ rows, step: last }, goTo) {
     return place(head, 1, `${index + 2}`);
   });
   const cells = rows.flatMap(({ name, spans }, index) => [
-    place(element("span", { class: "debug-lane" }, name), index + 2, "1 -1"),
+    place(element("span", { class: "debug-lane" }, element("span", {}, name)), index + 2, "1 -1"),
     ...spans.map(bar).map(({ own, columns }) => place(own, index + 2, columns)),
   ]);
   const grid = element("div", { class: "debug-time-line" }, element("span", { class: "debug-tick" }, "step"), heads, cells);
