@@ -73,9 +73,9 @@ fn the_tools_take_a_program() {
     let folder = Folder::new("program-tools");
     folder.write("a.js", ELECTION);
     folder.write("b.js", ELECTION.replace(", \"votedFor\"]", "]"));
-    folder.write("run.txt", "protocol program\nstep");
+    folder.write("run.txt", "protocol program\nshow n1");
     for (line, wanted) in [
-        ("replay a.js#run.txt --tell", "runstimers.election"),
+        ("replay a.js#run.txt --tell", "votedFor"),
         ("catalogue a.js", "votedFor"),
         ("sweep a.js --seeds 1..3 --measure messages", "messages"),
         ("explore a.js --timers 1 --crashes 1", "\"proof\":true"),
