@@ -82,7 +82,7 @@ pub struct NeedsProgram {
 /// An interpreter, the sources of the built-in programs, and the programs that have been loaded.
 #[derive(Default)]
 pub struct Programs {
-    /// With the entry that each program's is a copy of.
+    /// The interpreter, and the template for each program's entry.
     interpreter: OnceLock<(Interpreter, Entry)>,
     contents: Mutex<Contents>,
 }

@@ -66,7 +66,7 @@ use declarations::Declarations;
 use std::fmt::Debug;
 use std::hash::Hash;
 
-/// What tells apart the protocols of a type that is defined at run time: a program. It is `()` for any other protocol.
+/// The loaded program that an entry runs, with its type erased. It is `()` for a protocol in Rust.
 #[doc(hidden)]
 pub type RunTimeDefinition = &'static (dyn std::any::Any + Send + Sync + std::panic::RefUnwindSafe);
 
@@ -155,7 +155,7 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     fn open(params: &Params) -> Self;
 
     /// Creates the protocol of a recipe, and returns it with its parameters. A type that stands for several protocols tells
-    /// them apart by the recipe's slug.
+    /// them apart by the definition.
     #[doc(hidden)]
     fn open_for_recipe(recipe: &Recipe, _: RunTimeDefinition) -> Result<(Self, Params), OpenError> {
         params_of(recipe, Self::META.params).map(|params| (Self::open(&params), params))

@@ -1,8 +1,8 @@
 //! The sources of users' programs, for their links.
 //!
 //! A recipe names a program by a hash of its source, and its link carries the source. The released `Recipe` has no field for it, and
-//! `Recipe::to_link` takes no argument. So sources are interned in one table for the process. A slug can only ever mean one text,
-//! so the table's content changes no result.
+//! `Recipe::to_link` takes no argument. So sources are interned in one table for the process. That is safe because a slug can only
+//! ever mean one text. Sources are never freed.
 
 use crate::base::protocol_names::PROGRAM_PREFIX;
 use miniz_oxide::deflate::compress_to_vec;
