@@ -66,10 +66,10 @@ impl WorkLimit {
     pub(crate) fn tester(&self, seed: u64, monitor: &Monitor) -> Tester {
         let usual = Tester::new(catalogue());
         Tester {
-            catalogue: usual.catalogue,
             seed,
             work_percent: self.work_limit.unwrap_or(usual.work_percent),
             should_stop: Arc::new(monitor.stop_test()),
+            ..usual
         }
     }
 }

@@ -116,7 +116,7 @@ export interface Timeout {
 export interface Run {
   /** The values of the run's parameters, by name. */
   params: Node["params"];
-  /** The clients' requests so far, oldest first. A property can read them only if the program declares `requests`. */
+  /** The clients' requests so far, oldest first. A property can read them only if the program declares `requests` or `calls`. */
   calls: Call[];
   /** The true time in milliseconds, which faults of clocks do not affect. Reading it needs `timed`. */
   nowMs: number;
@@ -429,6 +429,8 @@ export interface Program<State = any> {
    * model checker has no time, so it proves nothing about such a program.
    */
   timed?: boolean;
+  /** Gives properties the `calls` of a built-in `workload` too. */
+  calls?: boolean;
   /**
    * Your own types of client request, instead of a `workload`. Give each field its maximum value or its choices:
    * `{ propose: { value: 9 }, order: { plan: ["attack", "retreat"] } }`. Every such request counts as an update.

@@ -80,7 +80,7 @@ fn messages_are_counted_under_a_steady_load() {
     let stages = ["rate: 10\nmessages: 3", "rate: 10\nmessages: 2"];
     expect![[r#"
         Passed 2 runs. Random runs are no proof.
-        Failed: the nodes send 52 messages for 23 requests: 2.3 for each, and the limit is 2.
+        Failed: the nodes send 52 messages for 23 requests: 2.3 for each, and the limit is 2. The run is shown up to step 94, where they have sent more than 46.
     "#]]
     .assert_eq(&sentences("lab-messages", "", &stages, &sends_once()));
 }
@@ -92,7 +92,7 @@ fn a_reply_must_come_within_the_latency() {
         .replace("on: {", "on: { relay(node, { msg }) { node.reply(msg); },");
     expect![[r#"
         Passed 2 runs. Random runs are no proof.
-        Failed: “latency” is violated at step 3: n2 does not answer “bid” within 5 ms.
+        Failed: “latency” is violated at step 9: n2 does not answer “bid” within 5 ms.
     "#]]
     .assert_eq(&sentences("lab-latency", "", &["latency: 50 ms", "latency: 5 ms"], &program));
 }
@@ -172,8 +172,8 @@ fn lesson_check_runs_the_starter_and_the_solution() {
         -:38:1: warning: the unchanged starter passes this stage
           The lab has 2 stages, for 3 points. Its solution was tested.
         1 -:59:1: error: the solution does not load: Unexpected token '{'
-        1 -:31:1: error: the solution does not pass this stage. Error at step 1: n2, line 53: on.bid fails: amount is not defined
-        -:38:1: error: the solution does not pass this stage. Error at step 1: n2, line 53: on.bid fails: amount is not defined
+        1 -:31:1: error: the solution does not pass this stage. Error at step 2: n2, line 53: on.bid fails: amount is not defined
+        -:38:1: error: the solution does not pass this stage. Error at step 2: n2, line 53: on.bid fails: amount is not defined
     "#]].assert_eq(&reports.concat());
 }
 

@@ -104,10 +104,13 @@ pub mod internal {
     pub use crate::checker::{Enumeration, ExtraOperations, Question, Transitions, Wanted};
     pub use crate::entry::run_text::{RunText, annotate};
     pub use crate::history::import::{ImportLimits, import_within, read_edn_forms, read_json};
-    pub use crate::language::{Completer, Completion, Dependence, operation_text, play_within, stem};
+    pub use crate::language::{
+        Completer, Completion, Dependence, operation_text, play_renamed, play_within, stem,
+    };
     pub use crate::protocol::RunTimeDefinition;
     pub use crate::protocol::declarations::Declarations;
     pub use crate::protocol::recovery::Recovery;
+    pub use crate::run::coverage::ProgramCoverage;
     pub use crate::run::program_source::{ProgramSource, SOURCE_BYTES_MAX};
     pub use crate::spec::action::{ProgramWords, SENTENCE_RULE};
     pub use crate::spec::message::is_same;

@@ -3,7 +3,7 @@
 // In JSON, a set or a map is an array that begins with a tag. `src/data.rs` reads the same tags.
 
 /* exported FUNCTION_PROTOTYPE, NativeMap, NativeSet, STRICT_NODE, STRICT_RUN, STRICT_STATE, UNTIMED_CALL, fail, failAt, fromJson */
-/* exported isRecord, keysOf, lineOfError, paramsOf, parse, stateOf, stringify, tagCollection, toJson, toUntaggedJson */
+/* exported indexOf, isRecord, keysOf, lineOfError, paramsOf, parse, slice, stateOf, stringify, tagCollection, toJson, toUntaggedJson */
 
 const DEPTH_MAX = 32;
 /** `lockDown` removes the global `Function`. */
@@ -12,7 +12,7 @@ const FUNCTION_PROTOTYPE = Function.prototype;
 // The runtime's own work is not counted, so it keeps these functions as they are before `limitWork`.
 const { parse, stringify } = JSON;
 const { getPrototypeOf, keys: keysOf, prototype: OBJECT_PROTOTYPE } = Object;
-const { includes } = String.prototype;
+const { includes, indexOf, slice } = String.prototype;
 const [NativeSet, NativeMap] = [Set, Map];
 
 /** Each tag begins with this noncharacter, which Unicode reserves for such uses. */
@@ -23,7 +23,7 @@ let hasCollection = false;
 
 const STRICT_NODE = strictPrototype((key) => `a node has id, up and state, but no ${key}`);
 const STRICT_PARAMS = strictPrototype((key) => `there is no parameter “${key}” under “params”`);
-const STRICT_RUN = strictPrototype((key) => `this property gets no ${key}: there are params, calls with “requests”, nowMs with “timed”, and memory except in “eventually”`);
+const STRICT_RUN = strictPrototype((key) => `this property gets no ${key}: there are params, calls with “requests” or “calls”, nowMs with “timed”, and memory except in “eventually”`);
 const STRICT_STATE = strictPrototype((key) => `there is no field “${key}” under “state”`);
 const UNTIMED_CALL = Object.freeze({
   get requestedAtMs() {
@@ -33,6 +33,8 @@ const UNTIMED_CALL = Object.freeze({
     return this.requestedAtMs;
   },
 });
+
+const OTHER_RECORD_PROTOTYPES = new NativeSet([null, STRICT_STATE, STRICT_NODE, STRICT_PARAMS, UNTIMED_CALL]);
 
 /**
  * Returns a prototype that makes reading an unknown key an error. A property with a misspelt field would otherwise always hold.
@@ -80,7 +82,7 @@ function lineOfError({ stack }) {
 function isRecord(value) {
   if (typeof value !== "object" || value === null) return false;
   const prototype = getPrototypeOf(value);
-  return prototype === OBJECT_PROTOTYPE || [null, STRICT_STATE, STRICT_NODE, STRICT_PARAMS, UNTIMED_CALL].includes(prototype);
+  return prototype === OBJECT_PROTOTYPE || OTHER_RECORD_PROTOTYPES.has(prototype);
 }
 
 /**
@@ -98,7 +100,9 @@ function findNonPlainPart(value, depth) {
   if (depth > DEPTH_MAX) fail(`a value contains itself, or is nested more than ${DEPTH_MAX} deep`);
   if (Array.isArray(value)) {
     for (let index = 0; index < value.length; index++) {
-      const found = findNonPlainPart(value[index], depth + 1);
+      const part = value[index];
+      if (typeof part === "number" ? (part | 0) === part : typeof part === "string") continue;
+      const found = findNonPlainPart(part, depth + 1);
       if (found) return `[${index}]${found}`;
     }
     return keysOf(value).length > value.length ? " is an array with named properties" : undefined;
@@ -148,6 +152,7 @@ function tagCollection(_, value) {
  * @param {string} name What an error calls the value.
  */
 function toJson(value, name) {
+  if (typeof value === "string" || Number.isInteger(value)) return stringify(value);
   checkPlain(value, name);
   return stringify(value, hasCollection ? tagCollection : undefined);
 }
@@ -187,6 +192,6 @@ function paramsOf(values) {
 function stateOf(names, values) {
   /** @type {Record<string, unknown>} */
   const state = {};
-  names.forEach((name, index) => (state[name] = values[index]));
+  for (let index = 0; index < names.length; index++) state[names[index] ?? ""] = values[index];
   return state;
 }

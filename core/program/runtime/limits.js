@@ -83,6 +83,7 @@ const HOOKS = {
  *   throwSite?: Error, // An error with the line of the last `throw` of another kind of value.
  *   watched?: unknown[], // The module's variables, while it is being evaluated.
  *   trace?: Trace, // What a handler has done, while `trace.js` runs it.
+ *   reach?: (line: number) => void, // Called before each statement, while `trace.js` runs a handler.
  *   reads?: Set<string>, // What a property has read, while `trace.js` runs it.
  *   eval?: unknown, // The global `eval`, while `module.js` looks for variables.
  * }}

@@ -6,7 +6,7 @@
 const SPEC_MARKER = "\n//# spec\n";
 const PROPERTY_GROUPS = ["always", "sometimes", "eventually"];
 const FUNCTION_GROUPS = ["on", "timers", "timeouts", ...PROPERTY_GROUPS];
-const OTHER_GROUPS = ["nodes", "params", "requests", "scenarios", "state", "assumes", "measures", "anomalies"];
+const OTHER_GROUPS = ["nodes", "params", "requests", "scenarios", "state", "optionalState", "assumes", "measures", "anomalies"];
 /** The members of an assumption, a measure or an anomaly that are functions. */
 const FUNCTION_MEMBERS = ["holds", "value", "theory", "detect"];
 /** The members of `show` that are functions. */
@@ -69,7 +69,7 @@ function describe({ definition, source }) {
     return plain({ ...value, ...Object.fromEntries(lines) }, name);
   };
   /** @type {Record<string, typeof plain>} */
-  const converters = { state: toJson, requests: plainEntries, assumes: withLines, measures: withLines, anomalies: withLines };
+  const converters = { state: toJson, optionalState: toJson, requests: plainEntries, assumes: withLines, measures: withLines, anomalies: withLines };
   if (!isRecord(definition)) failAt(source.lineOfKey([]), "the default export must be an object");
   const entries = Object.entries(definition).map(([key, given]) => {
     const value = key === "show" && isRecord(given) ? withFunctionsAsFlags(given) : given;
@@ -103,13 +103,15 @@ function applySpecs(own, specs) {
   merged.specState = [];
   // Bounds on `n`, faulty variants and the parameters of scenarios refer to declarations that the specs replace.
   /** @type {Record<string, [string, any][] | undefined>} */
-  const { params = [], scenarios = [] } = own;
+  const { params = [], scenarios = [], state = [] } = own;
+  const isDeclared = (/** @type {[string]} */ [field]) => state.some(([name]) => name === field);
   merged.params = params.filter(([name]) => name !== "n").map(([name, value]) => [name, value?.breaks ? false : value]);
   merged.scenarios = scenarios.filter(([, value]) => !value?.params);
   for (const spec of specs) {
     for (const [key, value] of Object.entries(describe(spec))) {
       if (["start", "on", "timers", "timeouts"].includes(key)) failAt(spec.source.lineOfKey([key]), "a spec has no handlers");
       else if (key === "state") merged.specState.push(...value);
+      else if (key === "optionalState") merged.specState.push(...value.filter(isDeclared));
       else merged[key] = PROPERTY_GROUPS.includes(key) ? [...(merged[key] ?? []), ...value] : value;
     }
   }

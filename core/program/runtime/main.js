@@ -3,9 +3,21 @@
 
 /* exported start */
 /* global NODE, checkProperties, endHandler, fail, isFifo, hooks, labelOf, limitWork, loadProgram, lockDown, query, runHandler, withLimits */
-/* global traceHandler, traceProperty */
+/* global indexOf, linesOfHandler, slice, traceHandler, traceProperty */
 
 const OUTPUT_CHARS_MAX = 1 << 20;
+
+/** @type {Record<string, (program: LoadedProgram, content: string) => string>} The function for each request but `load`. */
+const ANSWERS = {
+  handle: ({ module }, content) => module.run(runHandler, content),
+  check: checkProperties,
+  query,
+  label: labelOf,
+  fifo: isFifo,
+  trace: traceHandler,
+  lines: linesOfHandler,
+  reads: traceProperty,
+};
 
 /**
  * Returns the function that answers each call. An input is the name of a request, a space, and its content. Its method
@@ -20,19 +32,15 @@ function start(math) {
   let program;
   /** @param {string} input */
   const answer = (input) => {
-    const content = input.slice(input.indexOf(" ") + 1);
-    if (input.startsWith("load")) {
+    const space = indexOf.call(input, " ");
+    const [request, content] = [slice.call(input, 0, space), slice.call(input, space + 1)];
+    if (request === "load") {
       // The last program is gone even if this one cannot be loaded.
       program = undefined;
       return (program = loadProgram(content)).description;
     }
-    if (!program) fail("no program is loaded");
-    if (input.startsWith("query")) return query(program, content);
-    if (input.startsWith("label")) return labelOf(program, content);
-    if (input.startsWith("fifo")) return isFifo(program, content);
-    if (input.startsWith("trace")) return traceHandler(program, content);
-    if (input.startsWith("reads")) return traceProperty(program, content);
-    return input.startsWith("handle") ? program.module.run(runHandler, content) : checkProperties(program, content);
+    const answerOf = ANSWERS[request] ?? fail(`there is no request “${request}”`);
+    return answerOf(program ?? fail("no program is loaded"), content);
   };
   const call = (/** @type {string} */ input) => {
     endHandler();

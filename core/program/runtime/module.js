@@ -59,6 +59,15 @@ function variableEdits(source, hookEdits) {
   return edits;
 }
 
+/**
+ * Returns whether a value holds no others: it is a primitive, or a function without properties.
+ *
+ * @param {unknown} value
+ */
+function isSimple(value) {
+  return typeof value === "function" ? keysOf(value).length === 0 : typeof value !== "object";
+}
+
 /** Describes values by texts that change with anything that they hold. */
 class Snapshots {
   /** @type {Map<unknown, number>} The number of each object so far. */
@@ -118,6 +127,8 @@ class Module {
     this.definition = definition;
     const snapshots = new Snapshots(this.isThorough);
     this.initial = watched.map((variable) => snapshots.ofVariable(variable));
+    /** Whether it is enough to see that each variable still has its value, which is faster than a snapshot. */
+    this.isSimple = !this.isThorough && watched.every((variable, index) => this.initial[index] !== "" && isSimple(variable[1]()));
     // A generator function's prototype is an iterator too, but has no position.
     const isIterator = (/** @type {unknown} */ own) => own instanceof Iterator && Object.getPrototypeOf(own) !== GENERATOR_PROTOTYPE;
     if (!snapshots.seen.keys().some(isIterator)) return;
@@ -141,7 +152,9 @@ class Module {
    */
   run(action, input) {
     const { definition, watched } = this.evaluate();
+    const before = this.isSimple ? watched.map((variable) => variable[1]()) : undefined;
     const output = action(definition, input);
+    if (before?.every((value, index) => watched[index][1]() === value && isSimple(value))) return output;
     const snapshots = new Snapshots(this.isThorough);
     const changed = watched.find((variable, index) => snapshots.ofVariable(variable) !== this.initial[index]);
     return changed ? fail(`it changes “${changed[0]}”, which is outside the node. ${HIDDEN_STATE}`) : output;

@@ -2,7 +2,7 @@
 
 /* exported checkProperties, isFifo, labelOf, query */
 /* global STRICT_NODE, STRICT_RUN, STRICT_STATE, UNTIMED_CALL, fail, fromJson, paramsOf, parse, stateOf, stringify, toJson */
-/* global toUntaggedJson, watchReads */
+/* global indexOf, slice, toUntaggedJson, watchReads */
 
 /**
  * Returns the nodes and the run, as a property gets them.
@@ -61,8 +61,8 @@ function labelOf({ ownerOf }, body) {
  * @param {string} input A line with the index of the first property and the memory of each, and a line with what they see.
  */
 function checkProperties({ properties }, input) {
-  const lineEnd = input.indexOf("\n");
-  const [first, memories] = fromJson(input.slice(0, lineEnd));
+  const lineEnd = indexOf.call(input, "\n");
+  const [first, memories] = fromJson(slice.call(input, 0, lineEnd));
   const wanted = properties.slice(first, first + memories.length);
   const results = [];
   // Evaluating a module costs more than most properties do, so consecutive ones share an evaluation.
@@ -75,7 +75,7 @@ function checkProperties({ properties }, input) {
       }
       return `${own}`;
     };
-    results.push(module.run(checkEach, input.slice(lineEnd)));
+    results.push(module.run(checkEach, slice.call(input, lineEnd)));
   }
   return `[${results}]`;
 }

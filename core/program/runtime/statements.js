@@ -47,7 +47,7 @@ function lineEdits(source) {
     const [start, literalEnd] = [match.index, literals[match.index]];
     const token = literalEnd ? LITERAL : match[0];
     const inner = open.at(-1) ?? { isBlock: true, before: "" };
-    const report = `void $runtime.trace?.reach(${lineAt(start)})`;
+    const report = `void $runtime.reach?.(${lineAt(start)})`;
     const isWord = WORD.exec(token) !== null;
     const endsValue = WORD.exec(previous) ? !INCOMPLETE.exec(previous) : /^([)\]"]|\+\+|--)$/.exec(previous);
     const begins = isWord ? mustBegin || mayBegin || (endsValue && line > previousLine) : mustBegin && /^([([]|\+\+|--)$/.exec(token);

@@ -1,6 +1,7 @@
-// Runs a handler or a property once more, for the debugger: `src/trace/` has the other side. Tests never come here.
+// Runs a handler or a property once more, for the debugger and for a search's coverage: `src/trace/` and `src/coverage.rs` have the
+// other side. No verdict depends on these calls.
 
-/* exported statementLine, traceHandler, traceProperty, watchReads, watchWrites */
+/* exported linesOfHandler, statementLine, traceHandler, traceProperty, watchReads, watchWrites */
 /* global NativeMap, NativeSet, checkProperties, hooks, keysOf, lineEdits, lineOfError, runHandler, stringify, tagCollection */
 
 /** `lockDown` removes the global `Proxy`. */
@@ -11,7 +12,6 @@ const COMPARISONS_MAX = 200;
 /**
  * @typedef {object} Trace
  * @property {Set<number>} lines The lines that have run, in the order in which each first did.
- * @property {(line: number) => void} reach Called before each statement.
  * @property {(line: number) => void} [onStatementEnd]
  * @property {Record<string, number>} writes The line that has last changed each field.
  * @property {number[]} sent The line that has sent each message.
@@ -25,18 +25,36 @@ const COMPARISONS_MAX = 200;
  * @param {string} input
  */
 function traceHandler({ module }, input) {
-  module.traced ??= module.source.compile([...lineEdits(module.source), ...module.source.hookEdits()]);
-  const definition = module.traced(hooks);
+  const definition = tracedDefinition(module);
   let last = 0;
-  const reach = (/** @type {number} */ line) => {
+  hooks.reach = (line) => {
     trace.onStatementEnd?.(last);
     trace.lines.add((last = line));
   };
   /** @type {Trace} */
-  const trace = (hooks.trace = { lines: new NativeSet(), reach, writes: {}, sent: [], timers: [] });
+  const trace = (hooks.trace = { lines: new NativeSet(), writes: {}, sent: [], timers: [] });
   const output = runHandler(definition, input);
   trace.onStatementEnd?.(last);
   return `${stringify({ ...trace, lines: [...trace.lines] })}\n${output}`;
+}
+
+/**
+ * Returns only the lines that a handler runs, which is much faster.
+ *
+ * @param {LoadedProgram} program
+ * @param {string} input
+ */
+function linesOfHandler({ module }, input) {
+  const [definition, lines] = [tracedDefinition(module), new NativeSet()];
+  hooks.reach = (line) => void lines.add(line);
+  runHandler(definition, input);
+  return stringify([...lines].sort());
+}
+
+/** @param {Module} module */
+function tracedDefinition(module) {
+  module.traced ??= module.source.compile([...lineEdits(module.source), ...module.source.hookEdits()]);
+  return module.traced(hooks);
 }
 
 /** Returns the first line of the program's statement that is running. */

@@ -29,9 +29,7 @@ impl Detected {
 pub(crate) fn occurrence(step: &Observation<'_, Interpreted>, index: usize) -> Option<String> {
     let Interpreted { program, roster, .. } = step.protocol;
     let (definition, clients) = (program.definition, &step.ghost.clients);
-    let calls = definition
-        .workload
-        .map_or_else(|| "[]".into(), |own| clients.to_json(own, definition.is_timed, roster));
+    let calls = clients.to_json(definition.is_timed, roster);
     let run = format!(r#"{{"calls":{calls},"spans":{}}}"#, clients.spans());
     let seen = step.ghost.what_properties_see(step.protocol, step.nodes);
     match query(program, &["anomalies", definition.anomalies[index].kind.id(), "detect"], &seen, &run)

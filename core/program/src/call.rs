@@ -9,13 +9,14 @@ use crate::error::{ProgramError, one_line};
 use crate::interpreter::{Exception, Interpreter};
 use crate::program::Program;
 use crate::state::Pending;
+use playground_engine::fingerprint::Fingerprint;
 use playground_engine::internal::ProgramSource;
 use playground_engine::rule::{Weight, Wording};
 use serde::Deserialize;
 use serde_json::Value as Json;
 use std::any::Any;
 use std::cell::{Cell, RefCell};
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
 /// The cache is emptied when its inputs and outputs reach this size.
@@ -106,9 +107,12 @@ pub(crate) fn call_for_json(program: &'static Program, input: String) -> Result<
 pub(crate) type TimerChange = (String, u16, Option<(u64, u64)>);
 
 /// What a handler has done.
-#[derive(Default, Deserialize)]
+#[derive(Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub(crate) struct Handled {
+    /// The runtime's input, with which the call can be repeated.
+    #[serde(skip)]
+    pub(crate) input: String,
     /// What it must know before it can finish: [`CLOCK`], or the number of options of a random choice.
     pub(crate) missing_input: Option<u32>,
     /// The receiver, the type and the JSON of each message.
@@ -133,6 +137,9 @@ pub(crate) struct Handled {
     /// The new state: a line of JSON for each field.
     #[serde(skip)]
     pub(crate) fields: Arc<str>,
+    /// Hash of the names of the changed fields, and of the types of the messages.
+    #[serde(skip)]
+    pub(crate) effects: u64,
     /// The changed fields, as the end of a sentence.
     #[serde(skip)]
     pub(crate) summary: Arc<str>,
@@ -210,7 +217,10 @@ impl Handled {
             };
             (reason(&one_line(section), weight), one_line(text).into())
         });
+        let changed = changes.iter().map(|(name, ..)| *name);
+        let effects = BTreeSet::from_iter(changed.chain(self.sent.iter().map(|(_, kind, _)| kind.as_str())));
         Self {
+            effects: effects.into_iter().map(|name| Fingerprint::of(&name)).fold(0, u64::wrapping_add),
             reasons: reasons.collect(),
             summary: summary.into(),
             reports: reports.into_iter().map(Arc::from).collect(),

@@ -11,7 +11,7 @@ use crate::services::Service;
 use crate::topology::ArrangementKind;
 use crate::workload::{Argument, WORKLOADS, Workload};
 use crate::{measures, params, spec};
-use playground_analysis::chaos::test_run::Fault;
+use playground_analysis::search::testing::Fault;
 use playground_engine::measure::Measure;
 use playground_engine::param::ParamSpec;
 use playground_engine::protocol::{ROLES_MAX, Twin};
@@ -59,6 +59,8 @@ pub(crate) struct Definition {
     pub(crate) eventually: Entries<u32>,
     /// Whether its properties see times.
     pub(crate) is_timed: bool,
+    /// Whether they see the calls of a built-in workload.
+    pub(crate) sees_calls: bool,
     /// Under specs, the fields that they declare. Their properties see no others.
     pub(crate) spec_state: Option<Entries<String>>,
     pub(crate) workload: Option<Workload>,
@@ -140,6 +142,7 @@ impl Definition {
             sometimes: keys.take("sometimes", "functions")?,
             eventually: keys.take("eventually", "functions")?,
             is_timed: keys.take("timed", "true or false")?,
+            sees_calls: keys.take("calls", "true or false")?,
             spec_state,
             workload: keys.take_workload()?,
             services: keys.take("services", "a list of lin-kv, seq-kv or lww-kv")?,

@@ -23,9 +23,7 @@ pub(crate) fn query(
     let paused = Json::from_iter(paused.map(|(member, _)| member.name.as_str()));
     let failures = (0..definition.always.len()).filter_map(|index| ghost.verdict(index).err());
     let violations = Json::from_iter(failures.chain(ghost.clients.invalid.clone()));
-    let calls = definition
-        .workload
-        .map_or_else(|| "[]".into(), |own| ghost.clients.to_json(own, definition.is_timed, &protocol.roster));
+    let calls = ghost.clients.to_json(definition.is_timed, &protocol.roster);
     let current = current(protocol, past);
     let run = format!(
         r#"{{"steps":[{steps}],"messages":[{messages}],"current":{current},"paused":{paused},"violations":{violations},"calls":{calls}}}"#

@@ -108,7 +108,7 @@ impl Ghost {
         nodes: &Nodes<Interpreted>,
         spec_state: Option<&[(String, String)]>,
     ) -> String {
-        let Definition { state, workload, is_timed, .. } = protocol.program.definition;
+        let Definition { state, workload, is_timed, sees_calls, .. } = protocol.program.definition;
         let is_seen = |name: &str| spec_state.iter().all(|own| own.iter().any(|(own, _)| own == name));
         // Where a spec declares an array or an object, the program may have a set or a map.
         let in_specs_form = |name: &str, json: &'_ str| -> Option<String> {
@@ -126,10 +126,8 @@ impl Ghost {
                 Cell::Up(state) => format!("[true,[{}]]", values(&state.fields)),
                 Cell::Down(disk) => format!("[false,[{}]]", values(&protocol.restored(disk.clone()).fields)),
             });
-        let calls = match workload {
-            Some(own @ Workload::Own(_)) => self.clients.to_json(*own, *is_timed, nodes.roster()),
-            _ => "null".into(),
-        };
+        let has_calls = *sees_calls || matches!(workload, Some(Workload::Own(_)));
+        let calls = if has_calls { self.clients.to_json(*is_timed, nodes.roster()) } else { "null".into() };
         let fields = Json::from_iter(names(state).into_iter().filter(|name| is_seen(name)));
         let now = if *is_timed {
             format!(",{}", milliseconds(nodes.now().unwrap_or(Time(0))))
@@ -155,6 +153,7 @@ fn observed_step<'a>(
     ObservedStep {
         node,
         roster: nodes.roster(),
+        ids: protocol.ids,
         now: nodes.now().unwrap_or(Time(0)),
         recovery: nodes.recovery().filter(|_| can_recover),
         settle_us: u64::from(*settle_ms) * MS,

@@ -12,6 +12,7 @@ mod anomalies;
 mod assumptions;
 mod call;
 pub mod catalogue;
+mod coverage;
 mod data;
 mod definition;
 mod description;
@@ -20,8 +21,10 @@ mod error;
 mod figures;
 mod ghost;
 pub mod interpreter;
+mod lexer;
 mod measures;
 pub mod meter;
+pub mod mutants;
 mod params;
 mod program;
 mod properties;
@@ -41,7 +44,7 @@ pub use description::REPORT_RULE;
 pub use error::ProgramError;
 pub use playground_engine::internal::{PROGRAM_PREFIX, ProgramSource, SOURCE_BYTES_MAX};
 pub use program::Program;
-pub use properties::NO_ERRORS;
+pub use properties::{NO_ERRORS, SMALL_HISTORY};
 pub use workload::WORKLOADS;
 
 /// Programs to start from, each with a line on what it shows. None may solve a lab.

@@ -6,9 +6,10 @@ use crate::error::ProgramError;
 use crate::interpreter::Interpreter;
 use crate::properties::Checks;
 use crate::protocol::Interpreted;
-use playground_analysis::chaos::test_run::Settings;
+use crate::workload::MessageIds;
+use playground_analysis::search::testing::{BURST_REQUESTS, OUTAGE_SECONDS, Settings};
 use playground_engine::entry::Entry;
-use playground_engine::internal::{ProgramSource, ProgramWords, RunTimeDefinition};
+use playground_engine::internal::{ProgramSource, ProgramWords, RunTimeDefinition, is_built_in_program};
 use playground_engine::kernel::KINDS_MAX;
 use playground_engine::protocol::ValueSpec;
 use playground_engine::session::Session;
@@ -40,7 +41,11 @@ impl Program {
         source: &'static ProgramSource,
     ) -> Result<&'static Self, ProgramError> {
         let json = crate::call::load(interpreter, source)?;
-        let definition: &Definition = Box::leak(Box::new(Definition::read(&json, &source.text)?));
+        let mut definition = Definition::read(&json, &source.text)?;
+        if definition.workload.is_some() && !is_built_in_program(&source.slug) {
+            definition.params = MessageIds::with_param(definition.params);
+        }
+        let definition: &Definition = Box::leak(Box::new(definition));
         entry.meta = Box::leak(Box::new(description::meta(&source.slug, definition)));
         entry.scenarios = description::scenarios(definition);
         (entry.simplifications, entry.keywords) =
@@ -119,8 +124,15 @@ impl Program {
             settle_us: u64::from(*settle_ms) * MS,
             tolerates: *tolerates,
             ends_settled: !eventually.is_empty(),
-            rate: None,
+            burst: BURST_REQUESTS,
+            outage_seconds: OUTAGE_SECONDS,
+            ..Settings::default()
         }
+    }
+
+    /// Returns the parameter that a test sets, so that the ids of requests reveal no order; `None` if it has no such parameter.
+    pub fn test_param(&self) -> Option<(String, u64)> {
+        self.definition.params.iter().find(|spec| MessageIds::is_param(spec)).map(|spec| (spec.id.into(), 1))
     }
 
     /// Returns whether it has a workload or a property.

@@ -12,6 +12,8 @@ use playground_engine::protocol::{Anomaly, Check, Detector, StateTest};
 
 /// The id of the property that no handler or property throws or exceeds a limit.
 pub const NO_ERRORS: &str = "no-errors";
+/// The id of the assumption that the checker of replies does not give up.
+pub const SMALL_HISTORY: &str = "small-history";
 const VALID_REPLIES: &str = "valid-replies";
 pub(crate) const LIVENESS: &str = "liveness";
 pub(crate) const LATENCY: &str = "latency";
@@ -53,7 +55,7 @@ impl Checks {
                 ghost.clients.invalid.clone().map_or(Ok(()), Err)
             }));
             assumptions.push(Assumption {
-                id: "small-history",
+                id: SMALL_HISTORY,
                 text: "the history is small enough to be checked",
                 properties: &[VALID_REPLIES],
                 violated: |step| step.ghost.clients.is_undecided.then(|| "too many requests overlap".into()),

@@ -1,6 +1,7 @@
 //! The one [`Protocol`] that runs all programs.
 
 use crate::call::{CLIENT, CLOCK, Handled, call};
+use crate::coverage;
 use crate::description::{Handler, wording};
 use crate::error::ProgramError;
 use crate::figures;
@@ -13,11 +14,10 @@ use crate::state::{Msg, Pending, State, Timer};
 use crate::topology;
 use crate::trace::{HandlerCall, Recorder};
 use crate::view;
-use crate::workload::{ClientEvent, Reply, Workload};
+use crate::workload::{ClientEvent, MessageIds, Reply, Workload};
 use playground_engine::entry::OpenError;
 use playground_engine::history::History;
-use playground_engine::internal::Declarations;
-use playground_engine::internal::RunTimeDefinition;
+use playground_engine::internal::{Declarations, ProgramCoverage, RunTimeDefinition};
 use playground_engine::measure::{Disturbances, Evidence};
 use playground_engine::param::ParamKind;
 use playground_engine::prelude::*;
@@ -48,6 +48,7 @@ pub(crate) struct Interpreted {
     pub(crate) setup: Arc<str>,
     /// Whether its links keep order.
     pub(crate) is_fifo: bool,
+    pub(crate) ids: MessageIds,
     /// Notes the calls of handlers, while the run is being traced.
     pub(crate) recorder: Recorder,
 }
@@ -71,10 +72,12 @@ impl Interpreted {
                 if definition.clients.as_ref() == Some(prefix) { Member::client } else { Member::server };
             roster.extend((1..=count).map(|number| member(format!("{prefix}{number}"))));
         }
-        let values = params.iter().map(|(spec, value)| match spec.kind {
-            ParamKind::Number { .. } => (spec.id, json!(value)),
-            ParamKind::Flag { .. } => (spec.id, json!(value != 0)),
-            ParamKind::Choice { .. } => (spec.id, json!(spec.show(value))),
+        let values = params.iter().filter(|(spec, _)| !MessageIds::is_param(spec)).map(|(spec, value)| {
+            match spec.kind {
+                ParamKind::Number { .. } => (spec.id, json!(value)),
+                ParamKind::Flag { .. } => (spec.id, json!(value != 0)),
+                ParamKind::Choice { .. } => (spec.id, json!(spec.show(value))),
+            }
         });
         let nodes = Vec::from_iter(roster.iter().map(|member| &member.name));
         let services = Vec::from_iter(definition.services.iter().map(|service| service.name()));
@@ -91,6 +94,7 @@ impl Interpreted {
             roster: roster.into(),
             setup: setup.to_string().into(),
             is_fifo,
+            ids: MessageIds::of(params),
             recorder: Recorder::default(),
         })
     }
@@ -113,7 +117,7 @@ impl Interpreted {
     /// Returns the request that a node's last handler got, if it got one.
     pub(crate) fn request_of(&self, state: &State) -> Option<serde_json::Value> {
         let ClientEvent::Request(operation) = state.client_events.first()? else { return None };
-        Some(self.program.definition.workload?.request(operation))
+        Some(self.program.definition.workload?.message(operation, self.ids))
     }
 
     /// Runs a handler, unless the node has stopped.
@@ -135,6 +139,7 @@ impl Interpreted {
                 if missing_input == CLOCK { ctx.clock().0 } else { ctx.choose(missing_input).into() }
             };
             let result = self.evaluate(me, state, handler, trigger, &mut answer).and_then(|handled| {
+                state.handled.0 = Some(Arc::clone(&handled));
                 if handled.is_late_reply {
                     ctx.why_with_text(&IGNORES_REPLY, &handler.name.into());
                     return Ok(());
@@ -184,14 +189,17 @@ impl Interpreted {
         };
         let mut answers = vec![];
         loop {
-            let read = |output: &str| Handled::read(self.program, &state.fields, message, output);
+            let read = |output: &str| {
+                let mut handled = Handled::read(self.program, &state.fields, message, output)?;
+                handled.input = input(&answers);
+                Ok(handled)
+            };
             let handled = call(self.program, input(&answers), read)?;
             let Some(missing_input) = handled.missing_input else {
                 let message = || message.map(|(_, json)| json.into());
                 self.recorder.note(|| HandlerCall {
                     node,
                     handler,
-                    input: input(&answers),
                     message: message(),
                     slot,
                     handled: handled.clone(),
@@ -227,7 +235,7 @@ impl Interpreted {
                     self.message(kind, json).ok_or("it sends an unknown type of message")?,
                 ),
                 None => {
-                    let reply = Reply::read(json)?;
+                    let reply = Reply::read(json, self.ids)?;
                     reply.outcome().into_iter().for_each(|outcome| ctx.returned(reply.request, outcome));
                     state.client_events.push(ClientEvent::Reply(reply));
                 }
@@ -286,6 +294,10 @@ impl Protocol for Interpreted {
 
     fn has_fifo_links(&self) -> bool {
         self.is_fifo
+    }
+
+    fn program_coverage(&self, nodes: &Nodes<Self>, actor: NodeId) -> Option<ProgramCoverage> {
+        coverage::of(self.program, nodes, actor)
     }
 
     fn complete_measures(
@@ -375,8 +387,12 @@ impl Protocol for Interpreted {
     }
 
     fn on_operation(&self, ctx: &mut Ctx<'_, Self>, state: &mut State, operation: &Operation) {
-        let request =
-            self.program.definition.workload.expect("only a workload has operations").request(operation);
+        let request = self
+            .program
+            .definition
+            .workload
+            .expect("only a workload has operations")
+            .message(operation, self.ids);
         let handler = self
             .program
             .on

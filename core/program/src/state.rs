@@ -1,9 +1,11 @@
 //! The states, messages and timers of a program's run. A fingerprint is their hash, so what a program does not use must add nothing to it.
 
+use crate::call::Handled;
 use crate::error::ProgramError;
 use crate::services::Store;
 use crate::workload::ClientEvent;
 use playground_engine::protocol::Message;
+use playground_engine::toolkit::shown::Shown;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
@@ -19,6 +21,8 @@ pub(crate) struct State {
     /// The requests and replies of its last handler, for the ghost.
     pub(crate) client_events: Vec<ClientEvent>,
     pub(crate) pending: Pending,
+    /// The result of its last handler, for searches.
+    pub(crate) handled: Shown<Option<Arc<Handled>>>,
 }
 
 /// A node's keyed timers and open calls, which only `runtime/pending.js` reads.

@@ -1,5 +1,6 @@
 //! `quorum lesson`.
 
+mod mutants;
 mod report;
 mod variants;
 
@@ -21,6 +22,7 @@ const EXAMPLES: &str = "\
 Examples:
   quorum lesson check week1.md
   quorum lesson check --strict lessons/*.md
+  quorum lesson check lab.md --mutants
   quorum lesson handout week1.md --output week1-students.md";
 
 /// Check lessons, or write the students' copy of one
@@ -59,6 +61,8 @@ struct Check {
     /// Play the variants of these students, with one id on each line, instead of those of the ids 1 to 200
     #[arg(long, value_name = "FILE")]
     students: Option<PathBuf>,
+    #[command(flatten)]
+    lab: mutants::LabOptions,
     #[command(flatten)]
     format: FormatOptions,
 }
@@ -109,7 +113,7 @@ impl Check {
         file: &Path,
         text: &str,
         students: &[StudentId],
-        console: &Console<'_>,
+        console: &mut Console<'_>,
     ) -> Result<FileResult> {
         let mut checked = lesson::check(catalogue(), text, &mut |_| ());
         let mut variants = vec![];
@@ -118,9 +122,13 @@ impl Check {
             checked.diagnostics.extend(check.diagnostics());
             variants = check.tasks();
         }
-        if let Some(lab) = checked.lesson.as_ref().and_then(|lesson| lesson.lab.as_ref()) {
-            checked.diagnostics.extend(validate(lab, &Tester::new(catalogue())));
+        if let Some(lesson) = &mut checked.lesson {
+            self.lab.prepare(file, lesson.lab.as_mut(), console)?;
         }
+        let lab = checked.lesson.as_ref().and_then(|lesson| lesson.lab.as_ref());
+        checked.diagnostics.extend(lab.iter().flat_map(|lab| validate(lab, &Tester::new(catalogue()))));
+        let mutants =
+            lab.filter(|_| checked.first_error().is_none()).and_then(|lab| self.lab.measure(lab, console));
         let tasks = checked.lesson.iter().flat_map(lesson::Lesson::tasks);
         let challenges = tasks.filter(|task| self.protections && task.protection.is_some());
         let protections = challenges.map(|task| check_protection(file, task)).collect::<Result<Vec<_>>>()?;
@@ -134,6 +142,7 @@ impl Check {
             protections,
             students: students.len(),
             variants,
+            mutants,
             passes,
         })
     }

@@ -4,6 +4,7 @@ use crate::output::report::{BAD, FAINT, GOOD, PLAIN, Report, WARNING, cell};
 use playground_course::lesson::{
     Checked, Diagnostic, Lab, Next, Page, ProtectionVerdict, Severity, Task, TaskVariants,
 };
+use playground_service::lab::mutation::Measurement;
 use playground_service::protection;
 use playground_service::text::counted;
 use serde_json::{Value, json};
@@ -17,6 +18,7 @@ pub(super) struct FileResult {
     /// The number of students for whom a varied lesson is played.
     pub(super) students: usize,
     pub(super) variants: Vec<TaskVariants>,
+    pub(super) mutants: Option<Measurement>,
     pub(super) passes: bool,
 }
 
@@ -61,6 +63,9 @@ impl FileResult {
             let (_, text) = protection_words(protection);
             report.paragraph(PLAIN, &format!("With the protection of task {id}: {text}"));
         }
+        if let Some(measurement) = &self.mutants {
+            super::mutants::summarize(measurement, report);
+        }
     }
 
     fn lab(&self) -> Option<&Lab> {
@@ -79,7 +84,12 @@ impl FileResult {
         let variants = self.variants.iter().map(|own| {
             json!({ "task": own.task, "students": self.students, "solved": own.solved, "shared": own.shared })
         });
+        let mutation = self
+            .mutants
+            .as_ref()
+            .map(|own| json!({ "sentence": own.sentence(), "longer": own.factor, "mutants": own.mutants }));
         json!({
+            "mutation": mutation,
             "variants": variants.collect::<Value>(),
             "protections": protections.collect::<Value>(),
             "file": self.name,

@@ -34,7 +34,7 @@ fn each_stage_gives_points_or_a_link_under_the_lecturers_seed() {
     assert_eq!(playground_core::recipe::Recipe::from_link(link).unwrap().seed, 700);
     assert!(folder.run(&format!("replay {link}")).1.contains("and the greatest bid is"));
     let csv = printed(&folder, "class --seed 700 --csv").replace(link, "LINK");
-    expect![[r#"1003,1003,,1003.js,A perfect network,fail,0,"Failed: “liveness” is violated at step 1: after the run has settled, n1 has 0, and the greatest bid is 27.",the unchanged starter,LINK"#]].assert_eq(csv.lines().nth(5).unwrap());
+    expect![[r#"1003,1003,,1003.js,A perfect network,fail,0,"Failed: “liveness” is violated at step 2: after the run has settled, n1 has 0, and the greatest bid is 2.",the unchanged starter,LINK"#]].assert_eq(csv.lines().nth(5).unwrap());
 }
 
 #[test]
@@ -93,10 +93,10 @@ fn a_program_is_found_or_its_student_is_not_graded() {
         rich: not graded
           every stage  Not tested: “rich.js” is rich text or a web page.
         starter: 0 of 3; the unchanged starter
-          A perfect network  Failed: “liveness” is violated at step 1: after the run has settled, n1 has 0, and the
-                             greatest bid is 2.
+          A perfect network  Failed: “liveness” is violated at step 2: after the run has settled, n1 has 0, and the
+                             greatest bid is 59.
           Partitions         Failed: “liveness” is violated at step 2: after the run has settled, n1 has 0, and the
-                             greatest bid is 1.
+                             greatest bid is 87.
         two: not graded
           every stage  Not tested: several files may be the program: “bid.js”, “old_bid.js”.
 

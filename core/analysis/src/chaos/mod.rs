@@ -7,8 +7,6 @@
 mod mix;
 mod search;
 mod shrink;
-#[doc(hidden)]
-pub mod test_run;
 
 #[allow(deprecated, reason = "the released paths")]
 pub use crate::deprecated::{BadFuture, Far, Hunt, JUDGE_STEPS_MAX};
@@ -248,7 +246,7 @@ fn degrade_links(session: &mut dyn Session, plan: &Plan, random: &mut Stream) {
 }
 
 /// Repairs links, disks and clock rates, and restarts or resumes every node. Byzantine nodes become correct if the plan says so.
-fn heal(session: &mut dyn Session, plan: &Plan) {
+pub(crate) fn heal(session: &mut dyn Session, plan: &Plan) {
     let frame = session.frame(&Lens::BARE);
     let mut commands = vec![
         Command::Manual(false),

@@ -5,6 +5,7 @@ mod operations;
 use playground_engine::action::{Command, CutFate, DiskDeed, Ways};
 use playground_engine::id::{MessageId, NodeId};
 use playground_engine::internal::Stream;
+use playground_engine::kernel::{Latency, LinkProfile, Shape};
 use playground_engine::protocol::Meta;
 use playground_engine::time::MS;
 use playground_engine::view::{Frame, MemberKind, NodeFrame, Rank, Status};
@@ -53,6 +54,12 @@ pub(super) enum Draw<'a> {
     Delay,
     /// A delay by a power of two from 16 ms to 4 s.
     LongDelay,
+    /// A duplicate, whose original is delayed as by [`Draw::LongDelay`]. So much can happen between the two.
+    LateCopy,
+    /// The link from the node to one other takes a power of two from 32 ms to 1 s.
+    SlowLink,
+    /// The link from the node to one other loses all messages.
+    LossyLink,
     /// Any operation at any node, with arguments from their whole range.
     AnyOperation,
 }
@@ -65,11 +72,18 @@ pub(super) struct Generator<'a> {
     /// The targets of the next draw.
     node: Option<NodeId>,
     message: Option<MessageId>,
+    /// One in this many arguments is small.
+    small_value_period: u32,
 }
 
 impl<'a> Generator<'a> {
     pub(super) fn new(meta: &'static Meta, frame: &'a Frame, random: &'a mut Stream) -> Self {
-        Self { meta, frame, random, node: None, message: None }
+        Self { meta, frame, random, node: None, message: None, small_value_period: 2 }
+    }
+
+    /// Makes most arguments differ, if their range allows that.
+    pub(super) const fn with_few_small_values(self) -> Self {
+        Self { small_value_period: 8, ..self }
     }
 
     /// Returns the commands of a draw, or `None` if it has no target.
@@ -94,6 +108,9 @@ impl<'a> Generator<'a> {
                 ]);
             }
             Draw::Reboot => return Some(vec![Command::Crash(node?), Command::Restart(node?)]),
+            Draw::LateCopy => {
+                return Some([self.draw(Draw::Duplicate)?, self.draw(Draw::LongDelay)?].concat());
+            }
             Draw::Crash => Command::Crash(node?),
             Draw::Pause => Command::Pause(node?),
             Draw::Recover => recovery(&self.frame.nodes[node?.index()])?,
@@ -130,7 +147,7 @@ impl<'a> Generator<'a> {
                 Command::Cut { from, to, ways, fate }
             }
             Draw::CutLink => {
-                let other = self.pick(&nodes_where(self.frame, &|own| Some(own.id) != node))?;
+                let other = self.other_node()?;
                 let fate = if self.one_in(2) { CutFate::Hold } else { CutFate::Lose };
                 Command::Cut { from: vec![node?], to: vec![other], ways: Ways::Both, fate }
             }
@@ -140,7 +157,15 @@ impl<'a> Generator<'a> {
             Draw::Deliver => Command::Deliver(message?),
             Draw::Delay => Command::Delay { message: message?, by_us: self.random.between(MS, 200 * MS) },
             Draw::LongDelay => Command::Delay { message: message?, by_us: MS << self.random.between(4, 12) },
-            Draw::AnyOperation => self.any_operation()?,
+            Draw::SlowLink => {
+                let latency = Latency(vec![(1, Shape::Constant { us: 32_000 << self.random.below(6) })]);
+                self.link(LinkProfile { latency, ..LinkProfile::default() })?
+            }
+            Draw::LossyLink => self.link(LinkProfile { loss_permille: 1_000, ..LinkProfile::default() })?,
+            Draw::AnyOperation => {
+                let operation = self.index(self.meta.operations);
+                self.request(operation as u8, None)?
+            }
         };
         Some(vec![command])
     }
@@ -181,12 +206,20 @@ impl<'a> Generator<'a> {
         self.random.below(count) == 0
     }
 
+    fn other_node(&mut self) -> Option<NodeId> {
+        self.pick(&nodes_where(self.frame, &|own| Some(own.id) != self.node))
+    }
+
+    fn link(&mut self, profile: LinkProfile) -> Option<Command> {
+        Some(Command::Link { from: Some(self.node?), to: Some(self.other_node()?), profile })
+    }
+
     /// Returns an index of a slice, or 0 if it is empty.
     fn index<T>(&mut self, items: &[T]) -> usize {
         self.random.below(items.len() as u32) as usize
     }
 
-    fn pick<T: Clone>(&mut self, items: &[T]) -> Option<T> {
+    pub(super) fn pick<T: Clone>(&mut self, items: &[T]) -> Option<T> {
         items.get(self.index(items)).cloned()
     }
 

@@ -10,20 +10,24 @@ use playground_engine::view::Status;
 const SMALL_VALUE_MAX: u64 = 3;
 
 impl Generator<'_> {
-    pub(super) fn any_operation(&mut self) -> Option<Command> {
-        let operation = self.index(self.meta.operations);
-        let spec = self.meta.operations.get(operation)?;
+    /// Returns an operation with arguments from their whole range, at a given node or else at any.
+    pub(crate) fn request(&mut self, operation: u8, node: Option<NodeId>) -> Option<Command> {
+        let spec = self.meta.operations.get(usize::from(operation))?;
         let able = nodes_where(self.frame, &|node| node.kind == spec.on);
-        let leading = nodes_where(self.frame, &|node| node.kind == spec.on && is_leading(node));
-        let nodes = if self.one_in(2) && !leading.is_empty() { leading } else { able };
-        let node = self.pick(&nodes)?;
+        let node = node.filter(|node| able.contains(node)).or_else(|| {
+            let leading = nodes_where(self.frame, &|node| node.kind == spec.on && is_leading(node));
+            let nodes = if self.one_in(2) && !leading.is_empty() { leading } else { able };
+            self.pick(&nodes)
+        })?;
         let args = spec.args.iter().map(|arg| match self.members_for(arg, node) {
             Some(members) => self.pick(&members).unwrap_or(arg.default),
             // With small values, a compare-and-swap often expects a value that was written.
-            None if self.one_in(2) => self.random.between(0, arg.max.min(SMALL_VALUE_MAX)),
+            None if self.one_in(self.small_value_period) => {
+                self.random.between(0, arg.max.min(SMALL_VALUE_MAX))
+            }
             None => self.random.between(0, arg.max),
         });
-        Some(Command::Operate { node, operation: operation as u8, args: args.collect() })
+        Some(Command::Operate { node, operation, args: args.collect() })
     }
 
     /// Returns one of some operations, after `earlier` others. An argument may take one of the `named` values.

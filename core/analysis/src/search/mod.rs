@@ -18,8 +18,11 @@ mod error;
 mod find;
 mod likelihood;
 mod outcome;
+mod random;
 mod shorten;
 mod suggest;
+#[doc(hidden)]
+pub mod testing;
 
 pub use error::SearchError;
 pub use find::{

@@ -5,7 +5,7 @@ use super::diagnostic::{Diagnostic, quoted};
 use super::fields::{Field, Fields};
 use super::prose::Prose;
 use super::task::read_points;
-use playground_analysis::chaos::test_run::Fault;
+use playground_analysis::search::testing::{BURST_REQUESTS, Fault, OUTAGE_SECONDS, Renamable};
 use playground_engine::explore::Bounds;
 use playground_engine::internal::duration_us;
 use playground_engine::script::{did_you_mean, without_comment};
@@ -16,6 +16,9 @@ use serde_json::{Map, Value};
 use std::ops::RangeInclusive;
 
 const DEFAULT_RUNS: u32 = 100;
+const RUNS_MAX: u32 = 10_000;
+/// With more requests, a failing run might not fit in a link.
+const BURST_MAX: u32 = 1_500;
 const DEFAULT_STATES: u64 = 50_000;
 const STATES_MAX: u64 = 5_000_000;
 const TIME_MS_MAX: u64 = 600_000;
@@ -58,8 +61,20 @@ pub struct Stage {
     pub script: String,
     /// For some of those lines, the number and what it means if the line cannot be played.
     pub explanations: Vec<(u32, String)>,
-    /// The number of random runs.
+    /// The number of random runs, with those that leave the script out.
     pub runs: u32,
+    /// The number of those. They come last.
+    #[serde(default)]
+    pub unscripted_runs: u32,
+    /// The nodes and values of the script that may change places.
+    #[serde(default)]
+    pub renamable: Renamable,
+    /// The most requests in a burst or a series.
+    #[serde(default)]
+    pub burst: u16,
+    /// The duration of the longest random fault, in seconds.
+    #[serde(default)]
+    pub outage_seconds: u16,
     /// Requests a second, for a steady load without faults.
     pub rate: Option<u32>,
     /// The most messages per request in a run.
@@ -135,6 +150,8 @@ fn read_stage(block: &Block, ordinal: usize, specs: &str) -> Result<Stage, Diagn
             .position
             .error("a stage with “rate:” has no random faults: give them a stage of their own"));
     }
+    let unscripted_runs = optional("unscripted", 0..=RUNS_MAX)?.unwrap_or(0);
+    let outage_ms = fields.optional("outage")?.map(milliseconds).transpose()?;
     Ok(Stage {
         line: block.position.line,
         title: fields.required("title")?.value.clone(),
@@ -143,7 +160,11 @@ fn read_stage(block: &Block, ordinal: usize, specs: &str) -> Result<Stage, Diagn
         // The comment tells the runs of stages with equal settings apart.
         specs: specs.to_owned()
             + &spec::marked(&format!("export default {}; // stage {ordinal}", settings(&fields)?)),
-        runs: optional("runs", 1..=10_000)?.unwrap_or(DEFAULT_RUNS),
+        runs: optional("runs", 1..=RUNS_MAX)?.unwrap_or(DEFAULT_RUNS) + unscripted_runs,
+        unscripted_runs,
+        renamable: fields.optional("rename")?.map(renamable).transpose()?.unwrap_or_default(),
+        burst: optional("burst", 0..=BURST_MAX)?.map_or(BURST_REQUESTS, |count| count as u16),
+        outage_seconds: outage_ms.map_or(OUTAGE_SECONDS, |ms| ms.div_ceil(1_000) as u16),
         rate,
         messages_max: optional("messages", 0..=10_000)?,
         bounds,
@@ -170,8 +191,8 @@ fn settings(fields: &Fields) -> Result<Value, Diagnostic> {
         ("workload", "workload", workload),
         ("nodes", "nodes", |field| Ok(number(field, 1..=32)?.into())),
         ("faults", "faults", faults),
-        ("settle", "settleMs", milliseconds),
-        ("latency", "replyMs", milliseconds),
+        ("settle", "settleMs", |field| Ok(milliseconds(field)?.into())),
+        ("latency", "replyMs", |field| Ok(milliseconds(field)?.into())),
         ("tolerates", "tolerates", |field| Ok(number(field, 0..=31)?.into())),
     ];
     // A program's default faults depend on its durable fields, which are the student's choice.
@@ -195,9 +216,9 @@ fn number(field: &Field, range: RangeInclusive<u32>) -> Result<u32, Diagnostic> 
     number.ok_or_else(|| wanted(field, &format!("a whole number from {} to {}", range.start(), range.end())))
 }
 
-fn milliseconds(field: &Field) -> Result<Value, Diagnostic> {
+fn milliseconds(field: &Field) -> Result<u64, Diagnostic> {
     let time_us = duration_us(&text(field)).filter(|own| own % MS == 0 && own / MS <= TIME_MS_MAX);
-    Ok((time_us.ok_or_else(|| wanted(field, "a time such as 500 ms or 2 s, up to 10 min"))? / MS).into())
+    Ok(time_us.ok_or_else(|| wanted(field, "a time such as 500 ms or 2 s, up to 10 min"))? / MS)
 }
 
 fn workload(field: &Field) -> Result<Value, Diagnostic> {
@@ -211,9 +232,30 @@ fn workload(field: &Field) -> Result<Value, Diagnostic> {
 }
 
 fn faults(field: &Field) -> Result<Value, Diagnostic> {
-    let list = text(field);
-    let names = list.split([',', ' ']).filter(|name| !["", "and", "none"].contains(name));
-    names.map(|name| Fault::named(name).map(|_| name).map_err(|why| field.position.error(why))).collect()
+    let names = words(field).into_iter();
+    names.map(|name| Fault::named(&name).map(|_| name).map_err(|why| field.position.error(why))).collect()
+}
+
+/// Reads a list such as `nodes, values` or `n2, n3`.
+fn renamable(field: &Field) -> Result<Renamable, Diagnostic> {
+    let mut renamable = Renamable::default();
+    for word in words(field) {
+        match &*word {
+            "nodes" => renamable.all_nodes = true,
+            "values" => renamable.values = true,
+            _ if word.ends_with(char::is_numeric) => renamable.nodes.push(word),
+            _ => return Err(wanted(field, "a list of “values”, and “nodes” or names such as n2")),
+        }
+    }
+    Ok(renamable)
+}
+
+fn words(field: &Field) -> Vec<String> {
+    text(field)
+        .split([',', ' '])
+        .filter(|word| !["", "and", "none"].contains(word))
+        .map(String::from)
+        .collect()
 }
 
 /// Reads a list such as `timers 2, crashes 1`.

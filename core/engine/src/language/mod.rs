@@ -23,10 +23,13 @@ mod views;
 mod words;
 mod write;
 
+use crate::base::id::NodeId;
 use crate::run::meta::Meta;
 use crate::run::recipe::LENGTH_MAX;
 use crate::run::session::Session;
+use crate::spec::operation::ArgSpec;
 use parse::Parser;
+use statement::Arg;
 use std::fmt;
 
 pub use aliases::Aliases;
@@ -101,6 +104,28 @@ pub fn play_within(
     player.wait_steps_max = wait_steps_max;
     lines.iter().try_for_each(|line| player.play(line))?;
     Ok(player.opens_at)
+}
+
+/// Like [`play_on`], with other nodes and values. The name at each index of the roster means the node at that index of
+/// `name_owners`, and `value_of` replaces each argument of an operation. An error uses the names of the text.
+pub fn play_renamed(
+    session: &mut dyn Session,
+    text: &str,
+    name_owners: &[NodeId],
+    value_of: &dyn Fn(&ArgSpec, u64) -> u64,
+) -> Result<(), ScriptError> {
+    let mut lines = read(session.meta(), Cast::new(session), lines_of(&cleaned(text)?))?;
+    for line in &mut lines {
+        let Statement::Invoke { operation, args, .. } = &mut line.statement else { continue };
+        for (spec, arg) in session.meta().operations[usize::from(*operation)].args.iter().zip(args) {
+            if let Arg::Value(value) = arg {
+                *value = value_of(spec, *value);
+            }
+        }
+    }
+    let mut player = Player::new(session);
+    player.aliases.name_owners = name_owners.into();
+    Ok(lines.iter().try_for_each(|line| player.play(line))?)
 }
 
 /// Plays lines on a session and skips those that fail, for example when the output of

@@ -52,6 +52,7 @@ pub use situation::{Situation, StateTest};
 
 use crate::base::id::NodeId;
 use crate::base::quantity::Milli;
+use crate::run::coverage::ProgramCoverage;
 use crate::run::measure::{Disturbances, Evidence};
 use crate::run::open::OpenError;
 use crate::run::recipe::Recipe;
@@ -171,6 +172,12 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     #[doc(hidden)]
     fn has_fifo_links(&self) -> bool {
         false
+    }
+
+    /// Describes a node's last handler, if the protocol is a program.
+    #[doc(hidden)]
+    fn program_coverage(&self, _: &Nodes<Self>, _: NodeId) -> Option<ProgramCoverage> {
+        None
     }
 
     /// Fills in the measures that are defined at run time.

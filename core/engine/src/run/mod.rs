@@ -6,6 +6,7 @@
 
 pub(crate) mod advice;
 pub(crate) mod any_world;
+pub(crate) mod coverage;
 pub mod measure;
 pub(crate) mod meta;
 pub(crate) mod open;

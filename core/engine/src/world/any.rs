@@ -10,6 +10,7 @@ use crate::base::quantity::Milli;
 use crate::kernel::{Flight, Kernel};
 use crate::protocol::{Observation, Protocol};
 use crate::run::any_world::{AnyWorld, AssumptionSpec, FigureRecorder, GaugeSpec, Next};
+use crate::run::coverage::ProgramCoverage;
 use crate::run::measure::{Disturbances, Evidence};
 use crate::run::meta::Meta;
 use crate::run::refusal::Refusal;
@@ -252,6 +253,10 @@ impl<P: Protocol> AnyWorld for World<P> {
 
     fn node_fingerprint(&self, node: NodeId) -> u64 {
         Fingerprint::of(self.nodes.cell(node))
+    }
+
+    fn program_coverage(&self, node: NodeId) -> Option<ProgramCoverage> {
+        self.protocol.program_coverage(&self.nodes, node)
     }
 
     fn message_like(&self, from: NodeId, to: NodeId, fingerprint: u64) -> Option<MessageId> {

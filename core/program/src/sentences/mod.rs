@@ -2,10 +2,9 @@
 //!
 //! The templates that are found here decide which words are accepted. A run's own sentences decide whether they are true.
 
-mod lexer;
-
 use crate::error::one_line;
-use lexer::Token::{self, Group, Sign, Text, Word};
+use crate::lexer;
+use crate::lexer::Token::{self, Group, Sign, Text, Word};
 use playground_engine::internal::ProgramWords;
 
 /// Stands for a part of a text that is computed.

@@ -88,10 +88,10 @@ fn result_of_read(
     state: &State,
 ) -> Option<Json> {
     let handler = played.protocol.program.on.iter().find(|own| own.name == "read")?;
-    let request = workload.request(&read.operation).to_string();
+    let request = &read.request.0;
     let mut needs_clock = false;
     let handled =
-        played.protocol.evaluate(node, state, handler, Trigger::Message(CLIENT, &request), &mut |input| {
+        played.protocol.evaluate(node, state, handler, Trigger::Message(CLIENT, request), &mut |input| {
             needs_clock |= input == CLOCK;
             0
         });

@@ -35,8 +35,6 @@ impl Recorder {
 pub(crate) struct HandlerCall {
     pub(crate) node: NodeId,
     pub(crate) handler: &'static Handler,
-    /// The whole input of the runtime.
-    pub(crate) input: String,
     /// The JSON of its message.
     pub(crate) message: Option<String>,
     /// The slot of its timer.
@@ -64,6 +62,6 @@ impl HandlerCall {
             let is_same = parts.nth(1).unwrap_or_default() == &*self.handled.fields;
             if is_same { Ok(lines) } else { Err("the traced handler has another result".into()) }
         };
-        call(program, self.input.replacen("handle", "trace", 1), read).ok()
+        call(program, self.handled.input.replacen("handle", "trace", 1), read).ok()
     }
 }

@@ -5,7 +5,7 @@
 //! property of the run itself, so no search or shortening can produce a failure by leaving out the repair or the wait.
 
 use super::checks::{self, Problem};
-use super::{Reply, Workload};
+use super::{MessageIds, Reply, Workload};
 use crate::error::one_line;
 use playground_engine::history::History;
 use playground_engine::internal::Recovery;
@@ -25,6 +25,7 @@ pub(crate) enum ClientEvent {
 pub(crate) struct ObservedStep<'a> {
     pub(crate) node: NodeId,
     pub(crate) roster: &'a [Member],
+    pub(crate) ids: MessageIds,
     pub(crate) now: Time,
     pub(crate) recovery: Option<Recovery>,
     pub(crate) settle_us: u64,
@@ -38,6 +39,8 @@ pub(crate) struct ObservedStep<'a> {
 #[derive(Debug, Clone, Hash)]
 pub(crate) struct Call {
     pub(crate) operation: Operation,
+    /// The JSON of its message.
+    pub(crate) request: Shown<Arc<str>>,
     /// The id of the operation's declaration, such as `read`.
     pub(crate) name: &'static str,
     pub(crate) node: NodeId,
@@ -137,9 +140,9 @@ impl Clients {
     }
 
     /// Returns the calls as a property gets them.
-    pub(crate) fn to_json(&self, workload: Workload, is_timed: bool, roster: &[Member]) -> String {
+    pub(crate) fn to_json(&self, is_timed: bool, roster: &[Member]) -> String {
         let calls = self.calls.iter().map(|call| {
-            let (node, request) = (&roster[call.node.index()].name, workload.request(&call.operation));
+            let (node, request) = (&roster[call.node.index()].name, &call.request.0);
             let reply = call.reply.as_ref().map_or("null", |(_, reply)| &reply.json);
             let invalid = if call.is_invalid.0 { r#","invalid":true"# } else { "" };
             let times = Some(call.times.0).filter(|_| is_timed).map(|(requested, replied)| {
@@ -204,6 +207,7 @@ impl Clients {
         self.calls.push(
             Call {
                 operation: operation.clone(),
+                request: Shown(workload.message(operation, observed.ids).to_string().into()),
                 name,
                 node: observed.node,
                 invoked,

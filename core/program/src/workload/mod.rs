@@ -6,10 +6,12 @@
 mod checks;
 mod clients;
 mod conflict;
+mod ids;
 mod transactions;
 
 pub(crate) use clients::{Call, ClientEvent, Clients, ObservedStep, milliseconds};
 pub(crate) use conflict::{Conflict, conflict};
+pub(crate) use ids::MessageIds;
 
 use crate::description::leaked;
 use playground_engine::id::OperationId;
@@ -181,10 +183,17 @@ impl Workload {
     }
 
     /// Returns the message that a client sends for an operation.
-    pub(crate) fn request(self, whole @ Operation { id, operation, args }: &Operation) -> Value {
+    pub(crate) fn message(self, operation: &Operation, ids: MessageIds) -> Value {
+        let mut body = self.request(operation);
+        body["msg_id"] = ids.msg_id(operation.id).into();
+        body
+    }
+
+    /// Returns the same without its id.
+    pub(crate) fn request(self, whole @ Operation { operation, args, .. }: &Operation) -> Value {
         let OperationSpec { id: kind, args: specs, .. } = self.operations()[usize::from(*operation)];
         let numbers = Vec::from_iter(args.iter().map(|arg| arg.cast_signed()));
-        let mut body = match (self.in_maelstrom(), &numbers[..]) {
+        match (self.in_maelstrom(), &numbers[..]) {
             (Some(workload), [delta]) if kind == "subtract" => workload.request("add", &[-delta]),
             (Some(workload), _) => workload.request(kind, &numbers),
             (None, _) if self.isolation().is_some() => {
@@ -197,9 +206,7 @@ impl Workload {
                     .map(|(spec, value)| (spec.id, spec.word_for(*value).map_or(json!(value), Value::from)));
                 fields.chain([("type", json!(kind))]).collect()
             }
-        };
-        body["msg_id"] = id.0.into();
-        body
+        }
     }
 
     /// Returns what must always hold, and what must hold once the system has settled.
@@ -230,13 +237,13 @@ pub(crate) struct Reply {
 }
 
 impl Reply {
-    pub(crate) fn read(json: &str) -> Result<Self, &'static str> {
+    pub(crate) fn read(json: &str, ids: MessageIds) -> Result<Self, &'static str> {
         let body: Value =
             serde_json::from_str(json).map_err(|_| "a reply to a client is not valid Unicode")?;
         let id = body["in_reply_to"]
             .as_u64()
             .ok_or("a message to a client must answer a request: use node.reply(msg)")?;
-        Ok(Self { request: OperationId(id), json: json.into(), body: body.into() })
+        Ok(Self { request: ids.operation(id), json: json.into(), body: body.into() })
     }
 
     /// Returns how the operation has ended, with its result if that consists of natural numbers; `None` if it may yet take effect.

@@ -4,14 +4,14 @@ mod report;
 mod run;
 mod watched;
 
-pub use playground_analysis::chaos::test_run::Fault;
+pub use playground_analysis::search::testing::Fault;
 pub(crate) use report::failure_sentence;
 pub use report::{Failure, Report, Verdict};
 pub use run::{Played, Run};
 
 use crate::{Parallel, Status, Task};
-use playground_analysis::chaos::test_run::Settings;
 use playground_analysis::search::Shortener;
+use playground_analysis::search::testing::{Planner, Settings};
 use playground_course::lesson::Stage;
 use playground_engine::recipe::Recipe;
 use playground_engine::session::Session;
@@ -19,16 +19,21 @@ use playground_program::Catalogue;
 use playground_program::Program;
 use run::Outcome;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 
 /// The number of runs of a test, unless the user asks for another.
 pub const DEFAULT_RUNS: u64 = 200;
-/// Shortening ends when its attempts may have taken this many steps.
-const SHORTEN_STEPS_MAX: u64 = 2_000_000;
+/// Shortening ends when its attempts may have taken this many steps. A step counts once more for each [`COMMANDS_PER_WEIGHT`]
+/// commands of its run, because states and histories grow with them.
+const SHORTEN_STEPS_MAX: u64 = 100_000;
+const COMMANDS_PER_WEIGHT: u64 = 30;
 /// A test ends after this many runs that do not end, since each takes the most steps that a run may. A stage ends after one.
 const ENDLESS_RUNS_MAX: u64 = 5;
-/// The fewest and the most runs that workers play at once. A failure is known only when all have ended, so the first rounds are short.
+/// The fewest and the most runs in a round. Its runs depend only on earlier rounds, so workers can play them at once. A failure is then
+/// known only when all have ended, so the first rounds are short.
 const ROUND_RUNS: (u64, u64) = (4, 24);
+/// Part of what a stored result is valid for. Raise it when the same stage gets other runs.
+pub const TESTS_VERSION: u32 = 2;
 /// What stands for the property of a failure if a stage's line cannot be played, and the stage does not say what that means.
 pub(crate) const UNPLAYABLE: &str = "unplayable line";
 
@@ -60,7 +65,9 @@ pub struct Progress {
 pub struct Check {
     program: &'static Program,
     request: Request,
-    settings: Settings,
+    planner: Planner,
+    /// The runs of the current round that have not been handed out.
+    planned: VecDeque<Run>,
     /// The stage of a lab that it tests.
     stage: Option<Stage>,
     progress: Progress,
@@ -111,32 +118,15 @@ impl Task for Check {
     type Report = Report;
 
     fn start(catalogue: Catalogue, request: Request) -> Result<Self, String> {
-        let program = catalogue.program(&request.start.protocol).ok_or("only a program can be tested")?;
-        program.entry.begin(&request.start).map_err(|error| error.to_string())?;
-        let own = program.test_settings();
-        Ok(Self {
-            program,
-            settings: Settings { faults: request.faults.clone().unwrap_or(own.faults), ..own },
-            stage: None,
-            request,
-            progress: Progress::default(),
-            unreached: program.sometimes().map(String::from).collect(),
-            unanswered: program.entry.meta.operations.iter().map(|own| own.id.into()).collect(),
-            endless: Unjudged::default(),
-            outside_assumptions: Unjudged::default(),
-            failed: None,
-            early: BTreeMap::new(),
-        })
+        Self::new(catalogue, request, None)
     }
 
     fn advance(&mut self) -> Status {
         if let Some(failed) = &mut self.failed {
             return failed.shorten();
         }
-        if !self.needs_runs() {
-            return Status::Finished;
-        }
-        let played = self.play(self.run(self.progress.runs));
+        let Some(run) = self.round().pop_front() else { return Status::Finished };
+        let played = self.play(run);
         self.add(played);
         Status::Running
     }
@@ -159,9 +149,7 @@ impl Parallel for Check {
     }
 
     fn next_parts(&mut self) -> Vec<Run> {
-        let first = self.progress.runs;
-        let count = if self.needs_runs() { first.clamp(ROUND_RUNS.0, ROUND_RUNS.1) } else { 0 };
-        (first..self.request.runs.min(first + count)).map(|index| self.run(index)).collect()
+        std::mem::take(self.round()).into()
     }
 
     fn play(&mut self, run: Run) -> Played {
@@ -181,9 +169,40 @@ impl Parallel for Check {
 impl Check {
     /// Starts the random runs of a lab's stage. The program has the stage's specs.
     pub(crate) fn of_stage(catalogue: Catalogue, start: Recipe, stage: &Stage) -> Result<Self, String> {
-        let mut check = Self::start(catalogue, Request { start, runs: stage.runs.into(), faults: None })?;
-        check.settings.rate = stage.rate;
-        Ok(Self { stage: Some(stage.clone()), ..check })
+        Self::new(catalogue, Request { start, runs: stage.runs.into(), faults: None }, Some(stage))
+    }
+
+    fn new(catalogue: Catalogue, mut request: Request, stage: Option<&Stage>) -> Result<Self, String> {
+        let program = catalogue.program(&request.start.protocol).ok_or("only a program can be tested")?;
+        let params = &mut request.start.params;
+        params.extend(program.test_param().filter(|(id, _)| params.iter().all(|(own, _)| own != id)));
+        program.entry.begin(&request.start).map_err(|error| error.to_string())?;
+        let own = program.test_settings();
+        let mut settings = Settings { faults: request.faults.clone().unwrap_or(own.faults), ..own };
+        if let Some(&Stage { rate, burst, outage_seconds, runs, unscripted_runs, .. }) = stage {
+            let scripted_runs = if unscripted_runs > 0 { runs - unscripted_runs } else { 0 };
+            settings =
+                Settings { rate, burst, outage_seconds, scripted_runs: scripted_runs.into(), ..settings };
+        }
+        Ok(Self {
+            program,
+            planner: Planner::new(settings, request.start.seed, request.runs),
+            planned: VecDeque::new(),
+            stage: stage.cloned(),
+            request,
+            progress: Progress::default(),
+            unreached: program.sometimes().map(String::from).collect(),
+            unanswered: program.entry.meta.operations.iter().map(|own| own.id.into()).collect(),
+            endless: Unjudged::default(),
+            outside_assumptions: Unjudged::default(),
+            failed: None,
+            early: BTreeMap::new(),
+        })
+    }
+
+    /// Returns whether a run has failed, even if it is not yet shortened.
+    pub(crate) const fn has_failed(&self) -> bool {
+        self.failed.is_some()
     }
 
     fn needs_runs(&self) -> bool {
@@ -191,8 +210,17 @@ impl Check {
         self.failed.is_none() && self.progress.runs < self.request.runs && self.endless.count < endless_max
     }
 
-    fn run(&self, index: u64) -> Run {
-        Run { index, unreached: self.unreached.clone() }
+    /// Returns the runs of the current round that have not been handed out. After its last one, plans the next round.
+    fn round(&mut self) -> &mut VecDeque<Run> {
+        if !self.needs_runs() {
+            self.planned.clear();
+        } else if self.planned.is_empty() {
+            let first = self.progress.runs;
+            let indices = first..self.request.runs.min(first + first.clamp(ROUND_RUNS.0, ROUND_RUNS.1));
+            let run = |index| Run { test: self.planner.plan(index), unreached: self.unreached.clone() };
+            self.planned = indices.map(run).collect();
+        }
+        &mut self.planned
     }
 
     fn count(&mut self, Played { progress, outcome, .. }: Played) {
@@ -213,7 +241,8 @@ impl Check {
             }
             Outcome::Endless(text) => self.endless.add(text),
             Outcome::OutsideAssumptions(text) => self.outside_assumptions.add(text),
-            Outcome::Passed { reached, answered } => {
+            Outcome::Passed { reached, answered, discoveries } => {
+                self.planner.add(&discoveries);
                 self.unreached.retain(|name| !reached.contains(name));
                 self.unanswered.retain(|id| !answered.contains(id));
             }
@@ -231,7 +260,7 @@ impl Check {
 impl FailedRun {
     fn shorten(&mut self) -> Status {
         let Some(mut shortener) = self.shortener.take() else { return Status::Finished };
-        self.steps += self.recipe.length;
+        self.steps += self.recipe.length * (1 + self.recipe.commands.len() as u64 / COMMANDS_PER_WEIGHT);
         let goes_on = shortener.advance() && self.steps < SHORTEN_STEPS_MAX;
         self.recipe = shortener.best().recipe;
         self.shortener = goes_on.then_some(shortener);

@@ -69,7 +69,7 @@ impl Report {
         };
         let faults = Fault::ALL
             .iter()
-            .filter(|(fault, _)| check.settings.faults.contains(fault))
+            .filter(|(fault, _)| check.planner.settings().faults.contains(fault))
             .map(|(_, name)| (*name).into());
         Self { verdict, sentence, faults: faults.collect(), progress: check.progress, failure }
     }

@@ -1,19 +1,20 @@
-//! Plays and judges one run of a test. That depends on no other run, so any worker can do it.
+//! Plays and judges one run of a test. Its plan has all that it needs, so any worker can do it.
 
 use super::{Check, Progress, UNPLAYABLE, first_violation};
 use crate::text::{counted, grouped};
-use playground_analysis::chaos::test_run;
+use playground_analysis::search::testing::{Discoveries, PlannedTest, PlayedTest, Renaming};
 use playground_course::lesson::Stage;
+use playground_engine::action::Command;
 use playground_engine::recipe::Recipe;
-use playground_engine::script::play_on;
-use playground_engine::session::{Ran, Session};
+use playground_engine::session::Session;
+use playground_program::SMALL_HISTORY;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 
 /// A run to play.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Run {
-    /// Its position in the test, from 0.
-    pub(super) index: u64,
+    pub(super) test: PlannedTest,
     /// The “sometimes” properties to look for.
     pub(super) unreached: Vec<String>,
 }
@@ -38,63 +39,82 @@ pub(super) enum Outcome {
     /// It violates an assumption. The text says how.
     OutsideAssumptions(String),
     /// Nothing is wrong. These “sometimes” properties have held, and these operations have succeeded.
-    Passed { reached: Vec<String>, answered: Vec<String> },
+    Passed { reached: Vec<String>, answered: Vec<String>, discoveries: Discoveries },
 }
 
 impl Run {
     pub(super) fn play(self, check: &Check) -> Played {
-        let seed = check.request.start.seed.wrapping_add(self.index);
+        let (index, seed) = (self.test.index, self.test.seed());
         let start = Recipe { seed, commands: vec![], length: 0, ..check.request.start.clone() };
         let mut session = check.program.entry.open(&start).expect("the parameters have been checked");
-        let scripted = check.stage.iter().try_for_each(|stage| play_script(&mut *session, stage));
+        let has_script = |stage: &&Stage| {
+            index < u64::from(stage.runs - stage.unscripted_runs) && !self.test.is_continuation()
+        };
+        let scripted = check
+            .stage
+            .iter()
+            .filter(has_script)
+            .try_for_each(|stage| play_script(&mut *session, stage, index));
         let played = match scripted {
-            Ok(()) => test_run::play(&mut *session, &check.settings),
-            Err(_) => test_run::Played { faults: 0, end: None },
+            Ok(()) if !session.timeline().has_failed() => {
+                self.test.play(&mut *session, check.planner.settings())
+            }
+            _ => PlayedTest::default(),
         };
         let (steps, requests) = (session.present(), session.operations().len() as u64);
+        let faults = session.recipe().commands.iter().filter(|(_, own)| own.injects_fault()).count() as u64;
         let properties = session.findings().properties;
+        // It is not the program's doing if a stress run has too many requests to check them all.
+        let is_excused = |id| id == SMALL_HISTORY && self.test.is_stress();
+        let mut violated = properties.iter().filter_map(|own| own.violated_assumption());
         let outcome = if let Some((property, step, _)) = first_violation(&*session) {
             session.seek(step);
             Outcome::Violation { property: property.into(), recipe: session.recipe_here() }
         } else if let Some((kind, witness)) =
-            scripted.err().or_else(|| Some(("messages", excess_of_messages(check, &*session)?)))
+            scripted.err().or_else(|| Some(("messages", excess_of_messages(check, &mut *session)?)))
         {
             Outcome::Failure { kind: kind.into(), witness, recipe: session.recipe_here() }
-        } else if played.end == Some(Ran::OutOfSteps) {
+        } else if played.is_endless {
             Outcome::Endless(format!("the run with seed {seed} has not ended after {} steps", grouped(steps)))
-        } else if let Some((assumption, violation)) =
-            properties.iter().find_map(|own| own.violated_assumption())
-        {
+        } else if let Some((assumption, violation)) = violated.find(|(own, _)| !is_excused(own.id)) {
             Outcome::OutsideAssumptions(format!(
                 "The program assumes that {}. In the run with seed {seed}, that is not so: {}",
                 assumption.text, violation.text
             ))
         } else {
-            coverage(check, self.unreached, &mut *session)
+            coverage(check, self.unreached, &mut *session, played.discoveries)
         };
-        Played {
-            index: self.index,
-            progress: Progress { runs: 1, steps, requests, faults: played.faults },
-            outcome,
-        }
+        Played { index, progress: Progress { runs: 1, steps, requests, faults }, outcome }
     }
 }
 
-fn excess_of_messages(check: &Check, session: &dyn Session) -> Option<String> {
+/// Returns how a run exceeds its stage's limit on messages, and goes back to the step at which it does.
+fn excess_of_messages(check: &Check, session: &mut dyn Session) -> Option<String> {
     let (limit, requests) = (check.stage.as_ref()?.messages_max?, session.operations().len() as u64);
-    let sent: u64 = check.program.entry.measure(session).sent.iter().sum();
-    (sent > u64::from(limit) * requests).then(|| {
-        let tenths = (sent * 10).div_ceil(requests.max(1));
-        let (sent, requests) = (counted(sent, "message"), counted(requests, "request"));
-        format!(
-            "the nodes send {sent} for {requests}: {}.{} for each, and the limit is {limit}",
-            tenths / 10,
-            tenths % 10
-        )
-    })
+    let (sent, allowed) = (session.timeline().messages_sent(), u64::from(limit) * requests);
+    if sent <= allowed {
+        return None;
+    }
+    session.seek(0);
+    while session.timeline().messages_sent() <= allowed && session.step() {}
+    let tenths = (sent * 10).div_ceil(requests.max(1));
+    let (sent, requests) = (counted(sent, "message"), counted(requests, "request"));
+    Some(format!(
+        "the nodes send {sent} for {requests}: {}.{} for each, and the limit is {limit}. The run is shown up to step {}, \
+         where they have sent more than {}",
+        tenths / 10,
+        tenths % 10,
+        session.present(),
+        grouped(allowed)
+    ))
 }
 
-fn coverage(check: &Check, mut unreached: Vec<String>, session: &mut dyn Session) -> Outcome {
+fn coverage(
+    check: &Check,
+    mut unreached: Vec<String>,
+    session: &mut dyn Session,
+    discoveries: Discoveries,
+) -> Outcome {
     let succeeded = session.operations().into_iter().filter(|own| own.returned.is_some() && !own.is_refused);
     let answered = succeeded.filter_map(|own| own.call.split(' ').next().map(String::from)).collect();
     let mut reached = vec![];
@@ -105,18 +125,47 @@ fn coverage(check: &Check, mut unreached: Vec<String>, session: &mut dyn Session
         session.seek(step);
         reached.extend(unreached.extract_if(.., |name| check.program.holds(name, session)));
     }
-    Outcome::Passed { reached, answered }
+    Outcome::Passed { reached, answered, discoveries }
 }
 
 /// Plays the lines with which a stage's runs begin. The error is the kind of failure, and its witness.
-fn play_script(
-    session: &mut dyn Session,
-    Stage { script, explanations, .. }: &Stage,
-) -> Result<(), (&'static str, String)> {
-    let Err(error) = play_on(session, script) else { return Ok(()) };
-    let line = script.lines().nth(error.line as usize - 1).unwrap_or_default().trim();
-    Err(match explanations.iter().find(|(number, _)| *number == error.line) {
+fn play_script(session: &mut dyn Session, stage: &Stage, index: u64) -> Result<(), (&'static str, String)> {
+    let renaming = Renaming::new(session, &stage.renamable, index);
+    let Err(error) = renaming.play(session, &stage.script) else { return Ok(()) };
+    let line = stage.script.lines().nth(error.line as usize - 1).unwrap_or_default().trim();
+    let (kind, text) = match stage.explanations.iter().find(|(number, _)| *number == error.line) {
         Some((_, text)) => ("script", text.clone()),
         None => (UNPLAYABLE, format!("the test's line “{line}” cannot be played: {}", error.text)),
-    })
+    };
+    let mut witness = renaming.apply(session, &text);
+    if !session.timeline().has_failed() && cut_repetitions(session) {
+        witness += &format!(
+            ". The run is shown up to step {}: after that, the nodes only repeat themselves",
+            session.present()
+        );
+    }
+    Err((kind, witness))
+}
+
+/// Goes back to the last step at which a node does something new since the last command. Returns whether that saves half of
+/// the steps since then.
+///
+/// No line of a script can be left out, because a right program could then fail too.
+fn cut_repetitions(session: &mut dyn Session) -> bool {
+    let (end, commands) = (session.present(), session.recipe_here().commands);
+    let last_command = commands.iter().rfind(|(_, command)| !matches!(command, Command::Wait { .. }));
+    let first = session.seek(last_command.map_or(0, |(step, _)| step + 1));
+    let (mut seen, mut last_new) = (BTreeSet::new(), first);
+    while session.present() < end && session.step() {
+        let timeline = session.timeline();
+        let rules = Vec::from_iter(timeline.fired_rules().iter().map(|why| why.rule.id));
+        let effects =
+            timeline.actor().and_then(|node| timeline.program_coverage(node)).map(|own| own.effects);
+        if seen.insert((timeline.actor(), rules, effects)) {
+            last_new = session.present();
+        }
+    }
+    let is_worth_it = 2 * (last_new - first) < end - first;
+    session.seek(if is_worth_it { last_new } else { end });
+    is_worth_it
 }

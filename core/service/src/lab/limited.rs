@@ -27,6 +27,8 @@ pub struct Tester {
     pub seed: u64,
     /// The limit on a stage's work, relative to the usual one.
     pub work_percent: u32,
+    /// Whether a failing run is shortened.
+    pub shortens: bool,
     /// Is asked before each call into a program. Once it has returned `true`, it must keep doing so.
     pub should_stop: Arc<dyn Fn() -> bool + Send + Sync>,
 }
@@ -74,7 +76,7 @@ impl Undecided {
 impl Tester {
     /// Creates a tester with seed 1 and the usual limits, which is never stopped.
     pub fn new(catalogue: Catalogue) -> Self {
-        Self { catalogue, seed: 1, work_percent: 100, should_stop: Arc::new(|| false) }
+        Self { catalogue, seed: 1, work_percent: 100, shortens: true, should_stop: Arc::new(|| false) }
     }
 
     /// Tests a program against a stage.
@@ -121,6 +123,9 @@ impl Tester {
             loop {
                 if let Some(result) = test.advance(self.catalogue, stage, source, self.seed) {
                     break result;
+                }
+                if !self.shortens && test.random_runs().is_some_and(|check| check.has_failed()) {
+                    break test.failure().expect("a run has failed");
                 }
             }
         });

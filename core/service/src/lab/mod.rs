@@ -1,6 +1,7 @@
 //! Tests a program against the stages of a lab. Each stage is judged on its own.
 
 mod limited;
+pub mod mutation;
 mod stage;
 mod validation;
 

@@ -33,6 +33,10 @@ fn check_declarations(catalogue: Catalogue, lab: &Lab, stage: &Stage) -> Result<
     }
     let start = Recipe::new(starter.entry.meta.slug);
     let mut session = starter.entry.open(&start).map_err(|why| error(stage.line, why.to_string()))?;
+    let is_unknown = |name: &&String| session.timeline().members().iter().all(|own| own.name != **name);
+    if let Some(name) = stage.renamable.nodes.iter().find(is_unknown) {
+        return Err(error(stage.line, format!("“rename:” names {name}, which is no node of this stage")));
+    }
     // All lines are parsed before any is played, so an invalid last one keeps the starter from having to play them.
     if let Err(own) = play_on(&mut *session, &format!("{}until", stage.script))
         && own.line as usize <= stage.script.lines().count()

@@ -1,17 +1,13 @@
 //! Finds a run that reaches a condition: random runs first, because they are natural to read, then the model checker, and then
 //! perhaps random runs beyond the query's bounds.
 
-mod corpus;
-mod coverage;
 mod exhaustive;
 mod options;
 mod parallel;
 mod proof;
 mod query;
-mod random_run;
 mod sampling;
 mod signature;
-mod swarm;
 mod vacuity;
 mod verdict;
 mod witnesses;

@@ -1,7 +1,7 @@
 //! Lets workers that share no memory play the random runs of one search.
 
-use super::random_run::{Plan, Played};
 use super::{FindPhase, Finder};
+use crate::search::random::{Plan, Played};
 use serde::{Deserialize, Serialize};
 
 /// A random run that any [`Finder`] with the same start, condition and options can play.

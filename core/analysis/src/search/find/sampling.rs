@@ -3,9 +3,8 @@
 //! Architecture invariant: a round's runs depend only on earlier rounds, and their results are taken in order. So the answer does
 //! not depend on the number of threads.
 
-use super::corpus::{Corpus, Spent};
-use super::random_run::{self, Plan, Played, Start};
 use super::{FaultKind, FindOptions, FindQuery, Widening};
+use crate::search::random::{self, Corpus, Goal, Mix, Plan, Played, Spent, Start, Stress, Style};
 use playground_engine::explore::Job;
 use playground_engine::internal::Stream;
 use playground_engine::recipe::Recipe;
@@ -20,6 +19,8 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 const ROUND_RUNS: u32 = 64;
 /// Budgets that may grow do so by one with each round, up to this many times.
 const GROWTH_MAX: u32 = 8;
+/// If both budgets may grow, one in this many runs beyond the query's bounds is a stress run, and three in four are dense.
+const STRESS_PERIOD: u32 = 32;
 
 /// The random runs from one start.
 pub(super) struct Sampling {
@@ -87,8 +88,8 @@ impl Sampling {
         options: &FindOptions,
     ) {
         for played in self.missed.drain(..) {
-            if let Played::Missed(commands, novelties) = played {
-                self.corpus.add(&commands, &novelties);
+            if let Played::Missed(discoveries) = played {
+                self.corpus.add(&discoveries);
             }
         }
         let growth = (first / ROUND_RUNS).min(GROWTH_MAX) as u8;
@@ -112,9 +113,20 @@ impl Sampling {
                     operations: between(query.operations, most.operations),
                 },
             };
-            let is_plain = parent.is_none() && !is_wider && random.below(2) == 0;
-            let kinds = Arc::clone(if is_wider { &self.wider_kinds } else { &self.kinds });
-            self.planned.push_back(Plan { number, budget, kinds, is_wider, is_plain, parent });
+            let (mix, kinds) = match is_wider {
+                true => (Mix::Wider, &self.wider_kinds),
+                false if parent.is_none() && random.below(2) == 0 => (Mix::Plain, &self.kinds),
+                false => (Mix::Bounded, &self.kinds),
+            };
+            let is_unbounded = is_wider && options.widening.is_some_and(|own| own.faults && own.operations);
+            let stress = (is_unbounded && index.is_multiple_of(STRESS_PERIOD))
+                .then(|| Stress::draw(&mut random, kinds, Stress::REQUESTS, Stress::OUTAGE_SECONDS));
+            let (style, parent) = match stress.flatten() {
+                Some(stress) => (Style::Stress(stress), None),
+                None if is_unbounded && index % 4 != 0 => (Style::Dense, parent),
+                None => (Style::Sparse, parent),
+            };
+            self.planned.push_back(Plan { number, budget, kinds: Arc::clone(kinds), mix, parent, style });
         }
     }
 
@@ -127,7 +139,7 @@ impl Sampling {
 
     /// Plays a run, which another worker may have planned.
     pub(super) fn play(&mut self, plan: &Plan) -> Played {
-        random_run::play(&mut self.timelines[0], &self.start, self.evaluator.clone(), &self.corpus, plan)
+        play(&mut self.timelines[0], &self.start, &self.evaluator, &self.corpus, plan)
     }
 
     /// Returns the round's next runs for other workers to play; none while their earlier results have not been taken.
@@ -162,8 +174,7 @@ impl Sampling {
                         .filter(|index| *index < end.load(Ordering::Relaxed))
                 };
                 while let Some(index) = claim() {
-                    let played =
-                        random_run::play(timeline, start, evaluator.clone(), corpus, &planned[index]);
+                    let played = play(timeline, start, &evaluator, corpus, &planned[index]);
                     if matches!(played, Played::Reached(_)) {
                         end.fetch_min(index, Ordering::Relaxed);
                     }
@@ -190,6 +201,18 @@ impl Sampling {
         }
         (count, None)
     }
+}
+
+/// Plays a run on a timeline that holds the start of the search. `evaluator` has observed that start.
+fn play(
+    timeline: &mut Timeline,
+    start: &Start,
+    evaluator: &Evaluator,
+    corpus: &Corpus,
+    plan: &Plan,
+) -> Played {
+    timeline.rewind(start.since);
+    random::play(timeline, start, Goal::Condition(evaluator.clone().into()), corpus, plan)
 }
 
 /// Returns a separate timeline with the same run, at the same step.

@@ -6,6 +6,7 @@
 mod check;
 mod frame;
 
+use super::coverage::ProgramCoverage;
 use super::measure::{Disturbances, Evidence};
 use super::meta::Meta;
 use super::refusal::Refusal;
@@ -98,6 +99,7 @@ pub(crate) trait AnyWorld: Send + Sync {
     fn fingerprint(&self) -> u64;
     /// Returns the fingerprint of a node's state, or of its disk if it is crashed.
     fn node_fingerprint(&self, node: NodeId) -> u64;
+    fn program_coverage(&self, node: NodeId) -> Option<ProgramCoverage>;
     /// Finds the message with this fingerprint among those in flight between two nodes.
     fn message_like(&self, from: NodeId, to: NodeId, fingerprint: u64) -> Option<MessageId>;
     /// Returns the index, among a node's running timers, of the one with this fingerprint.

@@ -4,6 +4,7 @@ use super::Timeline;
 use crate::base::id::{MessageId, NodeId};
 use crate::base::member::Member;
 use crate::kernel::trace::Why;
+use crate::run::coverage::ProgramCoverage;
 use crate::run::session::Session;
 use crate::view::{Lens, MarkKind, NodeView, Status};
 
@@ -65,6 +66,21 @@ impl Timeline {
     /// Returns a hash of a node's state, as the model checker tells states apart.
     pub fn node_fingerprint(&self, node: NodeId) -> u64 {
         self.any_world().node_fingerprint(node)
+    }
+
+    /// Describes a node's last handler, if the protocol is a program.
+    pub fn program_coverage(&self, node: NodeId) -> Option<ProgramCoverage> {
+        self.any_world().program_coverage(node)
+    }
+
+    /// Returns whether a property has failed up to the current step.
+    pub fn has_failed(&self) -> bool {
+        self.current_branch().broken.iter().flatten().any(|broken| broken.step <= self.present())
+    }
+
+    /// Returns the number of messages that have been sent.
+    pub fn messages_sent(&self) -> u64 {
+        self.any_world().kernel().sent().iter().map(|sent| u64::from(*sent)).sum()
     }
 
     /// Returns whether the current step has a mark of this kind.

@@ -20,14 +20,17 @@ fn a_failing_run_fails_again_until_the_program_is_repaired() {
     let run = report.failure.unwrap().recipe;
     assert!(replayed(&run, &format!("{FLOOD}//")).starts_with(&format!("{}\n", report.sentence)));
     expect![[r#"
-        Nothing fails in this run of 13 steps.
-        cut n2, n3 | n1
-        n1 broadcasts 238
-        until 6.962 ms
+        Nothing fails in this run of 31 steps.
+        with shuffled-ids on
+        seed 3
+        n2 broadcasts 2
+        cut n1 | n2, n3
+        until 1.809756 s
+        run 45.433 ms
         heal
-        until 400 ms
-        run 4.663316 s
-        n2 reads
+        until 2.2 s
+        run 2.655189 s
+        n1 reads
         open here
     "#]]
     .assert_eq(&replayed(&run, BROADCAST));

@@ -9,6 +9,7 @@ mod edits;
 mod figures;
 mod listed_questions;
 mod mistakes;
+mod mutants;
 mod own_names;
 mod requirements;
 mod system_pictures;

@@ -22,7 +22,7 @@ fn reading_a_time_without_the_key_is_an_error() {
     let errors = [&untimed, &edited(&untimed, ", nowMs }", " }")]
         .map(|source| failure(&*play(source, "n1 ask; run 1 s")));
     expect![[r#"
-        no-errors at 0: line 4: a property fails: this property gets no nowMs: there are params, calls with “requests”, nowMs with “timed”, and memory except in “eventually”
+        no-errors at 0: line 4: a property fails: this property gets no nowMs: there are params, calls with “requests” or “calls”, nowMs with “timed”, and memory except in “eventually”
         no-errors at 2: line 4: a property fails: calls have times only with “timed: true”"#]].assert_eq(&errors.join("\n"));
 }
 

@@ -2,7 +2,7 @@
 
 use super::*;
 use expect_test::expect;
-use playground_core::chaos::test_run;
+use playground_core::search::testing::{Planner, Settings};
 use playground_service::check::Verdict;
 
 const IDS: &str = "export default { workload: 'unique-ids', state: { count: 0 }, durable: ['count'],
@@ -85,28 +85,28 @@ fn wrong_programs_fail_at_the_last_step_of_their_run() {
         sentence
     });
     expect![[r#"
-        Failed: “valid replies” is violated at step 1: n1 answers “echo” without "Please echo 238" as “echo”: {"type":"echo_ok","echo":"hello","in_reply_to":1}.
-        Failed: “liveness” is violated at step 1: after the run has settled, n1 has not answered “echo” and nothing is pending.
-        Failed: “valid replies” is violated at step 3: n1 gives out the id [0], as n2 did before.
-        Failed: “valid replies” is violated at step 4: n2 gives out the id ["n2",0], as n2 did before.
-        Failed: “liveness” is violated at step 7: after the run has settled, n2 lacks 238, which n1 has acknowledged.
-        Failed: “liveness” is violated at step 7: after the run has settled, n2 lacks 238, which n1 has acknowledged.
-        Failed: “liveness” is violated at step 11: after the run has settled, n1 lacks 1, which n1 has acknowledged.
+        Failed: “valid replies” is violated at step 2: n1 answers “echo” without "Please echo 926" as “echo”: {"type":"echo_ok","echo":"hello","in_reply_to":616}.
+        Failed: “liveness” is violated at step 2: after the run has settled, n1 has not answered “echo” and nothing is pending.
+        Failed: “valid replies” is violated at step 4: n1 gives out the id [0], as n3 did before.
+        Failed: “valid replies” is violated at step 7: n2 gives out the id ["n2",0], as n2 did before.
+        Failed: “liveness” is violated at step 10: after the run has settled, n1 lacks 2, which n2 has acknowledged.
+        Failed: “liveness” is violated at step 10: after the run has settled, n1 lacks 2, which n2 has acknowledged.
+        Failed: “liveness” is violated at step 10: after the run has settled, n1 lacks 404, which n1 has acknowledged.
         Failed: “valid replies” is violated at step 2: n1 returns 1000, which no client has added.
-        Failed: “valid replies” is violated at step 10: n2 returns 0 more than once.
-        Failed: “valid replies” is violated at step 2: n1 answers “read” without an array as “messages”: {"type":"read_ok","value":[],"in_reply_to":1}.
-        Failed: “liveness” is violated at step 9: after the run has settled, n2 returns 0, but the acknowledged updates add up to −2.
-        Failed: “valid replies” is violated at step 9: n1 does not find 2 for a swap at key 1, which no order of the requests explains. Before it is asked: n3 writes 2.
-        Failed: “valid replies” is violated at step 9: n3 returns −200, which is no sum of any of the updates.
-        Failed: “valid replies” is violated at step 11: n3 reads no value at key 0, which no order of the requests explains. Before it is asked: n1 writes 0.
-        Failed: “valid replies” is violated at step 15: n3 reads no value at key 1, which no order of the requests explains. Before it is asked: n1 writes 4.
-        Failed: “valid replies” is violated at step 91: n3 reads no value at key 0, which no order of the requests explains. Before it is asked: n3 writes 1.
-        Failed: “liveness” is violated at step 617: after the run has settled, n2 has not answered “read” for 3 s.
+        Failed: “valid replies” is violated at step 13: n1 returns 2 more often than it was added.
+        Failed: “valid replies” is violated at step 2: n1 answers “read” without an array as “messages”: {"type":"read_ok","value":[],"in_reply_to":616}.
+        Failed: “liveness” is violated at step 10: after the run has settled, n3 returns 0, but the acknowledged updates add up to 1.
+        Failed: “valid replies” is violated at step 16: n1 reads no value at key 0, which no order of the requests explains. Before it is asked: n3 writes 1.
+        Failed: “valid replies” is violated at step 10: n3 returns 100, which is no sum of any of the updates.
+        Failed: “valid replies” is violated at step 8: n3 reads no value at key 0, which no order of the requests explains. Before it is asked: n1 writes 1.
+        Failed: “valid replies” is violated at step 29: n1 reads no value at key 0, which no order of the requests explains. Before it is asked: n1 writes 3.
+        Failed: “valid replies” is violated at step 85: n2 reads no value at key 0, which no order of the requests explains. Before it is asked: n1 writes 3.
+        Failed: “liveness” is violated at step 712: after the run has settled, n2 has not answered “read” for 3 s.
         Failed: “liveness” is violated at step 4: after the run has settled, n3 answers “read” with an error, as all nodes do.
-        Failed: “liveness” is violated at step 602: after the run has settled, n2 has not answered “write” for 3 s.
-        Failed: “liveness” is violated at step 311: after the run has settled, n3 answers “write” with an error, as all nodes do.
-        Failed: “valid replies” is violated at step 18: n3 reads 3 at key 1, which no order of the requests explains. Before it is asked: n3 writes 3, n2 writes 4.
-        Failed: “one leader in a term” is violated at step 11: the leaders' terms are 1 and 1."#]].assert_eq(&sentences.join("\n"));
+        Failed: “liveness” is violated at step 862: after the run has settled, n2 has not answered “write” for 3 s.
+        Failed: “liveness” is violated at step 349: after the run has settled, n3 answers “write” with an error, as all nodes do.
+        Failed: “valid replies” is violated at step 26: n1 reads 0 at key 0, which no order of the requests explains. Before it is asked: n2 writes 2, n1 writes 0, n3 writes 1.
+        Failed: “one leader in a term” is violated at step 373: the leaders' terms are 3 and 3 and 2."#]].assert_eq(&sentences.join("\n"));
 }
 
 #[test]
@@ -150,7 +150,8 @@ fn a_stale_read_fails_only_once_the_run_has_settled() {
 #[test]
 fn a_test_ends_by_reading_every_key_at_every_node() {
     let mut session = play(PROXY, "");
-    test_run::play(&mut *session, &test_run::Settings { settle_us: 3_000_000, ..Default::default() });
+    let settings = Settings { settle_us: 3_000_000, ..Settings::default() };
+    Planner::new(settings.clone(), 1, 1).plan(0).play(&mut *session, &settings);
     let calls = Vec::from_iter(session.operations().iter().map(|own| own.call.clone()));
     expect!["read 0, read 0, read 0, read 1, read 1, read 1, write 0 1, write 0 1, write 0 1"]
         .assert_eq(&calls[calls.len() - 9..].join(", "));
@@ -205,4 +206,16 @@ fn a_value_that_is_broadcast_twice_is_read_once() {
     let doubling = edited(FLOOD, "push(message)", "push(message, message)");
     let found = failure(&*crate::play(&doubling, "n1 broadcasts 7; n1 reads"));
     assert_eq!(found, "valid-replies at 2: n1 returns 7 more often than it was added");
+}
+
+#[test]
+fn shuffled_ids_have_no_order_and_replies_still_find_their_requests() {
+    let source = edited(IDS, "{ node.reply", "{ node.log(msg.msg_id); node.reply");
+    let run = Recipe { params: vec![("shuffled-ids".into(), 1)], ..start(&source) };
+    let mut session = playground_core::registry::open(&run).unwrap();
+    play_on(&mut *session, &"n1 generates\n".repeat(1_000)).unwrap();
+    assert_eq!(failure(&*session), "");
+    assert!(session.operations().iter().all(|own| own.returned.is_some()));
+    assert_eq!(logs(&mut *session)[..4], ["616", "235", "851", "470"]);
+    assert_eq!(logs(&mut *play(&source, "n1 generates; n1 generates")), ["1", "2"]);
 }

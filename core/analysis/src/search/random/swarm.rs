@@ -1,8 +1,9 @@
 //! Swarm testing (Groce and others 2012): each random run uses its own few kinds of fault and operation. A failure that needs
 //! three crashes and no partition is then far more likely than under one fixed mix.
 
-use super::FaultKind;
+use super::Mix;
 use crate::faults::Draw;
+use crate::search::FaultKind;
 use playground_engine::action::{Command, DiskDeed};
 use playground_engine::internal::Stream;
 use playground_engine::kernel::{Latency, LinkProfile, Shape};
@@ -14,14 +15,15 @@ const fn draws(kind: FaultKind) -> &'static [(u32, Draw<'static>)] {
         FaultKind::Crash => &[(4, Draw::Crash), (6, Draw::Reboot)],
         FaultKind::Cut => &[(4, Draw::Isolate), (2, Draw::Split), (2, Draw::CutLink)],
         FaultKind::Pause => &[(3, Draw::Pause)],
-        FaultKind::Drop => &[(3, Draw::Drop)],
-        FaultKind::Delay => &[(2, Draw::LongDelay), (2, Draw::Delay)],
-        FaultKind::Copy => &[(1, Draw::Duplicate)],
+        FaultKind::Drop => &[(3, Draw::Drop), (1, Draw::LossyLink)],
+        FaultKind::Delay => &[(2, Draw::LongDelay), (2, Draw::Delay), (2, Draw::SlowLink)],
+        FaultKind::Copy => &[(1, Draw::Duplicate), (2, Draw::LateCopy)],
         FaultKind::Clock => &[
             (3, Draw::ClockSpeed(&[25, 50, 200])),
             (2, Draw::LongClockJump),
             (1, Draw::LargeClockDrift),
             (2, Draw::Fire),
+            (4, Draw::ClockSpeed(&[1])),
         ],
         FaultKind::Byzantine => &[(6, Draw::Byzantine)],
         FaultKind::Disk => &[
@@ -30,6 +32,18 @@ const fn draws(kind: FaultKind) -> &'static [(u32, Draw<'static>)] {
             (1, Draw::Disk(DiskDeed::Hang)),
         ],
     }
+}
+
+/// Returns the ways to inject some kinds of fault that a mix allows.
+pub(super) fn allowed_draws(kinds: &[FaultKind], mix: Mix) -> Vec<(u32, Draw<'static>)> {
+    let is_allowed = |(_, draw): &(u32, Draw<'_>)| match draw {
+        Draw::Reboot => mix != Mix::Plain,
+        Draw::Fire | Draw::ClockSpeed([1]) => mix == Mix::Wider,
+        Draw::ClockSpeed(_) => mix != Mix::Test,
+        Draw::SlowLink | Draw::LateCopy | Draw::LossyLink => matches!(mix, Mix::Wider | Mix::Test),
+        _ => true,
+    };
+    kinds.iter().flat_map(|kind| draws(*kind)).copied().filter(is_allowed).collect()
 }
 
 /// The choices of one run.
@@ -41,32 +55,33 @@ pub(super) struct Swarm {
     pub(super) tempo: u32,
     /// It stops waiting after this many steps that have brought no new feature.
     pub(super) patience: u64,
+    /// Whether all requests of a test's run have the same key.
+    pub(super) has_one_key: bool,
 }
 
 impl Swarm {
     /// Returns the mix for the questions that one write and one lasting fault answer: every kind of fault, no crash with an
     /// immediate restart, only plain writes and reads, and time for a failover.
     pub(super) fn plain(kinds: &[FaultKind], (operations, specs): (&[u8], &[OperationSpec])) -> Self {
-        let all = kinds.iter().flat_map(|kind| draws(*kind)).copied();
-        let faults = all.filter(|(_, draw)| !matches!(draw, Draw::Reboot | Draw::Fire)).collect();
+        let faults = allowed_draws(kinds, Mix::Plain);
         let plain: Vec<u8> = first_write_and_read(operations, specs).collect();
         Self {
             faults,
             operations: if plain.is_empty() { operations.into() } else { plain },
             tempo: 6,
             patience: 128,
+            has_one_key: false,
         }
     }
 
-    /// Draws some of the ways to inject these kinds of fault, and some of these operations. `fires_timers` allows early timeouts.
+    /// Draws some of the ways to inject these kinds of fault, and some of these operations.
     pub(super) fn draw(
         random: &mut Stream,
         kinds: &[FaultKind],
-        fires_timers: bool,
+        mix: Mix,
         (operations, specs): (&[u8], &[OperationSpec]),
     ) -> Self {
-        let all = kinds.iter().flat_map(|kind| draws(*kind)).copied();
-        let all: Vec<_> = all.filter(|(_, draw)| fires_timers || !matches!(draw, Draw::Fire)).collect();
+        let all = allowed_draws(kinds, mix);
         let faults =
             (0..=random.below(4)).filter_map(|_| weighted(random, &all)).map(|draw| (1, draw)).collect();
         // Most anomalies need only plain writes and reads.
@@ -77,7 +92,13 @@ impl Swarm {
                 .filter_map(|_| operations.get(random.below(operations.len() as u32) as usize));
             chosen.extend(others);
         }
-        Self { faults, operations: chosen, tempo: 2 + random.below(7), patience: 16 << random.below(4) }
+        // A test must show that every operation can succeed.
+        let is_test = mix == Mix::Test;
+        if is_test && random.below(4) > 0 {
+            chosen = operations.into();
+        }
+        let (tempo, patience) = (2 + random.below(if is_test { 5 } else { 7 }), 16 << random.below(4));
+        Self { faults, operations: chosen, tempo, patience, has_one_key: is_test && random.below(2) == 0 }
     }
 }
 
@@ -86,17 +107,24 @@ fn first_write_and_read(operations: &[u8], specs: &[OperationSpec]) -> impl Iter
     [first(OperationKind::Write), first(OperationKind::Read)].into_iter().flatten()
 }
 
-/// Half the time, returns a command that gives all links a widely varying latency, and perhaps losses. As one fault, it reorders
-/// every message.
+/// Returns a command that makes all links as bad as some kinds of fault allow: with a widely varying latency, which reorders every
+/// message, with losses, and with duplicates.
 pub(super) fn bad_links(random: &mut Stream, kinds: &[FaultKind]) -> Option<Command> {
-    let latency = Latency(vec![(1, Shape::Uniform { min_us: 1_000, max_us: 40_000 << random.below(4) })]);
-    let loss_permille = if kinds.contains(&FaultKind::Drop) && random.below(2) == 0 { 250 } else { 0 };
-    let profile = LinkProfile { latency, loss_permille, ..LinkProfile::default() };
-    (kinds.contains(&FaultKind::Delay) && random.below(2) == 0).then_some(Command::Link {
-        from: None,
-        to: None,
-        profile,
-    })
+    let mut profile = LinkProfile::default();
+    if kinds.contains(&FaultKind::Delay) {
+        let usual = Shape::Uniform { min_us: 1_000, max_us: 40_000 << random.below(4) };
+        let late = Shape::Uniform { min_us: 100_000, max_us: 1_000_000 };
+        profile.latency =
+            Latency(if random.below(2) == 0 { vec![(1, usual)] } else { vec![(4, usual), (1, late)] });
+    }
+    if kinds.contains(&FaultKind::Drop) {
+        profile.loss_permille = random.between(1, 4) as u16 * 100;
+    }
+    // With more duplicates, a dialogue in which each message causes another would flood the network.
+    if kinds.contains(&FaultKind::Copy) {
+        profile.duplicate_permille = 150;
+    }
+    (profile != LinkProfile::default()).then_some(Command::Link { from: None, to: None, profile })
 }
 
 fn weighted(random: &mut Stream, draws: &[(u32, Draw<'static>)]) -> Option<Draw<'static>> {

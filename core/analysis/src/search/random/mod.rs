@@ -1,21 +1,34 @@
-//! One random continuation of a run, within a budget of faults and operations.
+//! The random runs that searches and tests share. One continues a run until it reaches a [`Goal`], or has used up its actions.
+
+mod corpus;
+mod coverage;
+mod declared;
+mod dense;
+mod goal;
+mod stress;
+mod swarm;
+
+pub use corpus::Discoveries;
+pub(crate) use corpus::{Checkpoint, Corpus, Spent};
+pub(crate) use goal::Goal;
+pub(crate) use stress::Stress;
 
 use super::FaultKind;
-use super::corpus::{Checkpoint, Corpus, Novelty, Spent};
-use super::coverage::{Coverage, Feature};
-use super::swarm::{Swarm, bad_links};
 use crate::faults::{Draw, Generator, is_leading, nodes_where};
+use corpus::Novelty;
+use coverage::{Coverage, Feature, is_routine};
 use playground_engine::action::Command;
 use playground_engine::id::NodeId;
 use playground_engine::internal::Stream;
 use playground_engine::recipe::Recipe;
-use playground_engine::script::Evaluator;
 use playground_engine::session::{Forecast, Session};
+use playground_engine::time::MS;
 use playground_engine::timeline::Timeline;
 use playground_engine::view::{Lens, MarkKind, MemberKind, Status};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use swarm::{Swarm, bad_links};
 
 /// The most steps that a run waits for something notable before an action.
 const WAIT_STEPS_MAX: u64 = 200;
@@ -23,39 +36,60 @@ const WAIT_STEPS_MAX: u64 = 200;
 const OPERATION_DRAWS: usize = 4;
 
 /// What all random runs from one start share.
-pub(super) struct Start {
+pub(crate) struct Start {
     /// The step at which the search begins.
-    pub(super) since: u64,
+    pub(crate) since: u64,
     /// The last step to run to.
-    pub(super) last: u64,
+    pub(crate) last: u64,
     /// The indices of the operations that may be used.
-    pub(super) operations: Vec<u8>,
+    pub(crate) operations: Vec<u8>,
     /// The values that the condition names.
-    pub(super) values: Vec<String>,
+    pub(crate) values: Vec<String>,
 }
 
 /// What distinguishes one random run.
-#[derive(Clone, Serialize, Deserialize)]
-pub(super) struct Plan {
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(crate) struct Plan {
     /// The seed. Run 0 is the run as it would go on by itself.
-    pub(super) number: u64,
-    pub(super) budget: Spent,
-    pub(super) kinds: Arc<[FaultKind]>,
-    /// Whether it may fire timers early, and make all links slow or lossy.
-    pub(super) is_wider: bool,
-    /// Whether it has the mix of [`Swarm::plain`], rather than one of its own.
-    pub(super) is_plain: bool,
+    pub(crate) number: u64,
+    pub(crate) budget: Spent,
+    pub(crate) kinds: Arc<[FaultKind]>,
+    pub(crate) mix: Mix,
     /// The step of an earlier run to continue from; `None` for the start.
-    pub(super) parent: Option<Checkpoint>,
+    pub(crate) parent: Option<Checkpoint>,
+    pub(crate) style: Style,
+}
+
+/// How a run chooses its actions.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Style {
+    /// It spreads its budget over the run, with random waits in between.
+    Sparse,
+    /// See [`dense`]. It has no budget.
+    Dense,
+    /// See [`stress`]. It has no budget either.
+    Stress(Stress),
+}
+
+/// The ways in which a run may inject its kinds of fault.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(crate) enum Mix {
+    /// Those of [`Swarm::plain`].
+    Plain,
+    /// A few of its own, each at one node, cut or message.
+    Bounded,
+    /// It may also fire timers early, and make links slow or lossy.
+    Wider,
+    /// The same, within what a program [declares](declared), and with ordinary requests.
+    Test,
 }
 
 /// The result of a random run.
 #[derive(Serialize, Deserialize)]
-pub(super) enum Played {
-    /// The condition holds at this run's last step.
+pub(crate) enum Played {
+    /// The goal is reached at this run's last step.
     Reached(Recipe),
-    /// The run's commands after the start, and what it has reached that the corpus lacked.
-    Missed(Arc<[(u64, Command)]>, Vec<Novelty>),
+    Missed(Discoveries),
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -65,25 +99,23 @@ enum Action {
     Repair,
 }
 
-/// Plays a run on a timeline that holds the start of the search. `evaluator` has observed that start. `corpus` only keeps known
-/// features out of the result.
-pub(super) fn play(
+/// Plays a run from a timeline's current step. `corpus` only keeps known features out of the result.
+pub(crate) fn play(
     timeline: &mut Timeline,
     start: &Start,
-    mut evaluator: Evaluator,
+    mut goal: Goal,
     corpus: &Corpus,
     plan: &Plan,
 ) -> Played {
-    timeline.rewind(start.since);
     if let Some(parent) = &plan.parent {
-        follow(timeline, &mut evaluator, parent);
+        follow(timeline, &mut goal, parent);
     }
     let mut random = Stream::new(plan.number, 0xf1_0d00);
     let operations = (&start.operations[..], timeline.meta().operations);
-    let swarm = if plan.is_plain {
+    let swarm = if plan.mix == Mix::Plain {
         Swarm::plain(&plan.kinds, operations)
     } else {
-        Swarm::draw(&mut random, &plan.kinds, plan.is_wider, operations)
+        Swarm::draw(&mut random, &plan.kinds, plan.mix, operations)
     };
     let mut run = RandomRun {
         swarm,
@@ -103,7 +135,7 @@ pub(super) fn play(
         }),
         timeline,
         start,
-        evaluator,
+        goal,
         corpus,
         plan,
         random,
@@ -114,11 +146,15 @@ pub(super) fn play(
         return Played::Reached(recipe);
     }
     recipe.commands.retain(|(step, _)| *step >= start.since);
-    Played::Missed(recipe.commands.into(), run.novelties)
+    Played::Missed(Discoveries {
+        seed: recipe.seed,
+        commands: recipe.commands.into(),
+        novelties: run.novelties,
+    })
 }
 
 /// Repeats an earlier run up to a checkpoint.
-fn follow(timeline: &mut Timeline, evaluator: &mut Evaluator, checkpoint: &Checkpoint) {
+fn follow(timeline: &mut Timeline, goal: &mut Goal, checkpoint: &Checkpoint) {
     let mut commands = checkpoint.commands.iter().peekable();
     while timeline.present() < checkpoint.step {
         let has_stepped = match commands.next_if(|(step, _)| *step == timeline.present()) {
@@ -126,15 +162,15 @@ fn follow(timeline: &mut Timeline, evaluator: &mut Evaluator, checkpoint: &Check
             None => timeline.step(),
         };
         assert!(has_stepped, "the search has played this run");
-        evaluator.observe(timeline);
+        goal.observe(timeline);
     }
 }
 
-/// Each method that takes steps returns whether the condition holds after one of them, and stops there.
+/// Each method that takes steps returns whether the goal is reached after one of them, and stops there.
 struct RandomRun<'a> {
     timeline: &'a mut Timeline,
     start: &'a Start,
-    evaluator: Evaluator,
+    goal: Goal,
     corpus: &'a Corpus,
     plan: &'a Plan,
     random: Stream,
@@ -155,25 +191,41 @@ impl RandomRun<'_> {
     fn play(&mut self) -> bool {
         let number = self.plan.number;
         let release = self.timeline.holds_messages().then_some(Command::Manual(false));
-        let reseed = (number > 0).then(|| Command::reseed(number));
-        let may_degrade = self.plan.is_wider && self.plan.parent.is_none();
-        let links = may_degrade.then(|| bad_links(&mut self.random, &self.plan.kinds)).flatten();
-        if release.into_iter().chain(reseed).chain(links).any(|command| self.apply(command)) {
+        let (is_test, is_continued) = (self.plan.mix == Mix::Test, self.plan.parent.is_some());
+        // Each run of a test begins with a seed of its own.
+        let reseed = (if is_test { is_continued } else { number > 0 }).then(|| Command::reseed(number));
+        if release.into_iter().chain(reseed).any(|command| self.apply(command)) {
             return true;
         }
-        let actions = if number == 0 { vec![] } else { self.actions() };
+        match self.plan.style {
+            Style::Sparse => self.sparse(),
+            Style::Dense => self.dense(),
+            Style::Stress(stress) => self.stress(stress),
+        }
+    }
+
+    fn sparse(&mut self) -> bool {
+        let (is_test, is_continued) = (self.plan.mix == Mix::Test, self.plan.parent.is_some());
+        if self.plan.mix >= Mix::Wider && !is_continued && self.random.below(2) == 0 {
+            let kinds = Vec::from_iter(self.plan.kinds.iter().copied().filter(|_| self.random.below(4) > 0));
+            if bad_links(&mut self.random, &kinds).is_some_and(|command| self.apply(command)) {
+                return true;
+            }
+        }
+        let is_undisturbed = self.plan.number == 0 && !is_test;
+        let actions = if is_undisturbed { vec![] } else { self.actions() };
         // A checkpoint is itself a moment of change.
-        let starts_at_once = self.plan.parent.is_some() && self.random.below(2) == 0;
+        let starts_at_once = is_continued && self.random.below(2) == 0;
         for (index, action) in actions.into_iter().enumerate() {
             if (index > 0 || !starts_at_once) && self.wait() || self.act(action) {
                 return true;
             }
         }
         // Some conditions need nothing but time.
-        let is_long = number == 0 || self.random.below(16) == 0;
+        let is_long = is_undisturbed || !is_test && self.random.below(16) == 0;
         self.last_new_step = self.timeline.present();
-        self.run_on(u64::MAX, |run| {
-            !is_long && run.quiet_steps() >= 2 * run.swarm.patience && !run.evaluator.is_timing(run.timeline)
+        self.run_on(if is_test { WAIT_STEPS_MAX } else { u64::MAX }, |run| {
+            !is_long && run.quiet_steps() >= 2 * run.swarm.patience && !run.goal.is_timing(run.timeline)
         })
     }
 
@@ -200,12 +252,17 @@ impl RandomRun<'_> {
         actions
     }
 
-    /// Lets the run go on before an action: to a moment of change, or for a number of steps of a random magnitude.
+    /// Lets the run go on before an action: to a moment of change, or for a time or a number of steps of a random magnitude.
     fn wait(&mut self) -> bool {
         self.last_new_step = self.timeline.present();
         let is_quiet = |run: &Self| run.quiet_steps() >= run.swarm.patience;
         let steps = 1 << self.random.below(self.swarm.tempo + 1);
         let steps = u64::from(self.random.below(steps));
+        if self.plan.mix == Mix::Test && self.random.below(4) == 0 {
+            let magnitude = self.random.between(0, 12);
+            let duration_us = self.random.between(0, MS << magnitude);
+            return self.pass(duration_us, 2 * WAIT_STEPS_MAX, |_| false);
+        }
         match self.random.below(8) {
             0 | 1 => {
                 let awaited = [MarkKind::Operation, MarkKind::Elected, MarkKind::Decided]
@@ -226,10 +283,10 @@ impl RandomRun<'_> {
 
     fn run_on(&mut self, steps_max: u64, stops: impl Fn(&Self) -> bool) -> bool {
         for _ in 0..steps_max.min(self.start.last.saturating_sub(self.timeline.present())) {
-            if !self.evaluator.step(self.timeline) {
+            if !self.goal.step(self.timeline) {
                 break;
             }
-            if self.evaluator.holds() {
+            if self.goal.is_reached(self.timeline) {
                 return true;
             }
             self.note_feature(false);
@@ -240,28 +297,51 @@ impl RandomRun<'_> {
         false
     }
 
+    /// Lets some time pass, even if nothing happens in it. Ends sooner at a limit of steps, or if `stops` says so.
+    fn pass(&mut self, duration_us: u64, steps_max: u64, stops: impl Fn(&Self) -> bool) -> bool {
+        let end = self.timeline.now().after(duration_us);
+        let is_over = |run: &Self| run.timeline.next_at().is_none_or(|next| next > end);
+        if !is_over(self) && self.run_on(steps_max, |run| is_over(run) || stops(run)) {
+            return true;
+        }
+        let by_us = end.since(self.timeline.now());
+        by_us > 0 && is_over(self) && self.apply(Command::Wait { by_us })
+    }
+
     fn note_feature(&mut self, is_command: bool) {
-        let Some(feature) = self.coverage.feature(self.timeline, is_command) else { return };
-        self.notable_steps += 1;
-        if self.features.insert(feature) {
-            self.last_new_step = self.timeline.present();
-            if self.corpus.is_new(feature, self.spent) {
-                self.novelties.push(Novelty { feature, step: self.last_new_step, spent: self.spent });
+        // To continue a stress run, all of it would have to be played again.
+        if matches!(self.plan.style, Style::Stress(_)) {
+            self.notable_steps += u64::from(!is_routine(self.timeline));
+            return;
+        }
+        let features = self.coverage.features(self.timeline, is_command);
+        self.notable_steps += u64::from(!features.is_empty());
+        for feature in features {
+            if self.features.insert(feature) {
+                self.last_new_step = self.timeline.present();
+                if self.corpus.is_new(feature, self.spent) {
+                    self.novelties.push(Novelty { feature, step: self.last_new_step, spent: self.spent });
+                }
             }
         }
     }
 
     fn apply(&mut self, command: Command) -> bool {
+        let command = match self.plan.mix {
+            Mix::Test => declared::confined(self.timeline, &self.plan.kinds, command),
+            _ => Some(command),
+        };
+        let Some(command) = command else { return false };
         let (is_fault, is_operation) = (command.injects_fault(), matches!(command, Command::Operate { .. }));
         self.victim = victim_of(&command).or(self.victim);
-        if is_fault && self.spent.faults >= self.plan.budget.faults || self.timeline.command(command).is_err()
-        {
+        let is_spent = self.plan.style == Style::Sparse && self.spent.faults >= self.plan.budget.faults;
+        if is_fault && is_spent || self.timeline.command(command).is_err() {
             return false;
         }
-        self.spent.faults += u8::from(is_fault);
-        self.spent.operations += u8::from(is_operation);
+        self.spent.faults = self.spent.faults.saturating_add(is_fault.into());
+        self.spent.operations = self.spent.operations.saturating_add(is_operation.into());
         self.note_feature(true);
-        self.evaluator.observe(self.timeline)
+        self.goal.observe(self.timeline)
     }
 
     fn act(&mut self, action: Action) -> bool {
@@ -283,6 +363,13 @@ impl RandomRun<'_> {
                 generator.aim_at_message_sent_after(if is_aimed { frame.step.saturating_sub(1) } else { 0 });
                 generator.draw(Draw::OneOf(&self.swarm.faults))
             }
+            Action::Operation if self.plan.mix == Mix::Test => {
+                let request =
+                    generator.pick(&self.swarm.operations).and_then(|own| generator.request(own, victim));
+                request.map(|own| {
+                    vec![if self.swarm.has_one_key { with_default_key(self.timeline, own) } else { own }]
+                })
+            }
             Action::Operation => {
                 let (operations, values, earlier) =
                     (&self.swarm.operations, &self.start.values, self.spent.operations.into());
@@ -297,6 +384,19 @@ impl RandomRun<'_> {
         };
         commands.into_iter().flatten().any(|command| self.apply(command))
     }
+}
+
+/// Returns a request with the default value of its key, if it has one.
+fn with_default_key(timeline: &Timeline, mut request: Command) -> Command {
+    if let Command::Operate { operation, args, .. } = &mut request {
+        let specs = timeline.meta().operations[usize::from(*operation)].args;
+        specs
+            .iter()
+            .zip(args)
+            .filter(|(spec, _)| spec.id == "key")
+            .for_each(|(spec, arg)| *arg = spec.default);
+    }
+    request
 }
 
 /// Returns the node that a fault hits.

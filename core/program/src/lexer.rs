@@ -4,7 +4,7 @@
 const DEPTH_MAX: usize = 40;
 
 #[derive(PartialEq, Eq)]
-pub(super) enum Token<'s> {
+pub(crate) enum Token<'s> {
     /// An identifier, a keyword or a number.
     Word(&'s str),
     /// The content of a string.
@@ -15,7 +15,7 @@ pub(super) enum Token<'s> {
 }
 
 /// Consumes the tokens up to a closing bracket, or at depth 0 all.
-pub(super) fn read<'s>(rest: &mut &'s str, depth: usize) -> Vec<Token<'s>> {
+pub(crate) fn read<'s>(rest: &mut &'s str, depth: usize) -> Vec<Token<'s>> {
     let is_in_word = |letter: char| letter.is_alphanumeric() || "_$".contains(letter);
     let mut tokens = vec![];
     loop {
@@ -27,10 +27,7 @@ pub(super) fn read<'s>(rest: &mut &'s str, depth: usize) -> Vec<Token<'s>> {
             '(' | '[' | '{' if depth < DEPTH_MAX => tokens.push(Token::Group(first, read(rest, depth + 1))),
             '`' if depth < DEPTH_MAX => tokens.push(read_template(rest, depth + 1)),
             '"' | '\'' => tokens.push(Token::Text(read_text(rest, first).0)),
-            '/' if rest.starts_with(['/', '*']) => {
-                let end = if rest.starts_with('/') { "\n" } else { "*/" };
-                *rest = rest[1..].split_once(end).map_or("", |(_, after)| after);
-            }
+            '/' if rest.starts_with(['/', '*']) => skip_comment(rest),
             // Where no value precedes it, a slash begins a regular expression.
             '/' if matches!(tokens.last(), None | Some(Token::Sign(_) | Token::Word("return"))) => {
                 read_text(rest, first);
@@ -42,6 +39,41 @@ pub(super) fn read<'s>(rest: &mut &'s str, depth: usize) -> Vec<Token<'s>> {
             _ => tokens.push(Token::Sign(first)),
         }
     }
+}
+
+/// Returns a source with a space for each byte of its comments, and a quote for each byte of its strings and regular expressions.
+pub(crate) fn masked(source: &str) -> String {
+    let (mut code, mut rest) = (String::new(), source);
+    while let Some(first) = take(&mut rest) {
+        let mask = match first {
+            '/' if rest.starts_with(['/', '*']) => {
+                skip_comment(&mut rest);
+                " "
+            }
+            '`' => {
+                read_template(&mut rest, 1);
+                "\""
+            }
+            '"' | '\'' | '/'
+                if first != '/' || code.trim_end().ends_with(|last| "(,=:[!&|?;{".contains(last)) =>
+            {
+                read_text(&mut rest, first);
+                "\""
+            }
+            _ => {
+                code.push(first);
+                continue;
+            }
+        };
+        code += &mask.repeat(source.len() - rest.len() - code.len());
+    }
+    code
+}
+
+/// Consumes a comment after its first slash.
+fn skip_comment(rest: &mut &str) {
+    let end = if rest.starts_with('/') { "\n" } else { "*/" };
+    *rest = rest[1..].split_once(end).map_or("", |(_, after)| after);
 }
 
 fn read_template<'s>(rest: &mut &'s str, depth: usize) -> Token<'s> {

@@ -12,14 +12,16 @@ const GROUP_MAX: usize = 256;
 
 /// What a run has used of its budgets.
 #[derive(Debug, Clone, Copy, Default, Serialize, Deserialize)]
-pub(super) struct Spent {
-    pub(super) faults: u8,
-    pub(super) operations: u8,
+pub(crate) struct Spent {
+    pub(crate) faults: u8,
+    pub(crate) operations: u8,
 }
 
 /// A step of an earlier run.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub(super) struct Checkpoint {
+pub(crate) struct Checkpoint {
+    /// The seed of that run's recipe.
+    pub(crate) seed: u64,
     /// The commands of that run after the start of the search, also those after `step`.
     pub(super) commands: Arc<[(u64, Command)]>,
     pub(super) step: u64,
@@ -27,16 +29,25 @@ pub(super) struct Checkpoint {
 }
 
 /// A step with a feature that the corpus lacked, or had only with more faults.
-#[derive(Serialize, Deserialize)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) struct Novelty {
     pub(super) feature: Feature,
     pub(super) step: u64,
     pub(super) spent: Spent,
 }
 
+/// What one run adds to the corpus.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+pub struct Discoveries {
+    pub(super) seed: u64,
+    /// The run's commands after the start of the search.
+    pub(super) commands: Arc<[(u64, Command)]>,
+    pub(super) novelties: Vec<Novelty>,
+}
+
 /// The features seen so far, and checkpoints that have them.
 #[derive(Default)]
-pub(super) struct Corpus {
+pub(crate) struct Corpus {
     /// The fewest faults with which each feature was reached.
     features: BTreeMap<Feature, u8>,
     /// The checkpoints, by the rules that fired in them. Each group is picked equally often, which favours rare rules.
@@ -49,19 +60,19 @@ impl Corpus {
     }
 
     /// Adds what a run has reached.
-    pub(super) fn add(&mut self, commands: &Arc<[(u64, Command)]>, novelties: &[Novelty]) {
+    pub(crate) fn add(&mut self, Discoveries { seed, commands, novelties }: &Discoveries) {
         for &Novelty { feature, step, spent } in novelties {
             if self.is_new(feature, spent) {
                 self.features.insert(feature, spent.faults);
                 let group = self.groups.entry(feature.rules).or_default();
                 group.drain(..if group.len() < GROUP_MAX { 0 } else { GROUP_MAX / 2 });
-                group.push(Checkpoint { commands: Arc::clone(commands), step, spent });
+                group.push(Checkpoint { seed: *seed, commands: Arc::clone(commands), step, spent });
             }
         }
     }
 
     /// Picks a checkpoint. Of two in a group, it takes the one with more faults left.
-    pub(super) fn pick(&self, random: &mut Stream) -> Option<Checkpoint> {
+    pub(crate) fn pick(&self, random: &mut Stream) -> Option<Checkpoint> {
         let group = self.groups.values().nth(random.below(self.groups.len() as u32) as usize)?;
         let two = [(); 2].map(|()| &group[random.below(group.len() as u32) as usize]);
         two.into_iter().min_by_key(|own| own.spent.faults).cloned()

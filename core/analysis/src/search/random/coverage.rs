@@ -3,18 +3,22 @@
 //! They cover the rules that fired, the results of their guards, the kinds of message in flight, and each server's status, role, and rank among the servers
 //! by its headline, the length of its log and the log's first flag. Names and absolute numbers are left out, so that a feature is
 //! new only if the run has done something different.
+//!
+//! A program's rules are only its handlers. So its features also cover what a handler has changed and sent, which nodes agree in
+//! each field, and the lines that have run.
 
 use playground_engine::fingerprint::Fingerprint;
 use playground_engine::id::NodeId;
 use playground_engine::timeline::Timeline;
 use playground_engine::view::{MemberKind, Panel, Status, Weight};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 
 /// With more servers, only the one that acted is described.
 const SERVERS_MAX: usize = 9;
 
 /// What happened in a step, and in which kind of state.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) struct Feature {
     /// Hash of the rules that fired, and of the results of their guards.
     pub(super) rules: u64,
@@ -32,6 +36,8 @@ struct Summary {
 pub(super) struct Coverage {
     /// The servers that are described, each as it was after its last notable step.
     servers: Vec<(NodeId, Summary)>,
+    /// The effects of a program's handlers whose lines have been traced in this run.
+    traced: BTreeSet<u64>,
 }
 
 impl Coverage {
@@ -40,16 +46,26 @@ impl Coverage {
         let servers: Vec<NodeId> =
             ids.filter(|(_, own)| own.kind == MemberKind::Server).map(|(id, _)| id).collect();
         let described = servers.iter().filter(|_| servers.len() <= SERVERS_MAX);
-        Self { servers: described.map(|id| (*id, summary(timeline, *id))).collect() }
+        Self { servers: described.map(|id| (*id, summary(timeline, *id))).collect(), traced: BTreeSet::new() }
     }
 
-    /// Returns the feature of the current step, unless it is routine, as a heartbeat is.
-    pub(super) fn feature(&mut self, timeline: &Timeline, is_command: bool) -> Option<Feature> {
-        let rules = timeline.fired_rules();
-        if !is_command && rules.iter().all(|why| why.rule.weight == Weight::Background) {
-            return None;
+    /// Returns the features of the current step; none if it is routine.
+    pub(super) fn features(&mut self, timeline: &Timeline, is_command: bool) -> Vec<Feature> {
+        let Some(actor) = timeline.actor().filter(|_| is_command || !is_routine(timeline)) else {
+            return vec![];
+        };
+        let feature = self.feature(timeline, actor);
+        let Some(program) = timeline.program_coverage(actor) else { return vec![feature] };
+        let state = Fingerprint::of(&(feature.state, program.agreement));
+        let mut features = vec![Feature { rules: feature.rules.wrapping_add(program.effects), state }];
+        // Tracing every step would take as long as the run itself.
+        if self.traced.insert(program.effects) {
+            features.push(Feature { rules: (program.lines)(), state: 0 });
         }
-        let actor = timeline.actor()?;
+        features
+    }
+
+    fn feature(&mut self, timeline: &Timeline, actor: NodeId) -> Feature {
         let own = summary(timeline, actor);
         self.servers.iter_mut().filter(|(id, _)| *id == actor).for_each(|(_, known)| *known = own);
         let describe = |summary: &Summary| {
@@ -61,13 +77,19 @@ impl Coverage {
         };
         // Sums do not depend on the order of the nodes.
         let state = self.servers.iter().fold(0, |sum: u64, (_, summary)| sum.wrapping_add(describe(summary)));
-        let rules = rules
+        let rules = timeline
+            .fired_rules()
             .iter()
             .fold(0, |sum: u64, why| sum.wrapping_add(Fingerprint::of(&(why.rule.id, why.holds))));
         let flights = if self.servers.is_empty() { vec![] } else { timeline.messages_in_flight() };
         let kinds = flights.iter().fold(0_u64, |kinds, (_, (_, _, kind))| kinds | 1 << (kind % 64));
-        Some(Feature { rules, state: Fingerprint::of(&(describe(&own), state, kinds)) })
+        Feature { rules, state: Fingerprint::of(&(describe(&own), state, kinds)) }
     }
+}
+
+/// Returns whether the current step has fired no notable rule, like most heartbeats.
+pub(super) fn is_routine(timeline: &Timeline) -> bool {
+    timeline.fired_rules().iter().all(|why| why.rule.weight == Weight::Background)
 }
 
 fn summary(timeline: &Timeline, node: NodeId) -> Summary {

@@ -1,25 +1,16 @@
-//! The built-in labs, against the programs in `tests/labs/NAME/`.
-//!
-//! | file | holds |
-//! |---|---|
-//! | `solution.js` | the reference solution |
-//! | `other*.js` | correct solutions of other designs |
-//! | `mistakes.txt` | wrong solutions: each a line `## TITLE`, the `stage:` that catches it, and edits of the reference or of a `file:` |
-//! | `failures.txt` | what the student is told about each, with the evidence; `UPDATE_EXPECT=1` writes it |
-//!
-//! In an edit, the lines that begin with `+` replace those that begin with `-`. Indentation does not count.
+//! The built-in labs pass right programs, and fail wrong ones.
+
+mod fixtures;
+mod search;
 
 use expect_test::expect_file;
+use fixtures::{Lab, Mistake};
 use playground_course::lesson::{self, Stage};
 use playground_program::TEMPLATES;
 use playground_program::trace::Trace;
 use playground_service::check::Verdict;
 use playground_service::lab::{Report, Request, TestLab};
 use playground_service::{Parallel, Status, Task};
-use std::fs::{read_dir, read_to_string};
-use std::path::{Path, PathBuf};
-
-const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../..");
 
 macro_rules! labs {
     ($($name:ident)*) => {
@@ -43,43 +34,36 @@ macro_rules! labs {
 }
 labs!(echo unique_ids exactly_once broadcast counter register paxos raft);
 
-struct Lab {
-    published: lesson::Lab,
-    folder: PathBuf,
-}
-
 impl Lab {
-    fn read(name: &str) -> Self {
-        let name = name.replace('_', "-");
-        let markdown = read_to_string(format!("{ROOT}/static/course/lab-{name}.md")).unwrap();
-        let checked = lesson::check(playground_quickjs::catalogue(&[]), &markdown, &mut |_| ());
-        assert_eq!(checked.diagnostics, []);
-        Self {
-            published: checked.lesson.unwrap().lab.unwrap(),
-            folder: Path::new(ROOT).join("tests/labs").join(name),
-        }
-    }
-
-    fn file(&self, name: &str) -> String {
-        read_to_string(self.folder.join(name)).unwrap().replace("\r\n", "\n")
-    }
-
+    /// Only the reference gets all runs here. The benchmark `labs` gives every solution all runs, under many seeds.
     fn check_correct_solutions(&self) {
-        let names =
-            read_dir(&self.folder).unwrap().map(|own| own.unwrap().file_name().into_string().unwrap());
-        for name in names.filter(|name| name.starts_with("other")).chain(["solution.js".into()]) {
-            for result in test(&self.file(&name), &self.published.stages).stages {
-                assert_eq!(result.verdict, Verdict::Passed, "{name}: {}", result.sentence);
+        let stages = &self.published.stages;
+        let fewer = Vec::from_iter(stages.iter().map(|stage| {
+            let (scripted, unscripted_runs) =
+                ((stage.runs - stage.unscripted_runs).min(2), stage.unscripted_runs.min(2));
+            Stage {
+                runs: scripted + unscripted_runs,
+                unscripted_runs,
+                burst: 0,
+                outage_seconds: 0,
+                bounds: None,
+                ..stage.clone()
+            }
+        }));
+        assert!(self.solutions().len() >= 5);
+        for name in self.solutions() {
+            let is_reference = name == "solution.js";
+            for result in test(&self.file(&name), if is_reference { stages } else { &fewer }).stages {
+                // So few runs may not try every kind of request.
+                let is_excused = !is_reference && result.verdict == Verdict::Inconclusive;
+                assert!(result.verdict == Verdict::Passed || is_excused, "{name}: {}", result.sentence);
             }
         }
     }
 
     fn check_wrong_solutions(&self) {
         let mut failures = String::new();
-        for mistake in format!("\n{}", self.file("mistakes.txt")).split("\n## ").skip(1) {
-            let value = |key| mistake.lines().find_map(|line| line.strip_prefix(key));
-            let (title, number) = (value("").unwrap(), value("stage: ").unwrap().parse::<usize>().unwrap());
-            let source = edited(&self.file(value("file: ").unwrap_or("solution.js")), mistake);
+        for Mistake { title, stage: number, source } in self.mistakes() {
             let result = test(&source, &self.published.stages[number - 1..number]).stages.remove(0);
             assert!(result.failure.is_some(), "{title}: {}", result.sentence);
             failures += &format!("{title}\n  stage {number}: {}\n", result.sentence);
@@ -146,19 +130,4 @@ fn a_test_on_several_workers_has_the_report_of_one() {
         parts.into_iter().rev().for_each(|part| task.add(helper.play(part)));
     }
     assert_eq!((task.report(), played >= 35), (wanted, true));
-}
-
-fn edited(source: &str, edits: &str) -> String {
-    let lines_after = |sign: &str, text: &str| {
-        Vec::from_iter(text.lines().filter_map(|line| line.strip_prefix(sign)).map(str::trim_start))
-            .join("\n")
-    };
-    edits.trim_end().split("\n\n").filter(|edit| !lines_after("-", edit).is_empty()).fold(
-        lines_after("", source),
-        |source, edit| {
-            let old = lines_after("-", edit);
-            assert_eq!(source.matches(&old).count(), 1, "{edit}");
-            source.replace(&old, &lines_after("+", edit))
-        },
-    )
 }

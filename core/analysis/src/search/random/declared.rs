@@ -1,0 +1,36 @@
+//! Keeps a test's faults within what a program declares, so that a right program passes.
+
+use crate::search::FaultKind;
+use playground_engine::action::{Command, CutFate};
+use playground_engine::id::NodeId;
+use playground_engine::session::Session;
+use playground_engine::timeline::Timeline;
+use playground_engine::view::MemberKind;
+
+/// Returns as much of a command as these kinds of fault allow.
+///
+/// Only servers crash, pause or have wrong clocks, and a node always reaches itself. As in Maelstrom, both sides of a partition still reach the services.
+pub(super) fn confined(timeline: &Timeline, kinds: &[FaultKind], mut command: Command) -> Option<Command> {
+    let is_server = |node: &NodeId| timeline.members()[node.index()].kind == MemberKind::Server;
+    let has_clients = timeline.meta().operations.iter().any(|own| own.on == MemberKind::Client);
+    let is_allowed = match &mut command {
+        Command::Crash(node)
+        | Command::Pause(node)
+        | Command::ClockJump { node, .. }
+        | Command::ClockDrift { node, .. } => is_server(node),
+        Command::Cut { from, to, fate, .. } => {
+            from.retain(|node| has_clients || is_server(node));
+            to.retain(|node| has_clients || is_server(node));
+            // A partition that holds messages delays them.
+            if !kinds.contains(&FaultKind::Delay) {
+                *fate = CutFate::Lose;
+            }
+            !from.is_empty() && !to.is_empty()
+        }
+        Command::Drop(message) | Command::Duplicate(message) => {
+            timeline.messages_in_flight().iter().any(|(id, (from, to, _))| id == message && from != to)
+        }
+        _ => true,
+    };
+    is_allowed.then_some(command)
+}

@@ -1,0 +1,43 @@
+//! What a random run looks for.
+
+use playground_engine::script::Evaluator;
+use playground_engine::session::Session;
+use playground_engine::timeline::Timeline;
+
+/// The reason to end a run at a step.
+pub(crate) enum Goal {
+    /// This condition holds.
+    Condition(Box<Evaluator>),
+    /// Any property has failed.
+    Failure,
+}
+
+impl Goal {
+    /// Takes the next step, and observes it. Returns `false` if nothing can happen.
+    pub(super) fn step(&mut self, timeline: &mut Timeline) -> bool {
+        match self {
+            Self::Condition(evaluator) => evaluator.step(timeline),
+            Self::Failure => timeline.step(),
+        }
+    }
+
+    /// Observes a step that has been taken otherwise, and returns whether it reaches the goal.
+    pub(super) fn observe(&mut self, timeline: &Timeline) -> bool {
+        if let Self::Condition(evaluator) = self {
+            evaluator.observe(timeline);
+        }
+        self.is_reached(timeline)
+    }
+
+    pub(super) fn is_reached(&self, timeline: &Timeline) -> bool {
+        match self {
+            Self::Condition(evaluator) => evaluator.holds(),
+            Self::Failure => timeline.has_failed(),
+        }
+    }
+
+    /// Returns whether time alone may reach it.
+    pub(super) fn is_timing(&self, timeline: &Timeline) -> bool {
+        matches!(self, Self::Condition(evaluator) if evaluator.is_timing(timeline))
+    }
+}

@@ -1,0 +1,240 @@
+//! Stress runs: what random actions would almost never do. They make counts large and faults long.
+
+use super::swarm::bad_links;
+use super::{RandomRun, with_default_key};
+use crate::faults::{Generator, is_leading, nodes_where};
+use crate::search::FaultKind;
+use playground_engine::action::{Command, CutFate, Ways};
+use playground_engine::id::NodeId;
+use playground_engine::internal::Stream;
+use playground_engine::kernel::LinkProfile;
+use playground_engine::protocol::OperationKind;
+use playground_engine::session::Session;
+use playground_engine::time::{MS, S};
+use playground_engine::view::{Frame, Lens, MarkKind, MemberKind, Status};
+use serde::{Deserialize, Serialize};
+
+/// A count with two digits.
+const FEW: u16 = 13;
+/// An outage ends sooner after this many steps, or this many that are not routine.
+const OUTAGE_STEPS_MAX: u64 = 12_000;
+const OUTAGE_NOTABLE_STEPS_MAX: u64 = 2_500;
+/// The most steps of any other wait.
+const WAIT_STEPS_MAX: u64 = 1_000;
+/// A series of requests ends when its node's state has this size, which is far below a program's limit.
+const STATE_BYTES_MAX: usize = 24 << 10;
+
+/// A kind of stress run. Its requests go to one node and have one key, unless it says otherwise.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Stress {
+    /// This many updates in one instant: without a fault, with another node cut off, or over slow and lossy links.
+    Burst { count: u16, fault: Option<FaultKind> },
+    /// This many requests one after the other: updates, and in between reads at any node.
+    Series { count: u16 },
+    /// Such a series, and then many restarts with more and more updates between them.
+    Restarts { count: u16 },
+    /// Every node gets an update three times. Before the last, a clock is set back to the time of the first.
+    ClockSetBack,
+    /// One fault that lasts long. Every node gets an update before it, and an update and a read during it. A partition also sets
+    /// its server's clock back, if clocks may be wrong.
+    Outage { kind: FaultKind, seconds: u16 },
+}
+
+impl Stress {
+    /// The usual number of requests in a burst or a series.
+    pub(crate) const REQUESTS: u16 = 120;
+    /// The usual duration of the longest fault, in seconds.
+    pub(crate) const OUTAGE_SECONDS: u16 = 120;
+
+    /// Returns each stress run that some kinds of fault allow, the most telling first. A count or a duration of 0 leaves
+    /// those out that need it.
+    pub(crate) fn all(kinds: &[FaultKind], count: u16, seconds: u16) -> Vec<Self> {
+        use FaultKind::*;
+        let declared = |some: &'static [FaultKind]| some.iter().copied().filter(|kind| kinds.contains(kind));
+        let mut outages =
+            declared(&[Cut, Drop, Copy, Crash, Delay, Pause]).map(|kind| Self::Outage { kind, seconds });
+        let mut all = Vec::from_iter(outages.next());
+        all.extend([Self::Burst { count, fault: None }, Self::Series { count }]);
+        all.extend(declared(&[Crash]).map(|_| Self::Restarts { count }));
+        all.extend(declared(&[Clock]).map(|_| Self::ClockSetBack));
+        let faults = declared(&[Drop, Delay]).take(1).chain(declared(&[Cut]));
+        all.extend(faults.map(|kind| Self::Burst { count, fault: Some(kind) }));
+        all.extend(outages);
+        all.retain(|stress| if matches!(stress, Self::Outage { .. }) { seconds > 0 } else { count > 0 });
+        all
+    }
+
+    /// Draws one, which is usually small.
+    pub(crate) fn draw(
+        random: &mut Stream,
+        kinds: &[FaultKind],
+        count_max: u16,
+        seconds_max: u16,
+    ) -> Option<Self> {
+        let count = if random.below(16) == 0 { count_max } else { count_max.min(FEW) };
+        let all = Self::all(kinds, count, seconds_max.min(1 << random.below(5)));
+        all.get(random.below(all.len() as u32) as usize).copied()
+    }
+}
+
+impl RandomRun<'_> {
+    pub(super) fn stress(&mut self, stress: Stress) -> bool {
+        // Some systems serve nothing before they have a leader.
+        if self.pass(S, WAIT_STEPS_MAX, |_| false) {
+            return true;
+        }
+        let frame = self.timeline.frame(&Lens::BARE);
+        let (operations, specs) = (&self.start.operations, self.timeline.meta().operations);
+        let asked = operations.first().map_or(MemberKind::Server, |own| specs[usize::from(*own)].on);
+        let up = |kind| nodes_where(&frame, &|node| node.kind == kind && node.status == Status::Up);
+        let (servers, up) = (up(MemberKind::Server), up(asked));
+        let any = self.random.below(u32::MAX) as usize;
+        let choose = |nodes: &[NodeId]| {
+            let leader = nodes.iter().find(|node| is_leading(&frame.nodes[node.index()]));
+            leader.or(nodes.get(any.checked_rem(nodes.len())?)).copied()
+        };
+        // They are the same node, unless clients take the requests.
+        let (Some(node), Some(server)) = (choose(&up), choose(&servers)) else { return false };
+        match stress {
+            Stress::Burst { count, fault } => self.burst(&frame, node, count, fault),
+            Stress::Series { count } => self.series(&frame, node, count),
+            Stress::Restarts { count } => self.restarts(&frame, node, server, count),
+            Stress::ClockSetBack => self.set_clock_back(&frame, &up, server),
+            Stress::Outage { kind, seconds } => {
+                self.outage(&frame, &up, server, kind, u64::from(seconds) * S)
+            }
+        }
+    }
+
+    fn burst(&mut self, frame: &Frame, node: NodeId, count: u16, fault: Option<FaultKind>) -> bool {
+        let kinds = Vec::from_iter(self.plan.kinds.iter().copied().filter(|kind| *kind != FaultKind::Copy));
+        let others = nodes_where(frame, &|other| other.id != node && other.kind == MemberKind::Server);
+        let fault = fault.and_then(|kind| match kind {
+            FaultKind::Cut => {
+                Some(isolation(frame, *others.get(self.random.below(others.len() as u32) as usize)?))
+            }
+            _ => bad_links(&mut self.random, &kinds),
+        });
+        fault.is_some_and(|command| self.apply(command))
+            || (0..count).any(|_| self.update(frame, node))
+            || self.pass(S, WAIT_STEPS_MAX, |_| false)
+    }
+
+    fn series(&mut self, frame: &Frame, node: NodeId, count: u16) -> bool {
+        (1..=count).any(|number| {
+            !self.is_large(node)
+                && (self.ask(frame, OperationKind::Write, Some(node))
+                    || self.await_reply()
+                    || number % 6 == 0 && (self.ask(frame, OperationKind::Read, None) || self.await_reply()))
+        })
+    }
+
+    fn restarts(&mut self, frame: &Frame, asked: NodeId, node: NodeId, count: u16) -> bool {
+        self.series(frame, asked, count)
+            || (0..FEW.max(count.isqrt())).any(|restarts| {
+                // Half of the restarts come before the node has finished its requests.
+                let gap_us = u64::from(self.random.below(2)) * 200 * MS;
+                self.reboot(node)
+                    || (0..2 + restarts.min(count / 32)).any(|_| self.update(frame, asked))
+                    || self.pass(gap_us, WAIT_STEPS_MAX, |_| false)
+            })
+    }
+
+    fn set_clock_back(&mut self, frame: &Frame, up: &[NodeId], node: NodeId) -> bool {
+        let update_all = |run: &mut Self| up.iter().any(|node| run.update(frame, *node));
+        let first = self.timeline.now();
+        update_all(self)
+            || self.pass(S, WAIT_STEPS_MAX, |_| false)
+            || update_all(self)
+            || self.pass(100 * MS, WAIT_STEPS_MAX, |_| false)
+            || self.apply(Command::ClockJump { node, by_us: -self.timeline.now().since(first).cast_signed() })
+            || update_all(self)
+    }
+
+    fn outage(
+        &mut self,
+        frame: &Frame,
+        up: &[NodeId],
+        node: NodeId,
+        kind: FaultKind,
+        duration_us: u64,
+    ) -> bool {
+        let update_all = |run: &mut Self| up.iter().any(|node| run.update(frame, *node));
+        if update_all(self) {
+            return true;
+        }
+        let flights = self.timeline.messages_in_flight().into_iter();
+        let unordered = flights.filter(|(_, (from, to, _))| !self.timeline.keeps_order(*from, *to));
+        let held = Vec::from_iter(unordered.map(|(id, _)| id).take(FEW.into()));
+        let delays =
+            held.iter().map(|message| Command::Delay { message: *message, by_us: duration_us + 60 * S });
+        let faults = match kind {
+            FaultKind::Crash => vec![Command::Crash(node)],
+            FaultKind::Pause => vec![Command::Pause(node)],
+            FaultKind::Delay => delays.collect(),
+            FaultKind::Copy => held.iter().copied().map(Command::Duplicate).chain(delays).collect(),
+            FaultKind::Drop => {
+                let profile = LinkProfile { loss_permille: 1_000, ..LinkProfile::default() };
+                vec![Command::Link { from: None, to: None, profile }]
+            }
+            _ => {
+                let jump = Command::ClockJump { node, by_us: -(16 * S).cast_signed() };
+                [isolation(frame, node)]
+                    .into_iter()
+                    .chain(self.plan.kinds.contains(&FaultKind::Clock).then_some(jump))
+                    .collect()
+            }
+        };
+        let notable_max = self.notable_steps + OUTAGE_NOTABLE_STEPS_MAX;
+        // The delayed messages are delivered when the outage ends, before they are due. If servers may crash, they
+        // restart just before.
+        let is_late = matches!(kind, FaultKind::Delay | FaultKind::Copy);
+        let restarted = nodes_where(frame, &|_| is_late && self.plan.kinds.contains(&FaultKind::Crash));
+        faults.into_iter().any(|command| self.apply(command))
+            || self.pass(S, WAIT_STEPS_MAX, |_| false)
+            || update_all(self)
+            || self.pass(S, WAIT_STEPS_MAX, |_| false)
+            || (0..frame.nodes.len())
+                .any(|at| self.ask(frame, OperationKind::Read, Some(NodeId::at(at))) || self.await_reply())
+            || self.pass(duration_us, OUTAGE_STEPS_MAX, |run| run.notable_steps >= notable_max)
+            || restarted.into_iter().any(|node| self.reboot(node))
+            || is_late && held.iter().any(|message| self.apply(Command::Deliver(*message)))
+    }
+
+    fn reboot(&mut self, node: NodeId) -> bool {
+        self.apply(Command::Crash(node)) || self.apply(Command::Restart(node))
+    }
+
+    fn update(&mut self, frame: &Frame, node: NodeId) -> bool {
+        !self.is_large(node) && self.ask(frame, OperationKind::Write, Some(node))
+    }
+
+    /// Makes a request of a kind, at a given node or else at any. If the system has no updates, a read takes their place.
+    fn ask(&mut self, frame: &Frame, kind: OperationKind, node: Option<NodeId>) -> bool {
+        let (all, meta) = (&self.start.operations, self.timeline.meta());
+        let of_kind =
+            Vec::from_iter(all.iter().copied().filter(|own| meta.operations[usize::from(*own)].kind == kind));
+        let operations = if of_kind.is_empty() && kind == OperationKind::Write { all } else { &of_kind };
+        let mut generator = Generator::new(meta, frame, &mut self.random).with_few_small_values();
+        let request = generator.pick(operations).and_then(|operation| generator.request(operation, node));
+        request.is_some_and(|request| self.apply(with_default_key(self.timeline, request)))
+    }
+
+    /// Runs until a client gets a reply, but not for long. Some time passes even if it has that already.
+    fn await_reply(&mut self) -> bool {
+        let is_open = self.timeline.operations().last().is_some_and(|last| last.returned.is_none());
+        is_open && self.pass(200 * MS, WAIT_STEPS_MAX, |run| run.timeline.is_marked(MarkKind::Operation))
+            || self.pass(5 * MS, WAIT_STEPS_MAX, |_| false)
+    }
+
+    fn is_large(&self, node: NodeId) -> bool {
+        self.timeline.program_coverage(node).is_some_and(|own| own.state_bytes > STATE_BYTES_MAX)
+    }
+}
+
+/// Returns the command that cuts a server off from the other servers, or from its clients if it is the only one.
+fn isolation(frame: &Frame, node: NodeId) -> Command {
+    let others = nodes_where(frame, &|other| other.id != node && other.kind == MemberKind::Server);
+    let others = if others.is_empty() { nodes_where(frame, &|other| other.id != node) } else { others };
+    Command::Cut { from: vec![node], to: others, ways: Ways::Both, fate: CutFate::Lose }
+}

@@ -1,0 +1,176 @@
+//! The runs of a program's test. Each is one of the [random runs](super::random) of a search, followed by repairs, a wait, and a
+//! final read and update at every node.
+//!
+//! Which kind of run a test plays at which position does not depend on its seed. So a mistake that needs a large count or a long
+//! fault is found under every seed.
+
+mod fault;
+mod phases;
+mod renaming;
+
+pub use super::random::Discoveries;
+pub use fault::Fault;
+pub use renaming::{Renamable, Renaming};
+
+use super::FaultKind;
+use super::random::{self, Corpus, Goal, Mix, Plan, Spent, Start, Stress, Style};
+use playground_engine::internal::Stream;
+use playground_engine::session::{Ran, Session};
+use serde::{Deserialize, Serialize};
+use std::ops::ControlFlow;
+use std::sync::Arc;
+
+/// The usual number of requests in a burst.
+pub const BURST_REQUESTS: u16 = Stress::REQUESTS;
+/// The usual duration of the longest fault, in seconds.
+pub const OUTAGE_SECONDS: u16 = Stress::OUTAGE_SECONDS;
+/// The most steps of one run.
+const STEPS_MAX: u64 = 100_000;
+/// The most faults and requests of an ordinary run. The first runs get fewer, so that a simple mistake gives a short run.
+const BUDGET_MAX: Spent = Spent { faults: 12, operations: 16 };
+/// The hardest stress runs come after at most this many ordinary ones.
+const RUNS_BEFORE_STRESS: u64 = 24;
+/// After them, one in this many runs is a random stress run.
+const STRESS_PERIOD: u64 = 16;
+
+/// What the runs of a test are made of.
+#[derive(Debug, Clone, Default)]
+pub struct Settings {
+    /// The kinds of fault.
+    pub faults: Vec<Fault>,
+    /// How long the servers may take to catch up or to reply once there is no fault.
+    pub settle_us: u64,
+    /// The number of servers that are crashed for good after the repairs, in every second run.
+    pub tolerates: u32,
+    /// Whether a run waits again after its last requests, even if they have been answered.
+    pub ends_settled: bool,
+    /// Requests a second, for a steady load in the place of random actions.
+    pub rate: Option<u32>,
+    /// The most requests in a burst or a series.
+    pub burst: u16,
+    /// The duration of the longest fault, in seconds.
+    pub outage_seconds: u16,
+    /// If only the first runs begin with a script, their number. They are all ordinary runs.
+    pub scripted_runs: u64,
+}
+
+/// Plans the runs of one test, from what the earlier ones have reached.
+pub struct Planner {
+    settings: Settings,
+    kinds: Arc<[FaultKind]>,
+    seed: u64,
+    runs: u64,
+    corpus: Corpus,
+}
+
+/// A run that any worker can play.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct PlannedTest {
+    /// Its position in the test, from 0.
+    pub index: u64,
+    plan: Plan,
+}
+
+/// How a run went.
+#[derive(Default)]
+pub struct PlayedTest {
+    /// Whether it has reached the limit of steps.
+    pub is_endless: bool,
+    /// What later runs can continue from.
+    pub discoveries: Discoveries,
+}
+
+impl Planner {
+    /// Prepares a number of runs, each with the next seed.
+    pub fn new(settings: Settings, seed: u64, runs: u64) -> Self {
+        let kinds = settings.faults.iter().map(|fault| fault.kind()).collect();
+        Self { settings, kinds, seed, runs, corpus: Corpus::default() }
+    }
+
+    /// Returns the settings.
+    pub const fn settings(&self) -> &Settings {
+        &self.settings
+    }
+
+    /// Plans the run at a position.
+    pub fn plan(&self, index: u64) -> PlannedTest {
+        let number = self.seed.wrapping_add(index);
+        let random = &mut Stream::new(number, 0x7e57_0001);
+        // The position among the runs that may be other than ordinary.
+        let position =
+            index.checked_sub(self.settings.scripted_runs).filter(|_| self.settings.rate.is_none());
+        let stress = position.and_then(|position| self.stress(position, random));
+        let is_continued = stress.is_none() && position.is_some_and(|position| position % 3 == 2);
+        let parent = self.corpus.pick(random).filter(|_| is_continued);
+        let mut some_of = |most: u8| random.between(2, u64::from(most).min(4 + 2 * index)) as u8;
+        let budget = match parent {
+            Some(_) => Spent { faults: 2 * BUDGET_MAX.faults, operations: 2 * BUDGET_MAX.operations },
+            None => Spent { faults: some_of(BUDGET_MAX.faults), operations: some_of(BUDGET_MAX.operations) },
+        };
+        let style =
+            stress.map_or(if index.is_multiple_of(4) { Style::Sparse } else { Style::Dense }, Style::Stress);
+        let plan = Plan { number, budget, kinds: Arc::clone(&self.kinds), mix: Mix::Test, parent, style };
+        PlannedTest { index, plan }
+    }
+
+    /// Lets the runs that are planned from now on continue one that has been played.
+    pub fn add(&mut self, discoveries: &Discoveries) {
+        self.corpus.add(discoveries);
+    }
+
+    fn stress(&self, position: u64, random: &mut Stream) -> Option<Stress> {
+        let Settings { scripted_runs, burst, outage_seconds, .. } = self.settings;
+        let (runs, hardest) = (self.runs - scripted_runs, Stress::all(&self.kinds, burst, outage_seconds));
+        // A third of the runs remain ordinary.
+        let count = (hardest.len() as u64).min(runs * 2 / 3);
+        match position.checked_sub((runs - count).min(RUNS_BEFORE_STRESS))? {
+            later if later < count => Some(hardest[later as usize]),
+            later => later
+                .is_multiple_of(STRESS_PERIOD)
+                .then(|| Stress::draw(random, &self.kinds, burst, outage_seconds))?,
+        }
+    }
+}
+
+impl PlannedTest {
+    /// Returns the seed of its recipe.
+    pub fn seed(&self) -> u64 {
+        self.plan.parent.as_ref().map_or(self.plan.number, |parent| parent.seed)
+    }
+
+    /// Returns whether it repeats the beginning of an earlier run, with that run's script.
+    pub const fn is_continuation(&self) -> bool {
+        self.plan.parent.is_some()
+    }
+
+    /// Returns whether it makes counts large or a fault long.
+    pub const fn is_stress(&self) -> bool {
+        matches!(self.plan.style, Style::Stress(_))
+    }
+
+    /// Plays it on a session with its [seed](Self::seed), until a property fails or the run ends.
+    pub fn play(&self, session: &mut dyn Session, settings: &Settings) -> PlayedTest {
+        let random = &mut Stream::new(self.plan.number, 0x7e57_0000);
+        let mut discoveries = Discoveries::default();
+        let actions = match settings.rate {
+            Some(rate) => phases::apply_load(session, rate.into(), random),
+            None => match self.act(session) {
+                random::Played::Reached(_) => ControlFlow::Break(Ran::Violated),
+                random::Played::Missed(own) => {
+                    discoveries = own;
+                    ControlFlow::Continue(())
+                }
+            },
+        };
+        let end = actions
+            .break_value()
+            .or_else(|| phases::settle_and_ask(session, settings, self.index, random).break_value());
+        PlayedTest { is_endless: end == Some(Ran::OutOfSteps), discoveries }
+    }
+
+    fn act(&self, session: &mut dyn Session) -> random::Played {
+        let operations = (0..session.meta().operations.len() as u8).collect();
+        let start = Start { since: 0, last: STEPS_MAX, operations, values: vec![] };
+        random::play(session.timeline_mut(), &start, Goal::Failure, &Corpus::default(), &self.plan)
+    }
+}

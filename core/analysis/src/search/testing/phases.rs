@@ -1,0 +1,122 @@
+//! The parts of a test's run that are not random actions: a steady load, and the end.
+
+use super::{STEPS_MAX, Settings};
+use crate::chaos::{Plan, heal};
+use crate::faults::{Draw, Generator, is_leading, nodes_where};
+use playground_engine::action::Command;
+use playground_engine::internal::Stream;
+use playground_engine::protocol::{OperationKind, OperationSpec};
+use playground_engine::session::{Ran, Session};
+use playground_engine::time::{MS, Time};
+use playground_engine::view::{Lens, MemberKind, Status};
+use std::ops::ControlFlow;
+
+/// How long a steady load lasts.
+const LOAD_SECONDS: u64 = 2;
+/// The number of requests after servers have crashed for good.
+const LATE_REQUESTS: u32 = 4;
+
+/// Makes requests at a steady rate.
+pub(super) fn apply_load(session: &mut dyn Session, rate: u64, random: &mut Stream) -> ControlFlow<Ran> {
+    let start = session.now();
+    for index in 0..rate * LOAD_SECONDS {
+        let at = start.after(index * 1_000 * MS / rate);
+        run_until(session, at)?;
+        wait_until(session, at);
+        ask_anything(session, random);
+    }
+    ControlFlow::Continue(())
+}
+
+/// Ends the run at a position: repairs all faults, waits, and makes a read at every node. Some runs first crash as many servers for
+/// good as the program tolerates, and some end with an update at every node.
+pub(super) fn settle_and_ask(
+    session: &mut dyn Session,
+    settings: &Settings,
+    index: u64,
+    random: &mut Stream,
+) -> ControlFlow<Ran> {
+    let Settings { settle_us, ends_settled, .. } = *settings;
+    let crashes = if index % 2 == 1 { settings.tolerates } else { 0 };
+    let has_reads = session.meta().operations.iter().any(|own| own.kind == OperationKind::Read);
+    let ends_with_updates = index % 4 < 2 || !has_reads || settings.rate.is_some();
+    heal(session, &Plan::default());
+    (0..crashes).try_for_each(|_| crash_a_server(session, random));
+    // The others must not need the crashed servers for an update either.
+    if crashes > 0 && settings.rate.is_none() {
+        for _ in 0..LATE_REQUESTS {
+            ask_anything(session, random);
+            let next = session.now().after(random.between(0, 60 * MS));
+            run_until(session, next)?;
+        }
+    }
+    let frame = session.frame(&Lens::BARE);
+    let last_arrival = frame.flights.iter().map(|flight| flight.arrives_at).fold(frame.now, Time::max);
+    run_past(session, last_arrival.after(settle_us))?;
+    for kind in [OperationKind::Read].into_iter().chain(ends_with_updates.then_some(OperationKind::Write)) {
+        let Some(operation) = session.meta().operations.iter().position(|own| own.kind == kind) else {
+            continue;
+        };
+        let earlier = session.operations().len();
+        let spec = &session.meta().operations[operation];
+        for args in final_arguments(spec) {
+            for node in nodes_where(&frame, &|node| node.kind == spec.on) {
+                session
+                    .command(Command::Operate { node, operation: operation as u8, args: args.clone() })
+                    .ok();
+            }
+        }
+        if ends_settled && kind == OperationKind::Write
+            || session.operations()[earlier..].iter().any(|own| own.returned.is_none())
+        {
+            let due = session.now().after(settle_us);
+            run_past(session, due)?;
+        }
+    }
+    ControlFlow::Continue(())
+}
+
+fn ask_anything(session: &mut dyn Session, random: &mut Stream) {
+    let frame = session.frame(&Lens::BARE);
+    let commands = Generator::new(session.meta(), &frame, random).draw(Draw::AnyOperation);
+    commands.into_iter().flatten().for_each(|command| _ = session.command(command));
+}
+
+/// Crashes a server, preferably a leader, unless it is the last one.
+fn crash_a_server(session: &mut dyn Session, random: &mut Stream) -> Option<()> {
+    let frame = session.frame(&Lens::BARE);
+    let up = nodes_where(&frame, &|node| node.kind == MemberKind::Server && node.status == Status::Up);
+    let node = Generator::new(session.meta(), &frame, random)
+        .aim_at_node(&up, is_leading)
+        .filter(|_| up.len() > 1)?;
+    session.command(Command::Crash(node.id)).ok()
+}
+
+/// Returns the arguments of the final requests: each key if that is the only argument, or else the defaults.
+fn final_arguments(operation: &OperationSpec) -> Vec<Vec<u64>> {
+    match operation.args {
+        [key] if key.id == "key" => (0..=key.max).map(|key| vec![key]).collect(),
+        _ => vec![vec![]],
+    }
+}
+
+fn run_until(session: &mut dyn Session, time: Time) -> ControlFlow<Ran> {
+    match session.run_until(time, STEPS_MAX.saturating_sub(session.present())) {
+        Ran::Reached | Ran::Idle => ControlFlow::Continue(()),
+        end => ControlFlow::Break(end),
+    }
+}
+
+/// Runs up to the first event after a time, or else waits until then.
+fn run_past(session: &mut dyn Session, time: Time) -> ControlFlow<Ran> {
+    run_until(session, time)?;
+    if let Some(next) = session.next_at() {
+        return run_until(session, next);
+    }
+    wait_until(session, time);
+    ControlFlow::Continue(())
+}
+
+fn wait_until(session: &mut dyn Session, time: Time) {
+    session.command(Command::Wait { by_us: time.since(session.now()) }).ok();
+}

@@ -1,0 +1,87 @@
+//! Plays a script with other nodes and values, so that a program cannot pass it by their order.
+
+use playground_engine::id::NodeId;
+use playground_engine::internal::{Stream, play_renamed};
+use playground_engine::protocol::ArgSpec;
+use playground_engine::script::ScriptError;
+use playground_engine::session::Session;
+use playground_engine::view::MemberKind;
+use serde::{Deserialize, Serialize};
+
+/// Greater values keep their names.
+const VALUE_MAX: u64 = 999;
+/// One in this many runs plays the script as it is written.
+const UNCHANGED_PERIOD: u64 = 8;
+
+/// What a script's author has declared interchangeable.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Renamable {
+    /// Whether all servers are.
+    pub all_nodes: bool,
+    /// The names of some nodes that are.
+    pub nodes: Vec<String>,
+    /// Whether the values of each argument of requests are.
+    pub values: bool,
+}
+
+/// The names in one run. They depend only on its position in the test: the first run has those of the script, and the second
+/// reverses their order.
+pub struct Renaming {
+    index: u64,
+    /// The node for each name of the roster.
+    name_owners: Vec<NodeId>,
+    has_other_values: bool,
+}
+
+impl Renaming {
+    /// Returns that of the run at a position.
+    pub fn new(session: &dyn Session, renamable: &Renamable, index: u64) -> Self {
+        let members = session.timeline().members();
+        let is_renamed = |at: &usize| {
+            renamable.all_nodes && members[*at].kind == MemberKind::Server
+                || renamable.nodes.contains(&members[*at].name)
+        };
+        let renamed = Vec::from_iter((0..members.len()).filter(is_renamed));
+        let mut name_owners = Vec::from_iter((0..members.len()).map(NodeId::at));
+        for (name, owner) in renamed.iter().zip(permutation(renamed.len(), index)) {
+            name_owners[*name] = NodeId::at(renamed[owner]);
+        }
+        Self { index, name_owners, has_other_values: renamable.values }
+    }
+
+    /// Plays a script.
+    ///
+    /// # Errors
+    /// A line is invalid or cannot be played. The error has the script's names.
+    pub fn play(&self, session: &mut dyn Session, script: &str) -> Result<(), ScriptError> {
+        // Arguments with the same range are renamed alike, so a compare-and-swap still finds what was written.
+        let value_of = |spec: &ArgSpec, value: u64| {
+            let count = if self.has_other_values { spec.max.min(VALUE_MAX) + 1 } else { 0 };
+            permutation(count as usize, self.index).get(value as usize).map_or(value, |own| *own as u64)
+        };
+        play_renamed(session, script, &self.name_owners, &value_of)
+    }
+
+    /// Replaces the script's names of nodes in a text by those of the run.
+    pub fn apply(&self, session: &dyn Session, text: &str) -> String {
+        let (members, is_gap) = (session.timeline().members(), |letter: char| !letter.is_alphanumeric());
+        let pieces = text.split_inclusive(is_gap).flat_map(|piece| {
+            let word = piece.trim_end_matches(is_gap);
+            let owner = members.iter().position(|own| own.name == word).map(|at| self.name_owners[at]);
+            [owner.map_or(word, |node| &members[node.index()].name), &piece[word.len()..]]
+        });
+        pieces.collect()
+    }
+}
+
+/// Returns the numbers below `count`, in the order of the run at a position.
+fn permutation(count: usize, index: u64) -> Vec<usize> {
+    let mut order = Vec::from_iter(0..count);
+    if index == 1 {
+        order.reverse();
+    } else if !index.is_multiple_of(UNCHANGED_PERIOD) {
+        let mut random = Stream::new(index, count as u64);
+        (1..count).for_each(|at| order.swap(at, random.below(at as u32 + 1) as usize));
+    }
+    order
+}

@@ -1,0 +1,59 @@
+//! The `msg_id` of clients' requests. Real clients choose theirs independently, so a program must not rely on their order.
+//!
+//! Released links have ids that count up, so shuffling is a parameter of a run. Tests set it.
+
+use crate::description::leaked;
+use playground_engine::id::OperationId;
+use playground_engine::param::{ParamGroup, ParamKind, ParamSpec, Params};
+
+const PARAM: ParamSpec = ParamSpec {
+    id: "shuffled-ids",
+    title: "Shuffled request ids",
+    help: "The msg_id of a client's request says nothing about the order of requests, as in a test.",
+    kind: ParamKind::Flag { default: false },
+    group: ParamGroup::Feature,
+    bound: None,
+};
+/// Ids are shuffled within blocks of this prime size, by multiplying with a factor. The second factor is its inverse.
+const BLOCK: u64 = 997;
+const FACTORS: (u64, u64) = (616, 717);
+
+/// How a run numbers its requests.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum MessageIds {
+    Counted,
+    Shuffled,
+}
+
+impl MessageIds {
+    /// Adds the parameter, unless the program has taken its name.
+    pub(crate) fn with_param(params: &'static [ParamSpec]) -> &'static [ParamSpec] {
+        let is_taken = params.iter().any(|own| own.id.eq_ignore_ascii_case(PARAM.id));
+        leaked(params.iter().copied().chain((!is_taken).then_some(PARAM)))
+    }
+
+    pub(crate) fn is_param(spec: &ParamSpec) -> bool {
+        (spec.id, spec.help) == (PARAM.id, PARAM.help)
+    }
+
+    pub(crate) fn of(params: &Params) -> Self {
+        if params.iter().any(|(spec, value)| Self::is_param(spec) && value != 0) {
+            Self::Shuffled
+        } else {
+            Self::Counted
+        }
+    }
+
+    pub(crate) fn msg_id(self, operation: OperationId) -> u64 {
+        self.multiplied(operation.0, FACTORS.0)
+    }
+
+    pub(crate) fn operation(self, msg_id: u64) -> OperationId {
+        OperationId(self.multiplied(msg_id, FACTORS.1))
+    }
+
+    fn multiplied(self, id: u64, factor: u64) -> u64 {
+        let offset = id % BLOCK;
+        if self == Self::Counted { id } else { (id - offset).saturating_add(offset * factor % BLOCK) }
+    }
+}
