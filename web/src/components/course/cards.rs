@@ -29,7 +29,13 @@ pub(super) fn progress(lesson: &BuiltInLesson) -> Option<(bool, String)> {
         return Some((is_finished, if is_finished { "✓ Finished" } else { "Started" }.into()));
     }
     let passed = results.iter().flatten().filter(|result| result.verdict == Verdict::Passed).count();
-    Some((passed == results.len(), format!("{passed} of {} passed", counted(results.len(), "stage"))))
+    let is_old = results.iter().flatten().any(|result| result.has_passed_older_tests());
+    let label = format!(
+        "{passed} of {} passed{}",
+        counted(results.len(), "stage"),
+        if is_old { " older tests" } else { "" }
+    );
+    Some((passed == results.len(), label))
 }
 
 /// Returns an estimated time: in minutes up to an hour and a half, and else in whole hours.

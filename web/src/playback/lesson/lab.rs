@@ -6,7 +6,7 @@ use super::{Origin, store};
 use crate::ui::storage::Storage;
 use playground_course::lesson::{Lab, Lesson};
 use playground_program::{ProgramSource, spec};
-use playground_service::check::Verdict;
+use playground_service::check::{TESTS_VERSION, Verdict};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -76,6 +76,16 @@ pub struct SavedResult {
     pub sentence: String,
     /// The link of the run that fails.
     pub failure: Option<String>,
+    /// The [`TESTS_VERSION`] that it was tested with; 0 in results from before there was one.
+    #[serde(default)]
+    pub tests_version: u32,
+}
+
+impl SavedResult {
+    /// Returns whether it is a pass that today's tests might not give.
+    pub fn has_passed_older_tests(&self) -> bool {
+        self.verdict == Verdict::Passed && self.tests_version < TESTS_VERSION
+    }
 }
 
 /// Returns the stored result of each stage of the lab with a name; empty before its first test.

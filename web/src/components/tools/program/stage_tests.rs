@@ -7,7 +7,7 @@ use crate::worker::jobs::TestLab;
 use playground_course::lesson::{Lab, Stage};
 use playground_engine::recipe::Recipe;
 use playground_program::{ProgramSource, spec};
-use playground_service::check::Verdict;
+use playground_service::check::{TESTS_VERSION, Verdict};
 use playground_service::lab::Request;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -34,9 +34,11 @@ impl StageTests {
         self.results[index].as_ref()
     }
 
-    /// Returns whether that is of another text, or of another version of the stage.
+    /// Returns whether that is of another text, of another version of the stage, or of older tests.
     pub(super) fn is_outdated(&self, index: usize) -> bool {
-        self.result(index).is_some_and(|result| result.fingerprint != self.fingerprints[index])
+        self.result(index).is_some_and(|result| {
+            result.fingerprint != self.fingerprints[index] || result.tests_version < TESTS_VERSION
+        })
     }
 
     /// Returns a stage's verdict on the draft as it is now.
@@ -133,6 +135,7 @@ fn use_results(state: Option<LabState>, task: &TaskHandle<TestLab>) -> Rc<[Optio
                     verdict: result.verdict,
                     sentence: result.sentence.clone(),
                     failure: result.failure.as_ref().map(Recipe::to_link),
+                    tests_version: TESTS_VERSION,
                 });
             }
         }

@@ -55,7 +55,11 @@ pub(super) fn stage_result(tests: &StageTests, run: &RunState, dispatcher: &Disp
             }
             <p class={classes!("lab-result", class)} role="status">
                 <b>{ format!("Stage {}{}. ", index + 1, if is_outdated { ", outdated" } else { "" }) }</b>
-                { result.map_or("Not tested yet.", |result| &result.sentence) }
+                { match result {
+                    Some(result) if result.has_passed_older_tests() => "It passed older tests, which missed some mistakes. Test it again.",
+                    Some(result) => &result.sentence,
+                    None => "Not tested yet.",
+                } }
             </p>
             <div class="button-row">
                 <Button label="Test this stage" onclick={tests.on_test.reform(move |_| Some(index))} />
@@ -84,6 +88,8 @@ fn score(tests: &StageTests) -> String {
     let total = counted(stages.iter().map(|stage| u64::from(stage.points)).sum(), "point");
     if all().any(|index| tests.verdict(index).is_some()) {
         score_sentence(stages, |index| tests.verdict(index) == Some(Verdict::Passed))
+    } else if all().any(|index| tests.result(index).is_some_and(|own| own.has_passed_older_tests())) {
+        "These results are from older tests. Test again.".into()
     } else if all().any(|index| tests.is_outdated(index)) {
         "These results are outdated. Test again.".into()
     } else {
