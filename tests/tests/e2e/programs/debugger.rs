@@ -53,8 +53,8 @@ fn a_lost_value_leads_to_the_line_that_sent_it_on_one_screen() {
     VISIT.run("debugger-lost-value", "#program", |page| {
         status(page, "Nothing fails")?;
         find_lost_value(page)?;
-        says(page, ".debug-evidence", "Who has 238")?;
-        assert_eq!(text_of_all(page, ".debug-span.is-state")?, ["has 238", "never has 238", "never has 238"]);
+        says(page, ".debug-evidence", "Who has 2")?;
+        assert_eq!(text_of_all(page, ".debug-span.is-state")?, ["never has 2", "has 2", "has 2"]);
         let off_screen = "return [...document.querySelectorAll('.debug-evidence, .debug-field, #program-editor')]
             .filter(own => own.getBoundingClientRect().bottom > innerHeight).map(own => own.className)";
         assert_eq!(texts(page, off_screen)?, [""; 0]);
@@ -66,10 +66,10 @@ fn a_lost_value_leads_to_the_line_that_sent_it_on_one_screen() {
         page.click(".debug-events li:not(.is-fault) button")?;
         says(page, ".debug-step", "is lost in the partition")?;
         page.click(".debug-step [data-key=cause]")?;
-        at_step(page, 2)?;
+        at_step(page, 1)?;
         in_editor(page, ".cm-target-line", "node.broadcast(")?;
         click_text(page, ".picture-choice button", "Space-time")?;
-        says(page, ".stage-box", "gossip 238")
+        says(page, ".stage-box", "gossip 2")
     });
 }
 

@@ -15,7 +15,7 @@ fn the_tutorial_breaks_a_broadcast_and_an_edit_repairs_the_same_run() {
         from_header(page, "Program")?;
         status(page, "Nothing fails in this run")?;
         find_lost_value(page)?;
-        at_step(page, 7)?;
+        at_step(page, 10)?;
         in_editor(page, ".cm-marked-line", "read(node, msg)")?;
         axe(page)?;
         page.screenshot("program-failure")?;
@@ -27,19 +27,19 @@ fn the_tutorial_breaks_a_broadcast_and_an_edit_repairs_the_same_run() {
         page.type_text(" node.lo")?;
         in_editor(page, ".cm-tooltip-autocomplete", "log(...values")?;
         page.type_text("g('<b>has', node.state.messages.length);")?;
-        says(page, ".program-step", "n2 logs “<b>has 0”")?;
-        status(page, "is violated at step 7")?;
+        says(page, ".program-step", "n1 logs “<b>has 0”")?;
+        status(page, "is violated at step 10")?;
 
         let manual = include_str!("../../../../docs/first-program.md");
         let repair = manual.split("```js\n").nth(2).and_then(|rest| rest.split("```").next()).unwrap();
         open_source(page, &FLOOD.replace("  on: {", &format!("{repair}  on: {{")))?;
         status(page, "Nothing fails in this run")?;
-        says(page, ".program-step", r#""messages":[238]"#)?;
+        says(page, ".program-step", r#""messages":[2]"#)?;
         page.key("Control+Enter")?;
         status(page, "Passed 200 runs")?;
 
         open_source(page, &FLOOD.replace("  on: {", "faults: [], on: {"))?;
-        status(page, "n2 lacks 238")?;
+        status(page, "n1 lacks 2")?;
         page.key("Control+Enter")?;
         status(page, "Test has not tried this run. Passed 200 runs")
     });

@@ -46,5 +46,5 @@ fn type_at(page: &Page, line: u32, text: &str) -> Result<()> {
 /// Tests the flooding broadcast, and waits until its failing run is open.
 fn find_lost_value(page: &Page) -> Result<()> {
     click_text(page, ".program button", "Test")?;
-    status(page, "n2 lacks 238, which n1 has acknowledged. That run is open")
+    status(page, "n1 lacks 2, which n2 has acknowledged. That run is open")
 }

@@ -42,11 +42,11 @@ fn a_link_of_the_command_opens_with_its_source_and_is_saved_as_one_file() -> Res
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/examples/flood.js");
     let report: Value = serde_json::from_slice(&quorum(["check", path].into_iter(), None)?.stdout)?;
     VISIT.run("program-link", &format!("#{}", report["failure"]["link"].as_str().unwrap()), |page| {
-        at_step(page, 7)?;
+        at_step(page, 10)?;
         let file = page.download(save_run)?;
         page.server().stop();
         page.open_file(&file)?;
-        at_step(page, 7)?;
+        at_step(page, 10)?;
         in_editor(page, ".cm-content", "function learn")?;
         find_lost_value(page)
     });

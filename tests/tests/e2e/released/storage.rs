@@ -193,7 +193,13 @@ fn a_file_of_progress_is_imported() {
 fn has_the_work_on_its_lab(page: &Page) -> Result<()> {
     edits(page, "My second bid")?;
     let results = "[...document.querySelectorAll('.lab-sign')].map(sign => sign.title).join() === wanted";
-    until(page, "the stages", results, "passed,passed,failed,passed")
+    until(
+        page,
+        "the stages",
+        results,
+        "passed, outdated,passed, outdated,failed, outdated,passed, outdated",
+    )?;
+    says(page, "These results are from older tests. Test again.")
 }
 
 fn has_the_work_on_other_lessons(page: &mut Page) -> Result<()> {

@@ -35,6 +35,7 @@ export default {
         9 “node.a === 1” becomes “node.a !== 1”
         9 “1 || node.b” becomes “1 && node.b”
         9 drops “|| node.b”
-    "#]].assert_eq(&String::from_iter(lines));
+    "#]]
+    .assert_eq(&String::from_iter(lines));
     assert_eq!(all[0].apply(source).lines().nth(2), Some(r#"  durable: [ "log"],"#));
 }

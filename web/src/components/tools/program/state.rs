@@ -272,8 +272,11 @@ fn use_test(
     slug: Rc<String>,
 ) -> Callback<()> {
     let (run, dispatcher) = (use_run(), use_dispatcher());
-    let start = (*slug == run.entry.meta.slug)
-        .then(|| Recipe { params: run.recipe.params.clone(), ..Recipe::new(&slug) });
+    // A test sets this parameter itself, so opening its failure must not outdate it.
+    let test_param = playground_program::Program::of(run.entry).and_then(|program| program.test_param());
+    let params = run.recipe.params.iter().filter(|param| Some(*param) != test_param.as_ref()).cloned();
+    let start =
+        (*slug == run.entry.meta.slug).then(|| Recipe { params: params.collect(), ..Recipe::new(&slug) });
     let layout = use_layout();
     let is_open = use_latest(layout.shows(Tool::Program));
     let is_wanted = use_state_eq(|| false);
