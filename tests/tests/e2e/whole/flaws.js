@@ -5,7 +5,7 @@
 /** A figure in a lesson on a phone, which scrolls if it is taller than its share of the screen. */
 const SCROLLING_FIGURE = "[data-column][data-lesson=text] .figures";
 /** The areas that may scroll, by axis. Everything else must fit. */
-const SCROLL_AREAS = { x: ".scroll", y: `.side-body, .lesson-text, .overview, .menu, [data-column], ${SCROLLING_FIGURE}` };
+const SCROLL_AREAS = { x: ".scroll", y: `.side-body, .lesson-text, .overview, .menu, .debug-rows, [data-column], ${SCROLLING_FIGURE}` };
 const CONTROLS = "button, a[href], select, input, summary, [role=slider], .node > [role=button]";
 const EDGES = { x: ["left", "right"], y: ["top", "bottom"] };
 
