@@ -1,4 +1,4 @@
-//! The runs of a program's test. Each is one of the [random runs](super::random) of a search, followed by repairs, a wait, and a
+//! The runs of a program's test. Each is one of the random runs of a search, followed by repairs, a wait, and a
 //! final read and update at every node.
 //!
 //! Which kind of run a test plays at which position does not depend on its seed. So a mistake that needs a large count or a long
