@@ -1,5 +1,5 @@
 //! How fair the built-in labs are: whether right solutions pass under every seed, and how often another seed changes the mark of a
-//! wrong one. `docs/labs.md` has the results.
+//! wrong one.
 //!
 //! `LABS` names some labs, separated by commas. `RIGHT_SEEDS` and `WRONG_SEEDS` set the numbers of seeds, 20 and 3 by default.
 
