@@ -35,7 +35,7 @@ macro_rules! labs {
 labs!(echo unique_ids exactly_once broadcast counter register paxos raft);
 
 impl Lab {
-    /// Only the reference gets all runs here. The benchmark `labs` gives every solution all runs, under many seeds.
+    /// Two solutions get all runs here. The benchmark `labs` gives every solution all runs, under many seeds.
     fn check_correct_solutions(&self) {
         let stages = &self.published.stages;
         let fewer = Vec::from_iter(stages.iter().map(|stage| {
@@ -52,10 +52,10 @@ impl Lab {
         }));
         assert!(self.solutions().len() >= 5);
         for name in self.solutions() {
-            let is_reference = name == "solution.js";
-            for result in test(&self.file(&name), if is_reference { stages } else { &fewer }).stages {
+            let has_all_runs = matches!(name.as_str(), "solution.js" | "other.js");
+            for result in test(&self.file(&name), if has_all_runs { stages } else { &fewer }).stages {
                 // So few runs may not try every kind of request.
-                let is_excused = !is_reference && result.verdict == Verdict::Inconclusive;
+                let is_excused = !has_all_runs && result.verdict == Verdict::Inconclusive;
                 assert!(result.verdict == Verdict::Passed || is_excused, "{name}: {}", result.sentence);
             }
         }
