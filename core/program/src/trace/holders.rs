@@ -58,6 +58,9 @@ pub(super) fn add(
     if nodes.iter().any(|node| results[node.index()].len() > SPANS_MAX) {
         evidence.explanation += &format!(" It has the last {SPANS_MAX} results.");
     }
+    if let Some(first) = played.records.first().filter(|own| own.step > 1) {
+        evidence.explanation += &format!(" Nothing before step {} was examined.", first.step);
+    }
     if let Some(value) = missing {
         add_stops(evidence, played, &results, read.node, value);
     }

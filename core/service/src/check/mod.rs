@@ -33,7 +33,7 @@ const ENDLESS_RUNS_MAX: u64 = 5;
 /// known only when all have ended, so the first rounds are short.
 const ROUND_RUNS: (u64, u64) = (4, 24);
 /// Part of what a stored result is valid for. Raise it when the same stage gets other runs.
-pub const TESTS_VERSION: u32 = 3;
+pub const TESTS_VERSION: u32 = 4;
 /// What stands for the property of a failure if a stage's line cannot be played, and the stage does not say what that means.
 pub(crate) const UNPLAYABLE: &str = "unplayable line";
 

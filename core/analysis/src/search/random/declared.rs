@@ -2,7 +2,7 @@
 
 use crate::search::FaultKind;
 use playground_engine::action::{Command, CutFate};
-use playground_engine::id::NodeId;
+use playground_engine::id::{MessageId, NodeId};
 use playground_engine::session::Session;
 use playground_engine::timeline::Timeline;
 use playground_engine::view::MemberKind;
@@ -10,7 +10,12 @@ use playground_engine::view::MemberKind;
 /// Returns as much of a command as these kinds of fault allow.
 ///
 /// Only servers crash, pause or have wrong clocks, and a node always reaches itself. As in Maelstrom, both sides of a partition still reach the services.
-pub(super) fn confined(timeline: &Timeline, kinds: &[FaultKind], mut command: Command) -> Option<Command> {
+pub(super) fn confined(
+    timeline: &Timeline,
+    kinds: &[FaultKind],
+    copies: &[(MessageId, MessageId)],
+    mut command: Command,
+) -> Option<Command> {
     let is_server = |node: &NodeId| timeline.members()[node.index()].kind == MemberKind::Server;
     let has_clients = timeline.meta().operations.iter().any(|own| own.on == MemberKind::Client);
     let is_allowed = match &mut command {
@@ -27,9 +32,16 @@ pub(super) fn confined(timeline: &Timeline, kinds: &[FaultKind], mut command: Co
             }
             !from.is_empty() && !to.is_empty()
         }
-        Command::Delay { .. } if kinds.contains(&FaultKind::Delay) => true,
-        // If delays are not declared, a delay is part of a duplication, and has the same restriction.
-        Command::Drop(message) | Command::Duplicate(message) | Command::Delay { message, .. } => {
+        // Only a copy may be late then: that of this message, or else the latest.
+        Command::Delay { message, .. } | Command::Deliver(message) if !kinds.contains(&FaultKind::Delay) => {
+            *message = copies
+                .iter()
+                .rfind(|(original, copy)| original == message || copy == message)
+                .or(copies.last())?
+                .1;
+            true
+        }
+        Command::Drop(message) | Command::Duplicate(message) => {
             timeline.messages_in_flight().iter().any(|(id, (from, to, _))| id == message && from != to)
         }
         _ => true,

@@ -77,7 +77,10 @@ impl RandomRun<'_> {
     pub(super) fn dense(&mut self) -> bool {
         // Some systems serve nothing before they have a leader.
         let is_fresh = self.plan.parent.is_none();
+        // A program without requests may do all its work while it starts.
+        let serves = self.plan.mix != Mix::Test || !self.start.operations.is_empty();
         if is_fresh
+            && serves
             && self.random.below(4) > 0
             && self.run_on(STEPS_MAX, |run| run.quiet_steps() >= WARM_STEPS)
         {
@@ -198,9 +201,14 @@ impl RandomRun<'_> {
         let moments = [commands.contains(&Command::Restart(actor)), is_broadcast, is_notable];
         let release_chance =
             moments.iter().position(|has_come| *has_come).map_or(0, |at| RELEASE_CHANCES[at]);
+        let is_late_copy = |id: &MessageId| {
+            self.copies
+                .iter()
+                .any(|(original, copy)| copy == id && flights.iter().all(|(own, _)| own != original))
+        };
         let is_due = |(id, (from, to, _)): &&Flight| {
             *to == actor
-                && dense.delayed.contains(id)
+                && if self.copies.is_empty() { dense.delayed.contains(id) } else { is_late_copy(id) }
                 && !self.timeline.keeps_order(*from, *to)
                 && self.random.permille(release_chance)
         };

@@ -5,6 +5,7 @@ mod coverage;
 mod declared;
 mod dense;
 mod goal;
+mod interruption;
 mod stress;
 mod swarm;
 
@@ -18,7 +19,7 @@ use crate::faults::{Draw, Generator, is_leading, nodes_where};
 use corpus::Novelty;
 use coverage::{Coverage, Feature, is_routine};
 use playground_engine::action::Command;
-use playground_engine::id::NodeId;
+use playground_engine::id::{MessageId, NodeId};
 use playground_engine::internal::Stream;
 use playground_engine::protocol::OperationKind;
 use playground_engine::recipe::Recipe;
@@ -126,6 +127,7 @@ pub(crate) fn play(
         features: BTreeSet::new(),
         novelties: vec![],
         notable_steps: 0,
+        copies: vec![],
         victim: plan.parent.as_ref().and_then(|parent| {
             parent
                 .commands
@@ -186,6 +188,8 @@ struct RandomRun<'a> {
     novelties: Vec<Novelty>,
     /// The node that the last fault has hit. Many failures need several actions at one node.
     victim: Option<NodeId>,
+    /// Each message that the run has duplicated, with its copy, if it may not delay other messages.
+    copies: Vec<(MessageId, MessageId)>,
 }
 
 impl RandomRun<'_> {
@@ -329,12 +333,13 @@ impl RandomRun<'_> {
 
     fn apply(&mut self, command: Command) -> bool {
         let command = match self.plan.mix {
-            Mix::Test => declared::confined(self.timeline, &self.plan.kinds, command),
+            Mix::Test => declared::confined(self.timeline, &self.plan.kinds, &self.copies, command),
             _ => Some(command),
         };
         let Some(command) = command else { return false };
         let (is_fault, is_operation) = (command.injects_fault(), matches!(command, Command::Operate { .. }));
         self.victim = victim_of(&command).or(self.victim);
+        let copied = if let Command::Duplicate(message) = command { Some(message) } else { None };
         let is_spent = self.plan.style == Style::Sparse && self.spent.faults >= self.plan.budget.faults;
         if is_fault && is_spent || self.timeline.command(command).is_err() {
             return false;
@@ -344,10 +349,17 @@ impl RandomRun<'_> {
             self.timeline.rewind(self.timeline.present() - 1);
             return false;
         }
+        if self.plan.mix == Mix::Test && !self.plan.kinds.contains(&FaultKind::Delay) {
+            self.copies.extend(copied.and_then(|message| Some((message, self.newest_message()?))));
+        }
         self.spent.faults = self.spent.faults.saturating_add(is_fault.into());
         self.spent.operations = self.spent.operations.saturating_add(is_operation.into());
         self.note_feature(true);
         self.goal.observe(self.timeline)
+    }
+
+    fn newest_message(&self) -> Option<MessageId> {
+        self.timeline.messages_in_flight().last().map(|(id, _)| *id)
     }
 
     /// Returns the operations of a kind that the run may use. If the system has no updates, its reads take their place.

@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 const FEW: u16 = 13;
 /// An outage ends sooner after this many steps, or this many that are not routine.
 const OUTAGE_STEPS_MAX: u64 = 12_000;
-const OUTAGE_NOTABLE_STEPS_MAX: u64 = 2_500;
+const OUTAGE_NOTABLE_STEPS_MAX: u64 = 3_500;
 /// The most steps of any other wait.
 const WAIT_STEPS_MAX: u64 = 1_000;
 /// A series of requests ends when its node's state has this size, which is far below a program's limit.
@@ -38,6 +38,8 @@ pub(crate) enum Stress {
     /// One fault that lasts long. Every node gets an update before it, and an update and a read during it. A partition also sets
     /// its server's clock back, if clocks may be wrong.
     Outage { kind: FaultKind, seconds: u16 },
+    /// See [`interruption`](super::interruption). Ties between nodes are often broken by name, so it is played in both orders.
+    Interruption { is_late: bool, is_reversed: bool },
 }
 
 impl Stress {
@@ -46,7 +48,7 @@ impl Stress {
     /// The usual duration of the longest fault, in seconds.
     pub(crate) const OUTAGE_SECONDS: u16 = 120;
 
-    /// Returns each stress run that some kinds of fault allow, the most telling first. A count or a duration of 0 leaves
+    /// Returns each large or long run that some kinds of fault allow, the most telling first. A count or a duration of 0 leaves
     /// those out that need it.
     pub(crate) fn all(kinds: &[FaultKind], count: u16, seconds: u16) -> Vec<Self> {
         use FaultKind::*;
@@ -62,6 +64,13 @@ impl Stress {
         all.extend(outages);
         all.retain(|stress| if matches!(stress, Self::Outage { .. }) { seconds > 0 } else { count > 0 });
         all
+    }
+
+    /// Returns the interruptions, if partitions are allowed.
+    pub(crate) fn interruptions(kinds: &[FaultKind]) -> impl Iterator<Item = Self> {
+        let all = [true, false]
+            .map(|is_late| [true, false].map(|is_reversed| Self::Interruption { is_late, is_reversed }));
+        all.into_iter().flatten().filter(|_| kinds.contains(&FaultKind::Cut))
     }
 
     /// Draws one, which is usually small.
@@ -87,7 +96,7 @@ impl RandomRun<'_> {
         let (operations, specs) = (&self.start.operations, self.timeline.meta().operations);
         let asked = operations.first().map_or(MemberKind::Server, |own| specs[usize::from(*own)].on);
         let up = |kind| nodes_where(&frame, &|node| node.kind == kind && node.status == Status::Up);
-        let (servers, up) = (up(MemberKind::Server), up(asked));
+        let (mut servers, up) = (up(MemberKind::Server), up(asked));
         let any = self.random.below(u32::MAX) as usize;
         let choose = |nodes: &[NodeId]| {
             let leader = nodes.iter().find(|node| is_leading(&frame.nodes[node.index()]));
@@ -102,6 +111,12 @@ impl RandomRun<'_> {
             Stress::ClockSetBack => self.set_clock_back(&frame, &up, server),
             Stress::Outage { kind, seconds } => {
                 self.outage(&frame, &up, server, kind, u64::from(seconds) * S)
+            }
+            Stress::Interruption { is_late, is_reversed } => {
+                if is_reversed {
+                    servers.reverse();
+                }
+                self.interruption(&frame, &servers, is_late)
             }
         }
     }
@@ -212,12 +227,21 @@ impl RandomRun<'_> {
     }
 
     /// Makes a request of a kind, at a given node or else at any.
-    fn ask(&mut self, frame: &Frame, kind: OperationKind, node: Option<NodeId>) -> bool {
+    pub(super) fn ask(&mut self, frame: &Frame, kind: OperationKind, node: Option<NodeId>) -> bool {
+        self.draw_request(frame, kind, node).is_some_and(|request| self.apply(request))
+    }
+
+    pub(super) fn draw_request(
+        &mut self,
+        frame: &Frame,
+        kind: OperationKind,
+        node: Option<NodeId>,
+    ) -> Option<Command> {
         let operations = self.operations_of(kind);
         let mut generator =
             Generator::new(self.timeline.meta(), frame, &mut self.random).with_few_small_values();
         let request = generator.pick(&operations).and_then(|operation| generator.request(operation, node));
-        request.is_some_and(|request| self.apply(with_default_key(self.timeline, request)))
+        request.map(|request| with_default_key(self.timeline, request))
     }
 
     /// Runs until a client gets a reply, but not for long. Some time passes even if it has that already.

@@ -120,7 +120,9 @@ impl Planner {
 
     fn stress(&self, position: u64, random: &mut Stream) -> Option<Stress> {
         let Settings { scripted_runs, burst, outage_seconds, .. } = self.settings;
-        let (runs, hardest) = (self.runs - scripted_runs, Stress::all(&self.kinds, burst, outage_seconds));
+        let (runs, mut hardest) =
+            (self.runs - scripted_runs, Stress::all(&self.kinds, burst, outage_seconds));
+        hardest.extend(Stress::interruptions(&self.kinds));
         // A third of the runs remain ordinary.
         let count = (hardest.len() as u64).min(runs * 2 / 3);
         match position.checked_sub((runs - count).min(RUNS_BEFORE_STRESS))? {

@@ -131,3 +131,10 @@ fn a_test_on_several_workers_has_the_report_of_one() {
     }
     assert_eq!((task.report(), played >= 35), (wanted, true));
 }
+
+#[test]
+fn a_placeholder_for_no_accepted_value_is_not_a_vote() {
+    let lab = Lab::read("paxos");
+    let source = lab.file("solution.js").replace("accepted: null,", "accepted: { ballot: 0, value: 0 },");
+    assert!(source != lab.file("solution.js") && test(&source, &lab.published.stages[..1]).has_passed);
+}

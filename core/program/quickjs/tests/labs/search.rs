@@ -121,3 +121,20 @@ fn only_a_declared_delay_makes_a_message_to_oneself_late() {
     };
     assert_eq!(["duplication", "delay"].map(passes), [true, false]);
 }
+
+#[test]
+fn duplication_alone_delays_only_the_copy() {
+    let passes = |copy: u8| {
+        let source = format!(
+            "export default {{ state: {{ seen: {{}} }}, on: {{
+                echo(node, msg) {{ node.reply(msg, {{ echo: msg.echo }}); node.broadcast({{ type: 'note', id: msg.msg_id, sent: node.now() }}) }},
+                note(node, {{ id, sent }}) {{
+                    node.state.seen[id] = (node.state.seen[id] ?? 0) + 1;
+                    if (node.state.seen[id] === {copy} && Math.abs(node.now() - sent - 15) > 6) throw Error('late');
+                }},
+            }} }}"
+        );
+        test(&source, &[stage("workload: echo; runs: 60; burst: 0; faults: duplication")]).has_passed
+    };
+    assert_eq!([1, 2].map(passes), [true, false]);
+}
