@@ -346,6 +346,8 @@ export interface Topology {
 export interface FigureRun<State = any> extends Omit<Run, "memory"> {
   /** The steps at running nodes, each with its number, its true time, its node, and that node's state afterwards. */
   steps: { step: number; atMs: number; node: string; state: State }[];
+  /** The time at which those steps begin, or 0 if they reach back to the start. Do not draw earlier times from them. */
+  sinceMs: number;
   /** The steps in which a node crashed. */
   crashes: { step: number; atMs: number; node: string }[];
   /** The messages of those steps. `sent` and `received` are step numbers; `received` is `null` if the message is lost or in flight. */

@@ -7,6 +7,7 @@ use crate::state::State;
 use crate::workload::milliseconds;
 use playground_engine::action::Command;
 use playground_engine::protocol::{Cell, Past};
+use playground_engine::time::Time;
 use playground_engine::view::Status;
 use serde_json::Value as Json;
 use std::sync::Arc;
@@ -28,8 +29,10 @@ pub(crate) fn query(
     let violations = Json::from_iter(failures.chain(others.into_iter().flatten().cloned()));
     let calls = ghost.clients.to_json(definition.is_timed, &protocol.roster);
     let (current, now) = (current(protocol, past), milliseconds(past.now));
+    let since =
+        milliseconds(past.steps.first().filter(|first| first.step > 1).map_or(Time(0), |first| first.at));
     let run = format!(
-        r#"{{"steps":[{steps}],"messages":[{messages}],"crashes":[{crashes}],"current":{current},"paused":{paused},"violations":{violations},"calls":{calls},"nowMs":{now}}}"#
+        r#"{{"steps":[{steps}],"messages":[{messages}],"crashes":[{crashes}],"current":{current},"paused":{paused},"violations":{violations},"calls":{calls},"sinceMs":{since},"nowMs":{now}}}"#
     );
     call::query(protocol.program, path, &ghost.what_pictures_see(protocol, past.nodes), &run)
 }

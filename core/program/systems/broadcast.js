@@ -433,7 +433,7 @@ function checkIntegrity(nodes) {
     const left = new Set(all);
     const wrong = deliveriesOf(node).find((id) => !left.delete(id));
     if (wrong) {
-      const flaw = all.includes(wrong) ? "twice" : "that nobody has broadcast";
+      const flaw = all.includes(wrong) ? "more than once" : "that nobody has broadcast";
       return `${node.id} delivers ${wrong} ${flaw}`;
     }
   }

@@ -768,10 +768,7 @@ function figure(nodes, run) {
     }
     if (run.params.readRate === 0 || run.calls.length > 0) rows.push(requestRow(id, run));
   }
-  const fromMs = Math.max(
-    (run.steps[0]?.step ?? 0) > 20 ? (run.steps[0]?.atMs ?? 0) : 0,
-    run.nowMs - 5000,
-  );
+  const fromMs = Math.max(run.sinceMs, run.nowMs - 5000);
   const tickMs = run.nowMs < 80 ? 100 : 200;
   return {
     title: "The value, its copies and the requests, in true time",

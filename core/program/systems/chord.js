@@ -564,7 +564,13 @@ function meanHops(nodes) {
  *   from "quorum-playground/program"
  */
 /** @typedef {NonNullable<NonNullable<Figure["graph"]>["edges"]>} Edges */
-/** @typedef {{ key: number, path: string[], owner?: string }} ShownLookup */
+/**
+ * @typedef {object} ShownLookup
+ * @property {number} key
+ * @property {string[]} path
+ * @property {string} [owner]
+ * @property {{ from: string, to: string }[]} lost The hops that have not arrived, and never will.
+ */
 
 /** @type {(lookup: Lookup) => "routine" | "key"} */
 function weightOf({ purpose }) {
@@ -599,12 +605,13 @@ function lookupOf({ calls, messages }) {
   const call = calls.at(-1);
   if (call?.request.type !== "lookup" || call.reply?.type === "error") return null;
   const { key, msg_id: id } = call.request;
-  if (call.reply) return { key, path: call.reply.path, owner: call.reply.owner };
-  const last = messages.findLast(({ body }) => body.lookup?.request?.msg_id === id);
-  if (last?.body.type === "found") {
-    return { key, path: last.body.lookup.path, owner: last.body.successors[0] };
-  }
-  return { key, path: last ? [...last.body.lookup.path, last.to] : [call.node] };
+  const own = messages.filter(({ body }) => body.lookup?.request?.msg_id === id);
+  const [last, lost] = [own.at(-1), own.filter((hop) => hop.lost && hop.body.type === "find")];
+  if (call.reply) return { key, lost, path: call.reply.path, owner: call.reply.owner };
+  if (!last) return { key, lost, path: [call.node] };
+  const { type, lookup, successors } = last.body;
+  if (type === "found") return { key, lost, path: lookup.path, owner: successors[0] };
+  return { key, lost, path: last.lost ? lookup.path : [...lookup.path, last.to] };
 }
 
 /** @type {(nodes: Snapshot<State>[], isHarmful: boolean) => Edges} */
@@ -620,34 +627,33 @@ function successorEdges(nodes, isHarmful) {
   });
 }
 
-/**
- * Returns the fingers of the node that has chosen the last hop, and the hops.
- *
- * @type {(nodes: Snapshot<State>[], lookup: ShownLookup) => Edges}
- */
-function lookupEdges(nodes, { path, owner }) {
-  const from = String(owner ? path[0] : (path.at(-2) ?? path[0]));
-  const fingers = nodes.find(({ id }) => id === from)?.state.fingers ?? [];
+/** @type {(lookup: ShownLookup) => Edges} */
+function hopEdges({ path, lost }) {
   /** @type {Edges} */
-  const edges = fingers.flatMap((to, index) => {
-    const isShown =
-      to && to !== from && fingers.lastIndexOf(to) === index && to !== path[path.indexOf(from) + 1];
-    return isShown
-      ? [{ from, to, text: `+${1 << index}`, look: /** @type {const} */ ("pending"), tone: 1 }]
-      : [];
+  const hops = path.slice(1).map((to, index) => {
+    return { from: String(path[index]), to, text: `hop ${index + 1}`, look: "solid", tone: 0 };
   });
-  for (const [index, to] of path.entries()) {
-    if (index > 0) {
-      edges.push({
-        from: String(path[index - 1]),
-        to,
-        text: `hop ${index}`,
-        look: "solid",
-        tone: 0,
-      });
-    }
-  }
-  return edges;
+  return hops.concat(lost.map(({ from, to }) => ({ from, to, text: "lost", look: "struck" })));
+}
+
+/**
+ * Returns the node whose fingers are drawn: the one that has chosen the last hop. Without a lookup,
+ * they are drawn only until a node joins, since successors then matter more.
+ *
+ * @type {(lookup: ShownLookup | null, run: FigureRun<State>) => string | undefined}
+ */
+function fingerOwner(lookup, { calls }) {
+  if (!lookup) return calls.length === 0 ? "n8" : undefined;
+  return lookup.owner ? lookup.path[0] : (lookup.path.at(-2) ?? lookup.path[0]);
+}
+
+/** Leaves out the fingers that are hops. @type {(node: Snapshot<State>, hops: Edges) => Edges} */
+function fingerEdges({ id: from, state: { fingers } }, hops) {
+  return fingers.flatMap((to, index) => {
+    const isHop = hops.some((hop) => hop.from === from && hop.to === to);
+    if (!to || to === from || isHop || fingers.lastIndexOf(to) !== index) return [];
+    return [{ from, to, text: `+${1 << index}`, look: "pending", tone: 1 }];
+  });
 }
 
 /** @type {(nodes: Snapshot<State>[], run: FigureRun<State> & DrawnRun<State>) => Figure} */
@@ -676,12 +682,15 @@ function figure(nodes, run) {
     { text: "successor" },
     { text: "outdated successor", look: "solid", tone: 3 },
   ];
-  if (lookup) edgeLegend.push({ text: "finger", look: "pending", tone: 1 });
+  const hops = lookup ? hopEdges(lookup) : [];
+  const pointing = nodes.find(({ id }) => id === fingerOwner(lookup, run));
+  const fingers = pointing ? fingerEdges(pointing, hops) : [];
+  if (fingers[0]) edgeLegend.push({ text: `finger of ${fingers[0].from}`, look: "pending", tone: 1 });
   return {
     title: lookup ? `${lookup.path[0]} looks up key ${lookup.key}` : "Successors and predecessors",
     graph: {
       nodes: discs,
-      edges: [...successorEdges(nodes, harmful), ...(lookup ? lookupEdges(nodes, lookup) : [])],
+      edges: [...successorEdges(nodes, harmful), ...fingers, ...hops],
       edgeLegend,
     },
     conclusion: conclusion(nodes, lookup, run),
@@ -697,7 +706,8 @@ function conclusion(nodes, lookup, { violations }) {
   }
   if (!lookup) return describeRing(membersOf(nodes));
   const hops = lookup.path.join(" → ");
-  if (!lookup.owner) return `So far: ${hops}.`;
+  const losses = lookup.lost.map(({ to }) => ` The hop to ${to} was lost.`).join("");
+  if (!lookup.owner) return `So far: ${hops}.${losses}`;
   const owner = ownerOf(
     lookup.key,
     membersOf(nodes).map(({ id }) => id),
@@ -706,7 +716,7 @@ function conclusion(nodes, lookup, { violations }) {
     owner === lookup.owner
       ? ""
       : ` The owner is now ${owner}: lookups may be wrong while the ring changes.`;
-  return `${hops}, which named its successor ${lookup.owner}.${caveat}`;
+  return `${hops}, which named its successor ${lookup.owner}.${losses}${caveat}`;
 }
 
 /** Names the most important pointer that is out of date. @param {Snapshot<State>[]} members */

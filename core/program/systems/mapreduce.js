@@ -508,7 +508,7 @@ export default {
       run: "until m1 finishes\nrun at most 100 ms",
     },
   },
-  show: { arrangement: "hub", steps: 250, label, topology },
+  show: { arrangement: "hub", steps: 400, label, topology },
   figure,
   questions: questions(),
 };
@@ -636,7 +636,9 @@ function figure(nodes, run) {
     const changes = stored.filter((_, index) => sizes[index] !== sizes[index - 1]);
     return changes.map(({ atMs }) => ({ atMs, text, look: /** @type {const} */ ("solid"), tone: 1 }));
   });
-  const fromMs = (run.steps[0]?.step ?? 0) > 20 ? run.steps[0]?.atMs : 0;
+  // What a node was doing is known only from its first step on.
+  const firstTimes = nodes.slice(2).map(({ id }) => run.steps.find(({ node }) => node === id)?.atMs);
+  const fromMs = run.sinceMs && Math.max(...firstTimes.map((atMs) => atMs ?? run.sinceMs));
   const files = ["R1", "R2"].flatMap((task) =>
     store.files[task] ? `${task} has ${show(store.files[task])}.` : [],
   );
@@ -644,7 +646,7 @@ function figure(nodes, run) {
   const progress =
     master.finishedMs === null ? `Not completed: ${left.join(", ")}.` : "The job is done.";
   return {
-    title: "The attempts of each worker",
+    title: `The ${fromMs ? "latest " : ""}attempts of each worker`,
     intervals: {
       fromMs,
       untilMs: Math.max(800, Math.ceil(run.nowMs / 200) * 200),

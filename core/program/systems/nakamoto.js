@@ -623,7 +623,7 @@ function figure(nodes, run) {
       ),
     },
     legend: [
-      { text: "the shop's chain", look: "solid", tone: 0 },
+      { text: "honest, in the shop's chain", look: "solid", tone: 0 },
       { text: "another node's", tone: 0 },
       { text: "the attacker's", look: "solid", tone: 3 },
       { text: "secret", look: "pending", tone: 3 },

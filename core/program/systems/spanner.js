@@ -615,7 +615,7 @@ function figure(_, run) {
     ...marks.map(({ atMs }) => atMs),
   ]);
   // The axis moves only in steps of 50 ms.
-  const fromMs = Math.floor(Math.min(run.nowMs, ...times) / 50) * 50;
+  const fromMs = Math.max(run.sinceMs, Math.floor(Math.min(run.nowMs, ...times) / 50) * 50);
   // The result of a read needs room on its right.
   const results = rows.flatMap(({ marks = [] }) => marks.filter(({ guide }) => !guide));
   const ends = [run.nowMs, ...times, ...results.map(({ atMs }) => atMs + (atMs - fromMs) / 3)];

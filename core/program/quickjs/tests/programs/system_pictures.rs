@@ -260,3 +260,30 @@ fn a_lookup_emphasises_only_its_key() {
     let solid = ring.items.iter().filter(|(_, cell)| cell.look == Look::Solid);
     assert_eq!(Vec::from_iter(solid.map(|(_, cell)| &cell.text)), ["7"]);
 }
+
+#[test]
+fn chord_shows_fingers_before_a_lookup_and_a_hop_that_was_lost() {
+    let edges = |text| {
+        let FigureBody::Graph(graph) = play(text).figures().remove(0).body else { panic!("not a graph") };
+        let labelled = graph.edges.iter().filter(|edge| !edge.cell.text.is_empty());
+        Vec::from_iter(
+            labelled.map(|edge| format!("{} to {}", edge.cell.text, graph.nodes[edge.to].cell.text)),
+        )
+    };
+    assert_eq!(edges("chord; with n 11"), ["+4 to 14", "+8 to 21", "+16 to 32", "+32 to 42"]);
+    let detour = edges("chord; with n 11; crash n42; n8 lookup 54; until n8 answers");
+    assert_eq!(detour[2..], ["hop 1 to 32", "hop 2 to 48", "hop 3 to 51", "lost to 42"]);
+}
+
+#[test]
+fn a_time_axis_leaves_out_the_time_whose_steps_it_lacks() {
+    let mut session = play("mapreduce; with keepMaps on, n 2; run 250 ms; crash w2; run 7 s");
+    let starts = [400, 401].map(|step| {
+        session.seek(step);
+        let FigureBody::Intervals(intervals) = session.figures().remove(0).body else {
+            panic!("no time axis")
+        };
+        intervals.from.0
+    });
+    assert!(starts[0] == 0 && starts[1] > 0, "{starts:?}");
+}
