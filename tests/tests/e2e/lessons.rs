@@ -99,6 +99,7 @@ fn a_lesson_is_played_to_its_end_and_its_task_handed_in() {
         select(page, "leader")?;
         click_text(page, ".toolbar button", "Crash")?;
         shows(page, ".task-status", "Solved at step")?;
+        page.wait_until("return Object.values(localStorage).includes('finished')")?;
         axe(page)?;
         from_header(page, "Share")?;
         page.wait_for("#share-link")?;

@@ -71,6 +71,8 @@ fn describe_role(node: &NodeFrame) -> String {
 /// Renders a node's main fact, and whatever is unusual about its clock, its inbox or its disk.
 fn headline(scene: &Scene, node: &NodeFrame, previous: Option<&NodeFrame>) -> Html {
     let previous_value = previous.map(|node| node.view.headline.as_ref().map_or(&EMPTY, |fact| &fact.value));
+    // A program cannot set its clock, but may add an error of its own to each reading.
+    let clock_label = if scene.meta.is_program() { "injected clock error" } else { "clock error" };
     html! {
         <dl class="facts headline">
             if let Some(fact) = &node.view.headline {
@@ -81,7 +83,7 @@ fn headline(scene: &Scene, node: &NodeFrame, previous: Option<&NodeFrame>) -> Ht
                 <Fact label="in fact">{ value(scene, &belief.truth, None) }</Fact>
             }
             if let Some(error) = format_clock_error(node.clock_error_us) {
-                <Fact label="clock error">{ error }</Fact>
+                <Fact label={clock_label}>{ error }</Fact>
             }
             if node.waiting > 0 {
                 <Fact label="queued messages">{ node.waiting.to_string() }</Fact>

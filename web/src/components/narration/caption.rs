@@ -86,6 +86,10 @@ fn key_event(run: &RunState, marks: &[Mark]) -> Option<String> {
     let mark = [MarkKind::Violation, MarkKind::Lost, MarkKind::Decided]
         .iter()
         .find_map(|kind| marks.iter().rfind(|mark| mark.kind == *kind))?;
+    let mut failures = run.session.borrow().findings().properties.into_iter().filter_map(|own| own.failure);
+    if let Some(failure) = failures.find(|own| own.step == mark.step) {
+        return Some(format!(" At step {}, {}.", mark.step, failure.text));
+    }
     let steps = run.session.borrow_mut().steps(mark.step..mark.step + 1);
     Some(format!(" At step {}, {}.", mark.step, main_reason(steps.first()?)?.thought.plain()))
 }

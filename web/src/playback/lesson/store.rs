@@ -10,7 +10,7 @@ use super::Origin;
 use crate::protocols;
 use crate::ui::storage::Storage;
 use playground_course::lesson::{Lesson, StudentId};
-use playground_course::progress::{Progress, Record};
+use playground_course::progress::{PageProgress, Progress, Record};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use web_sys::Url;
@@ -66,7 +66,10 @@ impl ProgressStore {
             self.saved = progress.clone();
         }
         set_latest_title(&lesson.title);
-        write_status(&lesson.title, progress.page + 1 == progress.pages.len());
+        // Only closing remarks follow the last task.
+        let is_finished =
+            matches!(progress.pages[progress.page..], [_] | [PageProgress { passed: Some(_), .. }, _]);
+        write_status(&lesson.title, is_finished);
     }
 
     fn read(&self) -> Record {
