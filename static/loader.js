@@ -54,7 +54,7 @@ function find(selector, type) {
 /**
  * Returns an address that the build has written into a `<meta>` element, made absolute.
  *
- * @param {"page-script" | "page-wasm" | "worker-folder" | "standalone-folder" | "programs-folder"} name
+ * @param {"page-script" | "page-wasm" | "worker-folder" | "standalone-folder" | "programs-folder" | "modules-folder"} name
  */
 function builtUrl(name) {
   return new URL(find(`meta[name="${name}"]`, HTMLMetaElement).content, document.baseURI).href;
@@ -294,6 +294,19 @@ const playgroundLoader = {
   async createEditor(...settings) {
     const { Editor } = await loadForProgram(modules.importScript("editor"));
     return new Editor(...settings);
+  },
+
+  /**
+   * Shows the dialog that tests a module. The message of an error is for the user.
+   *
+   * @param {Parameters<typeof import("./modules/dialog.js").show>} settings
+   */
+  async testModule(...settings) {
+    if (isSavedFile) throw new Error("it is not part of this saved file");
+    const dialog = await importRetryable(`${builtUrl("modules-folder")}dialog.js`).catch(() => {
+      throw new Error(DOWNLOAD_FAILURE);
+    });
+    return dialog.show(...settings);
   },
 
   /**

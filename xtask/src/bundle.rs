@@ -1,4 +1,4 @@
-//! Bundles the scripts of `static/programs/` with the [libraries](crate::libraries) that they import.
+//! Bundles the scripts of `static/programs/` and `static/modules/` with the [libraries](crate::libraries) that they import.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -13,17 +13,33 @@ use crate::libraries::Libraries;
 /// Writes `editor.js`, `interpreter.js`, `systems.js` and `quickjs.wasm` into a folder.
 pub(crate) fn write(folder: &Path) -> Result<()> {
     let libraries = Libraries::install()?;
+    bundle(&libraries, &["programs/editor.js"], folder)?;
+    fs::write(folder.join("interpreter.js"), interpreter()?)?;
+    fs::write(folder.join("systems.js"), systems()?)?;
+    Ok(fs::write(folder.join("quickjs.wasm"), fs::read(libraries.quickjs_wasm())?)?)
+}
+
+/// Writes `dialog.js`, `worker.js` and `example.wasm` into a folder.
+pub(crate) fn write_for_modules(folder: &Path) -> Result<()> {
+    bundle(&Libraries::install()?, &["modules/dialog.js", "modules/worker.js"], folder)?;
+    write_example_module(folder)
+}
+
+/// Builds `web/example-module` as `example.wasm` in a folder.
+pub(crate) fn write_example_module(folder: &Path) -> Result<()> {
+    let path = std::path::absolute(folder)?.join("example.wasm");
+    run(program("rustc").current_dir(root()).args(["@web/example-module/rustc-arguments", "-o"]).arg(path))
+}
+
+fn bundle(libraries: &Libraries, scripts: &[&str], folder: &Path) -> Result<()> {
     let mut esbuild = program(libraries.esbuild());
-    esbuild.arg(root().join("static/programs/editor.js"));
+    esbuild.args(scripts.iter().map(|path| root().join("static").join(path)));
     esbuild.args(["--bundle", "--minify", "--format=esm", "--target=es2022"]);
     esbuild.args(["--loader:.d.ts=text", "--loader:.css=text"]);
     esbuild.arg("--log-level=warning").arg(format!("--outdir={}", std::path::absolute(folder)?.display()));
     // An alias is resolved in the working folder. The workspace's own `node_modules` may be absent or outdated.
     esbuild.args(libraries.packages.iter().map(|package| format!("--alias:{0}={0}", package.name())));
-    run(esbuild.current_dir(&libraries.folder))?;
-    fs::write(folder.join("interpreter.js"), interpreter()?)?;
-    fs::write(folder.join("systems.js"), systems()?)?;
-    Ok(fs::write(folder.join("quickjs.wasm"), fs::read(libraries.quickjs_wasm())?)?)
+    run(esbuild.current_dir(&libraries.folder))
 }
 
 /// Returns the script of the interpreter, with the runtime of programs inside. So no wasm module holds the runtime.

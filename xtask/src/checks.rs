@@ -125,7 +125,7 @@ const LINT_STEPS: [Step; 3] = [
     Step::new("rustdoc", &[], rustdoc),
 ];
 
-const NATIVE_STEPS: [Step; 1] = [Step::new("native tests", &[Tool::Node], native_tests)];
+const NATIVE_STEPS: [Step; 1] = [Step::new("native tests", &[Tool::Node, Tool::WasmTarget], native_tests)];
 
 const BROWSER_STEPS: [Step; 9] = [
     Step::new("ESLint and tsc", &[Tool::Node, Tool::NodePackages], javascript),
@@ -161,6 +161,8 @@ fn run_steps(steps: &[Step]) -> Report {
 
 /// The linters use the tests' profile too, and so share their build scripts and macros.
 const PROFILE: &str = "--profile=ci";
+/// Only the linters see this engine, which takes minutes to compile. The smoke test of a release runs it.
+const WASMTIME: &str = "--features=quorum-cli/wasmtime";
 /// The options of all native tests but the quick ones.
 const FULL_TEST: [&str; 2] = [PROFILE, "--features=playground-core-tests/self-checks"];
 /// Selects every package whose tests run natively.
@@ -202,6 +204,7 @@ fn clippy(_: &Toolbox, log: &Log) -> Result<Outcome> {
         "--workspace",
         "--all-targets",
         "--features=playground-site/bench",
+        WASMTIME,
         "--",
         "--deny",
         "warnings",
@@ -212,7 +215,7 @@ fn clippy(_: &Toolbox, log: &Log) -> Result<Outcome> {
 fn rustdoc(_: &Toolbox, log: &Log) -> Result<Outcome> {
     log.run(
         cargo()
-            .args(["doc", PROFILE, "--locked", "--no-deps", "--workspace", "--keep-going"])
+            .args(["doc", PROFILE, WASMTIME, "--locked", "--no-deps", "--workspace", "--keep-going"])
             .env("RUSTDOCFLAGS", "--deny warnings"),
     )?;
     Ok(Outcome::pass())

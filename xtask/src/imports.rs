@@ -14,7 +14,7 @@ use wasmparser::{Parser, Payload};
 use crate::command::{Log, WASM_TARGET, cargo, program, target_folder};
 
 /// The crates of the core, and those that check recordings and transactions.
-const CRATES: [&str; 11] = [
+const CRATES: [&str; 12] = [
     "playground_core",
     "playground_engine",
     "playground_analysis",
@@ -23,6 +23,7 @@ const CRATES: [&str; 11] = [
     "playground_coordination",
     "playground_replication",
     "playground_maelstrom",
+    "playground_module",
     "playground_recording",
     "playground_transactions",
     "playground_workload",

@@ -51,7 +51,13 @@ pub(crate) fn of_quorum(target: &str) -> Result<String> {
 
 fn metadata(target: &str) -> Result<Value> {
     let mut command = cargo();
-    command.args(["metadata", "--format-version=1", "--filter-platform", target]);
+    command.args([
+        "metadata",
+        "--format-version=1",
+        "--features=quorum-cli/wasmtime",
+        "--filter-platform",
+        target,
+    ]);
     let output = command.stderr(Stdio::inherit()).output().context("cannot start cargo")?;
     ensure!(output.status.success(), "`cargo metadata` failed");
     Ok(serde_json::from_slice(&output.stdout)?)

@@ -1,8 +1,8 @@
 //! Trunk's hook. It adds the [bundled scripts](crate::bundle) and the [manual](crate::manual), joins the style sheets, so that a visitor makes one request for
 //! them, [optimises](crate::wasm_opt) and [sorts the functions](crate::function_order) of a release, and adds hashes to the built site.
 //!
-//! **Those of four folders.** Trunk puts a hash into the name of every file but a worker's and those that it copies. The hook
-//! puts one into the names of the folders `programs`, `worker`, `standalone` and `prechecked`, and writes them into the page. A page
+//! **Those of five folders.** Trunk puts a hash into the name of every file but a worker's and those that it copies. The hook
+//! puts one into the names of the folders `programs`, `modules`, `worker`, `standalone` and `prechecked`, and writes them into the page. A page
 //! therefore gets its own scripts or none, even if the site is updated while it is open or the browser has cached older ones.
 //!
 //! **The inline script's.** The content policy allows that script by its SHA-256, because `'unsafe-inline'` would also allow
@@ -33,8 +33,8 @@ const BUILD_HASH: &str = "BUILD-HASH";
 const EMPTY_BUILD: &str = r#"{ hash: "", files: {} }"#;
 /// How many digits of a file's hash the service worker lists. They detect a stale or damaged file; it trusts the server anyway.
 const LISTED_DIGITS: usize = 16;
-/// The folder that only other pages use, and that the service worker therefore does not store.
-const UNSTORED_FOLDER: &str = "hosts/";
+/// The folders that the service worker does not store: only other pages use the first, and few visitors the second.
+const UNSTORED_FOLDERS: [&str; 2] = ["hosts/", "modules-"];
 const PAGE: &str = "index.html";
 const SERVICE_WORKER: &str = "service-worker.js";
 /// The service worker under `trunk serve`. The page does not register it. It only replaces that of a site that was served at
@@ -53,6 +53,7 @@ pub(crate) fn run() -> Result<()> {
         crate::function_order::sort_modules(&site)?;
     }
     crate::bundle::write(&site.join("programs"))?;
+    crate::bundle::write_for_modules(&site.join("modules"))?;
     crate::manual::write(&site, is_release)?;
     complete(&site)
 }
@@ -67,6 +68,7 @@ fn complete(site: &Path) -> Result<()> {
     let page = replace(&page, "WORKER-FOLDER", &add_hash(site, "worker")?)?;
     let page = replace(&page, "STANDALONE-FOLDER", &add_hash(site, "standalone")?)?;
     let page = replace(&page, "PRECHECKED-FOLDER", &add_hash(site, "prechecked")?)?;
+    let page = replace(&page, "MODULES-FOLDER", &add_hash(site, "modules")?)?;
     let page = allow_inline_scripts(&page)?;
     if page.contains(RELOAD_SCRIPT_MARK) {
         fs::write(site.join(PAGE), replace(&page, BUILD_HASH, "")?)?;
@@ -112,7 +114,7 @@ fn style_sheet_name(tag: &str) -> Result<&str> {
 /// Writes the build's hash into the page, and that hash and the list of files into the service worker.
 fn describe_build(site: &Path, page: &str) -> Result<()> {
     let mut files = file_hashes(site)?;
-    files.retain(|path, _| !path.starts_with(UNSTORED_FOLDER));
+    files.retain(|path, _| !UNSTORED_FOLDERS.iter().any(|folder| path.starts_with(folder)));
     let hash = short_hash(&files);
     let page = replace(page, BUILD_HASH, &hash)?;
     files.insert(PAGE.into(), sha256(page.as_bytes()));
@@ -196,12 +198,13 @@ mod tests {
     fn completed(lesson: &str, script: &str) -> Result<(String, String)> {
         let site = tempfile::tempdir()?;
         let page = format!(
-            "{PROGRAMS_FOLDER} WORKER-FOLDER {SCRIPT_HASHES} STANDALONE-FOLDER PRECHECKED-FOLDER [{BUILD_HASH}]<script>{script}</script>"
+            "{PROGRAMS_FOLDER} WORKER-FOLDER {SCRIPT_HASHES} STANDALONE-FOLDER PRECHECKED-FOLDER MODULES-FOLDER [{BUILD_HASH}]<script>{script}</script>"
         );
         let others = [
             "programs/editor.js",
             "standalone/save.js",
             "prechecked/a.bin",
+            "modules/dialog.js",
             "hosts/plain.html",
             "course/.DS_Store",
         ];

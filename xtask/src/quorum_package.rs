@@ -60,7 +60,7 @@ pub(crate) fn install(root: Option<PathBuf>, site: &Path) -> Result<()> {
 fn cargo_with_site(action: &str, site: &Path) -> Result<Command> {
     let mut command = cargo();
     command
-        .args([action, "--locked", "--features", "site"])
+        .args([action, "--locked", "--features", "site,wasmtime"])
         .env("QUORUM_SITE_ARCHIVE", path::absolute(site)?);
     Ok(command)
 }

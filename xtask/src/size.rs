@@ -37,6 +37,8 @@ pub(crate) struct Sizes {
     worker: Size,
     /// The interpreter and the editor.
     programs: Size,
+    /// What tests a module.
+    modules: Size,
     manual: Size,
     /// The results of checking the built-in lessons.
     lessons: Size,
@@ -53,7 +55,7 @@ impl Sizes {
             folder.with_context(|| format!("the site has no {name}"))
         };
         let (worker_folder, programs_folder) = (folder_with("worker_bg.wasm")?, folder_with("quickjs.wasm")?);
-        let lessons_folder = folder_with("raft.bin")?;
+        let (lessons_folder, modules_folder) = (folder_with("raft.bin")?, folder_with("modules_bg.wasm")?);
         let manual_folder = site.join(manual::FOLDER);
         let service_worker = site.join("service-worker.js");
         let mut page_files = files(site)?;
@@ -64,7 +66,8 @@ impl Sizes {
         // The service worker does not store `hosts/`.
         let is_stored = |path: &&PathBuf| {
             path.is_dir()
-                && ![&worker_folder, &programs_folder, &manual_folder, &lessons_folder].contains(path)
+                && ![&worker_folder, &programs_folder, &modules_folder, &manual_folder, &lessons_folder]
+                    .contains(path)
                 && !path.ends_with("hosts")
         };
         for folder in entries(site)?.iter().filter(is_stored) {
@@ -77,9 +80,10 @@ impl Sizes {
         });
         let budget = fs::read_to_string(root().join("tests/budget.toml"))?.parse()?;
         let programs = measure(&files(&programs_folder)?)?;
+        let modules = measure(&files(&modules_folder)?)?;
         let manual = measure(&manual::files_under(&manual_folder)?)?;
         let (lessons, rest) = (measure(&files(&lessons_folder)?)?, measure(&other_files)?);
-        Ok(Self { page: page?, worker: worker?, programs, manual, lessons, rest, budget })
+        Ok(Self { page: page?, worker: worker?, programs, modules, manual, lessons, rest, budget })
     }
 
     /// Returns each part with its size and its ceiling in bytes.
@@ -93,6 +97,7 @@ impl Sizes {
             ("page", self.page),
             ("worker", self.worker),
             ("programs", self.programs),
+            ("modules", self.modules),
             ("manual", self.manual),
             ("lessons", self.lessons),
             ("rest", self.rest),
@@ -159,11 +164,12 @@ mod tests {
             let size = |brotli_bytes| Size { raw_bytes: 0, gzip_bytes: 0, brotli_bytes };
             let budget = "page_brotli_bytes_max = 2000\nworker_brotli_bytes_max = 1500\n\
                           programs_brotli_bytes_max = 300\nmanual_brotli_bytes_max = 1\n\
-                          lessons_brotli_bytes_max = 1\nrest_brotli_bytes_max = 1";
+                          lessons_brotli_bytes_max = 1\nrest_brotli_bytes_max = 1\nmodules_brotli_bytes_max = 1";
             let sizes = Sizes {
                 page: size(page),
                 worker: size(worker),
                 programs: size(programs),
+                modules: size(1),
                 manual: size(1),
                 lessons: size(1),
                 rest: size(1),

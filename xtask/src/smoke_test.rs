@@ -61,6 +61,7 @@ impl<'a> SmokeTest<'a> {
         }
         self.site()?;
         self.maelstrom()?;
+        answers.push(self.module()?);
         Ok(answers)
     }
 
@@ -90,6 +91,14 @@ impl<'a> SmokeTest<'a> {
         );
         fs::remove_file(file)?;
         Ok((line, answer))
+    }
+
+    /// Tests a module under crashes, and returns its recording. Only a packaged `quorum` has the engine Wasmtime.
+    fn module(&self) -> Result<(String, Vec<u8>)> {
+        let line = "maelstrom test -w broadcast --bin example.wasm retry durable --nemesis crash,partition --test-count 3 -o module.gz";
+        crate::bundle::write_example_module(&self.folder)?;
+        run(&mut self.command(&Vec::from_iter(line.split(' '))))?;
+        Ok((line.into(), fs::read(self.folder.join("module.gz"))?))
     }
 
     /// Writes the site, and fetches one of its files and one of the folder's from the server.

@@ -1,5 +1,9 @@
 //! The parts of Gossip Glomers, the distributed systems challenges of Fly.io and Kyle Kingsbury.
 
+use crate::harness::Options;
+use playground_engine::time::{MS, S};
+use playground_recording::{Nemesis, Workload};
+
 /// One part, as a test.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Challenge {
@@ -98,6 +102,24 @@ impl Challenge {
     /// Returns the value of one of its options, such as `--node-count`.
     pub fn option(self, name: &str) -> Option<&'static str> {
         self.words().skip_while(|word| *word != name).nth(1)
+    }
+
+    /// Returns its test.
+    pub fn test(self) -> Options {
+        let number = |name| self.option(name).and_then(|own| own.trim_end_matches('n').parse::<u64>().ok());
+        let workload = self.option("-w").and_then(Workload::named).expect("a challenge names its workload");
+        let mut options = Options::new(workload, number("--node-count").map(|own| own as usize));
+        options.concurrency *= number("--concurrency").unwrap_or(1) as usize;
+        options.time_limit_us = number("--time-limit").map_or(options.time_limit_us, |own| own * S);
+        options.rate = number("--rate").map_or(options.rate, |own| own as f64);
+        options.latency_us = number("--latency").unwrap_or(0) * MS;
+        let setup = &mut options.setup;
+        setup.challenge = Some(self.id.into());
+        setup.availability = self.option("--availability").map(|_| 1.0);
+        setup.consistency_models =
+            vec![self.option("--consistency-models").unwrap_or("strict-serializable").into()];
+        setup.nemeses.extend(self.option("--nemesis").and_then(Nemesis::named));
+        options
     }
 
     const fn new(id: &'static str, title: &'static str, options: &'static str) -> Self {

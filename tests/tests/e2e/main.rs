@@ -24,6 +24,7 @@ mod links;
 mod loading;
 mod manual;
 mod marking;
+mod modules;
 mod narration;
 mod navigation;
 mod npm_package;

@@ -5,6 +5,7 @@
 mod cluster;
 mod destination;
 mod input;
+mod module;
 mod outcome;
 mod plan;
 mod pressure;
@@ -23,6 +24,7 @@ const AFTER_HELP: &str = "\
 Examples:
   quorum maelstrom test -w broadcast --bin ./node --node-count 5 --time-limit 20 --nemesis partition
   quorum maelstrom test --challenge 3e --bin ./node --open
+  quorum maelstrom test --challenge 3c --bin node.wasm
   quorum maelstrom check store
   quorum maelstrom open store
 

@@ -1,5 +1,6 @@
 //! A judged recording: its summary, its JSON and its exit status.
 
+use super::module::Seeds;
 use crate::error::{Error, Result, Status};
 use crate::output::report::{BAD, FAINT, GOOD, LITERAL, PLAIN, Report, STRONG, WARNING, cell};
 use crate::output::text::shell_word;
@@ -27,6 +28,8 @@ pub(super) struct Outcome {
     pub maelstrom_verdict: Option<Verdict>,
     /// The options that the recording must be opened with for the same verdict, each after a space.
     pub overrides: String,
+    /// The seeds of a module that have led to this recording.
+    pub seeds: Option<Seeds>,
 }
 
 #[derive(Serialize)]
@@ -41,6 +44,8 @@ struct Json<'a> {
     maelstrom_verdict: Option<Verdict>,
     recording: Option<String>,
     partial: Option<Partial>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    seeds: Option<&'a Seeds>,
 }
 
 #[derive(Serialize)]
@@ -57,8 +62,24 @@ impl Outcome {
         while !checker.advance(&recording) && (monitor.stop().is_none() || monitor.elapsed() < grace_end) {
             monitor.show(0, 0, String::new);
         }
-        let (report, partial) = (checker.report(), monitor.stop());
-        Self { recording, report, file, partial, maelstrom_verdict: None, overrides: String::new() }
+        Self::new(recording, checker.report(), file, monitor.stop())
+    }
+
+    pub(super) fn new(
+        recording: Recording,
+        report: check::Report,
+        file: Option<PathBuf>,
+        partial: Option<Partial>,
+    ) -> Self {
+        Self {
+            recording,
+            report,
+            file,
+            partial,
+            maelstrom_verdict: None,
+            overrides: String::new(),
+            seeds: None,
+        }
     }
 
     pub(super) fn status(&self) -> Status {
@@ -116,6 +137,7 @@ impl Outcome {
             maelstrom_verdict: self.maelstrom_verdict,
             recording: self.file.as_ref().map(|file| file.display().to_string()),
             partial: self.partial,
+            seeds: self.seeds.as_ref(),
         }
     }
 
@@ -140,6 +162,9 @@ impl Outcome {
             counted(recording.nodes().count(), "node")
         );
         summary.line(&[(style, report.verdict.title()), (PLAIN, &subject)]);
+        if let Some(seeds) = &self.seeds {
+            summary.paragraph(PLAIN, &seeds.sentence);
+        }
         summary.paragraph(PLAIN, &report.sentence);
         if let Some(FailedNode { name, stderr }) = self.failed_node().filter(|node| !node.stderr.is_empty()) {
             summary.heading(&format!("The last lines of {name}'s standard error"));
@@ -156,7 +181,9 @@ impl Outcome {
         if !self.recording.operations.is_empty() {
             let seed = self.recording.setup.seed;
             let mut rows = self.report.statistics.rows();
-            rows.extend(seed.map(|seed| ("Seed", format!("{seed} (--seed repeats the plan, not the run)"))));
+            let is_virtual = self.recording.warnings.iter().any(|own| own == playground_module::NOTICE);
+            let caveat = if is_virtual { "" } else { " (--seed repeats the plan, not the run)" };
+            rows.extend(seed.map(|seed| ("Seed", format!("{seed}{caveat}"))));
             rows.extend(
                 self.maelstrom_verdict.map(|verdict| ("Maelstrom's verdict", verdict.title().into())),
             );
@@ -168,6 +195,10 @@ impl Outcome {
                 format!("quorum maelstrom open {}{}", shell_word(&file.to_string_lossy()), self.overrides);
             summary.heading("To step through the recording");
             summary.line(&[(PLAIN, "  "), (LITERAL, &command)]);
+        }
+        if let Some(command) = self.seeds.as_ref().and_then(|seeds| seeds.replay_command.as_ref()) {
+            summary.heading("To play the same case after a change");
+            summary.line(&[(PLAIN, "  "), (LITERAL, command)]);
         }
     }
 }

@@ -4,7 +4,7 @@ use super::values::{self, CLIENTS_MAX, Concurrency, named};
 use crate::args::values::within;
 use crate::error::{Result, error};
 use crate::input::file::read_text;
-use clap::{Args, FromArgMatches};
+use clap::Args;
 use playground_maelstrom::challenge::Challenge;
 use playground_maelstrom::harness::{LatencyDistribution, Options, Topology, is_reserved_name};
 use playground_recording::file::NODES_MAX;
@@ -56,9 +56,6 @@ impl Plan {
             ));
         }
         let nemeses: Vec<Nemesis> = network.nemesis.iter().flatten().copied().collect();
-        if cfg!(windows) && nemeses.contains(&Nemesis::Pause) {
-            return Err(error!("--nemesis pause is not available on Windows"));
-        }
         Ok(Options {
             setup: Setup {
                 availability: self.availability,
@@ -84,10 +81,9 @@ impl Plan {
 }
 
 /// Returns whether a plan's options are those of a challenge. The topology may differ, because a node is free to ignore it.
-pub(super) fn is_test_of(challenge: Challenge, options: &Options) -> Result<bool> {
-    let parser = Plan::augment_args(clap::Command::new("challenge").no_binary_name(true));
-    let plan = Plan::from_arg_matches(&parser.try_get_matches_from(challenge.words())?)?;
-    Ok(*options == Options { topology: options.topology, ..plan.options(&mut std::io::empty())? })
+pub(super) fn is_test_of(challenge: Challenge, options: &Options) -> bool {
+    let test = challenge.test();
+    *options == Options { setup: Setup { challenge: None, ..test.setup }, topology: options.topology, ..test }
 }
 
 #[derive(Args)]
@@ -181,4 +177,23 @@ struct Transactions {
     /// Replace a key after this many writes
     #[arg(long, value_name = "N", default_value = "16", value_parser = within(1, u32::MAX))]
     max_writes_per_key: u32,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use clap::FromArgMatches;
+
+    #[test]
+    fn the_words_of_each_challenge_give_its_test() {
+        for challenge in Challenge::ALL {
+            let parser = Plan::augment_args(clap::Command::new("challenge").no_binary_name(true));
+            let plan = Plan::from_arg_matches(&parser.get_matches_from(challenge.words())).unwrap();
+            assert!(
+                plan.options(&mut std::io::empty()).is_ok_and(|own| is_test_of(challenge, &own)),
+                "{}",
+                challenge.id
+            );
+        }
+    }
 }

@@ -1,6 +1,7 @@
 //! `quorum maelstrom test`.
 
 use super::destination::Destination;
+use super::module::{self, ModuleOptions, ModuleTest};
 use super::outcome::Outcome;
 use super::plan::{self, Plan};
 use super::process::Program;
@@ -12,12 +13,13 @@ use crate::output::{Console, FormatOptions};
 use crate::work::{Monitor, TimeLimit};
 use playground_maelstrom::challenge::Challenge;
 use playground_maelstrom::harness::Options;
+use playground_recording::Nemesis;
 use std::ffi::OsString;
 use std::path::PathBuf;
 
 #[derive(clap::Args)]
 pub(super) struct Test {
-    /// The program that each node runs
+    /// The program that each node runs. A WebAssembly module runs in virtual time
     #[arg(long, value_name = "FILE")]
     bin: PathBuf,
     /// The program's arguments; put -- before those that begin with a hyphen
@@ -25,14 +27,17 @@ pub(super) struct Test {
     /// Use the options of a part of Gossip Glomers, and judge its thresholds
     #[arg(long, value_name = "PART", value_parser = values::challenge())]
     pub challenge: Option<Challenge>,
-    /// Repeat a plan of operations and faults; it does not repeat the run, which is in real time [default: random]
+    /// Repeat a module's run, or only the plan of operations and faults for a process [default: random, or 1 for a module]
     #[arg(long, value_name = "N", value_parser = within(0, u64::MAX))]
     seed: Option<u64>,
-    /// Run this many tests with consecutive seeds, and stop at the first that is not valid
-    #[arg(long, value_name = "N", default_value = "1", value_parser = within(1_u64, 1_000_000))]
-    test_count: u64,
+    /// Run this many tests with consecutive seeds, and stop at the first that is not valid [default: 1, or 100 for a module
+    /// without --seed]
+    #[arg(long, value_name = "N", value_parser = within(1_u64, 1_000_000))]
+    test_count: Option<u64>,
     #[command(flatten)]
     plan: Plan,
+    #[command(flatten)]
+    module: ModuleOptions,
     /// The file for the recording [default: store/WORKLOAD/TIME.recording.gz]
     #[arg(short, long, value_name = "FILE", help_heading = "Output")]
     output: Option<PathBuf>,
@@ -62,20 +67,32 @@ impl Test {
     pub(super) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
         let (mut options, warnings) = self.options(console)?;
         let destination = Destination::check(self.output.as_deref(), options.setup.workload, &self.bin)?;
+        warnings.iter().for_each(|warning| console.warn(warning));
+        if module::is_module(&self.bin) {
+            let arguments = self.arguments.iter().map(|word| word.to_string_lossy().into()).collect();
+            let seeds = self.module.seeds(self.seed, self.test_count)?;
+            let test = ModuleTest { path: &self.bin, arguments, options, seeds, flags: &self.module };
+            let outcome = test.run(&destination, console)?;
+            outcome.print(&self.format, false, console)?;
+            return outcome.finish(console);
+        }
+        self.module.refuse_for_process()?;
+        if cfg!(windows) && options.setup.nemeses.contains(&Nemesis::Pause) {
+            return Err(error!("--nemesis pause is not available on Windows"));
+        }
         let first_seed = match self.seed {
             Some(seed) => seed,
             None => getrandom::u32()
                 .map_err(|why| error!("no random seed is available: {why}; give --seed"))?
                 .into(),
         };
-        warnings.iter().for_each(|warning| console.warn(warning));
         let mut finished = 0;
         loop {
             options.setup.seed = Some(first_seed.wrapping_add(finished));
             let outcome = self.run_once(options.clone(), &warnings, &destination, console)?;
             outcome.print(&self.format, finished > 0, console)?;
             finished += 1;
-            if finished == self.test_count || outcome.status() != Status::Success {
+            if finished == self.test_count.unwrap_or(1) || outcome.status() != Status::Success {
                 return outcome.finish(console);
             }
         }
@@ -105,7 +122,7 @@ impl Test {
         let mut warnings: Vec<String> =
             self.arguments.iter().filter_map(|word| dash_warning(word.to_str()?)).collect();
         if let Some(challenge) = self.challenge {
-            if plan::is_test_of(challenge, &options)? {
+            if plan::is_test_of(challenge, &options) {
                 options.setup.challenge = Some(challenge.id.into());
             } else {
                 warnings.push(format!(

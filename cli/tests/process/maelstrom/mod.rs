@@ -4,6 +4,7 @@
 
 mod failures;
 mod lifetime;
+mod modules;
 mod options;
 mod verdicts;
 

@@ -71,6 +71,8 @@ fn check_each_function(recording: &Recording, judgement: &mut Judgement) {
         if recording.setup.workload == Workload::LinKv && attempts.iter().any(reports_state) {
             let advice = "In a short run, that can happen to a correct store.";
             judgement.undecided.get_or_insert(format!("{lead}. {advice}"));
+        } else if attempts.iter().all(|(_, own)| recording.faults.iter().any(|fault| overlaps(own, fault))) {
+            judgement.undecided.get_or_insert(format!("{lead}, but none was made without a fault."));
         } else {
             let (index, first) = attempts[0];
             failures.push((index, format!("{lead}: {}.", answer(recording, first))));

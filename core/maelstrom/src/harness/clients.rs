@@ -4,7 +4,7 @@ use super::options::Purpose;
 use super::requests::{Caller, Request};
 use super::timing::Pace;
 use super::workloads::{Final, Generator, Invocation, Step, generator};
-use super::{Harness, Options, Phase, S, Timer, Warning};
+use super::{Harness, Options, Phase, S, ScriptedOperation, Timer, Warning};
 use playground_engine::internal::Stream;
 use playground_recording::text::excerpt;
 use playground_recording::{EndpointId, Operation, Outcome, Workload};
@@ -18,6 +18,8 @@ pub(super) struct Clients {
     generator: Box<dyn Generator>,
     /// Decides the operations.
     plan: Stream,
+    /// How many operations a script has drawn from it.
+    drawn: u32,
     /// Decides when they begin, and at which client.
     schedule: Stream,
     pace: Pace,
@@ -51,6 +53,7 @@ impl Clients {
             all: (0..options.client_count() as u32).map(client).collect(),
             generator: generator(options),
             plan: options.stream(Purpose::Operations),
+            drawn: 0,
             schedule: options.stream(Purpose::Schedule),
             pace: Pace::default(),
             timeout_us: match options.setup.workload {
@@ -87,6 +90,9 @@ impl Harness {
     }
 
     pub(super) fn on_invocation(&mut self) {
+        if let Some(scripted) = self.scripted_operation() {
+            return self.invoke_scripted(scripted);
+        }
         let Clients { all, generator, plan, schedule, pace, .. } = &mut self.clients;
         let is_free = |number: &usize| {
             all[*number].operation.is_none() && self.nodes[all[*number].node.index()].is_ready()
@@ -102,6 +108,21 @@ impl Harness {
         self.timers.insert((pace.next_us(self.now_us, schedule), Timer::Invocation));
         let invocation = generator.invoke(number, plan);
         self.invoke(number, invocation);
+    }
+
+    fn invoke_scripted(&mut self, scripted: ScriptedOperation) {
+        let Clients { all, generator, plan, drawn, pace, .. } = &mut self.clients;
+        let number = scripted.client as usize * self.nodes.len() + scripted.node.index();
+        if all[number].operation.is_some() || !self.nodes[scripted.node.index()].is_ready() {
+            return pace.block(self.now_us);
+        }
+        // The operations that the script leaves out are drawn too, so that this one has its keys and values.
+        for _ in std::mem::replace(drawn, scripted.number + 1)..scripted.number {
+            generator.invoke(number, plan);
+        }
+        let invocation = generator.invoke(number, plan);
+        self.invoke(number, invocation);
+        self.schedule_scripted_operation();
     }
 
     /// Begins the operation that waits for a free client, if there is one.

@@ -12,6 +12,7 @@ mod network;
 mod nodes;
 mod options;
 mod requests;
+mod script;
 #[cfg(test)]
 mod tests;
 mod timing;
@@ -22,8 +23,10 @@ mod workloads;
 pub use io::{Input, Output, Phase, Progress};
 pub use network::is_reserved_name;
 pub use options::{LatencyDistribution, Options};
+pub use script::{Script, ScriptedOperation};
 pub use topology::Topology;
 
+use playground_engine::internal::Stream;
 use playground_engine::time::{MS, S};
 use playground_recording::{Ending, EndpointId, Nemesis, Recording, Workload};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -49,7 +52,10 @@ pub struct Harness {
     /// The open request of each client that has one.
     requests: BTreeMap<EndpointId, requests::Request>,
     clients: clients::Clients,
-    nemeses: BTreeMap<Nemesis, nemesis::Schedule>,
+    /// The random numbers of each nemesis.
+    nemeses: BTreeMap<Nemesis, Stream>,
+    /// The index of the fault of each kind that is in effect.
+    active: BTreeMap<Nemesis, usize>,
     logs: logs::Logs,
     usage: limits::Usage,
     /// The first warning of each kind.
@@ -62,6 +68,10 @@ enum Timer {
     TimeLimit,
     /// When a fault begins or ends.
     Nemesis(Nemesis),
+    /// When a script's fault of this kind ends.
+    ScriptedRepair(Nemesis),
+    /// When a script's fault with this index begins.
+    ScriptedFault(usize),
     /// When the message with this index arrives.
     Arrival(usize),
     /// When this client gives up on its request.
@@ -111,6 +121,7 @@ impl Harness {
             requests: BTreeMap::new(),
             clients: clients::Clients::new(&options),
             nemeses: BTreeMap::new(),
+            active: BTreeMap::new(),
             logs: logs::Logs::new(node_count, limits.log_bytes),
             usage: limits::Usage::new(node_count, limits),
             warnings: BTreeMap::new(),
@@ -189,6 +200,8 @@ impl Harness {
         match timer {
             Timer::TimeLimit => self.become_draining(),
             Timer::Nemesis(nemesis) => self.on_nemesis(nemesis, due_us),
+            Timer::ScriptedRepair(nemesis) => _ = self.repair(nemesis),
+            Timer::ScriptedFault(index) => self.on_scripted_fault(index),
             Timer::Arrival(index) => self.on_arrival(index, due_us),
             Timer::Deadline(client) => self.on_deadline(client),
             Timer::Invocation => self.on_invocation(),
@@ -221,8 +234,12 @@ impl Harness {
         self.phase = Phase::Running;
         self.started_us = Some(self.now_us);
         self.timers.insert((self.now_us + self.options.time_limit_us, Timer::TimeLimit));
-        self.start_clients();
-        self.start_nemeses();
+        if self.options.script.is_some() {
+            self.start_script();
+        } else {
+            self.start_clients();
+            self.start_nemeses();
+        }
     }
 
     fn become_draining(&mut self) {

@@ -14,16 +14,9 @@ const INTERVAL_MIN_US: u64 = 10 * MS;
 
 type Links = Vec<(EndpointId, EndpointId)>;
 
-/// The state of one nemesis.
-pub(super) struct Schedule {
-    random: Stream,
-    /// The index of its fault that is in effect.
-    active: Option<usize>,
-}
-
 impl Harness {
     pub(super) fn active_faults(&self) -> impl Iterator<Item = &FaultKind> {
-        self.nemeses.values().filter_map(|schedule| Some(&self.recording.faults[schedule.active?].kind))
+        self.active.values().map(|index| &self.recording.faults[*index].kind)
     }
 
     /// Returns the mean time between a nemesis's actions. Its first fault then begins and ends within the time limit.
@@ -37,28 +30,38 @@ impl Harness {
             let mut random = self.options.stream(Purpose::Nemesis(nemesis));
             let start_us = self.now_us + random.between(interval_us / 10, interval_us / 2);
             self.timers.insert((start_us, Timer::Nemesis(nemesis)));
-            self.nemeses.insert(nemesis, Schedule { random, active: None });
+            self.nemeses.insert(nemesis, random);
         }
     }
 
     pub(super) fn stop_nemeses(&mut self) {
-        for index in std::mem::take(&mut self.nemeses).into_values().filter_map(|schedule| schedule.active) {
-            self.repair(index);
+        for nemesis in Nemesis::ALL {
+            self.repair(nemesis);
         }
     }
 
     pub(super) fn on_nemesis(&mut self, nemesis: Nemesis, due_us: u64) {
-        let mut schedule = self.nemeses.remove(&nemesis).expect("the nemesis has started");
+        let mut random = self.nemeses.remove(&nemesis).expect("the nemesis has started");
         let interval_us = self.nemesis_interval_us();
-        let next_us = due_us + schedule.random.between(interval_us / 2, interval_us * 3 / 2);
+        let next_us = due_us + random.between(interval_us / 2, interval_us * 3 / 2);
         self.timers.insert((next_us, Timer::Nemesis(nemesis)));
-        if let Some(index) = schedule.active.take() {
-            self.repair(index);
-        } else if let Some(kind) = self.choose_fault(nemesis, &mut schedule.random) {
-            schedule.active = Some(self.recording.faults.len());
+        if !self.repair(nemesis)
+            && let Some(kind) = self.choose_fault(nemesis, &mut random)
+        {
             self.inject(kind);
         }
-        self.nemeses.insert(nemesis, schedule);
+        self.nemeses.insert(nemesis, random);
+    }
+
+    /// Injects a script's fault in the place of any other of its kind, unless its node is already down or paused.
+    pub(super) fn on_scripted_fault(&mut self, index: usize) {
+        let kind =
+            self.options.script.as_ref().expect("a script has set the timer").faults[index].kind.clone();
+        self.repair(kind.nemesis());
+        if !matches!(kind, FaultKind::Crash(node) | FaultKind::Pause(node) if !self.nodes[node.index()].is_running())
+        {
+            self.inject(kind);
+        }
     }
 
     /// Returns a fault, unless there is no node or link to apply it to.
@@ -91,16 +94,20 @@ impl Harness {
             FaultKind::Pause(node) => self.pause_node(node),
             _ => {}
         }
+        self.active.insert(kind.nemesis(), self.recording.faults.len());
         self.recording.faults.push(Fault { kind, start_us, end_us: None });
     }
 
-    fn repair(&mut self, index: usize) {
+    /// Repairs the fault of a kind, and returns whether there was one.
+    pub(super) fn repair(&mut self, nemesis: Nemesis) -> bool {
+        let Some(index) = self.active.remove(&nemesis) else { return false };
         self.recording.faults[index].end_us = Some(self.tick());
         match self.recording.faults[index].kind {
             FaultKind::Crash(node) => self.start_node(node),
             FaultKind::Pause(node) => self.resume_node(node),
             _ => {}
         }
+        true
     }
 }
 

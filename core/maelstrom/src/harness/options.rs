@@ -1,6 +1,6 @@
 //! The options of a test.
 
-use super::{S, Topology};
+use super::{S, Script, Topology};
 use playground_engine::internal::Stream;
 use playground_recording::{Nemesis, Setup, Workload};
 
@@ -33,6 +33,8 @@ pub struct Options {
     pub txn_length_max: u32,
     /// After how many writes a key of a transaction or log is replaced.
     pub writes_per_key_max: u32,
+    /// The operations and faults, if they are not random. They must [fit](Script::check) the other options.
+    pub script: Option<Script>,
     /// Whether each message is logged when it is sent.
     pub log_net_send: bool,
     /// Whether each message is logged when it is delivered.
@@ -59,6 +61,7 @@ impl Options {
             key_count: None,
             txn_length_max: 4,
             writes_per_key_max: 16,
+            script: None,
             log_net_send: false,
             log_net_recv: false,
             log_stderr: false,

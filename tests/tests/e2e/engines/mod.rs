@@ -5,6 +5,7 @@ mod paint;
 use crate::element::{IDLE_PAGE, event, host_folder, open_host};
 use crate::figures::{KEY_STEPS, open};
 use crate::lesson_editor::{choose_file, says};
+use crate::modules::a_module_is_tested_or_the_page_says_why_not;
 use crate::steps::{TOGGLE, at_step, click_text, press_until, step};
 use crate::whole::parts_off_screen;
 use anyhow::{Context, Result, ensure};
@@ -38,6 +39,7 @@ in_both_browsers!(
     a_task_opens_on_one_screen_of_a_narrow_window,
     labs_fail_a_wrong_program_and_pass_a_right_one,
     embedded_runs_are_painted_and_play,
+    a_module_is_tested_or_the_page_says_why_not,
     invisible_messages_and_errors_are_noticed,
 );
 

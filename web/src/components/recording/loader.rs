@@ -8,10 +8,18 @@ use playground_maelstrom::check::Verdict;
 use playground_maelstrom::store::{self, Overrides, Run};
 use std::cell::RefCell;
 use std::rc::Rc;
+use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
+use web_sys::File;
 use yew::prelude::*;
 
 const NO_RUN: &str = "it has no recording, and no history.edn of a Maelstrom run";
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(catch, js_namespace = playgroundLoader, js_name = testModule)]
+    async fn test_module(file: Option<File>, on_recording: JsValue) -> Result<JsValue, JsValue>;
+}
 
 #[derive(Clone, PartialEq)]
 pub(super) enum Status {
@@ -78,8 +86,27 @@ impl Loader {
         self.status.set(status);
     }
 
-    /// Opens the only run of a source, or offers its runs.
+    /// Shows the dialog of `static/modules/`, and opens the recordings that it makes.
+    pub(super) fn test_module(&self, file: Option<File>) {
+        self.reset(Status::Closed);
+        let (loader, own) = (self.clone(), self.clone());
+        let on_recording =
+            Closure::<dyn Fn(JsValue)>::new(move |file: JsValue| own.open(Source::Files(vec![file.into()])));
+        spawn_local(async move {
+            if let Err(error) = test_module(file, on_recording.into_js_value()).await {
+                loader.reset(Status::Failed(js_sys::Error::from(error).message().into()));
+            }
+        });
+    }
+
+    /// Opens the only run of a source, or offers its runs. A module is offered a test.
     pub(super) fn open(&self, source: Source) {
+        if let Source::Files(files) = &source
+            && let [file] = &files[..]
+            && file.name().ends_with(".wasm")
+        {
+            return self.test_module(Some(file.clone()));
+        }
         let maelstrom_verdict = if let Source::Address(_, verdict) = source { verdict } else { None };
         self.read_then(source.list(), move |loader, files| {
             let folder = Rc::new(Folder {

@@ -4,12 +4,13 @@ use super::files::Source;
 use super::loader::{Loader, Status};
 use crate::components::manual;
 use crate::ui::focus::STAGE_ID;
-use crate::ui::menu_item;
+use crate::ui::{Button, menu_item};
 use playground_maelstrom::store::Overrides;
 use playground_recording::Workload;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+pub(super) const TEST_MODULE: &str = "Test a Go program";
 const COMMAND: &str = "quorum maelstrom test -w broadcast --bin ./node --nemesis partition";
 
 /// Renders the page before a recording is open.
@@ -32,12 +33,13 @@ pub(super) fn opener(loader: &Loader) -> Html {
     html! {
         <div class="recording-opener">
             <div class="recording-drop">
-                <p>{ "Drop a recording or a Maelstrom store folder here." }</p>
+                <p>{ "Drop a .wasm module, a recording or a Maelstrom store folder here." }</p>
                 <div class="button-row">
                     { file_button(loader, "recording-file", "Open a file", false) }
                     { file_button(loader, "recording-folder", "Open a folder", true) }
+                    <Button label={TEST_MODULE} onclick={loader.callback(|loader, _| loader.test_module(None))} />
                 </div>
-                <p class="fine">{ "It stays on this computer, and no program is started." }</p>
+                <p class="fine">{ "It stays on this computer." }</p>
             </div>
             if *loader.status() == Status::Reading {
                 <div class="notice way" role="status">

@@ -82,3 +82,13 @@ fn a_crash_tests_a_node_that_is_used_before_and_after_it() {
     run.ask(4_000, 0, "generate", ok("1"));
     assert_eq!(warnings(&mut run), "");
 }
+
+#[test]
+fn an_operation_that_was_tried_only_during_faults_need_not_have_succeeded() {
+    let mut run = Run::new(Workload::UniqueIds, 2);
+    run.isolate(500, 1_500, 1);
+    run.ask(1_000, 0, "generate", error(11));
+    assert_eq!(run.report().verdict, crate::check::Verdict::Unknown);
+    run.ask(2_000, 0, "generate", error(11));
+    assert_eq!(run.report().findings[0].kind, "never-succeeded");
+}

@@ -1,0 +1,54 @@
+//! Seeds, shards and cases of a WebAssembly module. The tests of `playground-module-native` cover what happens in a run.
+
+use super::{recording, run};
+use crate::support::Folder;
+use serde_json::json;
+use std::process::Command;
+
+const TEST: &str = "maelstrom test --challenge 3c --bin node.wasm";
+
+fn with_example(name: &str) -> Folder {
+    let (folder, mut rustc) = (Folder::new(&format!("maelstrom-module-{name}")), Command::new("rustc"));
+    rustc.current_dir("..").args(["@web/example-module/rustc-arguments", "-o"]).arg(folder.path("node.wasm"));
+    assert!(rustc.status().unwrap().success());
+    folder
+}
+
+#[test]
+fn the_printed_command_plays_the_same_failure_until_the_program_is_repaired() {
+    let folder = with_example("case");
+    for options in ["--threads 3", "--no-shorten --shard 2/5"] {
+        let (status, found) = run(&folder, &format!("{TEST} {options}"));
+        let command = found["seeds"]["replay_command"].as_str().unwrap().strip_prefix("quorum ").unwrap();
+        let (status_again, again) = run(&folder, command);
+        assert_eq!((status, status_again, &found["findings"]), (1, 1, &again["findings"]));
+        assert!(recording(&folder, &found).messages == recording(&folder, &again).messages);
+        assert_eq!(run(&folder, &format!("{command} retry")).0, 0);
+    }
+}
+
+#[test]
+fn the_first_failing_seed_does_not_depend_on_the_threads() {
+    let folder = with_example("threads");
+    let [one, four] = [1, 4].map(|threads| {
+        run(&folder, &format!("{TEST} --rate 0.1 --seed 3 --test-count 50 --threads {threads}")).1
+    });
+    assert_ne!(one["verdict"], "valid");
+    assert_eq!((&one["seed"], &one["seeds"]["sentence"]), (&four["seed"], &four["seeds"]["sentence"]));
+    let (status, shard) = run(&folder, &format!("{TEST} retry --test-count 7 --shard 2/3"));
+    assert_eq!((status, &shard["seeds"]["valid"], &shard["seed"]), (0, &json!(2), &json!(5)));
+}
+
+#[test]
+fn only_the_recorded_run_is_logged() {
+    let (_, _, errors) = with_example("log").run(&format!("{TEST} --log-stderr"));
+    assert_eq!(errors.matches("stored").count(), 1, "{errors}");
+}
+
+#[test]
+fn a_native_program_that_is_named_like_a_module_is_not_started() {
+    let folder = Folder::new("maelstrom-module-native");
+    folder.write("node.wasm", "\x7fELF");
+    let (status, _, errors) = folder.run(TEST);
+    assert!(status == 254 && errors.contains("native executable"), "{errors}");
+}

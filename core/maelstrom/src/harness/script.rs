@@ -1,0 +1,113 @@
+//! Plays given operations and faults, in the place of random ones.
+
+use super::{Harness, Options, Timer};
+use playground_recording::{EndpointId, Fault, FaultKind, Recording};
+use serde::{Deserialize, Serialize};
+
+/// No recording has more operations.
+const NUMBER_MAX: u32 = 2_000_000;
+
+/// The operations and faults of a test, each in order. Times count from when all nodes are ready.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Script {
+    /// Without the final ones, which every test has.
+    pub operations: Vec<ScriptedOperation>,
+    /// One without an end lasts until the time limit.
+    pub faults: Vec<Fault>,
+}
+
+/// One of the operations that a seed plans.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ScriptedOperation {
+    /// Its index among those, which decides what it asks.
+    pub number: u32,
+    /// When it begins, unless its client is busy or its node is not ready. Later operations then wait too.
+    pub start_us: u64,
+    /// Where it goes.
+    pub node: EndpointId,
+    /// Which of that node's clients sends it, from 0.
+    pub client: u32,
+}
+
+impl Script {
+    /// Returns what a test without a script has done; `None` if no operation began.
+    pub fn of(recording: &Recording, options: &Options) -> Option<Self> {
+        let planned = || recording.operations.iter().take_while(|own| !own.is_final);
+        let origin_us = planned().next()?.invoked_us;
+        let relative = |time_us: u64| Some(time_us - origin_us).filter(|own| *own < options.time_limit_us);
+        let operations = planned().zip(0..).filter_map(|(own, number)| {
+            let client = own.process % options.client_count() as u32 / options.node_names.len() as u32;
+            Some(ScriptedOperation { number, start_us: relative(own.invoked_us)?, node: own.node, client })
+        });
+        let faults = recording.faults.iter().filter_map(|own| {
+            Some(Fault {
+                kind: own.kind.clone(),
+                start_us: relative(own.start_us)?,
+                end_us: own.end_us.and_then(relative),
+            })
+        });
+        Some(Self { operations: operations.collect(), faults: faults.collect() })
+    }
+
+    /// Checks that a test can play it.
+    ///
+    /// # Errors
+    /// The first part that does not fit, as a noun phrase.
+    pub fn check(&self, options: &Options) -> Result<(), String> {
+        let Options { node_names, concurrency, time_limit_us, setup, .. } = options;
+        let is_node = |node: &EndpointId| node.index() < node_names.len();
+        let mut next_number = 0;
+        for ScriptedOperation { number, start_us, node, client } in &self.operations {
+            let has_client = is_node(node) && (*client as usize) < concurrency / node_names.len();
+            if !has_client || start_us >= time_limit_us || !(next_number..NUMBER_MAX).contains(number) {
+                return Err(format!(
+                    "an operation {number} that is out of order, too late, or at an unknown client"
+                ));
+            }
+            next_number = number + 1;
+        }
+        for Fault { kind, start_us, end_us } in &self.faults {
+            let is_possible = match kind {
+                FaultKind::Partition(links) | FaultKind::OneWay(links) => {
+                    links.iter().all(|(from, to)| is_node(from) && is_node(to) && from != to)
+                }
+                FaultKind::Crash(node) | FaultKind::Pause(node) => is_node(node),
+                FaultKind::Loss(chance) | FaultKind::Duplicate(chance) => *chance <= 1_000,
+            };
+            let end_us = end_us.unwrap_or(*time_limit_us);
+            if !is_possible
+                || *start_us >= end_us
+                || end_us > *time_limit_us
+                || !setup.nemeses.contains(&kind.nemesis())
+            {
+                return Err(format!("a fault “{}” that this test cannot have", kind.nemesis().name()));
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Harness {
+    pub(super) fn start_script(&mut self) {
+        for (index, fault) in self.options.script.iter().flat_map(|own| own.faults.iter().enumerate()) {
+            self.timers.insert((self.now_us + fault.start_us, Timer::ScriptedFault(index)));
+            self.timers.extend(
+                fault
+                    .end_us
+                    .map(|end_us| (self.now_us + end_us, Timer::ScriptedRepair(fault.kind.nemesis()))),
+            );
+        }
+        self.schedule_scripted_operation();
+    }
+
+    /// Returns the next operation of the script.
+    pub(super) fn scripted_operation(&self) -> Option<ScriptedOperation> {
+        self.options.script.as_ref()?.operations.get(self.recording.operations.len()).copied()
+    }
+
+    pub(super) fn schedule_scripted_operation(&mut self) {
+        if let Some((next, started_us)) = self.scripted_operation().zip(self.started_us) {
+            self.timers.insert((self.now_us.max(started_us + next.start_us), Timer::Invocation));
+        }
+    }
+}

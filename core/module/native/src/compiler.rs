@@ -1,0 +1,93 @@
+//! Runs a module in Wasmtime. An instance is a future, and a call suspends it by being pending.
+
+use crate::{STACK_BYTES, invalid};
+use playground_module::{Engine, Host, Import, Prepared, Yield};
+use std::future::poll_fn;
+use std::pin::{Pin, pin};
+use std::task::{self, Poll, Waker};
+use wasmtime::{Config, Extern, Func, FuncType, Memory, Module, Store, Trap, Val};
+
+/// The stack for the host's calls.
+const HOST_STACK_BYTES: usize = 1 << 20;
+
+/// A module as machine code. Compiling a Go program takes some seconds.
+pub struct Compiler {
+    module: Module,
+    imports: Vec<Import>,
+}
+
+struct Context {
+    host: Host,
+    memory: Option<Memory>,
+}
+
+impl Compiler {
+    /// Compiles a module, on all cores.
+    ///
+    /// # Errors
+    /// Why it is invalid, as a clause.
+    pub fn new(prepared: &Prepared) -> Result<Self, String> {
+        let mut config = Config::new();
+        config
+            .async_support(true)
+            .max_wasm_stack(STACK_BYTES)
+            .async_stack_size(STACK_BYTES + HOST_STACK_BYTES);
+        let engine =
+            wasmtime::Engine::new(config.wasm_backtrace(false)).map_err(|error| error.to_string())?;
+        Ok(Self {
+            module: Module::new(&engine, &prepared.wasm).map_err(invalid)?,
+            imports: prepared.imports.clone(),
+        })
+    }
+}
+
+impl Engine for Compiler {
+    type Instance = Pin<Box<dyn Future<Output = wasmtime::Result<()>>>>;
+
+    fn instantiate(&self, host: Host) -> Result<Self::Instance, String> {
+        let mut store = Store::new(self.module.engine(), Context { host, memory: None });
+        let types = self.module.imports().filter_map(|own| own.ty().func().cloned());
+        let imports =
+            Vec::from_iter(types.zip(&self.imports).map(|(ty, import)| function(&mut store, ty, *import)));
+        let Poll::Ready(instance) =
+            poll(pin!(wasmtime::Instance::new_async(&mut store, &self.module, &imports)))
+        else {
+            unreachable!("a prepared module has no start section")
+        };
+        let instance = instance.map_err(|error| error.to_string())?;
+        store.data_mut().memory = instance.get_memory(&mut store, "memory");
+        let start = instance.get_typed_func::<(), ()>(&mut store, "_start").map_err(invalid)?;
+        Ok(Box::pin(async move { start.call_async(&mut store, ()).await }))
+    }
+
+    async fn resume(&self, instance: &mut Self::Instance) -> Yield {
+        match poll(instance.as_mut()) {
+            Poll::Pending => Yield::Suspended,
+            Poll::Ready(Ok(())) => Yield::Returned,
+            Poll::Ready(Err(error)) if error.downcast_ref() == Some(&Trap::StackOverflow) => {
+                Yield::StackOverflow
+            }
+            Poll::Ready(Err(_)) => Yield::Trapped,
+        }
+    }
+}
+
+fn function(store: &mut Store<Context>, ty: FuncType, import: Import) -> Extern {
+    Extern::Func(Func::new_async(store, ty, move |mut caller, arguments, results| {
+        let numbers = arguments.iter().filter_map(|own| own.i64().or(own.i32().map(i64::from)));
+        let arguments = Vec::from_iter(numbers.map(i64::cast_unsigned));
+        let memory = caller.data().memory.expect("a prepared module exports its memory");
+        Box::new(poll_fn(move |_| {
+            let (mut bytes, context) = memory.data_and_store_mut(&mut caller);
+            let Some(result) = context.host.call(import, &arguments, &mut bytes) else {
+                return Poll::Pending;
+            };
+            results.fill(Val::I32(result));
+            Poll::Ready(Ok(()))
+        }))
+    }))
+}
+
+fn poll<T>(future: Pin<&mut (impl Future<Output = T> + ?Sized)>) -> Poll<T> {
+    future.poll(&mut task::Context::from_waker(Waker::noop()))
+}

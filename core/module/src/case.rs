@@ -1,0 +1,123 @@
+//! A case: the nodes, operations and faults of one run, which can be edited and played again.
+
+use playground_maelstrom::harness::{Options, Script, ScriptedOperation};
+use playground_recording::text::{counted, list};
+use playground_recording::{EndpointId, Fault, FaultKind, Recording, Workload};
+use serde::{Deserialize, Serialize};
+
+const VERSION: u32 = 1;
+
+/// A part of what a seed plans for a test. It does not depend on the program, but needs that test's other options.
+///
+/// Its JSON is a stored format.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Case {
+    version: u32,
+    workload: Workload,
+    seed: u64,
+    /// The index that each node had in the whole test. It keeps that node's random numbers.
+    pub(crate) nodes: Vec<u32>,
+    pub(crate) time_limit_us: u64,
+    pub(crate) script: Script,
+}
+
+impl Case {
+    /// Reads a file.
+    ///
+    /// # Errors
+    /// Where it differs from a case, as a clause.
+    pub fn from_json(text: &str) -> Result<Self, String> {
+        let case: Self =
+            serde_json::from_str(text.trim_start_matches('\u{feff}')).map_err(|error| error.to_string())?;
+        if case.version == VERSION {
+            Ok(case)
+        } else {
+            Err(format!("it has version {}: wanted {VERSION}", case.version))
+        }
+    }
+
+    /// Returns the text of its file.
+    pub fn to_json(&self) -> String {
+        serde_json::to_string(self).expect("a case is plain data") + "\n"
+    }
+
+    /// Returns `1 operation, 1 fault and 2 nodes`.
+    pub fn size(&self) -> String {
+        let Script { operations, faults } = &self.script;
+        list([
+            counted(operations.len(), "operation"),
+            counted(faults.len(), "fault"),
+            counted(self.nodes.len(), "node"),
+        ])
+    }
+
+    /// Returns all that happened in the run of a seed; `None` if no operation began.
+    pub(crate) fn of(recording: &Recording, options: &Options) -> Option<Self> {
+        Some(Self {
+            version: VERSION,
+            workload: recording.setup.workload,
+            seed: recording.setup.seed?,
+            nodes: recording.nodes().map(|node| node.0).collect(),
+            time_limit_us: options.time_limit_us,
+            script: Script::of(recording, options)?,
+        })
+    }
+
+    /// Returns the options that play it, given those of the whole test.
+    pub(crate) fn options(&self, whole: &Options) -> Result<Options, String> {
+        let misfit =
+            |what: String| format!("the case has {what}: give the options of the test that found it");
+        if self.workload != whole.setup.workload {
+            return Err(misfit(format!("the workload {}", self.workload.name())));
+        }
+        if !(1..=whole.node_names.len()).contains(&self.nodes.len()) {
+            return Err(misfit(counted(self.nodes.len(), "node")));
+        }
+        if self.time_limit_us > whole.time_limit_us {
+            return Err(misfit("a longer time limit".into()));
+        }
+        let mut options = Options { time_limit_us: self.time_limit_us, ..whole.clone() };
+        options.node_names.truncate(self.nodes.len());
+        options.concurrency = whole.concurrency.div_ceil(whole.node_names.len()) * self.nodes.len();
+        let setup = &mut options.setup;
+        // Thresholds and fractions apply only to a whole test.
+        (setup.seed, setup.challenge) = (Some(self.seed), None);
+        setup.availability.take_if(|fraction| *fraction < 1.0);
+        setup.nemeses.retain(|nemesis| self.script.faults.iter().any(|own| own.kind.nemesis() == *nemesis));
+        self.script.check(&options).map_err(misfit)?;
+        Ok(Options { script: Some(self.script.clone()), ..options })
+    }
+
+    /// Removes a node with its operations and faults. The later nodes move down.
+    pub(crate) fn remove_node(&mut self, index: usize) {
+        self.nodes.remove(index);
+        let renumber = |node: &mut EndpointId| {
+            let stays = node.index() != index;
+            node.0 -= u32::from(node.index() > index);
+            stays
+        };
+        self.script.operations.retain_mut(|ScriptedOperation { node, .. }| renumber(node));
+        self.script.faults.retain_mut(|Fault { kind, .. }| match kind {
+            FaultKind::Partition(links) | FaultKind::OneWay(links) => {
+                links.retain_mut(|(from, to)| renumber(from) && renumber(to));
+                !links.is_empty()
+            }
+            FaultKind::Crash(node) | FaultKind::Pause(node) => renumber(node),
+            FaultKind::Loss(_) | FaultKind::Duplicate(_) => true,
+        });
+    }
+
+    /// Shortens each longer time between two events.
+    pub(crate) fn limit_gaps(&mut self, gap_max_us: u64) {
+        let Script { operations, faults } = &mut self.script;
+        let mut times = Vec::from_iter(operations.iter_mut().map(|own| &mut own.start_us));
+        times.extend(faults.iter_mut().flat_map(|own| own.end_us.iter_mut().chain([&mut own.start_us])));
+        times.push(&mut self.time_limit_us);
+        times.sort();
+        let (mut old_us, mut new_us) = (0, 0);
+        for time_us in times {
+            new_us += gap_max_us.min(*time_us - old_us);
+            old_us = std::mem::replace(time_us, new_us);
+        }
+    }
+}

@@ -1,0 +1,230 @@
+//! Connects the harness to instances of a module, and moves the virtual clock from one event to the next.
+
+use crate::wasi::{Disk, Printed, Process, Wait};
+use crate::{Engine, Host, Test, Yield};
+use playground_engine::internal::Stream;
+use playground_engine::time::{MS, S};
+use playground_maelstrom::harness::{Harness, Input, Options, Output};
+use playground_recording::Recording;
+use playground_recording::text::{grouped, time};
+
+/// The longest time that a process takes to start. Nodes that seed a generator from the clock must not start together.
+const START_DELAY_MAX_US: u64 = 20 * MS;
+/// The range of the time that a process takes to wake up. It varies the order of events, and lets time pass in a dialogue.
+const WAKE_DELAY_US: (u64, u64) = (50, 250);
+/// The most messages of all nodes in a virtual second, and how many more for each operation in that time.
+const MESSAGES_MAX: (f64, f64) = (20_000.0, 100.0);
+/// The most work of all nodes in a virtual second: about ten real ones of compiled code.
+const WORK_MAX: u64 = 1 << 31;
+/// The most input that may wait for a node.
+const UNREAD_BYTES_MAX: usize = 16 << 20;
+/// The purpose of the first node's random stream. The harness uses lower ones.
+const FIRST_STREAM: u64 = 1 << 16;
+
+/// Runs a test to its end, or until it is cancelled. Returns its recording, and the nodes' work.
+pub(crate) async fn run<E: Engine>(
+    test: &Test<'_, E>,
+    options: Options,
+    streams: &[u32],
+) -> Result<(Recording, u64), String> {
+    let node = |stream: &u32| Node {
+        random: Stream::new(options.setup.seed.unwrap_or(0), FIRST_STREAM + u64::from(*stream)),
+        disk: Disk::default(),
+        running: None,
+        second: Usage::default(),
+    };
+    let nodes = streams.iter().map(node).collect();
+    let mut cluster = Cluster { test, nodes, harness: Harness::new(options), now_us: 0, work: 0 };
+    while !(test.is_cancelled)() {
+        while let Some(output) = cluster.harness.poll_output() {
+            cluster.carry_out(output)?;
+        }
+        let Some(timeout_us) = cluster.harness.poll_timeout() else { break };
+        match cluster.next_wake().filter(|(wake_us, _)| *wake_us < timeout_us) {
+            Some((wake_us, node)) => {
+                cluster.advance_to(wake_us);
+                cluster.resume(node).await;
+            }
+            None => {
+                cluster.advance_to(timeout_us);
+                cluster.handle(Input::Timeout);
+            }
+        }
+    }
+    Ok((cluster.harness.finish(cluster.now_us), cluster.work))
+}
+
+struct Cluster<'a, E: Engine> {
+    test: &'a Test<'a, E>,
+    harness: Harness,
+    nodes: Vec<Node<E::Instance>>,
+    now_us: u64,
+    work: u64,
+}
+
+struct Node<I> {
+    random: Stream,
+    /// Its files, while it is down.
+    disk: Disk,
+    running: Option<Running<I>>,
+    /// What it has used in the current virtual second.
+    second: Usage,
+}
+
+struct Running<I> {
+    instance: I,
+    host: Host,
+    wake_us: Option<u64>,
+    is_paused: bool,
+}
+
+#[derive(Default, Clone, Copy)]
+struct Usage {
+    messages: u64,
+    work: u64,
+}
+
+impl<I> Node<I> {
+    fn running(&mut self) -> &mut Running<I> {
+        self.running.as_mut().expect("the node is up")
+    }
+
+    /// Wakes it up shortly after a time, unless it wakes up sooner.
+    fn wake_after(&mut self, time_us: u64) {
+        let time_us = time_us + self.random.between(WAKE_DELAY_US.0, WAKE_DELAY_US.1);
+        let wake_us = self.running().wake_us.get_or_insert(time_us);
+        *wake_us = time_us.min(*wake_us);
+    }
+}
+
+impl<E: Engine> Cluster<'_, E> {
+    fn carry_out(&mut self, output: Output) -> Result<(), String> {
+        match output {
+            Output::Start(node) => self.start(node)?,
+            Output::Kill(node) => {
+                let node = &mut self.nodes[node];
+                node.disk = node.running.take().expect("the node is up").host.process().take_disk();
+            }
+            Output::Pause(node) => self.nodes[node].running().is_paused = true,
+            Output::Resume(node) => self.nodes[node].running().is_paused = false,
+            Output::Deliver { node, line } => self.deliver(node, &line),
+            Output::Log(line) => (self.test.log)(&line),
+        }
+        Ok(())
+    }
+
+    fn start(&mut self, index: usize) -> Result<(), String> {
+        let Node { random, disk, running, .. } = &mut self.nodes[index];
+        let own_random = Stream::new(random.between(0, u64::MAX >> 1), 0);
+        let process =
+            Process::new(self.test.arguments, own_random, std::mem::take(disk), self.test.memory_bytes_max());
+        let (host, wake_us) = (Host::new(process), Some(self.now_us + random.between(1, START_DELAY_MAX_US)));
+        *running = Some(Running {
+            instance: self.test.engine.instantiate(host.clone())?,
+            host,
+            wake_us,
+            is_paused: false,
+        });
+        Ok(())
+    }
+
+    fn deliver(&mut self, node: usize, line: &str) {
+        let host = self.nodes[node].running().host.clone();
+        let mut process = host.process();
+        if process.input.len() > UNREAD_BYTES_MAX {
+            return self
+                .fail(node, &format!("left more than {} MiB of input unread.", UNREAD_BYTES_MAX >> 20));
+        }
+        process.input.extend(line.as_bytes());
+        if std::mem::take(&mut process.wait.for_input) {
+            self.nodes[node].wake_after(self.now_us);
+        }
+    }
+
+    fn next_wake(&self) -> Option<(u64, usize)> {
+        let wake_us = |node: &Node<_>| node.running.as_ref().filter(|own| !own.is_paused)?.wake_us;
+        self.nodes.iter().enumerate().filter_map(|(index, node)| Some((wake_us(node)?, index))).min()
+    }
+
+    fn advance_to(&mut self, time_us: u64) {
+        if time_us / S > self.now_us / S {
+            self.nodes.iter_mut().for_each(|node| node.second = Usage::default());
+        }
+        self.now_us = self.now_us.max(time_us);
+    }
+
+    /// Runs a node until it waits or stops, and passes on what it has printed.
+    async fn resume(&mut self, node: usize) {
+        let running = self.nodes[node].running();
+        let host = running.host.clone();
+        running.wake_us = None;
+        host.process().on_resume(self.now_us);
+        let yielded = self.test.engine.resume(&mut running.instance).await;
+        let mut process = host.process();
+        let ending = process.ending.take().or_else(|| ending_of(yielded).map(String::from));
+        if ending.is_some() {
+            process.flush_errors();
+        }
+        if let Wait { until_us: Some(until_us), .. } = process.wait {
+            self.nodes[node].wake_after(until_us);
+        }
+        for Printed { is_error, line } in process.printed.drain(..) {
+            let (line, read_us) = (&line, self.now_us);
+            self.handle(if is_error {
+                Input::Stderr { node, line }
+            } else {
+                Input::Stdout { node, line, read_us }
+            });
+            self.count(node, Usage { messages: (!is_error).into(), work: 0 });
+        }
+        if let Some(predicate) = ending {
+            self.fail(node, &predicate);
+        }
+        self.count(node, Usage { messages: 0, work: process.work });
+    }
+
+    /// Ends a test that would take far longer than in real time.
+    fn count(&mut self, node: usize, usage: Usage) {
+        self.work += usage.work;
+        self.nodes[node].second.work += usage.work;
+        self.nodes[node].second.messages += usage.messages;
+        let messages_max = (MESSAGES_MAX.0 + MESSAGES_MAX.1 * self.test.options.rate) as u64;
+        if let Some(node) = self.busiest_if_over(messages_max, |own| own.messages) {
+            let predicate = format!(
+                "was the busiest node in a storm of more than {} messages in one second. Each message may be causing several more. \
+                 Computing takes no virtual time, so nothing slows a storm down.",
+                grouped(messages_max)
+            );
+            self.fail(node, &predicate);
+        } else if let Some(node) = self.busiest_if_over(WORK_MAX, |own| own.work) {
+            self.fail(
+                node,
+                "was the busiest node when the cluster reached its limit on the work in one second.",
+            );
+        }
+    }
+
+    fn busiest_if_over(&self, limit: u64, amount: fn(Usage) -> u64) -> Option<usize> {
+        let amounts = || self.nodes.iter().map(|node| amount(node.second));
+        (amounts().sum::<u64>() > limit).then(|| amounts().zip(0..).max())?.map(|(_, node)| node)
+    }
+
+    fn fail(&mut self, node: usize, predicate: &str) {
+        let sentence =
+            format!("At {}, {} {predicate}", time(self.now_us), self.test.options.node_names[node]);
+        self.handle(Input::Failed { node, sentence: &sentence });
+    }
+
+    fn handle(&mut self, input: Input<'_>) {
+        self.harness.handle(self.now_us, input);
+    }
+}
+
+fn ending_of(yielded: Yield) -> Option<&'static str> {
+    match yielded {
+        Yield::Suspended => None,
+        Yield::Returned => Some("exited with status 0."),
+        Yield::StackOverflow => Some("overflowed its stack. A recursion may be endless."),
+        Yield::Trapped => Some("trapped: it panicked, divided by zero, or used an invalid address."),
+    }
+}

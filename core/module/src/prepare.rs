@@ -1,0 +1,148 @@
+//! Checks that a file is a module that can be tested, and says what to do if it is not.
+
+use crate::metering::{self, Counts};
+use crate::wasi::Import;
+use playground_recording::text::excerpt;
+use wasmparser::{BinaryReaderError, Encoding, ExternalKind, FuncType, Parser, Payload, TypeRef, ValType};
+
+/// The command that makes a module of a Go program.
+pub const BUILD_COMMAND: &str = "GOOS=wasip1 GOARCH=wasm go build -o node.wasm .";
+/// The largest module.
+pub const BYTES_MAX: usize = 64 << 20;
+const TABLE_ELEMENTS_MAX: u64 = 1 << 20;
+const WASI: &str = "wasi_snapshot_preview1";
+const THREADS: &str = "it uses threads, which do not run in virtual time. Build it as a native program, and test that with quorum";
+
+/// A module that counts its work, and imports only what a [`Host`](crate::Host) answers.
+pub struct Prepared {
+    /// What an engine compiles. It has not been validated.
+    pub wasm: Vec<u8>,
+    /// Its imports, in order.
+    pub imports: Vec<Import>,
+    /// The size of its memory at the start.
+    pub(crate) pages: u64,
+}
+
+/// Returns whether a file begins like WebAssembly.
+pub fn is_module(bytes: &[u8]) -> bool {
+    bytes.starts_with(b"\0asm")
+}
+
+/// Checks a file, and adds the metering.
+///
+/// # Errors
+/// A text that continues “This can't be tested: ”.
+pub fn prepare(bytes: &[u8]) -> Result<Prepared, String> {
+    if bytes.len() > BYTES_MAX {
+        return Err(format!("it is larger than {} MiB", BYTES_MAX >> 20));
+    }
+    if !is_module(bytes) {
+        let headers: [&[u8]; 4] = [b"\x7fELF", b"MZ", b"\xcf\xfa\xed\xfe", b"\xca\xfe\xba\xbe"];
+        let is_native = headers.iter().any(|header| bytes.starts_with(header));
+        return Err(rebuild(if is_native { "it is a native executable" } else { "it is not WebAssembly" }));
+    }
+    let mut outline = Outline::default();
+    for payload in Parser::new(0).parse_all(bytes) {
+        outline.read(payload.map_err(damaged)?)?;
+    }
+    let Outline { types, imports, global_count, pages, has_start, exports_memory } = outline;
+    if !has_start || !exports_memory || imports.is_empty() {
+        return Err(rebuild(
+            "it is not a WASI command, which imports WASI, and exports “_start” and “memory”",
+        ));
+    }
+    let wasm = metering::add(bytes, Counts { types: types.len() as u32, globals: global_count })?;
+    Ok(Prepared { wasm, imports: Import::hooks().chain(imports).collect(), pages })
+}
+
+/// What the sections so far declare.
+#[derive(Default)]
+struct Outline {
+    types: Vec<FuncType>,
+    imports: Vec<Import>,
+    global_count: u32,
+    pages: u64,
+    has_start: bool,
+    exports_memory: bool,
+}
+
+impl Outline {
+    fn read(&mut self, payload: Payload<'_>) -> Result<(), String> {
+        match payload {
+            Payload::Version { encoding: Encoding::Component, .. } => {
+                return Err("it is a component for WASI 0.2 or later. Build it for WASI 0.1, which is also called wasip1".into());
+            }
+            Payload::TypeSection(types) => self.types = all(types.into_iter_err_on_gc_types())?,
+            Payload::ImportSection(imports) => {
+                self.imports = all(imports.into_imports())?
+                    .iter()
+                    .map(|own| self.import(own))
+                    .collect::<Result<_, _>>()?;
+            }
+            Payload::TableSection(tables) => {
+                let sizes = all(tables)?.into_iter().map(|table| table.ty.initial);
+                if sizes.fold(0, u64::saturating_add) > TABLE_ELEMENTS_MAX {
+                    return Err(format!("its tables have more than {TABLE_ELEMENTS_MAX} elements"));
+                }
+            }
+            Payload::MemorySection(memories) => match all(memories)?[..] {
+                [memory] if memory.shared => return Err(THREADS.into()),
+                [memory] if !memory.memory64 => self.pages = memory.initial,
+                _ => return Err("it does not have exactly one memory with 32-bit addresses".into()),
+            },
+            Payload::GlobalSection(globals) => self.global_count = all(globals)?.len() as u32,
+            Payload::ExportSection(exports) => {
+                for export in all(exports)? {
+                    self.has_start |= (export.name, export.kind) == ("_start", ExternalKind::Func);
+                    self.exports_memory |= (export.name, export.kind) == ("memory", ExternalKind::Memory);
+                }
+            }
+            // No engine could suspend it.
+            Payload::StartSection { .. } => {
+                return Err(rebuild("it has a start section, which runs before “_start”"));
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn import(&self, import: &wasmparser::Import<'_>) -> Result<Import, String> {
+        let name = excerpt(&format!("{}.{}", import.module, import.name));
+        match (import.module, Import::named(import.name), import.ty) {
+            ("gojs" | "go", ..) => Err(rebuild("it was built with GOOS=js")),
+            ("wasi", ..) if import.name == "thread-spawn" => Err(THREADS.into()),
+            (.., TypeRef::Memory(memory)) if memory.shared => Err(THREADS.into()),
+            (WASI, Some(known), TypeRef::Func(index)) => match self.types.get(index as usize) {
+                Some(found) if signature(found) == known.signature() => Ok(known),
+                _ => Err(format!("it imports “{name}” with another type than WASI's")),
+            },
+            _ => Err(format!("it imports “{name}”, but a module gets only the functions of {WASI}")),
+        }
+    }
+}
+
+/// Returns a type in the notation of [`Import::signature`].
+fn signature(function: &FuncType) -> String {
+    let letter = |own: &ValType| match own {
+        ValType::I32 => 'i',
+        ValType::I64 => 'l',
+        _ => '?',
+    };
+    function.params().iter().map(letter).chain([':']).chain(function.results().iter().map(letter)).collect()
+}
+
+fn all<T>(items: impl IntoIterator<Item = wasmparser::Result<T>>) -> Result<Vec<T>, String> {
+    items.into_iter().map(|item| item.map_err(damaged)).collect()
+}
+
+fn rebuild(problem: &str) -> String {
+    format!("{problem}. Build a Go program with “{BUILD_COMMAND}”")
+}
+
+pub(crate) fn damaged(error: BinaryReaderError) -> String {
+    format!(
+        "it is damaged, or uses an unsupported extension of WebAssembly: {} at byte {}",
+        error.message(),
+        error.offset()
+    )
+}

@@ -1,0 +1,133 @@
+//! Shortens a failure by delta debugging: it removes a part of the case, and keeps the rest if that fails in the same way.
+//!
+//! The recovery keeps its length, so a slow but correct program is not made to fail.
+
+use crate::{Case, Engine, Run, Test};
+use playground_engine::time::{MS, S};
+use playground_maelstrom::check::{Finding, Verdict};
+use playground_maelstrom::harness::Script;
+
+/// The most runs.
+const RUNS_MAX: u32 = 400;
+/// The most work of all runs: about half a minute of compiled code.
+const WORK_MAX: u64 = 1 << 32;
+/// The longest times between events that are tried, in order.
+const GAPS_US: [u64; 3] = [100 * MS, S, 6 * S];
+
+/// A smaller case that fails like a seed's run.
+pub struct Shortened {
+    /// The case.
+    pub case: Case,
+    /// Its run.
+    pub run: Run,
+    /// How much was removed.
+    pub sentence: String,
+}
+
+impl<E: Engine> Test<'_, E> {
+    /// Shortens the run of a seed, and reports each smaller case. Returns `None` if it has no failure that a part of it shows.
+    ///
+    /// If the test is cancelled, the result is the smallest case so far.
+    pub async fn shorten(&self, failed: &Run, on_progress: &dyn Fn(&Case)) -> Option<Shortened> {
+        let finding = match failed.report.verdict {
+            Verdict::Error => None,
+            _ => Some(failed.report.findings.iter().find(|own| own.evidence.is_some())?),
+        };
+        let whole = Case::of(&failed.recording, self.options)?;
+        let mut search =
+            Search { test: self, finding, on_progress, case: whole.clone(), run: None, runs: 0, work: 0 };
+        search.try_evidence().await;
+        let mut before = None;
+        while before.as_ref() != Some(&search.case) {
+            before = Some(search.case.clone());
+            search.try_all().await;
+        }
+        let caveat =
+            if search.is_over() { " The search was stopped, so a shorter case may exist." } else { "" };
+        let sentence = format!("Its {} were shortened to {}.{caveat}", whole.size(), search.case.size());
+        Some(Shortened { run: search.run?, case: search.case, sentence })
+    }
+}
+
+struct Search<'a, E> {
+    test: &'a Test<'a, E>,
+    /// The failure to keep; `None` for a node's error.
+    finding: Option<&'a Finding>,
+    on_progress: &'a dyn Fn(&Case),
+    /// The smallest case so far, and its run unless it is the whole one.
+    case: Case,
+    run: Option<Run>,
+    runs: u32,
+    work: u64,
+}
+
+impl<E: Engine> Search<'_, E> {
+    /// Tries only the operations that the finding names, and else all up to the last of them.
+    async fn try_evidence(&mut self) {
+        let Some(evidence) = self.finding.and_then(|own| own.evidence.as_ref()) else { return };
+        let named = &evidence.operations;
+        self.try_edit(|case| case.script.operations.retain(|own| named.contains(&own.number))).await;
+        self.try_edit(|case| case.script.operations.retain(|own| Some(&own.number) <= named.iter().max()))
+            .await;
+    }
+
+    async fn try_all(&mut self) {
+        self.remove_items(|script| &mut script.operations).await;
+        // A program that expects its test's nodes can have another error on fewer, and errors cannot be told apart.
+        let removable = if self.finding.is_some() { self.case.nodes.len() } else { 0 };
+        for index in (0..removable).rev() {
+            self.try_edit(|case| case.remove_node(index)).await;
+        }
+        self.remove_items(|script| &mut script.faults).await;
+        for gap_us in GAPS_US {
+            self.try_edit(|case| case.limit_gaps(gap_us)).await;
+        }
+    }
+
+    /// Tries to remove halves of a list, then quarters, and so on, each time from its end.
+    async fn remove_items<T>(&mut self, list: fn(&mut Script) -> &mut Vec<T>) {
+        let mut size = usize::MAX;
+        while size > 1 {
+            let mut end = list(&mut self.case.script).len();
+            size = size.min(end).div_ceil(2);
+            while end > 0 {
+                let start = end.saturating_sub(size);
+                self.try_edit(|case| drop(list(&mut case.script).drain(start..end))).await;
+                end = start;
+            }
+        }
+    }
+
+    async fn try_edit(&mut self, edit: impl FnOnce(&mut Case)) {
+        if self.is_over() {
+            return;
+        }
+        let mut case = self.case.clone();
+        edit(&mut case);
+        // Without an operation, a repaired program could not pass.
+        if case == self.case || case.script.operations.is_empty() {
+            return;
+        }
+        self.runs += 1;
+        let Ok(run) = self.test.run_case(&case).await else { return };
+        self.work += run.work;
+        if self.fails_alike(&run) && !(self.test.is_cancelled)() {
+            (self.on_progress)(&case);
+            (self.case, self.run) = (case, Some(run));
+        }
+    }
+
+    fn fails_alike(&self, Run { report, .. }: &Run) -> bool {
+        match self.finding {
+            Some(finding) => {
+                report.verdict == Verdict::Invalid
+                    && report.findings.iter().any(|own| own.kind == finding.kind)
+            }
+            None => report.verdict == Verdict::Error,
+        }
+    }
+
+    fn is_over(&self) -> bool {
+        self.runs >= RUNS_MAX || self.work >= WORK_MAX || (self.test.is_cancelled)()
+    }
+}

@@ -1,0 +1,100 @@
+//! Runs and judges a module's test.
+
+use crate::{Case, Engine, Prepared, cluster};
+use playground_maelstrom::check::{Checker, Report, Verdict};
+use playground_maelstrom::harness::Options;
+use playground_recording::Recording;
+use playground_recording::text::counted;
+
+/// How many seeds are tested, unless the user says otherwise.
+pub const DEFAULT_SEED_COUNT: u64 = 100;
+/// The warning in each recording of a module.
+pub const NOTICE: &str = "This test ran in virtual time, where goroutines are never preempted and computing takes no time. \
+    It cannot find data races or slow code: for those, also test the native program.";
+const NODES_MAX: usize = 100;
+/// The most memory of one node, and of all together.
+const NODE_BYTES_MAX: u64 = 256 << 20;
+const CLUSTER_BYTES_MAX: u64 = 2 << 30;
+
+/// A module with the options of its test.
+pub struct Test<'a, E> {
+    /// The module.
+    pub module: &'a Prepared,
+    /// The same, compiled.
+    pub engine: &'a E,
+    /// The options. Their seed is ignored.
+    pub options: &'a Options,
+    /// The program's arguments.
+    pub arguments: &'a [String],
+    /// Whether to interrupt the current run.
+    pub is_cancelled: &'a dyn Fn() -> bool,
+    /// Takes the lines that the options ask to be logged.
+    pub log: &'a dyn Fn(&str),
+}
+
+/// One run, judged.
+pub struct Run {
+    /// What happened.
+    pub recording: Recording,
+    /// The verdict.
+    pub report: Report,
+    /// The nodes' work.
+    pub(crate) work: u64,
+}
+
+impl Run {
+    /// Returns whether a test of many seeds goes on after it.
+    pub fn is_valid(&self) -> bool {
+        self.report.verdict == Verdict::Valid
+    }
+}
+
+impl<E: Engine> Test<'_, E> {
+    /// Runs the test with a seed.
+    ///
+    /// # Errors
+    /// Why it cannot be run, as a clause.
+    pub async fn run_seed(&self, seed: u64) -> Result<Run, String> {
+        let mut options = self.options.clone();
+        options.setup.seed = Some(seed);
+        self.run(options, &Vec::from_iter(0..self.options.node_names.len() as u32)).await
+    }
+
+    /// Plays a case of this test.
+    ///
+    /// # Errors
+    /// As for [`Self::run_seed`], or the case belongs to another test.
+    pub async fn run_case(&self, case: &Case) -> Result<Run, String> {
+        self.run(case.options(self.options)?, &case.nodes).await
+    }
+
+    pub(crate) fn memory_bytes_max(&self) -> u64 {
+        NODE_BYTES_MAX.min(CLUSTER_BYTES_MAX / self.options.node_names.len() as u64)
+    }
+
+    async fn run(&self, options: Options, streams: &[u32]) -> Result<Run, String> {
+        if streams.len() > NODES_MAX {
+            return Err(format!("a module runs on at most {NODES_MAX} nodes"));
+        }
+        if self.module.pages > self.memory_bytes_max() >> 16 {
+            return Err(format!(
+                "it starts with more memory than a node's {} MiB",
+                self.memory_bytes_max() >> 20
+            ));
+        }
+        let (mut recording, work) = cluster::run(self, options, streams).await?;
+        recording.warnings.push(NOTICE.into());
+        let mut checker = Checker::new(&recording);
+        while !checker.advance(&recording) && !(self.is_cancelled)() {}
+        Ok(Run { report: checker.report(), recording, work })
+    }
+}
+
+/// Sums up a test of many seeds, given the first that was not valid.
+pub fn seeds_sentence(valid_count: usize, failed_seed: Option<u64>) -> String {
+    match (valid_count, failed_seed) {
+        (0, Some(seed)) => format!("Seed {seed} did not pass."),
+        (_, Some(seed)) => format!("{} passed, but seed {seed} did not.", counted(valid_count, "seed")),
+        (_, None) => format!("{} passed. Random runs are no proof.", counted(valid_count, "seed")),
+    }
+}

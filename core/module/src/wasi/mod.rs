@@ -1,0 +1,128 @@
+//! The calls of WASI 0.1, answered from the state of a virtual process.
+
+mod call;
+mod descriptors;
+mod disk;
+mod environment;
+mod paths;
+mod process;
+mod time;
+mod transfer;
+
+pub(crate) use disk::Disk;
+pub(crate) use process::{Printed, Process, Wait};
+
+use crate::Memory;
+use call::{Answer, Call, Failure, NOTSUP};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+/// The units of work that a call counts for, besides the bytes that it moves.
+const CALL_WORK: u64 = 200;
+
+/// The other side of one instance's imports. Its clones are the same process.
+#[derive(Clone)]
+pub struct Host(Arc<Mutex<Process>>);
+
+impl Host {
+    pub(crate) fn new(process: Process) -> Self {
+        Self(Arc::new(Mutex::new(process)))
+    }
+
+    pub(crate) fn process(&self) -> MutexGuard<'_, Process> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Returns the result of a call, or `None` if the engine must suspend the instance. An `i32` argument may be extended either way.
+    pub fn call(&self, import: Import, arguments: &[u64], memory: &mut dyn Memory) -> Option<i32> {
+        let (mut process, mut call) = (self.process(), Call::new(arguments, memory));
+        let answer = (import.0.2)(&mut process, &mut call);
+        match process.add_work(CALL_WORK + call.moved_bytes).and(answer) {
+            Ok(()) => Some(call.result),
+            Err(Failure::Errno(number)) => Some(number.into()),
+            Err(Failure::Suspend) => None,
+        }
+    }
+}
+
+/// A function that a module may import.
+#[derive(Clone, Copy)]
+pub struct Import(&'static Definition);
+
+/// A name, a [signature](Import::signature) and an implementation.
+type Definition = (&'static str, &'static str, fn(&mut Process, &mut Call<'_>) -> Answer);
+
+impl Import {
+    /// Returns the function of WASI with a name.
+    pub(crate) fn named(name: &str) -> Option<Self> {
+        FUNCTIONS.iter().map(Self).find(|own| own.name() == name)
+    }
+
+    /// Returns the functions that the metering calls.
+    pub(crate) fn hooks() -> impl Iterator<Item = Self> {
+        HOOKS.iter().map(Self)
+    }
+
+    pub(crate) fn name(self) -> &'static str {
+        self.0.0
+    }
+
+    /// Returns its parameters, a colon and its results, with `i` for `i32` and `l` for `i64`.
+    pub(crate) fn signature(self) -> &'static str {
+        self.0.1
+    }
+}
+
+const HOOKS: &[Definition] = &[("work", "i:i", Process::on_work), ("grow", "i:i", Process::on_grow)];
+
+const FUNCTIONS: &[Definition] = &[
+    ("args_get", "ii:i", Process::args_get),
+    ("args_sizes_get", "ii:i", Process::args_sizes_get),
+    ("clock_res_get", "ii:i", Process::clock_res_get),
+    ("clock_time_get", "ili:i", Process::clock_time_get),
+    ("environ_get", "ii:i", Process::environ_get),
+    ("environ_sizes_get", "ii:i", Process::environ_sizes_get),
+    ("fd_advise", "illi:i", Process::check_descriptor),
+    ("fd_allocate", "ill:i", unsupported),
+    ("fd_close", "i:i", Process::fd_close),
+    ("fd_datasync", "i:i", Process::check_descriptor),
+    ("fd_fdstat_get", "ii:i", Process::fd_fdstat_get),
+    ("fd_fdstat_set_flags", "ii:i", Process::fd_fdstat_set_flags),
+    ("fd_fdstat_set_rights", "ill:i", unsupported),
+    ("fd_filestat_get", "ii:i", Process::fd_filestat_get),
+    ("fd_filestat_set_size", "il:i", Process::fd_filestat_set_size),
+    ("fd_filestat_set_times", "illi:i", unsupported),
+    ("fd_pread", "iiili:i", Process::fd_pread),
+    ("fd_prestat_dir_name", "iii:i", Process::fd_prestat_dir_name),
+    ("fd_prestat_get", "ii:i", Process::fd_prestat_get),
+    ("fd_pwrite", "iiili:i", Process::fd_pwrite),
+    ("fd_read", "iiii:i", Process::fd_read),
+    ("fd_readdir", "iiili:i", Process::fd_readdir),
+    ("fd_renumber", "ii:i", unsupported),
+    ("fd_seek", "ilii:i", Process::fd_seek),
+    ("fd_sync", "i:i", Process::check_descriptor),
+    ("fd_tell", "ii:i", Process::fd_tell),
+    ("fd_write", "iiii:i", Process::fd_write),
+    ("path_create_directory", "iii:i", Process::path_create_directory),
+    ("path_filestat_get", "iiiii:i", Process::path_filestat_get),
+    ("path_filestat_set_times", "iiiilli:i", unsupported),
+    ("path_link", "iiiiiii:i", unsupported),
+    ("path_open", "iiiiillii:i", Process::path_open),
+    ("path_readlink", "iiiiii:i", unsupported),
+    ("path_remove_directory", "iii:i", Process::path_remove_directory),
+    ("path_rename", "iiiiii:i", Process::path_rename),
+    ("path_symlink", "iiiii:i", unsupported),
+    ("path_unlink_file", "iii:i", Process::path_unlink_file),
+    ("poll_oneoff", "iiii:i", Process::poll_oneoff),
+    ("proc_exit", "i:", Process::proc_exit),
+    ("proc_raise", "i:i", unsupported),
+    ("random_get", "ii:i", Process::random_get),
+    ("sched_yield", ":i", Process::sched_yield),
+    ("sock_accept", "iii:i", unsupported),
+    ("sock_recv", "iiiiii:i", unsupported),
+    ("sock_send", "iiiii:i", unsupported),
+    ("sock_shutdown", "ii:i", unsupported),
+];
+
+fn unsupported(_: &mut Process, _: &mut Call<'_>) -> Answer {
+    Err(NOTSUP)
+}

@@ -1,0 +1,113 @@
+//! The state of a virtual process, and its limits.
+
+use super::call::{Answer, Call, Failure};
+use super::descriptors::Descriptors;
+use super::disk::Disk;
+use super::time::Clock;
+use playground_engine::internal::Stream;
+use std::collections::VecDeque;
+
+/// The work between two calls of the hook.
+const WORK_SLICE: i32 = 1 << 16;
+/// The most work between two waits: about a second of compiled code.
+const BURST_WORK_MAX: u64 = 1 << 28;
+const PAGE_BYTES: u64 = 1 << 16;
+
+pub(crate) struct Process {
+    /// What it has not read yet.
+    pub(crate) input: VecDeque<u8>,
+    /// The lines that nobody has taken yet.
+    pub(crate) printed: Vec<Printed>,
+    pub(crate) disk: Disk,
+    /// What it waits for, while it is suspended.
+    pub(crate) wait: Wait,
+    /// Why it has stopped, as a sentence without its subject.
+    pub(crate) ending: Option<String>,
+    /// Its work since it was last resumed.
+    pub(crate) work: u64,
+    pub(super) arguments: Vec<String>,
+    pub(super) random: Stream,
+    pub(super) clock: Clock,
+    pub(super) descriptors: Descriptors,
+    /// The unfinished lines of standard output and standard error.
+    pub(super) partial_lines: [Vec<u8>; 2],
+    memory_bytes_max: u64,
+}
+
+pub(crate) struct Printed {
+    pub(crate) is_error: bool,
+    pub(crate) line: String,
+}
+
+/// What ends a wait, whichever comes first.
+#[derive(Default, Clone, Copy)]
+pub(crate) struct Wait {
+    pub(crate) until_us: Option<u64>,
+    pub(crate) for_input: bool,
+}
+
+impl Process {
+    pub(crate) fn new(arguments: &[String], mut random: Stream, disk: Disk, memory_bytes_max: u64) -> Self {
+        Self {
+            input: VecDeque::new(),
+            printed: vec![],
+            disk,
+            wait: Wait::default(),
+            ending: None,
+            work: 0,
+            arguments: [&["node".into()], arguments].concat(),
+            clock: Clock::new(&mut random),
+            random,
+            descriptors: Descriptors::standard(),
+            partial_lines: Default::default(),
+            memory_bytes_max,
+        }
+    }
+
+    pub(crate) fn on_resume(&mut self, now_us: u64) {
+        self.work = 0;
+        self.clock.advance_to(now_us);
+    }
+
+    pub(super) fn suspend(&mut self, wait: Wait) -> Answer {
+        self.wait = wait;
+        Err(Failure::Suspend)
+    }
+
+    pub(super) fn stop(&mut self, predicate: String) -> Answer {
+        self.ending.get_or_insert(predicate);
+        Err(Failure::Suspend)
+    }
+
+    pub(super) fn add_work(&mut self, work: u64) -> Answer {
+        self.work += work;
+        if self.work <= BURST_WORK_MAX {
+            return Ok(());
+        }
+        let predicate = "reached the limit on work without waiting for a message or a timer. A loop may be endless. \
+            In a module, a goroutine that never blocks also keeps all others from running.";
+        self.stop(predicate.into())
+    }
+
+    /// Takes the metering's counter, which is negative, and returns its new value.
+    pub(super) fn on_work(&mut self, call: &mut Call<'_>) -> Answer {
+        call.result = WORK_SLICE;
+        self.add_work(WORK_SLICE.abs_diff(call.long(0) as i32).into())
+    }
+
+    /// Takes and returns the pages by which the memory is about to grow.
+    pub(super) fn on_grow(&mut self, call: &mut Call<'_>) -> Answer {
+        let [pages] = call.arguments();
+        call.result = pages as i32;
+        if call.memory_bytes() + PAGE_BYTES * pages as u64 > self.memory_bytes_max {
+            return self
+                .stop(format!("asked for more than its {} MiB of memory.", self.memory_bytes_max >> 20));
+        }
+        Ok(())
+    }
+
+    pub(super) fn proc_exit(&mut self, call: &mut Call<'_>) -> Answer {
+        let [status] = call.arguments();
+        self.stop(format!("exited with status {status}."))
+    }
+}

@@ -1,0 +1,123 @@
+//! The virtual clock, and waits.
+//!
+//! Computing takes no time, so a loop that watches the clock would never end. Each reading therefore advances the clock a little, and
+//! more while the process only spins. A process that gets ahead of the cluster in this way waits for it.
+
+use super::call::{Answer, Call, INVAL};
+use super::process::{Process, Wait};
+use playground_engine::internal::Stream;
+
+/// The real-time clock when a test begins: 2025-01-01.
+const EPOCH_NS: u64 = 1_735_689_600_000_000_000;
+const REAL_TIME_CLOCK: u32 = 0;
+/// After this many readings without input, output or a wait, each takes a microsecond longer than the last.
+const SPIN_READINGS: u64 = 200;
+/// The longest reading, and how far a process may get ahead.
+const LEAD_MAX_US: u64 = 1_000;
+
+/// The kinds of subscription. The third is for writing.
+const CLOCK: u8 = 0;
+const READ: u8 = 1;
+const IS_ABSOLUTE: u64 = 1;
+
+pub(super) struct Clock {
+    now_us: u64,
+    cluster_us: u64,
+    /// The nanoseconds of each reading. Programs make ids and seeds of them, so they differ between processes.
+    fraction_ns: u64,
+    idle_readings: u64,
+    /// When the poll that is suspended began.
+    poll_start_us: Option<u64>,
+}
+
+impl Clock {
+    pub(super) fn new(random: &mut Stream) -> Self {
+        Self {
+            now_us: 0,
+            cluster_us: 0,
+            fraction_ns: random.between(0, 999),
+            idle_readings: 0,
+            poll_start_us: None,
+        }
+    }
+
+    pub(super) fn advance_to(&mut self, cluster_us: u64) {
+        (self.now_us, self.cluster_us) = (self.now_us.max(cluster_us), cluster_us);
+    }
+
+    /// Notes that the process is not spinning.
+    pub(super) fn on_progress(&mut self) {
+        self.idle_readings = 0;
+    }
+
+    fn origin_ns(&self, id: u32) -> u64 {
+        self.fraction_ns + if id == REAL_TIME_CLOCK { EPOCH_NS } else { 0 }
+    }
+}
+
+impl Process {
+    /// Lets time pass for a call that a process may repeat until something happens.
+    pub(super) fn tick(&mut self) -> Answer {
+        let Clock { now_us, cluster_us, idle_readings, .. } = self.clock;
+        if now_us >= cluster_us + LEAD_MAX_US {
+            return self.suspend(Wait { until_us: Some(now_us), for_input: false });
+        }
+        self.clock.idle_readings += 1;
+        self.clock.now_us += idle_readings.saturating_sub(SPIN_READINGS).clamp(1, LEAD_MAX_US);
+        Ok(())
+    }
+
+    pub(super) fn sched_yield(&mut self, _: &mut Call<'_>) -> Answer {
+        self.tick()
+    }
+
+    pub(super) fn clock_res_get(&mut self, call: &mut Call<'_>) -> Answer {
+        let [_, result] = call.arguments();
+        call.write_words(result, &[1_000])
+    }
+
+    pub(super) fn clock_time_get(&mut self, call: &mut Call<'_>) -> Answer {
+        let [id, _, result] = call.arguments();
+        self.tick()?;
+        call.write_words(result, &[self.clock.origin_ns(id as u32) + 1_000 * self.clock.now_us])
+    }
+
+    pub(super) fn poll_oneoff(&mut self, call: &mut Call<'_>) -> Answer {
+        let [subscriptions, results, count, result_count] = call.arguments();
+        if count == 0 {
+            return Err(INVAL);
+        }
+        self.tick()?;
+        let start_us = self.clock.poll_start_us.take().unwrap_or(self.clock.now_us);
+        let (mut events, mut wait) = (vec![], Wait::default());
+        for [user_data, kind, subject, timeout_ns, _, flags] in call.read_records(subscriptions, count)? {
+            let (kind, subject) = (kind as u8, subject as u32);
+            let is_ready = match kind {
+                CLOCK => {
+                    let end_us = match flags & IS_ABSOLUTE {
+                        0 => start_us + timeout_ns.div_ceil(1_000),
+                        _ => timeout_ns.saturating_sub(self.clock.origin_ns(subject)).div_ceil(1_000),
+                    };
+                    wait.until_us = Some(wait.until_us.unwrap_or(end_us).min(end_us));
+                    end_us <= self.clock.now_us
+                }
+                READ if subject == 0 => {
+                    wait.for_input = true;
+                    !self.input.is_empty()
+                }
+                _ => true,
+            };
+            if is_ready {
+                // The second word has the error, which is none, and then the kind. At least one byte can be moved.
+                events.push([user_data, u64::from(kind) << 16, 1, 0]);
+            }
+        }
+        if events.is_empty() {
+            self.clock.poll_start_us = Some(start_us);
+            self.clock.on_progress();
+            return self.suspend(wait);
+        }
+        call.write_words(results, events.as_flattened())?;
+        call.write_size(result_count, events.len())
+    }
+}

@@ -1,0 +1,81 @@
+// Runs a module in the browser's own engine. A call suspends its instance through JavaScript Promise Integration (JSPI).
+
+/**
+ * @typedef {(index: number, values: bigint[], memory: Uint8Array) => number | undefined} OnCall Returns nothing to suspend.
+ * @typedef {"suspended" | "returned" | "overflow" | "trapped"} Yield
+ *
+ * @typedef {object} Jspi
+ * @property {new (call: (...values: (number | bigint)[]) => number | Promise<number>) => WebAssembly.ImportValue} Suspending
+ * @property {(exported: unknown) => () => Promise<void>} promising
+ */
+
+const { Suspending, promising } = /** @type {Jspi} */ (/** @type {unknown} */ (WebAssembly));
+
+/** @param {Uint8Array<ArrayBuffer>} wasm */
+export function compile(wasm) {
+  const module = new WebAssembly.Module(wasm);
+  return { instantiate: (/** @type {OnCall} */ onCall) => new Instance(module, onCall) };
+}
+
+class Instance {
+  /** @type {(why: Yield) => void} */
+  #onYield = () => {};
+  /** @type {() => void} */
+  #proceed;
+  #memory;
+  #bytes = new Uint8Array();
+
+  /**
+   * @param {WebAssembly.Module} module
+   * @param {OnCall} onCall
+   */
+  constructor(module, onCall) {
+    /** @type {WebAssembly.Imports} */
+    const imports = {};
+    for (const [index, { module: group, name }] of WebAssembly.Module.imports(module).entries()) {
+      (imports[group] ??= {})[name] = new Suspending((...values) => {
+        const call = () => onCall(index, values.map(BigInt), this.#view());
+        return call() ?? this.#suspend(call);
+      });
+    }
+    const { exports } = new WebAssembly.Instance(module, imports);
+    this.#memory = /** @type {WebAssembly.Memory} */ (exports.memory);
+    this.#proceed = () =>
+      promising(exports._start)().then(
+        () => this.#onYield("returned"),
+        // Chromium reports a full stack as the first, and Firefox as the second.
+        (error) => this.#onYield(["RangeError", "InternalError"].includes(error?.name) ? "overflow" : "trapped"),
+      );
+  }
+
+  /** @returns {Promise<Yield>} */
+  resume() {
+    return new Promise((resolve) => {
+      this.#onYield = resolve;
+      this.#proceed();
+    });
+  }
+
+  /**
+   * Repeats a call each time that the instance is resumed, until it has a result.
+   *
+   * @param {() => number | undefined} call
+   * @returns {Promise<number>}
+   */
+  #suspend(call) {
+    this.#onYield("suspended");
+    return new Promise((resolve) => {
+      this.#proceed = () => {
+        const result = call();
+        if (result === undefined) this.#onYield("suspended");
+        else resolve(result);
+      };
+    });
+  }
+
+  #view() {
+    // A view becomes empty when its memory grows.
+    if (this.#bytes.length === 0) this.#bytes = new Uint8Array(this.#memory.buffer);
+    return this.#bytes;
+  }
+}
