@@ -57,7 +57,7 @@ impl<E: Engine> Test<'_, E> {
     pub async fn run_seed(&self, seed: u64) -> Result<Run, String> {
         let mut options = self.options.clone();
         options.setup.seed = Some(seed);
-        self.run(options, &Vec::from_iter(0..self.options.node_names.len() as u32)).await
+        self.run(options, &Vec::from_iter(0..self.options.node_names.len() as u32), None).await
     }
 
     /// Plays a case of this test.
@@ -65,14 +65,15 @@ impl<E: Engine> Test<'_, E> {
     /// # Errors
     /// As for [`Self::run_seed`], or the case belongs to another test.
     pub async fn run_case(&self, case: &Case) -> Result<Run, String> {
-        self.run(case.options(self.options)?, &case.nodes).await
+        let notice = format!("This is a shortened case with {}, and not the whole test.", case.size());
+        self.run(case.options(self.options)?, &case.nodes, Some(notice)).await
     }
 
     pub(crate) fn memory_bytes_max(&self) -> u64 {
         NODE_BYTES_MAX.min(CLUSTER_BYTES_MAX / self.options.node_names.len() as u64)
     }
 
-    async fn run(&self, options: Options, streams: &[u32]) -> Result<Run, String> {
+    async fn run(&self, options: Options, streams: &[u32], notice: Option<String>) -> Result<Run, String> {
         if streams.len() > NODES_MAX {
             return Err(format!("a module runs on at most {NODES_MAX} nodes"));
         }
@@ -83,7 +84,7 @@ impl<E: Engine> Test<'_, E> {
             ));
         }
         let (mut recording, work) = cluster::run(self, options, streams).await?;
-        recording.warnings.push(NOTICE.into());
+        recording.warnings.extend(notice.into_iter().chain([NOTICE.into()]));
         let mut checker = Checker::new(&recording);
         while !checker.advance(&recording) && !(self.is_cancelled)() {}
         Ok(Run { report: checker.report(), recording, work })

@@ -71,7 +71,8 @@ fn compare_with_quorum(page: &Page, options: &str) -> Result<()> {
 fn a_failure_is_shortened_and_played_again_with_the_recordings_of_quorum() {
     Visit::wide().still().run("module-example", "#recording", |page| {
         find_the_failure(page)?;
-        click_text(page, ".top button", "Test a Go program")?;
+        click_text(page, ".top button", "Open")?;
+        click_text(page, ".recording-drop button", "Test a Go program")?;
         compare_with_quorum(page, "--challenge 3c")?;
         fill(page, "arguments", "retry durable")?;
         press(page, "Play the same case")?;

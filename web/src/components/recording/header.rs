@@ -1,7 +1,6 @@
 //! The viewer's header. Where a run has its tools and its link, it says why a recording has none.
 
 use super::loader::{Loader, Status};
-use super::opener::TEST_MODULE;
 use super::state::ViewerHandle;
 use crate::components::destination::Destination;
 use crate::state::{Dispatcher, LayoutAction};
@@ -40,12 +39,10 @@ pub(super) fn header(
             let items = [menu_item("Simulator", "Back to the run", leave.clone()), elsewhere("item")];
             menu("main-menu", "Menu", Html::from_iter(items))
         }
-        (Some(_), false) => {
-            [button(TEST_MODULE, loader.callback(|loader, _| loader.test_module(None))), button("Open", open)]
-                .into_iter()
-                .chain(notes.map(|(id, label, text)| menu(id, label, note(text))))
-                .collect()
-        }
+        (Some(_), false) => [button("Open", open)]
+            .into_iter()
+            .chain(notes.map(|(id, label, text)| menu(id, label, note(text))))
+            .collect(),
         (Some(_), true) => {
             let items = [
                 menu_item("Open", "Another recording, or a module", open),

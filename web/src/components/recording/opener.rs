@@ -10,7 +10,6 @@ use playground_recording::Workload;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-pub(super) const TEST_MODULE: &str = "Test a Go program";
 const COMMAND: &str = "quorum maelstrom test -w broadcast --bin ./node --nemesis partition";
 
 /// Renders the page before a recording is open.
@@ -37,7 +36,7 @@ pub(super) fn opener(loader: &Loader) -> Html {
                 <div class="button-row">
                     { file_button(loader, "recording-file", "Open a file", false) }
                     { file_button(loader, "recording-folder", "Open a folder", true) }
-                    <Button label={TEST_MODULE} onclick={loader.callback(|loader, _| loader.test_module(None))} />
+                    <Button label="Test a Go program" onclick={loader.callback(|loader, _| loader.test_module(None))} />
                 </div>
                 <p class="fine">{ "It stays on this computer." }</p>
             </div>

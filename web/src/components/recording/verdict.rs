@@ -54,7 +54,7 @@ pub(super) fn verdict(handle: &ViewerHandle) -> Html {
                     <pre class="recording-text">{ &recording.setup.command }</pre>
                 }
                 if let Some(seed) = recording.setup.seed {
-                    <p class="fine">{ format!("Seed {seed} repeats the plan, not the run.") }</p>
+                    <p class="fine">{ format!("Seed {seed} repeats the plan, and in virtual time also the run.") }</p>
                 }
             </Section>
         </div>
