@@ -96,6 +96,7 @@ pub fn seeds_sentence(valid_count: usize, failed_seed: Option<u64>) -> String {
     match (valid_count, failed_seed) {
         (0, Some(seed)) => format!("Seed {seed} did not pass."),
         (_, Some(seed)) => format!("{} passed, but seed {seed} did not.", counted(valid_count, "seed")),
+        (0, None) => "No seed was finished.".into(),
         (_, None) => format!("{} passed. Random runs are no proof.", counted(valid_count, "seed")),
     }
 }

@@ -25,6 +25,10 @@ pub(crate) struct Process {
     pub(crate) ending: Option<String>,
     /// Its work since it was last resumed.
     pub(crate) work: u64,
+    /// Its work since it last waited or read input.
+    burst_work: u64,
+    /// Since when it has been spinning although it has input.
+    pub(super) ignores_input_since_us: Option<u64>,
     pub(super) arguments: Vec<String>,
     pub(super) random: Stream,
     pub(super) clock: Clock,
@@ -55,6 +59,8 @@ impl Process {
             wait: Wait::default(),
             ending: None,
             work: 0,
+            burst_work: 0,
+            ignores_input_since_us: None,
             arguments: [&["node".into()], arguments].concat(),
             clock: Clock::new(&mut random),
             random,
@@ -69,6 +75,12 @@ impl Process {
         self.clock.advance_to(now_us);
     }
 
+    /// Notes that it waits or reads input. A reading of the clock does not count, since Go's garbage collector makes those in any loop.
+    pub(super) fn end_burst(&mut self) {
+        (self.burst_work, self.ignores_input_since_us) = (0, None);
+        self.clock.on_progress();
+    }
+
     pub(super) fn suspend(&mut self, wait: Wait) -> Answer {
         self.wait = wait;
         Err(Failure::Suspend)
@@ -81,7 +93,8 @@ impl Process {
 
     pub(super) fn add_work(&mut self, work: u64) -> Answer {
         self.work += work;
-        if self.work <= BURST_WORK_MAX {
+        self.burst_work += work;
+        if self.burst_work <= BURST_WORK_MAX {
             return Ok(());
         }
         let predicate = "reached the limit on work without waiting for a message or a timer. A loop may be endless. \

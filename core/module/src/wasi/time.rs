@@ -14,6 +14,9 @@ const REAL_TIME_CLOCK: u32 = 0;
 const SPIN_READINGS: u64 = 200;
 /// The longest reading, and how far a process may get ahead.
 const LEAD_MAX_US: u64 = 1_000;
+/// How long a process may spin while input waits. Go looks for input only when no goroutine can run. This ends the test before a
+/// request times out, which would be blamed on the algorithm.
+const SPIN_MAX_US: u64 = 4_000_000;
 
 /// The kinds of subscription. The third is for writing.
 const CLOCK: u8 = 0;
@@ -61,6 +64,12 @@ impl Process {
         let Clock { now_us, cluster_us, idle_readings, .. } = self.clock;
         if now_us >= cluster_us + LEAD_MAX_US {
             return self.suspend(Wait { until_us: Some(now_us), for_input: false });
+        }
+        if !self.input.is_empty() && now_us - *self.ignores_input_since_us.get_or_insert(now_us) > SPIN_MAX_US
+        {
+            let predicate = "had been spinning for 4 s without reading its input. A loop may be endless. In a module, Go's \
+                signal.Notify is such a loop: leave it out.";
+            return self.stop(predicate.into());
         }
         self.clock.idle_readings += 1;
         self.clock.now_us += idle_readings.saturating_sub(SPIN_READINGS).clamp(1, LEAD_MAX_US);
@@ -114,7 +123,7 @@ impl Process {
         }
         if events.is_empty() {
             self.clock.poll_start_us = Some(start_us);
-            self.clock.on_progress();
+            self.end_burst();
             return self.suspend(wait);
         }
         call.write_words(results, events.as_flattened())?;

@@ -62,7 +62,7 @@ impl Process {
             if blocks { self.suspend(Wait { until_us: None, for_input: true }) } else { self.tick() }?;
             return Err(AGAIN);
         }
-        self.clock.on_progress();
+        self.end_burst();
         let count = scatter(call, self.input.make_contiguous())?;
         self.input.drain(..count);
         Ok(count)

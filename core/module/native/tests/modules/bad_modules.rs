@@ -46,7 +46,9 @@ fn a_node_that_misbehaves_ends_the_test_with_its_cause() {
         "(unreachable)",
         "(call $start)",
         "(loop (br 0))",
-        "(loop (memory.fill (i32.const 0) (i32.const 0) (i32.const 65536)) (br 0))",
+        "(loop (drop (call $clock (i32.const 1) (i64.const 0) (i32.const 0))) (br 0))",
+        "(drop (memory.grow (i32.const 100))) (loop (memory.fill (i32.const 0) (i32.const 0) (i32.const 6000000))
+            (drop (call $clock (i32.const 1) (i64.const 0) (i32.const 0))) (br 0))",
         "(loop (drop (memory.grow (i32.const 1500))) (br 0))",
         "(loop (drop (call $write (i32.const 1) (call $buffer (i32.const 45)))) (br 0))",
     ]
@@ -61,7 +63,8 @@ fn a_node_that_misbehaves_ends_the_test_with_its_cause() {
         At 0.013 s, n0 trapped: it panicked, divided by zero, or used an invalid address.
         At 0.013 s, n0 overflowed its stack. A recursion may be endless.
         At 0.013 s, n0 reached the limit on work without waiting for a message or a timer. A loop may be endless. In a module, a goroutine that never blocks also keeps all others from running.
-        At 0.013 s, n0 reached the limit on work without waiting for a message or a timer. A loop may be endless. In a module, a goroutine that never blocks also keeps all others from running.
+        At 4.013 s, n0 had been spinning for 4 s without reading its input. A loop may be endless. In a module, Go's signal.Notify is such a loop: leave it out.
+        At 2.458 s, n0 reached the limit on work without waiting for a message or a timer. A loop may be endless. In a module, a goroutine that never blocks also keeps all others from running.
         At 0.013 s, n0 asked for more than its 256 MiB of memory.
         At 0.013 s, n0 was the busiest node in a storm of more than 20,500 messages in one second. Each message may be causing several more. Computing takes no virtual time, so nothing slows a storm down."#]].assert_eq(&sentences.join("\n"));
 }
