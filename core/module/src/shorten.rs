@@ -31,7 +31,7 @@ impl<E: Engine> Test<'_, E> {
     pub async fn shorten(&self, failed: &Run, on_progress: &dyn Fn(&Case)) -> Option<Shortened> {
         let finding = match failed.report.verdict {
             Verdict::Error => None,
-            _ => Some(failed.report.findings.iter().find(|own| own.evidence.is_some())?),
+            _ => Some(failed.report.findings.iter().find(|own| !own.is_threshold())?),
         };
         let whole = Case::of(&failed.recording, self.options)?;
         let mut search =

@@ -107,7 +107,7 @@ impl Cluster<'_> {
                 load_us = self.now_us() + LOAD_INTERVAL_US;
             }
             let progress = self.harness.progress();
-            if progress.phase == Phase::Running {
+            if progress.phase == Phase::Running && self.harness.has_thresholds() {
                 pressure.get_or_insert_with(Pressure::start);
             } else {
                 self.warnings.extend(pressure.take().and_then(Pressure::finish));

@@ -15,6 +15,8 @@ use std::time::Duration;
 
 /// How many lines of a failed node's standard error are shown.
 const LOG_LINES_MAX: usize = 30;
+/// How a crash of a Go program begins. The stacks of all goroutines may follow.
+const GO_CRASHES: [&str; 2] = ["panic: ", "fatal error: "];
 /// A check may take this long in spite of Ctrl-C, so that an interrupted test still shows its findings.
 const CHECK_GRACE: Duration = Duration::from_secs(2);
 
@@ -52,6 +54,8 @@ struct Json<'a> {
 struct FailedNode<'a> {
     name: &'a str,
     stderr: Vec<&'a str>,
+    #[serde(skip)]
+    is_tail: bool,
 }
 
 impl Outcome {
@@ -143,10 +147,14 @@ impl Outcome {
 
     fn failed_node(&self) -> Option<FailedNode<'_>> {
         let Ending::NodeError { node, .. } = self.recording.ending else { return None };
-        let lines = self.recording.logs.iter().rev().filter(|line| line.node == node);
-        let mut stderr: Vec<&str> = lines.take(LOG_LINES_MAX).map(|line| &*line.text).collect();
-        stderr.reverse();
-        Some(FailedNode { name: self.recording.name(node), stderr })
+        let lines = Vec::from_iter(
+            self.recording.logs.iter().filter(|line| line.node == node).map(|line| &*line.text),
+        );
+        let tail = lines.len().saturating_sub(LOG_LINES_MAX);
+        let crash = lines.iter().rposition(|line| GO_CRASHES.iter().any(|start| line.starts_with(start)));
+        let first = crash.unwrap_or(tail).min(tail);
+        let stderr = lines.into_iter().skip(first).take(LOG_LINES_MAX).collect();
+        Some(FailedNode { name: self.recording.name(node), stderr, is_tail: first == tail })
     }
 
     fn tell_verdict(&self, summary: &mut Report) {
@@ -166,8 +174,11 @@ impl Outcome {
             summary.paragraph(PLAIN, &seeds.sentence);
         }
         summary.paragraph(PLAIN, &report.sentence);
-        if let Some(FailedNode { name, stderr }) = self.failed_node().filter(|node| !node.stderr.is_empty()) {
-            summary.heading(&format!("The last lines of {name}'s standard error"));
+        if let Some(FailedNode { name, stderr, is_tail }) =
+            self.failed_node().filter(|node| !node.stderr.is_empty())
+        {
+            let part = if is_tail { "The last lines of" } else { "The start of the crash in" };
+            summary.heading(&format!("{part} {name}'s standard error"));
             stderr.iter().for_each(|line| summary.line(&[(PLAIN, "  "), (PLAIN, line)]));
         }
         report.findings.iter().for_each(|finding| tell_finding(finding, summary));

@@ -138,3 +138,12 @@ fn the_last_lines_of_standard_error_are_shown_without_control_codes() {
     let failed_node = json!({ "name": "n0", "stderr": ["first", "\u{1b}[2J\u{fffd} last"] });
     assert_eq!(test(&folder, "").1["failed_node"], failed_node);
 }
+
+#[test]
+fn a_long_crash_is_shown_from_its_first_line() {
+    let folder = with_node(
+        "long-crash",
+        "{ seq 50; echo 'fatal error: concurrent map writes'; seq 100; } >&2; exit 2",
+    );
+    assert_eq!(test(&folder, "").1["failed_node"]["stderr"][0], "fatal error: concurrent map writes");
+}

@@ -163,6 +163,9 @@ struct Judgement {
 struct Latency {
     start_us: u64,
     length_us: u64,
+    value: i64,
+    /// The operation that made it known, and the last read that lacks it.
+    operations: Option<[u32; 2]>,
 }
 
 impl Judgement {

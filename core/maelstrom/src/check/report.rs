@@ -82,7 +82,9 @@ pub struct Statistics {
     pub unknown: usize,
     /// Messages among nodes and services, if messages were recorded.
     pub server_messages: Option<usize>,
-    /// Those, divided by the number of operations.
+    /// Their three commonest types, each with its count.
+    pub commonest_messages: Vec<(String, usize)>,
+    /// The server messages, divided by the number of operations.
     pub messages_per_operation: Option<f64>,
     /// The time from a request to its successful reply.
     pub latency: Option<Quantiles>,

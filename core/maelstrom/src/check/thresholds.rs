@@ -1,11 +1,22 @@
 //! Compares a run's figures with the thresholds of its challenge.
 
 use super::load::Load;
-use super::{Finding, Judgement, Quantiles, Statistics};
+use super::operations::evidence;
+use super::{Finding, Judgement, Latency, Quantiles, Statistics};
 use crate::challenge::{Challenge, Thresholds};
 use playground_engine::time::{MS, S};
 use playground_recording::follow::{delivered_us, is_between_servers};
-use playground_recording::{Recording, text};
+use playground_recording::{Evidence, Recording, text};
+
+const MESSAGES: &str = "messages-per-operation";
+const LATENCIES: [&str; 2] = ["median-latency", "maximum-latency"];
+
+impl Finding {
+    /// Returns whether it is about a figure of the whole run.
+    pub fn is_threshold(&self) -> bool {
+        self.kind == MESSAGES || LATENCIES.contains(&self.kind.as_str())
+    }
+}
 
 pub(super) fn check(recording: &Recording, statistics: &Statistics, judgement: &mut Judgement) {
     let Some(id) = &recording.setup.challenge else { return };
@@ -23,11 +34,32 @@ pub(super) fn check(recording: &Recording, statistics: &Statistics, judgement: &
         Some(thresholds) if recording.faults.is_empty() => {
             let latency_ms: u64 = challenge.option("--latency").and_then(|own| own.parse().ok()).unwrap_or(0);
             compare(id, thresholds, statistics, &Load::of(recording, latency_ms * MS), judgement);
+            name_slowest_value(recording, judgement);
         }
         Some(_) => judgement.warnings.push(format!(
             "The thresholds of challenge {id} were not judged: they are for a run without faults."
         )),
         None => {}
+    }
+}
+
+fn name_slowest_value(recording: &Recording, Judgement { findings, latencies, .. }: &mut Judgement) {
+    let Some(Latency { value, operations: Some(indices), .. }) =
+        latencies.iter().max_by_key(|own| own.length_us)
+    else {
+        return;
+    };
+    let [known, read] = indices.map(|index| &recording.operations[index as usize]);
+    for finding in findings.iter_mut().filter(|own| LATENCIES.contains(&own.kind.as_str())) {
+        finding.sentence += &format!(
+            " The slowest value is {value}: {} had it at {}, and {} still lacked it at {}.",
+            recording.name(known.node),
+            text::time(known.completed_us.unwrap_or(known.invoked_us)),
+            recording.name(read.node),
+            text::time(read.invoked_us)
+        );
+        finding.evidence =
+            Some(Evidence { value: Some(value.to_string().into()), ..evidence(recording, indices) });
     }
 }
 
@@ -93,17 +125,17 @@ fn compare(
         // Nodes that send on a timer go on while the clients are held up.
         let best = ratio * (1.0 - load.skipped_share);
         let passing = (best < f64::from(limit)).then(|| format!("{best:.2}"));
-        add_miss("messages-per-operation", figure, limit.to_string(), passing);
+        add_miss(MESSAGES, figure, limit.to_string(), passing);
     }
     if let Some((latency, best)) = statistics.stable_latency.zip(undelayed) {
-        for (name, actual_us, best_us, limit_us) in [
-            ("median", latency.median_us, best.median_us, thresholds.median_latency_us),
-            ("maximum", latency.max_us, best.max_us, thresholds.max_latency_us),
+        for (kind, name, actual_us, best_us, limit_us) in [
+            (LATENCIES[0], "median", latency.median_us, best.median_us, thresholds.median_latency_us),
+            (LATENCIES[1], "maximum", latency.max_us, best.max_us, thresholds.max_latency_us),
         ] {
             if actual_us >= limit_us {
                 let figure = format!("The {name} stable latency is {}", text::duration(actual_us));
                 let passing = (best_us < limit_us).then(|| text::duration(best_us));
-                add_miss(&format!("{name}-latency"), figure, text::duration(limit_us), passing);
+                add_miss(kind, figure, text::duration(limit_us), passing);
             }
         }
     }

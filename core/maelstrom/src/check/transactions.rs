@@ -67,7 +67,9 @@ fn unread_writes(recording: &Recording) -> Option<String> {
         steps(result(own), "r")
             .any(|read| writers.get(&read).is_some_and(|node| is_alone || *node != own.node))
     });
-    let (source, verb) = if is_alone { ("", "stored") } else { (" on another node", "replicated") };
+    let has_no_value = operations().all(|own| steps(result(own), "r").next().is_none());
+    let (source, verb) =
+        if is_alone || has_no_value { ("", "stored") } else { (" on another node", "replicated") };
     (!has_read && !writers.is_empty()).then(|| {
         format!("No read returned a value that was written{source}, so the run does not show that writes are {verb}.")
     })

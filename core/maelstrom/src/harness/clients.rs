@@ -9,6 +9,7 @@ use playground_engine::internal::Stream;
 use playground_recording::text::excerpt;
 use playground_recording::{EndpointId, Operation, Outcome, Workload};
 use playground_workload::{Object, error};
+use std::collections::BTreeSet;
 
 /// The time between an error in a final operation and its client's next one.
 const FINAL_RETRY_US: u64 = S;
@@ -26,6 +27,8 @@ pub(super) struct Clients {
     timeout_us: u64,
     /// After this, no final operation begins.
     final_end_us: u64,
+    /// The processes that have ended after an unknown outcome.
+    replaced: BTreeSet<EndpointId>,
 }
 
 struct Client {
@@ -61,11 +64,21 @@ impl Clients {
                 _ => 5 * S,
             },
             final_end_us: 0,
+            replaced: BTreeSet::new(),
         }
     }
 
     pub(super) fn has_final_reads(&self) -> bool {
         self.generator.has_final_reads()
+    }
+
+    /// Maelstrom closes a replaced process's client in the sets, the counters and `kafka`, which are the workloads with final reads.
+    pub(super) fn is_closed_in_maelstrom(&self, client: EndpointId) -> bool {
+        self.has_final_reads() && self.replaced.contains(&client)
+    }
+
+    pub(super) fn warning(&self) -> Option<String> {
+        self.generator.warning()
     }
 
     pub(super) fn are_done(&self) -> bool {
@@ -203,9 +216,14 @@ impl Harness {
         }
     }
 
-    pub(super) fn complete(&mut self, number: usize, outcome: Outcome) {
+    pub(super) fn on_client_timeout(&mut self, number: usize) {
+        self.clients.pace.has_timeouts = true;
+        self.complete(number, Outcome::NoReply);
+    }
+
+    fn complete(&mut self, number: usize, outcome: Outcome) {
         let completed_us = self.tick();
-        let Clients { all, generator, .. } = &mut self.clients;
+        let Clients { all, generator, replaced, .. } = &mut self.clients;
         let index = all[number].operation.take().expect("the client has an open operation");
         let operation = &mut self.recording.operations[index];
         let is_known = match outcome {
@@ -214,6 +232,7 @@ impl Harness {
             Outcome::Malformed(_) | Outcome::NoReply => false,
         };
         if !is_known && !generator.is_read_only(&operation.function) {
+            replaced.extend(all[number].endpoint);
             all[number] = Client::new(operation.node, operation.process + all.len() as u32);
             generator.on_new_process(number);
         }

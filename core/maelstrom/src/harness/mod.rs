@@ -88,10 +88,14 @@ enum Timer {
 enum Warning {
     RecordingFull,
     NoReplyId,
+    WrongReplyId,
+    ReplyToClosedClient,
     ReplyToItself,
     ExtraField,
     TrailingText,
     UnknownRequest,
+    UnchangedSwap,
+    LastWriteWins,
     SlowStart,
     Rate,
     TruncatedBodies,
@@ -187,7 +191,7 @@ impl Harness {
     /// Returns the recording. A test that has not finished is recorded as interrupted.
     pub fn finish(mut self, now_us: u64) -> Recording {
         self.end(Ending::Interrupted);
-        let measured = [self.network.lateness.warning(), self.logs.warning()];
+        let measured = [self.clients.warning(), self.network.lateness.warning(), self.logs.warning()];
         Recording {
             duration_us: self.now_us.max(now_us),
             warnings: self.warnings.into_values().chain(measured.into_iter().flatten()).collect(),

@@ -2,7 +2,7 @@
 
 use super::options::Purpose;
 use super::timing::Lateness;
-use super::{Harness, MS, Options, Output, Timer, Warning, wire};
+use super::{Harness, MS, Options, Output, Phase, Timer, Warning, wire};
 use playground_engine::id::NodeId;
 use playground_engine::internal::Stream;
 use playground_recording::text::excerpt;
@@ -238,8 +238,30 @@ impl Harness {
                 format!("{name} sent {} a type of request that it does not know: {body}", service.name());
             self.warn(Warning::UnknownRequest, sentence);
         }
+        self.warn_of_stricter_service(service, &request, &answer);
         self.count_stored(packet.body.len());
         self.send(Packet::new(packet.to, packet.src, answer.body(&request)));
+    }
+
+    /// Warns if a node may rely on something that Maelstrom's service does not provide.
+    fn warn_of_stricter_service(&mut self, service: Service, request: &Object, answer: &Answer) {
+        let (kind, sentence) = match (service, answer) {
+            (Service::Sequential, Answer::Swapped)
+                if request.json("from") == request.json("to") && self.phase == Phase::FinalReads =>
+            {
+                (
+                    Warning::UnchangedSwap,
+                    "A “cas” from a value to itself shows here that the value is current. Maelstrom's seq-kv may apply it to an old \
+                 state, so final reads that rely on it can fail there.",
+                )
+            }
+            (Service::LastWriteWins, Answer::Read(_)) => (
+                Warning::LastWriteWins,
+                "lww-kv converges here. Maelstrom's does not: a read there misses a write half of the time, however old that is.",
+            ),
+            _ => return,
+        };
+        self.warn(kind, sentence.into());
     }
 
     fn line(&self, index: usize, packet: &Packet) -> String {

@@ -93,8 +93,17 @@ impl Harness {
 
     /// Returns whether a node's [waits for a core](super::Input::Starved) matter now: it is starting, or thresholds apply.
     pub fn is_sensitive_to_load(&self, node: usize) -> bool {
-        let challenge = self.options.setup.challenge.as_deref().and_then(Challenge::named);
-        !self.nodes[node].is_ready() || challenge.is_some_and(|own| own.thresholds.is_some())
+        !self.nodes[node].is_ready() || self.has_thresholds()
+    }
+
+    /// Returns whether the verdict depends on latencies.
+    pub fn has_thresholds(&self) -> bool {
+        self.options
+            .setup
+            .challenge
+            .as_deref()
+            .and_then(Challenge::named)
+            .is_some_and(|own| own.thresholds.is_some())
     }
 
     /// Keeps a wait for a core from counting against a node's time to start.

@@ -2,8 +2,8 @@
 
 use super::network::Packet;
 use super::{Harness, Timer, Warning, wire};
+use playground_recording::EndpointId;
 use playground_recording::text::excerpt;
-use playground_recording::{EndpointId, Outcome};
 use playground_workload::Object;
 use serde_json::Value;
 
@@ -13,6 +13,8 @@ pub(super) struct Request {
     pub(super) node: EndpointId,
     pub(super) body: Value,
     deadline_us: u64,
+    /// The id of an earlier request that was answered while this one waited.
+    answered_id: Option<u64>,
 }
 
 impl Request {
@@ -41,7 +43,7 @@ impl Harness {
     ) {
         self.send(Packet::new(client, node, body.to_string()));
         self.timers.insert((deadline_us, Timer::Deadline(client)));
-        self.requests.insert(client, Request { caller, node, body, deadline_us });
+        self.requests.insert(client, Request { caller, node, body, deadline_us, answered_id: None });
     }
 
     /// Gives a client's request more time. Returns whether it has an open one.
@@ -59,8 +61,15 @@ impl Harness {
         request
     }
 
-    /// Handles a message to a client. As in Maelstrom, any node may reply, and a late or second reply is ignored.
+    /// Handles a message to a client. Any node may reply, and a late or second reply is ignored.
     pub(super) fn on_reply(&mut self, from: EndpointId, client: EndpointId, body: &str) {
+        if self.clients.is_closed_in_maelstrom(client) {
+            let sentence = format!(
+                "{} replied to a client that had given up. In Maelstrom that client is gone, and all later output of the node is ignored.",
+                self.recording.name(from)
+            );
+            self.warn(Warning::ReplyToClosedClient, sentence);
+        }
         let reply = Object::parse(body).unwrap_or_default();
         let open_id = self.requests.get(&client).and_then(|request| request.body["msg_id"].as_u64());
         let used_ids = 1..=open_id.unwrap_or(u64::MAX);
@@ -77,14 +86,24 @@ impl Harness {
                 Caller::Setup => self.on_setup_reply(request.node, request.kind(), &reply),
                 Caller::Client(number) => self.on_client_reply(number, &request, &reply),
             }
+        } else if let Some(request) = self.requests.get_mut(&client) {
+            request.answered_id = Some(id);
         }
     }
 
     pub(super) fn on_deadline(&mut self, client: EndpointId) {
         let request = self.close_request(client);
+        // After a fault, that reply may only have been late.
+        if let Some(id) = request.answered_id.filter(|_| self.recording.faults.is_empty()) {
+            let (name, wanted) = (self.recording.name(request.node), &request.body["msg_id"]);
+            let sentence = format!(
+                "A request to {name} timed out: the reply had “in_reply_to” {id}, but the request was {wanted}."
+            );
+            self.warn(Warning::WrongReplyId, sentence);
+        }
         match request.caller {
             Caller::Setup => self.on_setup_timeout(request.node, request.kind()),
-            Caller::Client(number) => self.complete(number, Outcome::NoReply),
+            Caller::Client(number) => self.on_client_timeout(number),
         }
     }
 

@@ -20,6 +20,8 @@ pub(super) struct Pace {
     blocked_since_us: Option<u64>,
     /// The total of such waits.
     blocked_us: u64,
+    /// Whether a request has timed out. More clients would then only wait too.
+    pub(super) has_timeouts: bool,
 }
 
 impl Pace {
@@ -57,10 +59,12 @@ impl Pace {
         self.unblock(self.started_us + length_us);
         self.skip_backlog(self.started_us + length_us);
         let reached = operations as f64 * S as f64 / length_us as f64;
-        let cause = if self.blocked_us > self.skipped_us / 2 {
-            "all clients were waiting for their nodes. If the nodes were up and reachable, raise --concurrency"
-        } else {
-            "the machine was too busy"
+        let cause = match (self.blocked_us > self.skipped_us / 2, self.has_timeouts) {
+            (true, true) => "all clients were waiting for their nodes, and requests timed out",
+            (true, false) => {
+                "all clients were waiting for their nodes. If the nodes were up and reachable, raise --concurrency"
+            }
+            (false, _) => "the machine was too busy",
         };
         (self.skipped_us > length_us / 10 && reached < 0.9 * self.rate).then(|| {
             format!("The test reached {reached:.1} of {} operations a second, because {cause}.", self.rate)

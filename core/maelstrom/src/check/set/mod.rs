@@ -42,6 +42,8 @@ struct Trace {
     last_present_us: Option<u64>,
     /// When the last read that lacks it began.
     last_absent_us: Option<u64>,
+    /// That read.
+    last_absent: Option<u32>,
     /// The final reads that lack it, from the last to the first.
     final_misses: Vec<u32>,
 }
@@ -107,6 +109,7 @@ impl Check {
                 return trace.last_present_us.is_none();
             }
             trace.last_absent_us = (!contents.contains(*element)).then_some(read.invoked_us);
+            trace.last_absent = trace.last_absent_us.map(|_| index);
             trace.last_absent_us.is_none()
         });
         if read.is_final {
@@ -133,14 +136,24 @@ impl Check {
             undecided: missing_final_reads(recording)
                 .or_else(|| (known == 0).then(|| "No value was added.".into())),
             warnings: vec![],
-            latencies: self.traces.iter().filter_map(Trace::stable_latency).collect(),
+            latencies: self
+                .traces
+                .iter()
+                .zip(self.elements.values())
+                .filter_map(|(trace, value)| trace.stable_latency(*value))
+                .collect(),
         }
     }
 
     fn lost(&self, recording: &Recording) -> Option<Finding> {
         let node = |read: &u32| -> EndpointId { recording.operations[*read as usize].node };
+        // A value that reads return in another form is reported as invented.
+        let misspelt =
+            BTreeSet::from_iter(self.invented.values.iter().filter_map(|json| {
+                Some(as_integer(json)).filter(|own| *own != &**json)?.parse::<i64>().ok()
+            }));
         let cases = self.traces.iter().zip(self.elements.values()).filter_map(|(trace, value)| {
-            let (known_us, witness) = trace.known?;
+            let (known_us, witness) = trace.known.filter(|_| !misspelt.contains(value))?;
             let is_later = |read: &u32| known_us < recording.operations[*read as usize].invoked_us;
             let mut reads = Vec::from_iter(trace.final_misses.iter().copied().filter(is_later));
             reads.sort_by_key(node);
@@ -184,11 +197,16 @@ impl Trace {
     }
 
     /// Returns its latency as Jepsen's `set-full` defines it, in whole milliseconds, if the last read holds it.
-    fn stable_latency(&self) -> Option<Latency> {
-        let start_us = self.known?.0;
+    fn stable_latency(&self, value: i64) -> Option<Latency> {
+        let (start_us, witness) = self.known?;
+        let operations = self.last_absent.map(|read| [witness, read]);
         let latency_us = self.last_absent_us.unwrap_or(0).saturating_sub(start_us);
-        (self.last_absent_us < self.last_present_us)
-            .then_some(Latency { start_us, length_us: latency_us / 1_000 * 1_000 })
+        (self.last_absent_us < self.last_present_us).then_some(Latency {
+            start_us,
+            length_us: latency_us / 1_000 * 1_000,
+            value,
+            operations,
+        })
     }
 }
 
@@ -216,8 +234,13 @@ impl Cases {
     }
 }
 
+/// Returns `7` for `"7"` or `7.0`.
+fn as_integer(json: &str) -> &str {
+    json.trim_matches('"').trim_end_matches(".0")
+}
+
 fn why_invented(recording: &Recording, value: &str) -> String {
-    let number = value.trim_matches('"').trim_end_matches(".0");
+    let number = as_integer(value);
     match recording.operations.iter().find(|add| !is_read(add) && *add.input == *number) {
         None => ", but no client added it".into(),
         Some(_) if number != value => format!(", but the client's value is the integer {number}"),

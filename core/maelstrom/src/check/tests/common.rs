@@ -93,8 +93,8 @@ fn figures_must_be_below_the_thresholds() {
         Invalid: The run failed 1 check: messages-per-operation.
         messages-per-operation (1): The servers sent 20.00 messages per operation; challenge 3e requires less than 20.
         Invalid: The run failed 2 checks: median-latency and maximum-latency.
-        median-latency (1): The median stable latency is 600 ms; challenge 3d requires less than 400 ms.
-        maximum-latency (1): The maximum stable latency is 600 ms; challenge 3d requires less than 600 ms.
+        median-latency (1): The median stable latency is 600 ms; challenge 3d requires less than 400 ms. The slowest value is 0: n0 had it at 1 s, and n1 still lacked it at 1.601 s.
+        maximum-latency (1): The maximum stable latency is 600 ms; challenge 3d requires less than 600 ms. The slowest value is 0: n0 had it at 1 s, and n1 still lacked it at 1.601 s.
         Unknown: Challenge 3e cannot be judged without recorded messages.
         Unknown: This run is no test of challenge 3b, which has “--node-count 5”.
         Unknown: There is no challenge “9”."#]].assert_eq(&reports.join("\n"));

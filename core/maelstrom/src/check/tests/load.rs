@@ -30,7 +30,7 @@ fn a_delay_excuses_a_latency_only_if_it_is_long_enough_and_at_that_time() {
     assert_eq!(verdicts, [[Verdict::Unknown; 3], [Verdict::Invalid; 3], [Verdict::Invalid; 3]]);
     expect![[r#"
         Invalid: The run failed 1 check: median-latency.
-        median-latency (1): The median stable latency is 3 s; challenge 3e requires less than 1 s.
+        median-latency (1): The median stable latency is 3 s; challenge 3e requires less than 1 s. The slowest value is 0: n0 had it at 1 s, and n1 still lacked it at 4.001 s.
         warning: The maximum stable latency is 3 s; challenge 3e requires less than 2 s. Without the machine's delays, it could be as low as 1.525 s. Test again when the machine is less busy."#]].assert_eq(&slow(1_500..3_000).text());
 }
 

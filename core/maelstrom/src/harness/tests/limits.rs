@@ -92,7 +92,7 @@ fn a_run_that_is_too_long_stops_without_blaming_a_node() {
 #[test]
 fn a_missed_rate_is_reported_with_its_cause() {
     let options = options(Workload::Echo, 1, &[]);
-    expect!["The test reached 0.2 of 20 operations a second, because all clients were waiting for their nodes. If the nodes were up and reachable, raise --concurrency."].assert_eq(&run(options.clone(), silent).warnings.join("\n"));
+    expect!["The test reached 0.2 of 20 operations a second, because all clients were waiting for their nodes, and requests timed out."].assert_eq(&run(options.clone(), silent).warnings.join("\n"));
     let mut harness = initialised(Options { concurrency: 100, ..options });
     (1..=10).for_each(|second| harness.handle(second * S, Input::Timeout));
     expect!["The test reached 2.9 of 20 operations a second, because the machine was too busy."]

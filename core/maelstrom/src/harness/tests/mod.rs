@@ -4,4 +4,5 @@ mod kafka;
 mod limits;
 mod nodes;
 mod protocol;
+mod warnings;
 mod workloads;

@@ -8,6 +8,7 @@ use super::{Final, Generator, Invocation, Step};
 use crate::harness::Options;
 use playground_engine::internal::Stream;
 use playground_recording::Json;
+use playground_recording::text::excerpt;
 use playground_workload::Object;
 use serde::de::IgnoredAny;
 use serde_json::{Value, json};
@@ -36,6 +37,10 @@ pub(super) struct Kafka {
     highest: Offsets,
     /// The highest acknowledged offsets, until a poll reaches them.
     unseen: Offsets,
+    /// The highest offsets that a client has asked to commit.
+    committed: Offsets,
+    /// The first key whose listed offset was beyond those, and that offset.
+    uncommitted_listing: Option<(String, i64)>,
 }
 
 #[derive(Clone, Default)]
@@ -67,6 +72,8 @@ impl Kafka {
             clients: vec![Client::default(); options.client_count()],
             highest: Offsets::new(),
             unseen: Offsets::new(),
+            committed: Offsets::new(),
+            uncommitted_listing: None,
         }
     }
 
@@ -129,10 +136,33 @@ impl Generator for Kafka {
     fn on_reply(&mut self, client: usize, request: &Value, reply: &Object) -> Result<Step, String> {
         match request["type"].as_str() {
             Some("send") => self.on_send_ok(request, reply),
-            Some("poll") => self.clients[client].on_poll_ok(reply),
+            Some("poll") => {
+                let step = self.clients[client].on_poll_ok(reply);
+                for (key, offset) in &self.clients[client].uncommitted.1 {
+                    raise(&mut self.committed, key, *offset);
+                }
+                step
+            }
             Some("commit_offsets") => Ok(self.on_commit_offsets_ok(client)),
-            _ => self.clients[client].on_list_committed_offsets_ok(request, reply),
+            _ => {
+                // Some nodes list 0 for a key without a commit, or the next offset to read.
+                let is_beyond = |(key, offset): &(String, i64)| {
+                    offset.saturating_sub(1) > *self.committed.get(key).unwrap_or(&0)
+                };
+                let beyond = reply.get::<Offsets>("offsets").into_iter().flatten().find(is_beyond);
+                self.uncommitted_listing = self.uncommitted_listing.take().or(beyond);
+                self.clients[client].on_list_committed_offsets_ok(request, reply)
+            }
         }
+    }
+
+    fn warning(&self) -> Option<String> {
+        let (key, offset) = self.uncommitted_listing.as_ref()?;
+        Some(format!(
+            "A node listed {offset} as the committed offset of key {}, but no client had committed that. As in Maelstrom, \
+             committed offsets do not affect the verdict.",
+            excerpt(key)
+        ))
     }
 
     fn reply_field(&self, kind: &str) -> Option<&'static str> {

@@ -34,6 +34,11 @@ pub(super) trait Generator {
     /// Forgets a client's state, when a new process replaces it after an unknown outcome.
     fn on_new_process(&mut self, _client: usize) {}
 
+    /// Returns a sentence about a wrong reply that the history does not show.
+    fn warning(&self) -> Option<String> {
+        None
+    }
+
     /// Returns whether the test ends with a recovery and final operations.
     fn has_final_reads(&self) -> bool {
         false
