@@ -9,6 +9,8 @@
  * @property {(exported: unknown) => () => Promise<void>} promising
  */
 
+const MEMORY_WAIT_MS = 60_000;
+
 const { Suspending, promising } = /** @type {Jspi} */ (/** @type {unknown} */ (WebAssembly));
 
 /** @param {Uint8Array<ArrayBuffer>} wasm */
@@ -17,11 +19,30 @@ export function compile(wasm) {
   return { instantiate: (/** @type {OnCall} */ onCall) => new Instance(module, onCall) };
 }
 
+/**
+ * Waits for room for the instance's memory. All workers share that room, and each collects only its own garbage when it runs out.
+ *
+ * @param {WebAssembly.Module} module
+ * @param {WebAssembly.Imports} imports
+ */
+function instantiate(module, imports) {
+  const endMs = performance.now() + MEMORY_WAIT_MS;
+  for (;;) {
+    try {
+      return new WebAssembly.Instance(module, imports);
+    } catch (error) {
+      if (!(error instanceof RangeError) || performance.now() > endMs) throw error;
+    }
+  }
+}
+
 class Instance {
   /** @type {(why: Yield) => void} */
   #onYield = () => {};
   /** @type {() => void} */
   #proceed;
+  /** @type {(() => void) | undefined} Unwinds its stack. Chromium never frees an instance that stays suspended. */
+  #abort;
   #memory;
   #bytes = new Uint8Array();
 
@@ -38,7 +59,7 @@ class Instance {
         return call() ?? this.#suspend(call);
       });
     }
-    const { exports } = new WebAssembly.Instance(module, imports);
+    const { exports } = instantiate(module, imports);
     this.#memory = /** @type {WebAssembly.Memory} */ (exports.memory);
     this.#proceed = () =>
       promising(exports._start)().then(
@@ -56,6 +77,10 @@ class Instance {
     });
   }
 
+  end() {
+    this.#abort?.();
+  }
+
   /**
    * Repeats a call each time that the instance is resumed, until it has a result.
    *
@@ -64,7 +89,8 @@ class Instance {
    */
   #suspend(call) {
     this.#onYield("suspended");
-    return new Promise((resolve) => {
+    return new Promise((resolve, reject) => {
+      this.#abort = reject;
       this.#proceed = () => {
         const result = call();
         if (result === undefined) this.#onYield("suspended");

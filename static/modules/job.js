@@ -57,11 +57,13 @@ export class Job {
         if (!isValid) last = Math.min(last, index);
         if (index === last) return { worker, index };
       }
-      return undefined;
+      // An idle worker would keep its last instances.
+      return void worker.terminate();
     };
     const length = Math.max(1, Math.min(navigator.hardwareConcurrency, seedCount, Math.floor(NODES_MAX / nodes)));
     const ends = await Promise.all(Array.from({ length }, work));
     const worker = /** @type {Worker} */ (ends.find((end) => end?.index === last)?.worker);
+    for (const other of this.#workers) if (other !== worker) other.terminate();
     const whole = (this.result = { ...(await this.#lastRun(worker, last)), settings, seed: firstSeed + last });
     if (whole.isValid) return;
     this.#onProgress("Shortening the failure");

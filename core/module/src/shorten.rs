@@ -45,7 +45,11 @@ impl<E: Engine> Test<'_, E> {
         let caveat =
             if search.is_over() { " The search was stopped, so a shorter case may exist." } else { "" };
         let sentence = format!("Its {} were shortened to {}.{caveat}", whole.size(), search.case.size());
-        Some(Shortened { run: search.run?, case: search.case, sentence })
+        Some(Shortened {
+            run: search.run.filter(|_| search.case.size() != whole.size())?,
+            case: search.case,
+            sentence,
+        })
     }
 }
 

@@ -97,7 +97,12 @@ fn a_long_test_is_cancelled_and_a_native_program_is_refused() {
         fill(page, "arguments", "retry")?;
         fill(page, "seeds", "1000000")?;
         press(page, "Test")?;
-        says(page, STATUS, "of 1000000 seeds")?;
+        // Chromium has room for the nodes of only 25 seeds, unless they are freed.
+        for count in [20, 40, 60] {
+            page.wait_until(&format!(
+                "return document.querySelector('.module progress').value * 1e6 > {count}"
+            ))?;
+        }
         press(page, "Cancel")?;
         says(page, STATUS, "The test was cancelled.")?;
         choose_file(page, ".module [type=file]", b"\x7fELF")?;

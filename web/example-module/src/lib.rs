@@ -19,7 +19,7 @@ struct Node {
 }
 
 /// The entry point of a WASI command.
-#[unsafe(no_mangle)]
+#[cfg_attr(target_family = "wasm", unsafe(no_mangle))]
 pub extern "C" fn _start() {
     let (arguments, mut node) = (wasi::arguments(), Node::default());
     if arguments.contains("durable") {

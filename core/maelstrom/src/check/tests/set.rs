@@ -116,3 +116,10 @@ fn stable_latencies_follow_their_definition_in_random_runs() {
         assert_eq!(measured, Quantiles::of(adds.filter_map(|add| stable_latency_us(&run.0.operations, add))));
     }
 }
+
+#[test]
+fn a_value_that_is_returned_as_a_string_is_not_also_lost() {
+    let mut run = Run::new(Workload::Broadcast, 1);
+    run.update(1_000, 0, "broadcast 7");
+    assert!(run.finish(&[r#"["7"]"#]).sentence().ends_with("the client's value is the integer 7."));
+}

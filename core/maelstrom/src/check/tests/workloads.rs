@@ -145,3 +145,12 @@ fn a_history_of_another_workload_gets_no_verdict() {
         Unknown: The operation “add 1 → ok” at 1 s does not fit the workload unique-ids.
         Unknown: The operation “add 1 → ok” at 1 s does not fit the workload echo."#]].assert_eq(&reports.join("\n"));
 }
+
+#[test]
+fn nodes_whose_reads_return_nothing_may_not_even_store_their_writes() {
+    let mut run = Run::new(Workload::TxnRwRegister, 2);
+    run.0.setup.consistency_models = vec!["read-committed".into()];
+    run.update(1_000, 0, r#"txn [["w",1,1]]"#);
+    run.update(2_000, 0, r#"txn [["r",1,null]]"#);
+    assert!(run.report().warnings[0].ends_with("does not show that writes are stored."));
+}

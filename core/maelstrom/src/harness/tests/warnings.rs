@@ -57,7 +57,8 @@ fn relying_on_a_service_that_is_weaker_in_maelstrom_gets_a_warning() {
             _ => {}
         })
     });
-    expect![[r#"[("cas", 137), ("cas_ok", 137), ("read", 137)]"#]].assert_eq(&format!("{:?}", check(&recordings[2]).statistics.commonest_messages));
+    expect![[r#"[("cas", 137), ("cas_ok", 137), ("read", 137)]"#]]
+        .assert_eq(&format!("{:?}", check(&recordings[2]).statistics.commonest_messages));
     expect![[r#"
         A “cas” from a value to itself shows here that the value is current. Maelstrom's seq-kv may apply it to an old state, so final reads that rely on it can fail there.
         lww-kv converges here. Maelstrom's does not: a read there misses a write half of the time, however old that is."#]].assert_eq(&recordings.map(|own| own.warnings).concat().join("\n"));

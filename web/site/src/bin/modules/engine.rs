@@ -13,9 +13,22 @@ extern "C" {
     #[wasm_bindgen(method, catch)]
     fn instantiate(this: &Compiled, on_call: &OnCall) -> Result<Instance, JsValue>;
 
-    pub(crate) type Instance;
+    type Instance;
     #[wasm_bindgen(method)]
     async fn resume(this: &Instance) -> JsValue;
+    #[wasm_bindgen(method)]
+    fn end(this: &Instance);
+}
+
+pub(crate) struct Process {
+    instance: Instance,
+    _on_call: OnCall,
+}
+
+impl Drop for Process {
+    fn drop(&mut self) {
+        self.instance.end();
+    }
 }
 
 pub(crate) struct Browser {
@@ -33,17 +46,17 @@ impl Browser {
 }
 
 impl Engine for Browser {
-    type Instance = (Instance, OnCall);
+    type Instance = Process;
 
     fn instantiate(&self, host: Host) -> Result<Self::Instance, String> {
         let imports = self.imports.clone();
         let on_call = OnCall::new(move |index: usize, arguments: Vec<u64>, bytes: Uint8Array| {
             host.call(imports[index], &arguments, &mut View { size: bytes.length() as usize, bytes })
         });
-        Ok((self.compiled.instantiate(&on_call).map_err(message)?, on_call))
+        Ok(Process { instance: self.compiled.instantiate(&on_call).map_err(message)?, _on_call: on_call })
     }
 
-    async fn resume(&self, (instance, _): &mut Self::Instance) -> Yield {
+    async fn resume(&self, Process { instance, .. }: &mut Process) -> Yield {
         match instance.resume().await.as_string().as_deref() {
             Some("suspended") => Yield::Suspended,
             Some("returned") => Yield::Returned,
