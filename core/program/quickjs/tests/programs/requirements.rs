@@ -67,7 +67,7 @@ fn a_test_leaves_the_tolerated_nodes_crashed() {
     });
     expect![[r#"
         Passed 200 runs. Random runs are no proof.
-        Failed: “liveness” is violated at step 43: after the run has settled, nobody leads."#]]
+        Failed: “liveness” is violated at step 115: after the run has settled, nobody leads."#]]
     .assert_eq(&sentences.join("\n"));
 }
 
