@@ -14,7 +14,7 @@ const START_DELAY_MAX_US: u64 = 20 * MS;
 const WAKE_DELAY_US: (u64, u64) = (50, 250);
 /// The most messages of all nodes in a virtual second, and how many more for each operation in that time.
 const MESSAGES_MAX: (f64, f64) = (20_000.0, 100.0);
-/// The most work of all nodes in a virtual second: about ten real ones of compiled code.
+/// The most work of all nodes in a virtual second.
 const WORK_MAX: u64 = 1 << 31;
 /// The most input that may wait for a node.
 const UNREAD_BYTES_MAX: usize = 16 << 20;

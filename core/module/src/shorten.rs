@@ -9,7 +9,7 @@ use playground_maelstrom::harness::Script;
 
 /// The most runs.
 const RUNS_MAX: u32 = 400;
-/// The most work of all runs: about half a minute of compiled code.
+/// The most work of all runs.
 const WORK_MAX: u64 = 1 << 32;
 /// The longest times between events that are tried, in order.
 const GAPS_US: [u64; 3] = [100 * MS, S, 6 * S];
@@ -25,7 +25,7 @@ pub struct Shortened {
 }
 
 impl<E: Engine> Test<'_, E> {
-    /// Shortens the run of a seed, and reports each smaller case. Returns `None` if it has no failure that a part of it shows.
+    /// Shortens the run of a seed, and reports each smaller case. Returns `None` if no smaller case fails.
     ///
     /// If the test is cancelled, the result is the smallest case so far.
     pub async fn shorten(&self, failed: &Run, on_progress: &dyn Fn(&Case)) -> Option<Shortened> {

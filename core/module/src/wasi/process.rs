@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 
 /// The work between two calls of the hook.
 const WORK_SLICE: i32 = 1 << 16;
-/// The most work between two waits: about a second of compiled code.
+/// The most work between two waits.
 const BURST_WORK_MAX: u64 = 1 << 28;
 const PAGE_BYTES: u64 = 1 << 16;
 

@@ -32,7 +32,7 @@ pub(super) fn confined(
             }
             !from.is_empty() && !to.is_empty()
         }
-        // Only a copy may be late then: that of this message, or else the latest.
+        // If delays are not declared, only a copy may be late: that of this message, or else the latest.
         Command::Delay { message, .. } | Command::Deliver(message) if !kinds.contains(&FaultKind::Delay) => {
             *message = copies
                 .iter()
