@@ -22,6 +22,7 @@ jobs:
           - test lint
           - test native
           - test browser
+          - test extended
           - release-checks oldest-rust
           - release-checks other-crates
     runs-on: ubuntu-latest

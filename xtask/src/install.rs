@@ -26,6 +26,7 @@ pub(crate) fn install(tool: Tool, sudo: Sudo) -> Result<()> {
     match tool {
         Tool::Linters => rustup(&["component", "add", "rustfmt", "clippy"], "to check the code"),
         Tool::WasmTarget => rustup(&["target", "add", WASM_TARGET], "to compile the page"),
+        Tool::WasiTarget => rustup(&["target", "add", tools::WASI_TARGET], "to test modules"),
         Tool::Trunk => rust_program(
             "trunk",
             tools::TRUNK_VERSION,

@@ -19,7 +19,7 @@
 //! | [`npm_package`] | write the engine as an npm tarball |
 //! | [`notices`] | collect the licences of third-party code |
 //! | [`post_build`] | Trunk's hook: joins the style sheets, and adds hashes |
-//! | [`checks`] | the steps of `test` |
+//! | [`checks`], [`check_steps`] | the order of the steps of `test`, and what each runs |
 //! | [`imports`] | check that the core's wasm imports nothing |
 //! | [`test_output`], [`report`] | count test results, and print the summary |
 //! | [`command`] | run programs |
@@ -27,6 +27,7 @@
 mod archive;
 mod browser;
 mod bundle;
+mod check_steps;
 mod checks;
 mod command;
 mod download;
@@ -80,7 +81,7 @@ Installs the tools, and serves, builds, packages and tests Quorum Playground. Se
   cargo xtask install      install quorum with the site inside
       --root DIR           into DIR/bin (default: ~/.cargo)
   cargo xtask size         print the compressed sizes of dist/ and check them against tests/budget.toml
-  cargo xtask test [PART]  run all checks, or only lint, native or browser
+  cargo xtask test [PART]  run the parts lint, native and browser, or one of them, or the slow part extended
       --fast               only formatting and the core's quick tests
       --sequential         one step at a time, instead of two
   cargo xtask release-checks [NAME…]
@@ -237,8 +238,13 @@ fn parse(mut arguments: lexopt::Parser) -> Result<Task, lexopt::Error> {
                 *part = Some(match name.to_str() {
                     Some("lint") => checks::Part::Lint,
                     Some("native") => checks::Part::Native,
+                    Some("extended") => checks::Part::Extended,
                     Some("browser") => checks::Part::Browser,
-                    _ => return Err(format!("test wants lint, native or browser, not {name:?}").into()),
+                    _ => {
+                        return Err(
+                            format!("test wants lint, native, browser or extended, not {name:?}").into()
+                        );
+                    }
                 });
             }
             (Long("debug"), Task::Package(options)) => options.is_debug = true,

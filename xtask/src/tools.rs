@@ -31,6 +31,9 @@ pub(crate) const GECKODRIVER_VERSION: &str = "0.37.1";
 /// The oldest major version of Node.js that ESLint runs on.
 pub(crate) const NODE_VERSION_MIN: u32 = 18;
 
+/// The target of [`Tool::WasiTarget`].
+pub(crate) const WASI_TARGET: &str = "wasm32-wasip1";
+
 /// Something that a command needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Tool {
@@ -38,6 +41,8 @@ pub(crate) enum Tool {
     Linters,
     /// Rust's standard library for the page.
     WasmTarget,
+    /// Rust's standard library for WASI, with which a test builds a module.
+    WasiTarget,
     /// Builds and serves the page.
     Trunk,
     /// Generates a module's JavaScript bindings, and runs tests in a browser.
@@ -60,9 +65,10 @@ pub(crate) enum Tool {
 
 impl Tool {
     /// Every tool.
-    pub(crate) const ALL: [Self; 11] = [
+    pub(crate) const ALL: [Self; 12] = [
         Self::Linters,
         Self::WasmTarget,
+        Self::WasiTarget,
         Self::Trunk,
         Self::WasmBindgen,
         Self::MdBook,
@@ -77,7 +83,7 @@ impl Tool {
     /// Groups that are installed at the same time. Within a group the order matters: cargo reuses what it has compiled, apt
     /// allows no second apt, and npm comes from apt.
     const GROUPS: [&[Self]; 3] = [
-        &[Self::Linters, Self::WasmTarget],
+        &[Self::Linters, Self::WasmTarget, Self::WasiTarget],
         &[Self::Trunk, Self::WasmBindgen, Self::MdBook],
         &[Self::Node, Self::WasmOpt, Self::NodePackages, Self::Chromium, Self::WebKit, Self::Firefox],
     ];
@@ -87,6 +93,7 @@ impl Tool {
         match self {
             Self::Linters => "rustfmt and clippy",
             Self::WasmTarget => "the Rust target wasm32-unknown-unknown",
+            Self::WasiTarget => "the Rust target wasm32-wasip1",
             Self::Trunk => "trunk",
             Self::WasmBindgen => "wasm-bindgen-cli",
             Self::MdBook => "mdbook",
@@ -107,6 +114,7 @@ impl Tool {
                 (has("fmt") && has("clippy")).then(Location::default)
             }
             Self::WasmTarget => has_target(WASM_TARGET).then(Location::default),
+            Self::WasiTarget => has_target(WASI_TARGET).then(Location::default),
             Self::Trunk => find_program("trunk", &[cache_folder("trunk", TRUNK_VERSION)], |v| {
                 is_version(v, TRUNK_VERSION)
             }),

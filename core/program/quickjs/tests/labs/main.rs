@@ -21,6 +21,11 @@ macro_rules! labs {
             }
 
             #[test]
+            fn two_solutions_pass_all_runs() {
+                super::Lab::read(stringify!($name)).check_all_runs();
+            }
+
+            #[test]
             fn wrong_solutions_fail() {
                 super::Lab::read(stringify!($name)).check_wrong_solutions();
             }
@@ -35,7 +40,15 @@ macro_rules! labs {
 labs!(echo unique_ids exactly_once broadcast counter register paxos raft);
 
 impl Lab {
-    /// Two solutions get all runs here. The benchmark `labs` gives every solution all runs, under many seeds.
+    /// The benchmark `labs` gives every solution all runs, under many seeds.
+    fn check_all_runs(&self) {
+        for name in ["solution.js", "other.js"] {
+            for result in test(&self.file(name), &self.published.stages).stages {
+                assert_eq!(result.verdict, Verdict::Passed, "{name}: {}", result.sentence);
+            }
+        }
+    }
+
     fn check_correct_solutions(&self) {
         let stages = &self.published.stages;
         let fewer = Vec::from_iter(stages.iter().map(|stage| {
@@ -52,10 +65,9 @@ impl Lab {
         }));
         assert!(self.solutions().len() >= 5);
         for name in self.solutions() {
-            let has_all_runs = matches!(name.as_str(), "solution.js" | "other.js");
-            for result in test(&self.file(&name), if has_all_runs { stages } else { &fewer }).stages {
+            for result in test(&self.file(&name), &fewer).stages {
                 // So few runs may not try every kind of request.
-                let is_excused = !has_all_runs && result.verdict == Verdict::Inconclusive;
+                let is_excused = result.verdict == Verdict::Inconclusive;
                 assert!(result.verdict == Verdict::Passed || is_excused, "{name}: {}", result.sentence);
             }
         }
