@@ -2,6 +2,7 @@
 
 use super::text::printable;
 use anstyle::{AnsiColor, Style};
+use playground_recording::text::unbreakable_parts;
 use textwrap::core::display_width;
 use textwrap::{Options, WordSplitter};
 
@@ -122,5 +123,10 @@ fn wrap(text: &str, width: usize) -> Vec<String> {
     let options =
         Options::new(width.max(WRAP_WIDTH_MIN)).break_words(false).word_splitter(WordSplitter::NoHyphenation);
     let indent = if text.starts_with("→ ") { "  " } else { "" };
-    textwrap::wrap(text, options.subsequent_indent(indent)).into_iter().map(String::from).collect()
+    let text =
+        Vec::from_iter(unbreakable_parts(text).iter().map(|part| part.replace(' ', "\u{a0}"))).join(" ");
+    textwrap::wrap(&text, options.subsequent_indent(indent))
+        .iter()
+        .map(|line| line.replace('\u{a0}', " "))
+        .collect()
 }

@@ -1,5 +1,6 @@
 //! Numbers and user text, formatted for a reader.
 
+pub(crate) use playground_recording::text::shell_word;
 pub(crate) use playground_service::text::{counted, grouped};
 
 /// Whether a character could control a terminal, or reorder the text around it.
@@ -30,18 +31,6 @@ pub(crate) fn printable_json(json: String) -> String {
     let escaped =
         |letter| if needs_escape(letter) { format!("\\u{:04x}", letter as u32) } else { letter.into() };
     json.chars().map(escaped).collect()
-}
-
-/// Returns a word as it is typed in a shell.
-pub(crate) fn shell_word(word: &str) -> String {
-    let is_plain = |letter: char| {
-        letter.is_alphanumeric() || std::path::is_separator(letter) || "-_.,:+=".contains(letter)
-    };
-    if !word.is_empty() && word.chars().all(is_plain) {
-        word.into()
-    } else {
-        format!("'{}'", word.replace('\'', r"'\''"))
-    }
 }
 
 /// Returns alternatives as `a, b or c`.

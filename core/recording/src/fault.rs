@@ -49,8 +49,12 @@ impl FaultKind {
     }
 
     /// Returns the nemesis that injects it.
-    pub const fn nemesis(&self) -> Nemesis {
+    pub fn nemesis(&self) -> Nemesis {
         match self {
+            // Jepsen's partitions include rings of one-way cuts, while `one-way` cuts only from one group to another.
+            Self::OneWay(pairs) if pairs.iter().all(|cut| pairs.iter().any(|next| next.0 == cut.1)) => {
+                Nemesis::Partition
+            }
             Self::Partition(_) => Nemesis::Partition,
             Self::OneWay(_) => Nemesis::OneWay,
             Self::Crash(_) => Nemesis::Crash,

@@ -15,7 +15,7 @@ pub mod timeline;
 pub use delays::Delays;
 pub use fault::{Fault, FaultKind, Nemesis};
 pub use message::{Delivery, LossCause, Message};
-pub use operation::{Operation, Outcome};
+pub use operation::{Operation, Outcome, StableLatency};
 pub use playground_workload::Workload;
 pub use recording::{Ending, Endpoint, EndpointId, EndpointKind, Evidence, LogLine, Recording, Setup};
 

@@ -43,3 +43,16 @@ pub enum Outcome {
     /// No reply came in time, or before the run ended. The operation may have taken effect.
     NoReply,
 }
+
+/// The time in which a value of a set was known, and reads still lacked it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StableLatency {
+    /// When it was first acknowledged or read.
+    pub start_us: u64,
+    /// The time from then to the last read that lacks it.
+    pub length_us: u64,
+    /// The value.
+    pub value: i64,
+    /// The operation that made it known, and the last read that lacks it.
+    pub operations: Option<[u32; 2]>,
+}

@@ -154,6 +154,16 @@ impl Recording {
         self.endpoints[id.index()].kind
     }
 
+    /// Returns the index of the line of standard error that begins the failed node's crash, if it has printed one that is known.
+    pub fn crash_line(&self) -> Option<usize> {
+        let Ending::NodeError { node, .. } = self.ending else { return None };
+        // Go and Rust print the reason first, and then any number of stack frames.
+        let begins_crash = |text: &str| {
+            text.starts_with("panic: ") || text.starts_with("fatal error: ") || text.contains(" panicked at ")
+        };
+        self.logs.iter().rposition(|line| line.node == node && begins_crash(&line.text))
+    }
+
     /// Returns the nodes.
     pub fn nodes(&self) -> impl Iterator<Item = EndpointId> {
         (0..self.endpoints.len() as u32).map(EndpointId).take_while(|id| self.kind(*id) == EndpointKind::Node)

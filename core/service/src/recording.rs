@@ -4,7 +4,7 @@ use crate::{Status, Task};
 use playground_maelstrom::check::{self, Checker, Verdict};
 use playground_maelstrom::store::{self, File, Opened, Overrides};
 use playground_program::Catalogue;
-use playground_recording::Recording;
+use playground_recording::{Recording, StableLatency};
 use serde::{Deserialize, Serialize};
 
 /// Reads a run from its files, and checks it.
@@ -29,6 +29,8 @@ pub struct Report {
     pub recording: Recording,
     /// The result of its check.
     pub report: check::Report,
+    /// The latency of each value of a set.
+    pub stable_latencies: Vec<StableLatency>,
     /// Maelstrom's own verdict, if the run is from a store that has one.
     pub maelstrom_verdict: Option<Verdict>,
 }
@@ -67,6 +69,7 @@ impl Report {
         Self {
             recording: opened.recording,
             report: checker.report(),
+            stable_latencies: checker.stable_latencies().into(),
             maelstrom_verdict: opened.maelstrom_verdict,
         }
     }

@@ -15,8 +15,6 @@ use std::time::Duration;
 
 /// How many lines of a failed node's standard error are shown.
 const LOG_LINES_MAX: usize = 30;
-/// How a crash of a Go program begins. The stacks of all goroutines may follow.
-const GO_CRASHES: [&str; 2] = ["panic: ", "fatal error: "];
 /// A check may take this long in spite of Ctrl-C, so that an interrupted test still shows its findings.
 const CHECK_GRACE: Duration = Duration::from_secs(2);
 
@@ -151,7 +149,11 @@ impl Outcome {
             self.recording.logs.iter().filter(|line| line.node == node).map(|line| &*line.text),
         );
         let tail = lines.len().saturating_sub(LOG_LINES_MAX);
-        let crash = lines.iter().rposition(|line| GO_CRASHES.iter().any(|start| line.starts_with(start)));
+        let logs = &self.recording.logs;
+        let crash = self
+            .recording
+            .crash_line()
+            .map(|end| logs[..end].iter().filter(|line| line.node == node).count());
         let first = crash.unwrap_or(tail).min(tail);
         let stderr = lines.into_iter().skip(first).take(LOG_LINES_MAX).collect();
         Some(FailedNode { name: self.recording.name(node), stderr, is_tail: first == tail })
@@ -216,7 +218,12 @@ impl Outcome {
 
 fn tell_finding(finding: &Finding, summary: &mut Report) {
     summary.blank();
-    summary.line(&[(STRONG, &finding.kind), (FAINT, &format!(" ({})", counted(finding.count, "case")))]);
+    let meaning = finding.meaning.as_ref().map_or(String::new(), |own| format!(": {own}"));
+    summary.line(&[
+        (STRONG, &finding.kind),
+        (PLAIN, &meaning),
+        (FAINT, &format!(" ({})", counted(finding.count, "case"))),
+    ]);
     summary.table([[cell(PLAIN, &finding.sentence)]]);
     if let Some(cycle) = &finding.cycle {
         summary.facts(cycle.steps.iter().map(|step| (step.name.as_str(), step.micro_operations.join(", "))));

@@ -27,12 +27,14 @@ fn a_program_that_does_not_start_gets_the_reason() {
     folder.write("source/main.go", "package main\n");
     write_executable(&folder, "crlf", "#!/bin/sh\r\n");
     write_executable(&folder, "script", "#!/no/such/shell -e\n");
+    write_executable(&folder, "a.js", "#!/no/node\n");
     for (program, reason) in [
         ("./missing", "there is no file “./missing”"),
         ("./source", "“./source” is a folder, not a program"),
         ("source/main.go", "“source/main.go” is not executable: compile it, or run “chmod +x” on a script"),
         ("crlf", "the #! line of “crlf” ends with CRLF: save it with Unix line ends"),
         ("script", "the #! line of “script” names “/no/such/shell -e”, which does not exist"),
+        ("a.js", "the #! line of “a.js” names “/no/node”, which does not exist: try “--bin node a.js”"),
     ] {
         assert_eq!(error(&folder, &format!("--bin {program}")), format!("n0 did not start: {reason}."));
     }

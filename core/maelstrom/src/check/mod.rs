@@ -23,12 +23,13 @@ mod unique_ids;
 pub use report::{Finding, Quantiles, Report, Statistics, Verdict};
 
 use crate::store::functions;
-use playground_recording::{Ending, Recording, Workload, text};
+use playground_recording::{Ending, Recording, StableLatency, Workload, text};
 
 /// A check that runs in slices. It borrows nothing, so each call must be given the same recording.
 pub struct Checker {
     stage: Stage,
     report: Report,
+    latencies: Vec<StableLatency>,
 }
 
 impl Checker {
@@ -47,7 +48,7 @@ impl Checker {
             warnings: recording.warnings.clone(),
             statistics: Statistics::of(recording),
         };
-        Self { stage: stage.unwrap_or_else(Stage::Unreadable), report }
+        Self { stage: stage.unwrap_or_else(Stage::Unreadable), report, latencies: vec![] }
     }
 
     /// Does one slice of the work, and returns whether the report is final.
@@ -71,6 +72,11 @@ impl Checker {
         self.report.clone()
     }
 
+    /// Returns the latency of each value of a set, once the check has finished.
+    pub fn stable_latencies(&self) -> &[StableLatency] {
+        &self.latencies
+    }
+
     /// Adds the checks that all workloads have, and decides the verdict.
     fn conclude(&mut self, recording: &Recording, mut judgement: Judgement) {
         let report = &mut self.report;
@@ -80,7 +86,8 @@ impl Checker {
             thresholds::check(recording, &report.statistics, &mut judgement);
             judgement.warnings.extend(faults::warnings(recording));
         }
-        let Judgement { findings, held, undecided, warnings, .. } = judgement;
+        let Judgement { findings, held, undecided, warnings, latencies } = judgement;
+        self.latencies = latencies;
         let stopped = format!("The run was stopped at {}", text::time(recording.duration_us));
         (report.verdict, report.sentence) = match (&recording.ending, findings.is_empty(), undecided) {
             (Ending::NodeError { sentence, .. }, ..) => (Verdict::Error, sentence.clone()),
@@ -155,17 +162,7 @@ struct Judgement {
     undecided: Option<String>,
     warnings: Vec<String>,
     /// The stable latencies of a set's values.
-    latencies: Vec<Latency>,
-}
-
-/// The time in which a value was known, and reads still lacked it.
-#[derive(Debug)]
-struct Latency {
-    start_us: u64,
-    length_us: u64,
-    value: i64,
-    /// The operation that made it known, and the last read that lacks it.
-    operations: Option<[u32; 2]>,
+    latencies: Vec<StableLatency>,
 }
 
 impl Judgement {

@@ -50,6 +50,8 @@ impl Verdict {
 pub struct Finding {
     /// A stable id, such as `lost-value` or `G-single`.
     pub kind: String,
+    /// What the id of an anomaly of transactions means.
+    pub meaning: Option<String>,
     /// How many cases were found.
     pub count: usize,
     /// The example in words.
@@ -67,7 +69,7 @@ impl Finding {
         sentence: String,
         evidence: impl Into<Option<Evidence>>,
     ) -> Self {
-        Self { kind: kind.into(), count, sentence, evidence: evidence.into(), cycle: None }
+        Self { kind: kind.into(), meaning: None, count, sentence, evidence: evidence.into(), cycle: None }
     }
 }
 

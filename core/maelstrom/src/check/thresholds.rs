@@ -2,11 +2,11 @@
 
 use super::load::Load;
 use super::operations::evidence;
-use super::{Finding, Judgement, Latency, Quantiles, Statistics};
+use super::{Finding, Judgement, Quantiles, Statistics};
 use crate::challenge::{Challenge, Thresholds};
 use playground_engine::time::{MS, S};
 use playground_recording::follow::{delivered_us, is_between_servers};
-use playground_recording::{Evidence, Recording, text};
+use playground_recording::{Evidence, Recording, StableLatency, text};
 
 const MESSAGES: &str = "messages-per-operation";
 const LATENCIES: [&str; 2] = ["median-latency", "maximum-latency"];
@@ -44,7 +44,7 @@ pub(super) fn check(recording: &Recording, statistics: &Statistics, judgement: &
 }
 
 fn name_slowest_value(recording: &Recording, Judgement { findings, latencies, .. }: &mut Judgement) {
-    let Some(Latency { value, operations: Some(indices), .. }) =
+    let Some(StableLatency { value, operations: Some(indices), .. }) =
         latencies.iter().max_by_key(|own| own.length_us)
     else {
         return;

@@ -41,11 +41,20 @@ impl SlicedCheck for Check {
         Some(Judgement {
             findings: report.anomalies.into_iter().map(|anomaly| finding(recording, anomaly)).collect(),
             undecided: is_undecided.then(|| report.sentence.clone()),
-            held: report.sentence,
+            held: report.sentence + &allowed_sentence(&report.allowed),
             warnings: Vec::from_iter(warning),
             ..Judgement::default()
         })
     }
+}
+
+/// Lists the anomalies that only other models forbid, after a space.
+fn allowed_sentence(allowed: &[Anomaly]) -> String {
+    if allowed.is_empty() {
+        return String::new();
+    }
+    let kinds = allowed.iter().map(|Anomaly { kind, .. }| format!("{kind} ({})", kind.meaning()));
+    format!(" Allowed here, but forbidden by other models: {}.", text::list(kinds))
 }
 
 /// Returns a warning if the nodes may not store or replicate their registers at all, which the weak models allow.
@@ -104,5 +113,5 @@ fn finding(recording: &Recording, anomaly: Anomaly) -> Finding {
     let indices = Vec::from_iter(anomaly.transactions.iter().map(|transaction| transaction.operation));
     let finding =
         Finding::new(&anomaly.kind.to_string(), anomaly.count, sentence, evidence(recording, &indices));
-    Finding { cycle: anomaly.cycle, ..finding }
+    Finding { meaning: Some(anomaly.kind.meaning().into()), cycle: anomaly.cycle, ..finding }
 }

@@ -77,7 +77,7 @@ impl Harness {
             _ if nodes.len() < 2 => return None,
             Nemesis::Partition => {
                 let is_first = !self.recording.faults.iter().any(|fault| fault.kind.nemesis() == nemesis);
-                FaultKind::Partition(partition(&nodes, is_first, random))
+                partition(&nodes, is_first, random)
             }
             Nemesis::OneWay => {
                 FaultKind::OneWay(split(&nodes, random.between(1, nodes.len() as u64 - 1) as usize))
@@ -111,16 +111,18 @@ impl Harness {
     }
 }
 
-/// Returns the cut links of one of Jepsen's four partitions. A shape that would cut nothing isolates one node.
+/// Returns one of Jepsen's four partitions. A shape that would cut nothing isolates one node.
 ///
 /// The first may be the only one of a test. It is never the ring, in which messages can go around every cut.
-fn partition(nodes: &[EndpointId], is_first: bool, random: &mut Stream) -> Links {
-    match random.below(4) {
-        0 => split(nodes, nodes.len() / 2),
-        1 if nodes.len() > 3 => split(nodes, (nodes.len() - 1) / 3),
-        2 if nodes.len() > 3 && !is_first => ring(nodes),
+fn partition(nodes: &[EndpointId], is_first: bool, random: &mut Stream) -> FaultKind {
+    FaultKind::Partition(match (random.below(4), nodes) {
+        (0, _) => split(nodes, nodes.len() / 2),
+        (1, _) if nodes.len() > 3 => split(nodes, (nodes.len() - 1) / 3),
+        (2, _) if nodes.len() > 3 && !is_first => ring(nodes),
+        // In a ring of three, each node hears only one other, and no pair can make a round trip.
+        (2, &[a, b, c]) if !is_first => return FaultKind::OneWay(vec![(a, b), (b, c), (c, a)]),
         _ => split(nodes, 1),
-    }
+    })
 }
 
 /// Returns the links from the first `count` nodes to the others.

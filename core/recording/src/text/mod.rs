@@ -47,6 +47,33 @@ pub fn excerpt(text: &str) -> String {
     }
 }
 
+/// Splits a text at the spaces where a line may break, which is not between a number and its unit of time.
+pub fn unbreakable_parts(text: &str) -> Vec<String> {
+    let mut parts: Vec<String> = vec![];
+    for word in text.split(' ') {
+        let is_unit = matches!(word.trim_end_matches(['.', ',', ';', ':', ')']), "s" | "ms");
+        match parts.last_mut() {
+            Some(number) if is_unit && number.ends_with(|last: char| last.is_ascii_digit()) => {
+                number.extend([" ", word])
+            }
+            _ => parts.push(word.into()),
+        }
+    }
+    parts
+}
+
+/// Returns a word as it is typed in a shell.
+pub fn shell_word(word: &str) -> String {
+    let is_plain = |letter: char| {
+        letter.is_alphanumeric() || std::path::is_separator(letter) || "-_.,:+=".contains(letter)
+    };
+    if !word.is_empty() && word.chars().all(is_plain) {
+        word.into()
+    } else {
+        format!("'{}'", word.replace('\'', r"'\''"))
+    }
+}
+
 /// Returns `a, b and c`.
 pub fn list(items: impl IntoIterator<Item = String>) -> String {
     let mut items = Vec::from_iter(items);

@@ -28,3 +28,11 @@ fn a_cut_is_told_by_its_sides_only_if_it_has_two() {
     }
     assert_eq!(names(&recording, recording.nodes()), "n0, n1, n2, n3, n4 and 4 others");
 }
+
+#[test]
+fn a_number_stays_with_its_unit() {
+    assert_eq!(
+        unbreakable_parts("at 1.2 s; 3 sends  in 4 ms"),
+        ["at", "1.2 s;", "3", "sends", "", "in", "4 ms"]
+    );
+}

@@ -30,6 +30,13 @@ impl Heading {
     }
 }
 
+/// Returns the values of a request to a service, or of its reply: `key "sum", from 3, to 5`.
+pub(super) fn service_values(body: &str) -> String {
+    let fields: BTreeMap<String, &RawValue> = serde_json::from_str(body).unwrap_or_default();
+    let names = ["key", "value", "from", "to", "code"].into_iter();
+    Vec::from_iter(names.filter_map(|name| Some(format!("{name} {}", fields.get(name)?.get())))).join(", ")
+}
+
 /// Returns the values that an operation introduces. Counters and `lin-kv` have none, because they repeat a few small numbers.
 pub fn followable_values(workload: Workload, operation: &Operation) -> Vec<String> {
     let written = |micro_operation| match elements(micro_operation)[..] {

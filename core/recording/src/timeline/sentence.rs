@@ -1,8 +1,9 @@
 //! Events in words.
 
+use super::contents::service_values;
 use super::operation::{operation_text, request_text};
 use super::{Event, Item, Timeline};
-use crate::{Delivery, Ending, FaultKind, Operation, Outcome, Workload, text};
+use crate::{Delivery, Ending, EndpointKind, FaultKind, Operation, Outcome, Workload, text};
 
 /// The most characters of an operation and its values in a sentence.
 const VALUES_CHARS_MAX: usize = 48;
@@ -71,6 +72,11 @@ impl Timeline {
 
     fn message_sentence(&self, index: u32, is_end: bool) -> String {
         let (message, name) = (&self.recording.messages[index as usize], &self.heading(index).name);
+        let ends = [message.from, message.to].map(|id| self.recording.kind(id));
+        let name = match ends.contains(&EndpointKind::Service).then(|| service_values(&message.body)) {
+            Some(values) if !values.is_empty() && is_short(&values) => format!("{name} ({values})"),
+            _ => name.clone(),
+        };
         let [from, to] = [message.from, message.to].map(|id| self.recording.name(id));
         let copy = if message.is_duplicate { "duplicate " } else { "" };
         match (is_end, message.delivery) {

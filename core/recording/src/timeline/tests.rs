@@ -192,3 +192,16 @@ fn keys_values_and_offsets_are_named() {
         "write 2 to key 1, read key 3 → no reply"
     );
 }
+
+#[test]
+fn a_request_to_a_service_is_told_with_its_values() {
+    let mut recording = Recording::new(Setup::new(Workload::GCounter), ["n0".into()]);
+    recording.endpoints.push(Endpoint { name: "seq-kv".into(), kind: EndpointKind::Service });
+    let body = r#"{"type":"cas","to":5,"from":3,"key":"sum","msg_id":9}"#;
+    recording.messages = vec![message(0, 1, 0, body, Delivery::Delivered { time_us: 0 })];
+    let timeline = Timeline::new(Rc::new(recording));
+    assert_eq!(
+        timeline.sentence(timeline.events()[1]),
+        r#"n0 sends cas (key "sum", from 3, to 5) to seq-kv."#
+    );
+}

@@ -1,5 +1,6 @@
 //! Finds the program under test, and says why it does not start.
 
+use crate::output::text::shell_word;
 use std::ffi::{OsStr, OsString};
 use std::io::{ErrorKind, Read};
 use std::path::{Path, PathBuf};
@@ -29,9 +30,8 @@ impl Program<'_> {
     pub(super) fn command(&self) -> Result<Command, String> {
         let (file, name) = (self.file()?, self.path.display());
         let is_executable = which::which(&file).is_ok();
-        let interpreters = INTERPRETERS.iter().find(|(own, _)| file.extension() == Some(own.as_ref()));
-        let mut command = match interpreters {
-            Some((_, lines)) if !(cfg!(unix) && is_executable && shebang(&file).is_some()) => {
+        let mut command = match interpreters(&file) {
+            Some(lines) if !(cfg!(unix) && is_executable && shebang(&file).is_some()) => {
                 let found = lines.iter().find_map(|line| interpreter(line, &file));
                 found.ok_or_else(|| format!("“{name}” needs “{}”, which is not on the PATH", lines[0]))?
             }
@@ -52,7 +52,10 @@ impl Program<'_> {
         let name = self.path.display();
         match self.file().ok().and_then(|file| shebang(&file)) {
             Some(line) if error.kind() == ErrorKind::NotFound => {
-                format!("the #! line of “{name}” names “{}”, which does not exist", line.trim())
+                let advice = interpreters(self.path).map_or(String::new(), |lines| {
+                    format!(": try “--bin {} {}”", lines[0], shell_word(&name.to_string()))
+                });
+                format!("the #! line of “{name}” names “{}”, which does not exist{advice}", line.trim())
             }
             #[cfg(unix)]
             None if error.raw_os_error() == Some(nix::errno::Errno::ENOEXEC as i32) => {
@@ -83,6 +86,11 @@ fn interpreter(line: &str, file: &Path) -> Option<Command> {
     let mut command = Command::new(which::which(words.next()?).ok()?);
     command.args(words).arg(file);
     Some(command)
+}
+
+/// Returns the command lines that run a file with this one's extension.
+fn interpreters(file: &Path) -> Option<&'static [&'static str]> {
+    INTERPRETERS.iter().find(|(own, _)| file.extension() == Some(own.as_ref())).map(|(_, lines)| *lines)
 }
 
 /// Returns what follows `#!` in a file's first line.

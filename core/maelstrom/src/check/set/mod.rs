@@ -9,8 +9,8 @@ use super::operations::{
     answer, clause, end_us, evidence, indexed, is_ok, is_read, is_refused, misfit, missing_final_reads,
     result,
 };
-use super::{Finding, Judgement, Latency, SlicedCheck};
-use playground_recording::{EndpointId, Evidence, Json, Operation, Recording, text};
+use super::{Finding, Judgement, SlicedCheck};
+use playground_recording::{EndpointId, Evidence, Json, Operation, Recording, StableLatency, text};
 use playground_workload::rules::set::{Elements, Read, Surplus};
 use serde_json::value::RawValue;
 use std::collections::BTreeSet;
@@ -197,11 +197,11 @@ impl Trace {
     }
 
     /// Returns its latency as Jepsen's `set-full` defines it, in whole milliseconds, if the last read holds it.
-    fn stable_latency(&self, value: i64) -> Option<Latency> {
+    fn stable_latency(&self, value: i64) -> Option<StableLatency> {
         let (start_us, witness) = self.known?;
         let operations = self.last_absent.map(|read| [witness, read]);
         let latency_us = self.last_absent_us.unwrap_or(0).saturating_sub(start_us);
-        (self.last_absent_us < self.last_present_us).then_some(Latency {
+        (self.last_absent_us < self.last_present_us).then_some(StableLatency {
             start_us,
             length_us: latency_us / 1_000 * 1_000,
             value,

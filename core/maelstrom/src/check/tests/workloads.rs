@@ -104,7 +104,7 @@ fn transactions_are_judged_by_the_model_and_tied_to_their_nodes() {
     let cycle = Vec::from_iter(finding.cycle.unwrap().steps.iter().map(|step| step.operation));
     assert_eq!([cycle, finding.evidence.unwrap().operations], [[1, 2], [1, 2]]);
     run.0.setup.consistency_models = vec!["serializable".into()];
-    expect!["Valid: No anomaly found that serializable forbids."].assert_eq(&run.text());
+    expect!["Valid: No anomaly found that serializable forbids. Allowed here, but forbidden by other models: G-single-realtime (a cycle in which one read misses a write)."].assert_eq(&run.text());
     run.0.setup.consistency_models = vec!["perfect".into()];
     expect!["Unknown: The consistency model “perfect” is not supported."].assert_eq(&run.text());
 }

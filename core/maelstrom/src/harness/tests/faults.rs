@@ -89,7 +89,8 @@ fn partitions_have_four_shapes_and_each_cuts_something() {
         Vec::from_iter(BTreeSet::from_iter(shapes))
     };
     assert_eq!(shapes(9), [vec![1, 8], vec![2, 7], vec![4, 5], vec![5]]);
-    assert_eq!(shapes(3), [[1, 2]]);
+    // Each of three nodes can reach exactly one other only in a one-way ring.
+    assert_eq!(shapes(3), [vec![1, 2], vec![2]]);
     assert!(shapes(1).is_empty());
 }
 
