@@ -150,12 +150,12 @@ class ModuleDialog {
 
   /** Ends the job, and shows what it has found. */
   #finish() {
-    const result = this.#job?.result;
+    const { result, validCount } = this.#job ?? {};
     this.#job?.end();
     this.#job = undefined;
     if (result && !result.isValid) this.#failure = result;
     this.#drawButtons();
-    if (!result) return this.#status.replaceChildren("The test was cancelled.");
+    if (!result) return this.#status.replaceChildren("The test was cancelled.", validCount ? ` ${validCount} of its seeds had passed.` : "");
     const view = button({ class: "button" }, () => this.#view(result), "Step through the run");
     const download = button({ class: "button" }, () => save(fileOf(result)), "Save the recording");
     this.#setStatus(

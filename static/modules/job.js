@@ -15,6 +15,8 @@
 
 /** The most nodes of all workers together. A browser reserves gigabytes of addresses for each, and limits their total. */
 const NODES_MAX = 50;
+/** The least time between two reports of progress. Painting them takes time from the workers. */
+const PROGRESS_MS = 500;
 
 /** One test of one file. */
 export class Job {
@@ -23,6 +25,8 @@ export class Job {
   #onProgress;
   /** @type {Result | undefined} The result so far: a failure is here while it is being shortened. */
   result;
+  /** How many seeds have passed. */
+  validCount = 0;
 
   /** @param {(text: string, share?: number) => void} onProgress */
   constructor(onProgress) {
@@ -36,7 +40,7 @@ export class Job {
 
   /** @returns {Promise<Choices>} */
   async choices() {
-    return JSON.parse(await this.#ask(this.#startWorker(), "choices").finally(() => this.end()));
+    return JSON.parse(await this.#ask(this.#startWorker(), ["choices"]).finally(() => this.end()));
   }
 
   /**
@@ -47,14 +51,25 @@ export class Job {
    */
   async test(file, settings) {
     const { firstSeed, seedCount, nodes } = settings;
-    let [next, done, last] = [0, 0, seedCount - 1];
+    let [next, last, shownMs] = [0, seedCount - 1, -Infinity];
+    /** @type {Set<number>} */
+    const running = new Set();
     const work = async () => {
       const worker = await this.#load(file, settings);
       for (let index = next++; index <= last; index = next++) {
-        this.#onProgress(`Tested ${done} of ${seedCount} seeds`, done / seedCount);
-        const isValid = await this.#ask(worker, "runSeed", firstSeed + index);
-        done += 1;
-        if (!isValid) last = Math.min(last, index);
+        const show = (/** @type {string} */ second) => {
+          // One worker's seconds would be unreadable between those of the others.
+          if (index > Math.min(...running) || performance.now() < shownMs + PROGRESS_MS) return;
+          shownMs = performance.now();
+          const text = `Passed ${this.validCount} of ${seedCount} seeds. Seed ${firstSeed + index} is at ${second} s.`;
+          this.#onProgress(text, this.validCount / seedCount);
+        };
+        running.add(index);
+        show("0");
+        const isValid = await this.#ask(worker, ["runSeed", firstSeed + index], show);
+        running.delete(index);
+        if (isValid) this.validCount += 1;
+        else last = Math.min(last, index);
         if (index === last) return { worker, index };
       }
       // An idle worker would keep its last instances.
@@ -67,7 +82,8 @@ export class Job {
     const whole = (this.result = { ...(await this.#lastRun(worker, last)), settings, seed: firstSeed + last });
     if (whole.isValid) return;
     this.#onProgress("Shortening the failure");
-    const [shortCase, sentence] = (await this.#ask(worker, "shorten")) ?? [];
+    const shortening = this.#ask(worker, ["shorten"], (size) => this.#onProgress(`Shortening the failure: ${size}`));
+    const [shortCase, sentence] = (await shortening) ?? [];
     if (shortCase) this.result = { ...whole, ...(await this.#lastRun(worker, last)), shortCase, seeds: `${whole.seeds} ${sentence}` };
   }
 
@@ -80,7 +96,7 @@ export class Job {
   async replay(file, earlier) {
     const worker = await this.#load(file, earlier.settings);
     this.#onProgress("Playing the same case");
-    await this.#ask(worker, earlier.shortCase ? "runCase" : "runSeed", earlier.shortCase ?? earlier.seed);
+    await this.#ask(worker, earlier.shortCase ? ["runCase", earlier.shortCase] : ["runSeed", earlier.seed]);
     this.result = { ...earlier, ...(await this.#lastRun(worker, 0)), seeds: "Only the case of the last failure was played." };
   }
 
@@ -94,7 +110,7 @@ export class Job {
     const bytes = await file.arrayBuffer().catch(() => {
       throw new Error("it has changed since it was chosen, or cannot be read. Choose or drop it again");
     });
-    await this.#ask(worker, "load", new Uint8Array(bytes), JSON.stringify(settings));
+    await this.#ask(worker, ["load", new Uint8Array(bytes), JSON.stringify(settings)]);
     return worker;
   }
 
@@ -104,7 +120,7 @@ export class Job {
    * @returns {Promise<Omit<Result, "settings" | "seed">>}
    */
   async #lastRun(worker, earlierCount) {
-    return { ...JSON.parse(await this.#ask(worker, "summary", earlierCount)), recording: await this.#ask(worker, "recording") };
+    return { ...JSON.parse(await this.#ask(worker, ["summary", earlierCount])), recording: await this.#ask(worker, ["recording"]) };
   }
 
   #startWorker() {
@@ -116,13 +132,14 @@ export class Job {
   /**
    * @param {Worker} worker
    * @param {[method: string, ...values: unknown[]]} request
+   * @param {(progress: string) => void} [onProgress]
    * @returns {Promise<any>}
    */
-  #ask(worker, ...request) {
+  #ask(worker, request, onProgress) {
     return new Promise((resolve, reject) => {
       worker.onerror = ({ message }) => reject(new Error(message ?? "a worker could not be loaded. Check the connection"));
       worker.onmessage = ({ data }) => {
-        if ("progress" in data) this.#onProgress(`Shortening the failure: ${data.progress}`);
+        if ("progress" in data) onProgress?.(data.progress);
         else if ("error" in data) reject(new Error(data.error));
         else resolve(data.value);
       };

@@ -149,6 +149,7 @@ impl<E: Engine> Cluster<'_, E> {
     fn advance_to(&mut self, time_us: u64) {
         if time_us / S > self.now_us / S {
             self.nodes.iter_mut().for_each(|node| node.second = Usage::default());
+            (self.test.on_second)(time_us / S);
         }
         self.now_us = self.now_us.max(time_us);
     }

@@ -6,6 +6,7 @@
 mod case;
 mod cluster;
 mod engine;
+mod go;
 mod metering;
 mod prepare;
 mod shorten;

@@ -3,6 +3,7 @@
 //! Browsers have no limits on either, and each native engine counts in its own way. A unit of work is a function call, an iteration of
 //! a loop, or 64 bytes of a bulk instruction. The module subtracts them from a global, and calls a hook when that is negative.
 
+use crate::go;
 use crate::prepare::damaged;
 use crate::wasi::Import;
 use wasm_encoder::reencode::{Error, Reencode, utils};
@@ -22,11 +23,13 @@ const HOOK_COUNT: u32 = 2;
 pub(crate) struct Counts {
     pub(crate) types: u32,
     pub(crate) globals: u32,
+    pub(crate) imports: u32,
 }
 
-/// Rewrites a module that has imports and exports.
-pub(crate) fn add(bytes: &[u8], counts: Counts) -> Result<Vec<u8>, String> {
-    let (mut module, mut metering) = (Module::new(), Metering { counts, has_added_globals: false });
+/// Rewrites a module that has imports and exports, and empties its [waits for signals](go).
+pub(crate) fn add(bytes: &[u8], counts: Counts, signal_waits: Vec<u32>) -> Result<Vec<u8>, String> {
+    let (mut module, mut metering) =
+        (Module::new(), Metering { counts, signal_waits, has_added_globals: false });
     match metering.parse_core_module(&mut module, Parser::new(0), bytes) {
         Ok(()) => Ok(module.finish()),
         Err(Error::ParseError(error)) => Err(damaged(error)),
@@ -36,6 +39,7 @@ pub(crate) fn add(bytes: &[u8], counts: Counts) -> Result<Vec<u8>, String> {
 
 struct Metering {
     counts: Counts,
+    signal_waits: Vec<u32>,
     has_added_globals: bool,
 }
 
@@ -147,6 +151,10 @@ impl Reencode for Metering {
         code: &mut CodeSection,
         body: wasmparser::FunctionBody<'_>,
     ) -> Rewritten {
+        if self.signal_waits.contains(&(self.counts.imports + code.len())) {
+            code.function(&go::empty_function());
+            return Ok(());
+        }
         let mut function = self.new_function_with_parsed_locals(&body)?;
         self.charge(&mut function, &[Instruction::I32Const(1)]);
         for operator in body.get_operators_reader()? {

@@ -1,5 +1,6 @@
 //! Checks that a file is a module that can be tested, and says what to do if it is not.
 
+use crate::go;
 use crate::metering::{self, Counts};
 use crate::wasi::Import;
 use playground_recording::text::excerpt;
@@ -45,13 +46,14 @@ pub fn prepare(bytes: &[u8]) -> Result<Prepared, String> {
     for payload in Parser::new(0).parse_all(bytes) {
         outline.read(payload.map_err(damaged)?)?;
     }
-    let Outline { types, imports, global_count, pages, has_start, exports_memory } = outline;
+    let Outline { types, imports, global_count, pages, has_start, exports_memory, signal_waits } = outline;
     if !has_start || !exports_memory || imports.is_empty() {
         return Err(rebuild(
             "it is not a WASI command, which imports WASI, and exports “_start” and “memory”",
         ));
     }
-    let wasm = metering::add(bytes, Counts { types: types.len() as u32, globals: global_count })?;
+    let counts = Counts { types: types.len() as u32, globals: global_count, imports: imports.len() as u32 };
+    let wasm = metering::add(bytes, counts, signal_waits)?;
     Ok(Prepared { wasm, imports: Import::hooks().chain(imports).collect(), pages })
 }
 
@@ -64,6 +66,7 @@ struct Outline {
     pages: u64,
     has_start: bool,
     exports_memory: bool,
+    signal_waits: Vec<u32>,
 }
 
 impl Outline {
@@ -96,6 +99,10 @@ impl Outline {
                     self.has_start |= (export.name, export.kind) == ("_start", ExternalKind::Func);
                     self.exports_memory |= (export.name, export.kind) == ("memory", ExternalKind::Memory);
                 }
+            }
+            // Without a global, the module is not Go's, and the first global would be the counter of its work.
+            Payload::CustomSection(section) if self.global_count > 0 => {
+                self.signal_waits.extend(go::signal_waits(&section))
             }
             // No engine could suspend it.
             Payload::StartSection { .. } => {

@@ -30,6 +30,8 @@ pub struct Test<'a, E> {
     pub is_cancelled: &'a dyn Fn() -> bool,
     /// Takes the lines that the options ask to be logged.
     pub log: &'a dyn Fn(&str),
+    /// Takes each virtual second that a run reaches.
+    pub on_second: &'a dyn Fn(u64),
 }
 
 /// One run, judged.

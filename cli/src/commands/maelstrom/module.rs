@@ -125,6 +125,7 @@ impl ModuleTest<'_> {
             arguments: &self.arguments,
             is_cancelled,
             log: &|_| {},
+            on_second: &|_| {},
         }
     }
 
@@ -147,14 +148,18 @@ impl ModuleTest<'_> {
 
     /// Returns the index and the run of the first seed that is not valid, or else of the last.
     fn run_seeds(&self, module: &Prepared, engine: &NativeEngine, monitor: &Monitor) -> Tested<(usize, Run)> {
-        monitor.phase("Testing [{bar:20}] {pos} of {len} seeds");
+        monitor.phase("Testing [{bar:20}] {pos} of {len} seeds  {wide_msg}");
         let (next, done, last) =
             (AtomicUsize::new(0), AtomicUsize::new(0), AtomicUsize::new(self.seeds.len() - 1));
         let work = || loop {
             let index = Some(next.fetch_add(1, Relaxed)).filter(|index| *index <= last.load(Relaxed))?;
-            monitor.show(done.load(Relaxed) as u64, self.seeds.len() as u64, String::new);
+            let seed = self.seeds[index];
+            let on_second = &|second| {
+                let message = || format!("seed {seed} is at {second} s");
+                monitor.show(done.load(Relaxed) as u64, self.seeds.len() as u64, message);
+            };
             let is_cancelled = || index > last.load(Relaxed) || monitor.stop().is_some();
-            let run = block_on(self.test(module, engine, &is_cancelled).run_seed(self.seeds[index]));
+            let run = block_on(Test { on_second, ..self.test(module, engine, &is_cancelled) }.run_seed(seed));
             done.fetch_add(1, Relaxed);
             if index + 1 == self.seeds.len() || !run.as_ref().is_ok_and(Run::is_valid) {
                 last.fetch_min(index, Relaxed);

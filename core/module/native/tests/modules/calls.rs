@@ -42,3 +42,37 @@ fn a_wrong_address_or_descriptor_is_an_error_of_the_call() {
     assert_eq!(evaluate("(call $clock (i32.const 1) (i64.const 0) (i32.const -4))").1, fault);
     assert_eq!(evaluate("(call $write (i32.const 9) (call $buffer (i32.const 1)))").1, bad_descriptor);
 }
+
+#[test]
+fn the_standard_library_of_rust_has_input_a_clock_and_files_of_its_own() {
+    let path = format!("{}/standard-library.wasm", env!("CARGO_TARGET_TMPDIR"));
+    let mut rustc = std::process::Command::new("rustc");
+    rustc.args(["--edition=2024", "--target=wasm32-wasip1", "tests/standard_library/node.rs", "-o", &path]);
+    assert!(rustc.status().unwrap().success());
+    let recording = run(&std::fs::read(path).unwrap()).unwrap().recording;
+    let (before, crash) = recording.logs.split_at(recording.crash_line().unwrap());
+    expect_test::expect![[r#"
+        input has init: Ok(true)
+        slept ms: Ok(2000)
+        removing a full folder fails: Ok(true)
+        content: Ok("helpings")
+        length: Ok(8)
+        old name: Err(NotFound)
+        create again: Err(AlreadyExists)
+        write to a reader fails: Ok(true)
+        names: Ok(["old", "word"])
+        removed but open: Ok("helpings")
+        folder exists: Ok(false)
+        a file of the host: Err(NotFound)
+        too large: Err(StorageFull)
+    "#]]
+    .assert_eq(&Vec::from_iter(before.iter().map(|line| &*line.text)).join("\n"));
+    assert!(crash[1].text.contains("failed to spawn thread"));
+}
+
+#[test]
+fn the_goroutine_that_waits_for_signals_returns_at_once() {
+    let items = "(global (mut i32) (i32.const 0)) (func $os_signal.loop (param i32) (result i32) (loop (br 0)) (i32.const 1))";
+    let wasm = module(items, "(call $exit (i32.add (call $os_signal.loop (i32.const 0)) (global.get 0)))");
+    assert!(run(&wasm).unwrap().report.sentence.ends_with("exited with status 8."));
+}

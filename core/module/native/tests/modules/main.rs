@@ -25,6 +25,7 @@ fn with_test<T>(
         arguments,
         is_cancelled: &|| false,
         log: &|_| {},
+        on_second: &|_| {},
     }))
 }
 

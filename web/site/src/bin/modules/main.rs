@@ -10,7 +10,7 @@ use playground_maelstrom::harness::Options;
 use playground_module::{
     BUILD_COMMAND, BYTES_MAX, Case, DEFAULT_SEED_COUNT, Prepared, Run, Test, prepare, seeds_sentence,
 };
-use playground_recording::{Ending, Nemesis, Workload, file};
+use playground_recording::{Ending, Nemesis, Workload, file, text};
 use serde::Deserialize;
 use serde_json::json;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -31,7 +31,7 @@ struct Settings {
 
 impl Settings {
     fn options(&self) -> Option<Options> {
-        let Self { test, nodes, faults, .. } = self;
+        let Self { test, nodes, faults, arguments } = self;
         let (mut options, words) = if let Some(challenge) = Challenge::named(test) {
             (challenge.test(), format!("--challenge {test}"))
         } else {
@@ -44,6 +44,10 @@ impl Settings {
             (options, format!("-w {test} --node-count {nodes} --time-limit {SECONDS} --rate {RATE}{nemesis}"))
         };
         options.setup.command = format!("quorum maelstrom test {words} --bin node.wasm");
+        if !arguments.is_empty() {
+            options.setup.command += " --";
+            options.setup.command.extend(arguments.iter().map(|word| format!(" {}", text::shell_word(word))));
+        }
         Some(options)
     }
 }
@@ -88,10 +92,11 @@ impl Tester {
         })
     }
 
-    /// Runs a seed, and returns whether it is valid.
+    /// Runs a seed, and returns whether it is valid. `on_progress` gets each virtual second.
     #[wasm_bindgen(js_name = runSeed)]
-    pub async fn run_seed(&mut self, seed: u32) -> Result<bool, String> {
-        let run = self.test().run_seed(seed.into()).await?;
+    pub async fn run_seed(&mut self, seed: u32, on_progress: Function) -> Result<bool, String> {
+        let on_second = &|second: u64| _ = on_progress.call1(&on_progress, &second.to_string().into());
+        let run = Test { on_second, ..self.test() }.run_seed(seed.into()).await?;
         Ok(self.run.insert(run).is_valid())
     }
 
@@ -131,7 +136,7 @@ impl Tester {
     /// The page cancels a test by ending its workers.
     fn test(&self) -> Test<'_, Browser> {
         let Self { module, engine, options, arguments, .. } = self;
-        Test { module, engine, options, arguments, is_cancelled: &|| false, log: &|_| {} }
+        Test { module, engine, options, arguments, is_cancelled: &|| false, log: &|_| {}, on_second: &|_| {} }
     }
 }
 
