@@ -7,19 +7,15 @@ use super::pacing::{Pacer, StepSummary};
 use super::second_session::SecondSession;
 use super::speed::Speed;
 use super::summary::{append_other_nodes, is_routine};
-use super::{Painter, Run, StepRange};
+use super::{FrameClock, Painter, Run, StepRange};
 use crate::ui::dom;
 use playground_engine::session::Ran;
 use playground_engine::time::Time;
 use playground_engine::tour::READING_MS;
 use playground_engine::view::{Frame, StepView};
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
-use wasm_bindgen::prelude::Closure;
 use yew::Callback;
 
-/// The longest time that one animation frame may stand for, so that nothing jumps when a hidden tab is shown again.
-const FRAME_MS_MAX: f64 = 100.0;
 /// How long an animation frame may simulate during playback.
 const PLAY_BUDGET_MS: f64 = 6.0;
 /// How long an animation frame may simulate during a background seek.
@@ -44,8 +40,7 @@ pub(super) struct Driver {
     narrated: Option<(Rc<Frame>, f64)>,
     /// The step at which playback last stopped by itself.
     stopped_at: u64,
-    on_frame: Closure<dyn Fn(f64)>,
-    requested_frame: Option<i32>,
+    clock: FrameClock,
 }
 
 /// The result of an animation frame.
@@ -96,8 +91,7 @@ impl Driver {
             second_session: None,
             narrated: None,
             stopped_at: 0,
-            on_frame: Closure::new(move |wall_ms| on_frame.emit(wall_ms)),
-            requested_frame: None,
+            clock: FrameClock::new(on_frame),
         }
     }
 
@@ -157,7 +151,7 @@ impl Driver {
     pub(super) fn stop(&mut self) {
         self.motion = Motion::Paused;
         self.narrated = None;
-        self.cancel_frame();
+        self.clock.cancel();
     }
 
     /// Handles an animation frame. With `reduced_motion` a story jumps from one sentence to the next.
@@ -175,7 +169,7 @@ impl Driver {
             Motion::Gliding(glide) => self.on_glide_frame(wall_ms, glide, run, painter),
             Motion::Tweening(tween) => self.on_tween_frame(wall_ms, tween, painter),
             Motion::Playing { last_frame_ms } => {
-                let elapsed_ms = (wall_ms - last_frame_ms.unwrap_or(wall_ms)).clamp(0.0, FRAME_MS_MAX);
+                let elapsed_ms = FrameClock::elapsed_ms(last_frame_ms, wall_ms);
                 self.motion = Motion::Playing { last_frame_ms: Some(wall_ms) };
                 let outcome = match speed {
                     Speed::Story(factor) => self.play_story(run, elapsed_ms * factor, reduced_motion),
@@ -196,7 +190,7 @@ impl Driver {
             }
         };
         if self.motion != Motion::Paused {
-            self.request_frame();
+            self.clock.request();
         }
         outcome
     }
@@ -378,25 +372,7 @@ impl Driver {
 
     fn start(&mut self, motion: Motion) {
         self.motion = motion;
-        self.request_frame();
-    }
-
-    fn request_frame(&mut self) {
-        self.cancel_frame();
-        self.requested_frame =
-            dom::window().request_animation_frame(self.on_frame.as_ref().unchecked_ref()).ok();
-    }
-
-    fn cancel_frame(&mut self) {
-        if let Some(id) = self.requested_frame.take() {
-            let _ = dom::window().cancel_animation_frame(id);
-        }
-    }
-}
-
-impl Drop for Driver {
-    fn drop(&mut self) {
-        self.cancel_frame();
+        self.clock.request();
     }
 }
 

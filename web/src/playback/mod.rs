@@ -2,6 +2,7 @@
 //!
 //! A [`Run`] is a session with the frames that the page shows of it. A [`Player`] moves through one run over time.
 
+mod clock;
 mod driver;
 mod glide;
 pub mod lesson;
@@ -20,6 +21,7 @@ pub mod summary;
 mod throttle;
 pub mod tour;
 
+pub use clock::FrameClock;
 pub use painter::{PaintGuard, Painter};
 pub use player::{Player, PlayerEvent, Timer};
 pub use run::{LARGE_CLUSTER_NODES, LINK_FULL, Run, StepRange, TimeWindow, Zoom, fits_link};

@@ -77,6 +77,6 @@ fn arrow(end: End) -> Shape {
     Message::new(LINE, end, NODE_TONE).shape(UNBOUNDED)
 }
 
-fn entry(symbol: Shape, label: &str) -> (Picture, String) {
+pub(super) fn entry(symbol: Shape, label: &str) -> (Picture, String) {
     (sample(symbol, 24.0, 20.0), label.into())
 }

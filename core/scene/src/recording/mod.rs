@@ -4,6 +4,7 @@
 
 mod cluster;
 mod cuts;
+mod latency;
 mod legend;
 mod offered;
 mod space_time;
@@ -12,6 +13,7 @@ mod tests;
 mod topology;
 mod traffic;
 
+pub use latency::{LatencyPlot, Sample};
 pub use legend::{space_time_legend, topology_legend};
 pub use space_time::space_time;
 pub use topology::topology;
@@ -158,14 +160,12 @@ impl<'a> Moment<'a> {
             Outcome::NoReply => Delivery::Pending,
             _ => Delivery::Delivered { time_us: event.time_us },
         };
-        Some(Transfer {
-            from,
-            to,
-            name: &operation.function,
-            is_reply: event.is_end,
-            is_duplicate: false,
-            delivery,
-            id: None,
-        })
+        let name = match operation.outcome {
+            _ if !event.is_end => &operation.function,
+            Outcome::Ok(_) => "ok",
+            Outcome::Error { .. } => "error",
+            _ => "malformed reply",
+        };
+        Some(Transfer { from, to, name, is_reply: event.is_end, is_duplicate: false, delivery, id: None })
     }
 }

@@ -184,3 +184,52 @@ fn an_arrow_across_a_grid_stays_on_the_stage() {
         }
     }
 }
+
+/// Returns a run of 10 s with a reply after 1 ms, an error after 100 ms and a timeout after 5 s.
+fn three_operations() -> Recording {
+    let error = Outcome::Error { code: 11, text: String::new() };
+    let ends = [(Outcome::Ok("1".into()), 1_000), (error, 100_000), (Outcome::NoReply, 5_000_000)];
+    let operations =
+        ends.into_iter().zip([0, 2_000_000, 4_000_000]).map(|((outcome, length_us), invoked_us)| {
+            playground_recording::Operation {
+                process: 0,
+                node: EndpointId(0),
+                function: "read".into(),
+                input: "null".into(),
+                invoked_us,
+                completed_us: Some(invoked_us + length_us),
+                outcome,
+                is_final: false,
+            }
+        });
+    Recording { operations: operations.collect(), duration_us: 10_000_000, ..recording(2, 0) }
+}
+
+#[test]
+fn the_arrow_of_a_reply_names_the_outcome() {
+    let name = |step| at(three_operations(), step, |own| own.transfer(own.event()).unwrap().name.to_owned());
+    assert_eq!([1, 2, 3, 4].map(name), ["read", "ok", "read", "error"]);
+}
+
+#[test]
+fn a_latency_lies_where_the_labels_of_both_axes_say() {
+    let value = playground_recording::StableLatency {
+        start_us: 6_000_000,
+        length_us: 400_000,
+        value: 7,
+        operations: None,
+    };
+    let plot = LatencyPlot::new(&three_operations(), &[value], 900.0, 600.0);
+    let label = |wanted: &str| {
+        let place = |shape: &Shape| match &shape.form {
+            Form::Text(text) if text.content == wanted => Some(text.at),
+            _ => None,
+        };
+        plot.shapes.iter().find_map(place).expect(wanted)
+    };
+    let sample = |time, latency| plot.sample_at(crate::geometry::Point::new(label(time).x, label(latency).y));
+    assert_eq!(sample("2 s", "100 ms"), Some(Sample::Operation(1)));
+    assert_eq!(sample("6 s", "400 ms"), Some(Sample::Value(7)));
+    assert_eq!(sample("2 s", "10 ms"), None);
+    assert_eq!(Vec::from_iter(plot.legend.iter().map(|own| &own.1))[..3], ["ok", "error", "timed out"]);
+}

@@ -21,6 +21,12 @@ fn open(page: &Page, recording: &str) -> Result<()> {
     page.wait_for(".recording .node")
 }
 
+fn drop_file(page: &Page, name: &str, text: &str) -> Result<()> {
+    let script = "const dataTransfer = new DataTransfer(); dataTransfer.items.add(new File([arguments[1]], arguments[0])); \
+                  document.querySelector('.figure').dispatchEvent(new DragEvent('drop', { bubbles: true, dataTransfer }))";
+    page.eval_with(script, &[json!(name), json!(text)]).map(drop)
+}
+
 fn shows(page: &Page, selector: &str, text: &str) -> Result<()> {
     let script = "return document.querySelector(arguments[0])?.textContent === arguments[1]";
     page.wait_until_with(script, &[json!(selector), json!(text)])
@@ -55,7 +61,15 @@ fn a_lost_value_is_followed_from_its_finding_to_the_partition() {
             assert_eq!(page.count(".stage-svg .stroke")?, 3);
             axe(page)?;
             click_text(page, ".recording-follow button", "Show all")?;
-            at_step(page, 12)
+            at_step(page, 12)?;
+
+            click_text(page, ".picture-choice button", "Latency")?;
+            page.wait_for(".latencies")?;
+            page.center(".stage-svg")?;
+            let first_point = "const e = document.querySelector('.latencies'), [x, y] = e.getAttribute('d').match(/[\\d.]+/g); \
+                               const box = e.closest('svg').getBoundingClientRect(); return [box.x + +x, box.y + +y]";
+            page.drag(&[serde_json::from_value(page.eval(first_point)?)?])?;
+            shows(page, ".side .heading h2", "broadcast")
         });
     }
 }
@@ -113,9 +127,7 @@ fn the_run_and_the_recording_keep_their_steps_and_a_failed_drop_loses_nothing() 
         page.forward()?;
         at_step(page, 1)?;
 
-        let drop = "const dataTransfer = new DataTransfer(); dataTransfer.items.add(new File([arguments[0]], 'cut.jsonl')); \
-                    document.querySelector('.figure').dispatchEvent(new DragEvent('drop', { bubbles: true, dataTransfer }))";
-        page.eval_with(drop, &[json!(LOST[..LOST.len() / 2])])?;
+        drop_file(page, "cut.jsonl", &LOST[..LOST.len() / 2])?;
         ensure!(page.text("dialog .recording-error")?.contains("cut.jsonl"));
         axe(page)?;
         page.key("Escape")?;
@@ -204,7 +216,7 @@ fn a_recording_of_200_000_events_renders_only_what_is_near_the_step() {
         page.click(".scrubber")?;
         shows(page, ".legend li", "in flight (the latest 100)")?;
         page.key("End")?;
-        shows(page, ".readout b", "200,018")?;
+        shows(page, ".readout b", "200018")?;
         shows(page, ".event.now .title", "The test ends.")?;
         ensure!(page.count(".event")? < 30, "only the visible rows and a few more are rendered");
         Ok(())
@@ -230,5 +242,29 @@ fn the_picture_stays_in_view_while_the_focus_moves_in_the_footer() {
         page.eval("location.hash = 'recording'")?;
         open(page, LOST)?;
         check()
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_crash_that_is_dropped_on_the_simulator_opens_at_its_first_line_in_a_searchable_log() {
+    Visit::wide().still().run("recording-crash", "#raft@20", |page| {
+        let stack = (0..500).map(|number| format!("goroutine {number} [running]"));
+        let lines = ["fatal error: concurrent map writes".into()].into_iter().chain(stack);
+        let logs =
+            lines.map(|text: String| json!({ "log": { "node": "n0", "time_us": 4_000_000, "text": text } }));
+        let end = json!({ "end": { "reason": "node-error", "node": "n0", "sentence": "n0 exited." } });
+        let mut file = LOST[..LOST.find("{\"end\"").expect("it has an end")].to_owned();
+        file.extend(logs.chain([end]).map(|record| format!("{record}\n")));
+        ready(page)?;
+        drop_file(page, "crash.recording.gz", &file)?;
+        click_text(page, ".side button", "Show its standard error")?;
+        shows(page, ".recording-log .now pre", "fatal error: concurrent map writes")?;
+        page.click(".recording-search input")?;
+        page.type_text("NE 400")?;
+        shows(page, ".recording-search + .fine", "Found in 1 of 503 lines.")?;
+        axe(page)?;
+        page.click(".recording-log button")?;
+        shows(page, ".recording-log .now + li pre", "goroutine 401 [running]")
     });
 }

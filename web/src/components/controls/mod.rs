@@ -6,6 +6,7 @@ mod cut;
 mod more;
 mod network;
 mod params;
+mod playback_row;
 mod scenarios;
 mod transport;
 
@@ -13,5 +14,6 @@ pub use chooser::Chooser;
 pub use cut::{CutForm, CutFormProps};
 pub use network::NetworkForm;
 pub use params::Switches;
+pub use playback_row::{PlaybackButton, PlaybackRow};
 pub use scenarios::ScenarioList;
 pub use transport::{Transport, TransportProps};

@@ -1,14 +1,15 @@
 //! The playback controls in the footer.
 
 use super::more::MoreControls;
+use super::playback_row::{PlaybackButton, PlaybackRow};
 use crate::navigation::query::Controls;
 use crate::playback::Painter;
 use crate::playback::lesson::{LessonState, PAGE_ENDS};
 use crate::playback::summary::why_no_step;
 use crate::state::{
-    LayoutAction, NoticeAction, RunAction, RunState, use_dispatcher, use_layout, use_query, use_run,
+    Dispatcher, LayoutAction, RunAction, RunState, use_dispatcher, use_layout, use_query, use_run,
 };
-use crate::ui::{Button, Icon, IconImage};
+use crate::ui::{Icon, IconImage};
 use playground_engine::time::{MS, Time};
 use playground_engine::view::Idle;
 use yew::prelude::*;
@@ -27,49 +28,47 @@ pub fn Transport(TransportProps { children }: &TransportProps) -> Html {
     let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
     let shows_all = use_layout().shows_all_controls;
     let controls = query.controls.unwrap_or(if query.embed { Controls::Min } else { Controls::Full });
-    html! {
-        <div class="transport" role="group" aria-label="Playback">
-            <div class="transport-row">
-                <PlaybackButtons {controls} />
-                <div class="transport-track">{ children.clone() }</div>
-                <div class="readout">
-                    <span>
-                        <span class="spelled">{ "step " }</span>
-                        <b>{ run.frame.step }</b>
-                        { format!(" of {}", run.frame.head) }
-                    </span>
-                    <Clock painter={run.painter.clone()} />
-                </div>
-                if controls != Controls::None {
-                    <button type="button" class="quiet unfold" title="More controls" aria-label="More controls"
-                        aria-expanded={shows_all.to_string()} onclick={dispatcher.callback(LayoutAction::ToggleAllControls)}>
-                        <span class="word">{ "More" }</span>
-                        <IconImage icon={Icon::Unfold} />
-                    </button>
-                }
-                if let Some(href) = (query.embed && !query.hides_links).then(|| run.full_page_url()).flatten() {
-                    <a class="quiet full" {href} target="_blank" rel="noopener" title="Continue in the full page">
-                        <IconImage icon={Icon::Full} />
-                        <span class="hidden">{ "Open full page" }</span>
-                    </a>
-                }
-            </div>
-            if shows_all && controls != Controls::None {
-                <MoreControls is_full={controls == Controls::Full} />
+    let end = html! {
+        <>
+            if controls != Controls::None {
+                <button type="button" class="quiet unfold" title="More controls" aria-label="More controls"
+                    aria-expanded={shows_all.to_string()} onclick={dispatcher.callback(LayoutAction::ToggleAllControls)}>
+                    <span class="word">{ "More" }</span>
+                    <IconImage icon={Icon::Unfold} />
+                </button>
             }
-        </div>
-    }
+            if let Some(href) = (query.embed && !query.hides_links).then(|| run.full_page_url()).flatten() {
+                <a class="quiet full" {href} target="_blank" rel="noopener" title="Continue in the full page">
+                    <IconImage icon={Icon::Full} />
+                    <span class="hidden">{ "Open full page" }</span>
+                </a>
+            }
+        </>
+    };
+    let below = html! {
+        if shows_all && controls != Controls::None {
+            <MoreControls is_full={controls == Controls::Full} />
+        }
+    };
+    let (play, moves) = buttons(&run, &dispatcher);
+    let row = PlaybackRow {
+        play,
+        moves: (controls != Controls::None).then_some(moves),
+        track: children.clone(),
+        step: run.frame.step,
+        head: run.frame.head,
+        time: html! { <Clock painter={run.painter.clone()} /> },
+        end,
+        below,
+    };
+    row.render(&dispatcher)
 }
 
-#[derive(Properties, PartialEq)]
-struct PlaybackButtonsProps {
-    controls: Controls,
-}
-
-/// The buttons that move through the run. A click on a disabled one shows why it is disabled.
-#[component]
-fn PlaybackButtons(&PlaybackButtonsProps { controls }: &PlaybackButtonsProps) -> Html {
-    let (run, dispatcher) = (use_run(), use_dispatcher());
+/// Returns the button that plays, and those that move through the run.
+fn buttons(
+    run: &RunState,
+    dispatcher: &Dispatcher,
+) -> ((Icon, &'static str, PlaybackButton), [PlaybackButton; 3]) {
     let at_start = (run.frame.step == 0).then(|| AttrValue::from("already at the beginning"));
     let lesson = run.shown_lesson();
     let page_end = lesson.and_then(LessonState::steps).map(|steps| steps.end);
@@ -81,21 +80,19 @@ fn PlaybackButtons(&PlaybackButtonsProps { controls }: &PlaybackButtonsProps) ->
     } else {
         run.frame.next_at.is_none().then(|| AttrValue::from(why_no_step(&run.frame)))
     };
-    let button = |class: &'static str, icon: Icon, label: &'static str, description: &'static str, action| {
+    let button = |description, action| {
         let disabled_reason = match action {
             RunAction::Seek(step) if step <= run.frame.step => at_start.clone(),
             RunAction::StepBack | RunAction::Replay => at_start.clone(),
             RunAction::TogglePlay if run.playing => None,
             _ => at_end.clone(),
         };
-        let onclick = dispatcher.callback(action);
-        let on_disabled_click = dispatcher.reform(|reason: String| NoticeAction::hint(reason));
-        html! { <Button {class} {icon} {label} {description} {onclick} {disabled_reason} {on_disabled_click} /> }
+        PlaybackButton { description, onclick: dispatcher.callback(action), disabled_reason }
     };
     let ((play_icon, play_label, play_description), play) = if is_at_page_end {
         ((Icon::Play, "Replay", "Replay the steps that led to this page"), RunAction::Replay)
     } else {
-        (describe_play_button(&run), RunAction::TogglePlay)
+        (describe_play_button(run), RunAction::TogglePlay)
     };
     // In a lesson, Step and StepBack may turn the page. These buttons must only move the run.
     let (back, back_description) = if lesson.is_some() {
@@ -109,18 +106,11 @@ fn PlaybackButtons(&PlaybackButtonsProps { controls }: &PlaybackButtonsProps) ->
     } else {
         (RunAction::Step, "Step: take one step (→)")
     };
-    html! {
-        <div class="playback-buttons">
-            if controls != Controls::None {
-                { button("back", Icon::Back, "Back", back_description, back) }
-            }
-            { button("primary", play_icon, play_label, play_description, play) }
-            if controls != Controls::None {
-                { button("step", Icon::Step, "Step", step_description, step) }
-                { button("next", Icon::Next, "Next event", "Next event: skip to the next key event (Shift →)", RunAction::NextEvent) }
-            }
-        </div>
-    }
+    let next = button("Next event: skip to the next key event (Shift →)", RunAction::NextEvent);
+    (
+        (play_icon, play_label, button(play_description, play)),
+        [button(back_description, back), button(step_description, step), next],
+    )
 }
 
 /// Returns the icon, label and description of the button that plays and pauses.

@@ -70,6 +70,17 @@ impl Source {
         }
     }
 
+    /// Returns its only file, if that has this ending.
+    pub(super) fn file_ending_in(&self, ending: &str) -> Option<&File> {
+        let Self::Files(files) = self else { return None };
+        files.first().filter(|file| files.len() == 1 && file.name().ends_with(ending))
+    }
+
+    /// Returns its only file, if that is named like a WebAssembly module.
+    pub(super) fn module(&self) -> Option<&File> {
+        self.file_ending_in(".wasm")
+    }
+
     /// Lists the files. The error is a clause.
     pub(super) async fn list(self) -> Result<Vec<Listed>, String> {
         match self {

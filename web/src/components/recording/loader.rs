@@ -101,10 +101,7 @@ impl Loader {
 
     /// Opens the only run of a source, or offers its runs. A module is offered a test.
     pub(super) fn open(&self, source: Source) {
-        if let Source::Files(files) = &source
-            && let [file] = &files[..]
-            && file.name().ends_with(".wasm")
-        {
+        if let Some(file) = source.module() {
             return self.test_module(Some(file.clone()));
         }
         let maelstrom_verdict = if let Source::Address(_, verdict) = source { verdict } else { None };

@@ -21,11 +21,14 @@ mod verdict;
 use crate::state::{
     DialogKind, LayoutAction, RecordingOpener, RunAction, use_dispatcher, use_layout, use_query, use_run,
 };
-use crate::ui::Dialog;
 use crate::ui::focus::{self, STAGE_ID};
+use crate::ui::{Dialog, dom};
 use files::Source;
+use gloo_events::{EventListener, EventListenerOptions};
 use loader::{Loader, Status, use_loader};
+use playground_recording::file;
 use state::{Action, State, ViewerHandle};
+use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 /// Properties of [`RecordingPage`].
@@ -44,14 +47,16 @@ pub fn RecordingPage(RecordingPageProps { notices, children }: &RecordingPagePro
     let send = Callback::from(state.dispatcher());
     let loader = use_loader(send.reform(Action::Open));
     let is_shown = layout.dialog == Some(DialogKind::Recording);
-    let opener = use_memo((), |()| {
+    let open = {
         let loader = loader.clone();
-        RecordingOpener(dispatcher.reform(move |file| {
-            loader.open(Source::Files(vec![file]));
+        dispatcher.reform(move |source| {
+            loader.open(source);
             LayoutAction::OpenDialog(DialogKind::Recording)
-        }))
-    });
+        })
+    };
+    let opener = use_memo((), |()| RecordingOpener(open.reform(|file| Source::Files(vec![file]))));
     let query = use_query();
+    use_drop(is_shown, query.embed, open);
     let address = use_mut_ref(|| query.recording.clone());
     {
         let (loader, send) = (loader.clone(), send.clone());
@@ -90,14 +95,8 @@ fn Shown(ShownProps { handle, loader, notices }: &ShownProps) -> Html {
     });
     let is_opening = !matches!(loader.status(), Status::Closed);
     use_focus_return(is_opening);
-    let ondrop = loader.callback(|loader, event: DragEvent| {
-        event.prevent_default();
-        if let Some(source) = Source::dropped(&event) {
-            loader.open(source);
-        }
-    });
     html! {
-        <div class="layout recording" data-column={is_column.then_some("")} {ondrop} ondragover={|event: DragEvent| event.prevent_default()}>
+        <div class="layout recording" data-column={is_column.then_some("")}>
             { header }
             if let Some(handle) = handle {
                 <picture::Figure ..handle.clone() />
@@ -113,6 +112,36 @@ fn Shown(ShownProps { handle, loader, notices }: &ShownProps) -> Html {
             }
         </div>
     }
+}
+
+/// Opens what is dropped on the window. Outside the viewer, that is only a module or a recording.
+#[hook]
+fn use_drop(is_shown: bool, is_embedded: bool, open: Callback<Source>) {
+    use_effect_with(is_shown, move |_| {
+        let options = EventListenerOptions::enable_prevent_default();
+        let listeners = (is_shown || !is_embedded).then(|| {
+            [
+                EventListener::new_with_options(&dom::window(), "dragover", options, |event| {
+                    let data = event.unchecked_ref::<DragEvent>().data_transfer();
+                    if data.is_some_and(|data| data.types().includes(&"Files".into(), 0)) {
+                        event.prevent_default();
+                    }
+                }),
+                EventListener::new_with_options(&dom::window(), "drop", options, move |event| {
+                    let source =
+                        Source::dropped(event.unchecked_ref()).filter(|_| !event.default_prevented());
+                    let is_meant = |own: &Source| {
+                        is_shown || own.module().or(own.file_ending_in(file::SUFFIX)).is_some()
+                    };
+                    if let Some(source) = source.filter(is_meant) {
+                        event.prevent_default();
+                        open.emit(source);
+                    }
+                }),
+            ]
+        });
+        move || drop(listeners)
+    });
 }
 
 /// When the dialog closes, focuses the list of models if a choice in it opened the dialog, and else the stage.

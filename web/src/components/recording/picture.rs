@@ -11,8 +11,12 @@ use playground_engine::id::{MessageId, NodeId};
 use playground_recording::follow::has_keyed_values;
 use playground_recording::timeline::Item;
 use playground_recording::{EndpointId, text};
+use playground_scene::geometry::Point;
 use playground_scene::path::px;
-use playground_scene::recording::{Moment, space_time, space_time_legend, topology, topology_legend};
+use playground_scene::recording::{
+    LatencyPlot, Moment, Sample, space_time, space_time_legend, topology, topology_legend,
+};
+use std::rc::Rc;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
@@ -20,9 +24,10 @@ use yew::prelude::*;
 pub(super) fn Figure(handle: &ViewerHandle) -> Html {
     let viewer = &handle.viewer;
     let cycle = viewer.finding().and_then(|finding| finding.cycle.as_ref());
-    let choices = [(Picture::Topology, "Topology"), (Picture::SpaceTime, "Space-time")]
-        .into_iter()
-        .chain(cycle.map(|_| (Picture::Cycle, "Cycle")));
+    let choices =
+        [(Picture::Topology, "Topology"), (Picture::SpaceTime, "Space-time"), (Picture::Latency, "Latency")]
+            .into_iter()
+            .chain(cycle.map(|_| (Picture::Cycle, "Cycle")));
     let faults: Vec<String> = viewer
         .timeline
         .faults(viewer.step)
@@ -130,13 +135,35 @@ fn Stage(handle: &ViewerHandle) -> Html {
         evidence: viewer.evidence(),
         reached: &reached(viewer),
     };
-    let (label, picture, legend) = match viewer.picture {
-        Picture::Topology => {
-            ("Topology", size.map(|(w, h)| topology(&moment, w, h)), topology_legend(&moment))
+    // The plot can have many points, so it is kept. The memo holds the recording, so that no other gets its address.
+    let plot_size = size.filter(|_| viewer.picture == Picture::Latency);
+    let memo = use_memo((Rc::as_ptr(&viewer.opened), plot_size), |_| {
+        let plot = |(w, h)| LatencyPlot::new(viewer.recording(), &viewer.opened.stable_latencies, w, h);
+        (plot_size.map(plot), viewer.opened.clone())
+    });
+    let (label, shapes, legend) = match (viewer.picture, &memo.0) {
+        (_, Some(plot)) => {
+            let mut shapes = plot.shapes.clone();
+            shapes.push(plot.cursor(viewer.now_us));
+            ("Plot of latencies", Some(shapes), plot.legend.clone())
         }
-        _ => ("Space-time diagram", size.map(|(w, h)| space_time(&moment, w, h)), space_time_legend(&moment)),
+        (Picture::Topology, _) => {
+            ("Topology", size.map(|(w, h)| topology(&moment, w, h).shapes), topology_legend(&moment))
+        }
+        _ => (
+            "Space-time diagram",
+            size.map(|(w, h)| space_time(&moment, w, h).shapes),
+            space_time_legend(&moment),
+        ),
     };
-    let onclick = handle.send.reform(|event: MouseEvent| activate(&event));
+    let onclick = handle.send.reform(move |event: MouseEvent| {
+        let at = Point::new(event.offset_x().into(), event.offset_y().into());
+        match memo.0.as_ref().and_then(|plot| plot.sample_at(at)) {
+            Some(Sample::Value(value)) => Action::Follow(value.to_string()),
+            Some(Sample::Operation(index)) => Action::ShowOperation(index),
+            None => activate(&event),
+        }
+    });
     let send = handle.send.clone();
     let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Enter" {
@@ -146,10 +173,10 @@ fn Stage(handle: &ViewerHandle) -> Html {
     html! {
         <div class="stage">
             <div ref={node} class="stage-figure">
-                if let Some(picture) = picture {
-                    <svg class="stage-svg" width={px(picture.width)} height={px(picture.height)} stroke-linejoin="round" role="group"
+                if let Some(((width, height), shapes)) = size.zip(shapes) {
+                    <svg class="stage-svg" width={px(width)} height={px(height)} stroke-linejoin="round" role="group"
                         aria-label={label} {onclick} {onkeydown}>
-                        { for picture.shapes.into_iter().map(paint::memoised) }
+                        { for shapes.into_iter().map(paint::memoised) }
                     </svg>
                 }
             </div>

@@ -1,11 +1,12 @@
 //! The open recording, the step that is shown, and what the user has chosen.
 
+use crate::playback::FrameClock;
 use crate::ui::{dom, focus};
 use playground_maelstrom::check::{Finding, Report, Verdict};
 use playground_maelstrom::store::Overrides;
 use playground_recording::follow::{Follower, Trail};
 use playground_recording::timeline::{Event, Item, Timeline};
-use playground_recording::{EndpointId, Evidence, Recording};
+use playground_recording::{EndpointId, Evidence, Recording, StableLatency};
 use playground_scene::recording::Places;
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -34,6 +35,7 @@ pub(super) struct Opened {
     /// The path of its file or folder.
     pub name: String,
     pub report: Report,
+    pub stable_latencies: Vec<StableLatency>,
     pub maelstrom_verdict: Option<Verdict>,
     pub places: Places,
     /// For each node, the indices of its lines of standard error.
@@ -59,6 +61,7 @@ impl Opened {
         Self {
             name,
             report: opened.report,
+            stable_latencies: opened.stable_latencies,
             maelstrom_verdict: opened.maelstrom_verdict,
             places: Places::new(&recording),
             logs,
@@ -89,6 +92,7 @@ pub(super) enum Selection {
 pub(super) enum Picture {
     Topology,
     SpaceTime,
+    Latency,
     Cycle,
 }
 
@@ -101,16 +105,22 @@ pub(super) enum Action {
     SeekTime(u64),
     /// Goes to an event, and stops following a value if that hides it.
     ShowEvent(Event),
+    /// Goes to where the operation with this index begins, and shows its details.
+    ShowOperation(u32),
     /// Marks the evidence of the finding with this index, and goes there.
     ShowEvidence(usize),
-    /// Goes to the end, and selects a node.
-    ShowLastLines(EndpointId),
+    /// Goes to the end, and shows where a node's crash begins, or else its last lines.
+    ShowCrash(EndpointId),
+    /// Goes to the line of standard error with this index, and ends the search to show the lines around it.
+    ShowLine(usize),
+    SearchLog(String),
+    ToggleWideLog,
     /// Follows a value from its first event. An empty text shows all events again.
     Follow(String),
     TogglePlay,
     Pause,
-    /// This many milliseconds have passed during playback.
-    Tick(f64),
+    /// An animation frame at this wall time.
+    Frame(f64),
     /// Chooses one of [`SPEEDS`].
     SetSpeed(usize),
     Select(Option<Selection>),
@@ -152,7 +162,13 @@ pub(super) struct Viewer {
     /// At or after the step's time, and before the next step's.
     pub now_us: u64,
     pub is_playing: bool,
+    /// The wall time of the frame in which playback last moved.
+    moved_ms: Option<f64>,
     pub speed: usize,
+    /// The line of standard error that is marked instead of the last one printed.
+    pub log_line: Option<usize>,
+    pub log_query: String,
+    pub is_log_wide: bool,
     pub tab: Tab,
     pub selection: Option<Selection>,
     pub picture: Picture,
@@ -169,7 +185,11 @@ impl Viewer {
             step: 0,
             now_us: 0,
             is_playing: false,
+            moved_ms: None,
             speed: 1,
+            log_line: None,
+            log_query: String::new(),
+            is_log_wide: false,
             tab: Tab::Verdict,
             selection: None,
             picture: Picture::Topology,
@@ -212,11 +232,28 @@ impl Viewer {
                 self.seek(self.timeline.step_at(time_us));
                 self.now_us = time_us;
             }
-            Action::ShowLastLines(node) => {
+            Action::ShowCrash(node) => {
                 self.seek(usize::MAX);
-                self.selection = Some(Selection::Node(node));
+                self.log_line =
+                    self.recording().crash_line().or(self.opened.logs[node.index()].last().copied());
+                (self.selection, self.is_log_wide) = (Some(Selection::Node(node)), true);
+                self.log_query.clear();
             }
+            Action::ShowLine(index) => {
+                if let Some(time_us) = self.recording().logs[index].time_us {
+                    self.apply(Action::SeekTime(time_us));
+                }
+                self.log_line = Some(index);
+                self.log_query.clear();
+            }
+            Action::SearchLog(query) => self.log_query = query,
+            Action::ToggleWideLog => self.is_log_wide = !self.is_log_wide,
             Action::ShowEvent(event) => self.show_event(event),
+            Action::ShowOperation(index) => {
+                let [start, end] = Item::Operation(index).events(self.recording());
+                self.show_event(start.or(end).unwrap_or(self.event()));
+                (self.tab, self.selection) = (Tab::Details, None);
+            }
             Action::ShowEvidence(index) => self.show_evidence(index),
             Action::Follow(typed) if typed.trim().is_empty() => self.stop_following(),
             Action::Follow(typed) => self.follow(typed.trim()),
@@ -224,14 +261,14 @@ impl Viewer {
                 if self.step == self.timeline.last_step() {
                     self.seek(0);
                 }
-                self.is_playing = !self.is_playing;
+                (self.is_playing, self.moved_ms, self.log_line) = (!self.is_playing, None, None);
                 self.leave_cycle();
             }
             Action::Pause => self.is_playing = false,
-            Action::Tick(elapsed_ms) if self.is_playing => self.advance(elapsed_ms),
-            Action::Tick(_) => {}
+            Action::Frame(wall_ms) if self.is_playing => self.advance(wall_ms),
+            Action::Frame(_) => {}
             Action::SetSpeed(speed) => self.speed = speed,
-            Action::Select(selection) => self.selection = selection,
+            Action::Select(selection) => (self.selection, self.log_line) = (selection, None),
             Action::ShowTab(tab) => (self.tab, self.selection) = (tab, None),
             Action::ShowPicture(picture) => self.picture = picture,
             Action::CloseTopmost if self.selection.is_some() => self.selection = None,
@@ -246,7 +283,7 @@ impl Viewer {
     /// Goes to a step, and pauses.
     fn seek(&mut self, step: usize) {
         self.step = step.min(self.timeline.last_step());
-        (self.now_us, self.is_playing) = (self.event().time_us, false);
+        (self.now_us, self.is_playing, self.log_line) = (self.event().time_us, false, None);
         self.leave_cycle();
     }
 
@@ -257,16 +294,22 @@ impl Viewer {
         }
     }
 
-    fn advance(&mut self, elapsed_ms: f64) {
+    fn advance(&mut self, wall_ms: f64) {
         match SPEEDS[self.speed].0 {
+            Speed::Steps(rate)
+                if self.moved_ms.is_some_and(|ms| (wall_ms - ms).round() * f64::from(rate) < 1_000.0) =>
+            {
+                return;
+            }
             Speed::Steps(_) => self.seek(self.step + 1),
             Speed::Time(factor) => {
+                let elapsed_ms = FrameClock::elapsed_ms(self.moved_ms, wall_ms);
                 self.now_us =
                     (self.now_us + (elapsed_ms * factor * 1_000.0) as u64).min(self.recording().duration_us);
                 self.step = self.timeline.step_at(self.now_us);
             }
         }
-        self.is_playing = self.step < self.timeline.last_step();
+        (self.is_playing, self.moved_ms) = (self.step < self.timeline.last_step(), Some(wall_ms));
     }
 
     fn show_event(&mut self, event: Event) {

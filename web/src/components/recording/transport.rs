@@ -1,28 +1,23 @@
-//! The playback row, its clock and the keyboard shortcuts.
+//! Connects the playback row, its clock and the keyboard shortcuts to the viewer.
 
 use super::details::exact_time;
 use super::header::{KEYS, NO_FORK, NO_LINK};
-use super::state::{Action, SPEEDS, Speed, Viewer, ViewerHandle};
+use super::state::{Action, SPEEDS, Viewer, ViewerHandle};
+use crate::components::controls::{PlaybackButton, PlaybackRow};
 use crate::components::keyboard::{Shortcut, use_shortcuts};
 use crate::components::step_slider::StepSlider;
+use crate::playback::FrameClock;
 use crate::state::{NoticeAction, RunAction, Tool, use_dispatcher};
-use crate::ui::{Button, Icon, Select, SelectOption, dom, focus};
-use gloo_timers::callback::Interval;
+use crate::ui::{Icon, Select, SelectOption, focus};
 use playground_engine::time::Time;
 use playground_engine::trace::{Mark, MarkKind};
 use playground_recording::timeline::{Event, Item};
-use playground_scene::words::grouped;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The time between two pictures when playback follows the recording's clock.
-const FRAME_MS: u32 = 16;
-/// The most time that one tick plays. The timers of a hidden tab are late, and playback must not jump.
-const TICK_MS_MAX: f64 = 250.0;
-
 #[component]
 pub(super) fn Transport(handle: &ViewerHandle) -> Html {
-    let viewer = &handle.viewer;
+    let (viewer, dispatcher) = (&handle.viewer, use_dispatcher());
     let (step, last_step) = (viewer.step, viewer.timeline.last_step());
     // The memo holds the timeline, so that no other gets its address.
     let memo = use_memo((Rc::as_ptr(&viewer.timeline), viewer.marked), |_| {
@@ -43,13 +38,17 @@ pub(super) fn Transport(handle: &ViewerHandle) -> Html {
     use_clock(handle);
     use_keys(handle, previous, next);
 
-    let button = |class: &'static str, icon: Icon, label: &'static str, description: &'static str, action| {
+    let button = |description, action| {
         let disabled_reason = match action {
             Action::TogglePlay => None,
             Action::Move(-1) => (step == 0).then_some("already at the beginning"),
             _ => (step == last_step).then_some("the recording ends here"),
         };
-        html! { <Button {class} {icon} {label} {description} {disabled_reason} onclick={handle.callback(action)} /> }
+        PlaybackButton {
+            description,
+            onclick: handle.callback(action),
+            disabled_reason: disabled_reason.map(Into::into),
+        }
     };
     let (icon, label, description) = match viewer.is_playing {
         true => (Icon::Pause, "Pause", "Pause (Space)"),
@@ -61,28 +60,25 @@ pub(super) fn Transport(handle: &ViewerHandle) -> Html {
         Action::SetSpeed(value.parse().unwrap_or_default())
     });
     let time = exact_time(viewer.now_us);
-    html! {
-        <div class="transport" role="group" aria-label="Playback">
-            <div class="transport-row">
-                <div class="playback-buttons">
-                    { button("back", Icon::Back, "Back", "Back one step (←)", Action::Move(-1)) }
-                    { button("primary", icon, label, description, Action::TogglePlay) }
-                    { button("step", Icon::Step, "Step", "Step: take one step (→)", Action::Move(1)) }
-                    { button("next", Icon::Next, "Next event", "Next event: skip to a fault or to evidence (Shift →)", Action::Seek(next)) }
-                </div>
-                <div class="transport-track">
-                    <StepSlider step={step as u64} head={last_step as u64} time={time.clone()} marks={marks.clone()} {name}
-                        describe={Callback::from(move |mark: Mark| timeline.sentence(timeline.events()[mark.step as usize]))}
-                        on_seek={handle.send.reform(|step| Action::Seek(step as usize))} />
-                </div>
-                <div class="readout">
-                    <span><span class="spelled">{ "step " }</span><b>{ grouped(step as u64) }</b>{ format!(" of {}", grouped(last_step as u64)) }</span>
-                    <span class="when">{ time }</span>
-                </div>
-                <Select label="Speed" options={SelectOption::numbered(SPEEDS.map(|(_, label)| label))} value={viewer.speed.to_string()} on_change={on_speed} />
-            </div>
-        </div>
-    }
+    let (step, head) = (step as u64, last_step as u64);
+    let describe = Callback::from(move |mark: Mark| timeline.sentence(timeline.events()[mark.step as usize]));
+    let on_seek = handle.send.reform(|step| Action::Seek(step as usize));
+    let options = SelectOption::numbered(SPEEDS.map(|(_, label)| label));
+    let row = PlaybackRow {
+        play: (icon, label, button(description, Action::TogglePlay)),
+        moves: Some([
+            button("Back one step (←)", Action::Move(-1)),
+            button("Step: take one step (→)", Action::Move(1)),
+            button("Next event: skip to a fault or to evidence (Shift →)", Action::Seek(next)),
+        ]),
+        track: html! { <StepSlider {step} {head} time={time.clone()} {marks} {name} {describe} {on_seek} /> },
+        step,
+        head,
+        time: html! { <span class="when">{ time }</span> },
+        end: html! { <Select label="Speed" {options} value={viewer.speed.to_string()} on_change={on_speed} /> },
+        below: Html::default(),
+    };
+    row.render(&dispatcher)
 }
 
 /// Returns the marks of the faults, of each finding, and of all evidence of the marked one, in order.
@@ -103,24 +99,13 @@ fn marks(viewer: &Viewer) -> Vec<Mark> {
     events.into_iter().filter_map(mark).collect()
 }
 
-/// Sends ticks during playback.
+/// During playback, requests an animation frame after each render.
 #[hook]
 fn use_clock(handle: &ViewerHandle) {
-    let send = handle.send.clone();
-    use_effect_with(handle.viewer.is_playing.then_some(handle.viewer.speed), move |speed| {
-        let interval = speed.map(|speed| {
-            let period_ms = match SPEEDS[speed].0 {
-                Speed::Steps(rate) => 1_000 / rate,
-                Speed::Time(_) => FRAME_MS,
-            };
-            let mut last_ms = dom::wall_ms();
-            Interval::new(period_ms, move || {
-                let before_ms = std::mem::replace(&mut last_ms, dom::wall_ms());
-                send.emit(Action::Tick((last_ms - before_ms).min(TICK_MS_MAX)));
-            })
-        });
-        move || drop(interval)
-    });
+    let clock = use_mut_ref(|| FrameClock::new(handle.send.reform(Action::Frame)));
+    if handle.viewer.is_playing {
+        clock.borrow_mut().request();
+    }
 }
 
 /// Handles the page's shortcuts. Those that would change, search or link to a run say why they do not.

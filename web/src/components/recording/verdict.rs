@@ -28,12 +28,12 @@ pub(super) fn verdict(handle: &ViewerHandle) -> Html {
     html! {
         <div class="inspected recording-verdict">
             <h2><VerdictIcon verdict={icon(report.verdict)} />{ report.verdict.title() }</h2>
-            <p>{ &report.sentence }</p>
+            <p>{ prose(&report.sentence) }</p>
             if matches!(recording.setup.workload, Workload::TxnListAppend | Workload::TxnRwRegister) {
                 { model_choice(handle) }
             }
             if let Ending::NodeError { node, .. } = recording.ending {
-                { handle.button("button", "Show its standard error", Action::ShowLastLines(node)) }
+                { handle.button("button", "Show its standard error", Action::ShowCrash(node)) }
             }
             if let Some(own) = opened.maelstrom_verdict {
                 <p class="recording-theirs">{ "Maelstrom's verdict, with the test's options: " }<b>{ own.title() }</b></p>
@@ -43,7 +43,7 @@ pub(super) fn verdict(handle: &ViewerHandle) -> Html {
             if !report.warnings.is_empty() {
                 <Section title="Warnings">
                     for warning in &report.warnings {
-                        <p class="recording-warning">{ warning }</p>
+                        <p class="recording-warning">{ prose(warning) }</p>
                     }
                 </Section>
             }
@@ -51,7 +51,7 @@ pub(super) fn verdict(handle: &ViewerHandle) -> Html {
             <Section title="Source">
                 <p class="fine">{ &opened.name }</p>
                 if !recording.setup.command.is_empty() {
-                    <pre class="recording-text">{ &recording.setup.command }</pre>
+                    <pre class="recording-text">{ prose(&recording.setup.command) }</pre>
                 }
                 if let Some(seed) = recording.setup.seed {
                     <p class="fine">{ format!("Seed {seed} repeats the plan, and in virtual time also the run.") }</p>
@@ -98,6 +98,20 @@ fn model_choice(handle: &ViewerHandle) -> Html {
     html! { <label>{ "Consistency model " }<Select label="Consistency model" {options} {value} {on_change} /></label> }
 }
 
+/// Renders a text whose lines break neither inside an option, nor between a number and its unit.
+fn prose(whole: &str) -> Html {
+    let part = |part: String| match part.contains(' ') || part.trim_start_matches(['“', '(']).starts_with('-')
+    {
+        true => html! { <span class="unbroken">{ part }</span> },
+        false => part.into(),
+    };
+    html! {
+        for (index, own) in text::unbreakable_parts(whole).into_iter().enumerate() {
+            { if index > 0 { " " } else { "" } }{ part(own) }
+        }
+    }
+}
+
 const fn icon(verdict: Verdict) -> verdict_icon::Verdict {
     match verdict {
         Verdict::Valid => verdict_icon::Verdict::Holds,
@@ -108,13 +122,15 @@ const fn icon(verdict: Verdict) -> verdict_icon::Verdict {
 }
 
 fn finding(handle: &ViewerHandle, index: usize, finding: &Finding) -> Html {
-    // The name of an anomaly, such as G-single, keeps its hyphen.
-    let title = if finding.kind.starts_with('G') { finding.kind.clone() } else { readable_id(&finding.kind) };
+    let title = match &finding.meaning {
+        Some(meaning) => format!("{}: {meaning}", finding.kind),
+        None => readable_id(&finding.kind),
+    };
     let label = if finding.cycle.is_some() { "Show the cycle" } else { "Show the evidence" };
     html! {
         <section class="recording-finding">
             <h3>{ format!("{} · {}", title, text::counted(finding.count, "case")) }</h3>
-            <p>{ &finding.sentence }</p>
+            <p>{ prose(&finding.sentence) }</p>
             if let Some(evidence) = &finding.evidence {
                 <div class="button-row">
                     { handle.button(if index == 0 { "button primary" } else { "button" }, label, Action::ShowEvidence(index)) }

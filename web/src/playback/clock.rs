@@ -1,0 +1,46 @@
+//! The animation frames that drive playback, in the simulator and in the viewer of recordings.
+
+use crate::ui::dom;
+use wasm_bindgen::JsCast;
+use wasm_bindgen::prelude::Closure;
+use yew::Callback;
+
+/// The longest time that one animation frame may stand for, so that nothing jumps when a hidden tab is shown again.
+const FRAME_MS_MAX: f64 = 100.0;
+
+/// Requests one animation frame at a time. Dropping it cancels the request.
+pub struct FrameClock {
+    on_frame: Closure<dyn Fn(f64)>,
+    requested: Option<i32>,
+}
+
+impl FrameClock {
+    /// Creates a clock that calls `on_frame` with the wall time of each requested frame.
+    pub fn new(on_frame: Callback<f64>) -> Self {
+        Self { on_frame: Closure::new(move |wall_ms| on_frame.emit(wall_ms)), requested: None }
+    }
+
+    /// Returns the time that a frame plays, given the wall time of the one before it.
+    pub fn elapsed_ms(last_ms: Option<f64>, wall_ms: f64) -> f64 {
+        (wall_ms - last_ms.unwrap_or(wall_ms)).clamp(0.0, FRAME_MS_MAX)
+    }
+
+    /// Requests the next frame.
+    pub fn request(&mut self) {
+        self.cancel();
+        self.requested = dom::window().request_animation_frame(self.on_frame.as_ref().unchecked_ref()).ok();
+    }
+
+    /// Cancels the request, if there is one.
+    pub fn cancel(&mut self) {
+        if let Some(id) = self.requested.take() {
+            let _ = dom::window().cancel_animation_frame(id);
+        }
+    }
+}
+
+impl Drop for FrameClock {
+    fn drop(&mut self) {
+        self.cancel();
+    }
+}
