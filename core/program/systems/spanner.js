@@ -620,8 +620,11 @@ function figure(_, run) {
   const results = rows.flatMap(({ marks = [] }) => marks.filter(({ guide }) => !guide));
   const ends = [run.nowMs, ...times, ...results.map(({ atMs }) => atMs + (atMs - fromMs) / 3)];
   const untilMs = Math.max(fromMs + 200, Math.ceil(Math.max(...ends) / 50 + 0.4) * 50);
+  const isCut = run.sinceMs > 0 && Math.min(...times) < run.sinceMs;
   return {
-    title: "Transactions and their timestamps, in true time",
+    title: isCut
+      ? "Transactions in true time: the earlier part is not drawn"
+      : "Transactions and their timestamps, in true time",
     subject: { transaction },
     intervals: { fromMs, untilMs, rows: rows.length > 0 ? rows : [{ note: "no transaction yet" }] },
     legend: [
