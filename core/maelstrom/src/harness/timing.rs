@@ -56,11 +56,15 @@ impl Pace {
 
     /// Returns a warning if delays have cost more than a tenth of the operations.
     pub(super) fn stop(&mut self, length_us: u64, operations: usize) -> Option<String> {
+        let answered_us = self.blocked_us;
         self.unblock(self.started_us + length_us);
         self.skip_backlog(self.started_us + length_us);
         let reached = operations as f64 * S as f64 / length_us as f64;
         let cause = match (self.blocked_us > self.skipped_us / 2, self.has_timeouts) {
             (true, true) => "all clients were waiting for their nodes, and requests timed out",
+            (true, false) if answered_us < self.blocked_us / 2 => {
+                "all clients were still waiting for a reply at its end"
+            }
             (true, false) => {
                 "all clients were waiting for their nodes. If the nodes were up and reachable, raise --concurrency"
             }

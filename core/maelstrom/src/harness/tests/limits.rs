@@ -140,3 +140,17 @@ fn late_lines_late_timers_and_waits_for_a_core_are_recorded() {
         [(900 * MS, S), (1_010 * MS, 2 * S), (2_800 * MS, 3 * S)]
     );
 }
+
+#[test]
+fn more_clients_are_advised_only_if_the_nodes_reply() {
+    let warning = |has_reply| {
+        let mut pace = crate::harness::timing::Pace::new(20.0, 0);
+        pace.block(0);
+        if has_reply {
+            pace.unblock(2 * S);
+        }
+        pace.stop(3 * S, 2).unwrap()
+    };
+    assert!(warning(true).ends_with("raise --concurrency."));
+    assert!(warning(false).ends_with("still waiting for a reply at its end."));
+}
