@@ -67,6 +67,7 @@ class ModuleDialog {
       event.preventDefault();
       this.#start((job, file) => job.test(file, this.#fields.read()));
     });
+    form.querySelector("select")?.addEventListener("change", () => this.#drawButtons());
     const close = button({ class: "quiet" }, () => this.#dialog.close(), "Close");
     this.#dialog.append(
       element("header", {}, element("h2", { id: "module-title" }, "Test a Go program"), close),
@@ -111,17 +112,19 @@ class ModuleDialog {
   /** @param {File | undefined} file */
   #choose(file) {
     if (!file) return;
+    if (file.name.endsWith(".gz")) return this.#view(file);
     this.#finish();
     this.#file = file;
     this.#fileName.replaceChildren(element("b", {}, file.name));
     this.#status.replaceChildren();
+    if (!this.#dialog.contains(document.activeElement)) this.#buttons.focus();
   }
 
   async #chooseExample() {
     const response = await fetch(new URL("example.wasm", import.meta.url)).catch(() => undefined);
     if (!response?.ok) return this.#showError("The example could not be downloaded.");
-    this.#choose(new File([await response.blob()], "example.wasm"));
     this.#fields.choose("3c");
+    this.#choose(new File([await response.blob()], "example.wasm"));
     this.#fileName.append(element("br", {}), EXAMPLE);
   }
 
@@ -145,7 +148,7 @@ class ModuleDialog {
       return this.#showError(`${file.name} can't be tested: ${error instanceof Error ? error.message : error}.`);
     }
     this.#finish();
-    if (job.result && !job.result.isValid) this.#view(job.result);
+    if (job.result && !job.result.isValid && !job.result.isUnknown) this.#view(fileOf(job.result));
   }
 
   /** Ends the job, and shows what it has found. */
@@ -156,11 +159,12 @@ class ModuleDialog {
     if (result && !result.isValid) this.#failure = result;
     this.#drawButtons();
     if (!result) return this.#status.replaceChildren("The test was cancelled.", validCount ? ` ${validCount} of its seeds had passed.` : "");
-    const view = button({ class: "button" }, () => this.#view(result), "Step through the run");
+    const view = button({ class: "button" }, () => this.#view(fileOf(result)), "Step through the run");
     const download = button({ class: "button" }, () => save(fileOf(result)), "Save the recording");
     this.#setStatus(
       element("p", {}, element("b", {}, `${result.title}. `), result.seeds),
       element("p", {}, result.sentence),
+      ...result.warnings.map((text) => element("p", { class: "recording-warning" }, element("b", {}, "Warning: "), text)),
       element("div", { class: "button-row" }, view, download),
     );
   }
@@ -172,7 +176,7 @@ class ModuleDialog {
   }
 
   #drawButtons() {
-    const failure = this.#failure;
+    const failure = this.#failure?.settings.test === this.#fields.read().test ? this.#failure : undefined;
     if (this.#job) return redraw(this.#buttons, [button({ class: "button", "data-key": "main" }, () => this.#finish(), "Cancel")]);
     redraw(this.#buttons, [
       element("button", { class: "button primary", "data-key": "main" }, "Test"),
@@ -180,10 +184,10 @@ class ModuleDialog {
     ]);
   }
 
-  /** @param {Result} result */
-  #view(result) {
+  /** @param {File} recording */
+  #view(recording) {
     this.#dialog.close();
-    this.#onRecording(fileOf(result));
+    this.#onRecording(recording);
   }
 
   /** @param {string} text */

@@ -4,6 +4,8 @@
 /**
  * @typedef {object} Result One run.
  * @property {boolean} isValid
+ * @property {boolean} isUnknown
+ * @property {string[]} warnings
  * @property {string} title Its verdict.
  * @property {string} seeds What has led to it.
  * @property {string} sentence

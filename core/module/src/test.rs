@@ -68,7 +68,11 @@ impl<E: Engine> Test<'_, E> {
     /// As for [`Self::run_seed`], or the case belongs to another test.
     pub async fn run_case(&self, case: &Case) -> Result<Run, String> {
         let notice = format!("This is a shortened case with {}, and not the whole test.", case.size());
-        self.run(case.options(self.options)?, &case.nodes, Some(notice)).await
+        let mut run = self.run(case.options(self.options)?, &case.nodes, Some(notice)).await?;
+        if run.report.verdict == Verdict::Unknown {
+            run.report.sentence += " No check has failed, and a shortened case may show too little to pass. Test all seeds again.";
+        }
+        Ok(run)
     }
 
     pub(crate) fn memory_bytes_max(&self) -> u64 {

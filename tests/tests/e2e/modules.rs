@@ -77,6 +77,7 @@ fn a_failure_is_shortened_and_played_again_with_the_recordings_of_quorum() {
         fill(page, "arguments", "retry durable")?;
         press(page, "Play the same case")?;
         says(page, STATUS, "Valid. Only the case")?;
+        says(page, STATUS, "Warning: This is a shortened case")?;
         axe(page)?;
 
         fill(page, "test", "broadcast")?;

@@ -5,6 +5,7 @@ use super::descriptors::Descriptors;
 use super::disk::Disk;
 use super::time::Clock;
 use playground_engine::internal::Stream;
+use playground_recording::text::excerpt;
 use std::collections::VecDeque;
 
 /// The work between two calls of the hook.
@@ -35,6 +36,8 @@ pub(crate) struct Process {
     pub(super) descriptors: Descriptors,
     /// The unfinished lines of standard output and standard error.
     pub(super) partial_lines: [Vec<u8>; 2],
+    /// Its last write, if that was to a file. A program that logs there gives no other reason for its exit.
+    pub(super) last_file_write: Vec<u8>,
     memory_bytes_max: u64,
 }
 
@@ -66,6 +69,7 @@ impl Process {
             random,
             descriptors: Descriptors::standard(),
             partial_lines: Default::default(),
+            last_file_write: vec![],
             memory_bytes_max,
         }
     }
@@ -121,6 +125,9 @@ impl Process {
 
     pub(super) fn proc_exit(&mut self, call: &mut Call<'_>) -> Answer {
         let [status] = call.arguments();
-        self.stop(format!("exited with status {status}."))
+        let line = str::from_utf8(&self.last_file_write).ok().and_then(|text| text.lines().next_back());
+        let reason =
+            line.map_or(String::new(), |line| format!(", after writing “{}” to a file", excerpt(line)));
+        self.stop(format!("exited with status {status}{reason}."))
     }
 }

@@ -67,8 +67,8 @@ impl Process {
         }
         if !self.input.is_empty() && now_us - *self.ignores_input_since_us.get_or_insert(now_us) > SPIN_MAX_US
         {
-            let predicate = "had been spinning for 4 s without reading its input. A loop may be endless. In a module, Go \
-                reads input only while all goroutines are blocked.";
+            let predicate = "had been spinning for 4 s without reading its input. A loop may be endless. Go's signal.Notify is \
+                such a loop in a stripped module: build it without -ldflags=-s.";
             return self.stop(predicate.into());
         }
         self.clock.idle_readings += 1;

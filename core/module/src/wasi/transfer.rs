@@ -31,6 +31,7 @@ impl Process {
 
     pub(super) fn fd_write(&mut self, call: &mut Call<'_>) -> Answer {
         let ([number, _, _, result], bytes) = (call.arguments(), gather(call)?);
+        self.last_file_write.clear();
         match *self.descriptors.get(number)? {
             Descriptor { target: Target::Output { is_error }, .. } => self.print(is_error, &bytes)?,
             Descriptor { flags, position, .. } => {
@@ -39,6 +40,7 @@ impl Process {
                     if flags & APPEND == 0 { position } else { self.disk.content(inode).len() as u64 };
                 self.disk.write(inode, offset, &bytes)?;
                 self.descriptors.get(number)?.position = offset + bytes.len() as u64;
+                self.last_file_write.clone_from(&bytes);
             }
         }
         call.write_size(result, bytes.len())

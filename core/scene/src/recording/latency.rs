@@ -41,7 +41,7 @@ const ERROR: Series =
     Series { label: "error", symbol: "m-3-3h6v6h-6z", color: Color::ToneB, stroke_width: 1.5 };
 const NO_REPLY: Series =
     Series { label: "timed out", symbol: "m-3-3l6 6m0-6l-6 6", color: Color::Danger, stroke_width: 1.5 };
-const VALUE: Series = Series { label: "a value that the last read has", color: Color::ToneA, ..OK };
+const VALUE: Series = Series { label: "a value, unless the last read lacks it", color: Color::ToneA, ..OK };
 
 impl Series {
     /// Draws all its points as one path.

@@ -70,15 +70,10 @@ impl Source {
         }
     }
 
-    /// Returns its only file, if that has this ending.
-    pub(super) fn file_ending_in(&self, ending: &str) -> Option<&File> {
+    /// Returns its only file, if that has such a name.
+    pub(super) fn file_named(&self, is_wanted: fn(&str) -> bool) -> Option<&File> {
         let Self::Files(files) = self else { return None };
-        files.first().filter(|file| files.len() == 1 && file.name().ends_with(ending))
-    }
-
-    /// Returns its only file, if that is named like a WebAssembly module.
-    pub(super) fn module(&self) -> Option<&File> {
-        self.file_ending_in(".wasm")
+        files.first().filter(|file| files.len() == 1 && is_wanted(&file.name()))
     }
 
     /// Lists the files. The error is a clause.

@@ -101,7 +101,7 @@ impl Loader {
 
     /// Opens the only run of a source, or offers its runs. A module is offered a test.
     pub(super) fn open(&self, source: Source) {
-        if let Some(file) = source.module() {
+        if let Some(file) = source.file_named(|name| name.ends_with(".wasm")) {
             return self.test_module(Some(file.clone()));
         }
         let maelstrom_verdict = if let Source::Address(_, verdict) = source { verdict } else { None };

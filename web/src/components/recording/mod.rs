@@ -26,7 +26,6 @@ use crate::ui::{Dialog, dom};
 use files::Source;
 use gloo_events::{EventListener, EventListenerOptions};
 use loader::{Loader, Status, use_loader};
-use playground_recording::file;
 use state::{Action, State, ViewerHandle};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
@@ -114,7 +113,7 @@ fn Shown(ShownProps { handle, loader, notices }: &ShownProps) -> Html {
     }
 }
 
-/// Opens what is dropped on the window. Outside the viewer, that is only a module or a recording.
+/// Opens what is dropped on the window. Outside the viewer, that is only what [`is_for_viewer`].
 #[hook]
 fn use_drop(is_shown: bool, is_embedded: bool, open: Callback<Source>) {
     use_effect_with(is_shown, move |_| {
@@ -130,10 +129,9 @@ fn use_drop(is_shown: bool, is_embedded: bool, open: Callback<Source>) {
                 EventListener::new_with_options(&dom::window(), "drop", options, move |event| {
                     let source =
                         Source::dropped(event.unchecked_ref()).filter(|_| !event.default_prevented());
-                    let is_meant = |own: &Source| {
-                        is_shown || own.module().or(own.file_ending_in(file::SUFFIX)).is_some()
-                    };
-                    if let Some(source) = source.filter(is_meant) {
+                    if let Some(source) =
+                        source.filter(|own| is_shown || own.file_named(is_for_viewer).is_some())
+                    {
                         event.prevent_default();
                         open.emit(source);
                     }
@@ -142,6 +140,11 @@ fn use_drop(is_shown: bool, is_embedded: bool, open: Callback<Source>) {
         });
         move || drop(listeners)
     });
+}
+
+/// Returns whether a file is named like a module, a recording or a native program. The last gets a message.
+fn is_for_viewer(name: &str) -> bool {
+    name.rsplit_once('.').is_none_or(|(_, ending)| matches!(ending, "wasm" | "gz" | "exe"))
 }
 
 /// When the dialog closes, focuses the list of models if a choice in it opened the dialog, and else the stage.

@@ -6,7 +6,7 @@ use playground_maelstrom::check::{Finding, Report, Verdict};
 use playground_maelstrom::store::Overrides;
 use playground_recording::follow::{Follower, Trail};
 use playground_recording::timeline::{Event, Item, Timeline};
-use playground_recording::{EndpointId, Evidence, Recording, StableLatency};
+use playground_recording::{Ending, EndpointId, Evidence, Recording, StableLatency};
 use playground_scene::recording::Places;
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -40,6 +40,8 @@ pub(super) struct Opened {
     pub places: Places,
     /// For each node, the indices of its lines of standard error.
     pub logs: Vec<Vec<usize>>,
+    /// The line that begins a failed node's crash, or else its last line.
+    pub failure_line: Option<usize>,
     /// All events.
     pub whole: Rc<Timeline>,
     /// Reads and judges the same files with other options.
@@ -58,8 +60,13 @@ impl Opened {
         for (index, line) in recording.logs.iter().enumerate() {
             logs[line.node.index()].push(index);
         }
+        let failure_line = match recording.ending {
+            Ending::NodeError { node, .. } => recording.crash_line().or(logs[node.index()].last().copied()),
+            _ => None,
+        };
         Self {
             name,
+            failure_line,
             report: opened.report,
             stable_latencies: opened.stable_latencies,
             maelstrom_verdict: opened.maelstrom_verdict,
@@ -234,8 +241,7 @@ impl Viewer {
             }
             Action::ShowCrash(node) => {
                 self.seek(usize::MAX);
-                self.log_line =
-                    self.recording().crash_line().or(self.opened.logs[node.index()].last().copied());
+                self.log_line = self.opened.failure_line;
                 (self.selection, self.is_log_wide) = (Some(Selection::Node(node)), true);
                 self.log_query.clear();
             }

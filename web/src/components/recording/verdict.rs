@@ -1,6 +1,6 @@
 //! The verdict with its findings, warnings and figures.
 
-use super::details::{facts, follow_button};
+use super::details::{facts, follow_button, note};
 use super::lists::operation_title;
 use super::state::{Action, Tab, ViewerHandle};
 use crate::components::verdict_icon::{self, VerdictIcon, readable_id};
@@ -33,6 +33,7 @@ pub(super) fn verdict(handle: &ViewerHandle) -> Html {
                 { model_choice(handle) }
             }
             if let Ending::NodeError { node, .. } = recording.ending {
+                { for opened.failure_line.map(|index| note(&format!("It printed “{}”.", text::excerpt(&recording.logs[index].text)))) }
                 { handle.button("button", "Show its standard error", Action::ShowCrash(node)) }
             }
             if let Some(own) = opened.maelstrom_verdict {

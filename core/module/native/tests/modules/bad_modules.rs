@@ -63,7 +63,7 @@ fn a_node_that_misbehaves_ends_the_test_with_its_cause() {
         At 0.013 s, n0 trapped: it panicked, divided by zero, or used an invalid address.
         At 0.013 s, n0 overflowed its stack. A recursion may be endless.
         At 0.013 s, n0 reached the limit on work without waiting for a message or a timer. A loop may be endless. In a module, a goroutine that never blocks also keeps all others from running.
-        At 4.013 s, n0 had been spinning for 4 s without reading its input. A loop may be endless. In a module, Go reads input only while all goroutines are blocked.
+        At 4.013 s, n0 had been spinning for 4 s without reading its input. A loop may be endless. Go's signal.Notify is such a loop in a stripped module: build it without -ldflags=-s.
         At 2.458 s, n0 reached the limit on work without waiting for a message or a timer. A loop may be endless. In a module, a goroutine that never blocks also keeps all others from running.
         At 0.013 s, n0 asked for more than its 256 MiB of memory.
         At 0.013 s, n0 was the busiest node in a storm of more than 20,500 messages in one second. Each message may be causing several more. Computing takes no virtual time, so nothing slows a storm down."#]].assert_eq(&sentences.join("\n"));

@@ -49,7 +49,8 @@ fn the_standard_library_of_rust_has_input_a_clock_and_files_of_its_own() {
     let mut rustc = std::process::Command::new("rustc");
     rustc.args(["--edition=2024", "--target=wasm32-wasip1", "tests/standard_library/node.rs", "-o", &path]);
     assert!(rustc.status().unwrap().success());
-    let recording = run(&std::fs::read(path).unwrap()).unwrap().recording;
+    let wasm = std::fs::read(path).unwrap();
+    let recording = run(&wasm).unwrap().recording;
     let (before, crash) = recording.logs.split_at(recording.crash_line().unwrap());
     expect_test::expect![[r#"
         input has init: Ok(true)
@@ -68,6 +69,9 @@ fn the_standard_library_of_rust_has_input_a_clock_and_files_of_its_own() {
     "#]]
     .assert_eq(&Vec::from_iter(before.iter().map(|line| &*line.text)).join("\n"));
     assert!(crash[1].text.contains("failed to spawn thread"));
+
+    let fatal = crate::with_test(&wasm, &crate::challenge("1"), "fatal", async |test| test.run_seed(1).await);
+    assert!(fatal.unwrap().report.sentence.ends_with("status 1, after writing “no handler” to a file."));
 }
 
 #[test]

@@ -9,6 +9,10 @@ fn show(what: &str, result: io::Result<impl std::fmt::Debug>) {
 }
 
 fn main() -> io::Result<()> {
+    if std::env::args().any(|word| word == "fatal") {
+        fs::write("log", "started\nno handler\n")?;
+        std::process::exit(1);
+    }
     let mut line = String::new();
     show("input has init", io::stdin().read_line(&mut line).map(|_| line.contains("init")));
     let start = Instant::now();

@@ -6,9 +6,10 @@ use engine::Browser;
 use js_sys::Function;
 use playground_engine::time::S;
 use playground_maelstrom::challenge::Challenge;
+use playground_maelstrom::check::Verdict;
 use playground_maelstrom::harness::Options;
 use playground_module::{
-    BUILD_COMMAND, BYTES_MAX, Case, DEFAULT_SEED_COUNT, Prepared, Run, Test, prepare, seeds_sentence,
+    BUILD_COMMAND, BYTES_MAX, Case, DEFAULT_SEED_COUNT, NOTICE, Prepared, Run, Test, prepare, seeds_sentence,
 };
 use playground_recording::{Ending, Nemesis, Workload, file, text};
 use serde::Deserialize;
@@ -120,6 +121,8 @@ impl Tester {
         let run @ Run { recording, report, .. } = self.run.as_ref()?;
         let summary = json!({
             "isValid": run.is_valid(),
+            "isUnknown": report.verdict == Verdict::Unknown,
+            "warnings": Vec::from_iter(report.warnings.iter().filter(|own| *own != NOTICE)),
             "title": report.verdict.title(),
             "seeds": seeds_sentence(earlier + usize::from(run.is_valid()), recording.setup.seed.filter(|_| !run.is_valid())),
             "sentence": report.findings.first().filter(|_| recording.ending == Ending::Completed).map_or(&report.sentence, |own| &own.sentence),
