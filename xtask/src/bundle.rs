@@ -31,20 +31,6 @@ pub(crate) fn write_example_module(folder: &Path) -> Result<()> {
     run(program("rustc").current_dir(root()).args(["@web/example-module/rustc-arguments", "-o"]).arg(path))
 }
 
-/// Minifies the scripts of a folder that match some patterns. Trunk's own minifier does not know their syntax.
-pub(crate) fn minify(folder: &Path, patterns: &[&str]) -> Result<()> {
-    let mut esbuild = program(Libraries::install()?.esbuild());
-    esbuild.args([
-        "--minify",
-        "--format=esm",
-        "--target=es2022",
-        "--outdir=.",
-        "--allow-overwrite",
-        "--log-level=warning",
-    ]);
-    run(esbuild.args(patterns).current_dir(folder))
-}
-
 fn bundle(libraries: &Libraries, scripts: &[&str], folder: &Path) -> Result<()> {
     let mut esbuild = program(libraries.esbuild());
     esbuild.args(scripts.iter().map(|path| root().join("static").join(path)));
