@@ -140,8 +140,13 @@ fn webkit(visit: &Visit) -> Result<Service> {
 }
 
 fn firefox(visit: &Visit) -> Result<Service> {
-    // Without this variable, Firefox ignores the preference by which its driver turns remote settings off.
-    let variables = [("MOZ_REMOTE_SETTINGS_DEVTOOLS", "1".into())];
+    let home = TempDir::new()?;
+    let variables = [
+        // Firefox does not start as root if its home belongs to another user, as it does in a container of GitHub Actions.
+        ("HOME", home.path().into()),
+        // Without this variable, Firefox ignores the preference by which its driver turns remote settings off.
+        ("MOZ_REMOTE_SETTINGS_DEVTOOLS", "1".into()),
+    ];
     let mut driver = Process::start("geckodriver", &["--port=0"], &variables)?;
     let port = driver.read_number_after("Listening on 127.0.0.1:").context("geckodriver did not start")?;
     let preferences = json!({
@@ -155,7 +160,7 @@ fn firefox(visit: &Visit) -> Result<Service> {
         "ui.prefersReducedMotion": u8::from(visit.is_still),
     });
     let capabilities = json!({ "moz:firefoxOptions": { "args": ["-headless"], "prefs": preferences } });
-    Ok(Service { port, capabilities, _processes: vec![driver], _profile: None })
+    Ok(Service { port, capabilities, _processes: vec![driver], _profile: Some(home) })
 }
 
 fn is_root() -> bool {
