@@ -5,7 +5,7 @@ use std::time::Instant;
 
 use anyhow::{Context, Result, ensure};
 
-use crate::command::{cargo, is_on_path, output_of, program, run, target_folder};
+use crate::command::{WASM_TARGET, cargo, is_on_path, output_of, program, run, target_folder};
 use crate::install::{Sudo, apt, ensure_target};
 use crate::report::{Outcome, Report};
 use crate::smoke_test::SmokeTest;
@@ -119,8 +119,14 @@ fn macos() -> Result<()> {
 
 /// Tests the `quorum` of this platform's archive, and returns its answers.
 fn download(site: &Path) -> Result<Vec<(String, Vec<u8>)>> {
-    let target = quorum_package::default_target()?;
-    SmokeTest::new(quorum_package::build(&target, site)?, &target, None)?.run()
+    smoke_test(&quorum_package::default_target()?, site, None)
+}
+
+/// Builds and tests `quorum` for a target, and returns its answers. `runner` starts a program of another platform.
+fn smoke_test(target: &str, site: &Path, runner: Option<&str>) -> Result<Vec<(String, Vec<u8>)>> {
+    // The test compiles the example module. With `--with-site`, no build of the site has installed this target.
+    ensure_target(WASM_TARGET)?;
+    SmokeTest::new(quorum_package::build(target, site)?, target, runner)?.run()
 }
 
 /// Tests `quorum` for Windows under Wine, and compares its answers with those on Linux.
@@ -128,8 +134,7 @@ fn wine(site: &Path) -> Result<()> {
     if !is_on_path("wine") {
         apt(&["wine", "wine64"], "to run quorum for Windows", Sudo::Forbidden)?;
     }
-    let quorum = quorum_package::build(WINDOWS_TARGET, site)?;
-    let answers = SmokeTest::new(quorum, WINDOWS_TARGET, Some("wine"))?.run()?;
+    let answers = smoke_test(WINDOWS_TARGET, site, Some("wine"))?;
     for (own, native) in answers.iter().zip(download(site)?) {
         ensure!(*own == native, "`quorum {}` has another answer under Wine", own.0);
     }
