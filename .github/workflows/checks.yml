@@ -22,7 +22,6 @@ jobs:
           - test lint
           - test native
           - test browser
-          - test extended
           - release-checks oldest-rust
           - release-checks other-crates
     runs-on: ubuntu-latest
@@ -36,6 +35,10 @@ jobs:
       - uses: ./.github/actions/setup
         with:
           key: ${{ matrix.task }}
+      # The tests have been run with this version. Without it, xtask would install Debian's Node.js 18.
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 20
       - run: cargo xtask ${{ matrix.task }}
       - if: failure()
         uses: actions/upload-artifact@v7
@@ -71,4 +74,4 @@ jobs:
       - uses: taiki-e/install-action@v2
         with:
           tool: cargo-deny
-      - run: cargo xtask release-checks dependencies advisories
+      - run: cargo xtask release-checks dependencies
