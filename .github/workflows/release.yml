@@ -24,6 +24,9 @@ jobs:
       - uses: ./.github/actions/setup
       - name: Check the tag
         run: cargo xtask publish "$GITHUB_REF_NAME"
+      - name: Name this repository in the npm package, as trusted publishing requires
+        working-directory: web/npm/package
+        run: npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
       - run: cargo xtask package --site --npm
       - uses: actions/upload-artifact@v7
         with:
@@ -68,10 +71,6 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/setup
-      - uses: actions/setup-node@v6
-        with:
-          node-version: lts/*
-          registry-url: https://registry.npmjs.org
       - uses: actions/download-artifact@v8
         with:
           pattern: archives-*
@@ -80,7 +79,27 @@ jobs:
       - run: cargo xtask publish "$GITHUB_REF_NAME" archives
         env:
           GH_TOKEN: ${{ github.token }}
-          NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}
+
+  # No job depends on this one. It builds nothing, so no dependency's code runs with the right to publish.
+  npm:
+    needs: publish
+    # npm can trust a workflow only for a package that exists, so the owner publishes the first version.
+    if: vars.PUBLISH_TO_NPM == 'true'
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    permissions:
+      id-token: write
+    steps:
+      # Trusted publishing needs npm 11.5.1 or newer.
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          registry-url: https://registry.npmjs.org
+          package-manager-cache: false
+      - uses: actions/download-artifact@v8
+        with:
+          name: archives-site
+      - run: npm publish ./quorum-playground-*.tgz
 
   pages:
     needs: publish

@@ -1,12 +1,12 @@
-//! `cargo xtask publish`: makes a GitHub release of a folder of archives, and publishes the npm package.
+//! `cargo xtask publish`: checks a tag, and makes a GitHub release of a folder of archives.
 
 use std::fmt::Write;
+use std::fs;
 use std::path::{self, Path, PathBuf};
-use std::{env, fs};
 
 use anyhow::{Context, Result, ensure};
 
-use crate::command::{self, npm, output_of, program, root};
+use crate::command::{self, output_of, program, root};
 use crate::hash::sha256;
 use crate::package::{self, VERSION};
 
@@ -18,7 +18,7 @@ pub(crate) struct Options {
     pub(crate) tag: String,
     /// The folder with the archives. Without one, only the tag is checked.
     pub(crate) folder: Option<PathBuf>,
-    /// Whether to print the commands that publish, and not run them.
+    /// Whether to print the command that publishes, and not run it.
     pub(crate) is_dry_run: bool,
 }
 
@@ -29,7 +29,7 @@ pub(crate) fn run(Options { tag, folder, is_dry_run }: &Options) -> Result<()> {
     let files = add_checksums(&folder)?;
 
     let mut release = program("gh");
-    // A run that failed at npm can be repeated.
+    // The release exists if the workflow is repeated, or if the tag was made on GitHub's page for a new release.
     if !is_dry_run && output_of(program("gh").args(["release", "view", tag])).is_some() {
         release.args(["release", "upload", tag, "--clobber"]);
     } else {
@@ -37,31 +37,30 @@ pub(crate) fn run(Options { tag, folder, is_dry_run }: &Options) -> Result<()> {
         release.arg(package::save("release-notes.md", notes.as_bytes())?);
     }
     release.args(files.iter().map(|name| folder.join(name)));
-    let mut commands = vec![release];
-    if env::var("NODE_AUTH_TOKEN").is_ok_and(|token| !token.is_empty()) {
-        let mut publish = npm()?;
-        publish.arg("publish").arg(folder.join(format!("quorum-playground-{VERSION}.tgz")));
-        commands.push(publish);
-    } else {
-        println!("NODE_AUTH_TOKEN is not set, so the npm package is only a file of the release");
-    }
     if *is_dry_run {
-        commands.iter().for_each(|own| println!("would run {}", command::quoted(own)));
+        println!("would run {}", command::quoted(&release));
         return Ok(());
     }
-    commands.iter_mut().try_for_each(command::run)
+    command::run(&mut release)
 }
 
-/// Returns the changelog's section for a tag, up to its first subheading.
+/// Returns the changelog's first section, up to its first subheading.
+///
+/// Fails unless the tag, that section and the workspace have the same version. So no change is released under older notes.
 fn release_notes<'a>(tag: &str, changelog: &'a str) -> Result<&'a str> {
     ensure!(
         tag.strip_prefix('v') == Some(VERSION),
         "the tag is {tag:?}, but Cargo.toml has version {VERSION}: wanted v{VERSION}"
     );
-    let (_, rest) = changelog
-        .split_once(&format!("\n## {VERSION}\n"))
-        .with_context(|| format!("CHANGELOG.md has no heading `## {VERSION}`"))?;
-    Ok(rest.split("\n##").next().unwrap_or_default().trim())
+    let section = changelog.split("\n## ").nth(1).context("CHANGELOG.md has no section")?;
+    let (heading, text) = section.split_once('\n').unwrap_or((section, ""));
+    ensure!(
+        heading == VERSION,
+        "CHANGELOG.md begins with `## {heading}`, but Cargo.toml has version {VERSION}: see docs/releasing.md"
+    );
+    let notes = text.split("### ").next().unwrap_or_default().trim();
+    ensure!(!notes.is_empty(), "CHANGELOG.md has no summary below `## {VERSION}`");
+    Ok(notes)
 }
 
 /// Writes the checksums of this version's archives in a folder. Returns the names of the archives and of that file.
@@ -86,14 +85,34 @@ fn add_checksums(folder: &Path) -> Result<Vec<String>> {
 mod tests {
     use super::*;
 
+    const TAG: &str = concat!("v", env!("CARGO_PKG_VERSION"));
+
     #[test]
-    fn a_tag_needs_this_version_and_its_section_of_the_changelog() -> Result<()> {
-        let (tag, changelog) =
-            (format!("v{VERSION}"), format!("# Changelog\n## {VERSION}\n\nnew\n\n## 0.0.1\nold"));
-        assert_eq!(release_notes(&tag, &changelog)?, "new");
-        assert!(release_notes("v0.0.1", &changelog).is_err() && release_notes(&tag, "").is_err());
-        assert_ne!(release_notes(&tag, &fs::read_to_string(root().join("CHANGELOG.md"))?)?, "");
+    fn the_changelog_begins_with_the_version_of_the_workspace() -> Result<()> {
+        release_notes(TAG, &fs::read_to_string(root().join("CHANGELOG.md"))?).map(drop)
+    }
+
+    #[test]
+    fn the_notes_end_at_the_next_heading() -> Result<()> {
+        for heading in ["## 0.0.1", "### Corrections"] {
+            let changelog = format!("# Changelog\n## {VERSION}\n\nnew\n\n{heading}\nother");
+            assert_eq!(release_notes(TAG, &changelog)?, "new");
+        }
         Ok(())
+    }
+
+    #[test]
+    fn a_tag_needs_this_version_and_a_summary_at_the_top_of_the_changelog() {
+        for (tag, sections, reason) in [
+            ("v0.0.1", format!("## {VERSION}\nnew"), "the tag is \"v0.0.1\""),
+            (TAG, String::new(), "no section"),
+            (TAG, "## 0.0.1\nold".into(), "begins with `## 0.0.1`"),
+            (TAG, format!("## Unreleased\nnewer\n## {VERSION}\nnew"), "begins with `## Unreleased`"),
+            (TAG, format!("## {VERSION}\n### Corrections\nnew"), "no summary"),
+        ] {
+            let error = release_notes(tag, &format!("# Changelog\n{sections}")).unwrap_err().to_string();
+            assert!(error.contains(reason), "{error}");
+        }
     }
 
     #[test]
