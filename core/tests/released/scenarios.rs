@@ -11,17 +11,24 @@
 //! | `text` | the run that one of the two texts plays |
 //! | `address` | the run that `#SLUG/SCENARIO` opens |
 //!
-//! `b4664921/` has the same two folders, for the scenarios that were new at that commit.
+//! `b4664921/` and `de95bc7f/` have the same two folders, for the scenarios that were new at those commits.
 
-use crate::all_systems;
+use crate::{all_systems, labels};
 use playground_core::fingerprint::Fingerprint;
 use playground_core::recipe::Recipe;
 use playground_core::registry::Entry;
 use playground_core::script::Script;
 use playground_core::session::Session;
 use playground_core::view::Lens;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
+
+/// Each folder that holds `scenarios/`, with the number of its scenarios.
+const RELEASES: [(&str, usize); 3] = [(".", 206), ("b4664921", 42), ("de95bc7f", 69)];
+
+/// The run that each scenario's address opens now, by the scenario's id.
+type Addresses = BTreeMap<&'static str, Recipe>;
 
 /// A scenario as it was released.
 struct Pinned<'a> {
@@ -45,7 +52,7 @@ impl<'a> Pinned<'a> {
     }
 
     /// The aspects in which the current core differs. Panics if the link, a text or the address no longer opens.
-    fn differences(&self, entry: &Entry) -> Vec<&'static str> {
+    fn differences(&self, entry: &Entry, addresses: &Addresses) -> Vec<&'static str> {
         let name = format!("{}/{}", entry.meta.slug, self.id);
         let recipe = Recipe::from_link(self.field("link")).unwrap();
         let mut session = entry.open(&recipe).unwrap_or_else(|error| panic!("link of {name}: {error}"));
@@ -54,13 +61,14 @@ impl<'a> Pinned<'a> {
             let played = Script::parse(text).and_then(|script| script.play());
             played.unwrap_or_else(|error| panic!("text of {name}: {error}")).session.recipe()
         };
-        let at_address = entry.scenario(self.id).unwrap_or_else(|error| panic!("{name}: {error}"));
+        let at_address = addresses.get(self.id).unwrap_or_else(|| panic!("{name} is no scenario"));
+        let runs_of_texts = Vec::from_iter(BTreeSet::from(self.texts).into_iter().map(play));
         let aspects = [
             ("fingerprint", format!("{:016x}", session.fingerprint()) == self.field("fingerprint")),
             ("failures", failures(&*session) == self.field("failures")),
             ("events", format!("{:016x}", events(&mut *session)) == self.field("events")),
-            ("text", self.texts.map(play).into_iter().all(is_same)),
-            ("address", at_address.session.recipe() == recipe),
+            ("text", runs_of_texts.into_iter().all(is_same)),
+            ("address", *at_address == recipe),
         ];
         aspects.into_iter().filter(|(_, is_same)| !is_same).map(|(aspect, _)| aspect).collect()
     }
@@ -91,13 +99,13 @@ fn read(release: &str, folder: &str, slug: &str) -> String {
 
 /// Returns how many scenarios of a protocol are pinned, and each difference that is not listed or is listed wrongly.
 /// `release` is the folder that holds `scenarios/`.
-fn compare(release: &str, entry: &Entry) -> (usize, Vec<String>) {
+fn compare(release: &str, entry: &Entry, addresses: &Addresses) -> (usize, Vec<String>) {
     let slug = entry.meta.slug;
     let (pins, changes) = (read(release, "scenarios", slug), read(release, "changes", slug));
     let pinned: Vec<Pinned<'_>> = pins.split("== ").skip(1).map(Pinned::parse).collect();
     let found: Vec<(&str, &str)> = pinned
         .iter()
-        .flat_map(|pin| pin.differences(entry).into_iter().map(|aspect| (pin.id, aspect)))
+        .flat_map(|pin| pin.differences(entry, addresses).into_iter().map(|aspect| (pin.id, aspect)))
         .collect();
     let listed: Vec<(&str, &str)> = (changes.lines())
         .map(|line| line.split_once(": ").and_then(|(change, _reason)| change.split_once(' ')))
@@ -117,18 +125,25 @@ fn compare(release: &str, entry: &Entry) -> (usize, Vec<String>) {
 }
 
 #[test]
-fn released_links_texts_and_addresses_give_the_same_runs() {
-    assert_same_runs(".", 206);
-}
-
-#[test]
-fn those_of_later_scenarios_and_of_the_built_in_programs_do_too() {
-    assert_same_runs("b4664921", 42);
-}
-
-fn assert_same_runs(release: &str, count: usize) {
-    let (counts, problems): (Vec<usize>, Vec<Vec<String>>) =
-        all_systems().map(|entry| compare(release, entry)).unzip();
-    assert_eq!(problems.concat().join("\n"), "");
-    assert_eq!(counts.iter().sum::<usize>(), count);
+fn released_links_texts_and_addresses_give_the_same_runs_and_labels() {
+    let mut counts = RELEASES.map(|(release, _)| (release, 0));
+    let mut problems = vec![];
+    for entry in all_systems() {
+        let slug = entry.meta.slug;
+        let mut addresses = Addresses::new();
+        let mut current_labels = labels::declared(entry.meta);
+        for id in entry.scenarios.iter().map(|scenario| scenario.id) {
+            let mut opened = entry.scenario(id).unwrap_or_else(|error| panic!("{slug}/{id}: {error}"));
+            addresses.insert(id, opened.session.recipe());
+            current_labels.extend(labels::shown(&mut *opened.session));
+        }
+        problems.extend(labels::lost(slug, &current_labels));
+        for (release, count) in &mut counts {
+            let (pinned, differences) = compare(release, entry, &addresses);
+            *count += pinned;
+            problems.extend(differences);
+        }
+    }
+    assert_eq!(problems.join("\n"), "");
+    assert_eq!(counts, RELEASES);
 }

@@ -7,7 +7,7 @@ use playground_core::registry::find;
 use playground_core::script::Script;
 
 /// Returns the slug and the rest of each line `SLUG: TEXT`.
-fn by_system(text: &str) -> impl Iterator<Item = (&str, &str)> {
+pub(crate) fn by_system(text: &str) -> impl Iterator<Item = (&str, &str)> {
     playground_quickjs::install();
     text.lines().map(|line| line.split_once(": ").unwrap())
 }
@@ -19,7 +19,8 @@ fn assert_is_read(slug: &str, lines: &str) {
 
 #[test]
 fn every_released_code_names_the_same_kind_of_message_in_a_run_text() {
-    for (slug, codes) in by_system(include_str!("codes.txt")) {
+    let released = concat!(include_str!("codes.txt"), include_str!("../de95bc7f/codes.txt"));
+    for (slug, codes) in by_system(released) {
         let kinds = find(slug).unwrap().meta.messages;
         for (index, code) in codes.split(", ").enumerate() {
             assert_is_read(
