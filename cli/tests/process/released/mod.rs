@@ -1,8 +1,9 @@
 //! `quorum` answers as the releases did: see `docs/compatibility.md`.
 //!
 //! `recorded/` holds [transcripts](transcript) of a release's build, and `inputs/` the files that their commands read: lessons with
-//! links to hand in, programs, labs and recordings. Neither is ever edited.
+//! links to hand in, programs, labs, recordings and cases. Neither is ever edited.
 
+mod de95bc7f;
 mod json;
 mod transcript;
 
@@ -32,6 +33,9 @@ transcripts! { check, homework, labs, programs, recordings, searches, transactio
 // Its node is a shell script.
 #[cfg(unix)]
 transcripts! { maelstrom }
+
+// Commit `de95bc7f`. Its other transcripts need or write further files.
+transcripts! { ask, calls, delays, mutants, readings, systems }
 
 #[test]
 fn figures() {
@@ -63,6 +67,13 @@ fn export() {
 
 /// Runs the commands of a transcript in a copy of `inputs/`, and returns that folder.
 fn play(name: &str, text: &str) -> PathBuf {
+    let folder = copy_inputs(name);
+    play_in(&folder, text);
+    folder
+}
+
+/// Returns a new folder with a copy of `inputs/`.
+fn copy_inputs(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("released").join(name);
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).unwrap();
@@ -70,14 +81,18 @@ fn play(name: &str, text: &str) -> PathBuf {
     for file in fs::read_dir(inputs).unwrap().map(Result::unwrap) {
         fs::copy(file.path(), folder.join(file.file_name())).unwrap();
     }
+    folder
+}
+
+/// Runs the commands of a transcript in a folder.
+fn play_in(folder: &Path, text: &str) {
     let cases = transcript::parse(text);
-    assert!(!cases.is_empty(), "{name} has no command");
+    assert!(!cases.is_empty(), "the transcript has no command");
     let failures: Vec<_> = cases
         .iter()
-        .filter_map(|case| run_case(case, &folder).err().map(|why| format!("quorum {}\n  {why}", case.line)))
+        .filter_map(|case| run_case(case, folder).err().map(|why| format!("quorum {}\n  {why}", case.line)))
         .collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));
-    folder
 }
 
 /// Runs one command. The error says how its answer differs from the recorded one.
