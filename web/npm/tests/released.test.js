@@ -1,11 +1,12 @@
 // The package answers as those of the releases did: see docs/compatibility.md.
-// `released-results.json` holds what `released-program.js` returned at commit `2f9cfc85`, and `b4664921-results.json` the same for
-// that commit's program. Neither is ever edited.
+// `released-results.json` holds what `released-program.js` returned at commit `2f9cfc85`, and each `COMMIT-results.json` the same for
+// that commit's program. None is ever edited.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import * as later from "./b4664921-program.js";
+import * as second from "./b4664921-program.js";
+import * as third from "./de95bc7f-program.js";
 import * as first from "./released-program.js";
 
 /** The fields whose strings are sentences, which may be reworded. */
@@ -43,7 +44,7 @@ function difference(current, released, rule, path, field) {
   return current.length === released.length ? current.map(item).find(Boolean) : changed;
 }
 
-for (const [program, file] of [[first, "released-results.json"], [later, "b4664921-results.json"]]) {
+for (const [program, file] of [[first, "released-results.json"], [second, "b4664921-results.json"], [third, "de95bc7f-results.json"]]) {
   const results = JSON.parse(readFileSync(file, "utf8"));
   for (const [rule, parts] of Object.entries(program)) {
     for (const [name, part] of Object.entries(parts)) {
