@@ -7,41 +7,33 @@ use anyhow::Result;
 use playground_tests::{Page, Visit};
 use serde_json::Value;
 
-/// Runs a test at the address that `stored/addresses.json` has under a name.
-fn at(name: &str, test: impl FnOnce(&mut Page) -> Result<()>) {
-    Visit::wide().still().run(&format!("released-{name}"), IDLE_PAGE, |page| {
-        let addresses: Value = serde_json::from_str(include_str!("stored/addresses.json"))?;
-        mount_folders(page);
-        page.goto(&page.server().url(addresses[name].as_str().expect("a recorded address")))?;
-        test(page)
-    });
+/// Opens the address that `stored/addresses.json` has under a name, with nothing stored by an earlier address.
+fn open(page: &mut Page, name: &str) -> Result<()> {
+    let addresses: Value = serde_json::from_str(include_str!("stored/addresses.json"))?;
+    page.goto(&page.server().url("host/index.html"))?;
+    page.eval("localStorage.clear(); sessionStorage.clear()")?;
+    page.goto(&page.server().url(addresses[name].as_str().expect("a recorded address")))
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_failure_in_a_lab_opens_with_its_source_and_its_specs() {
-    at("lab-failure", |page| {
+fn links_open_a_failure_in_a_lab_the_answers_of_a_student_and_a_recording() {
+    Visit::wide().still().run("released-addresses", IDLE_PAGE, |page| {
+        mount_folders(page);
+        open(page, "lab-failure")?;
         edits(page, "The greatest bid")?;
         // The spec's own words.
-        says(page, "has 0, and the greatest bid is")
-    });
-}
+        says(page, "has 0, and the greatest bid is")?;
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_link_for_all_tasks_opens_the_answers_of_its_student() {
-    at("answers", |page| says(page, "Tasks solved1 of 1"));
-    at("answers-to-a-file", |page| {
+        open(page, "answers")?;
+        says(page, "Tasks solved1 of 1")?;
+
+        open(page, "answers-to-a-file")?;
         let lesson = include_bytes!("../../../../cli/tests/process/released/inputs/task-and-lab.md");
         choose_file(page, "#lesson-file", lesson)?;
-        says(page, "Tasks solved1 of 1")
-    });
-}
+        says(page, "Tasks solved1 of 1")?;
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_recording_opens_with_its_finding_and_the_verdict_of_maelstrom() {
-    at("recording", |page| {
+        open(page, "recording")?;
         until(page, "Follow 17", "Boolean(button)", "")?;
         assert_eq!(page.text(".recording-theirs b")?.to_lowercase(), "unknown");
         Ok(())

@@ -31,60 +31,30 @@ fn ensure_extends(current: &Value, released: &Value, path: &str) -> Result<()> {
     }
 }
 
-/// Runs a function of `host/program.js`, and compares what it returns with `host/results.json`.
-fn returns_what_the_release_did(part: &str) {
-    returns("./program.js", include_str!("host/results.json"), part);
-}
-
-/// Runs a function of a script in `host/`, and compares what it returns with that field of `results`.
-fn returns(script: &str, results: &str, part: &str) {
-    Visit::wide().new().run(&format!("released-{part}"), IDLE_PAGE, |page| {
+/// Runs functions of a script in `host/` on one page, and compares what each returns with its field of `results`.
+fn returns(script: &str, results: &str, parts: &[&str]) {
+    Visit::wide().new().run(&format!("released-host-{script}"), IDLE_PAGE, |page| {
         let results: Value = serde_json::from_str(results)?;
         mount_folders(page);
         page.goto(&page.server().url("host/index.html"))?;
-        let run = "return import(arguments[1]).then(program => program[arguments[0]]())";
-        ensure_extends(&page.eval_with(run, &[json!(part), json!(script)])?, &results[part], part)
+        // Each result was recorded without an earlier frame, and with empty storage.
+        let run = "document.body.replaceChildren(); localStorage.clear(); sessionStorage.clear(); \
+                   return import(`./${arguments[1]}.js`).then(program => program[arguments[0]]())";
+        parts.iter().try_for_each(|part| {
+            let current = page.eval_with(run, &[json!(part), json!(script)]).context(part.to_string())?;
+            ensure_extends(&current, &results[part], part)
+        })
     });
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn attributes_choose_the_run_and_the_look() {
-    returns_what_the_release_did("attributes");
+fn attributes_methods_questions_and_lessons_give_the_released_results() {
+    returns("program", include_str!("host/results.json"), &["attributes", "question", "methods", "lessons"]);
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_question_loads_on_a_click_plays_and_reports_its_goal() {
-    returns_what_the_release_did("question");
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn methods_move_the_run_and_return_its_state() {
-    returns_what_the_release_did("methods");
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_lesson_shows_an_answer_and_reports_results() {
-    returns_what_the_release_did("lessons");
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn properties_set_attributes_and_programs_give_their_fingerprints() {
-    returns("./b4664921.js", include_str!("host/b4664921.json"), "programs");
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_student_hands_in_a_variant_and_a_lab_opens() {
-    returns("./b4664921.js", include_str!("host/b4664921.json"), "homework");
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_frame_that_has_lost_its_query_says_so() {
-    returns("./b4664921.js", include_str!("host/b4664921.json"), "redirected");
+fn programs_homework_and_a_redirected_frame_give_the_released_results() {
+    returns("b4664921", include_str!("host/b4664921.json"), &["programs", "homework", "redirected"]);
 }
