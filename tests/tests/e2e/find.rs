@@ -29,6 +29,7 @@ fn a_condition_is_suggested_or_completed_and_gets_each_of_the_three_verdicts() {
         ready(page)?;
         page.key("x")?;
         page.click("#search-tab-find")?;
+        fill(page, "find-states", "5000")?;
         take_a_suggestion_and_read_what_was_tested(page)?;
         complete_a_condition_and_open_its_run(page)?;
         get_a_proof_and_then_no_proof(page)
