@@ -4,6 +4,7 @@ mod bound;
 mod chance;
 mod folders;
 pub(crate) mod probe;
+mod properties;
 pub(crate) mod storm;
 mod table;
 pub(crate) mod two_phase;
@@ -18,6 +19,7 @@ use playground_core::protocol::Meta;
 use playground_core::registry::{Entry, catalogue};
 use playground_core::scenario::Scenario;
 use playground_core::view::Frame;
+pub(crate) use properties::{observe, protocol_with};
 pub(crate) use table::check_table;
 
 const DISK_DEEDS: [DiskDeed; 6] =
