@@ -86,8 +86,9 @@ fn no_protocol_imports_another_or_an_internal_item_of_the_engine() {
             for import in root_imports(&source, depth) {
                 assert_eq!(import, own, "{} imports another protocol", file.display());
             }
+            let code = source.split("#[cfg(test)]\nmod tests {").next().unwrap();
             assert!(
-                !source.contains("playground_engine::internal"),
+                !code.contains("playground_engine::internal"),
                 "{} uses an internal item",
                 file.display()
             );

@@ -158,7 +158,7 @@ fn a_lost_write_leads_to_the_ok_that_was_said_to_it() {
     let receivers: Vec<NodeId> = said.sent.iter().map(|id| session.message(*id).unwrap().to).collect();
     assert!(receivers.contains(&to) && to == NodeId(3));
     let mut kept = scenario("primary-backup", "ok-and-kept");
-    kept.seek(kept.length() + 1_000);
+    kept.seek(u64::MAX);
     assert_eq!(facts(&*kept), ["acknowledged writes lost 0"]);
 }
 

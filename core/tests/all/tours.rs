@@ -4,7 +4,7 @@
 //! To update the recorded texts, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all tour`.
 
 use crate::support::LoopBound;
-use crate::support::{Chance, random_command, seeds};
+use crate::support::{Chance, random_command};
 use expect_test::expect_file;
 use playground_core::id::NodeId;
 use playground_core::protocol::Twin;
@@ -150,8 +150,7 @@ fn a_tour_keeps_nobody_waiting() {
 #[test]
 fn a_tour_goes_on_under_any_seed() {
     for (entry, tour) in tours() {
-        // The next test has the even seeds.
-        for seed in seeds(100).skip(1).step_by(2) {
+        for seed in 0..100 {
             tell(entry, tour, seed, &mut |_| ());
         }
     }
@@ -160,7 +159,7 @@ fn a_tour_goes_on_under_any_seed() {
 #[test]
 fn who_moves_messages_about_first_does_not_lose_the_tour() {
     for (entry, tour) in tours() {
-        for seed in seeds(100).step_by(2) {
+        for seed in 0..50 {
             let mut chance = Chance::new(seed);
             let mut meddle = |session: &mut dyn Session| {
                 let command = random_command(&mut chance, session.meta(), &session.frame(&Lens::default()));

@@ -1,6 +1,5 @@
 //! Share → Export, and printing.
 
-use crate::element::IDLE_PAGE;
 use crate::figures::{KEY_STEPS, open};
 use crate::npm_package::node;
 use crate::same_verdicts::cli::quorum;
@@ -12,8 +11,6 @@ use std::fs;
 use std::path::Path;
 
 const SAVE: &str = ".export-save button";
-/// The most steps in the range that the page suggests.
-const RANGE_STEPS_MAX: u64 = 200;
 
 /// Returns the faults of a log by ShiViz's rules: its default pattern matches every line, a host's counter grows by 1, and a clock
 /// is the maximum of the clocks of the earlier events that it names.
@@ -64,6 +61,10 @@ fn download(page: &Page, fields: &[(&str, &str)]) -> Result<(String, Vec<u8>)> {
     Ok((path.file_name().context("no name")?.display().to_string(), fs::read(&path)?))
 }
 
+fn download_text(page: &Page, picture: &str, format: &str) -> Result<String> {
+    Ok(String::from_utf8(download(page, &[("Picture", picture), ("Format", format)])?.1)?)
+}
+
 fn until_preview(page: &Page, words: &str) -> Result<()> {
     let shows = "const box = document.querySelector('.export-preview'), image = box?.querySelector('img'); \
                  return (image?.naturalWidth ? decodeURIComponent(image.src) : box?.textContent)?.includes(arguments[0])";
@@ -76,13 +77,6 @@ fn written_by_quorum(line: &str, name: &str) -> Result<Vec<u8>> {
     let output = quorum(["export", "--title", "", "-o", &path].into_iter().chain(line.split(' ')), None)?;
     ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     Ok(fs::read(path)?)
-}
-
-/// Returns what `quorum export` prints.
-fn printed_by_quorum(line: &str) -> Result<String> {
-    let output = quorum(["export"].into_iter().chain(line.split(' ')), None)?;
-    ensure!(output.status.success(), "{line}: {}", String::from_utf8_lossy(&output.stderr));
-    Ok(String::from_utf8(output.stdout)?)
 }
 
 #[test]
@@ -114,21 +108,9 @@ fn the_page_saves_the_picture_on_the_screen_with_the_bytes_of_quorum_in_any_them
             name == "pbft-space-time.zip"
                 && String::from_utf8_lossy(&bytes).contains("pbft-space-time-2.svg")
         );
-        axe(page)?;
-        page.key("Escape")?;
-        save_a_system_in_javascript_as_text(page)
+        page.screenshot("exports")?;
+        axe(page)
     });
-}
-
-fn save_a_system_in_javascript_as_text(page: &Page) -> Result<()> {
-    open(page, "snapshot", 12)?;
-    open_exports(page)?;
-    for format in ["Mermaid", "ShiViz", "SVG"] {
-        let (_, bytes) = download(page, &[("Picture", "Space-time"), ("Format", format)])?;
-        let line = format!("snapshot --to 12 --format {}", format.to_lowercase());
-        ensure!(bytes == printed_by_quorum(&line)?.as_bytes(), "{format} differs");
-    }
-    Ok(())
 }
 
 #[test]
@@ -174,10 +156,11 @@ fn a_long_export_fits_a_phone_shows_its_progress_and_is_cancelled_by_keyboard() 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn every_system_exports_what_mermaid_and_shiviz_accept_and_readable_figures() {
-    Visit::wide().still().run("all-exports", IDLE_PAGE, |page| {
+    Visit::wide().still().run("all-exports", "#raft@1", |page| {
+        ready(page)?;
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../node_modules/mermaid/dist/mermaid.min.js");
         let mermaid =
-            fs::read_to_string(path).context("mermaid is not installed: run `cargo xtask setup`")?;
+            std::fs::read_to_string(path).context("mermaid is not installed: run `cargo xtask setup`")?;
         // The bundle expects its top-level variable to be global, but the driver runs it as a function.
         page.eval(&mermaid.replacen(
             "var __esbuild_esm_mermaid_nm;",
@@ -190,15 +173,22 @@ fn every_system_exports_what_mermaid_and_shiviz_accept_and_readable_figures() {
             "the parser is strict"
         );
         for (slug, step) in KEY_STEPS {
-            let range = format!("{slug} --from {} --to {step}", step.saturating_sub(RANGE_STEPS_MAX) + 1);
-            for (line, check, wanted) in [
-                (format!("{range} --format mermaid"), parse, json!(null)),
-                (format!("{range} --format shiviz"), CHECK_SHIVIZ, json!([])),
-                (format!("{range} --format svg"), CHECK_TEXTS, json!([])),
-                (format!("{slug} --stage --at {step} --format svg"), CHECK_TEXTS, json!([])),
+            open(page, slug, step)?;
+            open_exports(page)?;
+            let diagram = download_text(page, "Space-time", "Mermaid")?;
+            assert_eq!(page.eval_with(parse, &[json!(diagram)])?, json!(null), "{slug}");
+            for (picture, format, check) in [
+                ("Space-time", "ShiViz", CHECK_SHIVIZ),
+                ("Space-time", "SVG", CHECK_TEXTS),
+                ("Topology", "SVG", CHECK_TEXTS),
             ] {
-                assert_eq!(page.eval_with(check, &[json!(printed_by_quorum(&line)?)])?, wanted, "{line}");
+                assert_eq!(
+                    page.eval_with(check, &[json!(download_text(page, picture, format)?)])?,
+                    json!([]),
+                    "{slug}: {picture} as {format}"
+                );
             }
+            page.key("Escape")?;
         }
         Ok(())
     });

@@ -1,7 +1,5 @@
 //! The lesson player.
 
-use crate::element::IDLE_PAGE;
-use crate::lesson_editor::choose_file;
 use crate::steps::{axe, click_text, from_header, from_menu, place, step, texts, until_gone};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
@@ -81,7 +79,7 @@ pub(crate) fn select(page: &Page, role: &str) -> Result<()> {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_lesson_is_played_to_its_end_and_its_task_handed_in() {
-    Visit::wide().run("lesson-whole", IDLE_PAGE, |page| {
+    Visit::wide().run("lesson-whole", "", |page| {
         open(page, LESSON)?;
         page.wait_for(".prediction")?;
         // Markup stays text.
@@ -136,7 +134,7 @@ fn a_lesson_is_played_to_its_end_and_its_task_handed_in() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn an_attempt_keeps_to_the_rules_and_survives_exploring_and_a_reload() {
-    Visit::wide().still().run("lesson-attempt", IDLE_PAGE, |page| {
+    Visit::wide().still().run("lesson-attempt", "", |page| {
         open(page, LESSON)?;
         page.wait_for(".prediction")?;
         reach_task(page)?;
@@ -187,7 +185,7 @@ fn an_attempt_keeps_to_the_rules_and_survives_exploring_and_a_reload() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_lesson_that_cannot_be_opened_says_why() {
-    Visit::phone().run("lesson-errors", IDLE_PAGE, |page| {
+    Visit::phone().run("lesson-errors", "", |page| {
         open(page, &LESSON.replace("faults: 1", "faults: many"))?;
         shows(page, ".lesson-loading li", "Line 24, column 9: wanted a whole number of faults")?;
         go(page, "?lesson=index.html")?;
@@ -208,8 +206,47 @@ fn a_lesson_that_cannot_be_opened_says_why() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_task_has_few_buttons_and_keeps_its_question_on_the_screen() {
+    Visit::phone().plain().still().sized(390, 664).run("task-buttons", "?lesson=course/challenge-raft.md", |page| {
+        page.wait_for("[data-lesson=task] .node")?;
+        page.key("5")?;
+        page.wait_for(".toolbar")?;
+        let buttons = "return [...document.querySelectorAll('button:not(.name), summary, select, input')] \
+                .filter(e => e.checkVisibility()).map(e => e.textContent || e.title)";
+        assert_eq!(texts(page, buttons)?.join(", "), "Menu, Clear the selection, Hint, More, Figure, Topology, Space-time, Put x 2, Get x, Isolate, More, Why?, \
+                 Back, Play, Step, Next event, More");
+        page.tap(".toolbar .menu-button")?;
+        let offered = "return [...document.querySelectorAll('#more-actions :is(button, summary)')].map(e => e.textContent)";
+        assert_eq!(texts(page, offered)?, ["Crash", "Pause", "Put", "Get", "Partition the network"]);
+        page.eval("scrollTo(0, document.documentElement.scrollHeight)")?;
+        assert_eq!(place(page, ".task")?[1].round(), 0.0);
+        assert_ne!(page.text(".task-status")?, "Goal not reached yet.", "it says what is missing");
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn on_a_phone_a_task_is_solved_and_left_without_scrolling() {
+    Visit::phone().plain().still().sized(390, 664).run("task-phone", "", |page| {
+        open(page, LESSON)?;
+        click_text(page, MAIN, "Choose an answer")?;
+        reach_task(page)?;
+        select(page, "leader")?;
+        page.eval("scrollTo(0, 0)")?;
+        let [_, top, _, height] = place(page, ".stage-svg")?;
+        assert!(top + height <= place(page, ".toolbar")?[1], "the actions cover the picture");
+        click_text(page, ".toolbar button", "Crash")?;
+        shows(page, ".task-status", "Solved at step")?;
+        page.tap(".task .primary")?;
+        page.wait_for(".lesson-summary")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_drawn_line_costs_one_fault_or_none() {
-    Visit::wide().still().run("task-line", IDLE_PAGE, |page| {
+    Visit::wide().still().run("task-line", "", |page| {
         open(page, &LESSON.replace("faults: 1\nallow: crash", "faults: 3\nallow: crash, cut"))?;
         page.wait_for(".prediction")?;
         reach_task(page)?;
@@ -225,6 +262,14 @@ fn a_drawn_line_costs_one_fault_or_none() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_page_that_ends_with_a_wait_tells_the_last_event() {
+    Visit::wide().still().run("lesson-wait", "?lesson=course/quorums.md", |page| {
+        shows(page, ".why-sentence", "Earlier, at step 6: c1 completes its write of 20")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
 fn on_a_phone_a_task_keeps_its_figure_and_is_solved_with_one_play() {
     Visit::phone().plain().sized(390, 664).run("task-figure", "?lesson=course/hash-ring.md&task=1", |page| {
         click_text(page, ".node-row button", "s3")?;
@@ -233,51 +278,4 @@ fn on_a_phone_a_task_keeps_its_figure_and_is_solved_with_one_play() {
         page.tap(".playback-buttons .primary")?;
         shows(page, ".task-status", "Solved at step")
     });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn on_a_phone_a_task_has_few_buttons_and_is_solved_without_scrolling() {
-    let visit = Visit::phone().plain().still().sized(390, 664);
-    visit.run("task-phone", "?lesson=course/challenge-raft.md", |page| {
-        check_the_few_buttons_and_the_pinned_question(page)?;
-        page.key("Escape")?;
-        solve_and_leave_a_task_without_scrolling(page)
-    });
-}
-
-fn check_the_few_buttons_and_the_pinned_question(page: &Page) -> Result<()> {
-    page.wait_for("[data-lesson=task] .node")?;
-    page.key("5")?;
-    page.wait_for(".toolbar")?;
-    let buttons = "return [...document.querySelectorAll('button:not(.name), summary, select, input')] \
-            .filter(e => e.checkVisibility()).map(e => e.textContent || e.title)";
-    assert_eq!(
-        texts(page, buttons)?.join(", "),
-        "Menu, Clear the selection, Hint, More, Figure, Topology, Space-time, Put x 2, Get x, Isolate, More, Why?, \
-             Back, Play, Step, Next event, More"
-    );
-    page.tap(".toolbar .menu-button")?;
-    let offered =
-        "return [...document.querySelectorAll('#more-actions :is(button, summary)')].map(e => e.textContent)";
-    assert_eq!(texts(page, offered)?, ["Crash", "Pause", "Put", "Get", "Partition the network"]);
-    page.eval("scrollTo(0, document.documentElement.scrollHeight)")?;
-    assert_eq!(place(page, ".task")?[1].round(), 0.0);
-    assert_ne!(page.text(".task-status")?, "Goal not reached yet.", "it says what is missing");
-    Ok(())
-}
-
-fn solve_and_leave_a_task_without_scrolling(page: &Page) -> Result<()> {
-    from_header(page, "Course")?;
-    choose_file(page, "#lesson-file", LESSON.as_bytes())?;
-    click_text(page, MAIN, "Choose an answer")?;
-    reach_task(page)?;
-    select(page, "leader")?;
-    page.eval("scrollTo(0, 0)")?;
-    let [_, top, _, height] = place(page, ".stage-svg")?;
-    assert!(top + height <= place(page, ".toolbar")?[1], "the actions cover the picture");
-    click_text(page, ".toolbar button", "Crash")?;
-    shows(page, ".task-status", "Solved at step")?;
-    page.tap(".task .primary")?;
-    page.wait_for(".lesson-summary")
 }

@@ -1,11 +1,16 @@
 //! Two runs side by side.
 
-use crate::steps::{axe, click_text, place, ready, says, until_gone};
+use crate::steps::{axe, click_text, place, ready, until_gone};
 use anyhow::{Result, ensure};
 use playground_tests::{Page, Visit};
 use serde_json::json;
 
 const SECOND: &str = ".side-by-side-run:last-child";
+
+fn says(page: &Page, selector: &str, words: &str) -> Result<()> {
+    let script = "return document.querySelector(arguments[0])?.textContent.includes(arguments[1])";
+    page.wait_until_with(script, &[json!(selector), json!(words)])
+}
 
 fn open_tab(page: &Page) -> Result<()> {
     ready(page)?;

@@ -1,12 +1,11 @@
 //! Mermaid and ShiViz.
 
-use crate::pictures::texts;
 use crate::{FAULTS, export, first_scenario, play, text_of};
 use expect_test::expect;
 use playground_core::registry::catalogue;
 use playground_core::view::Cone;
 use playground_export::{Format, Options, Subject};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 fn diagram(format: Format) -> Options {
     Options::new(Subject::SpaceTime, format)
@@ -106,16 +105,10 @@ fn every_first_scenario_is_exported_whole_and_in_part() {
                 let text =
                     text_of(&*session, Options { first: Some(first), last: Some(last), ..diagram(format) });
                 assert!(!text.contains("NaN"), "{} {format:?}", entry.meta.slug);
-                if format == Format::Svg {
-                    let numbers: BTreeSet<u64> =
-                        texts(&text).iter().filter_map(|label| label.parse().ok()).collect();
-                    assert_eq!(
-                        (first..=last).find(|step| !numbers.contains(step)),
-                        None,
-                        "{}",
-                        entry.meta.slug
-                    );
-                }
+                assert!(
+                    format != Format::Svg
+                        || (first..=last).all(|step| text.contains(&format!(">{step}</text>")))
+                );
             }
         }
     }

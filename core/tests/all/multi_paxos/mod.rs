@@ -3,6 +3,5 @@
 mod chaos;
 mod clients;
 mod explore;
-mod ghost;
 mod scenarios;
 mod tables;

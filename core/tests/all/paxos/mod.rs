@@ -2,6 +2,5 @@
 
 mod chaos;
 mod explore;
-mod properties;
 mod scenarios;
 mod tables;

@@ -3,8 +3,5 @@
 mod chaos;
 mod explore;
 mod frames;
-mod ghost;
 mod runs;
 mod scenarios;
-mod signing;
-mod tables;

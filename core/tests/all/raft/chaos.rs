@@ -1,4 +1,4 @@
-//! Raft under chaos: crashes, cuts, losses, copies, drift and impatient timers, for many seeds. No property of
+//! Raft under chaos: crashes, cuts, losses, copies, drift and impatient timers, for thousands of seeds. No property of
 //! the correct protocol breaks, and once all is healed the cluster agrees and goes on.
 
 use crate::support::LoopBound;
@@ -75,8 +75,7 @@ const FEATURES: [&[(&str, u64)]; 8] = [
 
 #[test]
 fn chaos_breaks_no_property_and_a_healed_cluster_agrees_and_goes_on() {
-    // The parameters repeat after 120 seeds.
-    for seed in seeds(360) {
+    for seed in seeds(1_500) {
         let features = FEATURES[(seed % 8) as usize];
         let n = [1, 2, 3, 3, 4, 5, 5, 5, 7, 15][(seed / 4 % 10) as usize];
         let mut params = vec![("n", n), ("clients", 2), ("entries-max", 1 + seed % 3 * 30)];

@@ -2,9 +2,7 @@
 
 mod chaos;
 mod explore;
-mod majorities;
 mod measures;
-mod properties;
 mod scenarios;
 mod snapshots;
 mod tables;

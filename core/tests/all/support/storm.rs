@@ -44,17 +44,15 @@ impl<P: Protocol> Storm<P> {
 
     fn judge(&mut self) {
         let world = &self.world;
-        let (protocol, ghost, nodes) = (world.protocol(), world.ghost(), world.nodes());
         for property in P::PROPERTIES {
-            // Some properties answer for servers only, some for clients only. Tests are not optimised, and iterating over a
-            // range here would take a fifth of their time.
-            let mut node = 0;
-            while node < self.servers + self.clients {
-                if let Err(witness) = (property.check)(protocol, ghost, nodes, NodeId(node)) {
+            // Some properties answer for servers only, some for clients only.
+            for node in 0..self.servers + self.clients {
+                if let Err(witness) =
+                    (property.check)(world.protocol(), world.ghost(), world.nodes(), NodeId(node))
+                {
                     self.broken.insert(property.id);
                     self.said += &format!("\n{} at step {}: {witness}", property.id, world.step());
                 }
-                node += 1;
             }
         }
     }

@@ -51,23 +51,20 @@ function setHidden(selector, isHidden) {
   return settle();
 }
 
-/** The screenshots so far, as canvas contexts. */
-const screenshots = [];
-
-/** Keeps a screenshot, given in Base64, with the point `origin` at the top left. */
-async function addScreenshot(png, origin) {
+/** Draws a screenshot, given in Base64, with the point `origin` at the top left. */
+async function decode(png, origin) {
   const image = new Image();
   image.src = `data:image/png;base64,${png}`;
   await image.decode();
   const canvas = Object.assign(document.createElement("canvas"), { width: image.width, height: image.height });
   const context = canvas.getContext("2d", { willReadFrequently: true });
   context.drawImage(image, -Math.round(origin[0]), -Math.round(origin[1]));
-  screenshots.push(context);
+  return context;
 }
 
-/** Returns, for each region, in how many pixels the last two screenshots differ. */
-function countChanges(regions) {
-  const contexts = screenshots.slice(-2);
+/** Returns, for each region, in how many pixels two screenshots differ. */
+async function countChanges(screenshots, origin, regions) {
+  const contexts = await Promise.all(screenshots.map((png) => decode(png, origin)));
   return regions.map(({ x, y, width, height }) => {
     const [a, b] = contexts.map((context) => context.getImageData(x, y, width + 1, height + 1).data);
     const differs = (at) => Math.abs(a[at] - b[at]) >= CONTRAST_MIN;
@@ -77,4 +74,4 @@ function countChanges(regions) {
   });
 }
 
-window.paintCheck = { locate, settle, setHidden, addScreenshot, countChanges };
+window.paintCheck = { locate, settle, setHidden, countChanges };

@@ -12,15 +12,12 @@ use playground_service::check::Verdict;
 use playground_service::lab::{Report, Request, TestLab};
 use playground_service::{Parallel, Status, Task};
 
-/// The solutions that always get all runs of their lab.
-const FULLY_TESTED: [&str; 2] = ["solution.js", "other.js"];
-
 macro_rules! labs {
     ($($name:ident)*) => {
         $(mod $name {
             #[test]
-            fn the_other_correct_solutions_pass() {
-                super::Lab::read(stringify!($name)).check_other_solutions();
+            fn correct_solutions_pass() {
+                super::Lab::read(stringify!($name)).check_correct_solutions();
             }
 
             #[test]
@@ -45,20 +42,18 @@ labs!(echo unique_ids exactly_once broadcast counter register paxos raft);
 impl Lab {
     /// The benchmark `labs` gives every solution all runs, under many seeds.
     fn check_all_runs(&self) {
-        for name in FULLY_TESTED {
+        for name in ["solution.js", "other.js"] {
             for result in test(&self.file(name), &self.published.stages).stages {
                 assert_eq!(result.verdict, Verdict::Passed, "{name}: {}", result.sentence);
             }
         }
     }
 
-    /// Each stage has one run with its script and one without, or up to `CHAOS_SEEDS` of each.
-    fn check_other_solutions(&self) {
-        let runs_max = std::env::var("CHAOS_SEEDS").map_or(1, |seeds| seeds.parse().unwrap());
+    fn check_correct_solutions(&self) {
         let stages = &self.published.stages;
         let fewer = Vec::from_iter(stages.iter().map(|stage| {
             let (scripted, unscripted_runs) =
-                ((stage.runs - stage.unscripted_runs).min(runs_max), stage.unscripted_runs.min(runs_max));
+                ((stage.runs - stage.unscripted_runs).min(2), stage.unscripted_runs.min(2));
             Stage {
                 runs: scripted + unscripted_runs,
                 unscripted_runs,
@@ -69,7 +64,7 @@ impl Lab {
             }
         }));
         assert!(self.solutions().len() >= 5);
-        for name in self.solutions().into_iter().filter(|name| !FULLY_TESTED.contains(&name.as_str())) {
+        for name in self.solutions() {
             for result in test(&self.file(&name), &fewer).stages {
                 // So few runs may not try every kind of request.
                 let is_excused = result.verdict == Verdict::Inconclusive;

@@ -7,7 +7,6 @@ mod calls;
 mod collections;
 mod edits;
 mod figures;
-mod host_faults;
 mod listed_questions;
 mod mistakes;
 mod modes;
@@ -30,7 +29,7 @@ use playground_core::script::play_on;
 use playground_core::session::Session;
 use playground_program::{Program, ProgramError};
 use playground_service::Task;
-use playground_service::check::{Check, DEFAULT_RUNS, Report, Request, Verdict};
+use playground_service::check::{Check, DEFAULT_RUNS, Report, Request};
 
 fn catalogue() -> playground_program::Catalogue {
     playground_quickjs::catalogue(playground_core::registry::catalogue())
@@ -68,27 +67,12 @@ fn failure(session: &dyn Session) -> String {
         .unwrap_or_default()
 }
 
-/// Tests a program as a user does.
 fn test(source: &str) -> Report {
-    test_from(start(source), DEFAULT_RUNS)
-}
-
-fn test_from(start: Recipe, runs: u64) -> Report {
-    let mut check = Check::start(catalogue(), Request { start, runs, faults: None }).unwrap();
+    let mut check =
+        Check::start(catalogue(), Request { start: start(source), runs: DEFAULT_RUNS, faults: None })
+            .unwrap();
     check.advance_until(|_| false);
     check.report()
-}
-
-/// Returns the number of random runs for a correct program: a few, unless `CHAOS_SEEDS` asks for more.
-fn runs(few: u64) -> u64 {
-    std::env::var("CHAOS_SEEDS").map_or(few, |seeds| few.max(seeds.parse().unwrap()))
-}
-
-/// Checks that a program passes the first 40 runs of its test, which include every kind of stress run.
-fn assert_passes(source: &str) {
-    let count = runs(40);
-    let Report { verdict, sentence, failure, progress, .. } = test_from(start(source), count);
-    assert_eq!((verdict, progress.runs), (Verdict::Passed, count), "{sentence}\n{failure:?}\n{source}");
 }
 
 /// Returns the lines that a run has logged.

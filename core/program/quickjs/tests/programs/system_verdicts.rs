@@ -142,7 +142,7 @@ fn random_runs_break_nothing_in_any_mode() {
         "cache-leases; with mode memcache",
     ] {
         let bounds = Bounds {
-            runs: Some(crate::runs(12).try_into().unwrap()),
+            runs: Some(32),
             states: Some(0),
             faults: Some(3),
             operations: Some(4),

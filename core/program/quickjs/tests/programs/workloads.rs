@@ -3,6 +3,7 @@
 use super::*;
 use expect_test::expect;
 use playground_core::search::testing::{Planner, Settings};
+use playground_service::check::Verdict;
 
 const IDS: &str = "export default { workload: 'unique-ids', state: { count: 0 }, durable: ['count'],
     on: { generate(node, msg) { node.reply(msg, { id: [node.id, node.state.count++] }) } } }";
@@ -41,7 +42,8 @@ fn correct_programs_pass() {
         &with_all_faults(ELECTION),
         &with_all_faults(RAFT),
     ] {
-        assert_passes(source);
+        let Report { verdict, sentence, failure, .. } = test(source);
+        assert_eq!(verdict, Verdict::Passed, "{sentence}\n{failure:?}\n{source}");
     }
 }
 

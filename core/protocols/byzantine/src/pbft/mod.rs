@@ -65,6 +65,8 @@ mod lies;
 pub mod machine;
 pub mod message;
 mod meta;
+#[cfg(test)]
+mod mutation_tests;
 mod normal;
 mod panels;
 mod paper;
@@ -75,6 +77,8 @@ pub mod rules;
 mod scenarios;
 pub mod signing;
 pub mod state;
+#[cfg(test)]
+mod tables;
 mod tour;
 mod view;
 mod view_change;
@@ -99,8 +103,7 @@ use state::{Client, Disk, Node, Replica, ReplicaDisk, Seq, Timer, View};
 
 impl Pbft {
     /// f: how many replicas may be Byzantine.
-    #[doc(hidden)]
-    pub const fn faulty_max(&self) -> usize {
+    const fn faulty_max(&self) -> usize {
         (self.n - 1) / 3
     }
 
@@ -115,14 +118,12 @@ impl Pbft {
     }
 
     /// How many replicas it takes for a certificate here.
-    #[doc(hidden)]
-    pub const fn quorum(&self) -> usize {
+    const fn quorum(&self) -> usize {
         self.quorum_rule().0
     }
 
     /// The primary of a view (§4).
-    #[doc(hidden)]
-    pub fn primary(&self, view: View) -> NodeId {
+    fn primary(&self, view: View) -> NodeId {
         NodeId::at((view.0 % self.n as u64) as usize)
     }
 
@@ -131,19 +132,16 @@ impl Pbft {
     }
 
     /// The high watermark H.
-    #[doc(hidden)]
-    pub fn high(&self, disk: &ReplicaDisk) -> Seq {
+    fn high(&self, disk: &ReplicaDisk) -> Seq {
         disk.stable.seq + self.window
     }
 
-    #[doc(hidden)]
-    pub fn is_in_window(&self, disk: &ReplicaDisk, seq: Seq) -> bool {
+    fn is_in_window(&self, disk: &ReplicaDisk, seq: Seq) -> bool {
         disk.stable.seq < seq && seq <= self.high(disk)
     }
 
     /// The replicas.
-    #[doc(hidden)]
-    pub fn replicas(&self) -> impl Iterator<Item = NodeId> + use<> {
+    fn replicas(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.n).map(NodeId::at)
     }
 
@@ -166,8 +164,7 @@ impl Pbft {
     }
 
     /// Whether a signature is its signer's. The twin that does not check takes every one for genuine.
-    #[doc(hidden)]
-    pub fn is_genuine<T>(&self, signed: &Signed<T>) -> bool {
+    fn is_genuine<T>(&self, signed: &Signed<T>) -> bool {
         self.believes_signatures || signed.is_genuine(&self.keys)
     }
 

@@ -261,8 +261,7 @@ impl Pbft {
     }
 
     /// How many votes it takes. The primary's pre-prepare stands for its prepare.
-    #[doc(hidden)]
-    pub fn needed(&self, phase: Phase) -> usize {
+    pub(super) fn needed(&self, phase: Phase) -> usize {
         match phase {
             Phase::Prepare => self.quorum() - 1,
             Phase::Commit => self.quorum(),
@@ -270,8 +269,7 @@ impl Pbft {
     }
 
     /// Votes that count towards a certificate for a proposal.
-    #[doc(hidden)]
-    pub fn counting<'a>(
+    pub(super) fn counting<'a>(
         &self,
         slot: &'a Slot,
         proposal: &'a Proposal,

@@ -100,6 +100,8 @@ mod measures;
 mod membership;
 pub mod message;
 mod meta;
+#[cfg(test)]
+mod mutation_tests;
 mod properties;
 mod read_index;
 mod reads;
@@ -114,8 +116,6 @@ mod tour;
 mod transfer;
 mod view;
 
-#[doc(hidden)]
-pub use commit::majority_match;
 pub use ghost::Ghost;
 pub use playground_engine::toolkit::registers as machine;
 

@@ -44,6 +44,8 @@ mod conditions;
 mod figure;
 mod ghost;
 mod meta;
+#[cfg(test)]
+mod mutation_tests;
 mod properties;
 pub mod rules;
 mod scenarios;

@@ -29,6 +29,8 @@ mod conditions;
 mod figure;
 pub mod message;
 mod meta;
+#[cfg(test)]
+mod mutation_tests;
 mod properties;
 mod replica;
 pub mod rules;

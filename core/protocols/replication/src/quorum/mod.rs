@@ -49,6 +49,8 @@ mod figure;
 mod ghost;
 pub mod message;
 mod meta;
+#[cfg(test)]
+mod mutation_tests;
 mod properties;
 mod replica;
 pub mod rules;
