@@ -43,7 +43,7 @@ pub(crate) async fn run<E: Engine>(
         match cluster.next_wake().filter(|(wake_us, _)| *wake_us < timeout_us) {
             Some((wake_us, node)) => {
                 cluster.advance_to(wake_us);
-                cluster.resume(node).await;
+                cluster.resume(node).await?;
             }
             None => {
                 cluster.advance_to(timeout_us);
@@ -154,14 +154,21 @@ impl<E: Engine> Cluster<'_, E> {
         self.now_us = self.now_us.max(time_us);
     }
 
-    /// Runs a node until it waits or stops, and passes on what it has printed.
-    async fn resume(&mut self, node: usize) {
+    /// Runs a node until it waits or stops, and passes on what it has printed. A fault of the host is an error.
+    async fn resume(&mut self, node: usize) -> Result<(), String> {
         let running = self.nodes[node].running();
         let host = running.host.clone();
         running.wake_us = None;
         host.process().on_resume(self.now_us);
         let yielded = self.test.engine.resume(&mut running.instance).await;
         let mut process = host.process();
+        if let Some(bytes) = process.refused_bytes
+            && self.test.module.pages_max.is_none_or(|pages| bytes >> 16 <= pages)
+        {
+            return Err(
+                "this computer has too little free memory. Close other programs, and try again".into()
+            );
+        }
         let ending = process.ending.take().or_else(|| ending_of(yielded).map(String::from));
         if ending.is_some() {
             process.flush_errors();
@@ -182,6 +189,7 @@ impl<E: Engine> Cluster<'_, E> {
             self.fail(node, &predicate);
         }
         self.count(node, Usage { messages: 0, work: process.work });
+        Ok(())
     }
 
     /// Ends a test that would take far longer than in real time.

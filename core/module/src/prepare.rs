@@ -22,6 +22,8 @@ pub struct Prepared {
     pub imports: Vec<Import>,
     /// The size of its memory at the start.
     pub(crate) pages: u64,
+    /// The limit that the module itself sets on its memory.
+    pub(crate) pages_max: Option<u64>,
 }
 
 /// Returns whether a file begins like WebAssembly.
@@ -46,7 +48,8 @@ pub fn prepare(bytes: &[u8]) -> Result<Prepared, String> {
     for payload in Parser::new(0).parse_all(bytes) {
         outline.read(payload.map_err(damaged)?)?;
     }
-    let Outline { types, imports, global_count, pages, has_start, exports_memory, signal_waits } = outline;
+    let Outline { types, imports, global_count, pages, pages_max, has_start, exports_memory, signal_waits } =
+        outline;
     if !has_start || !exports_memory || imports.is_empty() {
         return Err(rebuild(
             "it is not a WASI command, which imports WASI, and exports “_start” and “memory”",
@@ -54,7 +57,7 @@ pub fn prepare(bytes: &[u8]) -> Result<Prepared, String> {
     }
     let counts = Counts { types: types.len() as u32, globals: global_count, imports: imports.len() as u32 };
     let wasm = metering::add(bytes, counts, signal_waits)?;
-    Ok(Prepared { wasm, imports: Import::hooks().chain(imports).collect(), pages })
+    Ok(Prepared { wasm, imports: Import::hooks().chain(imports).collect(), pages, pages_max })
 }
 
 /// What the sections so far declare.
@@ -64,6 +67,7 @@ struct Outline {
     imports: Vec<Import>,
     global_count: u32,
     pages: u64,
+    pages_max: Option<u64>,
     has_start: bool,
     exports_memory: bool,
     signal_waits: Vec<u32>,
@@ -90,7 +94,9 @@ impl Outline {
             }
             Payload::MemorySection(memories) => match all(memories)?[..] {
                 [memory] if memory.shared => return Err(THREADS.into()),
-                [memory] if !memory.memory64 => self.pages = memory.initial,
+                [memory] if !memory.memory64 => {
+                    (self.pages, self.pages_max) = (memory.initial, memory.maximum)
+                }
                 _ => return Err("it does not have exactly one memory with 32-bit addresses".into()),
             },
             Payload::GlobalSection(globals) => self.global_count = all(globals)?.len() as u32,

@@ -35,6 +35,7 @@ impl Host {
     /// Returns the result of a call, or `None` if the engine must suspend the instance. An `i32` argument may be extended either way.
     pub fn call(&self, import: Import, arguments: &[u64], memory: &mut dyn Memory) -> Option<i32> {
         let (mut process, mut call) = (self.process(), Call::new(arguments, memory));
+        process.check_growth(&call);
         let answer = (import.0.2)(&mut process, &mut call);
         match process.add_work(CALL_WORK + call.moved_bytes).and(answer) {
             Ok(()) => Some(call.result),

@@ -39,6 +39,10 @@ pub(crate) struct Process {
     /// Its last write, if that was to a file. A program that logs there gives no other reason for its exit.
     pub(super) last_file_write: Vec<u8>,
     memory_bytes_max: u64,
+    /// The size to which its memory was about to grow at its last call.
+    requested_bytes: Option<u64>,
+    /// The size to which the engine has refused to grow its memory, although that was within the limit.
+    pub(crate) refused_bytes: Option<u64>,
 }
 
 pub(crate) struct Printed {
@@ -71,6 +75,8 @@ impl Process {
             partial_lines: Default::default(),
             last_file_write: vec![],
             memory_bytes_max,
+            requested_bytes: None,
+            refused_bytes: None,
         }
     }
 
@@ -116,11 +122,20 @@ impl Process {
     pub(super) fn on_grow(&mut self, call: &mut Call<'_>) -> Answer {
         let [pages] = call.arguments();
         call.result = pages as i32;
-        if call.memory_bytes() + PAGE_BYTES * pages as u64 > self.memory_bytes_max {
+        let bytes = call.memory_bytes() + PAGE_BYTES * pages as u64;
+        if bytes > self.memory_bytes_max {
             return self
                 .stop(format!("asked for more than its {} MiB of memory.", self.memory_bytes_max >> 20));
         }
+        self.requested_bytes = Some(bytes);
         Ok(())
+    }
+
+    /// Notes whether the memory has grown as the last call announced.
+    pub(super) fn check_growth(&mut self, call: &Call<'_>) {
+        if let Some(bytes) = self.requested_bytes.take().filter(|bytes| call.memory_bytes() < *bytes) {
+            self.refused_bytes = Some(bytes);
+        }
     }
 
     pub(super) fn proc_exit(&mut self, call: &mut Call<'_>) -> Answer {

@@ -3,6 +3,7 @@
 mod bad_modules;
 mod broadcast;
 mod calls;
+mod host_faults;
 
 use playground_maelstrom::challenge::Challenge;
 use playground_maelstrom::harness::Options;
