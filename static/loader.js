@@ -9,7 +9,13 @@
  * @property {(options: { module_or_path: Response }) => Promise<unknown>} default Instantiates the module and runs `main`.
  */
 
-/** @typedef {Bindings & { serve: (port: MessagePort, sliceMs: number) => void }} WorkerBindings */
+/**
+ * @typedef {object} WorkerExports
+ * @property {(port: MessagePort, sliceMs: number) => void} serve
+ * @property {(onPanic: (error: Error) => void) => void} reportPanics
+ */
+
+/** @typedef {Bindings & WorkerExports} WorkerBindings */
 
 /**
  * @typedef {object} Scripts
@@ -69,8 +75,17 @@ function show(state) {
   document.body.dataset.state = state;
 }
 
-/** @type {Map<string, number>} How often the import of each script has failed. */
+/** @type {Map<string, number>} How often each script has failed. */
 const importFailures = new Map();
+
+/**
+ * Makes the next import of a script load it anew.
+ *
+ * @param {string} url
+ */
+function forgetImport(url) {
+  importFailures.set(url, (importFailures.get(url) ?? 0) + 1);
+}
 
 /**
  * Imports a script that may be asked for again after a failure. A browser remembers a failed import by its address, so each
@@ -81,9 +96,20 @@ const importFailures = new Map();
 function importRetryable(url) {
   const failures = importFailures.get(url) ?? 0;
   return import(failures ? `${url}?attempt=${failures + 1}` : url).catch((error) => {
-    importFailures.set(url, failures + 1);
+    forgetImport(url);
     throw error;
   });
+}
+
+/**
+ * Fires a worker's `error` event when the worker has ended, and returns the worker. `worker-lock.js` has the other side.
+ *
+ * @param {Worker} worker
+ */
+function watchWorker(worker) {
+  const reportEnd = () => worker.dispatchEvent(new ErrorEvent("error", { message: "the browser has ended a worker" }));
+  worker.addEventListener("message", ({ data }) => data.lock && navigator.locks.request(data.lock, reportEnd).catch(() => undefined));
+  return worker;
 }
 
 /**
@@ -94,7 +120,7 @@ function importRetryable(url) {
  */
 async function fetchModule(url) {
   if (window.name !== ELEMENT_FRAME) return fetch(url);
-  const { fetchOnce } = await import(new URL("element/fetch-once.js", import.meta.url).href);
+  const { fetchOnce } = await import(new URL("element/fetch-once.js", import.meta.url).href).catch(() => ({ fetchOnce: fetch }));
   return fetchOnce(url);
 }
 
@@ -118,7 +144,7 @@ const siteModules = {
   },
 
   startWorker() {
-    return new Worker(`${builtUrl("worker-folder")}start-worker.js`, { type: "module", name: window.name });
+    return watchWorker(new Worker(`${builtUrl("worker-folder")}start-worker.js`, { type: "module", name: window.name }));
   },
 };
 
@@ -238,16 +264,20 @@ async function loadPage() {
 /**
  * The worker's module in this thread, shared by all clients. Unset before the first request and after a failure.
  *
- * @type {Promise<WorkerBindings> | undefined}
+ * @type {ReturnType<typeof loadInPageWorker> | undefined}
  */
 let inPageWorker;
 
-/** Loads the worker's module into this thread. */
+/** Loads the worker's module into this thread. Returns its bindings, and a promise of its panic. */
 async function loadInPageWorker() {
   const wasm = await modules.fetchWasm("worker");
   const bindings = await modules.importScript("worker");
   await bindings.default({ module_or_path: wasm });
-  return bindings;
+  /** @type {Promise<Error>} */
+  const panic = new Promise((resolve) => bindings.reportPanics(resolve));
+  // The bindings keep their instance, which is of no use after a panic. A saved file imports them anew each time.
+  if (!isSavedFile) panic.then(() => forgetImport(`${builtUrl("worker-folder")}worker.js`));
+  return { bindings, panic };
 }
 
 /** The functions that the Rust code in `web/src/` imports. */
@@ -258,15 +288,16 @@ const playgroundLoader = {
   systems: undefined,
 
   /**
-   * Serves a port from the page's thread, for where no Web Worker can start.
+   * Serves a port from the page's thread, for where no Web Worker can start. Rejects if the module does not load, or later panics.
    *
    * @param {MessagePort} port
    */
   async serveInPage(port) {
     if (!inPageWorker) inPageWorker = loadInPageWorker();
     try {
-      const bindings = await inPageWorker;
+      const { bindings, panic } = await inPageWorker;
       bindings.serve(port, IN_PAGE_SLICE_MS);
+      throw await panic;
     } catch (error) {
       inPageWorker = undefined;
       throw error;
@@ -299,14 +330,15 @@ const playgroundLoader = {
   /**
    * Shows the dialog that tests a module. The message of an error is for the user.
    *
-   * @param {Parameters<typeof import("./modules/dialog.js").show>} settings
+   * @param {File | undefined} file
+   * @param {import("./modules/dialog.js").OnRecording} onRecording
    */
-  async testModule(...settings) {
+  async testModule(file, onRecording) {
     if (isSavedFile) throw new Error("it is not part of this saved file");
     const dialog = await importRetryable(`${builtUrl("modules-folder")}dialog.js`).catch(() => {
       throw new Error(DOWNLOAD_FAILURE);
     });
-    return dialog.show(...settings);
+    return dialog.show(file, onRecording, watchWorker);
   },
 
   /**

@@ -1,5 +1,7 @@
 // The script of the Web Worker: loads the worker's module, which lies beside it, and hands it the port that the page sends.
 
+import { holdLock } from "./worker-lock.js";
+
 /** How long the module may work before it reads its messages again, in milliseconds. */
 const SLICE_MS = 40;
 /** `xtask/src/post_build.rs` fills in this folder's name. */
@@ -16,7 +18,7 @@ let interpreterAttempts = 0;
 async function fetchModule(path) {
   const url = new URL(path, import.meta.url).href;
   if (self.name !== "quorum-playground-element") return fetch(url);
-  const { fetchOnce } = await import(new URL("../element/fetch-once.js", import.meta.url).href);
+  const { fetchOnce } = await import(new URL("../element/fetch-once.js", import.meta.url).href).catch(() => ({ fetchOnce: fetch }));
   return fetchOnce(url);
 }
 
@@ -36,9 +38,12 @@ async function loadInterpreter(...settings) {
 
 /** @param {MessagePort} port */
 async function serve(port) {
+  const locking = holdLock();
   /** @type {import("./loader.js").WorkerBindings} */
   const bindings = await import(new URL("worker.js", import.meta.url).href);
   await bindings.default({ module_or_path: await fetchModule("worker_bg.wasm") });
+  await locking;
+  bindings.reportPanics(reportError);
   bindings.serve(port, SLICE_MS);
 }
 

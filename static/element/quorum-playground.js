@@ -11,14 +11,18 @@
   if (!(script instanceof HTMLScriptElement) || customElements.get(TAG)) return;
   /** The site's page. Some servers have it only under this name; others redirect the name, and then it becomes the folder. */
   let site = new URL("../index.html", script.src);
-  // A classic script is read in the host page's encoding unless it has a `charset`. This file is therefore ASCII.
-  /** @type {Promise<SourceReader>} */
-  const sourceReader = new Promise((resolve, reject) => {
+  /** @type {Promise<SourceReader> | undefined} Unset after a failed download. */
+  let sourceReader;
+  const loadSourceReader = () => (sourceReader ??= new Promise((resolve, reject) => {
+    // A classic script is read in the host page's encoding unless it has a `charset`. This file is therefore ASCII.
     const reader = Object.assign(document.createElement("script"), { src: new URL("source.js", script.src).href, charset: "utf-8" });
     document.head.append(reader);
     reader.addEventListener("reader", (event) => resolve(/** @type {CustomEvent<SourceReader>} */ (event).detail));
-    reader.addEventListener("error", () => reject(new Error(`${reader.src} could not be loaded.`)));
-  });
+    reader.addEventListener("error", () => {
+      sourceReader = undefined;
+      reject(new Error(`${reader.src} could not be loaded.`));
+    });
+  }));
 
   const PARAMETERS = ["controls", "panel", "autoplay", "speed", "theme", "step", "links", "question", "goal", "since", "task", "student"];
   const HEIGHT_MAX_PX = 2000;
@@ -266,7 +270,7 @@
       // Several attributes may change at once.
       await undefined;
       if (generation !== this.#generation) return;
-      const source = await sourceReader.then((read) => read(this, site)).catch((/** @type {Error} */ error) => error);
+      const source = await loadSourceReader().then((read) => read(this, site)).catch((/** @type {Error} */ error) => error);
       if (generation !== this.#generation) return;
       this.#title.textContent = this.getAttribute("label") || (source instanceof Error ? "Quorum Playground" : source.title);
       if (source instanceof Error) {
@@ -353,7 +357,8 @@
     }
 
     /**
-     * Shows an error in place of the run, with the line of `text` that it is about.
+     * Shows an error in place of the run, with the line of `text` that it is about. Any other error may be a failed download or
+     * worker, so it gets a button to try again.
      *
      * @param {Error & { line?: number, column?: number }} error
      * @param {string} [text]
@@ -368,9 +373,15 @@
       // Vue and JSX join the lines of an element's text.
       const hint = quoted && !text.includes("\n") ? "\nIf line breaks were lost, put the text in a <pre> (in JSX, a string)." : "";
       const sentence = message.charAt(0).toUpperCase() + message.slice(1) + hint;
+      const retry = Object.assign(document.createElement("button"), { type: "button", textContent: "Try again" });
+      retry.addEventListener("click", () => {
+        this.#box.focus({ preventScroll: true });
+        void this.#restart();
+      });
       this.#showPlaceholder(
         Object.assign(document.createElement("p"), { role: "alert", textContent: sentence }),
         Object.assign(document.createElement("pre"), { textContent: quoted ? `${quoted}\n${"^".padStart(column - start)}` : "" }),
+        ...(line ? [] : [retry]),
       );
     }
 

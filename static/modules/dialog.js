@@ -5,9 +5,11 @@ import styles from "./dialog.css";
 import { button, element, redraw } from "../programs/debugger/elements.js";
 import { createFields } from "./form.js";
 import { Job } from "./job.js";
+import { WorkerFailure } from "./test-worker.js";
 
 /** @import { Choices } from "./form.js" */
 /** @import { Result } from "./job.js" */
+/** @import { WatchWorker } from "./test-worker.js" */
 /** @typedef {(recording: File) => void} OnRecording */
 
 const LIMITS =
@@ -27,14 +29,15 @@ let shared;
  *
  * @param {File | undefined} file
  * @param {OnRecording} onRecording
+ * @param {WatchWorker} watchWorker
  */
-export async function show(file, onRecording) {
+export async function show(file, onRecording, watchWorker) {
   if (!("Suspending" in WebAssembly)) {
     throw new Error("this browser lacks JSPI, with which a module waits for messages. Use a current Chrome or Firefox, or quorum");
   }
   if (!shared) {
-    const choices = await new Job(() => {}).choices();
-    shared ??= new ModuleDialog(choices, onRecording);
+    const choices = await new Job(watchWorker, () => {}).choices();
+    shared ??= new ModuleDialog(choices, onRecording, watchWorker);
   }
   shared.show(file);
 }
@@ -47,6 +50,7 @@ class ModuleDialog {
   #fields;
   #choices;
   #onRecording;
+  #watchWorker;
   /** @type {File | undefined} */
   #file;
   /** @type {Job | undefined} */
@@ -57,8 +61,10 @@ class ModuleDialog {
   /**
    * @param {Choices} choices
    * @param {OnRecording} onRecording
+   * @param {WatchWorker} watchWorker
    */
-  constructor(choices, onRecording) {
+  constructor(choices, onRecording, watchWorker) {
+    this.#watchWorker = watchWorker;
     this.#choices = choices;
     this.#onRecording = onRecording;
     this.#fields = createFields(choices);
@@ -122,9 +128,10 @@ class ModuleDialog {
 
   async #chooseExample() {
     const response = await fetch(new URL("example.wasm", import.meta.url)).catch(() => undefined);
-    if (!response?.ok) return this.#showError("The example could not be downloaded.");
+    const example = response?.ok && (await response.blob().catch(() => undefined));
+    if (!example) return this.#showFailure("The example could not be downloaded.", () => void this.#chooseExample());
     this.#fields.choose("3c");
-    this.#choose(new File([await response.blob()], "example.wasm"));
+    this.#choose(new File([example], "example.wasm"));
     this.#fileName.append(element("br", {}), EXAMPLE);
   }
 
@@ -134,7 +141,7 @@ class ModuleDialog {
     if (!file) return this.#showError("Choose a file first, or use the example.");
     const [text, bar] = [element("p", { "aria-live": "off" }), element("progress", { "aria-label": "Testing" })];
     this.#job?.end();
-    const job = (this.#job = new Job((words, share) => {
+    const job = (this.#job = new Job(this.#watchWorker, (words, share) => {
       text.textContent = words;
       if (share === undefined) bar.removeAttribute("value");
       else bar.value = share;
@@ -145,6 +152,7 @@ class ModuleDialog {
       await work(job, file.slice(0, this.#choices.bytesMax + 1));
     } catch (error) {
       this.#finish();
+      if (error instanceof WorkerFailure) return this.#showFailure(`The test could not be run: ${error.message}.`, () => void this.#start(work));
       return this.#showError(`${file.name} can't be tested: ${error instanceof Error ? error.message : error}.`);
     }
     this.#finish();
@@ -193,6 +201,20 @@ class ModuleDialog {
   /** @param {string} text */
   #showError(text) {
     this.#setStatus(element("p", { class: "recording-error" }, text));
+  }
+
+  /**
+   * Shows a failure that is not the module's.
+   *
+   * @param {string} text
+   * @param {() => void} onRetry
+   */
+  #showFailure(text, onRetry) {
+    const retry = () => {
+      this.#buttons.focus();
+      onRetry();
+    };
+    this.#setStatus(element("p", {}, text), element("div", { class: "button-row" }, button({ class: "button" }, retry, "Try again")));
   }
 
   /** @param {HTMLElement[]} children */

@@ -13,10 +13,27 @@ const MEMORY_WAIT_MS = 60_000;
 
 const { Suspending, promising } = /** @type {Jspi} */ (/** @type {unknown} */ (WebAssembly));
 
+/**
+ * Does some work, in which an error of one type is a fault of the host. That error fails the worker, so that it is not taken for a
+ * trap or a mistake of the module.
+ *
+ * @template T
+ * @param {new () => Error} hostFault
+ * @param {() => T} work
+ */
+function reporting(hostFault, work) {
+  try {
+    return work();
+  } catch (error) {
+    if (error instanceof hostFault) reportError(error);
+    throw error;
+  }
+}
+
 /** @param {Uint8Array<ArrayBuffer>} wasm */
 export function compile(wasm) {
-  const module = new WebAssembly.Module(wasm);
-  return { instantiate: (/** @type {OnCall} */ onCall) => new Instance(module, onCall) };
+  const module = reporting(RangeError, () => new WebAssembly.Module(wasm));
+  return { instantiate: (/** @type {OnCall} */ onCall) => reporting(RangeError, () => new Instance(module, onCall)) };
 }
 
 /**
@@ -55,7 +72,7 @@ class Instance {
     const imports = {};
     for (const [index, { module: group, name }] of WebAssembly.Module.imports(module).entries()) {
       (imports[group] ??= {})[name] = new Suspending((...values) => {
-        const call = () => onCall(index, values.map(BigInt), this.#view());
+        const call = () => reporting(WebAssembly.RuntimeError, () => onCall(index, values.map(BigInt), this.#view()));
         return call() ?? this.#suspend(call);
       });
     }

@@ -1,5 +1,8 @@
 // Spreads a module's seeds over workers. They decide every verdict, and its words.
 
+import { TestWorker, WorkerFailure } from "./test-worker.js";
+
+/** @import { WatchWorker } from "./test-worker.js" */
 /** @import { Choices, Settings } from "./form.js" */
 /**
  * @typedef {object} Result One run.
@@ -22,27 +25,32 @@ const PROGRESS_MS = 500;
 
 /** One test of one file. */
 export class Job {
-  /** @type {Worker[]} */
+  /** @type {TestWorker[]} */
   #workers = [];
+  #watchWorker;
   #onProgress;
   /** @type {Result | undefined} The result so far: a failure is here while it is being shortened. */
   result;
   /** How many seeds have passed. */
   validCount = 0;
 
-  /** @param {(text: string, share?: number) => void} onProgress */
-  constructor(onProgress) {
+  /**
+   * @param {WatchWorker} watchWorker
+   * @param {(text: string, share?: number) => void} onProgress
+   */
+  constructor(watchWorker, onProgress) {
+    this.#watchWorker = watchWorker;
     this.#onProgress = onProgress;
   }
 
   /** Ends the workers. What was waiting for them never goes on. */
   end() {
-    for (const worker of this.#workers) worker.terminate();
+    for (const worker of this.#workers) worker.end();
   }
 
   /** @returns {Promise<Choices>} */
   async choices() {
-    return JSON.parse(await this.#ask(this.#startWorker(), ["choices"]).finally(() => this.end()));
+    return JSON.parse(await this.#startWorker().ask(["choices"]).finally(() => this.end()));
   }
 
   /**
@@ -52,41 +60,70 @@ export class Job {
    * @param {Settings} settings
    */
   async test(file, settings) {
+    const { worker, index } = await this.#runSeeds(file, settings);
+    for (const other of this.#workers) if (other !== worker) other.end();
+    const earlierCount = Math.min(index, this.validCount);
+    const whole = (this.result = { ...(await this.#lastRun(worker, earlierCount)), settings, seed: settings.firstSeed + index });
+    if (whole.isValid) return;
+    this.#onProgress("Shortening the failure");
+    try {
+      const shortening = worker.ask(["shorten"], (size) => this.#onProgress(`Shortening the failure: ${size}`));
+      const [shortCase, sentence] = (await shortening) ?? [];
+      if (shortCase) this.result = { ...whole, ...(await this.#lastRun(worker, earlierCount)), shortCase, seeds: `${whole.seeds} ${sentence}` };
+    } catch (error) {
+      if (!(error instanceof WorkerFailure)) throw error;
+      this.result = { ...whole, seeds: `${whole.seeds} It could not be shortened: ${error.message}.` };
+    }
+  }
+
+  /**
+   * Returns the index of the first seed that is not valid, or else of the last seed, and the worker that has its run.
+   *
+   * A new worker takes over the seed of a failed one. If that worker fails too, so does the test, unless some seed is not valid.
+   *
+   * @param {Blob} file
+   * @param {Settings} settings
+   */
+  async #runSeeds(file, settings) {
     const { firstSeed, seedCount, nodes } = settings;
     let [next, last, shownMs] = [0, seedCount - 1, -Infinity];
     /** @type {Set<number>} */
     const running = new Set();
+    /** @type {unknown[]} */
+    const errors = [];
+    /** @type {(index: number, idle?: TestWorker) => Promise<{ worker: TestWorker, index: number, isValid: boolean }>} */
+    const runSeed = async (index, idle) => {
+      const worker = idle ?? (await this.#load(file, settings));
+      const show = (/** @type {string} */ second) => {
+        // One worker's seconds would be unreadable between those of the others.
+        if (index > Math.min(...running) || performance.now() < shownMs + PROGRESS_MS) return;
+        shownMs = performance.now();
+        const text = `Passed ${this.validCount} of ${seedCount} seeds. Seed ${firstSeed + index} is at ${second} s.`;
+        this.#onProgress(text, this.validCount / seedCount);
+      };
+      running.add(index);
+      show("0");
+      const isValid = await worker.ask(["runSeed", firstSeed + index], show).finally(() => running.delete(index));
+      return { worker, index, isValid };
+    };
     const work = async () => {
-      const worker = await this.#load(file, settings);
-      for (let index = next++; index <= last; index = next++) {
-        const show = (/** @type {string} */ second) => {
-          // One worker's seconds would be unreadable between those of the others.
-          if (index > Math.min(...running) || performance.now() < shownMs + PROGRESS_MS) return;
-          shownMs = performance.now();
-          const text = `Passed ${this.validCount} of ${seedCount} seeds. Seed ${firstSeed + index} is at ${second} s.`;
-          this.#onProgress(text, this.validCount / seedCount);
-        };
-        running.add(index);
-        show("0");
-        const isValid = await this.#ask(worker, ["runSeed", firstSeed + index], show);
-        running.delete(index);
-        if (isValid) this.validCount += 1;
+      /** @type {TestWorker | undefined} */
+      let worker;
+      for (let index = next++; index <= last && errors.length === 0; index = next++) {
+        const run = await runSeed(index, worker).catch((error) => (error instanceof WorkerFailure ? runSeed(index) : Promise.reject(error)));
+        worker = run.worker;
+        if (run.isValid) this.validCount += 1;
         else last = Math.min(last, index);
-        if (index === last) return { worker, index };
+        if (index === last) return run;
       }
       // An idle worker would keep its last instances.
-      return void worker.terminate();
+      return void worker?.end();
     };
     const length = Math.max(1, Math.min(navigator.hardwareConcurrency, seedCount, Math.floor(NODES_MAX / nodes)));
-    const ends = await Promise.all(Array.from({ length }, work));
-    const worker = /** @type {Worker} */ (ends.find((end) => end?.index === last)?.worker);
-    for (const other of this.#workers) if (other !== worker) other.terminate();
-    const whole = (this.result = { ...(await this.#lastRun(worker, last)), settings, seed: firstSeed + last });
-    if (whole.isValid) return;
-    this.#onProgress("Shortening the failure");
-    const shortening = this.#ask(worker, ["shorten"], (size) => this.#onProgress(`Shortening the failure: ${size}`));
-    const [shortCase, sentence] = (await shortening) ?? [];
-    if (shortCase) this.result = { ...whole, ...(await this.#lastRun(worker, last)), shortCase, seeds: `${whole.seeds} ${sentence}` };
+    const ends = await Promise.all(Array.from({ length }, () => work().catch((error) => void errors.push(error))));
+    const end = ends.find((run) => run?.index === last);
+    if (!end || (end.isValid && errors.length > 0)) throw errors[0];
+    return end;
   }
 
   /**
@@ -98,7 +135,7 @@ export class Job {
   async replay(file, earlier) {
     const worker = await this.#load(file, earlier.settings);
     this.#onProgress("Playing the same case");
-    await this.#ask(worker, earlier.shortCase ? ["runCase", earlier.shortCase] : ["runSeed", earlier.seed]);
+    await worker.ask(earlier.shortCase ? ["runCase", earlier.shortCase] : ["runSeed", earlier.seed]);
     this.result = { ...earlier, ...(await this.#lastRun(worker, 0)), seeds: "Only the case of the last failure was played." };
   }
 
@@ -112,40 +149,22 @@ export class Job {
     const bytes = await file.arrayBuffer().catch(() => {
       throw new Error("it has changed since it was chosen, or cannot be read. Choose or drop it again");
     });
-    await this.#ask(worker, ["load", new Uint8Array(bytes), JSON.stringify(settings)]);
+    await worker.ask(["load", new Uint8Array(bytes), JSON.stringify(settings)]);
     return worker;
   }
 
   /**
-   * @param {Worker} worker
+   * @param {TestWorker} worker
    * @param {number} earlierCount
    * @returns {Promise<Omit<Result, "settings" | "seed">>}
    */
   async #lastRun(worker, earlierCount) {
-    return { ...JSON.parse(await this.#ask(worker, ["summary", earlierCount])), recording: await this.#ask(worker, ["recording"]) };
+    return { ...JSON.parse(await worker.ask(["summary", earlierCount])), recording: await worker.ask(["recording"]) };
   }
 
   #startWorker() {
-    const worker = new Worker(new URL("worker.js", import.meta.url), { type: "module" });
+    const worker = new TestWorker(this.#watchWorker);
     this.#workers.push(worker);
     return worker;
-  }
-
-  /**
-   * @param {Worker} worker
-   * @param {[method: string, ...values: unknown[]]} request
-   * @param {(progress: string) => void} [onProgress]
-   * @returns {Promise<any>}
-   */
-  #ask(worker, request, onProgress) {
-    return new Promise((resolve, reject) => {
-      worker.onerror = ({ message }) => reject(new Error(message ?? "a worker could not be loaded. Check the connection"));
-      worker.onmessage = ({ data }) => {
-        if ("progress" in data) onProgress?.(data.progress);
-        else if ("error" in data) reject(new Error(data.error));
-        else resolve(data.value);
-      };
-      worker.postMessage(request);
-    });
   }
 }

@@ -10,16 +10,20 @@ import RUNTIME from "./runtime.js";
 
 /**
  * The stack that a program may use in the module's memory: about 500 calls. A recursive function must exhaust it before the
- * host's stack, which is smallest in a Web Worker, or the error has no line.
+ * host's stack, which is smallest in a Web Worker, or the test has no verdict.
  */
 const STACK_BYTES_MAX = 128 << 10;
 const PAGE_BYTES = 64 << 10;
+/** QuickJS's error for a failed allocation, whether the program's limit or the host has refused it. */
+const OUT_OF_MEMORY = "out of memory";
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
 
 /** An error that a call has thrown inside QuickJS. */
 class Exception {
+  isOfProgram = true;
+
   /** @param {string} message */
   constructor(message, stack = "") {
     this.message = message;
@@ -27,7 +31,7 @@ class Exception {
   }
 }
 
-/** One instance of the module. It must not be used after a method has thrown. */
+/** One instance of the module. It must run no code after a method has thrown. */
 class Instance {
   /** @type {any} */
   #exports;
@@ -84,6 +88,15 @@ class Instance {
   }
 
   /**
+   * Throws the host's error unless it can give the instance this much more memory.
+   *
+   * @param {number} bytes
+   */
+  requireMemory(bytes) {
+    this.#exports.memory.grow(bytes / PAGE_BYTES);
+  }
+
+  /**
    * Calls a function from a string to a string.
    *
    * @param {number} callee
@@ -136,7 +149,7 @@ class Instance {
     if (!exports.qjs_is_exception(allocated(result))) return result;
     const error = exports.qjs_get_exception();
     // The runtime throws only errors. QuickJS throws `null` if it has no memory for one.
-    if (!exports.qjs_is_error(error)) throw new Exception("out of memory");
+    if (!exports.qjs_is_error(error)) throw new Exception(OUT_OF_MEMORY);
     const property = (/** @type {string} */ name) => this.#read(exports.qjs_get_prop_string(error, this.#write(name)[0]));
     throw new Exception(property("message"), property("stack"));
   }
@@ -174,13 +187,13 @@ class Instance {
 
 /** @param {number} pointer */
 function allocated(pointer) {
-  if (!pointer) throw new Exception("out of memory");
+  if (!pointer) throw new Exception(OUT_OF_MEMORY);
   return pointer;
 }
 
 /**
- * Starts an interpreter, and returns the runtime's entry point. That throws an object with a `message` and a `stack`, and
- * the next call then finds the runtime as it was at the start.
+ * Starts an interpreter, and returns the runtime's entry point. That throws an `Exception` for a mistake of the program.
+ * Any other error is a fault of the host. After either, the next call finds the runtime as it was at the start.
  *
  * @param {BufferSource} wasm The content of `quickjs.wasm`.
  * @param {Settings} settings See `core/program/src/interpreter.rs`.
@@ -196,11 +209,11 @@ export async function startInterpreter(wasm, [math, memoryBytesMax, pollsMax]) {
     try {
       return instance.call(entryPoint, input);
     } catch (error) {
+      const failed = instance;
       // An instance never gives memory back, and an overflow of the host's stack leaves it in the middle of a C function.
       instance = undefined;
-      if (error instanceof Exception) throw error;
-      // Each browser has its own words for that overflow.
-      throw new Exception(/call stack|recursion/.test(String(error)) ? "Maximum call stack size exceeded" : String(error));
+      if (error instanceof Exception && error.message === OUT_OF_MEMORY) failed.requireMemory(memoryBytesMax);
+      throw error;
     }
   };
 }

@@ -36,6 +36,7 @@ async function serve() {
   /** @type {import("../loader.js").WorkerBindings} */
   const bindings = await import(URL.createObjectURL(script));
   await bindings.default({ module_or_path: new Response(wasm) });
+  bindings.reportPanics(reportError);
   bindings.serve(await port, SLICE_MS);
 }
 

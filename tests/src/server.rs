@@ -9,7 +9,7 @@ use std::io::{BufRead, BufReader, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread;
 use std::time::Duration;
 
@@ -71,6 +71,7 @@ impl Server {
             mounts: Mutex::default(),
             overrides: Mutex::default(),
             requests: Mutex::default(),
+            outage: Mutex::default(),
             has_prelude: AtomicBool::new(false),
             is_stopped: AtomicBool::new(false),
         });
@@ -104,6 +105,23 @@ impl Server {
         overrides.insert(path.into(), response.into());
     }
 
+    /// Answers the requests for a path with 503, except for the next `spared` of them.
+    pub fn refuse(&self, path: &str, spared: usize) {
+        *self.site.outage() = Outage { path: path.into(), spared, refused: 0 };
+    }
+
+    /// Returns the number of requests that have been [refused](Self::refuse).
+    #[must_use]
+    pub fn refused_count(&self) -> usize {
+        self.site.outage().refused
+    }
+
+    /// Serves the file at a path again, after [`Self::refuse`] or [`Self::answer_with`].
+    pub fn restore(&self, path: &str) {
+        self.site.overrides.lock().unwrap_or_else(PoisonError::into_inner).remove(path);
+        *self.site.outage() = Outage::default();
+    }
+
     /// Makes every page run a script before its own. It is a file, because the content policy forbids an inline script.
     pub(crate) fn add_prelude(&self, script: &str) {
         let head = "HTTP/1.1 200 OK\r\ncontent-type: application/javascript";
@@ -129,6 +147,30 @@ impl Server {
     }
 }
 
+/// A path whose requests fail.
+#[derive(Debug, Default)]
+struct Outage {
+    path: String,
+    /// The number of requests that still succeed.
+    spared: usize,
+    /// The number of requests that have failed.
+    refused: usize,
+}
+
+impl Outage {
+    /// Counts a request, and returns whether it fails.
+    fn refuses(&mut self, path: &str) -> bool {
+        if path != self.path {
+            return false;
+        }
+        match self.spared.checked_sub(1) {
+            Some(rest) => self.spared = rest,
+            None => self.refused += 1,
+        }
+        self.refused > 0
+    }
+}
+
 /// What a server's threads share.
 #[derive(Debug)]
 struct Site {
@@ -143,12 +185,17 @@ struct Site {
     overrides: Mutex<HashMap<String, String>>,
     /// The target of each request so far.
     requests: Mutex<Vec<String>>,
+    outage: Mutex<Outage>,
     /// Whether pages load [`PRELUDE_PATH`] first.
     has_prelude: AtomicBool,
     is_stopped: AtomicBool,
 }
 
 impl Site {
+    fn outage(&self) -> MutexGuard<'_, Outage> {
+        self.outage.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
     /// Answers the requests of one connection until the browser closes it.
     fn answer_all(&self, mut stream: &TcpStream) {
         let _ = stream.set_read_timeout(Some(Duration::from_secs(60)));
@@ -170,6 +217,9 @@ impl Site {
     /// Returns the head and the body of the response to a request.
     fn response(&self, target: &str) -> (String, Vec<u8>) {
         let path = target.split_once('?').map_or(target, |(path, _)| path);
+        if self.outage().refuses(path) {
+            return ("HTTP/1.1 503 Service Unavailable\r\ncontent-length: 0\r\n\r\n".into(), Vec::new());
+        }
         if let Some(raw) = self.overrides.lock().unwrap_or_else(PoisonError::into_inner).get(path) {
             return (raw.clone(), Vec::new());
         }

@@ -2,6 +2,7 @@
 
 use crate::components::page::Page;
 use crate::components::tools::{ToolProviders, program};
+use crate::navigation::embed::{self, PageMessage};
 use crate::navigation::{fragment, location};
 use crate::protocols;
 use crate::state::StateProvider;
@@ -12,16 +13,30 @@ pub fn start() {
     crate::ui::panic::install_hook();
     let root = crate::ui::dom::by_id("page").expect("index.html has an element with the id `page`");
     wasm_bindgen_futures::spawn_local(async {
-        prepare().await;
-        yew::Renderer::<App>::with_root(root).render();
+        if prepare().await {
+            yew::Renderer::<App>::with_root(root).render();
+        } else {
+            show_load_failure();
+        }
     });
 }
 
-/// Loads what the run in the address bar needs before it can open.
-async fn prepare() {
-    if fragment::names_program(&location::fragment()) {
-        program::add_stored_sources();
-        protocols::enable_programs().await;
+/// Loads what the run in the address bar needs before it can open. Returns `false` if a download has failed.
+async fn prepare() -> bool {
+    if !fragment::names_program(&location::fragment()) {
+        return true;
+    }
+    program::add_stored_sources();
+    protocols::enable_programs().await;
+    // A saved file downloads nothing.
+    protocols::PROGRAMS.has_interpreter() || location::site_of_saved_file().is_some()
+}
+
+/// Shows the panel of `index.html` that offers to try again. The app would take the link for invalid, and open another run.
+fn show_load_failure() {
+    embed::post(&PageMessage::error(protocols::download_failure()));
+    if let Some(body) = crate::ui::dom::document().body() {
+        _ = body.set_attribute("data-state", "no-load");
     }
 }
 

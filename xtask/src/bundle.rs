@@ -1,4 +1,4 @@
-//! Bundles the scripts of `static/programs/` and `static/modules/` with the [libraries](crate::libraries) that they import.
+//! Bundles the scripts of the worker, `static/programs/` and `static/modules/` with the [libraries](crate::libraries) that they import.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -23,6 +23,11 @@ pub(crate) fn write(folder: &Path) -> Result<()> {
 pub(crate) fn write_for_modules(folder: &Path) -> Result<()> {
     bundle(&Libraries::install()?, &["modules/dialog.js", "modules/worker.js"], folder)?;
     write_example_module(folder)
+}
+
+/// Writes `start-worker.js` into a folder.
+pub(crate) fn write_for_worker(folder: &Path) -> Result<()> {
+    bundle(&Libraries::install()?, &["start-worker.js"], folder)
 }
 
 /// Builds `web/example-module` as `example.wasm` in a folder.

@@ -55,6 +55,7 @@ pub(crate) fn run() -> Result<()> {
     }
     crate::bundle::write(&site.join("programs"))?;
     crate::bundle::write_for_modules(&site.join("modules"))?;
+    crate::bundle::write_for_worker(&site.join("worker"))?;
     crate::manual::write(&site, is_release)?;
     complete(&site)
 }

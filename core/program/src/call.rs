@@ -6,7 +6,7 @@ use crate::data::readable;
 use crate::definition::names;
 use crate::description::reason;
 use crate::error::{ProgramError, one_line};
-use crate::interpreter::{Exception, Interpreter};
+use crate::interpreter::{CallError, Exception, Interpreter};
 use crate::program::Program;
 use crate::state::Pending;
 use playground_engine::fingerprint::Fingerprint;
@@ -45,6 +45,16 @@ struct Cache {
     bytes: usize,
 }
 
+impl Cache {
+    fn insert(&mut self, key: (&'static str, String), output_bytes: usize, result: AnyResult) {
+        if self.bytes > CACHE_BYTES_MAX {
+            *self = Self::default();
+        }
+        self.bytes += key.1.len() + output_bytes;
+        self.results.insert(key, result);
+    }
+}
+
 /// Replaces the interpreter's program, and returns its declarations.
 pub(crate) fn load(interpreter: Interpreter, source: &'static ProgramSource) -> Result<String, ProgramError> {
     let request = if is_built_in_program(&source.slug) { "load-built-in" } else { "load" };
@@ -56,9 +66,12 @@ fn send(
     source: &'static ProgramSource,
     input: &str,
 ) -> Result<String, ProgramError> {
-    let output = interpreter(input).map_err(|thrown| ProgramError::thrown(thrown, &source.text));
+    let output = interpreter(input);
     CURRENT.set(output.is_ok().then_some(&source.slug));
-    output
+    output.map_err(|error| match error {
+        CallError::Thrown(exception) => ProgramError::thrown(exception, &source.text),
+        CallError::Host(fault) => fault.abandon_work(),
+    })
 }
 
 /// Returns what `read` makes of a program's output for an input. It must depend on nothing else.
@@ -69,20 +82,17 @@ pub(crate) fn call<T: Any + Send + Sync>(
 ) -> Result<Arc<T>, ProgramError> {
     crate::meter::begin_call(&input);
     let (Program { interpreter, source, .. }, key) = (program, (program.entry.meta.slug, input));
-    let result = CACHE.with_borrow_mut(|cache| {
-        if let Some(result) = cache.results.get(&key) {
-            return result.clone();
-        }
-        if cache.bytes > CACHE_BYTES_MAX {
-            *cache = Cache::default();
-        }
+    // The cache is not borrowed while the interpreter runs: WebAssembly does not unwind, so a host fault would leave it borrowed.
+    let result = CACHE.with_borrow(|cache| cache.results.get(&key).cloned()).unwrap_or_else(|| {
         if CURRENT.get() != Some(key.0) {
             load(*interpreter, source)?;
         }
         let output = send(*interpreter, source, &key.1);
-        cache.bytes += key.1.len() + output.as_ref().map_or(0, String::len);
-        let result = output.and_then(|output| Ok(Arc::new(read(&output).map_err(ProgramError::new)?) as _));
-        cache.results.entry(key).or_insert(result).clone()
+        let output_bytes = output.as_ref().map_or(0, String::len);
+        let result: AnyResult =
+            output.and_then(|output| Ok(Arc::new(read(&output).map_err(ProgramError::new)?) as _));
+        CACHE.with_borrow_mut(|cache| cache.insert(key, output_bytes, result.clone()));
+        result
     });
     Ok(result?.downcast().expect("an input is always read as the same type"))
 }

@@ -4,7 +4,7 @@
 //! with the interpreter, so that no wasm module holds them.
 
 use crate::error::ProgramError;
-use crate::interpreter::Interpreter;
+use crate::interpreter::{HostFault, Interpreter};
 use crate::program::Program;
 use crate::protocol::Interpreted;
 use playground_engine::entry::{Entry, OpenError, unknown_protocol};
@@ -46,10 +46,9 @@ impl Catalogue {
             return Ok(entry);
         }
         let programs = self.programs.ok_or_else(|| unknown_protocol(slug))?;
-        let Some(source) = programs.source(slug).filter(|_| programs.has_interpreter()) else {
-            if is_built_in_program(slug) {
-                programs.contents().missing = Some(NeedsProgram { slug: slug.into() });
-            }
+        let source = programs.source(slug);
+        let Some(source) = source.filter(|_| programs.has_interpreter()) else {
+            programs.contents().needs_download |= source.is_some() || is_built_in_program(slug);
             return Err(unknown_protocol(slug));
         };
         let why = |error| OpenError::Unexplorable { why: format!("its program cannot be loaded: {error}") };
@@ -64,19 +63,28 @@ impl Catalogue {
     /// Loads a user's program. A byte order mark and the kind of line ends make no difference.
     ///
     /// # Errors
-    /// The source is too long, cannot be evaluated, or declares something invalid. Or there is no interpreter.
+    /// The source is too long, cannot be evaluated, or declares something invalid.
+    ///
+    /// # Panics
+    /// If there is no interpreter, which is no mistake of the program. [`Self::require_interpreter`] checks that.
     pub fn load(self, source: &str) -> Result<&'static Program, ProgramError> {
         let too_long = || ProgramError::new(format!("a program has at most {} KiB", SOURCE_BYTES_MAX >> 10));
         let source = ProgramSource::add(source).ok_or_else(too_long)?;
-        self.programs.ok_or_else(no_interpreter)?.load(source)
+        self.programs.unwrap_or_else(|| HostFault::NoInterpreter.abandon_work()).load(source)
     }
-}
 
-/// A built-in program that was looked for before its source and the interpreter were there.
-#[derive(Debug, PartialEq, Eq)]
-pub struct NeedsProgram {
-    /// Its slug.
-    pub slug: String,
+    /// Checks that programs can be loaded.
+    ///
+    /// # Errors
+    /// There is no interpreter.
+    pub fn require_interpreter(self) -> Result<(), HostFault> {
+        let programs = self.programs.ok_or(HostFault::NoInterpreter)?;
+        if !programs.has_interpreter() {
+            programs.contents().needs_download = true;
+            return Err(HostFault::NoInterpreter);
+        }
+        Ok(())
+    }
 }
 
 /// An interpreter, the sources of the built-in programs, and the programs that have been loaded.
@@ -91,13 +99,14 @@ pub struct Programs {
 struct Contents {
     built_in: Vec<&'static ProgramSource>,
     loaded: Vec<&'static Program>,
-    missing: Option<NeedsProgram>,
+    /// Whether something has asked for the interpreter or a built-in source that is not there.
+    needs_download: bool,
 }
 
 impl Programs {
     /// Creates one without an interpreter or a source.
     pub const fn new() -> Self {
-        let contents = Contents { built_in: vec![], loaded: vec![], missing: None };
+        let contents = Contents { built_in: vec![], loaded: vec![], needs_download: false };
         Self { interpreter: OnceLock::new(), contents: Mutex::new(contents) }
     }
 
@@ -136,16 +145,20 @@ impl Programs {
         [self.contents().built_in.clone(), ProgramSource::all()].concat()
     }
 
-    /// Returns what a lookup has lacked since the last call. A front end that downloads programs can then repeat its work.
-    pub fn take_missing(&self) -> Option<NeedsProgram> {
-        self.contents().missing.take()
+    /// Runs `work`, and returns `None` if it has lacked the interpreter or a built-in source. Its result would blame the user's input
+    /// for that. A front end downloads both, and repeats the work.
+    pub fn if_downloaded<T>(&self, work: impl FnOnce() -> T) -> Option<T> {
+        self.contents().needs_download = false;
+        let result = work();
+        (!self.contents().needs_download).then_some(result)
     }
 
     fn load(&self, source: &'static ProgramSource) -> Result<&'static Program, ProgramError> {
         if let Some(program) = self.contents().loaded.iter().rfind(|own| own.source.slug == source.slug) {
             return Ok(program);
         }
-        let (interpreter, entry) = *self.interpreter.get().ok_or_else(no_interpreter)?;
+        let (interpreter, entry) =
+            *self.interpreter.get().unwrap_or_else(|| HostFault::NoInterpreter.abandon_work());
         let program = Program::load(interpreter, entry, source)?;
         self.contents().loaded.push(program);
         Ok(program)
@@ -154,8 +167,4 @@ impl Programs {
     fn contents(&self) -> MutexGuard<'_, Contents> {
         self.contents.lock().unwrap_or_else(PoisonError::into_inner)
     }
-}
-
-fn no_interpreter() -> ProgramError {
-    ProgramError::new("the interpreter is not loaded")
 }

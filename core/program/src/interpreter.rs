@@ -1,5 +1,7 @@
 //! What a front end supplies to run programs.
 
+use std::fmt;
+
 /// The most memory of an interpreter.
 pub const MEMORY_BYTES_MAX: usize = 64 << 20;
 /// How often QuickJS may ask whether to stop one call. It asks after every 10,000 jumps and function calls.
@@ -30,7 +32,44 @@ pub const RUNTIME: &str = concat!(
 ///
 /// Behind it is an instance of QuickJS for each thread, which has evaluated [`RUNTIME`] and has no access to its host but [`math`]. A
 /// call fails if it throws, or exceeds [`POLLS_MAX`] or [`MEMORY_BYTES_MAX`]. The instance may then forget its program.
-pub type Interpreter = fn(&str) -> Result<String, Exception>;
+pub type Interpreter = fn(&str) -> Result<String, CallError>;
+
+/// Why a call has no result.
+#[derive(Debug, Clone)]
+pub enum CallError {
+    /// The program has thrown an error, or has exceeded one of its limits.
+    Thrown(Exception),
+    /// The host could not finish the call.
+    Host(HostFault),
+}
+
+/// A failure of the browser, the machine or the interpreter. It says nothing about the program, and may not happen again.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum HostFault {
+    /// The front end has supplied no interpreter, for example because its download has failed.
+    NoInterpreter,
+    /// The interpreter has stopped, for example because the host has too little memory. The reason is a clause.
+    Stopped(String),
+}
+
+impl HostFault {
+    /// Ends the current work with a panic.
+    ///
+    /// A handler cannot return this fault: whatever it returns becomes the node's state, which is cached and judged. Each front end
+    /// reports a panic as work that it could not do, and gives no verdict.
+    pub(crate) fn abandon_work(self) -> ! {
+        panic!("{self}")
+    }
+}
+
+impl fmt::Display for HostFault {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NoInterpreter => f.write_str("the JavaScript interpreter could not be loaded"),
+            Self::Stopped(reason) => write!(f, "the JavaScript interpreter has stopped: {reason}"),
+        }
+    }
+}
 
 /// An error that a call has thrown.
 #[derive(Debug, Clone, serde::Deserialize)]

@@ -22,6 +22,8 @@ export class Debugger {
   /** @type {Trace | undefined} */
   #trace;
   #error = "";
+  /** @type {HTMLElement | undefined} */
+  #retryButton;
   #position = { step: 0, head: 0, isPlaying: false, isCurrent: false };
   /** @type {Parameters<GoTo>[0] | undefined} The node and the line that the user has asked for, at their step. */
   #target;
@@ -73,8 +75,12 @@ export class Debugger {
   /**
    * @param {string} json Empty if there is no trace of the open run.
    * @param {string} error Why there is none, as a clause. Empty if it is still to come.
+   * @param {() => void} [onRetry] Given if the worker has failed.
    */
-  setTrace(json, error) {
+  setTrace(json, error, onRetry) {
+    this.#retryButton?.remove();
+    this.#retryButton = onRetry && element("div", { class: "button-row" }, button({ class: "button" }, onRetry, "Try again"));
+    if (this.#retryButton) this.#status.after(this.#retryButton);
     [this.#trace, this.#error] = [json ? JSON.parse(json) : undefined, error];
     this.#findStops();
     this.#draw();

@@ -9,6 +9,7 @@ mod embeds;
 mod engines;
 mod errors;
 mod exports;
+mod failures;
 mod figures;
 mod find;
 mod findings;

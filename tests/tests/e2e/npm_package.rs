@@ -69,6 +69,7 @@ fn node_runs_the_package_and_the_examples_of_its_manual() -> Result<()> {
         "engine.test.js",
         "errors.test.js",
         "export.test.js",
+        "host-faults.test.js",
         "manual.test.js",
         "released.test.js",
         "systems.test.js",

@@ -3,7 +3,9 @@
 use js_sys::{Array, Function, Promise, Reflect};
 use playground_program::Programs;
 use playground_program::catalogue::PROGRAM_NAMES;
-use playground_program::interpreter::{Exception, Interpreter, MEMORY_BYTES_MAX, POLLS_MAX, math};
+use playground_program::interpreter::{
+    CallError, Exception, HostFault, Interpreter, MEMORY_BYTES_MAX, POLLS_MAX, math,
+};
 use std::cell::OnceCell;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
@@ -38,13 +40,17 @@ pub fn add_sources(programs: &Programs, systems: &JsValue) {
     }
 }
 
-fn call(input: &str) -> Result<String, Exception> {
+fn call(input: &str) -> Result<String, CallError> {
     let output =
         ENTRY_POINT.with(|cell| cell.get().expect("it is connected").call1(&JsValue::NULL, &input.into()));
     output.map(|text| text.as_string().unwrap_or_default()).map_err(|thrown| {
         let text = |key: &str| {
             Reflect::get(&thrown, &key.into()).ok().and_then(|own| own.as_string()).unwrap_or_default()
         };
-        Exception { message: text("message"), stack: text("stack") }
+        if Reflect::get(&thrown, &"isOfProgram".into()).is_ok_and(|flag| flag.is_truthy()) {
+            CallError::Thrown(Exception { message: text("message"), stack: text("stack") })
+        } else {
+            CallError::Host(HostFault::Stopped(text("message")))
+        }
     })
 }

@@ -17,6 +17,8 @@ use wasm_bindgen::prelude::*;
 #[doc(hidden)]
 #[wasm_bindgen(js_name = connectInterpreter)]
 pub async fn connect_interpreter(load: Function, systems: JsValue) -> Result<()> {
+    // A fault of the interpreter's host is a panic, which would otherwise reach JavaScript without its message.
+    std::panic::set_hook(Box::new(|panic| wasm_bindgen::throw_val(Error::new(panic.to_string()).into())));
     PROGRAMS.set_interpreter(playground_interpreter::connect(&load).await?);
     playground_interpreter::add_sources(&PROGRAMS, &systems);
     Ok(())

@@ -1,6 +1,8 @@
 //! The parts that the panels of tools and dialogs share.
 
+use crate::state::{Phase, TaskHandle};
 use crate::ui::focus;
+use crate::worker::messages::Job;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -37,7 +39,7 @@ pub fn ToolPanel(ToolPanelProps { id, class, label, children }: &ToolPanelProps)
 /// Properties of [`WorkerFailure`].
 #[derive(Properties, PartialEq)]
 pub struct WorkerFailureProps {
-    /// The reason from [`Phase::Failed`](crate::state::Phase::Failed).
+    /// The reason from [`Phase::Failed`].
     pub reason: AttrValue,
     /// Sends the request again.
     pub on_retry: Callback<()>,
@@ -52,4 +54,10 @@ pub fn WorkerFailure(WorkerFailureProps { reason, on_retry }: &WorkerFailureProp
             <button type="button" class="button" onclick={on_retry.reform(|_| ())}>{ "Try again" }</button>
         </div>
     }
+}
+
+/// Renders a [`WorkerFailure`] that starts the same job again, if the job's worker has failed.
+pub fn worker_failure<J: Job>(task: &TaskHandle<J>) -> Html {
+    let Phase::Failed(reason) = task.phase() else { return Html::default() };
+    html! { <WorkerFailure {reason} on_retry={task.callback::<()>(TaskHandle::retry)} /> }
 }

@@ -8,7 +8,7 @@ use js_sys::Reflect;
 use playground_engine::entry::{Entry, OpenError};
 use playground_engine::internal::PROTOCOL_NAMES;
 use playground_program::catalogue::is_built_in_program;
-use playground_program::interpreter::Interpreter;
+use playground_program::interpreter::{HostFault, Interpreter};
 use playground_program::{Catalogue, PROGRAM_PREFIX, Programs};
 use std::sync::OnceLock;
 use wasm_bindgen::{JsCast, JsValue};
@@ -75,6 +75,11 @@ pub async fn enable_programs() {
         playground_interpreter::add_sources(&PROGRAMS, &from_loader("systems").unwrap_or_default());
         PROGRAMS.set_interpreter_without_checker(interpreter);
     }
+}
+
+/// Returns the message for a run that cannot be opened because [`enable_programs`] has failed.
+pub fn download_failure() -> String {
+    format!("This run can't be opened: {}. Check your connection.", HostFault::NoInterpreter)
 }
 
 /// Downloads and starts the interpreter, unless it runs already.

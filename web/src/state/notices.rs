@@ -79,6 +79,14 @@ impl Notice {
     pub fn error(text: impl Into<String>) -> Self {
         Self { severity: Severity::Error, ..Self::hint(text) }
     }
+
+    /// Creates the message of a failed download or worker, with a button that sends `action` again.
+    pub fn failure(text: impl Into<String>, action: RunAction) -> Self {
+        Self {
+            offer: Some(Offer { label: "Try again", action, until_ms: f64::INFINITY }),
+            ..Self::error(text)
+        }
+    }
 }
 
 impl NoticeAction {

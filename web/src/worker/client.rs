@@ -43,9 +43,10 @@ impl WorkerClient {
         self.0.borrow_mut().send(request.clone());
     }
 
-    /// Returns whether the worker's module has loaded.
+    /// Returns whether the worker's module has loaded, and is not waiting for the interpreter.
     pub(super) fn is_ready(&self) -> bool {
-        self.0.borrow().is_ready
+        let state = self.0.borrow();
+        state.is_ready && !state.is_defining
     }
 
     /// Returns whether the worker has a thread of its own. One that fails to load moves into the page's thread later.
@@ -79,16 +80,17 @@ extern "C" {
     #[wasm_bindgen(catch, js_namespace = playgroundLoader, js_name = startWorker)]
     fn start_worker() -> Result<Worker, JsValue>;
 
-    /// Loads the worker's module into this thread, and has it serve `port`.
+    /// Loads the worker's module into this thread, and has it serve `port`. Fails if the module does not load, or later panics.
     #[wasm_bindgen(catch, js_namespace = playgroundLoader, js_name = serveInPage)]
     async fn serve_in_page(port: MessagePort) -> Result<JsValue, JsValue>;
 
     /// Why `serve_in_page` failed.
-    type LoadError;
+    #[wasm_bindgen(extends = js_sys::Error)]
+    type ServeError;
 
     /// Returns the HTTP status, if the server answered with an error.
     #[wasm_bindgen(method, getter)]
-    fn status(this: &LoadError) -> Option<u16>;
+    fn status(this: &ServeError) -> Option<u16>;
 }
 
 struct State {
@@ -174,7 +176,11 @@ fn start_in_page(state: &Rc<RefCell<State>>) {
     let state = Rc::clone(state);
     spawn_local(async move {
         let Err(error) = serve_in_page(worker_port).await else { return };
-        let reason = match error.unchecked_into::<LoadError>().status() {
+        let error: ServeError = error.unchecked_into();
+        if state.borrow().is_ready {
+            return emit(&state, Err(error.message().into()));
+        }
+        let reason = match error.status() {
             // An update removes the worker of the previous build, and trying again cannot help then.
             Some(404) => "the simulator could not be loaded. If the site was updated, reload the page",
             _ => "the simulator could not be loaded",
@@ -197,7 +203,7 @@ fn on_message(state: &Rc<RefCell<State>>, event: &Event) {
         let mut state = state.borrow_mut();
         (state.is_ready, state.is_defining) = (true, false);
         if reply == Reply::Defined(false) {
-            // The next request tries again. Until then, only the jobs that need a program are refused.
+            // The next request tries again. Until then, only the jobs that need a program fail.
             state.sent_slugs.clear();
         }
         state.flush();
@@ -205,11 +211,12 @@ fn on_message(state: &Rc<RefCell<State>>, event: &Event) {
     emit(state, Ok(reply));
 }
 
-/// Handles an error of the Web Worker.
+/// Handles an error of the Web Worker. Its panic and its unexpected end are reported as errors too.
 fn on_error(state: &Rc<RefCell<State>>, event: &Event) {
     if state.borrow().is_ready {
-        let reason = event.dyn_ref::<ErrorEvent>().map(ErrorEvent::message).unwrap_or_default();
-        emit(state, Err(reason));
+        let message = event.dyn_ref::<ErrorEvent>().map(ErrorEvent::message).unwrap_or_default();
+        // Browsers put these words before the message of an error.
+        emit(state, Err(message.trim_start_matches("Uncaught ").trim_start_matches("Error: ").to_owned()));
     } else {
         // It has not received any request, so the page's thread can take over.
         start_in_page(state);

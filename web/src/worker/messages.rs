@@ -52,11 +52,13 @@ pub enum Reply {
     Defined(bool),
     /// A job has got further, or has finished.
     Update(Update),
-    /// A job cannot be done. The reason is a clause.
+    /// The request of a job is invalid. The reason is a clause.
     Refused(String),
+    /// A job needs the interpreter or the built-in programs, and they could not be loaded.
+    LacksPrograms,
     /// The task that has started can use helpers. This is the request that they need.
     WantsHelpers(Request),
-    /// The job names a built-in program, and has not started. This request is to follow the sources.
+    /// The job needs the interpreter or a built-in program, and has not started. This request is to follow the sources.
     WantsPrograms(Request),
     /// The task waits for the results of these encoded parts.
     Parts(Vec<Vec<u8>>),

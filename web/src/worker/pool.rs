@@ -1,10 +1,11 @@
 //! The workers of one job. The first runs it. If its task can be spread, the others help, and the pool passes the parts and their
-//! results between them without decoding any.
+//! results between them without decoding any. If a helper fails, the other workers play its parts.
 
 use super::client::WorkerClient;
 use super::messages::{Reply, Request, Update};
+use playground_program::interpreter::HostFault;
 use std::cell::RefCell;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 use yew::Callback;
 
@@ -14,13 +15,15 @@ const WORKERS_MAX: usize = 6;
 const REQUESTS_PER_WORKER: usize = 2;
 /// The most parts in one request.
 const PARTS_MAX: usize = 32;
+/// The number of the worker that runs the job.
+const FIRST: usize = 0;
 
 /// What a pool reports.
 #[derive(Debug, Clone, PartialEq)]
 pub enum WorkerEvent {
     /// A job has got further, or has finished.
     Update(Update),
-    /// A job cannot be done. The reason is a clause.
+    /// The request of a job is invalid. The reason is a clause.
     Refused(String),
     /// A worker could not be loaded or has stopped. The reason is a clause, such as “the simulator could not be loaded”.
     Failed(String),
@@ -30,8 +33,10 @@ pub enum WorkerEvent {
 pub struct WorkerPool(Rc<RefCell<State>>);
 
 struct State {
-    /// The one that runs the job comes first.
-    workers: Vec<Worker>,
+    /// The workers, numbered in the order of their start. A helper that has failed is removed, and is not replaced.
+    workers: BTreeMap<usize, Worker>,
+    /// The number of workers that have been started.
+    started: usize,
     /// The encoded parts that no worker has yet.
     waiting: VecDeque<Vec<u8>>,
     on_event: Callback<WorkerEvent>,
@@ -39,15 +44,14 @@ struct State {
 
 struct Worker {
     client: WorkerClient,
-    /// The number of requests to play that it has not answered.
-    requests: usize,
-    has_failed: bool,
+    /// The parts of each request to play that it has not answered, oldest first.
+    requests: VecDeque<Vec<Vec<u8>>>,
 }
 
 impl WorkerPool {
     /// Starts the first worker.
     pub fn start(on_event: Callback<WorkerEvent>) -> Self {
-        let state = State { workers: Vec::new(), waiting: VecDeque::new(), on_event };
+        let state = State { workers: BTreeMap::new(), started: 0, waiting: VecDeque::new(), on_event };
         let pool = Self(Rc::new(RefCell::new(state)));
         pool.add_worker();
         pool
@@ -56,15 +60,15 @@ impl WorkerPool {
     /// Starts the helpers, unless they are running: up to one worker for each core, but none that would share the page's thread.
     pub fn start_helpers(&self) {
         let cores = web_sys::window().map_or(1, |window| window.navigator().hardware_concurrency() as usize);
-        if self.0.borrow().workers[0].client.has_thread() {
-            let running = self.0.borrow().workers.len();
-            (running..cores.min(WORKERS_MAX)).for_each(|_| self.add_worker());
+        if self.0.borrow().workers[&FIRST].client.has_thread() {
+            let started = self.0.borrow().started;
+            (started..cores.min(WORKERS_MAX)).for_each(|_| self.add_worker());
         }
     }
 
     /// Sends a request to the first worker.
     pub fn send(&self, request: &Request) {
-        self.0.borrow().workers[0].client.send(request);
+        self.0.borrow().workers[&FIRST].client.send(request);
     }
 
     /// Sends the events to another callback from now on.
@@ -73,13 +77,15 @@ impl WorkerPool {
     }
 
     fn add_worker(&self) {
-        let (state, index) = (Rc::downgrade(&self.0), self.0.borrow().workers.len());
+        let (state, index) = (Rc::downgrade(&self.0), self.0.borrow().started);
         let client = WorkerClient::start(Callback::from(move |reply| {
             if let Some(state) = state.upgrade() {
                 Self(state).receive(index, reply);
             }
         }));
-        self.0.borrow_mut().workers.push(Worker { client, requests: 0, has_failed: false });
+        let mut state = self.0.borrow_mut();
+        state.workers.insert(index, Worker { client, requests: VecDeque::new() });
+        state.started += 1;
     }
 
     fn receive(&self, index: usize, reply: Result<Reply, String>) {
@@ -103,22 +109,34 @@ impl State {
         match reply {
             Ok(Reply::Ready | Reply::Defined(_) | Reply::WantsPrograms(_)) => {}
             Ok(Reply::Update(update)) => return Some(WorkerEvent::Update(update)),
-            Ok(Reply::Refused(reason)) if index == 0 => return Some(WorkerEvent::Refused(reason)),
-            Ok(Reply::WantsHelpers(join)) => self.workers[1..].iter().for_each(|own| own.client.send(&join)),
+            Ok(Reply::Refused(reason)) if index == FIRST => return Some(WorkerEvent::Refused(reason)),
+            Ok(Reply::WantsHelpers(join)) => {
+                self.workers.values().skip(1).for_each(|own| own.client.send(&join))
+            }
             Ok(Reply::Parts(parts)) => self.waiting.extend(parts),
             Ok(Reply::Played { results, unplayed }) => {
-                self.workers[index].requests -= 1;
-                self.workers[0].client.send(&Request::Add(results));
-                unplayed.into_iter().rev().for_each(|part| self.waiting.push_front(part));
+                self.workers.get_mut(&index)?.requests.pop_front();
+                self.workers[&FIRST].client.send(&Request::Add(results));
+                self.put_back(unplayed);
             }
-            Ok(Reply::Refused(reason)) | Err(reason) => {
-                let worker = &mut self.workers[index];
-                worker.has_failed = true;
-                // The job needs no helper, unless that has some of its parts.
-                return (index == 0 || worker.requests > 0).then_some(WorkerEvent::Failed(reason));
-            }
+            Ok(Reply::LacksPrograms) => return self.on_failure(index, HostFault::NoInterpreter.to_string()),
+            Ok(Reply::Refused(reason)) | Err(reason) => return self.on_failure(index, reason),
         }
         None
+    }
+
+    /// Fails the job if its first worker has failed. Any other worker is ended, and its parts wait again.
+    fn on_failure(&mut self, index: usize, reason: String) -> Option<WorkerEvent> {
+        if index == FIRST {
+            return Some(WorkerEvent::Failed(reason));
+        }
+        let helper = self.workers.remove(&index)?;
+        helper.requests.into_iter().rev().for_each(|parts| self.put_back(parts));
+        None
+    }
+
+    fn put_back(&mut self, parts: Vec<Vec<u8>>) {
+        parts.into_iter().rev().for_each(|part| self.waiting.push_front(part));
     }
 
     /// Gives the waiting parts to the workers that have the fewest requests. The requests get smaller towards the end of a round,
@@ -126,15 +144,17 @@ impl State {
     fn hand_out(&mut self) {
         let shares = self.workers.len() * REQUESTS_PER_WORKER;
         // A helper that is still loading would hold up the round.
-        let can_help = |own: &Worker| own.client.is_ready() && own.client.has_thread() && !own.has_failed;
+        let can_help = |own: &Worker| own.client.is_ready() && own.client.has_thread();
         while !self.waiting.is_empty() {
-            let (first, helpers) = self.workers.split_first_mut().expect("the pool has started a worker");
-            let workers = helpers.iter_mut().filter(|own| can_help(own)).chain([first]);
-            let with_room = workers.filter(|own| own.requests < REQUESTS_PER_WORKER);
-            let Some(worker) = with_room.min_by_key(|own| own.requests) else { return };
+            let mut all = self.workers.values_mut();
+            let first = all.next();
+            let workers = all.filter(|own| can_help(own)).chain(first);
+            let with_room = workers.filter(|own| own.requests.len() < REQUESTS_PER_WORKER);
+            let Some(worker) = with_room.min_by_key(|own| own.requests.len()) else { return };
             let count = self.waiting.len().div_ceil(shares).min(PARTS_MAX);
-            worker.requests += 1;
-            worker.client.send(&Request::Play(self.waiting.drain(..count).collect()));
+            let parts = Vec::from_iter(self.waiting.drain(..count));
+            worker.client.send(&Request::Play(parts.clone()));
+            worker.requests.push_back(parts);
         }
     }
 }

@@ -138,13 +138,15 @@ impl Server {
 
     /// Starts a job. Only reading a lesson or a run text shows whether it needs the built-in programs.
     fn start_job(&mut self, name: String, request: Vec<u8>, may_ask_for_programs: bool) {
-        // What an earlier job lacked does not concern this one.
-        PROGRAMS.take_missing();
-        let outcome = self.replace_task(&name, &request);
-        if PROGRAMS.take_missing().is_some() && may_ask_for_programs {
+        let Some(outcome) = PROGRAMS.if_downloaded(|| self.replace_task(&name, &request)) else {
             self.task = None;
-            return reply(&self.port, &Reply::WantsPrograms(Request::Restart(name, request)));
-        }
+            let answer = if may_ask_for_programs {
+                Reply::WantsPrograms(Request::Restart(name, request))
+            } else {
+                Reply::LacksPrograms
+            };
+            return reply(&self.port, &answer);
+        };
         if let Some(outcome) = outcome {
             return reply(&self.port, &outcome);
         }

@@ -1,10 +1,13 @@
 //! The native interpreter. It is a crate of its own because it compiles C, which the page's build must not need.
 
 use playground_engine::entry::{Entry, RELEASED_FIND_PROGRAM};
-use playground_program::interpreter::{Exception, MEMORY_BYTES_MAX, POLLS_MAX, RUNTIME, math};
+use playground_program::interpreter::{
+    CallError, Exception, HostFault, MEMORY_BYTES_MAX, POLLS_MAX, RUNTIME, math,
+};
 use playground_program::{Catalogue, Programs, meter};
 use rquickjs::{CaughtError, Context, Ctx, Function, Persistent, Runtime};
 use std::cell::Cell;
+use std::hint::black_box;
 use std::rc::Rc;
 use std::sync::LazyLock;
 
@@ -17,6 +20,8 @@ const BUILT_IN_WORK: u64 = 3;
 const BYTE_WORK: u64 = 30;
 /// Built-in work is counted before it is done. A call that asks for more than this has been refused.
 const BUILT_IN_UNITS_MAX: u64 = 100_000_000;
+/// QuickJS's error for a failed allocation, whether the program's limit or the machine has refused it.
+const OUT_OF_MEMORY: &str = "out of memory";
 
 /// Pairs each slug with the source in `systems/`.
 macro_rules! with_sources {
@@ -70,8 +75,8 @@ pub fn install() {
 /// The [`Interpreter`](playground_program::interpreter::Interpreter).
 ///
 /// # Errors
-/// The call throws, or exceeds a limit.
-pub fn call(input: &str) -> Result<String, Exception> {
+/// The call throws, or exceeds a limit, or the machine has too little memory.
+pub fn call(input: &str) -> Result<String, CallError> {
     thread_local!(static INSTANCE: Cell<Option<QuickJs>> = const { Cell::new(None) });
     // An error drops the instance, because its garbage would count towards the next call's memory.
     let instance = INSTANCE.take().unwrap_or_else(start);
@@ -79,7 +84,7 @@ pub fn call(input: &str) -> Result<String, Exception> {
     meter::set_interpreting(true);
     let output = instance.context.with(|ctx| {
         let entry_point = instance.entry_point.clone().restore(&ctx).expect("it is of this runtime");
-        let output = entry_point.call::<_, String>((input,)).map_err(|error| exception(&ctx, error));
+        let output = entry_point.call::<_, String>((input,)).map_err(|error| blame(exception(&ctx, error)));
         let bytes = input.len() + output.as_ref().map_or(0, String::len);
         meter::add(POLL_WORK * u64::from(instance.polls.take()) + BYTE_WORK * bytes as u64);
         meter::add(BUILT_IN_WORK * built_in_units(&entry_point));
@@ -114,6 +119,15 @@ fn evaluate_runtime(ctx: &Ctx<'_>) -> rquickjs::Result<Persistent<Function<'stat
     Ok(Persistent::save(ctx, entry_point))
 }
 
+/// Returns whose error an exception is. A lack of memory is the program's only if the machine has as much as a program may use.
+fn blame(exception: Exception) -> CallError {
+    let has_memory = || black_box(&mut Vec::<u8>::new()).try_reserve(MEMORY_BYTES_MAX).is_ok();
+    if exception.message == OUT_OF_MEMORY && !has_memory() {
+        return CallError::Host(HostFault::Stopped("this machine is out of memory".into()));
+    }
+    CallError::Thrown(exception)
+}
+
 fn exception(ctx: &Ctx<'_>, error: rquickjs::Error) -> Exception {
     match CaughtError::from_error(ctx, error) {
         CaughtError::Exception(thrown) => Exception {
@@ -121,7 +135,7 @@ fn exception(ctx: &Ctx<'_>, error: rquickjs::Error) -> Exception {
             stack: thrown.stack().unwrap_or_default(),
         },
         // The runtime throws only errors. QuickJS throws `null` if it has no memory for one.
-        CaughtError::Value(_) => Exception { message: "out of memory".into(), stack: String::new() },
+        CaughtError::Value(_) => Exception { message: OUT_OF_MEMORY.into(), stack: String::new() },
         CaughtError::Error(error) => Exception { message: error.to_string(), stack: String::new() },
     }
 }

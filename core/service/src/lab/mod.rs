@@ -14,9 +14,9 @@ use crate::{Parallel, Status, Task};
 use playground_course::lesson::Stage;
 use playground_engine::recipe::Recipe;
 use playground_program::Catalogue;
+use playground_program::interpreter::HostFault;
 use serde::{Deserialize, Serialize};
 use stage::StageTest;
-use std::convert::Infallible;
 
 /// What to test.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -76,11 +76,12 @@ pub struct TestLab {
 
 impl Task for TestLab {
     type Request = Request;
-    type Error = Infallible;
+    type Error = HostFault;
     type Progress = Progress;
     type Report = Report;
 
-    fn start(catalogue: Catalogue, request: Request) -> Result<Self, Infallible> {
+    fn start(catalogue: Catalogue, request: Request) -> Result<Self, HostFault> {
+        catalogue.require_interpreter()?;
         Ok(Self { catalogue, request, results: vec![], current: StageTest::NotStarted, played: None })
     }
 

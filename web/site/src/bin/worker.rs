@@ -1,5 +1,8 @@
 //! The worker's entry point.
 
+#[path = "../panics.rs"]
+pub mod panics;
+
 use playground_web::worker::server::Server;
 use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::MessagePort;

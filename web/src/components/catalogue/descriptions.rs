@@ -14,14 +14,14 @@ pub(super) enum Download {
     Failed,
 }
 
-/// Starts the download unless it has succeeded before, and renders the component again when it ends.
+/// Starts the download unless it has succeeded before, and renders the component again when it ends. The callback tries again.
 #[hook]
-pub(super) fn use_descriptions() -> Download {
+pub(super) fn use_descriptions() -> (Download, Callback<MouseEvent>) {
     let is_done = || Listing::all().iter().all(Listing::is_described);
     let state = use_state(|| if is_done() { Download::Done } else { Download::Pending });
     let set_state = state.setter();
-    use_effect_with((), move |()| {
-        if is_done() {
+    use_effect_with(*state, move |state| {
+        if *state != Download::Pending {
             return;
         }
         wasm_bindgen_futures::spawn_local(async move {
@@ -33,5 +33,5 @@ pub(super) fn use_descriptions() -> Download {
             set_state.set(if is_done() { Download::Done } else { Download::Failed });
         });
     });
-    *state
+    (*state, Callback::from(move |_| state.set(Download::Pending)))
 }

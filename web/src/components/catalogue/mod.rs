@@ -67,7 +67,7 @@ pub fn Catalogue() -> Html {
     let (dispatcher, drafts) = (use_dispatcher(), use_drafts());
     let search = use_state(|| drafts.get(SEARCH_DRAFT));
     use_effect_with((), |()| thumbnails::load());
-    let descriptions = use_descriptions();
+    let (descriptions, on_retry) = use_descriptions();
     let oninput = {
         let (drafts, set_search) = (drafts.clone(), search.setter());
         move |event: InputEvent| {
@@ -112,11 +112,12 @@ pub fn Catalogue() -> Html {
                 <a class="button" href={format!("#{}", fragment::EDITOR)}>{ "Write your own" }</a>
             </div>
             <div class="fine" role="status">
-                if sections.is_empty() && lessons.is_empty() && scenarios.is_empty() && descriptions != Download::Pending {
+                if sections.is_empty() && lessons.is_empty() && scenarios.is_empty() && descriptions == Download::Done {
                     <p>{ NO_MATCH }</p>
                 }
                 if descriptions == Download::Failed {
                     <p>{ NO_DESCRIPTIONS }</p>
+                    <button type="button" class="button" onclick={on_retry}>{ "Try again" }</button>
                 }
                 if !Storage::Local.is_available() {
                     <p>{ NO_STORAGE }</p>

@@ -30,6 +30,8 @@ pub(super) enum Status {
     Reading,
     /// The reason is a clause.
     Failed(String),
+    /// A download or the worker has failed. The reason is a clause, and the callback tries again.
+    Interrupted(String, Callback<()>),
     /// The store does not name its workload. The callback opens it again.
     NeedsWorkload(Callback<Overrides>),
 }
@@ -93,8 +95,9 @@ impl Loader {
         let on_recording =
             Closure::<dyn Fn(JsValue)>::new(move |file: JsValue| own.open(Source::Files(vec![file.into()])));
         spawn_local(async move {
-            if let Err(error) = test_module(file, on_recording.into_js_value()).await {
-                loader.reset(Status::Failed(js_sys::Error::from(error).message().into()));
+            if let Err(error) = test_module(file.clone(), on_recording.into_js_value()).await {
+                let retry = loader.callback(move |loader, ()| loader.test_module(file.clone()));
+                loader.reset(Status::Interrupted(js_sys::Error::from(error).message().into(), retry));
             }
         });
     }
@@ -105,7 +108,16 @@ impl Loader {
             return self.test_module(Some(file.clone()));
         }
         let maelstrom_verdict = if let Source::Address(_, verdict) = source { verdict } else { None };
-        self.read_then(source.list(), move |loader, files| {
+        let retry = match &source {
+            Source::Address(address, _) => {
+                let address = address.clone();
+                Some(self.callback(move |loader, ()| {
+                    loader.open(Source::Address(address.clone(), maelstrom_verdict))
+                }))
+            }
+            Source::Files(_) | Source::Entries(_) => None,
+        };
+        self.read_then(source.list(), retry, move |loader, files| {
             let folder = Rc::new(Folder {
                 runs: store::runs(files.iter().map(|file| file.path.as_str())),
                 files,
@@ -128,7 +140,9 @@ impl Loader {
         let reopen =
             self.callback(move |loader, overrides| loader.open_run(same_folder.clone(), index, overrides));
         let reading = async move { files::read(&folder.files, &folder.runs[index]).await };
-        self.read_then(reading, move |loader, files| {
+        let same_overrides = overrides.clone();
+        let retry = reopen.reform(move |()| same_overrides.clone());
+        self.read_then(reading, None, move |loader, files| {
             let own = loader.clone();
             loader.task.start_then((files, overrides), move |end| match end {
                 Ok(report) => {
@@ -138,6 +152,9 @@ impl Loader {
                     report.maelstrom_verdict = report.maelstrom_verdict.or(linked_verdict);
                     own.on_open.emit(Rc::new(Opened::new(name.clone(), report, reopen.clone())));
                 }
+                Err(reason) if own.task.phase().has_failed() => {
+                    own.reset(Status::Interrupted(reason, retry.clone()))
+                }
                 Err(reason) if reason.ends_with(store::NO_WORKLOAD) => {
                     own.reset(Status::NeedsWorkload(reopen.clone()))
                 }
@@ -146,9 +163,11 @@ impl Loader {
         });
     }
 
+    /// Waits for `reading`. If that fails, the user is offered `retry`.
     fn read_then<T>(
         &self,
         reading: impl Future<Output = Result<T, String>> + 'static,
+        retry: Option<Callback<()>>,
         then: impl FnOnce(&Self, T) + 'static,
     ) {
         self.reset(Status::Reading);
@@ -157,7 +176,10 @@ impl Loader {
             match reading.await {
                 _ if *loader.attempt.borrow() != attempt => {}
                 Ok(value) => then(&loader, value),
-                Err(reason) => loader.reset(Status::Failed(reason)),
+                Err(reason) => loader.reset(match retry {
+                    Some(retry) => Status::Interrupted(reason, retry),
+                    None => Status::Failed(reason),
+                }),
             }
         });
     }

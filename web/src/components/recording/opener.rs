@@ -47,8 +47,11 @@ pub(super) fn opener(loader: &Loader) -> Html {
                     <button type="button" class="button" onclick={loader.callback(|loader, _| loader.reset(Status::Choosing))}>{ "Cancel" }</button>
                 </div>
             }
-            if let Status::Failed(reason) = loader.status() {
+            if let Status::Failed(reason) | Status::Interrupted(reason, _) = loader.status() {
                 <p class="recording-error" role="alert">{ format!("This can't be opened: {}.", reason.trim_end_matches('.')) }</p>
+            }
+            if let Status::Interrupted(_, retry) = loader.status() {
+                <div class="button-row"><button type="button" class="button" onclick={retry.reform(|_| ())}>{ "Try again" }</button></div>
             }
             if let Status::NeedsWorkload(reopen) = loader.status() {
                 <div class="recording-runs">

@@ -36,6 +36,8 @@ pub enum LessonLoading {
         reason: String,
         /// The errors in its text.
         mistakes: Rc<[Diagnostic]>,
+        /// Whether a download or the worker has failed, so that [`LoadEvent::Retry`] may help.
+        can_retry: bool,
     },
 }
 
@@ -57,6 +59,8 @@ pub enum LoadEvent {
     Student(StudentId),
     /// The user has chosen the file with this Markdown.
     File(Rc<str>),
+    /// The user wants to repeat the fetch or the check that has failed.
+    Retry,
 }
 
 /// What to show once a lesson has loaded.
@@ -87,7 +91,7 @@ impl Arrival {
 pub(super) struct Loader {
     pub(super) status: LessonLoading,
     pub(super) arrival: Arrival,
-    /// The address that is being fetched.
+    /// The address that is being fetched, or whose fetch has failed.
     address: Option<String>,
     /// Whose variant to open.
     pub(super) student: Option<StudentId>,
@@ -118,6 +122,7 @@ impl Loader {
 
     /// Starts fetching a lesson.
     pub(super) fn fetch(&mut self, address: String) {
+        self.status = LessonLoading::Waiting;
         self.address = Some(address.clone());
         let on_event = self.on_event.clone();
         wasm_bindgen_futures::spawn_local(async move {
@@ -149,7 +154,13 @@ impl Loader {
     /// Ends the loading with a reason.
     pub(super) fn fail(&mut self, reason: String, mistakes: Vec<Diagnostic>) {
         (self.address, self.worker) = (None, None);
-        self.status = LessonLoading::Failed { reason, mistakes: mistakes.into() };
+        self.status = LessonLoading::Failed { reason, mistakes: mistakes.into(), can_retry: false };
+    }
+
+    /// Stops the loading until the user tries again.
+    fn interrupt(&mut self, reason: String) {
+        self.worker = None;
+        self.status = LessonLoading::Failed { reason, mistakes: Rc::default(), can_retry: true };
     }
 
     /// Handles an event, and returns the lesson once it is ready.
@@ -167,9 +178,16 @@ impl Loader {
                     Err(reason) if self.arrival.is_handed_in() && reason.contains(IS_WEB_PAGE) => {
                         self.status = LessonLoading::NeedsFile
                     }
-                    Err(reason) => self.fail(reason, vec![]),
+                    Err(reason) => {
+                        self.address = Some(address);
+                        self.interrupt(reason);
+                    }
                 }
             }
+            LoadEvent::Retry => match self.address.take() {
+                Some(address) => self.fetch(address),
+                None => self.check(self.source.clone()?),
+            },
             LoadEvent::Student(id) => {
                 store::set_student(&id);
                 self.student = Some(id);
@@ -184,7 +202,7 @@ impl Loader {
                     return self.on_checked(update.report::<CheckVariant>()?);
                 }
                 WorkerEvent::Refused(reason) | WorkerEvent::Failed(reason) => {
-                    self.fail(format!("It could not be checked: {reason}."), vec![]);
+                    self.interrupt(format!("It could not be checked: {reason}."));
                 }
             },
         }

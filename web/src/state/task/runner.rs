@@ -43,6 +43,11 @@ impl Phase {
         matches!(self, Self::Failed(_))
     }
 
+    /// Returns the label of the button that starts the job: `usual`, unless the worker has failed.
+    pub fn start_label<'a>(&self, usual: &'a str) -> &'a str {
+        if self.has_failed() { "Try again" } else { usual }
+    }
+
     /// Returns why the job was refused or has failed.
     pub fn error(&self) -> Option<String> {
         if let Self::Refused(reason) | Self::Failed(reason) = self { Some(reason.clone()) } else { None }

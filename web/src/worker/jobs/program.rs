@@ -36,8 +36,8 @@ impl From<ProgramError> for Mistake {
 
 /// Returns the run or the program's mistake. It fails only without an interpreter.
 pub(super) fn play(Edit { source, run }: Edit) -> Result<Result<Replayed, Mistake>, String> {
-    if !protocols::PROGRAMS.has_interpreter() && source.len() <= playground_program::SOURCE_BYTES_MAX {
-        return Err("the interpreter could not be loaded".into());
+    if source.len() <= playground_program::SOURCE_BYTES_MAX {
+        protocols::catalogue().require_interpreter().map_err(|fault| fault.to_string())?;
     }
     Ok(protocols::catalogue().load(&source).map_err(Mistake::from).and_then(|program| {
         let played = match run {

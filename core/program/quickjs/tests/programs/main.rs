@@ -7,6 +7,7 @@ mod calls;
 mod collections;
 mod edits;
 mod figures;
+mod host_faults;
 mod listed_questions;
 mod mistakes;
 mod modes;

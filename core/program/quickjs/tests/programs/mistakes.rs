@@ -165,7 +165,12 @@ fn a_limit_cannot_be_caught() {
 
 #[test]
 fn nothing_carries_over_to_the_next_program() {
-    let call = |input: &str| playground_quickjs::call(input).map_err(|thrown| thrown.message);
+    let call = |input: &str| {
+        playground_quickjs::call(input).map_err(|error| match error {
+            playground_program::interpreter::CallError::Thrown(exception) => exception.message,
+            other => panic!("{other:?}"),
+        })
+    };
     let tick = r#"handle [{"nodes":["n1"],"services":[]},"n1","timers","tick",[0],null,"",[7]]"#;
     for body in [
         "for (;;);",

@@ -1,6 +1,8 @@
 //! The entry point of the workers that test modules. `static/modules/worker.js` has the other side.
 
 mod engine;
+#[path = "../../panics.rs"]
+pub mod panics;
 
 use engine::Browser;
 use js_sys::Function;

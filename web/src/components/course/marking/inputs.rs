@@ -34,11 +34,10 @@ pub(super) fn lesson(
                 _ if *choices.borrow() != choice => {}
                 Ok(markdown) => {
                     let send = send.clone();
-                    let stopped = |why| MarkingAction::ShowError(format!("The work stopped: {why}."));
                     check.start_then(markdown.clone(), move |checked| {
-                        send.emit(checked.map_or_else(stopped, |checked| {
-                            MarkingAction::Checked(markdown.clone(), checked)
-                        }))
+                        if let Ok(checked) = checked {
+                            send.emit(MarkingAction::Checked(markdown.clone(), checked));
+                        }
                     });
                 }
                 Err(why) => send.emit(MarkingAction::ShowError(why)),
@@ -53,8 +52,9 @@ pub(super) fn lesson(
         if !address.is_empty() {
             let finish = begin.emit(address.clone());
             spawn_local(async move {
-                finish
-                    .emit(fetch_text(&address).await.ok_or_else(|| "The lesson could not be loaded.".into()));
+                finish.emit(fetch_text(&address).await.ok_or_else(|| {
+                    "The lesson could not be loaded. Check your connection, and choose it again.".into()
+                }));
             });
         }
     };

@@ -7,6 +7,7 @@ mod state;
 mod table;
 
 use crate::components::manual;
+use crate::components::panel::worker_failure;
 use crate::state::{TaskHandle, use_task};
 use crate::ui::{Button, dom};
 use crate::worker::jobs::{CheckLesson, Grading};
@@ -58,7 +59,12 @@ pub fn Marking() -> Html {
                 { inputs::answers(&state, &send) }
             </div>
             { columns::questions(&state, &send) }
-            { controls(&state, &send, &grading) }
+            if check.phase().has_failed() || grading.phase().has_failed() {
+                { worker_failure(&check) }
+                { worker_failure(&grading) }
+            } else {
+                { controls(&state, &send, &grading) }
+            }
             if let Some(error) = &state.error {
                 <p class="marking-error" role="alert">{ error }</p>
                 { manual::link_row(&[manual::HOMEWORK]) }
@@ -78,11 +84,13 @@ fn controls(state: &MarkingState, send: &Callback<MarkingAction>, grading: &Task
         (None, Ok(request)) => {
             let (grading, on_end) = (grading.clone(), send.clone());
             let grade = move |_: MouseEvent| {
-                let on_end = on_end.clone();
+                let (task, on_end) = (grading.clone(), on_end.clone());
                 grading.start_then(request(), move |report| {
                     on_end.emit(match report.as_deref() {
                         Ok(Ok(report)) => MarkingAction::Graded(report.results.clone().into()),
                         Ok(Err(choice)) => MarkingAction::Ask(choice.clone()),
+                        // The work stays open until the user tries again.
+                        Err(_) if task.phase().has_failed() => return,
                         Err(why) => MarkingAction::ShowError(format!("{}.", capitalised(why))),
                     });
                 });

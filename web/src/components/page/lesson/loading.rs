@@ -39,7 +39,7 @@ pub(in crate::components::page) fn LoadingPage() -> Html {
         LessonLoading::NeedsFile => html! {
             <p>{ "This link holds answers to a lesson that came from a file or another page. To see them, open the lesson’s Markdown file." }</p>
         },
-        LessonLoading::Failed { reason, mistakes } => html! {
+        LessonLoading::Failed { reason, mistakes, .. } => html! {
             <div role="alert">
                 <p>{ reason }</p>
                 <ul>
@@ -60,6 +60,11 @@ pub(in crate::components::page) fn LoadingPage() -> Html {
                 <h1>{ title }</h1>
                 { content }
                 <div class="button-row">
+                    if matches!(loading, LessonLoading::Failed { can_retry: true, .. }) {
+                        <button type="button" class="button primary" onclick={dispatcher.callback(RunAction::LessonLoad(LoadEvent::Retry))}>
+                            { "Try again" }
+                        </button>
+                    }
                     if *loading == LessonLoading::NeedsFile {
                         <LessonFileButton on_read={dispatcher.reform(|text| RunAction::LessonLoad(LoadEvent::File(text)))} />
                     }

@@ -1,6 +1,7 @@
 //! The completion of conditions about the open run.
 
-use crate::state::{Phase, RunState, use_task_for};
+use crate::state::{Phase, RunState, TaskHandle, use_task_for};
+use crate::ui::hooks::use_change;
 use crate::worker::jobs::CompleteCondition;
 use playground_engine::internal::Completion;
 use playground_engine::recipe::Recipe;
@@ -28,6 +29,9 @@ pub(super) fn use_completions(run: Rc<RunState>, text: Option<String>) -> Offers
         recipe.commands.retain(|(step, _)| *step < length);
         (recipe.to_link(), (*run.aliases).clone(), text.clone())
     });
+    // Completions have no button to try again, so the next edit does that.
+    let failed = task.phase().has_failed().then(|| task.clone());
+    use_change(text.clone(), move |_| failed.iter().for_each(TaskHandle::clear));
     let Some(text) = text.filter(|_| task.phase().error().is_none()) else { return Offers::default() };
     let is_current =
         task.phase() == Phase::Finished && task.request().is_some_and(|request| request.2 == text);

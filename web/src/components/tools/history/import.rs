@@ -2,6 +2,7 @@
 
 use super::options::OptionsForm;
 use super::state::{HistoryAction, HistoryFile, HistoryState};
+use crate::components::panel::worker_failure;
 use crate::state::use_task;
 use crate::state::{RecordingOpener, use_drafts};
 use crate::ui::focus;
@@ -112,6 +113,7 @@ struct FileButtonProps {
 fn FileButton(FileButtonProps { send }: &FileButtonProps) -> Html {
     let (send, opener) = (send.clone(), use_context::<RecordingOpener>());
     let task = use_task::<IsRecording>();
+    let failure = worker_failure(&task);
     let onchange = move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
         if let Some(file) = input.files().and_then(|files| files.get(0)) {
@@ -121,7 +123,8 @@ fn FileButton(FileButtonProps { send }: &FileButtonProps) -> Html {
                     (Ok(read), Some(RecordingOpener(open))) => {
                         let start = read.bytes.iter().take(HEADER_BYTES_MAX).copied().collect();
                         task.start_then(start, move |is_recording| {
-                            if is_recording.is_ok_and(|own| *own) {
+                            let Ok(is_recording) = is_recording else { return };
+                            if *is_recording {
                                 open.emit(file.clone());
                             } else {
                                 send.emit(HistoryAction::SetFile(read.clone()));
@@ -137,10 +140,13 @@ fn FileButton(FileButtonProps { send }: &FileButtonProps) -> Html {
         input.set_value("");
     };
     html! {
-        <label class="button file">
-            { "Choose a file" }
-            <input type="file" id="history-file" accept=".edn,.jsonl,.json,.txt,.log,.gz" {onchange} />
-        </label>
+        <>
+            <label class="button file">
+                { "Choose a file" }
+                <input type="file" id="history-file" accept=".edn,.jsonl,.json,.txt,.log,.gz" {onchange} />
+            </label>
+            { failure }
+        </>
     }
 }
 

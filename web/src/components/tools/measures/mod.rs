@@ -73,6 +73,7 @@ fn start_or_cancel_button<J: Job>(
     task: &TaskHandle<J>,
     request: impl Fn() -> J::Request + 'static,
 ) -> Html {
+    let start_label = task.phase().start_label(start_label);
     let (is_running, task) = (task.phase().is_busy(), task.clone());
     let onclick = move |_| {
         focus::release_after_click();

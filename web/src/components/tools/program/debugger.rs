@@ -31,9 +31,9 @@ extern "C" {
         on_breakpoints: JsValue,
     ) -> Debugger;
 
-    /// `error` is a clause, or empty. Without JSON and an error, the trace is still to come.
+    /// `error` is a clause, or empty. Without JSON and an error, the trace is still to come. `on_retry` is a function if the worker has failed.
     #[wasm_bindgen(method, js_name = setTrace)]
-    fn set_trace(this: &Debugger, json: &str, error: &str);
+    fn set_trace(this: &Debugger, json: &str, error: &str, on_retry: JsValue);
 
     #[wasm_bindgen(method, js_name = setPosition)]
     fn set_position(this: &Debugger, step: f64, head: f64, is_playing: bool, is_current: bool);
@@ -72,7 +72,15 @@ pub(super) fn use_debugger(editor: Option<Editor>, shows_run: bool) {
     let (own, error) = (debugger.clone(), task.phase().error());
     use_effect_with((debugger.is_some(), trace, error), move |(_, trace, error)| {
         if let Some(debugger) = &*own {
-            debugger.set_trace(trace.as_ref().map_or("", |own| &own.1), error.as_deref().unwrap_or_default());
+            let on_retry = task
+                .phase()
+                .has_failed()
+                .then(|| Closure::<dyn Fn()>::new(move || task.retry()).into_js_value());
+            debugger.set_trace(
+                trace.as_ref().map_or("", |own| &own.1),
+                error.as_deref().unwrap_or_default(),
+                on_retry.unwrap_or_default(),
+            );
         }
     });
     use_effect(move || {

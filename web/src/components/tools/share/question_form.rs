@@ -2,7 +2,7 @@
 
 use super::copy_with_notice;
 use crate::navigation::location;
-use crate::state::{use_dispatcher, use_drafts, use_run, use_task};
+use crate::state::{TaskHandle, use_dispatcher, use_drafts, use_run, use_task};
 use crate::ui::select_all_text;
 use crate::worker::jobs::FindGoal;
 use crate::worker::jobs::text::Goal;
@@ -41,7 +41,9 @@ const CONDITIONS: [(&str, &str); 8] = [
 /// The question, its condition, and the button that copies their link.
 #[component]
 pub(super) fn QuestionForm() -> Html {
-    let (status, on_submit) = use_submission();
+    let task = use_task::<FindGoal>();
+    let label = task.phase().start_label("Copy link with this question");
+    let (status, on_submit) = use_submission(task);
     let anomalies = use_run().session.borrow().anomaly_kinds();
     let lost_write = AnomalyKind::LostWrite.condition();
     let (example_question, example_goal) = if anomalies.contains(&AnomalyKind::LostWrite) {
@@ -68,7 +70,7 @@ pub(super) fn QuestionForm() -> Html {
             if let Submission::Accepted { is_already_true: true, .. } = &status {
                 <p class="lost" role="alert">{ ALREADY_TRUE }</p>
             }
-            <button type="button" class="button primary" onclick={on_submit.reform(|_| ())}>{ "Copy link with this question" }</button>
+            <button type="button" class="button primary" onclick={on_submit.reform(|_| ())}>{ label }</button>
             if let Submission::Accepted { link, .. } = &status {
                 <label class="asked">
                     { "Link with this question" }
@@ -92,9 +94,9 @@ enum Submission {
 
 /// Returns the form's status, and a callback that submits the drafts of its fields.
 #[hook]
-fn use_submission() -> (Submission, Callback<()>) {
+fn use_submission(task: TaskHandle<FindGoal>) -> (Submission, Callback<()>) {
     let (run, dispatcher, drafts) = (use_run(), use_dispatcher(), use_drafts());
-    let (submission, task) = (use_state(|| Submission::Pending), use_task::<FindGoal>());
+    let submission = use_state(|| Submission::Pending);
     let set_submission = submission.setter();
     let on_submit = Callback::from(move |()| {
         task.clear();

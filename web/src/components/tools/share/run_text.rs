@@ -88,7 +88,7 @@ pub(super) fn RunText() -> Html {
             <div class="button-row">
                 <button type="button" class="button primary" onclick={on_copy}>{ "Copy as text" }</button>
                 if !is_playing {
-                    { button("Play this text", on_play) }
+                    { button(play.phase().start_label("Play this text"), on_play) }
                 }
                 if has_draft {
                     { button("Discard my edits", on_discard.clone()) }

@@ -1,5 +1,6 @@
 //! The button that saves a run or a lesson as one HTML file. `static/standalone/save.js` assembles the file.
 
+use crate::navigation::location;
 use crate::state::{use_run, use_task};
 use crate::worker::jobs::MakeHandout;
 use serde::{Deserialize, Serialize};
@@ -24,6 +25,7 @@ pub fn SaveAsHtml(props: &SaveAsHtmlProps) -> Html {
     let (run, handout) = (use_run(), use_task::<MakeHandout>());
     let status = use_state(|| Status::Idle);
     let is_saving = matches!(*status, Status::Saving { .. });
+    let can_retry = matches!(*status, Status::Failed { .. }) && location::site_of_saved_file().is_none();
     let onclick = {
         let (lesson, removes_solutions, set_status) =
             (props.lesson.clone(), props.removes_solutions, status.setter());
@@ -64,7 +66,7 @@ pub fn SaveAsHtml(props: &SaveAsHtmlProps) -> Html {
         <div class="save-as-html">
             // A disabled button would lose the focus.
             <button type="button" class="button" aria-disabled={is_saving.then_some("true")} {onclick}>
-                { "Save as one HTML file" }
+                { if can_retry { "Try again" } else { "Save as one HTML file" } }
             </button>
             <span class="fine" role="status">{ message }</span>
             if let Status::Saving { share } = *status {

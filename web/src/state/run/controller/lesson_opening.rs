@@ -117,7 +117,9 @@ impl Controller {
     }
 
     pub(super) fn on_load_event(&mut self, event: LoadEvent) {
-        let is_running = |loader: &&mut Loader| !matches!(loader.status, LessonLoading::Failed { .. });
+        let is_running = |loader: &&mut Loader| {
+            event == LoadEvent::Retry || !matches!(loader.status, LessonLoading::Failed { .. })
+        };
         let Some(loader) = self.loader.as_mut().filter(is_running) else { return };
         let arrival = loader.arrival.clone();
         match loader.handle(event).map(|(lesson, source)| self.open_lesson(lesson, source, arrival)) {
@@ -208,7 +210,7 @@ impl Controller {
 
     /// Tells the host why the lesson cannot be opened, if it cannot.
     fn post_load_failure(&self) {
-        if let Some(LessonLoading::Failed { reason, mistakes }) = self.lesson_loading() {
+        if let Some(LessonLoading::Failed { reason, mistakes, .. }) = self.lesson_loading() {
             let lines: String = mistakes.iter().map(|mistake| format!("\n{mistake}")).collect();
             embed::post(&PageMessage::Error {
                 text: format!("This lesson can't be opened. {reason}{lines}"),

@@ -209,9 +209,7 @@ impl Controller {
             RunAction::OpenPlayed(fragment, aliases) => self.open_with_aliases(&fragment, aliases),
             RunAction::OpenAnswer(fragment) => self.open_answer(&fragment),
             RunAction::OpenEdited(fragment) => self.open_edited(&fragment),
-            RunAction::InterpreterLoaded => {
-                return self.deferred.take().is_some_and(|action| self.apply(action));
-            }
+            RunAction::InterpreterLoaded => return self.apply_deferred(),
             RunAction::Restore(earlier) => self.restore(&earlier),
             RunAction::Tour(TourAction::Start) => self.start_tour(),
             RunAction::Tour(TourAction::Act) => self.player.take_tour_action(),

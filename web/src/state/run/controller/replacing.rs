@@ -85,13 +85,20 @@ impl Controller {
             return self.open(Run::scenario(entry, id));
         }
         let (dispatch, notices) = (self.outputs.run.clone(), self.outputs.notices.clone());
+        let retry = RunAction::OpenScenario(id.into());
         let worker = WorkerPool::start(Callback::from(move |event| match event {
             WorkerEvent::Update(update) => {
                 if let Some(fragment) = update.report::<PlayScenario>() {
                     dispatch.emit(RunAction::OpenFragment(fragment));
                 }
             }
-            WorkerEvent::Refused(why) | WorkerEvent::Failed(why) => {
+            WorkerEvent::Failed(why) => {
+                notices.emit(NoticeAction::Show(Notice::failure(
+                    format!("This run can't be opened: {why}."),
+                    retry.clone(),
+                )));
+            }
+            WorkerEvent::Refused(why) => {
                 notices.emit(NoticeAction::Show(Notice::error(format!("This run can't be opened: {why}."))));
             }
         }));
@@ -120,6 +127,16 @@ impl Controller {
             protocols::enable_programs().await;
             dispatch.emit(RunAction::InterpreterLoaded);
         });
+    }
+
+    /// Carries out the action that has waited for the interpreter, or offers it again. Returns whether the page must render.
+    pub(super) fn apply_deferred(&mut self) -> bool {
+        let Some(action) = self.deferred.take() else { return false };
+        if PROGRAMS.has_interpreter() || location::site_of_saved_file().is_some() {
+            return self.apply(action);
+        }
+        self.notify(Notice::failure(protocols::download_failure(), action));
+        true
     }
 
     pub(super) fn open(&mut self, opened: Result<Run, OpenError>) {

@@ -41,6 +41,7 @@ fn SaveButton(SaveButtonProps { options }: &SaveButtonProps) -> Html {
     let set_outcome = outcome.setter();
     use_effect_with(options.clone(), move |_| set_outcome.set(None));
     let (is_busy, progress) = (task.phase().is_busy(), task.progress().map(|progress| *progress));
+    let label = if is_busy { "Cancel" } else { task.phase().start_label("Save") };
     let meta = run.entry.meta;
     let name = if protocols::is_program(meta.slug) {
         file::file_stem(meta.title, "program")
@@ -76,7 +77,7 @@ fn SaveButton(SaveButtonProps { options }: &SaveButtonProps) -> Html {
     html! {
         <div class="export-save">
             <button type="button" class={classes!("button", (!is_busy).then_some("primary"))} aria-disabled={is_refused.then_some("true")} {onclick}>
-                { if is_busy { "Cancel" } else { "Save" } }
+                { label }
             </button>
             <p class="fine" role="status">{ status }</p>
             if let Some(Progress { done, total: total @ 2.. }) = progress.filter(|_| is_busy) {

@@ -1,0 +1,60 @@
+// Ends workers as a browser does, without any event. A test sets a field of `faults`, and waits until that has been reset.
+/* global window, navigator, MessageChannel, MessagePort, TextDecoder, Worker */
+{
+  // The first byte of a message is the index of its variant in `web/src/worker/messages.rs`.
+  const [START, JOIN, PLAY] = [0, 4, 5];
+  const faults = (window.faults = {
+    /** The name of a job. Its worker ends instead of sending its first reply. The window's name sets it before the page loads. */
+    job: window.name,
+    /** Whether the next helper that gets parts ends instead of sending their results. */
+    helper: false,
+    /** The methods of the tester of modules in which a worker ends, one after the other. */
+    methods: [],
+  });
+  Object.defineProperty(navigator, "hardwareConcurrency", { value: 2 });
+
+  /** Each worker, by the port that it serves. */
+  const workers = new Map();
+  const postToWorker = Worker.prototype.postMessage;
+  Worker.prototype.postMessage = function (message, transfer) {
+    if (message instanceof MessagePort) workers.set(message, this);
+    postToWorker.call(this, message, transfer);
+    if (Array.isArray(message) && message[0] === faults.methods[0]) {
+      faults.methods.shift();
+      this.onmessage = () => this.terminate();
+    }
+  };
+
+  /** The first worker's requests to play. They wait until a helper has joined, or it could play all parts alone. */
+  const held = [];
+  let hasHelper = false;
+  window.MessageChannel = class extends MessageChannel {
+    constructor() {
+      super();
+      const post = this.port1.postMessage.bind(this.port1);
+      let isHelper = false;
+      let isDoomed = false;
+      this.port1.addEventListener("message", (event) => {
+        if (!isDoomed) return;
+        event.stopImmediatePropagation();
+        workers.get(this.port2).terminate();
+      });
+      this.port1.postMessage = (bytes) => {
+        const [kind, nameLength] = bytes;
+        if (kind === START && new TextDecoder().decode(bytes.slice(2, 2 + nameLength)) === faults.job) {
+          isDoomed = true;
+          faults.job = "";
+        } else if (kind === JOIN && faults.helper) {
+          isHelper = hasHelper = true;
+          held.splice(0).forEach((send) => send());
+        } else if (kind === PLAY && faults.helper && isHelper) {
+          isDoomed = true;
+          faults.helper = hasHelper = false;
+        } else if (kind === PLAY && faults.helper && !hasHelper) {
+          return void held.push(() => post(bytes));
+        }
+        return post(bytes);
+      };
+    }
+  };
+}

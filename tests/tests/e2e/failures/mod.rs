@@ -1,0 +1,48 @@
+//! A failure of ours is never the user's result. After a failed download, a dead worker or a fault of the interpreter, the user gets
+//! the right result, or *Try again* with their work intact.
+
+mod downloads;
+mod interpreter;
+mod tasks;
+mod workers;
+
+use crate::element::IDLE_PAGE;
+use crate::steps::click_text;
+use anyhow::{Context, Result};
+use playground_tests::{Page, Visit, site_folder};
+use std::fs;
+
+const VISIT: Visit = Visit::wide().still();
+
+/// Loads the page anew at an address, with empty storage.
+fn open(page: &mut Page, address: &str) -> Result<()> {
+    page.goto(&page.server().url(IDLE_PAGE))?;
+    page.eval("localStorage.clear(); sessionStorage.clear()")?;
+    page.goto(&page.server().url(address))
+}
+
+/// Waits until *Try again* is shown inside a match of a selector.
+fn wait_for_retry(page: &Page, selector: &str) -> Result<()> {
+    let script = "return [...document.querySelectorAll(`${arguments[0]} button`)] \
+                  .some(button => button.textContent === 'Try again' && button.checkVisibility())";
+    page.wait_until_with(script, &[selector.into()])
+}
+
+/// Clicks the *Try again* inside a match of a selector.
+fn retry_in(page: &Page, selector: &str) -> Result<()> {
+    click_text(page, &format!("{selector} button"), "Try again")
+}
+
+/// Returns the name of each folder of the site without its hash, and its whole name.
+fn folders() -> Result<Vec<(String, String)>> {
+    let entries = fs::read_dir(site_folder()?)?.flatten().filter(|entry| entry.path().is_dir());
+    let names = entries.map(|entry| entry.file_name().display().to_string());
+    Ok(names.map(|name| (name.split('-').next().unwrap().to_owned(), name)).collect())
+}
+
+/// Returns the server's path of a file such as `programs/quickjs.wasm`.
+fn path_of(file: &str) -> Result<String> {
+    let (folder, name) = file.split_once('/').context("a folder and a name")?;
+    let (_, hashed) = folders()?.into_iter().find(|(own, _)| own == folder).context("no such folder")?;
+    Ok(format!("/{hashed}/{name}"))
+}

@@ -1,0 +1,362 @@
+//! What users do, and the right result of each task. Some tasks go on in the panel that an earlier task has opened.
+
+use crate::drafts::fill;
+use crate::lesson_editor::choose_file;
+use crate::marking::{ANSWERS, LESSON, grade};
+use crate::steps::{click_text, from_header, from_menu, history_tab, ready};
+use anyhow::Result;
+use playground_tests::Page;
+
+pub(super) const ECHO_LAB: &str = "?lesson=course/lab-echo.md";
+const RECORDING: &[u8] = include_bytes!("../recordings/lost.jsonl");
+const WRITE_AND_READ: &str = "{:process 0, :type :invoke, :f :write, :value 1}\n{:process 0, :type :ok, :f :write, :value 1}\n\
+                              {:process 0, :type :invoke, :f :read, :value nil}\n{:process 0, :type :ok, :f :read, :value 1}";
+
+pub(super) struct Task {
+    pub(super) start: fn(&Page) -> Result<()>,
+    /// The selector of the element that offers *Try again*.
+    pub(super) panel: &'static str,
+    /// The selector of the element that shows the result, and a part of its text or value.
+    result: (&'static str, &'static str),
+}
+
+impl Task {
+    pub(super) fn wait_for_result(&self, page: &Page) -> Result<()> {
+        let script = "const e = document.querySelector(arguments[0]); return (e?.value || e?.textContent)?.includes(arguments[1])";
+        page.wait_until_with(script, &[self.result.0.into(), self.result.1.into()])
+    }
+
+    pub(super) fn run(&self, page: &Page) -> Result<()> {
+        (self.start)(page)?;
+        self.wait_for_result(page)
+    }
+}
+
+/// Puts a right program into the editor of [`ECHO_LAB`], and waits until it has been played.
+pub(super) fn enter_solution(page: &Page) -> Result<()> {
+    page.wait_for("[data-lab][data-program]")?;
+    let starter_run = page.eval("return location.hash")?;
+    choose_file(page, "#program-file", include_bytes!("../../../labs/echo/solution.js"))?;
+    page.wait_until_with("return location.hash !== arguments[0]", &[starter_run])
+}
+
+/// Returns the stored results of labs.
+pub(super) fn stored_marks(page: &Page) -> Result<String> {
+    Ok(page
+        .eval("return Object.entries(localStorage).filter(([key]) => key.includes('lab-results'))")?
+        .to_string())
+}
+
+fn for_lecturers(page: &Page, button: &str) -> Result<()> {
+    from_header(page, "Course")?;
+    click_text(page, ".course button", "For lecturers")?;
+    click_text(page, "dialog button", button)
+}
+
+pub(super) const QUESTIONS: Task = Task {
+    start: |page| {
+        ready(page)?;
+        page.key("x")
+    },
+    panel: ".explore",
+    result: (".questions", "Can "),
+};
+
+pub(super) const FIND: Task = Task {
+    start: |page| {
+        page.click("#search-tab-find")?;
+        fill(page, "#condition", "n2 is leader")?;
+        page.click(".condition-line .button")
+    },
+    panel: ".explore",
+    result: (".is-found", "This can happen: "),
+};
+
+/// Trying again starts the search.
+pub(super) const SYMMETRY: Task = Task {
+    start: |page| page.click("#search-tab-check"),
+    panel: ".explore",
+    result: (".outcome.broken", "election safety"),
+};
+
+pub(super) const MODEL_CHECK: Task = Task {
+    start: |page| page.click(".explore .start"),
+    panel: ".explore",
+    result: (".outcome.broken", "election safety"),
+};
+
+pub(super) const SHORTEN: Task = Task {
+    start: |page| {
+        ready(page)?;
+        page.key("x")?;
+        page.click("#search-tab-shorten")?;
+        page.click(".condition-line .button")
+    },
+    panel: ".explore",
+    result: (".is-found", "an acknowledged write is lost"),
+};
+
+pub(super) const LIKELIHOOD: Task = Task {
+    start: |page| {
+        page.click("#search-tab-likelihood")?;
+        page.click(".likelihood .measure")
+    },
+    panel: ".explore",
+    result: (".likelihood[data-done=true][data-samples='2000']", "The steepest clear rise is at step"),
+};
+
+pub(super) const HISTORY: Task = Task {
+    start: |page| {
+        ready(page)?;
+        page.key("h")
+    },
+    panel: ".history",
+    result: (".history .verdict", "Nothing was checked"),
+};
+
+pub(super) const DIAGRAM: Task = Task {
+    start: |page| history_tab(page, "All events"),
+    panel: ".history",
+    result: (".diagram .spacetime-dots path", ""),
+};
+
+pub(super) const HISTORY_EXPORT: Task = Task {
+    start: |page| history_tab(page, "Export"),
+    panel: ".history",
+    result: ("#history-written", ":process"),
+};
+
+pub(super) const HISTORY_IMPORT: Task = Task {
+    start: |page| {
+        history_tab(page, "Import")?;
+        fill(page, "#history-text", WRITE_AND_READ)?;
+        page.click(".history .check-history")
+    },
+    panel: ".history",
+    result: (".history .verdict", "Linearizable"),
+};
+
+pub(super) const RECORDING_AS_HISTORY: Task = Task {
+    start: |page| choose_file(page, "#history-file", RECORDING),
+    panel: ".history",
+    result: (".recording-finding", "17"),
+};
+
+pub(super) const MEASURES: Task = Task {
+    start: |page| {
+        ready(page)?;
+        page.key("m")
+    },
+    panel: ".measures",
+    result: (".measures", "to step 174."),
+};
+
+pub(super) const SWEEP: Task = Task {
+    start: |page| click_text(page, ".sweep .button", "Run with many seeds"),
+    panel: ".sweep",
+    result: (".sweep:has(.primary) .swept", "Copy as CSV"),
+};
+
+pub(super) const COMPARISON: Task = Task {
+    start: |page| click_text(page, ".compare .button", "Compare"),
+    panel: ".compare",
+    result: (".compare [role=status]", "to open its run"),
+};
+
+pub(super) const RUN_TEXT: Task = Task {
+    start: |page| {
+        from_header(page, "Share")?;
+        click_text(page, ".share-tabs button", "Text")
+    },
+    panel: "dialog",
+    result: ("#run-text", "protocol raft"),
+};
+
+pub(super) const PREVIEW: Task = Task {
+    start: |page| click_text(page, ".share-tabs button", "Export"),
+    panel: ".export-preview",
+    result: (".export-preview img", ""),
+};
+
+pub(super) const QUESTION_LINK: Task = Task {
+    start: |page| {
+        click_text(page, ".share-tabs button", "Question")?;
+        fill(page, "#question-text", "Why?")?;
+        fill(page, "#question-goal", "violation")?;
+        page.click(".question-form .primary")
+    },
+    panel: ".question-form",
+    result: ("#question-link", "goal=violation"),
+};
+
+pub(super) const PLAY_TEXT: Task = Task {
+    start: |page| {
+        click_text(page, ".share-tabs button", "Text")?;
+        fill(page, "#run-text", "protocol paxos\nrun 1 s")?;
+        click_text(page, "dialog button", "Play this text")
+    },
+    panel: "dialog",
+    result: ("h1", "Paxos"),
+};
+
+pub(super) const SAVE_AS_HTML: Task = Task {
+    start: |page| {
+        ready(page)?;
+        from_header(page, "Share")?;
+        page.click(".save-as-html button")
+    },
+    panel: ".save-as-html",
+    result: (".save-as-html", "Downloading"),
+};
+
+pub(super) const OPEN_RECORDING: Task = Task {
+    start: |page| choose_file(page, "#recording-file", RECORDING),
+    panel: "#page",
+    result: (".recording-finding", "17"),
+};
+
+pub(super) const WRITE_LESSON: Task = Task {
+    start: |page| for_lecturers(page, "Write a lesson"),
+    panel: ".worker-failure",
+    result: (".editor-status[aria-busy=false]", ""),
+};
+
+pub(super) const CHOOSE_HOMEWORK: Task = Task {
+    start: |page| {
+        for_lecturers(page, "Mark homework")?;
+        choose_file(page, "#marking-lesson", LESSON.as_bytes())
+    },
+    panel: ".marking",
+    result: (".marking-task", "Goal"),
+};
+
+pub(super) const GRADE: Task = Task {
+    start: |page| {
+        crate::marking::choose_file(page, "marking-answers", "answers.csv", ANSWERS)?;
+        grade(page)
+    },
+    panel: ".marking",
+    result: ("#marking-totals", "3 of 8 answers passed"),
+};
+
+/// The address names a lesson.
+pub(super) const OPEN_LESSON: Task =
+    Task { start: |_| Ok(()), panel: ".lesson-loading", result: (".guide-buttons .button", "") };
+
+/// The address names a challenge.
+pub(super) const PROTECTION: Task = Task {
+    start: |page| {
+        from_menu(page, "task-menu", "Watch")?;
+        page.click(".protection .button")
+    },
+    panel: ".protection",
+    result: (".protection .find-verdict", ""),
+};
+
+/// The address names a run of chain replication.
+pub(super) const OPEN_PROGRAM_LINK: Task =
+    Task { start: |_| Ok(()), panel: "#no-load", result: (".top h1", "Chain") };
+
+pub(super) const SWITCH_TO_PROGRAM: Task = Task {
+    start: |page| {
+        ready(page)?;
+        page.eval("location.hash = 'chain'").map(drop)
+    },
+    panel: ".notice",
+    result: (".top h1", "Chain"),
+};
+
+/// The address is `#systems`.
+pub(super) const OPEN_CATALOGUE: Task =
+    Task { start: |_| Ok(()), panel: "#page", result: ("#page", "Google File System") };
+
+/// The address is `#program`.
+pub(super) const OPEN_EDITOR: Task =
+    Task { start: |_| Ok(()), panel: ".program-source", result: ("#program-editor", "") };
+
+/// The address is `#program`.
+pub(super) const PLAY_PROGRAM: Task =
+    Task { start: |_| Ok(()), panel: ".worker-failure", result: (".top h1", "Flooding broadcast") };
+
+pub(super) const TEST_PROGRAM: Task = Task {
+    start: |page| page.click(".program .primary"),
+    panel: ".worker-failure",
+    result: (".program-status", "n1 lacks 2, which n2 has acknowledged. That run is open"),
+};
+
+pub(super) const TRACE: Task = Task {
+    start: |page| page.click(".program .primary"),
+    panel: ".debugger",
+    result: (".debug-evidence h2", ""),
+};
+
+pub(super) const PROGRAM_SCENARIO: Task = Task {
+    start: |page| {
+        page.click("[popovertarget=scenarios]")?;
+        page.click("#scenarios [aria-pressed=false]")
+    },
+    panel: ".notice",
+    result: ("#page:not(:has(.notice)) .program-status", "Open that run"),
+};
+
+/// Follows [`enter_solution`].
+pub(super) const TEST_LAB: Task = Task {
+    start: |page| page.click(".program .primary"),
+    panel: ".worker-failure",
+    result: (".lab-score", "Passed 3 of 3 stages"),
+};
+
+pub(super) const HANDOUT: Task = Task {
+    start: |page| {
+        click_text(page, ".lab-tabs button", "Task")?;
+        page.click(".save-as-html button")
+    },
+    panel: ".save-as-html",
+    result: (".save-as-html", "Downloading"),
+};
+
+pub(super) const OPEN_MODULE_DIALOG: Task = Task {
+    start: |page| click_text(page, ".recording-drop button", "Test a Go program"),
+    panel: "#page",
+    result: (".module[open]", "Test a Go program"),
+};
+
+pub(super) const CHOOSE_EXAMPLE_MODULE: Task = Task {
+    start: |page| {
+        (OPEN_MODULE_DIALOG.start)(page)?;
+        click_text(page, ".module[open] button", "Use the example")
+    },
+    panel: ".module",
+    result: (".module .recording-drop", "example.wasm"),
+};
+
+pub(super) const TEST_MODULE: Task = Task {
+    start: |page| page.click(".module .primary"),
+    panel: ".module",
+    result: (".module-status", "shortened to 1 operation, 1 fault and 2 nodes"),
+};
+
+pub(super) const FIND_IN_RANDOM_RUNS: Task = Task {
+    start: |page| {
+        page.click("#search-tab-find")?;
+        fill(page, "#condition", "election-safety has failed")?;
+        page.click(".find-options summary")?;
+        fill(page, "#find-states", "0")?;
+        fill(page, "#find-runs", "100")?;
+        page.click(".condition-line .button")
+    },
+    panel: ".explore",
+    result: (".is-unknown", "only random runs were tried"),
+};
+
+/// The address is `#program`.
+pub(super) const TEST_RIGHT_PROGRAM: Task = Task {
+    start: |page| {
+        PLAY_PROGRAM.run(page)?;
+        choose_file(page, "#program-file", include_bytes!("../../../../docs/examples/echo.js"))?;
+        crate::lesson_editor::says(page, ".top h1", "Echo")?;
+        page.click(".program .primary")
+    },
+    panel: ".worker-failure",
+    result: (".program-status.passed", "200 runs"),
+};
