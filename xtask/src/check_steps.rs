@@ -22,6 +22,9 @@ const FULL_TEST: [&str; 2] = [PROFILE, "--features=playground-core-tests/self-ch
 const NATIVE_PACKAGES: [&str; 3] = ["--workspace", "--exclude", PAGE_TESTS];
 /// The package whose tests run as wasm, in Chromium.
 const PAGE_TESTS: &str = "playground-page-tests";
+/// Has each test program print the times of its tests. That option of libtest is unstable, and a runner unlocks it without also
+/// unlocking the compiler's unstable features.
+const TIMING_RUNNER: &str = r#"--config=target.'cfg(unix)'.runner = ['sh', '-c', 'RUSTC_BOOTSTRAP=1 exec "$0" "$@" -Zunstable-options --report-time']"#;
 
 /// The test programs of the core.
 const CORE_TESTS: [&str; 3] = ["all", "portable", "released"];
@@ -82,39 +85,29 @@ pub(crate) fn javascript(_: &Toolbox, log: &Log) -> Result<Outcome> {
 /// Returns a command that runs native tests.
 fn native_test(options: &[&str]) -> Command {
     let mut command = cargo();
-    command.args(["test", "--locked", "--no-fail-fast"]).args(NATIVE_PACKAGES).args(options);
+    command
+        .args(["test", "--locked", "--no-fail-fast"])
+        .args(NATIVE_PACKAGES)
+        .args(options)
+        .arg(TIMING_RUNNER);
     command
 }
 
 pub(crate) fn quick_tests(_: &Toolbox, log: &Log) -> Result<Outcome> {
     let mut command = native_test(&[]);
     command.args(CORE_TESTS.into_iter().flat_map(|name| ["--test", name]));
-    run_tests(command.arg("--").args(skipping(SLOW_TESTS)), log)
+    run_tests(command.arg("--").args(SLOW_TESTS.into_iter().flat_map(|name| ["--skip", name])), log)
+}
+
+/// Compiles the native and the end-to-end tests, and `quorum`.
+pub(crate) fn native_build(_: &Toolbox, log: &Log) -> Result<Outcome> {
+    log.run(native_test(&FULL_TEST).arg("--no-run"))?;
+    Ok(Outcome::pass())
 }
 
 /// Runs all tests that need no browser, with the doctests and the checks of the manual.
 pub(crate) fn native_tests(_: &Toolbox, log: &Log) -> Result<Outcome> {
-    run_tests(native_test(&FULL_TEST).arg("--").args(skipping(extended_names())), log)
-}
-
-fn extended_names() -> impl Iterator<Item = &'static str> {
-    include_str!("../../tests/extended.txt").lines().filter(|line| !line.is_empty() && !line.starts_with('#'))
-}
-
-fn skipping(names: impl IntoIterator<Item = &'static str>) -> impl Iterator<Item = &'static str> {
-    names.into_iter().flat_map(|name| ["--skip", name])
-}
-
-/// Runs exactly the tests that the other steps skip.
-pub(crate) fn extended_tests(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
-    let mut command = native_test(&FULL_TEST);
-    command.args(["--tests", "--", "--include-ignored"]).args(extended_names());
-    let outcome = run_tests(toolbox.equip(command.env("PLAYGROUND_DIST", site::dist())), log)?;
-    let output = log.text()?;
-    match extended_names().find(|name| outcome.failed == 0 && !output.contains(name)) {
-        Some(name) => Ok(Outcome::fail(format!("tests/extended.txt lists {name}, which is no test"))),
-        None => Ok(outcome),
-    }
+    run_tests(&mut native_test(&FULL_TEST), log)
 }
 
 pub(crate) fn release_build(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
@@ -160,7 +153,7 @@ pub(crate) fn page_tests(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
 }
 
 pub(crate) fn size_budget(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
-    let sizes = size::Sizes::of(toolbox, &site::dist())?;
+    let sizes = size::Sizes::of(toolbox, &site::dist(), size::Quality::Fast)?;
     log.write(&sizes.table()?)?;
     Ok(Outcome { note: sizes.check()?, ..Outcome::pass() })
 }
@@ -171,8 +164,8 @@ const WEBKIT_TESTS: &str = "engines::webkit::";
 const FIREFOX_TESTS: &str = "engines::firefox::";
 
 pub(crate) fn in_chromium(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
-    // Builds `quorum` too, whose verdicts a test compares with the page's.
-    log.run(native_test(&FULL_TEST).arg("--no-run"))?;
+    // A test compares the verdicts of `quorum` with the page's.
+    native_build(toolbox, log)?;
     end_to_end(&["--skip", WEBKIT_TESTS, "--skip", FIREFOX_TESTS], toolbox, log)
 }
 
@@ -187,7 +180,7 @@ pub(crate) fn in_firefox(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
 /// Runs the end-to-end tests that these arguments select.
 fn end_to_end(filter: &[&str], toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
     let mut command = native_test(&FULL_TEST);
-    command.args(["--test", "e2e", "--", "--include-ignored"]).args(filter).args(skipping(extended_names()));
+    command.args(["--test", "e2e", "--", "--include-ignored"]).args(filter);
     // One more than the cores, since part of a test is waiting for the browser.
     let threads = 1 + thread::available_parallelism().map_or(1, usize::from);
     command.arg(format!("--test-threads={threads}")).env("PLAYGROUND_DIST", site::dist());
@@ -202,10 +195,12 @@ fn run_tests(command: &mut Command, log: &Log) -> Result<Outcome> {
 
 fn outcome_of(is_success: bool, results: &TestResults) -> Outcome {
     match (is_success, results.passed, results.failed) {
-        (false, passed, 0) => Outcome { passed, failed: 1, note: "failed outside its tests".to_owned() },
+        (false, passed, 0) => Outcome { passed, ..Outcome::fail("failed outside its tests") },
         // A step without tests could never fail.
         (true, 0, 0) => Outcome::fail("no test ran"),
-        (_, passed, failed) => Outcome { passed, failed, note: results.failures.join(", ") },
+        (_, passed, failed) => {
+            Outcome { passed, failed, note: results.failures.join(", "), times: results.times.clone() }
+        }
     }
 }
 

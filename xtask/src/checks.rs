@@ -34,8 +34,6 @@ pub(crate) enum Part {
     Lint,
     Native,
     Browser,
-    /// The slow checks that the command leaves out unless this part is named.
-    Extended,
 }
 
 /// Runs the checks, prints a summary, and returns whether all passed.
@@ -48,7 +46,6 @@ pub(crate) fn run(options: Options) -> bool {
             Part::Lint => &LINT_STEPS,
             Part::Native => &NATIVE_STEPS,
             Part::Browser => &BROWSER_STEPS,
-            Part::Extended => &EXTENDED_STEPS,
         })
     } else if options.is_sequential {
         native().followed_by(run_steps(&BROWSER_STEPS))
@@ -63,7 +60,7 @@ pub(crate) fn run(options: Options) -> bool {
             native().followed_by(browser.join().expect("steps do not panic"))
         })
     };
-    println!("\n{}", report.table().trim_end());
+    println!("\n{}{}", report.slowest_tests(), report.table().trim_end());
     report.is_success()
 }
 
@@ -120,13 +117,16 @@ const FAST_STEPS: [Step; 2] = [
     Step::new("quick tests of the core", &[], check_steps::quick_tests),
 ];
 
-const LINT_STEPS: [Step; 2] = [
+const LINT_STEPS: [Step; 3] = [
     Step::new("formatting", &[Tool::Linters], check_steps::formatting),
     Step::new("clippy", &[Tool::Linters], check_steps::clippy),
+    Step::new("rustdoc", &[], check_steps::rustdoc),
 ];
 
-const NATIVE_STEPS: [Step; 1] =
-    [Step::new("native tests", &[Tool::Node, Tool::WasmTarget, Tool::WasiTarget], check_steps::native_tests)];
+const NATIVE_STEPS: [Step; 2] = [
+    Step::new("native build", &[], check_steps::native_build),
+    Step::new("native tests", &[Tool::Node, Tool::WasmTarget, Tool::WasiTarget], check_steps::native_tests),
+];
 
 const BROWSER_STEPS: [Step; 9] = [
     Step::new("ESLint and tsc", &[Tool::Node, Tool::NodePackages], check_steps::javascript),
@@ -147,18 +147,6 @@ const BROWSER_STEPS: [Step; 9] = [
     .on_site(),
     Step::new("pictures in WebKit", &[Tool::WebKit], check_steps::in_webkit).on_site(),
     Step::new("pictures in Firefox", &[Tool::Firefox], check_steps::in_firefox).on_site(),
-];
-
-const EXTENDED_STEPS: [Step; 4] = [
-    Step::new("rustdoc", &[], check_steps::rustdoc),
-    Step::new(RELEASE_BUILD, &site::RELEASE_TOOLS, check_steps::release_build),
-    Step::new("npm package", &npm_package::TOOLS, check_steps::npm_tarball),
-    Step::new(
-        "extended tests",
-        &[Tool::Chromium, Tool::WebKit, Tool::Firefox, Tool::Node, Tool::NodePackages],
-        check_steps::extended_tests,
-    )
-    .on_site(),
 ];
 
 /// Gathers the tools of these steps, and runs the steps in order.

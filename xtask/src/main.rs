@@ -83,7 +83,7 @@ Installs the tools, and serves, builds, packages and tests Quorum Playground. Se
   cargo xtask install      install quorum with the site inside
       --root DIR           into DIR/bin (default: ~/.cargo)
   cargo xtask size         print the compressed sizes of dist/ and check them against tests/budget.toml
-  cargo xtask test [PART]  run the parts lint, native and browser, or one of them, or the slow part extended
+  cargo xtask test [PART]  run the parts lint, native and browser, or one of them
       --fast               only formatting and the core's quick tests
       --sequential         one step at a time, instead of two
   cargo xtask release-checks [NAME…]
@@ -157,11 +157,7 @@ fn perform(task: Task) -> Result<ExitCode> {
         Task::Install(root) => quorum_package::install(root, &package::write_site(&site::Protocols::All)?)?,
         Task::Publish(options) => publish::run(&options)?,
         Task::ReleaseChecks(options) => return Ok(exit_code(release_checks::run_all(options))),
-        Task::Size => {
-            let sizes = size::Sizes::of(&Toolbox::gather_all(&size::TOOLS)?, &site::dist())?;
-            print!("{}", sizes.table()?);
-            println!("{}", sizes.check()?);
-        }
+        Task::Size => size::print(&site::dist())?,
         Task::Test(options) => return Ok(exit_code(checks::run(options))),
         Task::BenchPage => site::bench_page()?,
         Task::PostBuild => post_build::run()?,
@@ -240,12 +236,9 @@ fn parse(mut arguments: lexopt::Parser) -> Result<Task, lexopt::Error> {
                 *part = Some(match name.to_str() {
                     Some("lint") => checks::Part::Lint,
                     Some("native") => checks::Part::Native,
-                    Some("extended") => checks::Part::Extended,
                     Some("browser") => checks::Part::Browser,
                     _ => {
-                        return Err(
-                            format!("test wants lint, native, browser or extended, not {name:?}").into()
-                        );
+                        return Err(format!("test wants lint, native or browser, not {name:?}").into());
                     }
                 });
             }

@@ -1,9 +1,12 @@
-//! The summary of `test`: the outcome and duration of each step.
+//! The summary of `test`: the slowest tests, and the outcome and duration of each step.
 
 use std::time::Duration;
 
+/// The number of slow tests that the summary lists.
+const SLOWEST_COUNT: usize = 20;
+
 /// The outcome of one step.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Outcome {
     /// Number of tests that passed; 1 for a passed check that has no tests.
     pub(crate) passed: u64,
@@ -11,22 +14,24 @@ pub(crate) struct Outcome {
     pub(crate) failed: u64,
     /// Why the step failed or was skipped, or what it measured.
     pub(crate) note: String,
+    /// The time and the name of each of its tests.
+    pub(crate) times: Vec<(Duration, String)>,
 }
 
 impl Outcome {
     /// Returns the outcome of a check that passed.
     pub(crate) fn pass() -> Self {
-        Self { passed: 1, failed: 0, note: String::new() }
+        Self { passed: 1, ..Self::default() }
     }
 
     /// Returns the outcome of a check that this machine cannot run.
     pub(crate) fn skip(why: &str) -> Self {
-        Self { passed: 0, failed: 0, note: format!("SKIPPED: {why}") }
+        Self { note: format!("SKIPPED: {why}"), ..Self::default() }
     }
 
     /// Returns the outcome of a check that failed.
     pub(crate) fn fail(why: impl Into<String>) -> Self {
-        Self { passed: 0, failed: 1, note: why.into() }
+        Self { failed: 1, note: why.into(), ..Self::default() }
     }
 }
 
@@ -58,6 +63,25 @@ impl Report {
         self.rows.iter().all(|(_, outcome, _)| outcome.failed == 0)
     }
 
+    /// Returns a table of the slowest tests of all steps, followed by an empty line. Returns nothing if no test was timed.
+    pub(crate) fn slowest_tests(&self) -> String {
+        let mut tests =
+            Vec::from_iter(self.rows.iter().flat_map(|(step, outcome, _)| {
+                outcome.times.iter().map(move |(time, name)| (time, name, step))
+            }));
+        tests.sort();
+        let rows = tests
+            .iter()
+            .rev()
+            .take(SLOWEST_COUNT)
+            .map(|(time, name, step)| format!("{:>7.1}  {name} ({step})\n", time.as_secs_f64()));
+        if tests.is_empty() {
+            String::new()
+        } else {
+            format!("seconds  slowest tests\n{}\n", String::from_iter(rows))
+        }
+    }
+
     /// Returns the summary as a table. Its last line has the totals.
     pub(crate) fn table(&self) -> String {
         let mut out = format!("{:<30} {:>7} {:>7} {:>9}\n", "step", "passed", "failed", "seconds");
@@ -84,11 +108,27 @@ mod tests {
     use super::*;
 
     #[test]
+    fn the_slowest_tests_of_all_steps_come_first() {
+        let mut report = Report::default();
+        assert_eq!(report.slowest_tests(), "");
+        for (step, seconds) in [("browser", 29..30), ("native", 0..29)] {
+            let times = seconds.map(|own| (Duration::from_secs(own), format!("t{own}"))).collect();
+            report.push(step, Outcome { times, ..Outcome::pass() }, Duration::ZERO);
+        }
+        let table = report.slowest_tests();
+        assert!(
+            table.starts_with("seconds  slowest tests\n   29.0  t29 (browser)\n   28.0  t28 (native)\n"),
+            "{table}"
+        );
+        assert!(table.ends_with("   10.0  t10 (native)\n\n"), "{table}");
+    }
+
+    #[test]
     fn the_last_line_has_the_totals() {
         let mut report = Report::default();
         report.push(
             "tests",
-            Outcome { passed: 41, failed: 2, note: "a, b".to_owned() },
+            Outcome { passed: 41, failed: 2, note: "a, b".to_owned(), times: vec![] },
             Duration::from_millis(1500),
         );
         report.push("clippy", Outcome::pass(), Duration::ZERO);

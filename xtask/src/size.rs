@@ -15,12 +15,32 @@ use crate::{manual, notices};
 /// Node.js compresses, because it has an optimised brotli. Compiling one would take longer than measuring.
 pub(crate) const TOOLS: [Tool; 1] = [Tool::Node];
 
-/// Prints the total size of the files that are its arguments: raw, after gzip at level 6, which web servers use for compressing on
-/// the fly, and after brotli at quality 11, which hosts use for compressing in advance.
+/// Takes a quality of brotli and some files. Prints their total size: raw, after gzip at level 6, which web servers use for
+/// compressing on the fly, and after brotli.
 const SCRIPT: &str = "
-    const files = process.argv.slice(1).map((path) => fs.readFileSync(path));
+    const [quality, ...paths] = process.argv.slice(1);
+    const files = paths.map((path) => fs.readFileSync(path));
     const total = (compress) => files.reduce((sum, file) => sum + compress(file).length, 0);
-    console.log([(file) => file, zlib.gzipSync, zlib.brotliCompressSync].map(total).join(' '));";
+    const brotli = (file) => zlib.brotliCompressSync(file, { params: { [zlib.constants.BROTLI_PARAM_QUALITY]: Number(quality) } });
+    console.log([(file) => file, zlib.gzipSync, brotli].map(total).join(' '));";
+
+/// A quality of brotli.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Quality {
+    /// The quality of the budget. It takes about a sixtieth of the time.
+    Fast = 5,
+    /// The quality that hosts use for compressing in advance.
+    Best = 11,
+}
+
+/// Prints the sizes of a site at both qualities, and checks the budget.
+pub(crate) fn print(site: &Path) -> Result<()> {
+    let toolbox = Toolbox::gather_all(&TOOLS)?;
+    let sizes = Sizes::of(&toolbox, site, Quality::Fast)?;
+    println!("{}", sizes.table()?);
+    println!("{}", Sizes::of(&toolbox, site, Quality::Best)?.table()?);
+    sizes.check().map(drop)
+}
 
 /// The total size of some files, each compressed by itself.
 #[derive(Clone, Copy, Debug)]
@@ -44,12 +64,13 @@ pub(crate) struct Sizes {
     lessons: Size,
     /// What else the service worker stores.
     rest: Size,
+    quality: Quality,
     budget: toml::Table,
 }
 
 impl Sizes {
     /// Measures the site in a folder.
-    pub(crate) fn of(toolbox: &Toolbox, site: &Path) -> Result<Self> {
+    pub(crate) fn of(toolbox: &Toolbox, site: &Path, quality: Quality) -> Result<Self> {
         let folder_with = |name: &str| {
             let folder = entries(site)?.into_iter().find(|path| path.join(name).is_file());
             folder.with_context(|| format!("the site has no {name}"))
@@ -73,7 +94,7 @@ impl Sizes {
         for folder in entries(site)?.iter().filter(is_stored) {
             other_files.extend(files(folder)?);
         }
-        let measure = |paths: &[PathBuf]| measure(toolbox.equip(&mut program("node")), paths);
+        let measure = |paths: &[PathBuf]| measure(toolbox.equip(&mut program("node")), quality, paths);
         let (page, worker) = thread::scope(|scope| {
             let worker = scope.spawn(|| measure(&files(&worker_folder)?));
             (measure(&page_files), worker.join().expect("measuring does not panic"))
@@ -83,7 +104,7 @@ impl Sizes {
         let modules = measure(&files(&modules_folder)?)?;
         let manual = measure(&manual::files_under(&manual_folder)?)?;
         let (lessons, rest) = (measure(&files(&lessons_folder)?)?, measure(&other_files)?);
-        Ok(Self { page: page?, worker: worker?, programs, modules, manual, lessons, rest, budget })
+        Ok(Self { page: page?, worker: worker?, programs, modules, manual, lessons, rest, quality, budget })
     }
 
     /// Returns each part with its size and its ceiling in bytes.
@@ -107,13 +128,17 @@ impl Sizes {
         .collect()
     }
 
-    /// Returns a table of the sizes and the ceilings, in thousands of bytes.
+    /// Returns a table of the sizes in thousands of bytes, with the ceilings if they are for this quality.
     pub(crate) fn table(&self) -> Result<String> {
-        let mut table = format!("{:<8}{:>10}{:>10}{:>10}{:>10}\n", "KB", "raw", "gzip", "brotli", "budget");
+        let budget_cell =
+            |text: String| if self.quality == Quality::Fast { format!("{text:>10}") } else { String::new() };
+        let brotli = format!("brotli {}", self.quality as u8);
+        let mut table =
+            format!("{:<8}{:>10}{:>10}{brotli:>12}{}\n", "KB", "raw", "gzip", budget_cell("budget".into()));
         for (name, size, bytes_max) in self.parts()? {
             let [raw, gzip, brotli, limit] =
                 [size.raw_bytes, size.gzip_bytes, size.brotli_bytes, bytes_max].map(kilobytes);
-            writeln!(table, "{name:<8}{raw:>10}{gzip:>10}{brotli:>10}{limit:>10}")?;
+            writeln!(table, "{name:<8}{raw:>10}{gzip:>10}{brotli:>12}{}", budget_cell(limit.to_string()))?;
         }
         Ok(table)
     }
@@ -125,12 +150,14 @@ impl Sizes {
             parts.filter(|(_, size, max)| size.brotli_bytes > *max).map(|(name, ..)| name).collect();
         ensure!(over.is_empty(), "larger than tests/budget.toml allows: {}", over.join(" and "));
         let [page, worker] = [self.page, self.worker].map(|size| kilobytes(size.brotli_bytes));
-        Ok(format!("page {page} KB, worker {worker} KB (brotli)"))
+        Ok(format!("page {page} KB, worker {worker} KB (brotli {})", self.quality as u8))
     }
 }
 
-fn measure(node: &mut Command, paths: &[PathBuf]) -> Result<Size> {
-    let output = output_of(node.args(["--input-type=commonjs", "--eval", SCRIPT, "--"]).args(paths));
+fn measure(node: &mut Command, quality: Quality, paths: &[PathBuf]) -> Result<Size> {
+    let quality = (quality as u8).to_string();
+    let output =
+        output_of(node.args(["--input-type=commonjs", "--eval", SCRIPT, "--", &quality]).args(paths));
     let output = output.context("node could not compress the site's files")?;
     let sizes: Vec<u64> = output.split(' ').map(str::parse).collect::<Result<_, _>>()?;
     let [raw_bytes, gzip_bytes, brotli_bytes] =
@@ -173,11 +200,12 @@ mod tests {
                 manual: size(1),
                 lessons: size(1),
                 rest: size(1),
+                quality: Quality::Fast,
                 budget: budget.parse().unwrap(),
             };
             sizes.check().unwrap_or_else(|error| error.to_string())
         };
-        assert_eq!(check(2_000, 1_001, 300), "page 2 KB, worker 2 KB (brotli)");
+        assert_eq!(check(2_000, 1_001, 300), "page 2 KB, worker 2 KB (brotli 5)");
         assert_eq!(check(2_000, 1_501, 301), "larger than tests/budget.toml allows: worker and programs");
     }
 }

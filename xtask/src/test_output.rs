@@ -1,5 +1,7 @@
 //! Counts the results in the output of libtest, whose format wasm-bindgen's test runner imitates.
 
+use std::time::Duration;
+
 /// The results of one or more test programs.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(crate) struct TestResults {
@@ -11,6 +13,8 @@ pub(crate) struct TestResults {
     pub(crate) failures: Vec<String>,
     /// For each panic, its place and the first line of its message.
     pub(crate) panics: Vec<String>,
+    /// The time and the name of each test whose time was printed.
+    pub(crate) times: Vec<(Duration, String)>,
 }
 
 impl TestResults {
@@ -33,6 +37,7 @@ impl TestResults {
                 line.strip_prefix("test ").and_then(|rest| rest.split_once(" ... "))
             {
                 last_test = Some(name);
+                results.times.extend(time_of(verdict).map(|time| (time, name.to_owned())));
                 // wasm-bindgen's runner prints `FAIL`, libtest `FAILED`.
                 if verdict.starts_with("FAIL") {
                     results.failures.push(name.to_owned());
@@ -52,6 +57,11 @@ impl TestResults {
     }
 }
 
+/// Returns the time in a verdict such as `ok <0.019s>`.
+fn time_of(verdict: &str) -> Option<Duration> {
+    Duration::try_from_secs_f64(verdict.split_once('<')?.1.strip_suffix("s>")?.parse().ok()?).ok()
+}
+
 fn number_before(text: &str, word: &str) -> u64 {
     let before = text.split_once(word).map_or("", |(before, _)| before);
     before.rsplit(|c: char| !c.is_ascii_digit()).next().and_then(|digits| digits.parse().ok()).unwrap_or(0)
@@ -69,13 +79,14 @@ mod tests {
     fn results_of_several_programs_add_up() {
         let results = parse(&[
             "running 2 tests",
-            "test log::tests::a_gap_is_refused ... ok",
+            "test log::tests::a_gap_is_refused ... ok <1.500s>",
             "test log::tests::a_gap_is_filled ... FAILED",
             "test result: FAILED. 1 passed; 1 failed; 0 ignored; 0 measured; 0 filtered out; finished in 0.00s",
             "running 12 tests",
             "test result: ok. 12 passed; 0 failed; 3 ignored; 0 measured; 0 filtered out; finished in 0.00s",
         ]);
         assert_eq!((results.passed, results.failed), (13, 1));
+        assert_eq!(results.times, [(Duration::from_millis(1500), "log::tests::a_gap_is_refused".into())]);
         assert_eq!(results.failures, ["log::tests::a_gap_is_filled"]);
     }
 

@@ -4,5 +4,6 @@
 mod components;
 mod messages;
 mod mount;
+mod site;
 
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);

@@ -76,19 +76,3 @@ pub fn install_for_page() {
 pub fn install_for_worker() {
     protocols::install(with_checkers(), PROGRAMS);
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use playground_engine::internal::{PROGRAM_NAMES, PROTOCOL_NAMES};
-
-    #[test]
-    fn the_default_features_include_the_whole_catalogue_in_its_order() {
-        install_for_page();
-        let names = protocols::Listing::all().iter().map(|listing| (listing.meta.slug, listing.meta.title));
-        assert_eq!(
-            Vec::from_iter(names),
-            Vec::from_iter(PROTOCOL_NAMES.iter().chain(PROGRAM_NAMES.iter()).copied())
-        );
-    }
-}
