@@ -11,4 +11,6 @@ export default [
   { files: ["static/element/**/*.js"], ignores: ["static/element/fetch-once.js"], languageOptions: { sourceType: "script" } },
   { files: ["web/npm/package/**/*.js", "web/npm/tests/{page,worker}.js"], languageOptions: { globals: globals.browser } },
   { files: ["web/npm/tests/{*.test,serve}.js"], languageOptions: { globals: globals.nodeBuiltin } },
+  // These programs are never edited, because their results were recorded from a release.
+  { files: ["cli/tests/process/released/inputs/{calls,pictures}.js"], languageOptions: { globals: { console: "readonly" } }, rules: { "no-shadow": ["error", { allow: ["run"] }] } },
 ];
