@@ -9,7 +9,8 @@ const TEST: &str = "maelstrom test --challenge 3c --bin node.wasm";
 
 fn with_example(name: &str) -> Folder {
     let (folder, mut rustc) = (Folder::new(&format!("maelstrom-module-{name}")), Command::new("rustc"));
-    rustc.current_dir("..").args(["@web/example-module/rustc-arguments", "-o"]).arg(folder.path("node.wasm"));
+    rustc.current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/.."));
+    rustc.args(["@web/example-module/rustc-arguments", "-o"]).arg(folder.path("node.wasm"));
     assert!(rustc.status().unwrap().success());
     folder
 }

@@ -23,7 +23,8 @@ fn a_program_draws_its_topology_graphs_and_intervals() {
 fn a_module_is_tested_under_seeds_and_plays_cases_of_version_1() {
     let folder = copy_inputs("modules");
     let mut rustc = Command::new("rustc");
-    rustc.current_dir("..").args(["@web/example-module/rustc-arguments", "-o"]).arg(folder.join("node.wasm"));
+    rustc.current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/.."));
+    rustc.args(["@web/example-module/rustc-arguments", "-o"]).arg(folder.join("node.wasm"));
     assert!(rustc.status().unwrap().success());
     play_in(&folder, include_str!("recorded/modules.txt"));
 
