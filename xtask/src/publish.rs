@@ -46,7 +46,7 @@ pub(crate) fn run(Options { tag, folder, is_dry_run }: &Options) -> Result<()> {
 
 /// Returns the changelog's first section, up to its first subheading.
 ///
-/// Fails unless the tag, that section and the workspace have the same version. So no change is released under older notes.
+/// Fails unless the tag, the changelog's first section and the workspace have the same version. So no change is released under older notes.
 fn release_notes<'a>(tag: &str, changelog: &'a str) -> Result<&'a str> {
     ensure!(
         tag.strip_prefix('v') == Some(VERSION),

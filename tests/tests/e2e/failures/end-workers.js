@@ -2,7 +2,9 @@
 /* global window, navigator, MessageChannel, MessagePort, TextDecoder, Worker */
 {
   // The first byte of a message is the index of its variant in `web/src/worker/messages.rs`.
-  const [START, JOIN, PLAY] = [0, 4, 5];
+  const START = 0;
+  const JOIN = 4;
+  const PLAY = 5;
   const faults = (window.faults = {
     /** The name of a job. Its worker ends instead of sending its first reply. The window's name sets it before the page loads. */
     job: window.name,

@@ -28,7 +28,7 @@ fn wait_for_retry(page: &Page, selector: &str) -> Result<()> {
     page.wait_until_with(script, &[selector.into()])
 }
 
-/// Clicks the *Try again* inside a match of a selector.
+/// Clicks the *Try again* button inside an element that matches `selector`.
 fn retry_in(page: &Page, selector: &str) -> Result<()> {
     click_text(page, &format!("{selector} button"), "Try again")
 }
