@@ -10,12 +10,19 @@ import RUNTIME from "./runtime.js";
 
 /**
  * The stack that a program may use in the module's memory: about 500 calls. A recursive function must exhaust it before the
- * host's stack, which is smallest in a Web Worker, or the test has no verdict.
+ * host's stack, which is smallest in a Web Worker, or the error has no line.
  */
 const STACK_BYTES_MAX = 128 << 10;
 const PAGE_BYTES = 64 << 10;
 /** QuickJS's error for a failed allocation, whether the program's limit or the host has refused it. */
 const OUT_OF_MEMORY = "out of memory";
+/** QuickJS's error when the program has used up its stack. */
+const STACK_OVERFLOW = "Maximum call stack size exceeded";
+/**
+ * The browsers' words for an overflow of their own stack. Built-in functions such as `JSON.stringify` reach it first on deeply
+ * nested data. That is the program's mistake, as it is natively, and trying again cannot help.
+ */
+const HOST_STACK_OVERFLOW = /call stack|recursion/;
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
@@ -213,6 +220,7 @@ export async function startInterpreter(wasm, [math, memoryBytesMax, pollsMax]) {
       // An instance never gives memory back, and an overflow of the host's stack leaves it in the middle of a C function.
       instance = undefined;
       if (error instanceof Exception && error.message === OUT_OF_MEMORY) failed.requireMemory(memoryBytesMax);
+      if (!(error instanceof Exception) && HOST_STACK_OVERFLOW.test(String(error))) throw new Exception(STACK_OVERFLOW);
       throw error;
     }
   };

@@ -40,7 +40,11 @@ pub fn add_sources(programs: &Programs, systems: &JsValue) {
     }
 }
 
-fn call(input: &str) -> Result<String, CallError> {
+/// The [`Interpreter`] that [`connect`] has started.
+///
+/// # Errors
+/// The call throws, or exceeds a limit, or the host fails.
+pub fn call(input: &str) -> Result<String, CallError> {
     let output =
         ENTRY_POINT.with(|cell| cell.get().expect("it is connected").call1(&JsValue::NULL, &input.into()));
     output.map(|text| text.as_string().unwrap_or_default()).map_err(|thrown| {

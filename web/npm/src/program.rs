@@ -7,6 +7,7 @@ use crate::protocols::{PROGRAMS, catalogue};
 use crate::run::Run;
 use crate::task::drive;
 use js_sys::Function;
+use playground_program::interpreter::CallError;
 use playground_service::Task;
 use playground_service::check::{Check, DEFAULT_RUNS, Fault, Progress, Request, Verdict};
 use serde::{Deserialize, Serialize};
@@ -17,11 +18,18 @@ use wasm_bindgen::prelude::*;
 #[doc(hidden)]
 #[wasm_bindgen(js_name = connectInterpreter)]
 pub async fn connect_interpreter(load: Function, systems: JsValue) -> Result<()> {
-    // A fault of the interpreter's host is a panic, which would otherwise reach JavaScript without its message.
-    std::panic::set_hook(Box::new(|panic| wasm_bindgen::throw_val(Error::new(panic.to_string()).into())));
-    PROGRAMS.set_interpreter(playground_interpreter::connect(&load).await?);
+    playground_interpreter::connect(&load).await?;
+    PROGRAMS.set_interpreter(call_or_throw);
     playground_interpreter::add_sources(&PROGRAMS, &systems);
     Ok(())
+}
+
+/// Throws a fault of the host to JavaScript. The core would panic, which reaches JavaScript without its message.
+fn call_or_throw(input: &str) -> std::result::Result<String, CallError> {
+    match playground_interpreter::call(input) {
+        Err(CallError::Host(fault)) => wasm_bindgen::throw_val(Error::new(fault.to_string()).into()),
+        result => result,
+    }
 }
 
 #[doc(hidden)]

@@ -9,7 +9,15 @@ test("a lack of memory is the program's mistake only if the host has memory left
   const grow = context.mock.method(WebAssembly.Memory.prototype, "grow", () => {
     throw new RangeError("no room");
   });
-  await assert.rejects(loadProgram(greedy), { name: "EngineError", message: /the JavaScript interpreter has stopped: no room/ });
+  const fault = { name: "EngineError", message: "the JavaScript interpreter has stopped: no room" };
+  await assert.rejects(loadProgram(greedy), fault);
+  await assert.rejects(loadProgram(greedy), fault, "a second fault has its message too");
   grow.mock.restore();
   await assert.rejects(loadProgram(greedy), { name: "EngineError", message: /it needs more than 64 MiB of memory/ });
+});
+
+test("nesting that overflows the host's stack is the program's mistake", async () => {
+  for (const statement of ["JSON.parse('['.repeat(100000))", `${"(".repeat(5000)}1${")".repeat(5000)}`]) {
+    await assert.rejects(loadProgram(`${statement}; export default {}`), { name: "EngineError", message: /nested too deeply/ });
+  }
 });
