@@ -25,7 +25,7 @@ impl WorkerClient {
     pub(super) fn start(on_event: Callback<Result<Reply, String>>) -> Self {
         let state = State {
             connection: None,
-            is_ready: false,
+            is_loaded: false,
             is_defining: false,
             sent_slugs: vec![],
             queue: VecDeque::new(),
@@ -46,7 +46,7 @@ impl WorkerClient {
     /// Returns whether the worker's module has loaded, and is not waiting for the interpreter.
     pub(super) fn is_ready(&self) -> bool {
         let state = self.0.borrow();
-        state.is_ready && !state.is_defining
+        state.is_loaded && !state.is_defining
     }
 
     /// Returns whether the worker has a thread of its own. One that fails to load moves into the page's thread later.
@@ -97,7 +97,7 @@ struct State {
     /// `None` once the client is dropped.
     connection: Option<Connection>,
     /// Whether the worker's module has loaded.
-    is_ready: bool,
+    is_loaded: bool,
     /// Whether it has yet to answer a [`Request::Define`].
     is_defining: bool,
     /// The programs whose sources it has been given.
@@ -120,7 +120,7 @@ impl State {
 
     /// Sends the queued requests if the worker is ready.
     fn flush(&mut self) {
-        let Some(connection) = self.connection.as_ref().filter(|_| self.is_ready) else { return };
+        let Some(connection) = self.connection.as_ref().filter(|_| self.is_loaded) else { return };
         while !self.is_defining
             && let Some(request) = self.queue.pop_front()
         {
@@ -177,7 +177,7 @@ fn start_in_page(state: &Rc<RefCell<State>>) {
     spawn_local(async move {
         let Err(error) = serve_in_page(worker_port).await else { return };
         let error: ServeError = error.unchecked_into();
-        if state.borrow().is_ready {
+        if state.borrow().is_loaded {
             return emit(&state, Err(error.message().into()));
         }
         let reason = match error.status() {
@@ -201,7 +201,7 @@ fn on_message(state: &Rc<RefCell<State>>, event: &Event) {
     }
     if let Reply::Ready | Reply::Defined(_) = reply {
         let mut state = state.borrow_mut();
-        (state.is_ready, state.is_defining) = (true, false);
+        (state.is_loaded, state.is_defining) = (true, false);
         if reply == Reply::Defined(false) {
             // The next request tries again. Until then, only the jobs that need a program fail.
             state.sent_slugs.clear();
@@ -213,7 +213,7 @@ fn on_message(state: &Rc<RefCell<State>>, event: &Event) {
 
 /// Handles an error of the Web Worker. Its panic and its unexpected end are reported as errors too.
 fn on_error(state: &Rc<RefCell<State>>, event: &Event) {
-    if state.borrow().is_ready {
+    if state.borrow().is_loaded {
         let message = event.dyn_ref::<ErrorEvent>().map(ErrorEvent::message).unwrap_or_default();
         // Browsers put these words before the message of an error.
         emit(state, Err(message.trim_start_matches("Uncaught ").trim_start_matches("Error: ").to_owned()));
