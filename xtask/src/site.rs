@@ -95,13 +95,13 @@ pub(crate) fn build(protocols: &Protocols) -> Result<()> {
     Ok(())
 }
 
-/// Gathers the tools, and meanwhile compiles the page and the worker, which Trunk then finds done. Installing a tool may mean
+/// Gathers the tools, and meanwhile compiles the page and its workers, which Trunk then finds done. Installing a tool may mean
 /// compiling it, and neither of the two jobs keeps all cores busy.
 fn gather_while_compiling(profile: &str, protocols: &Protocols) -> Result<Toolbox> {
     Toolbox::gather_all(&[Tool::WasmTarget])?;
     let mut compile = cargo();
     compile.args(["build", "--package", PACKAGE, "--target", WASM_TARGET, "--profile", profile]);
-    compile.args(["--bin", "playground-web", "--bin", "worker"]).args(protocols.arguments());
+    compile.arg("--bins").args(protocols.arguments());
     thread::scope(|scope| {
         // Trunk reports a failure again, and `serve` must go on after one.
         scope.spawn(|| compile.status());
