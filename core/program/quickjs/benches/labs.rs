@@ -43,6 +43,12 @@ fn report_marks(name: &str, lab: &Lab, seeds: u64) {
     let full: u32 = lab.published.stages.iter().map(|own| own.points).sum();
     let (mut changed, mut points, mut passed) = (0, 0, 0);
     for (mistake, by_seed) in mistakes.iter().zip(results) {
+        assert!(
+            by_seed.first().is_none_or(|stages| stages[mistake.stage - 1].failure.is_some()),
+            "the students' seed misses “{}”, which seed {} catches",
+            mistake.title,
+            mistake.seed
+        );
         let marks =
             Vec::from_iter(by_seed.iter().map(|stages| stages.iter().map(|own| own.points).sum::<u32>()));
         for mark in marks.iter().skip(1).filter(|mark| **mark != marks[0]) {

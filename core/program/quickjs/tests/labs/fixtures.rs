@@ -8,6 +8,9 @@
 //! | `failures.txt` | what the student is told about each, with the evidence; `UPDATE_EXPECT=1` writes it |
 //!
 //! In an edit, the lines that begin with `+` replace those that begin with `-`. Indentation does not count.
+//!
+//! If the students' seed catches a mistake only after many runs, its `seed:` line has a seed that catches it early. The benchmark
+//! checks that the students' seed still does.
 
 use playground_course::lesson;
 use std::fs::{read_dir, read_to_string};
@@ -24,6 +27,8 @@ pub(crate) struct Mistake {
     pub(crate) title: String,
     /// The stage that catches it, from 1.
     pub(crate) stage: usize,
+    /// A seed with which that stage catches it.
+    pub(crate) seed: u64,
     pub(crate) source: String,
 }
 
@@ -59,6 +64,7 @@ impl Lab {
             Mistake {
                 title: value("").unwrap().into(),
                 stage: value("stage: ").unwrap().parse().unwrap(),
+                seed: value("seed: ").map_or(1, |seed| seed.parse().unwrap()),
                 source: edited(&self.file(value("file: ").unwrap_or("solution.js")), text),
             }
         };

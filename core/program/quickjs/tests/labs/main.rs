@@ -12,12 +12,15 @@ use playground_service::check::Verdict;
 use playground_service::lab::{Report, Request, TestLab};
 use playground_service::{Parallel, Status, Task};
 
+/// The solutions that always get all runs of their lab.
+const FULLY_TESTED: [&str; 2] = ["solution.js", "other.js"];
+
 macro_rules! labs {
     ($($name:ident)*) => {
         $(mod $name {
             #[test]
-            fn correct_solutions_pass() {
-                super::Lab::read(stringify!($name)).check_correct_solutions();
+            fn the_other_correct_solutions_pass() {
+                super::Lab::read(stringify!($name)).check_other_solutions();
             }
 
             #[test]
@@ -42,14 +45,15 @@ labs!(echo unique_ids exactly_once broadcast counter register paxos raft);
 impl Lab {
     /// The benchmark `labs` gives every solution all runs, under many seeds.
     fn check_all_runs(&self) {
-        for name in ["solution.js", "other.js"] {
+        for name in FULLY_TESTED {
             for result in test(&self.file(name), &self.published.stages).stages {
                 assert_eq!(result.verdict, Verdict::Passed, "{name}: {}", result.sentence);
             }
         }
     }
 
-    fn check_correct_solutions(&self) {
+    /// Each stage has two runs with its script and two without.
+    fn check_other_solutions(&self) {
         let stages = &self.published.stages;
         let fewer = Vec::from_iter(stages.iter().map(|stage| {
             let (scripted, unscripted_runs) =
@@ -64,7 +68,7 @@ impl Lab {
             }
         }));
         assert!(self.solutions().len() >= 5);
-        for name in self.solutions() {
+        for name in self.solutions().into_iter().filter(|name| !FULLY_TESTED.contains(&name.as_str())) {
             for result in test(&self.file(&name), &fewer).stages {
                 // So few runs may not try every kind of request.
                 let is_excused = result.verdict == Verdict::Inconclusive;
@@ -75,8 +79,9 @@ impl Lab {
 
     fn check_wrong_solutions(&self) {
         let mut failures = String::new();
-        for Mistake { title, stage: number, source } in self.mistakes() {
-            let result = test(&source, &self.published.stages[number - 1..number]).stages.remove(0);
+        for Mistake { title, stage: number, seed, source } in self.mistakes() {
+            let stage = &self.published.stages[number - 1..number];
+            let result = test_with_seed(&source, stage, seed).stages.remove(0);
             assert!(result.failure.is_some(), "{title}: {}", result.sentence);
             failures += &format!("{title}\n  stage {number}: {}\n", result.sentence);
             let run = result.failure.unwrap();
@@ -109,11 +114,16 @@ impl Lab {
     }
 }
 
+/// Tests a program with the students' seed.
 fn test(source: &str, stages: &[Stage]) -> Report {
+    test_with_seed(source, stages, 1)
+}
+
+fn test_with_seed(source: &str, stages: &[Stage], seed: u64) -> Report {
     playground_quickjs::install();
     let mut task = TestLab::start(
         playground_quickjs::catalogue(&[]),
-        Request { source: source.into(), stages: stages.to_vec(), seed: 1 },
+        Request { source: source.into(), stages: stages.to_vec(), seed },
     )
     .unwrap();
     task.advance_until(|_| false);

@@ -1,4 +1,4 @@
-//! Programs, run in the native interpreter. `core/tests/all/every_protocol.rs` has the tests that they share with all protocols.
+//! Programs, run in the native interpreter. `core/tests/all/every_protocol/` has the tests that they share with all protocols.
 
 mod api;
 mod asking;
@@ -68,10 +68,13 @@ fn failure(session: &dyn Session) -> String {
         .unwrap_or_default()
 }
 
+/// Tests a program as a user does.
 fn test(source: &str) -> Report {
-    let mut check =
-        Check::start(catalogue(), Request { start: start(source), runs: DEFAULT_RUNS, faults: None })
-            .unwrap();
+    test_from(start(source), DEFAULT_RUNS)
+}
+
+fn test_from(start: Recipe, runs: u64) -> Report {
+    let mut check = Check::start(catalogue(), Request { start, runs, faults: None }).unwrap();
     check.advance_until(|_| false);
     check.report()
 }
