@@ -59,6 +59,12 @@ fn the_catalogue_names_everything_a_script_needs() {
     let properties: Vec<_> =
         entries[0]["properties"].as_array().unwrap().iter().map(|property| &property["id"]).collect();
     assert!(twins.iter().all(|breaks| properties.contains(breaks)), "{twins:?} of {properties:?}");
+    let operations = entries[0]["operations"].as_array().unwrap();
+    let kind = |id: &str| operations.iter().find(|spec| spec["id"] == id).unwrap()["kind"].clone();
+    assert_eq!(
+        ["put", "get", "cas", "turn", "transfer"].map(kind),
+        ["write", "read", "write", "steer", "steer"]
+    );
 }
 
 #[test]

@@ -1,10 +1,8 @@
-//! `quorum lesson`, and the check of the built-in course.
+//! `quorum lesson`. `core/course/tests/learner/built_in.rs` checks the whole built-in course.
 
 use crate::support::{Folder, json, output, run_line};
 use playground_core::recipe::Recipe;
-use playground_core::registry::catalogue;
 use serde_json::{Value, json};
-use std::collections::BTreeSet;
 use std::fs;
 
 const COURSE: &str = "../static/course";
@@ -24,36 +22,25 @@ solution:
 ";
 
 #[test]
-fn every_built_in_lesson_passes_and_matches_the_index() {
-    let index: Vec<Value> =
-        serde_json::from_slice(&fs::read(format!("{COURSE}/index.json")).unwrap()).unwrap();
-    let text = |value: &Value| value.as_str().unwrap().to_owned();
-    // The systems of the lessons, and those of the challenges.
-    let mut covered = [BTreeSet::new(), BTreeSet::new()];
-    for entry in &index {
-        let result = &json(&format!("lesson check --strict {COURSE}/{}", text(&entry["file"])), "")[0];
-        assert_eq!(result["title"], entry["title"]);
-        if text(&entry["file"]).starts_with("lab-") {
-            continue;
-        }
-        let pages = result["pages"].as_array().unwrap();
-        let count = |key: &str| pages.iter().filter(|page| page[key].is_object()).count();
-        assert!(count("task") >= 1 && (entry["challenge"] == true || count("prediction") >= 3), "{entry}");
-        assert!(
-            pages.iter().all(|page| page["task"].is_null() || page["task"]["solution"].is_object()),
-            "{entry}"
-        );
-        let systems: BTreeSet<_> =
-            pages.iter().map(|page| Recipe::from_link(&text(&page["link"])).unwrap().protocol).collect();
-        assert_eq!(systems, entry["systems"].as_array().unwrap().iter().map(text).collect(), "{entry}");
-        covered[usize::from(entry["challenge"] == true)].extend(systems);
+fn the_check_of_a_lesson_lists_its_pages() {
+    let result = &json(&format!("lesson check --strict {COURSE}/raft.md"), "")[0];
+    assert_eq!(result["title"], "Raft");
+    let pages = result["pages"].as_array().unwrap();
+    let count = |path| pages.iter().filter(|page| page.pointer(path).is_some_and(Value::is_object)).count();
+    assert!(count("/prediction") >= 3 && count("/task") >= 1, "{result}");
+    assert_eq!(count("/task/solution"), count("/task"));
+    for page in pages {
+        assert_eq!(Recipe::from_link(page["link"].as_str().unwrap()).unwrap().protocol, "raft");
     }
-    let all = playground_quickjs::catalogue(catalogue()).all().map(|entry| entry.meta.slug.to_owned());
-    let all = BTreeSet::from_iter(all.filter(|slug| slug != "ping-pong"));
-    assert_eq!(covered, [all.clone(), all]);
-    let files = fs::read_dir(COURSE).unwrap().map(|file| file.unwrap().file_name().into_string().unwrap());
-    let lessons: BTreeSet<_> = files.filter(|name| name.ends_with(".md")).collect();
-    assert_eq!(lessons, index.iter().map(|entry| text(&entry["file"])).collect());
+}
+
+/// For a lab, the command also loads and tests the starter.
+#[test]
+fn every_built_in_lab_passes_a_strict_check() {
+    let files = fs::read_dir(format!("{}/{COURSE}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+    let names = files.map(|file| file.unwrap().file_name().into_string().unwrap());
+    let labs = names.filter(|name| name.starts_with("lab-")).map(|name| format!(" {COURSE}/{name}"));
+    output(&format!("lesson check --strict{}", String::from_iter(labs)), "");
 }
 
 #[test]

@@ -24,7 +24,12 @@ fn indented(prefix: &str, text: &str) -> String {
 /// Returns what a student is to see of a lesson.
 fn played(markdown: &str) -> Lesson {
     let checked = check_for(catalogue(), markdown, Some(&StudentId::parse("7").unwrap()), &mut |_| ());
-    let mut lesson = checked.lesson.unwrap_or_else(|| panic!("{markdown}\n{:?}", checked.diagnostics));
+    as_students_see_it(checked.lesson.unwrap_or_else(|| panic!("{markdown}\n{:?}", checked.diagnostics)))
+}
+
+/// Removes what only the author of a lesson sees: sample solutions, warnings, comments and line numbers.
+pub(crate) fn as_students_see_it(mut lesson: Lesson) -> Lesson {
+    lesson.vacuous_goals.clear();
     for page in &mut lesson.pages {
         page.line = 0;
         match &mut page.next {
@@ -49,20 +54,16 @@ fn played(markdown: &str) -> Lesson {
 
 /// Returns a lesson's handout, which must play like the lesson and be its own handout.
 pub(crate) fn handout(markdown: &str) -> String {
-    let handout = without_solutions(markdown).unwrap_or_else(|error| panic!("{markdown}\n{error}"));
-    assert!(!handout.contains("LEAK") && !handout.contains("\nsolution:"), "{handout}");
-    assert_eq!(played(&handout), played(markdown), "{handout}");
-    assert_eq!(without_solutions(&handout).as_ref(), Ok(&handout));
-    handout
+    handout_playing_as(markdown, &played(markdown))
 }
 
-#[test]
-fn the_built_in_lessons_play_the_same_as_handouts() {
-    playground_quickjs::install();
-    let files = std::fs::read_dir(crate::COURSE).unwrap().map(|entry| entry.unwrap().path());
-    let lessons = files.filter(|file| file.extension().is_some_and(|own| own == "md"));
-    let handouts: Vec<_> = lessons.map(|file| handout(&std::fs::read_to_string(file).unwrap())).collect();
-    assert!(handouts.iter().any(|own| own.contains("```task")));
+/// Like [`handout`], for a lesson that has already been played.
+pub(crate) fn handout_playing_as(markdown: &str, original: &Lesson) -> String {
+    let handout = without_solutions(markdown).unwrap_or_else(|error| panic!("{markdown}\n{error}"));
+    assert!(!handout.contains("LEAK") && !handout.contains("\nsolution:"), "{handout}");
+    assert_eq!(played(&handout), *original, "{handout}");
+    assert_eq!(without_solutions(&handout).as_ref(), Ok(&handout));
+    handout
 }
 
 #[test]

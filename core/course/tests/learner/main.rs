@@ -2,12 +2,12 @@
 
 mod arguments;
 mod budget;
+mod built_in;
 mod handout;
 mod inexact;
 mod lab;
 mod lesson_text;
 mod missing;
-mod prechecked;
 mod progress;
 mod stops;
 mod variants;

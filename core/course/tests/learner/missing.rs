@@ -1,34 +1,12 @@
 //! What a task says while its goal is not reached.
 
 use crate::catalogue;
-use crate::{COURSE, attempt, tasks};
-use expect_test::{expect, expect_file};
-use playground_core::recipe::Recipe;
+use crate::{attempt, tasks};
+use expect_test::expect;
 use playground_course::lesson::{Grader, Task};
-use std::fmt::Write;
 
 fn missing(task: &Task, lines: &str) -> String {
     Grader::new(catalogue(), task).unwrap().grade_and_explain(&attempt(task, lines).recipe()).missing.unwrap()
-}
-
-#[test]
-fn every_built_in_task_says_what_is_missing_until_it_is_solved() {
-    let files =
-        std::fs::read_dir(COURSE).unwrap().map(|file| file.unwrap().file_name().into_string().unwrap());
-    let mut files: Vec<_> = files.filter(|file| file != "index.json").collect();
-    files.sort();
-    let mut text = String::new();
-    for (file, task) in files.iter().flat_map(|file| tasks(file).into_iter().map(move |task| (file, task))) {
-        writeln!(text, "# {file}: {}", task.goal).unwrap();
-        let (mut grader, solution) = (Grader::new(catalogue(), &task).unwrap(), task.solution.unwrap().run);
-        let (start, end) = (task.start.length, solution.length);
-        for length in [start, start.midpoint(end), end - 1] {
-            let grade = grader.grade_and_explain(&Recipe { length, ..solution.clone() });
-            writeln!(text, "{length} {}", grade.missing.unwrap()).unwrap();
-        }
-        assert_eq!(grader.grade_and_explain(&solution).missing, None, "{file}");
-    }
-    expect_file!["missing.txt"].assert_eq(&text);
 }
 
 #[test]

@@ -10,7 +10,7 @@ fn svg(subject: Subject) -> Options {
 }
 
 /// Returns the contents of the `<text>` elements.
-fn texts(svg: &str) -> Vec<&str> {
+pub(crate) fn texts(svg: &str) -> Vec<&str> {
     svg.lines().filter_map(|line| Some(line.strip_suffix("</text>")?.split_once('>')?.1)).collect()
 }
 

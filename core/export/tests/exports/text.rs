@@ -1,11 +1,12 @@
 //! Mermaid and ShiViz.
 
+use crate::pictures::texts;
 use crate::{FAULTS, export, first_scenario, play, text_of};
 use expect_test::expect;
 use playground_core::registry::catalogue;
 use playground_core::view::Cone;
 use playground_export::{Format, Options, Subject};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 fn diagram(format: Format) -> Options {
     Options::new(Subject::SpaceTime, format)
@@ -105,10 +106,16 @@ fn every_first_scenario_is_exported_whole_and_in_part() {
                 let text =
                     text_of(&*session, Options { first: Some(first), last: Some(last), ..diagram(format) });
                 assert!(!text.contains("NaN"), "{} {format:?}", entry.meta.slug);
-                assert!(
-                    format != Format::Svg
-                        || (first..=last).all(|step| text.contains(&format!(">{step}</text>")))
-                );
+                if format == Format::Svg {
+                    let numbers: BTreeSet<u64> =
+                        texts(&text).iter().filter_map(|label| label.parse().ok()).collect();
+                    assert_eq!(
+                        (first..=last).find(|step| !numbers.contains(step)),
+                        None,
+                        "{}",
+                        entry.meta.slug
+                    );
+                }
             }
         }
     }
