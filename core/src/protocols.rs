@@ -10,7 +10,7 @@
 //! | a tour of about a minute | `TOUR` and `tour_steps!`: see `core/protocols/coordination/src/lock/tour.rs` |
 //! | a list of things to try, each with a run | `about.md`, played by `core/tests/all/experiments.rs` |
 //! | runs with their recorded explanations | `testdata/*.txt`, played by `core/tests/all/scripts.rs` |
-//! | a test that each clause of a property can fail, where no twin shows it | `Mutant` in `core/engine/src/mutation.rs` |
+//! | a test that each clause of a property can fail, where no twin shows it | `core/tests/all/mutations/` |
 //! | a case for each measure that has a formula | `core/tests/all/theory/` |
 
 #[allow(deprecated, reason = "the released paths")]

@@ -30,7 +30,7 @@ const TIMING_RUNNER: &str = r#"--config=target.'cfg(unix)'.runner = ['sh', '-c',
 const CORE_TESTS: [&str; 3] = ["all", "portable", "released"];
 
 /// Parts of the names of the core's tests that search for long, or play the whole catalogue.
-const SLOW_TESTS: [&str; 13] = [
+const SLOW_TESTS: [&str; 10] = [
     "chaos",
     "random_faults",
     "theory::measurement",
@@ -38,12 +38,9 @@ const SLOW_TESTS: [&str; 13] = [
     "compare::",
     "every_protocol::",
     "oracle::",
-    "reasons::",
     "twins",
     "tours::",
-    "every_scenario_can_be_written",
     "the_catalogue_names_everything",
-    "the_catalogue_says_of_each",
 ];
 
 pub(crate) fn formatting(_: &Toolbox, log: &Log) -> Result<Outcome> {

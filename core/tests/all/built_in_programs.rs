@@ -8,7 +8,7 @@ use expect_test::expect_file;
 use playground_core::protocol::Meta;
 use playground_core::recipe::Recipe;
 use playground_core::registry::find;
-use playground_core::script::{Script, write};
+use playground_core::script::Script;
 use playground_program::ProgramSource;
 use playground_program::catalogue::PROGRAM_NAMES;
 use serde_json::{Value, json};
@@ -46,7 +46,7 @@ fn the_page_lists_each_as_its_source_describes_it() {
 
 /// An end-to-end test compares the same file with the npm package, whose interpreter is wasm.
 #[test]
-fn scenarios_end_in_the_recorded_state_and_are_written_as_text() {
+fn scenarios_end_in_the_recorded_state() {
     let mut found = String::new();
     for entry in built_in_programs() {
         for scenario in entry.scenarios {
@@ -54,12 +54,6 @@ fn scenarios_end_in_the_recorded_state_and_are_written_as_text() {
             let steps = session.seek(session.length());
             writeln!(found, "{}/{} {steps} {:016x}", entry.meta.slug, scenario.id, session.fingerprint())
                 .unwrap();
-            let text = write(entry, &session.recipe(), 0).unwrap();
-            assert_eq!(
-                Script::parse(&text).unwrap().play().unwrap().session.recipe(),
-                session.recipe(),
-                "{text}"
-            );
         }
     }
     expect_file!["built_in_programs.txt"].assert_eq(&found);

@@ -6,7 +6,7 @@ use playground_core::chaos::{Plan, Report, run, shrink};
 use playground_core::param::ParamKind;
 use playground_core::protocol::{AT, TO};
 use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, catalogue, find, open};
+use playground_core::registry::{Entry, find, open};
 use playground_core::view::Lens;
 
 fn run_clean(entry: &Entry, params: &[(&str, u64)], seed: u64) -> Report {
@@ -28,7 +28,10 @@ fn run_clean(entry: &Entry, params: &[(&str, u64)], seed: u64) -> Report {
 fn the_correct_protocols_break_nothing_and_reach_their_goals_once_healed() {
     for entry in entries() {
         for seed in seeds(60) {
-            run_clean(entry, &[], seed);
+            let report = run_clean(entry, &[], seed);
+            if seed < 5 {
+                assert_eq!(run_clean(entry, &[], seed), report, "equal seeds give equal runs");
+            }
         }
     }
 }
@@ -91,15 +94,6 @@ fn chaos_finds_the_stale_read_of_a_leader_that_reads_locally() {
         report.broken.map(|(property, _)| (seed, property))
     });
     assert!(matches!(stale, Some((_, "fresh-reads"))), "{stale:?}");
-}
-
-#[test]
-fn equal_seeds_give_equal_chaos() {
-    for entry in catalogue() {
-        for seed in 0..5 {
-            assert_eq!(run_clean(entry, &[], seed), run_clean(entry, &[], seed));
-        }
-    }
 }
 
 /// The first run of a twin that breaks something after six commands or more.

@@ -1,7 +1,9 @@
 //! Logical clocks: the checks raise no false alarm at the limits of what processes and the checker remember.
 
+use playground_core::protocols::clocks::state::Hybrid;
 use playground_core::script::Script;
 use playground_core::session::Session;
+use playground_core::time::LocalTime;
 use playground_core::view::Standing;
 
 fn played(lines: &str) -> Box<dyn Session> {
@@ -53,4 +55,17 @@ fn a_post_that_was_read_long_ago_is_not_taken_for_missing() {
 fn an_old_event_of_an_idle_process_is_not_taken_for_a_new_one() {
     let work = "p2 works\n".repeat(70);
     assert_all_hold(&format!("with whim-ms 0\np1 tells to p2\nrun 50 ms\n{work}p1 tells to p1\np2 works"));
+}
+
+/// Kulkarni et al. 2014, figure 6: a node whose clock is far ahead tells others, and they count on until theirs are as far.
+#[test]
+fn hybrid_times_follow_the_latest_wall_and_count_where_it_stands() {
+    let at = |time: u64, count| Hybrid { time: LocalTime(time), count };
+    let first = at(0, 0).next(LocalTime(10), None);
+    assert_eq!(first, at(10, 0));
+    let told = at(0, 0).next(LocalTime(1), Some(first));
+    assert_eq!(told, at(10, 1));
+    assert_eq!(told.next(LocalTime(2), None), at(10, 2));
+    assert_eq!(told.next(LocalTime(2), Some(at(10, 5))), at(10, 6));
+    assert_eq!(told.next(LocalTime(13), Some(first)), at(13, 0));
 }

@@ -39,10 +39,10 @@ fn residue(rebuffs: u64, interest: u64) -> (u64, Option<u64>) {
 /// Demers et al. 1987 §1.4: with feedback equation (1) tells how many; whoever tells blindly must do so about once more for the same.
 #[test]
 fn as_many_never_hear_a_rumour_as_the_paper_says() {
-    let found = [0, 1, 2, 3].map(|interest| [1, 2, 3].map(|rebuffs| residue(rebuffs, interest).0));
-    assert_eq!([1, 2, 3].map(|rebuffs| residue(rebuffs, 1).1), [203, 59, 19].map(Some), "equation (1)");
+    let found = [0, 1, 2, 3].map(|interest| [1, 2, 3].map(|rebuffs| residue(rebuffs, interest)));
+    assert_eq!(found[1].map(|(_, theory)| theory), [203, 59, 19].map(Some), "equation (1)");
     assert_eq!(
-        found,
+        found.map(|row| row.map(|(mean, _)| mean)),
         [[199, 61, 21], [199, 60, 17], [983, 211, 63], [983, 340, 63]],
         "feedback and counter, feedback and coin, blind and counter, blind and coin"
     );

@@ -40,22 +40,12 @@ fn the_documentation_plays_as_it_is_written() {
 }
 
 /// Writes a run as text, plays that, and has the same run.
-fn check_text_of(recipe: &Recipe, opens_at: u64) {
+pub(crate) fn check_text_of(recipe: &Recipe, opens_at: u64) {
     let text = write(find(&recipe.protocol).unwrap(), recipe, opens_at).unwrap();
     let again = Script::parse(&text).and_then(|script| script.play());
     let again = again.unwrap_or_else(|error| panic!("{error}, in\n{text}"));
     assert_eq!(again.session.recipe(), *recipe, "{text}");
     assert_eq!(again.opens_at, opens_at, "{text}");
-}
-
-#[test]
-fn every_scenario_can_be_written_as_text_and_leaves_the_same_run() {
-    for entry in catalogue() {
-        for scenario in entry.scenarios {
-            let opened = entry.scenario(scenario.id).unwrap();
-            check_text_of(&opened.session.recipe(), opened.opens_at);
-        }
-    }
 }
 
 #[test]

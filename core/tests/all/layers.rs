@@ -86,9 +86,8 @@ fn no_protocol_imports_another_or_an_internal_item_of_the_engine() {
             for import in root_imports(&source, depth) {
                 assert_eq!(import, own, "{} imports another protocol", file.display());
             }
-            let code = source.split("#[cfg(test)]\nmod tests {").next().unwrap();
             assert!(
-                !code.contains("playground_engine::internal"),
+                !source.contains("playground_engine::internal"),
                 "{} uses an internal item",
                 file.display()
             );

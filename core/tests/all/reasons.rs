@@ -1,4 +1,5 @@
-//! Checks that the explanations of steps are consistent, in scenarios and in random runs. There are two kinds of contradiction:
+//! Checks that the explanations of steps are consistent, in the runs of `every_protocol/random_commands.rs`. There are two kinds of
+//! contradiction:
 //!
 //! - A rule refuses although all its guards hold. Then the deciding guard is missing.
 //! - A rule is recorded once with all its guards holding, and once with a failed guard. Then the guards do not decide, or an
@@ -7,20 +8,14 @@
 //! Each protocol's rule texts are also compared with its `testdata/rules_table.txt`. To update those files, run
 //! `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all reasons`.
 
-use crate::support::{Chance, is_small, random_command};
 use expect_test::expect_file;
-use playground_core::param::{ParamGroup, ParamKind};
-use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, catalogue, open};
+use playground_core::registry::{Entry, catalogue};
 use playground_core::rule::Weight;
 use playground_core::session::Session;
-use playground_core::view::{GuardView, Lens, StepKind, StepView, WhyView};
+use playground_core::view::{GuardView, StepKind, StepView, WhyView};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::fs;
-
-/// Runs led by chance for each protocol.
-const SEEDS: u64 = 48;
 
 /// Words by which a sentence is known as a refusal.
 const REFUSALS: [&str; 7] =
@@ -68,58 +63,26 @@ fn mixed(counts: &Counts) -> BTreeSet<(&'static str, &'static str)> {
     counts.iter().filter(|(_, [all, failed])| all.min(failed) > &0).map(|(rule, _)| *rule).collect()
 }
 
-fn note_run(counts: &mut Counts, entry: &Entry, session: &mut dyn Session, place: &str) {
-    let head = session.seek(session.recipe().length);
-    for step in session.steps(1..head + 1) {
-        for why in &step.whys {
-            if let Err(said) = note(counts, entry.meta.slug, why) {
-                panic!("{} {place}, step {}: {said}", entry.meta.slug, step.step);
+/// The reasons that one protocol has given in its runs.
+#[derive(Default)]
+pub(crate) struct Reasons(Counts);
+
+impl Reasons {
+    /// Adds the reasons of a run, and checks that no rule refuses although all its guards hold.
+    pub(crate) fn add_run(&mut self, session: &mut dyn Session, name: &str) {
+        let head = session.seek(session.length());
+        for step in session.steps(1..head + 1) {
+            for why in &step.whys {
+                assert_eq!(note(&mut self.0, session.meta().slug, why), Ok(()), "{name}@{}", step.step);
             }
         }
     }
-}
 
-/// A run led by chance: each twin in turn, and none, every other time with all features on.
-fn led_by_chance(entry: &Entry, seed: u64) -> Box<dyn Session> {
-    let mut chance = Chance::new(seed);
-    let kinds = entry.meta.twins.len() as u64 + 1;
-    let twin = entry.meta.twins.get((seed % kinds) as usize);
-    let mut params: Vec<_> = twin.map_or(&[][..], |twin| twin.params).to_vec();
-    for spec in entry.meta.params {
-        let is_flag = matches!(spec.kind, ParamKind::Flag { .. }) && spec.group == ParamGroup::Feature;
-        if is_flag && (seed / kinds).is_multiple_of(2) && params.iter().all(|(id, _)| *id != spec.id) {
-            params.push((spec.id, 1));
-        }
+    pub(crate) fn assert_that_guards_decide(&self, slug: &str) {
+        assert!(self.0.values().any(|[_, failed]| *failed > 0), "{slug}: no guard ever failed");
+        let mixed: Vec<_> = mixed(&self.0).into_iter().filter(|rule| !TELLING.contains(rule)).collect();
+        assert_eq!(mixed, [], "rules that fire whether or not their guards hold");
     }
-    let params = params.into_iter().map(|(id, value)| (id.into(), value)).collect();
-    let mut session = open(&Recipe { seed, params, ..Recipe::new(entry.meta.slug) }).unwrap();
-    for _ in 0..100 {
-        for _ in 0..chance.below(12) {
-            session.step();
-        }
-        let command = random_command(&mut chance, session.meta(), &session.frame(&Lens::default()));
-        let _ = session.command(command);
-    }
-    open(&session.recipe()).unwrap()
-}
-
-#[test]
-fn no_reason_contradicts_itself() {
-    let mut counts = Counts::new();
-    for entry in catalogue() {
-        for scenario in entry.scenarios.iter().filter(|scenario| is_small(scenario)) {
-            let mut session = entry.scenario(scenario.id).unwrap().session;
-            note_run(&mut counts, entry, &mut *session, scenario.id);
-        }
-        for seed in 0..SEEDS {
-            note_run(&mut counts, entry, &mut *led_by_chance(entry, seed), &format!("seed {seed}"));
-        }
-        let refused =
-            counts.iter().filter(|((slug, _), [_, failed])| *slug == entry.meta.slug && *failed > 0);
-        assert!(refused.count() > 0, "{}: no guard ever failed", entry.meta.slug);
-    }
-    let mixed: Vec<_> = mixed(&counts).into_iter().filter(|rule| !TELLING.contains(rule)).collect();
-    assert_eq!(mixed, [], "rules that fire whether or not their guards hold");
 }
 
 #[test]

@@ -18,14 +18,15 @@ mod primary_backup;
 mod quorum;
 mod raft;
 mod retry;
-mod subject;
+pub(crate) mod subject;
 mod two_phase_commit;
 
 use crate::support::{Chance, all_systems, random_command};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
-use playground_core::registry::find;
+use playground_core::registry::{Entry, find};
+use playground_core::session::Session;
 use playground_core::view::figure::{Figure, FigureBody};
 use playground_core::view::{Annotations, Lens};
 
@@ -52,37 +53,27 @@ fn sample_steps(length: u64) -> Vec<u64> {
     steps
 }
 
-#[test]
-fn figures_are_the_same_however_a_step_is_reached_and_change_no_state() {
-    for entry in all_systems() {
-        for scenario in entry.scenarios {
-            let name = format!("{}/{}", entry.meta.slug, scenario.id);
-            let mut session = entry.scenario(scenario.id).unwrap().session;
-            let (steps, recipe) = (sample_steps(session.length()), session.recipe());
-            let mut draw = |step: &u64| {
-                session.seek(*step);
-                let fingerprint = session.fingerprint();
-                let frame = session.frame(&Lens::BARE);
-                let figures = session.illustrate(&frame);
-                assert_eq!(session.fingerprint(), fingerprint, "{name}@{step}");
-                figures
-            };
-            let forward: Vec<_> = steps.iter().map(&mut draw).collect();
-            for (step, expected) in steps.iter().zip(&forward).rev() {
-                assert_eq!(&draw(step), expected, "{name}@{step}");
-                assert_eq!(
-                    expected.0.len(),
-                    forward[0].0.len(),
-                    "{name}@{step}: the number of figures changes"
-                );
-            }
-            assert_eq!(
-                Some(&entry.open(&recipe).unwrap().figures()),
-                forward.last().map(|(figures, _)| figures),
-                "{name}, opened at its end"
-            );
-        }
+/// Checks that the figures of a run depend only on the step, and that drawing them changes no state.
+pub(crate) fn are_the_same_however_a_step_is_reached(entry: &Entry, session: &mut dyn Session, name: &str) {
+    let (steps, recipe) = (sample_steps(session.length()), session.recipe());
+    let mut draw = |step: &u64| {
+        session.seek(*step);
+        let fingerprint = session.fingerprint();
+        let frame = session.frame(&Lens::BARE);
+        let figures = session.illustrate(&frame);
+        assert_eq!(session.fingerprint(), fingerprint, "{name}@{step}");
+        figures
+    };
+    let forward: Vec<_> = steps.iter().map(&mut draw).collect();
+    for (step, expected) in steps.iter().zip(&forward).rev() {
+        assert_eq!(&draw(step), expected, "{name}@{step}");
+        assert_eq!(expected.0.len(), forward[0].0.len(), "{name}@{step}: the number of figures changes");
     }
+    assert_eq!(
+        Some(&entry.open(&recipe).unwrap().figures()),
+        forward.last().map(|(figures, _)| figures),
+        "{name}, opened at its end"
+    );
 }
 
 #[test]

@@ -1,8 +1,8 @@
 //! At every step of every scenario, the sentence, the figures, the counters and the phase strip have one subject.
 //!
-//! `SUBJECT_OF=raft,pbft` selects systems.
+//! `every_protocol/scenarios.rs` runs this check.
 
-use crate::support::all_systems;
+use playground_core::session::Session;
 use playground_core::value::Say;
 use playground_core::view::figure::Figure;
 use playground_core::view::{Annotations, Frame, Lens, Status, StepSubject, main_reason};
@@ -81,38 +81,29 @@ fn disagreements(frame: &Frame, figures: &[Figure], annotations: &Annotations) -
     found
 }
 
-#[test]
-fn every_step_of_every_scenario_has_one_subject() {
-    let selected = std::env::var("SUBJECT_OF").ok();
-    let is_selected = |slug| selected.as_ref().is_none_or(|list| list.split(',').any(|own| own == slug));
-    let mut failures = vec![];
-    for entry in all_systems().filter(|entry| is_selected(entry.meta.slug)) {
-        for scenario in entry.scenarios {
-            let mut session = entry.scenario(scenario.id).unwrap().session;
-            // A large cluster has no subject, cards or labels.
-            if session.frame(&Lens::BARE).nodes.len() > Annotations::NODES_MAX {
-                continue;
-            }
-            let (length, mut arrangement) = (session.length(), None);
-            let check = |step| {
-                session.seek(step);
-                let frame = session.frame(&Lens::BARE);
-                let (figures, annotations) = session.illustrate(&frame);
-                let place = format!("{}/{}@{step}", entry.meta.slug, scenario.id);
-                assert_eq!(
-                    *arrangement.get_or_insert(annotations.arrangement),
-                    annotations.arrangement,
-                    "{place}"
-                );
-                let (subject, found) =
-                    (annotations.subject.say(frame.roster()), disagreements(&frame, &figures, &annotations));
-                (!found.is_empty())
-                    .then(|| format!("{place} is about “{subject}”, but: {}", found.join("; ")))
-            };
-            failures.extend((0..=length).filter_map(check).take(3));
-        }
+pub(crate) fn every_step_has_one_subject(session: &mut dyn Session, name: &str) {
+    // A large cluster has no subject, cards or labels.
+    if session.timeline().members().len() > Annotations::NODES_MAX {
+        return;
     }
-    assert!(failures.is_empty(), "{}", failures.join("\n"));
+    let mut arrangement = None;
+    for step in 0..=session.length() {
+        session.seek(step);
+        let frame = session.frame(&Lens::BARE);
+        let (figures, annotations) = session.illustrate(&frame);
+        assert_eq!(
+            *arrangement.get_or_insert(annotations.arrangement),
+            annotations.arrangement,
+            "{name}@{step}"
+        );
+        let found = disagreements(&frame, &figures, &annotations);
+        assert!(
+            found.is_empty(),
+            "{name}@{step} is about “{}”, but: {}",
+            annotations.subject.say(frame.roster()),
+            found.join("; ")
+        );
+    }
 }
 
 #[test]

@@ -3,5 +3,6 @@
 mod chaos;
 mod clients;
 mod explore;
+mod ghost;
 mod scenarios;
 mod tables;

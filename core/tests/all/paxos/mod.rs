@@ -2,5 +2,6 @@
 
 mod chaos;
 mod explore;
+mod properties;
 mod scenarios;
 mod tables;

@@ -2,7 +2,9 @@
 
 mod chaos;
 mod explore;
+mod majorities;
 mod measures;
+mod properties;
 mod scenarios;
 mod snapshots;
 mod tables;

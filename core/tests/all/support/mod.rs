@@ -4,6 +4,7 @@ mod bound;
 mod chance;
 mod folders;
 pub(crate) mod probe;
+mod properties;
 pub(crate) mod storm;
 mod table;
 pub(crate) mod two_phase;
@@ -18,6 +19,7 @@ use playground_core::protocol::Meta;
 use playground_core::registry::{Entry, catalogue};
 use playground_core::scenario::Scenario;
 use playground_core::view::Frame;
+pub(crate) use properties::{observe, protocol_with};
 pub(crate) use table::check_table;
 
 const DISK_DEEDS: [DiskDeed; 6] =
@@ -41,13 +43,14 @@ pub(crate) fn all_systems() -> impl Iterator<Item = &'static Entry> {
     catalogue().iter().chain(built_in_programs())
 }
 
-/// The protocols that a search by chance goes through: all, or those that `CHAOS_OF=retry,partition` names.
+/// Returns whether a system is tested: all are, unless `CHAOS_OF=retry,partition` names some.
+pub(crate) fn is_selected(entry: &&Entry) -> bool {
+    std::env::var("CHAOS_OF").ok().is_none_or(|slugs| slugs.split(',').any(|slug| slug == entry.meta.slug))
+}
+
+/// The selected protocols of the core.
 pub(crate) fn entries() -> impl Iterator<Item = &'static Entry> {
-    let wanted = std::env::var("CHAOS_OF").ok();
-    let is_wanted = move |entry: &&Entry| {
-        wanted.as_deref().is_none_or(|slugs| slugs.split(',').any(|slug| slug == entry.meta.slug))
-    };
-    catalogue().iter().filter(is_wanted)
+    catalogue().iter().filter(is_selected)
 }
 
 /// Whether a scenario has no more nodes than can be looked at after every step.

@@ -13,24 +13,24 @@ use std::sync::Arc;
 
 /// The beginning of a new view.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Beginning {
+pub struct Beginning {
     /// min-s: the latest stable checkpoint in the view-changes.
-    pub(super) stable: Seq,
+    pub stable: Seq,
     /// Its digest and proof.
     pub(super) proof: Option<(Digest, Arc<[Signed<Checkpoint>]>)>,
     /// For each sequence number from min-s + 1 to max-s, what is proposed there.
-    pub(super) chosen: Vec<Chosen>,
+    pub chosen: Vec<Chosen>,
 }
 
 /// A request that is proposed again at a sequence number.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Chosen {
+pub struct Chosen {
     /// Where.
-    pub(super) seq: Seq,
+    pub seq: Seq,
     /// The view of the certificate it rests on; `None` for a null request.
     pub(super) prepared_in: Option<View>,
     /// The request; `None` for a null request.
-    pub(super) request: Option<Signed<Request>>,
+    pub request: Option<Signed<Request>>,
 }
 
 impl Beginning {
@@ -51,11 +51,11 @@ impl Beginning {
 
 /// The checks of a view-change: each is false where it has that flaw.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Flaws {
+pub struct Flaws {
     /// Its stable checkpoint is proved.
-    pub(super) checkpoint: bool,
+    pub checkpoint: bool,
     /// Its certificates are valid.
-    pub(super) certificates: bool,
+    pub certificates: bool,
 }
 
 impl Pbft {
@@ -121,7 +121,8 @@ impl Pbft {
     }
 
     /// The checks of a view-change whose signature is genuine.
-    pub(super) fn flaws(&self, change: &ViewChange) -> Flaws {
+    #[doc(hidden)]
+    pub fn flaws(&self, change: &ViewChange) -> Flaws {
         let checkpoint = if change.stable == 0 {
             change.checkpoints.is_empty()
         } else {
@@ -138,7 +139,8 @@ impl Pbft {
 
     /// The beginning that a new view must have, given a quorum of valid view-changes: min-s and O of §4.4. Of others it may be
     /// anything, and as much: only valid certificates lie within a window.
-    pub(super) fn beginning(&self, changes: &[Signed<ViewChange>]) -> Beginning {
+    #[doc(hidden)]
+    pub fn beginning(&self, changes: &[Signed<ViewChange>]) -> Beginning {
         let latest = changes.iter().max_by_key(|change| change.stable);
         let stable = latest.map_or(0, |change| change.stable);
         let proof = latest.and_then(|change| {
@@ -158,7 +160,8 @@ impl Pbft {
     }
 
     /// How many of a new-view's view-changes are valid, by different replicas and for its view.
-    pub(super) fn valid_changes(&self, msg: &NewView) -> usize {
+    #[doc(hidden)]
+    pub fn valid_changes(&self, msg: &NewView) -> usize {
         let mut signers: Vec<NodeId> = vec![];
         for change in msg.view_changes.iter() {
             let flaws = self.flaws(change);
@@ -173,7 +176,8 @@ impl Pbft {
     }
 
     /// Whether the pre-prepares of a new-view are those that follow from its view-changes.
-    pub(super) fn follows(&self, msg: &NewView, beginning: &Beginning) -> bool {
+    #[doc(hidden)]
+    pub fn follows(&self, msg: &NewView, beginning: &Beginning) -> bool {
         let is = |(proposal, chosen): (&Proposal, &Chosen)| {
             let pre_prepare = &proposal.pre_prepare;
             (pre_prepare.view, pre_prepare.seq) == (msg.view, chosen.seq)

@@ -40,19 +40,3 @@ pub fn digest_of_state(machine: &Machine) -> Digest {
     }
     Digest::of(&bytes)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn equal_states_have_equal_digests_and_a_reply_is_part_of_the_state() {
-        let (mut a, mut b) = (Machine::default(), Machine::default());
-        let get = Call::Get { key: 0 };
-        assert_eq!(digest_of_state(&a), digest_of_state(&b));
-        a.apply(0, 1, get);
-        assert_ne!(digest_of_state(&a), digest_of_state(&b));
-        b.apply(0, 1, get);
-        assert_eq!(digest_of_state(&a), digest_of_state(&b));
-    }
-}

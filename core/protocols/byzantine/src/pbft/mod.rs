@@ -65,8 +65,6 @@ mod lies;
 pub mod machine;
 pub mod message;
 mod meta;
-#[cfg(test)]
-mod mutation_tests;
 mod normal;
 mod panels;
 mod paper;
@@ -77,8 +75,6 @@ pub mod rules;
 mod scenarios;
 pub mod signing;
 pub mod state;
-#[cfg(test)]
-mod tables;
 mod tour;
 mod view;
 mod view_change;
@@ -103,7 +99,8 @@ use state::{Client, Disk, Node, Replica, ReplicaDisk, Seq, Timer, View};
 
 impl Pbft {
     /// f: how many replicas may be Byzantine.
-    const fn faulty_max(&self) -> usize {
+    #[doc(hidden)]
+    pub const fn faulty_max(&self) -> usize {
         (self.n - 1) / 3
     }
 
@@ -118,12 +115,14 @@ impl Pbft {
     }
 
     /// How many replicas it takes for a certificate here.
-    const fn quorum(&self) -> usize {
+    #[doc(hidden)]
+    pub const fn quorum(&self) -> usize {
         self.quorum_rule().0
     }
 
     /// The primary of a view (§4).
-    fn primary(&self, view: View) -> NodeId {
+    #[doc(hidden)]
+    pub fn primary(&self, view: View) -> NodeId {
         NodeId::at((view.0 % self.n as u64) as usize)
     }
 
@@ -132,16 +131,19 @@ impl Pbft {
     }
 
     /// The high watermark H.
-    fn high(&self, disk: &ReplicaDisk) -> Seq {
+    #[doc(hidden)]
+    pub fn high(&self, disk: &ReplicaDisk) -> Seq {
         disk.stable.seq + self.window
     }
 
-    fn is_in_window(&self, disk: &ReplicaDisk, seq: Seq) -> bool {
+    #[doc(hidden)]
+    pub fn is_in_window(&self, disk: &ReplicaDisk, seq: Seq) -> bool {
         disk.stable.seq < seq && seq <= self.high(disk)
     }
 
     /// The replicas.
-    fn replicas(&self) -> impl Iterator<Item = NodeId> + use<> {
+    #[doc(hidden)]
+    pub fn replicas(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.n).map(NodeId::at)
     }
 
@@ -164,7 +166,8 @@ impl Pbft {
     }
 
     /// Whether a signature is its signer's. The twin that does not check takes every one for genuine.
-    fn is_genuine<T>(&self, signed: &Signed<T>) -> bool {
+    #[doc(hidden)]
+    pub fn is_genuine<T>(&self, signed: &Signed<T>) -> bool {
         self.believes_signatures || signed.is_genuine(&self.keys)
     }
 

@@ -261,7 +261,8 @@ impl Pbft {
     }
 
     /// How many votes it takes. The primary's pre-prepare stands for its prepare.
-    pub(super) fn needed(&self, phase: Phase) -> usize {
+    #[doc(hidden)]
+    pub fn needed(&self, phase: Phase) -> usize {
         match phase {
             Phase::Prepare => self.quorum() - 1,
             Phase::Commit => self.quorum(),
@@ -269,7 +270,8 @@ impl Pbft {
     }
 
     /// Votes that count towards a certificate for a proposal.
-    pub(super) fn counting<'a>(
+    #[doc(hidden)]
+    pub fn counting<'a>(
         &self,
         slot: &'a Slot,
         proposal: &'a Proposal,

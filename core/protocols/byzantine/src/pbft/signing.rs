@@ -194,38 +194,3 @@ impl<T: fmt::Debug> fmt::Debug for Signed<T> {
         write!(f, "{:?} signed by {}", self.0.body, self.0.signer)
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[derive(Debug)]
-    struct Text(&'static str);
-
-    impl Wire for Text {
-        fn put(&self, bytes: &mut Vec<u8>) {
-            bytes.extend_from_slice(self.0.as_bytes());
-        }
-    }
-
-    #[test]
-    fn a_signature_is_its_signers_and_nobody_elses() {
-        let keys = Keys::new(1, 3);
-        assert!(Signed::new(&keys, NodeId(1), Text("a")).is_genuine(&keys));
-        assert!(!Signed::with_key_of(&keys, NodeId(0), NodeId(1), Text("a")).is_genuine(&keys));
-        assert!(!Signed::new(&keys, NodeId(7), Text("a")).is_genuine(&keys), "a node that has no key");
-        assert!(
-            !Signed::new(&Keys::new(2, 3), NodeId(1), Text("a")).is_genuine(&keys),
-            "a key of another run"
-        );
-    }
-
-    #[test]
-    fn digests_are_sha_256_and_signatures_are_deterministic() {
-        assert_eq!(Digest::of(b"abc").to_string(), "ba78");
-        let keys = Keys::new(1, 2);
-        let (a, b) = (Signed::new(&keys, NodeId(0), Text("a")), Signed::new(&keys, NodeId(0), Text("a")));
-        assert_eq!(a, b);
-        assert_ne!(a, Signed::new(&keys, NodeId(0), Text("b")));
-    }
-}

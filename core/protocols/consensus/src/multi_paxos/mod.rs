@@ -71,8 +71,6 @@ mod learn;
 mod measures;
 pub mod message;
 mod meta;
-#[cfg(test)]
-mod mutation_tests;
 mod prepare;
 mod properties;
 pub mod rules;

@@ -141,7 +141,8 @@ impl Ghost {
     }
 
     /// Returns the remembered proposals in order, each with the acceptors that have ever accepted it.
-    pub(super) fn proposals(&self) -> &[(Proposal, RoleSet)] {
+    #[doc(hidden)]
+    pub fn proposals(&self) -> &[(Proposal, RoleSet)] {
         &self.proposals
     }
 
@@ -163,33 +164,5 @@ impl Ghost {
     /// The acceptors of each proposal, to be renamed.
     pub(super) fn accepted_mut(&mut self) -> impl Iterator<Item = &mut RoleSet> {
         Arc::make_mut(&mut self.proposals).iter_mut().map(|(_, accepted)| accepted)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn proposal(round: u32, value: usize) -> Proposal {
-        Proposal { ballot: Ballot { round, owner: Some(NodeId(0)) }, value: Word::ALL[value] }
-    }
-
-    /// An acceptance stays, however many proposals come after it.
-    #[test]
-    fn a_value_is_seen_chosen_after_any_number_of_proposals() {
-        let mut ghost = Ghost::default();
-        ghost.propose(proposal(1, 0));
-        ghost.accept(proposal(1, 0), 0, 2);
-        let many = 3 * PROPOSALS_MAX as u32;
-        (2..many).for_each(|round| ghost.propose(proposal(round, 1)));
-        assert_eq!(ghost.proposals.len(), PROPOSALS_MAX);
-        ghost.accept(proposal(1, 0), 1, 2);
-        assert_eq!(ghost.chosen, [proposal(1, 0)]);
-        // One that nobody had accepted was forgotten, and comes back.
-        assert!(ghost.find(proposal(2, 1)).is_err());
-        ghost.accept(proposal(2, 1), 2, 2);
-        ghost.accept(proposal(2, 1), 0, 2);
-        assert_eq!(ghost.chosen, [proposal(1, 0), proposal(2, 1)]);
-        assert_eq!(ghost.proposals.len(), PROPOSALS_MAX);
     }
 }

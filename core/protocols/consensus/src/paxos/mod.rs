@@ -63,8 +63,6 @@ mod ghost;
 mod learner;
 pub mod message;
 mod meta;
-#[cfg(test)]
-mod mutation_tests;
 mod properties;
 mod proposer;
 pub mod rules;

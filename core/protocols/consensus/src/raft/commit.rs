@@ -127,7 +127,7 @@ impl Raft {
 }
 
 /// The highest index that a majority of these servers have.
-fn majority_match(progress: &[Progress], voters: ServerSet) -> Index {
+pub fn majority_match(progress: &[Progress], voters: ServerSet) -> Index {
     let mut sorted = [0; SERVERS_MAX];
     let mut count = 0;
     for (slot, id) in sorted.iter_mut().zip(voters.iter()) {
@@ -136,31 +136,4 @@ fn majority_match(progress: &[Progress], voters: ServerSet) -> Index {
     }
     sorted[..count].sort_unstable();
     count.checked_sub(voters.majority()).map_or(0, |at| sorted[at])
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_index_counts_once_a_majority_has_it() {
-        let cases: [(&[Index], Index); 6] = [
-            (&[7], 7),
-            (&[7, 3], 3),
-            (&[7, 3, 5], 5),
-            (&[9, 0, 0, 9, 4], 4),
-            (&[9, 9, 9, 0, 0], 9),
-            (&[4, 3, 2, 1], 2),
-        ];
-        for (matches, index) in cases {
-            let progress: Vec<_> =
-                matches.iter().map(|at| Progress { match_index: *at, ..Progress::default() }).collect();
-            assert_eq!(majority_match(&progress, ServerSet::range(0, matches.len())), index, "{matches:?}");
-            assert_eq!(
-                majority_match(&progress, ServerSet::range(0, 1)),
-                matches[0],
-                "only the first counts"
-            );
-        }
-    }
 }

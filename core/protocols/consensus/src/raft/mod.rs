@@ -100,8 +100,6 @@ mod measures;
 mod membership;
 pub mod message;
 mod meta;
-#[cfg(test)]
-mod mutation_tests;
 mod properties;
 mod read_index;
 mod reads;
@@ -116,6 +114,8 @@ mod tour;
 mod transfer;
 mod view;
 
+#[doc(hidden)]
+pub use commit::majority_match;
 pub use ghost::Ghost;
 pub use playground_engine::toolkit::registers as machine;
 

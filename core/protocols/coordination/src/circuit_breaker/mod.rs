@@ -36,8 +36,6 @@ mod client;
 mod conditions;
 mod figure;
 mod meta;
-#[cfg(test)]
-mod mutation_tests;
 mod properties;
 pub mod rules;
 mod scenarios;

@@ -51,8 +51,6 @@ mod ghost;
 mod judging;
 pub mod message;
 mod meta;
-#[cfg(test)]
-mod mutation_tests;
 mod properties;
 mod round_figure;
 pub mod rules;

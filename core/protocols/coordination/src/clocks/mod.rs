@@ -34,8 +34,6 @@ mod delivery;
 mod figure;
 pub mod message;
 mod meta;
-#[cfg(test)]
-mod mutation_tests;
 mod process;
 mod properties;
 pub mod rules;

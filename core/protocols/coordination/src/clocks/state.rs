@@ -105,21 +105,3 @@ pub struct Post {
     /// The post.
     pub word: Word,
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// Kulkarni et al. 2014, figure 6: a node whose clock is far ahead tells others, and they count on until theirs are as far.
-    #[test]
-    fn hybrid_times_follow_the_latest_wall_and_count_where_it_stands() {
-        let at = |time: u64, count| Hybrid { time: LocalTime(time), count };
-        let first = at(0, 0).next(LocalTime(10), None);
-        assert_eq!(first, at(10, 0));
-        let told = at(0, 0).next(LocalTime(1), Some(first));
-        assert_eq!(told, at(10, 1));
-        assert_eq!(told.next(LocalTime(2), None), at(10, 2));
-        assert_eq!(told.next(LocalTime(2), Some(at(10, 5))), at(10, 6));
-        assert_eq!(told.next(LocalTime(13), Some(first)), at(13, 0));
-    }
-}

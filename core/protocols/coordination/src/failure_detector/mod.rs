@@ -47,8 +47,6 @@ mod figure;
 mod measures;
 pub mod message;
 mod meta;
-#[cfg(test)]
-mod mutation_tests;
 mod properties;
 pub mod rules;
 mod scenarios;

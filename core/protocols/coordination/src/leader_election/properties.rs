@@ -138,21 +138,3 @@ impl<'a> Moment<'a> {
         (self.now_us + self.nodes.clock_error_us(id)).max(0) - earlier.0.cast_signed()
     }
 }
-
-#[cfg(test)]
-mod mutation_tests {
-    use super::{LeaderElection, Part, State};
-    use playground_engine::mutation::Mutant;
-
-    #[test]
-    fn a_node_that_leads_unelected_breaks_one_leader_in_bully_and_ring() {
-        for algorithm in ["bully", "ring"] {
-            let run = format!("with algorithm {algorithm}, numbers rising\nuntil n3 is leader\nrun 100 ms");
-            let mutant = Mutant::<LeaderElection>::after(&run).mutate("n1", |state| {
-                let State::Node(node) = state else { unreachable!() };
-                node.part = Part::Leads;
-            });
-            assert_eq!(mutant.broken(), ["one-leader: n1, n3 lead at the same time"], "{algorithm}");
-        }
-    }
-}

@@ -44,8 +44,6 @@ mod conditions;
 mod figure;
 mod ghost;
 mod meta;
-#[cfg(test)]
-mod mutation_tests;
 mod properties;
 pub mod rules;
 mod scenarios;

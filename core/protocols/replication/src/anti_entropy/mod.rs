@@ -29,8 +29,6 @@ mod conditions;
 mod figure;
 pub mod message;
 mod meta;
-#[cfg(test)]
-mod mutation_tests;
 mod properties;
 mod replica;
 pub mod rules;

@@ -33,8 +33,6 @@ pub mod data;
 mod figure;
 pub mod message;
 mod meta;
-#[cfg(test)]
-mod mutation_tests;
 pub mod operation;
 mod properties;
 mod replica;
@@ -63,6 +61,8 @@ use playground_engine::tour::Tour;
 use playground_engine::value::Say;
 use playground_engine::view::figure::Figure;
 use playground_engine::view::{Annotations, Fact, Kept, Lens, MarkKind, NodeView, Panel, StepSubject};
+#[doc(hidden)]
+pub use properties::check_laws;
 
 /// A replica: all of it is on disk.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]

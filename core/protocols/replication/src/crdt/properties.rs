@@ -51,7 +51,7 @@ fn joining_laws(protocol: &Crdt, _: &Ghost, nodes: &Nodes<Crdt>, actor: NodeId) 
 }
 
 /// Checks a join function on the copies that the replicas have now.
-pub(super) fn check_laws(
+pub fn check_laws(
     protocol: &Crdt,
     nodes: &Nodes<Crdt>,
     actor: NodeId,

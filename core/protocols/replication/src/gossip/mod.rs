@@ -31,8 +31,6 @@ mod anomalies;
 mod conditions;
 pub mod message;
 mod meta;
-#[cfg(test)]
-mod mutation_tests;
 mod node;
 mod properties;
 pub mod rules;

@@ -52,8 +52,6 @@ mod conditions;
 mod figure;
 pub mod message;
 mod meta;
-#[cfg(test)]
-mod mutation_tests;
 mod properties;
 pub mod rules;
 mod scenarios;

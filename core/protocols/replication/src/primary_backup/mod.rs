@@ -49,8 +49,6 @@ mod figure;
 pub mod message;
 mod meta;
 mod monitor;
-#[cfg(test)]
-mod mutation_tests;
 mod primary;
 mod properties;
 mod resync;

@@ -49,8 +49,6 @@ mod figure;
 mod ghost;
 pub mod message;
 mod meta;
-#[cfg(test)]
-mod mutation_tests;
 mod properties;
 mod replica;
 pub mod rules;

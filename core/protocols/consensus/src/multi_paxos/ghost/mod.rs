@@ -1,8 +1,6 @@
 //! The ghost: the past, as far as the properties need it. No handler sees it.
 
 mod disk_loss;
-#[cfg(test)]
-mod tests;
 
 use super::message::Command;
 use super::state::{Accepted, Ballot, Client, Node, Role, ServerSet, Slot};
@@ -246,7 +244,8 @@ impl Ghost {
 
     /// Whether what a server has accepted in a slot at a ballot was chosen there, as the first or as a rival. Where votes are
     /// forgotten, its words tell.
-    pub(super) fn was_chosen(&self, majority: usize, slot: Slot, ballot: Ballot, words: &str) -> bool {
+    #[doc(hidden)]
+    pub fn was_chosen(&self, majority: usize, slot: Slot, ballot: Ballot, words: &str) -> bool {
         match self.at(slot) {
             Some(Ballots { votes, chosen, .. }) => {
                 votes.iter().filter(|votes| votes.ballot == ballot).any(|votes| {

@@ -1,8 +1,8 @@
 //! Clauses of properties that no twin breaks: each fails once a node's state is corrupted.
 
-use super::Pbft;
-use super::machine::Call;
-use super::state::Node;
+use playground_core::protocols::pbft::Pbft;
+use playground_core::protocols::pbft::machine::Call;
+use playground_core::protocols::pbft::state::Node;
 use playground_engine::mutation::Mutant;
 
 #[test]

@@ -1,6 +1,7 @@
 //! The clauses that no twin breaks can fail.
 
-use super::ClockSync;
+use playground_core::protocols::clock_sync::ClockSync;
+use playground_core::protocols::clock_sync::state::State;
 use playground_engine::mutation::Mutant;
 
 /// Lets n1 correct a clock that is so far ahead, and then makes it look as if it had stepped back by that much.
@@ -12,7 +13,7 @@ fn stepped_back(manner: &str, by_ms: i64) -> Vec<String> {
         n1 syncs
         until clock set"
     );
-    let step = |state: &mut super::State| state.effects.moved_us = -by_ms * 1_000;
+    let step = |state: &mut State| state.effects.moved_us = -by_ms * 1_000;
     Mutant::<ClockSync>::after(&run).mutate("n1", step).broken()
 }
 

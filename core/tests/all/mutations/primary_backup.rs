@@ -1,7 +1,7 @@
 //! Each property can fail: a corrupted state breaks it, with the exact witness.
 
-use super::state::Server;
-use super::{Node, PrimaryBackup};
+use playground_core::protocols::primary_backup::state::Server;
+use playground_core::protocols::primary_backup::{Node, PrimaryBackup};
 use playground_engine::mutation::Mutant;
 
 /// Corrupts a server after all three have logged one write.

@@ -1,7 +1,7 @@
 //! The clauses that no twin breaks can fail.
 
-use super::breaker::Phase;
-use super::{CircuitBreaker, Part};
+use playground_core::protocols::circuit_breaker::breaker::Phase;
+use playground_core::protocols::circuit_breaker::{CircuitBreaker, Part};
 use playground_engine::mutation::Mutant;
 
 /// Plays until a call has failed, and then leaves the breaker of c1 half-open.

@@ -1,6 +1,6 @@
 //! Each property of gossip can fail.
 
-use super::Gossip;
+use playground_core::protocols::gossip::Gossip;
 use playground_engine::mutation::Mutant;
 
 #[test]

@@ -1,8 +1,5 @@
 //! The ghost: the past, as far as the properties need it. No handler sees it. Properties see correct replicas only.
 
-#[cfg(test)]
-mod tests;
-
 use super::Pbft;
 use super::machine::{Answer, Machine};
 use super::message::digest_of;

@@ -1,8 +1,8 @@
 //! Each property of anti-entropy can fail.
 
-use super::AntiEntropy;
-use super::state::{Entry, Key, Replica, Version, Word};
-use playground_engine::id::NodeId;
+use playground_core::id::NodeId;
+use playground_core::protocols::anti_entropy::AntiEntropy;
+use playground_core::protocols::anti_entropy::state::{Entry, Key, Replica, Version, Word};
 use playground_engine::mutation::Mutant;
 
 const QUIET: &str = "with compare-ms 0, write-ms 0";

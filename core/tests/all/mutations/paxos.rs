@@ -1,7 +1,7 @@
 //! Clauses of properties that no twin breaks: each fails once a node's state is corrupted.
 
-use super::message::Word;
-use super::{Agent, Paxos};
+use playground_core::protocols::paxos::message::Word;
+use playground_core::protocols::paxos::{Agent, Paxos};
 use playground_engine::mutation::Mutant;
 
 #[test]

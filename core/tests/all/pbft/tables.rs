@@ -1,50 +1,51 @@
 //! Table tests of PBFT's rules: quorum sizes, certificates, watermarks and view changes.
 //! Each line of a table is a case, with its expected result after `=>`.
 //!
-//! To update the results, run `UPDATE_EXPECT=1 cargo test -p playground-core --lib pbft::tables`.
+//! To update the results, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all pbft::tables`.
 
-use super::Pbft;
-use super::machine::Call;
-use super::message::{
+use crate::support::{check_table, protocol_with};
+use playground_core::id::NodeId;
+use playground_core::protocol::Protocol;
+use playground_core::protocols::pbft::Pbft;
+use playground_core::protocols::pbft::machine::Call;
+use playground_core::protocols::pbft::message::{
     Checkpoint, NewView, Phase, PrePrepare, PreparedCert, Proposal, Request, ViewChange, Vote, digest_of,
 };
-use super::signing::{Digest, Signed};
-use super::state::{ReplicaDisk, Seq, Slot, View};
-use expect_test::expect_file;
-use playground_engine::id::NodeId;
-use playground_engine::param::Params;
-use playground_engine::protocol::Protocol;
-use std::sync::Arc;
+use playground_core::protocols::pbft::signing::{Digest, Keys, Signed};
+use playground_core::protocols::pbft::state::{ReplicaDisk, Seq, Slot, View};
+use std::sync::{Arc, LazyLock};
+
+const SEED: u64 = 1;
+/// The keys of more nodes than any case has.
+static KEYS: LazyLock<Keys> = LazyLock::new(|| Keys::new(SEED, 64));
 
 #[test]
 fn a_quorum_is_as_large_as_it_must_be() {
-    check("quorum_table.txt", quorum);
+    check_table("pbft", "quorum_table.txt", quorum);
 }
 
 #[test]
 fn a_request_is_prepared_and_committed_as_section_4_2_says() {
-    check("certificate_table.txt", certificate);
+    check_table("pbft", "certificate_table.txt", certificate);
 }
 
 #[test]
 fn watermarks_bound_sequence_numbers() {
-    check("window_table.txt", window);
+    check_table("pbft", "window_table.txt", window);
 }
 
 #[test]
 fn a_new_view_begins_with_what_follows_from_the_view_changes() {
-    check("new_view_table.txt", new_view);
+    check_table("pbft", "new_view_table.txt", new_view);
 }
 
 #[test]
 fn a_new_view_is_accepted_if_it_proves_itself() {
-    check("accept_new_view_table.txt", accept_new_view);
+    check_table("pbft", "accept_new_view_table.txt", accept_new_view);
 }
 
 fn pbft(params: &[(&str, u64)]) -> Pbft {
-    let mut values = Params::defaults(Pbft::META.params);
-    params.iter().for_each(|(id, value)| values.set(id, *value).unwrap());
-    Pbft::open(&values).seeded(1)
+    protocol_with::<Pbft>(params).seeded(SEED)
 }
 
 /// `n 4`, or `n 6 rule 2f+1`
@@ -66,7 +67,7 @@ fn quorum(case: &str) -> String {
 fn request(pbft: &Pbft, name: &str) -> Signed<Request> {
     let timestamp = u32::from(name.as_bytes()[0] - b'a') + 1;
     let call = Call::Put { key: 0, value: timestamp };
-    Signed::new(&pbft.keys, NodeId::at(pbft.n), Request { timestamp, call })
+    Signed::new(&KEYS, NodeId::at(pbft.replicas().count()), Request { timestamp, call })
 }
 
 fn node(name: &str) -> NodeId {
@@ -77,7 +78,7 @@ fn proposal(pbft: &Pbft, view: u64, seq: u64, name: &str) -> Proposal {
     let request = request(pbft, name);
     let pre_prepare = PrePrepare { view: View(view), seq, digest: request.digest() };
     let primary = pbft.primary(View(view));
-    Proposal { pre_prepare: Signed::new(&pbft.keys, primary, pre_prepare), request: Some(request) }
+    Proposal { pre_prepare: Signed::new(&KEYS, primary, pre_prepare), request: Some(request) }
 }
 
 /// `n2=a`, or `n2=a@1` of view 1, or `n2=a!` forged
@@ -87,7 +88,7 @@ fn vote(pbft: &Pbft, phase: Phase, seq: u64, word: &str) -> Signed<Vote> {
     let (name, view) = what.split_once('@').unwrap_or((what, "0"));
     let vote = Vote { phase, view: View(number(view)), seq, digest: request(pbft, name).digest() };
     let key = if is_forged { NodeId(0) } else { node(signer) };
-    Signed::with_key_of(&pbft.keys, key, node(signer), vote)
+    Signed::with_key_of(&KEYS, key, node(signer), vote)
 }
 
 /// `n 4 a | prepares n2=a n3=a | commits n1=a n2=a n3=a`
@@ -173,7 +174,7 @@ fn change(pbft: &Pbft, part: &str) -> Signed<ViewChange> {
     while let Some(word) = words.next() {
         match word {
             "to" => change.view = View(number(words.next().unwrap())),
-            "stable" => (change.stable, change.checkpoints) = stable(pbft, words.next().unwrap()),
+            "stable" => (change.stable, change.checkpoints) = stable(words.next().unwrap()),
             "prepared" => certificates = words.by_ref().map(|word| prepared(pbft, word)).collect(),
             _ => panic!("what is “{word}”?"),
         }
@@ -181,14 +182,14 @@ fn change(pbft: &Pbft, part: &str) -> Signed<ViewChange> {
     change.prepared = certificates.into();
     let signer = node(name.trim_end_matches('!'));
     let key = if name.ends_with('!') { NodeId(0) } else { signer };
-    Signed::with_key_of(&pbft.keys, key, signer, change)
+    Signed::with_key_of(&KEYS, key, signer, change)
 }
 
 /// `4`: a checkpoint that n1, n2 and n3 have signed; `4!`: without n3
-fn stable(pbft: &Pbft, word: &str) -> (Seq, Arc<[Signed<Checkpoint>]>) {
+fn stable(word: &str) -> (Seq, Arc<[Signed<Checkpoint>]>) {
     let (seq, signers) = word.strip_suffix('!').map_or((word, 3), |word| (word, 2));
     let body = Checkpoint { seq: number(seq), digest: Digest::of(seq.as_bytes()) };
-    (body.seq, (0..signers).map(|at| Signed::new(&pbft.keys, NodeId(at), body)).collect())
+    (body.seq, (0..signers).map(|at| Signed::new(&KEYS, NodeId(at), body)).collect())
 }
 
 /// `1=a`, `1=null`: a pre-prepare of view 9; `1=a@8` of another view; `1=a/n3` signed by n3
@@ -199,7 +200,7 @@ fn again(pbft: &Pbft, word: &str) -> Proposal {
     let request = (name != "null").then(|| request(pbft, name));
     let digest = digest_of(request.as_ref());
     let pre_prepare = PrePrepare { view: View(number(view)), seq: number(seq), digest };
-    Proposal { pre_prepare: Signed::new(&pbft.keys, node(signer), pre_prepare), request }
+    Proposal { pre_prepare: Signed::new(&KEYS, node(signer), pre_prepare), request }
 }
 
 /// `1=a@0`: prepared by all; `1=a@0!`: with one prepare too few
@@ -216,24 +217,4 @@ fn prepared(pbft: &Pbft, word: &str) -> PreparedCert {
 
 fn number(text: &str) -> u64 {
     text.parse().unwrap_or_else(|_| panic!("“{text}” is no number"))
-}
-
-/// Checks that `answer` returns the recorded result for each case in `testdata/{file}`.
-fn check(file: &str, answer: impl Fn(&str) -> String) {
-    let path = format!("{}/src/pbft/testdata/{file}", env!("CARGO_MANIFEST_DIR"));
-    let snapshot = expect_file![&path];
-    let table = snapshot.data();
-    // A missing file reads as an empty table, which would pass.
-    assert!(!table.is_empty(), "{path} is missing or empty");
-    let mut actual = String::new();
-    for line in table.lines() {
-        let case = line.split("=>").next().unwrap_or_default().trim_end();
-        if case.is_empty() || case.starts_with('#') {
-            actual += case;
-        } else {
-            actual += &format!("{case} => {}", answer(case));
-        }
-        actual += "\n";
-    }
-    snapshot.assert_eq(&actual);
 }

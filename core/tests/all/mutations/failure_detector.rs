@@ -1,6 +1,6 @@
 //! The clauses that no twin breaks can fail.
 
-use super::FailureDetector;
+use playground_core::protocols::failure_detector::FailureDetector;
 use playground_engine::mutation::Mutant;
 
 #[test]

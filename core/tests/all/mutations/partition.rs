@@ -1,7 +1,7 @@
 //! A corrupted state breaks a property, with the exact witness.
 
-use super::writes::Writes;
-use super::{Part, Partition};
+use playground_core::protocols::partition::writes::Writes;
+use playground_core::protocols::partition::{Part, Partition};
 use playground_engine::mutation::Mutant;
 
 #[test]

@@ -1,10 +1,9 @@
 //! Clauses of properties that no twin breaks: each fails once a node's state is corrupted.
 
-use super::Raft;
-use super::machine::Call;
-use super::state::Node;
+use playground_core::protocols::multi_paxos::MultiPaxos;
+use playground_core::protocols::multi_paxos::machine::Call;
+use playground_core::protocols::multi_paxos::state::Node;
 use playground_engine::mutation::Mutant;
-use playground_engine::toolkit::log::Log;
 
 #[test]
 fn a_command_that_takes_effect_twice_is_not_linearizable() {
@@ -13,9 +12,8 @@ fn a_command_that_takes_effect_twice_is_not_linearizable() {
         // As another client's command, which the session does not filter out.
         server.machine.apply(4, 1, Call::Add { key: 0, by: 5 });
     };
-    let mutant = Mutant::<Raft>::after(
-        "with n 3\nuntil there is a leader\nc1 adds x by 5\nuntil committed everywhere",
-    );
+    let mutant =
+        Mutant::<MultiPaxos>::after("until there is a leader\nc1 adds x by 5\nuntil committed everywhere");
     let mutant = ["n1", "n2", "n3"].into_iter().fold(mutant, |mutant, name| mutant.mutate(name, add_again));
     assert_eq!(
         mutant.then("c1 adds x by 1\nuntil c1 is answered").broken(),
@@ -26,14 +24,13 @@ fn a_command_that_takes_effect_twice_is_not_linearizable() {
 }
 
 #[test]
-fn a_snapshot_of_other_entries_than_the_applied_ones_is_caught() {
-    let run = "with n 3\nfire n1 election timeout\nuntil entry 1 committed everywhere\ncut n3 | others\nc1 puts x 1\nuntil c1 is answered";
-    let mutant = Mutant::<Raft>::after(run).mutate("n3", |node| {
+fn a_slot_in_which_nothing_is_chosen_must_not_be_learned() {
+    let mutant = Mutant::<MultiPaxos>::after("until there is a leader").mutate("n2", |node| {
         let Node::Server(server) = node else { panic!("it is a server") };
-        (server.disk.log, server.commit_index, server.last_applied) = (Log::after(2, 7), 2, 2);
+        server.chosen = 1;
     });
     assert_eq!(
         mutant.broken(),
-        ["state-machine-safety: n3 installs a snapshot up to 2 of entries that were not all applied before"]
+        ["learned-is-chosen: n2 has learned “nothing” in slot 1, but nothing is chosen there"]
     );
 }

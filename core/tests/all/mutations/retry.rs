@@ -1,8 +1,8 @@
 //! The clauses that no twin breaks can fail, and the checks do not depend on a twin's code.
 
-use super::{Part, Retry};
+use playground_core::protocols::retry::{Part, Retry};
+use playground_core::toolkit::keys::Keys;
 use playground_engine::mutation::Mutant;
-use playground_engine::toolkit::keys::Keys;
 
 const LOST_ANSWER: &str = "with n 1, think-ms 0\nc1 orders\nuntil s1 -> c1 answer\ndrop s1 -> c1 answer";
 

@@ -1,7 +1,7 @@
 //! Each property can fail: a corrupted state breaks it, with the exact witness.
 
-use super::state::Held;
-use super::{Part, Quorum};
+use playground_core::protocols::quorum::state::Held;
+use playground_core::protocols::quorum::{Part, Quorum};
 use playground_engine::mutation::Mutant;
 
 fn erase(part: &mut Part) {

@@ -1,15 +1,15 @@
 //! Each clause of the properties of replicated data types can fail.
 
-use super::data::{Data, Kind, Word};
-use super::properties::check_laws;
-use super::{Crdt, Replica};
-use playground_engine::action::{Action, Command};
-use playground_engine::id::NodeId;
+use playground_core::action::{Action, Command};
+use playground_core::id::NodeId;
+use playground_core::param::Params;
+use playground_core::protocol::{Protocol, Verdict};
+use playground_core::protocols::crdt::check_laws;
+use playground_core::protocols::crdt::data::{Data, Kind, Word};
+use playground_core::protocols::crdt::{Crdt, Replica};
+use playground_core::toolkit::crdt::Join;
+use playground_core::world::World;
 use playground_engine::mutation::Mutant;
-use playground_engine::param::Params;
-use playground_engine::protocol::{Protocol, Verdict};
-use playground_engine::toolkit::crdt::Join;
-use playground_engine::world::World;
 
 fn empty_the_copy(replica: &mut Replica) {
     replica.data = Some(Data::of(Kind::GSet));

@@ -1,11 +1,11 @@
 //! Each clause of the properties of logical clocks can fail.
 
-use super::Clocks;
-use super::state::{Hybrid, Process};
-use playground_engine::id::NodeId;
+use playground_core::id::NodeId;
+use playground_core::protocols::clocks::Clocks;
+use playground_core::protocols::clocks::state::{Hybrid, Process};
+use playground_core::time::LocalTime;
+use playground_core::toolkit::vector_clock::VectorClock;
 use playground_engine::mutation::Mutant;
-use playground_engine::time::LocalTime;
-use playground_engine::toolkit::vector_clock::VectorClock;
 
 /// The properties that break if p2 is corrupted between two pieces of a run.
 fn broken(before: &str, change: impl FnOnce(&mut Process), after: &str) -> Vec<String> {

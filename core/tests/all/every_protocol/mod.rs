@@ -1,0 +1,119 @@
+//! Requirements on every protocol of the catalogue, where a new one is picked up, and on some programs.
+
+mod frames;
+mod random_commands;
+mod scenarios;
+
+use crate::support::LoopBound;
+use crate::support::{all_systems, built_in_programs};
+use playground_core::action::Command;
+use playground_core::id::NodeId;
+use playground_core::recipe::Recipe;
+use playground_core::registry::{Entry, catalogue, open};
+use playground_core::scenario::Director;
+use playground_core::session::Ran;
+use playground_core::time::{MS, Time};
+use playground_core::view::Lens;
+use std::collections::BTreeSet;
+
+fn program(source: &str) -> &'static Entry {
+    playground_quickjs::install();
+    &playground_quickjs::catalogue(&[]).load(source).unwrap().entry
+}
+
+/// The systems that send messages without any request.
+fn active_systems() -> impl Iterator<Item = &'static Entry> {
+    let programs = [
+        include_str!("../../../../docs/examples/election.js"),
+        include_str!("../../../program/quickjs/tests/programs/raft.js"),
+    ];
+    catalogue().iter().chain(programs.map(program))
+}
+
+fn systems() -> impl Iterator<Item = &'static Entry> {
+    let programs = [
+        include_str!("../../../../docs/examples/broadcast.js"),
+        include_str!("../../../program/templates/counter.js"),
+    ];
+    active_systems().chain(programs.map(program)).chain(built_in_programs())
+}
+
+/// A hand crashes a node twenty steps on; from before that, the run goes on as if nobody had.
+#[test]
+fn left_alone_a_run_goes_on_without_later_hands() {
+    for entry in systems() {
+        let slug = entry.meta.slug;
+        let mut untouched = open(&Recipe::new(slug)).unwrap();
+        let reached = untouched.seek(40);
+        let mut session = open(&Recipe::new(slug)).unwrap();
+        let at = session.seek(reached / 2);
+        session.timeline_mut().leave_alone().unwrap();
+        assert_eq!(session.branches().len(), 1, "{slug}: no hand came later");
+        session.command(Command::Crash(session.frame(&Lens::default()).nodes[0].id)).unwrap();
+        let handled = (session.seek(at + 1), session.fingerprint());
+        session.seek(at);
+        session.timeline_mut().leave_alone().unwrap();
+        assert_eq!((session.branch(), session.branches()[1].title.as_str()), (1, "later commands discarded"));
+        session.seek(reached);
+        assert_eq!(session.fingerprint(), untouched.fingerprint(), "{slug}");
+        assert!(session.switch(0));
+        assert_eq!((session.seek(at + 1), session.fingerprint()), handled, "{slug}: the hand is kept");
+    }
+}
+
+#[test]
+fn a_bounded_run_stops_for_a_reason() {
+    for entry in active_systems() {
+        let mut session = open(&Recipe::new(entry.meta.slug)).unwrap();
+        assert_ne!(session.run_until(Time(50 * MS), 1_000_000), Ran::OutOfSteps);
+        assert_eq!(session.run_until(Time(u64::MAX), 10), Ran::OutOfSteps, "{} goes on", entry.meta.slug);
+        let mut director = Director::new(&mut *session);
+        director.step();
+    }
+}
+
+#[test]
+fn what_is_done_to_a_message_says_to_which() {
+    for entry in active_systems() {
+        let mut session = open(&Recipe::new(entry.meta.slug)).expect("it opens");
+        let mut bound = LoopBound::default();
+        while session.frame(&Lens::default()).flights.is_empty() {
+            bound.count();
+            assert!(session.step(), "{}: nothing is ever sent", entry.meta.slug);
+        }
+        let before = session.present();
+        let frame = session.frame(&Lens::default());
+        let flight = &frame.flights[0];
+        let name = |id: NodeId| frame.nodes[id.index()].name.clone();
+        let kind = entry.meta.messages[usize::from(flight.kind)].name;
+        let which = format!("{kind} from {} to {}", name(flight.from), name(flight.to));
+        let capital = which[..1].to_uppercase() + &which[1..];
+        session.command(Command::Delay { message: flight.id, by_us: 20_000 }).unwrap();
+        session.command(Command::Duplicate(flight.id)).unwrap();
+        let expected =
+            [format!("{capital} is delayed manually by 20 ms"), format!("{capital} is duplicated manually")];
+        // From the end of the run, and from before any of it.
+        for step in [before + 2, 0] {
+            session.seek(step);
+            let steps = session.steps(before + 1..before + 3);
+            let titles: Vec<_> = steps.iter().map(|step| step.title.plain()).collect();
+            assert_eq!(titles, expected, "{}", entry.meta.slug);
+        }
+        session.seek(before);
+        session.command(Command::Drop(flight.id)).unwrap();
+        assert_eq!(session.branches()[1].title, format!("drop {which}"));
+        let last = session.frame(&Lens::default()).last.expect("a step was taken");
+        assert_eq!(last.title.plain(), format!("{capital} is dropped manually"));
+    }
+}
+
+#[test]
+fn every_system_has_simplifications_sources_and_one_detector_for_each_kind_of_anomaly() {
+    for entry in all_systems().filter(|entry| entry.meta.group != "Examples") {
+        let slug = entry.meta.slug;
+        assert!(entry.simplifications().len() >= 3 && !entry.meta.sources.is_empty(), "{slug}");
+        let kinds = open(&Recipe::new(slug)).unwrap().anomaly_kinds();
+        let ids: BTreeSet<&str> = kinds.iter().map(|kind| kind.id()).collect();
+        assert_eq!(ids.len(), kinds.len(), "{slug} has two detectors of one kind");
+    }
+}

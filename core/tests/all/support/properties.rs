@@ -1,0 +1,29 @@
+//! Checks a protocol's properties on states that a test has built, without a run.
+
+use playground_core::id::NodeId;
+use playground_core::param::Params;
+use playground_core::protocol::{Nodes, Property, Protocol};
+
+/// Returns a protocol with these parameters, and the defaults for the others.
+pub(crate) fn protocol_with<P: Protocol>(params: &[(&str, u64)]) -> P {
+    let mut values = Params::defaults(P::META.params);
+    for (id, value) in params {
+        values.set(id, *value).unwrap();
+    }
+    P::open(&values)
+}
+
+/// Lets the ghost observe that `actor` has acted. Returns each broken property as `id: witness`.
+pub(crate) fn observe<P: Protocol>(
+    protocol: &P,
+    ghost: &mut P::Ghost,
+    nodes: &Nodes<P>,
+    actor: NodeId,
+) -> Vec<String> {
+    protocol.observe(ghost, nodes, actor);
+    let failure = |property: &Property<P>| {
+        let witness = (property.check)(protocol, ghost, nodes, actor).err()?;
+        Some(format!("{}: {witness}", property.id))
+    };
+    P::PROPERTIES.iter().filter_map(failure).collect()
+}
