@@ -1,6 +1,6 @@
-//! The addresses and query parameters that commit `b4664921` added.
+//! The addresses and query parameters that commits `b4664921` and `de95bc7f` added.
 
-use super::controls::{edits, says, until};
+use super::controls::{edits, says, until, until_expanded};
 use super::{IDLE_PAGE, mount_folders};
 use crate::lesson_editor::choose_file;
 use anyhow::Result;
@@ -17,7 +17,7 @@ fn open(page: &mut Page, name: &str) -> Result<()> {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn links_open_a_failure_in_a_lab_the_answers_of_a_student_and_a_recording() {
+fn links_open_a_failure_in_a_lab_the_answers_of_a_student_a_recording_and_the_tabs_of_the_course() {
     Visit::wide().still().run("released-addresses", IDLE_PAGE, |page| {
         mount_folders(page);
         open(page, "lab-failure")?;
@@ -36,6 +36,11 @@ fn links_open_a_failure_in_a_lab_the_answers_of_a_student_and_a_recording() {
         open(page, "recording")?;
         until(page, "Follow 17", "Boolean(button)", "")?;
         assert_eq!(page.text(".recording-theirs b")?.to_lowercase(), "unknown");
+
+        page.goto(&page.server().url("#labs"))?;
+        until_expanded(page, "Labs", true)?;
+        page.goto(&page.server().url("#teaching"))?;
+        until(page, "Write a lesson", "Boolean(button)", "")?;
         Ok(())
     });
 }

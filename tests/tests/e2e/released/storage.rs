@@ -190,6 +190,24 @@ fn a_file_of_progress_is_imported() {
     });
 }
 
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn the_latest_lab_opened_files_and_versioned_results_come_back() {
+    after_reload("latest-lab", include_str!("stored/latest-lab.json"), |page| {
+        until(page, "Continue: Lab 6", "Boolean(button)", "")?;
+        page.goto(&page.server().url("#program"))?;
+        edits(page, "File 11")?;
+        // The ten earlier files have the title of the typed draft. They would push it out if they were not known as files.
+        press(page, "Templates and drafts")?;
+        press(page, "Mine 3 lines")?;
+        edits(page, "Typed")?;
+
+        page.goto(&page.server().url("?lesson=course/lab-echo.md"))?;
+        let passed = "document.querySelectorAll('.lab-sign[title^=passed]').length === Number(wanted)";
+        until(page, "the passed stages", passed, "3")
+    });
+}
+
 fn has_the_work_on_its_lab(page: &Page) -> Result<()> {
     edits(page, "My second bid")?;
     let results = "[...document.querySelectorAll('.lab-sign')].map(sign => sign.title).join() === wanted";
