@@ -1,88 +1,78 @@
-//! Choosing: protocol, scenario, parameters, twins, seed, network; the choice is remembered.
+//! Setup: the network, the scenario, faulty variants, parameters and the seed.
 
-use crate::steps::{choose, click_text, from_menu, open_panel, ready, texts, until_gone};
-use playground_tests::Visit;
+use crate::protocols::titled;
+use crate::scenes::any_says;
+use crate::steps::{
+    at_step, choose, click_text, enter, from_menu, open_panel, open_run, ready, says, set_value, texts,
+    until_gone,
+};
+use anyhow::Result;
+use playground_tests::{Page, Visit};
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_choice_opens_beside_the_stage_and_is_remembered() {
-    Visit::wide().still().run("choice", "", |page| {
+fn a_run_is_set_up_in_a_panel_that_stays_open() {
+    Visit::wide().still().run("choosing", "#raft@174", |page| {
         ready(page)?;
         assert_eq!(page.count(".choice-body")?, 0);
         choose(page)?;
         page.reload()?;
         page.wait_for(".choice-body")?;
+        at_step(page, 174)?;
+        set_the_loss_and_step_back(page)?;
+        choose_a_scenario_and_a_faulty_variant(page)?;
+        set_the_number_of_servers(page)?;
+        set_the_seed(page)?;
+        set_a_negative_lease(page)?;
         open_panel(page, "Run")?;
         until_gone(page, ".choice-body")
     });
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_scenario_a_twin_a_parameter_and_a_seed_are_chosen() {
-    Visit::wide().still().run("choosing", "", |page| {
-        let titled =
-            |words: &str| format!("return document.querySelector('h1').textContent.includes('{words}')");
-        ready(page)?;
-        choose(page)?;
-        from_menu(page, "scenarios", "Leader crash")?;
-        page.wait_until(&titled("Leader crash"))?;
-        page.click(".top-title button")?;
-        assert_eq!(page.text("[aria-pressed=true].item")?, "Leader crash");
-        let groups =
-            texts(page, "return [...document.querySelectorAll('.scenarios h2')].map(e => e.textContent)")?;
-        assert_eq!(groups, ["Start here", "Faults", "Membership", "Faulty variants"]);
-        page.key("Escape")?;
-        click_text(page, ".twins li:nth-child(3) .quiet", "See it break")?;
-        page.wait_until(&titled("Faulty variant: forget"))?;
-
-        page.eval("const e = document.querySelector('.params input[type=number]'); e.focus(); e.select()")?;
-        page.type_text("300")?;
-        page.key("Enter")?;
-        page.wait_until(
-            "return /Allowed: .* Using /.test(document.querySelector('.params .said').textContent)",
-        )?;
-        page.eval("document.querySelector('.params input[type=number]').select()")?;
-        page.type_text("7")?;
-        page.key("Enter")?;
-        page.wait_until("return document.querySelectorAll('.node[data-lit]').length >= 7")?;
-        page.wait_until("return document.querySelector('.params .said').textContent === ''")?;
-        page.wait_until("return document.querySelector('h1').textContent === 'Raft'")?;
-
-        let seed = "return document.querySelector('#seed').value";
-        let before = page.eval(seed)?;
-        click_text(page, ".choice-body .quiet", "Random")?;
-        page.wait_until(&format!("{seed} !== {before}"))?;
-        page.eval("const e = document.querySelector('#seed'); e.focus(); e.select()")?;
-        page.type_text("42")?;
-        page.key("Enter")?;
-        page.wait_until("return document.querySelector('.seed').textContent.includes('42')")
-    });
+fn set_the_loss_and_step_back(page: &Page) -> Result<()> {
+    let loss = "return document.querySelector('#network-loss').value";
+    enter(page, "#network-loss", "30")?;
+    at_step(page, 175)?;
+    page.eval("document.activeElement.blur()")?;
+    assert_eq!(page.eval(loss)?, "30");
+    page.key("ArrowLeft")?;
+    page.wait_until(&format!("{loss} === '0'"))
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_frame_with_all_controls_chooses_a_scenario_too() {
-    Visit::wide().still().run("pick", "?embed=1&controls=full#raft", |page| {
-        from_menu(page, "scenarios", "First election")?;
-        page.wait_until("return document.querySelector('h1').textContent.includes('First election')")
-    });
+fn choose_a_scenario_and_a_faulty_variant(page: &Page) -> Result<()> {
+    from_menu(page, "scenarios", "Leader crash")?;
+    titled(page, "Leader crash")?;
+    page.click(".top-title button")?;
+    assert_eq!(page.text("[aria-pressed=true].item")?, "Leader crash");
+    let groups =
+        texts(page, "return [...document.querySelectorAll('.scenarios h2')].map(e => e.textContent)")?;
+    assert_eq!(groups, ["Start here", "Faults", "Membership", "Faulty variants"]);
+    page.key("Escape")?;
+    click_text(page, ".twins li:nth-child(3) .quiet", "See it break")?;
+    titled(page, "Faulty variant: forget")
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_network_form_shows_what_the_run_has_made_of_it() {
-    Visit::wide().still().run("network", "", |page| {
-        ready(page)?;
-        choose(page)?;
-        let loss = "return document.querySelector('#network-loss').value";
-        page.eval("const e = document.querySelector('#network-loss'); e.focus(); e.select()")?;
-        page.type_text("30")?;
-        page.key("Enter")?;
-        page.wait_until("return document.querySelector('.readout b').textContent === '175'")?;
-        page.eval("document.activeElement.blur()")?;
-        assert_eq!(page.eval(loss)?, "30");
-        page.key("ArrowLeft")?;
-        page.wait_until(&format!("{loss} === '0'"))
-    });
+fn set_the_number_of_servers(page: &Page) -> Result<()> {
+    enter(page, ".params input[type=number]", "300")?;
+    page.wait_until("return /Allowed: .* Using /.test(document.querySelector('.params .said').textContent)")?;
+    enter(page, ".params input[type=number]", "7")?;
+    page.wait_until("return document.querySelectorAll('.node[data-lit]').length >= 7")?;
+    page.wait_until("return document.querySelector('.params .said').textContent === ''")?;
+    page.wait_until("return document.querySelector('h1').textContent === 'Raft'")
+}
+
+fn set_the_seed(page: &Page) -> Result<()> {
+    let seed = "return document.querySelector('#seed').value";
+    let before = page.eval(seed)?;
+    click_text(page, ".choice-body .quiet", "Random")?;
+    page.wait_until(&format!("{seed} !== {before}"))?;
+    enter(page, "#seed", "42")?;
+    says(page, ".seed", "42")
+}
+
+fn set_a_negative_lease(page: &Page) -> Result<()> {
+    open_run(page, "leader-election")?;
+    set_value(page, "#param-lease-ms", "-5")?;
+    any_says(page, ".said", "Allowed: 1 to 60000. Using 1.")?;
+    any_says(page, ".advice", "no node ever becomes leader")
 }

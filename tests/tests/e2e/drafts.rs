@@ -1,5 +1,8 @@
 //! Drafts: what the reader types or draws survives an error in the form, closing its panel, and a reload.
 
+use crate::element::IDLE_PAGE;
+use crate::lessons::go;
+use crate::loading::switch_to;
 use crate::steps::{axe, click_text, from_header, history_tab, open_check, ready, texts, until_gone};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
@@ -57,118 +60,139 @@ fn until_error(page: &Page, words: &str) -> Result<()> {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_question_survives_an_error_a_success_closing_and_a_reload() {
-    Visit::wide().sized(1366, 657).still().run("question-draft", "#raft", |page| {
-        open_question_form(page)?;
-        page.click("#question-text")?;
-        page.type_text("Why?")?;
-        submit_question(page)?;
-        until_error(page, "Enter both")?;
-        until_question(page, "Why?", "")?;
-        fill(page, "#question-goal", "pigs fly")?;
-        submit_question(page)?;
-        until_error(page, "The success condition can’t be checked")?;
-        until_question(page, "Why?", "pigs fly")?;
-        page.screenshot("question-error")?;
+fn without_storage_a_draft_survives_closing_and_the_reader_is_warned() {
+    Visit::wide().still().run("draft-without-storage", IDLE_PAGE, |page| {
+        page.before_each_load(
+            "Object.defineProperty(window, 'sessionStorage', {get() { throw new DOMException('', 'SecurityError') }})",
+        )?;
+        go(page, "#raft/first-election")?;
+        open_text(page)?;
+        fill(page, "#run-text", "protocol paxos")?;
+        page.wait_until("return document.querySelector('.notices').textContent.includes('a reload will lose it')")?;
         close_dialog(page)?;
-        open_question_form(page)?;
-        until_question(page, "Why?", "pigs fly")?;
-        page.reload()?;
-        open_question_form(page)?;
-        until_question(page, "Why?", "pigs fly")?;
-        let long = "x".repeat(5_000);
-        fill(page, "#question-text", &long)?;
-        submit_question(page)?;
-        until_error(page, "shorten them")?;
-        until_question(page, &long, "pigs fly")?;
-        fill(page, "#question-text", "Why?")?;
-        fill(page, "#question-goal", "violation")?;
-        submit_question(page)?;
-        page.wait_for("#question-link")?;
-        let link = page.eval("return document.querySelector('#question-link').value")?;
-        assert!(
-            link.as_str().is_some_and(|link| link.contains("/?question=Why%3F&goal=violation#v1.")),
-            "{link}"
-        );
-        until_question(page, "Why?", "violation")?;
-        axe(page)
+        open_text(page)?;
+        until_value(page, "#run-text", "protocol paxos")
     });
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn enter_submits_a_question_and_a_goal_that_is_already_true_gets_a_warning() {
-    Visit::wide().still().run("true-goal", "?question=Old&goal=violation#raft/first-election@0", |page| {
+fn a_lecturer_writes_questions_and_loses_no_input() {
+    let address = "?question=Old&goal=violation#raft/first-election@0";
+    Visit::wide().still().sized(1366, 657).run("question-draft", address, |page| {
         open_question_form(page)?;
-        fill(page, "#question-text", "New")?;
-        page.click("#question-goal")?;
-        page.type_text("there is no leader")?;
-        page.key("Enter")?;
-        until_error(page, "already true")?;
-        fill(page, "#question-goal", "there is a leader")?;
-        page.key("Enter")?;
-        let link = "/?question=New&goal=there%20is%20a%20leader#v1.";
+        keep_the_question_through_errors_closing_and_a_reload(page)?;
+        submit_by_enter_and_correct_a_goal_that_is_already_true(page)?;
+        submit_every_listed_condition(page)?;
+        close_dialog(page)?;
+
+        switch_to(page, "primary-backup")?;
+        open_question_form(page)?;
+        submit_the_offered_goal_of_a_lost_write(page)
+    });
+}
+
+fn keep_the_question_through_errors_closing_and_a_reload(page: &mut Page) -> Result<()> {
+    page.click("#question-text")?;
+    page.type_text("Why?")?;
+    submit_question(page)?;
+    until_error(page, "Enter both")?;
+    until_question(page, "Why?", "")?;
+    fill(page, "#question-goal", "pigs fly")?;
+    submit_question(page)?;
+    until_error(page, "The success condition can’t be checked")?;
+    until_question(page, "Why?", "pigs fly")?;
+    close_dialog(page)?;
+    open_question_form(page)?;
+    until_question(page, "Why?", "pigs fly")?;
+    page.reload()?;
+    open_question_form(page)?;
+    until_question(page, "Why?", "pigs fly")?;
+    let long = "x".repeat(5_000);
+    fill(page, "#question-text", &long)?;
+    submit_question(page)?;
+    until_error(page, "shorten them")?;
+    until_question(page, &long, "pigs fly")?;
+    fill(page, "#question-text", "Why?")?;
+    fill(page, "#question-goal", "violation")?;
+    submit_question(page)?;
+    page.wait_for("#question-link")?;
+    let link = page.eval("return document.querySelector('#question-link').value")?;
+    assert!(
+        link.as_str().is_some_and(|link| link.contains("/?question=Why%3F&goal=violation#v1.")),
+        "{link}"
+    );
+    until_question(page, "Why?", "violation")?;
+    axe(page)
+}
+
+fn submit_by_enter_and_correct_a_goal_that_is_already_true(page: &Page) -> Result<()> {
+    fill(page, "#question-goal", "")?;
+    fill(page, "#question-text", "New")?;
+    page.click("#question-goal")?;
+    page.type_text("there is no leader")?;
+    page.key("Enter")?;
+    until_error(page, "already true")?;
+    fill(page, "#question-goal", "there is a leader")?;
+    page.key("Enter")?;
+    let link = "/?question=New&goal=there%20is%20a%20leader#v1.";
+    page.wait_until(&format!("return document.querySelector('#question-link')?.value.includes('{link}')"))?;
+    assert_eq!(page.count(".question-form .lost")?, 0);
+    Ok(())
+}
+
+fn submit_every_listed_condition(page: &Page) -> Result<()> {
+    page.click(".conditions summary")?;
+    let conditions =
+        texts(page, "return [...document.querySelectorAll('.conditions code')].map(e => e.textContent)")?;
+    assert!(conditions.contains(&"violation".to_owned()), "{conditions:?}");
+    fill(page, "#question-text", "Q")?;
+    for condition in conditions {
+        fill(page, "#question-goal", &condition)?;
+        submit_question(page)?;
+        let goal = format!("goal=' + encodeURIComponent({}) + '#", json!(condition));
         page.wait_until(&format!(
-            "return document.querySelector('#question-link')?.value.includes('{link}')"
-        ))?;
-        assert_eq!(page.count(".question-form .lost")?, 0);
-        Ok(())
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn every_condition_that_the_question_form_lists_is_accepted() {
-    Visit::wide().still().run("conditions", "#raft/first-election", |page| {
-        open_question_form(page)?;
-        page.click(".conditions summary")?;
-        page.screenshot("conditions")?;
-        let conditions =
-            texts(page, "return [...document.querySelectorAll('.conditions code')].map(e => e.textContent)")?;
-        assert!(conditions.contains(&"violation".to_owned()), "{conditions:?}");
-        fill(page, "#question-text", "Q")?;
-        for condition in conditions {
-            fill(page, "#question-goal", &condition)?;
-            submit_question(page)?;
-            let goal = format!("goal=' + encodeURIComponent({}) + '#", json!(condition));
-            page.wait_until(&format!(
-                "return document.querySelector('#question-link')?.value.includes('{goal}')"
-            ))
-            .context(condition)?;
-        }
-        Ok(())
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_question_of_one_long_word_wraps() {
-    let suffix = format!("?question={}&goal=violation#raft", "W".repeat(200));
-    for visit in [Visit::wide(), Visit::phone()] {
-        visit.still().run("long-word", &suffix, |page| {
-            page.wait_until("return document.querySelector('.question p')?.textContent")?;
-            let fits = "const e = document.querySelector('.question'); \
-                        return e.scrollWidth <= e.clientWidth && e.scrollHeight <= e.clientHeight && \
-                        e.getBoundingClientRect().right <= innerWidth";
-            assert_eq!(page.eval(fits)?, true);
-            page.screenshot(&format!("long-word-{}", visit.width_px))
-        });
+            "return document.querySelector('#question-link')?.value.includes('{goal}')"
+        ))
+        .context(condition)?;
     }
+    Ok(())
 }
+
+fn submit_the_offered_goal_of_a_lost_write(page: &Page) -> Result<()> {
+    let goal = "an acknowledged write is lost";
+    assert_eq!(page.attribute("#question-goal", "placeholder")?.as_deref(), Some(goal));
+    page.click(".conditions summary")?;
+    assert!(page.text(".conditions ul")?.contains(goal));
+    fill(page, "#question-text", "Lose a write")?;
+    fill(page, "#question-goal", goal)?;
+    submit_question(page)?;
+    page.wait_until("return document.querySelector('#question-link')?.value.includes('is%20lost#')")?;
+    until_question(page, "Lose a write", goal)
+}
+
+const BAD_RUN: &str = "protocol raft\n# my notes\nfly to the moon";
+const BAD_HISTORY: [(&str, &str); 3] = [
+    ("#history-text", "{:process 0, :type :okay, :f :read}"),
+    ("#history-initial", "7"),
+    ("#history-model", "cas-register"),
+];
+/// The first parameter is the number of servers.
+const SWEEP: [(&str, &str); 2] =
+    [(".sweep select[aria-label='Parameter to vary']", "1"), ("#sweep-value", "7")];
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_run_text_survives_an_error_and_a_reload_until_it_is_discarded() {
-    let text = "protocol raft\n# my notes\nfly to the moon";
-    Visit::wide().still().run("text-draft", "#raft/first-election", |page| {
-        open_text(page)?;
-        fill(page, "#run-text", text)?;
-        click_text(page, "dialog button", "Play this text")?;
-        page.wait_for("#run-text-error")?;
-        until_value(page, "#run-text", text)?;
+fn every_form_survives_a_reload_and_a_discarded_text_does_not() {
+    Visit::wide().still().run("form-drafts", "#raft/first-election", |page| {
+        ready(page)?;
+        fill_the_search_the_sweep_and_the_catalogue(page)?;
+        keep_a_history_through_an_error_and_closing(page)?;
+        keep_a_run_text_through_an_error(page)?;
         page.reload()?;
-        open_text(page)?;
-        until_value(page, "#run-text", text)?;
+        ready(page)?;
+        find_every_draft(page)?;
+
         click_text(page, "dialog button", "Discard my edits")?;
         page.reload()?;
         open_text(page)?;
@@ -180,151 +204,128 @@ fn a_run_text_survives_an_error_and_a_reload_until_it_is_discarded() {
     });
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn without_storage_a_draft_survives_closing_and_the_reader_is_warned() {
-    Visit::wide().still().run("draft-without-storage", "#raft/first-election", |page| {
-        page.before_each_load(
-            "Object.defineProperty(window, 'sessionStorage', {get() { throw new DOMException('', 'SecurityError') }})",
-        )?;
-        page.reload()?;
-        open_text(page)?;
-        fill(page, "#run-text", "protocol paxos")?;
-        page.wait_until("return document.querySelector('.notices').textContent.includes('a reload will lose it')")?;
-        close_dialog(page)?;
-        open_text(page)?;
-        until_value(page, "#run-text", "protocol paxos")
-    });
+fn until_values(page: &Page, fields: &[(&str, &str)]) -> Result<()> {
+    fields.iter().try_for_each(|(selector, text)| until_value(page, selector, text))
+}
+
+fn open_import(page: &Page) -> Result<()> {
+    from_header(page, "History")?;
+    history_tab(page, "Import")
+}
+
+fn fill_the_search_the_sweep_and_the_catalogue(page: &Page) -> Result<()> {
+    open_check(page)?;
+    fill(page, "#bound-states", "1234")?;
+    page.key("m")?;
+    SWEEP.iter().try_for_each(|(selector, text)| fill(page, selector, text))?;
+    from_header(page, "Systems")?;
+    fill(page, "#catalogue-search", "no such system")?;
+    close_dialog(page)
+}
+
+fn keep_a_history_through_an_error_and_closing(page: &Page) -> Result<()> {
+    open_import(page)?;
+    BAD_HISTORY.iter().try_for_each(|(selector, text)| fill(page, selector, text))?;
+    page.click(".history .check-history")?;
+    page.wait_for(".history-error")?;
+    until_values(page, &BAD_HISTORY)?;
+    from_header(page, "History")?;
+    until_gone(page, ".history")?;
+    open_import(page)?;
+    until_values(page, &BAD_HISTORY)
+}
+
+fn keep_a_run_text_through_an_error(page: &Page) -> Result<()> {
+    open_text(page)?;
+    fill(page, "#run-text", BAD_RUN)?;
+    click_text(page, "dialog button", "Play this text")?;
+    page.wait_for("#run-text-error")?;
+    until_value(page, "#run-text", BAD_RUN)
+}
+
+/// Opens each form, and leaves the run's text open.
+fn find_every_draft(page: &Page) -> Result<()> {
+    open_check(page)?;
+    until_value(page, "#bound-states", "1234")?;
+    page.key("m")?;
+    until_values(page, &SWEEP)?;
+    from_header(page, "Systems")?;
+    until_value(page, "#catalogue-search", "no such system")?;
+    assert_eq!(page.count(".card")?, 0);
+    close_dialog(page)?;
+    open_import(page)?;
+    until_values(page, &BAD_HISTORY)?;
+    open_text(page)?;
+    until_value(page, "#run-text", BAD_RUN)
 }
 
 const CLOCKS: &str = "return [...document.querySelectorAll('.sketch .event-stamp')].map(e => e.textContent)";
+const DRAWN_CLOCKS: [&str; 4] = ["1,0,0", "0,0,1", "2,0,0", "2,1,0"];
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_drawing_and_the_answers_to_an_exercise_survive_a_reload() {
-    Visit::wide().still().run("sketch-draft", "#clocks", |page| {
-        click_text(page, ".switches button", "Draw a run")?;
-        page.click("#spot-0-1")?;
-        page.drag(&[page.center("#spot-0-2")?, page.center("#spot-1-3")?, page.center("#spot-1-4")?])?;
-        page.wait_for(".sketch .stroke-line")?;
+fn a_run_is_drawn_and_an_exercise_is_answered_across_reloads_and_played() {
+    Visit::wide().still().run("sketch", IDLE_PAGE, |page| {
+        open_the_sketch_with_damaged_drafts(page)?;
+        draw_events_and_a_message(page)?;
         page.reload()?;
         page.wait_for(".sketch .stroke-line")?;
-        assert_eq!(texts(page, CLOCKS)?, ["1,0,0", "2,0,0", "2,1,0"]);
-        click_text(page, ".sketch button", "Give me an exercise")?;
-        page.click("#clock-1")?;
-        page.type_text("1,2,3")?;
-        let exercise =
-            "return [...document.querySelectorAll('.sketch input[id^=clock]')].map(e => e.ariaLabel)";
-        let events = texts(page, exercise)?;
-        click_text(page, ".sketch button", "Check")?;
-        page.wait_for(".sketch .is-wrong")?;
-        click_text(page, ".sketch button", "Close")?;
-        until_gone(page, ".sketch")?;
-        click_text(page, ".switches button", "Draw a run")?;
-        until_value(page, "#clock-1", "1,2,3")?;
-        page.reload()?;
-        until_value(page, "#clock-1", "1,2,3")?;
-        assert_eq!(texts(page, exercise)?, events);
-        click_text(page, ".sketch button", "Give me an exercise")?;
-        until_value(page, "#clock-1", "")
+        assert_eq!(texts(page, CLOCKS)?, DRAWN_CLOCKS);
+        keep_the_answers_until_the_next_exercise(page)?;
+        click_text(page, ".sketch button", "Play it")?;
+        page.wait_until(
+            "return !document.querySelector('.sketch') && document.querySelectorAll('.stroke').length === 4",
+        )
     });
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn damaged_drafts_are_ignored() {
-    Visit::wide().still().run("damaged-drafts", "#clocks", |page| {
-        let sketch = json!({"events": [[200, 9]], "messages": [], "is_exercise": false, "seed": 0, "is_lamport": false});
-        page.eval_with(
-            "sessionStorage.setItem('quorum-playground.draft.sketch', arguments[0]); \
-             sessionStorage.setItem('quorum-playground.draft.search-bounds', '{')",
-            &[json!(sketch.to_string())],
-        )?;
-        page.reload()?;
-        click_text(page, ".switches button", "Draw a run")?;
-        page.wait_for(".sketch-cell")?;
-        assert_eq!(page.count(".sketch .event-stamp")?, 0);
-        open_check(page)?;
-        until_value(page, "#bound-states", "500000")
-    });
+fn open_the_sketch_with_damaged_drafts(page: &mut Page) -> Result<()> {
+    let sketch =
+        json!({"events": [[200, 9]], "messages": [], "is_exercise": false, "seed": 0, "is_lamport": false});
+    page.eval_with(
+        "sessionStorage.setItem('quorum-playground.draft.sketch', arguments[0]); \
+         sessionStorage.setItem('quorum-playground.draft.search-bounds', '{')",
+        &[json!(sketch.to_string())],
+    )?;
+    go(page, "#clocks")?;
+    ready(page)?;
+    open_check(page)?;
+    until_value(page, "#bound-states", "500000")?;
+    page.click(".explore .heading button")?;
+    click_text(page, ".switches button", "Draw a run")?;
+    page.wait_for(".sketch-cell")?;
+    assert_eq!(page.count(".sketch .event-stamp")?, 0);
+    Ok(())
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_forms_of_search_sweep_and_systems_survive_a_reload() {
-    let parameter = ".sweep select[aria-label='Parameter to vary']";
-    Visit::wide().still().run("form-drafts", "#raft/first-election", |page| {
-        ready(page)?;
-        open_check(page)?;
-        fill(page, "#bound-states", "1234")?;
-        page.key("m")?;
-        // The first parameter is the number of servers.
-        fill(page, parameter, "1")?;
-        fill(page, "#sweep-value", "7")?;
-        from_header(page, "Systems")?;
-        fill(page, "#catalogue-search", "no such system")?;
-        close_dialog(page)?;
-        page.reload()?;
-        ready(page)?;
-        open_check(page)?;
-        until_value(page, "#bound-states", "1234")?;
-        page.key("m")?;
-        until_value(page, parameter, "1")?;
-        until_value(page, "#sweep-value", "7")?;
-        from_header(page, "Systems")?;
-        until_value(page, "#catalogue-search", "no such system")?;
-        assert_eq!(page.count(".card")?, 0);
-        Ok(())
-    });
+fn draw_events_and_a_message(page: &Page) -> Result<()> {
+    // By mouse: an event, and a message from line to line. By keyboard: another event.
+    page.click("#spot-0-1")?;
+    page.drag(&[page.center("#spot-0-2")?, page.center("#spot-1-3")?, page.center("#spot-1-4")?])?;
+    page.eval("document.querySelector('#spot-2-0').focus()")?;
+    page.key("ArrowRight")?;
+    page.key("Enter")?;
+    page.wait_until("return document.querySelectorAll('.sketch .event-stamp').length === 4")?;
+    assert_eq!(texts(page, CLOCKS)?, DRAWN_CLOCKS);
+    Ok(())
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_pasted_history_and_its_options_survive_an_error_closing_and_a_reload() {
-    let history = "{:process 0, :type :okay, :f :read}";
-    let open_import = |page: &Page| {
-        ready(page)?;
-        from_header(page, "History")?;
-        history_tab(page, "Import")
-    };
-    let until_draft = |page: &Page| {
-        until_value(page, "#history-text", history)?;
-        until_value(page, "#history-initial", "7")?;
-        until_value(page, "#history-model", "cas-register")
-    };
-    Visit::wide().still().run("history-draft", "#raft/first-election", |page| {
-        open_import(page)?;
-        fill(page, "#history-text", history)?;
-        fill(page, "#history-initial", "7")?;
-        fill(page, "#history-model", "cas-register")?;
-        page.click(".history .check-history")?;
-        page.wait_for(".history-error")?;
-        until_draft(page)?;
-        from_header(page, "History")?;
-        until_gone(page, ".history")?;
-        open_import(page)?;
-        until_draft(page)?;
-        page.reload()?;
-        open_import(page)?;
-        until_draft(page)
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_lost_write_is_offered_and_accepted_as_a_goal() {
-    let goal = "an acknowledged write is lost";
-    Visit::wide().still().run("lost-write-goal", "#primary-backup", |page| {
-        open_question_form(page)?;
-        assert_eq!(page.attribute("#question-goal", "placeholder")?.as_deref(), Some(goal));
-        page.click(".conditions summary")?;
-        assert!(page.text(".conditions ul")?.contains(goal));
-        fill(page, "#question-text", "Lose a write")?;
-        fill(page, "#question-goal", goal)?;
-        submit_question(page)?;
-        page.wait_for("#question-link")?;
-        page.center("#question-link")?;
-        page.screenshot("lost-write-goal")?;
-        until_question(page, "Lose a write", goal)
-    });
+fn keep_the_answers_until_the_next_exercise(page: &mut Page) -> Result<()> {
+    click_text(page, ".sketch button", "Give me an exercise")?;
+    page.click("#clock-1")?;
+    page.type_text("1,2,3")?;
+    let exercise = "return [...document.querySelectorAll('.sketch input[id^=clock]')].map(e => e.ariaLabel)";
+    let events = texts(page, exercise)?;
+    click_text(page, ".sketch button", "Check")?;
+    page.wait_for(".sketch .is-wrong")?;
+    axe(page)?;
+    click_text(page, ".sketch button", "Close")?;
+    until_gone(page, ".sketch")?;
+    click_text(page, ".switches button", "Draw a run")?;
+    until_value(page, "#clock-1", "1,2,3")?;
+    page.reload()?;
+    until_value(page, "#clock-1", "1,2,3")?;
+    assert_eq!(texts(page, exercise)?, events);
+    click_text(page, ".sketch button", "Give me an exercise")?;
+    until_value(page, "#clock-1", "")
 }

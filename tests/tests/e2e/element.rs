@@ -59,7 +59,6 @@ fn a_placeholder_waits_for_a_click_and_calls_wait_for_the_frame() {
         page.wait_until("return Boolean(a.shadowRoot.querySelector('button'))")?;
         let title = page.eval("return a.shadowRoot.querySelector('.title').textContent")?;
         assert_eq!(title, "Quorum Playground: pbft, silent primary");
-        page.screenshot("element-placeholder")?;
         assert!(!page.server().requests().iter().any(|target| target.contains(".wasm")));
         let before =
             page.eval("self.asked = a.seek(5).then(a.step).then(a.getState); return a.offsetHeight")?;
@@ -118,7 +117,7 @@ fn a_run_text_takes_commands_and_a_mistake_is_shown_with_its_place() {
         assert_eq!([&error["line"], &error["column"]], [2, 7]);
         page.wait_until("return b.shadowRoot.querySelector('pre')?.textContent === 'crash <b>\\n      ^'")?;
         assert!(event(page, "c", "error")?["text"].as_str().is_some_and(|text| text.contains("nothing")));
-        page.screenshot("element-text")
+        Ok(())
     });
 }
 
@@ -133,10 +132,16 @@ fn a_lesson_comes_from_the_hosts_server_or_from_the_element() {
             saved_on_windows.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>(),
         )?;
         fs::write(folder.join("long.md"), "x".repeat(256 * 1024 + 1))?;
+        fs::write(folder.join("western.md"), b"# Gr\xf6\xdfe \x80\r\n")?;
+        fs::write(folder.join("cyrillic.md"), b"# \xcb\xe8\xe4\xe5\xf0\r\n")?;
         let body = format!(
             "<quorum-playground id=a lesson=week1.md></quorum-playground>\
              <quorum-playground id=b><script type=text/plain>{}</script></quorum-playground>\
-             <quorum-playground id=c lesson=long.md></quorum-playground>",
+             <quorum-playground id=c lesson=long.md></quorum-playground>\
+             <quorum-playground id=western load=click lesson=western.md></quorum-playground>\
+             <quorum-playground id=pandoc load=click>---\ntitle: 'Week 1'\n---\n\n``` {{.run}}\nprotocol raft\n```</quorum-playground>\
+             <quorum-playground id=cyrillic load=click lesson=cyrillic.md></quorum-playground>\
+             <quorum-playground id=column load=click lesson=SITE/course/raft.md></quorum-playground>",
             LESSON.replace("until there is a leader", "crash n99")
         );
         open_host(page, &folder, &body)?;
@@ -144,11 +149,29 @@ fn a_lesson_comes_from_the_hosts_server_or_from_the_element() {
         let has_leader = "return a.getState().then(({nodes}) => nodes.some(node => node.role === 'leader'))";
         assert_eq!(page.eval(has_leader)?, true);
         assert_eq!(event(page, "c", "error")?["text"], "The lesson long.md is larger than 256 KiB.");
-        page.screenshot("element-lesson")?;
         page.eval("b.scrollIntoView()")?;
         assert_eq!(event(page, "b", "error")?["line"], 7);
-        Ok(())
+        read_the_placeholders_of_other_dialects(page)?;
+        fit_a_lesson_in_a_text_column_on_a_laptop(page)
     });
+}
+
+fn read_the_placeholders_of_other_dialects(page: &Page) -> Result<()> {
+    page.wait_until("return [western, pandoc].every(figure => figure.shadowRoot.querySelector('button'))")?;
+    let titles =
+        "return [western, pandoc].map(figure => figure.shadowRoot.querySelector('.title').textContent)";
+    assert_eq!(page.eval(titles)?, json!(["Größe €", "Week 1"]));
+    assert_eq!(
+        event(page, "cyrillic", "error")?["text"],
+        "The lesson cyrillic.md is no text in UTF-8: save it in that encoding."
+    );
+    Ok(())
+}
+
+fn fit_a_lesson_in_a_text_column_on_a_laptop(page: &Page) -> Result<()> {
+    page.eval("column.style.width = '760px'; column.scrollIntoView(); column.removeAttribute('load')")?;
+    event(page, "column", "ready")?;
+    page.wait_until("return column.offsetHeight === 660")
 }
 
 #[test]
@@ -240,7 +263,6 @@ fn a_clicker_steps_an_element_and_then_moves_on() {
             "<quorum-playground id=a scenario=raft/first-election autoplay=0></quorum-playground>",
         )?;
         event(page, "a", "ready")?;
-        page.screenshot("element-slide")?;
         click_through(page)?;
 
         // The same with the focus in the frame.
@@ -254,7 +276,10 @@ fn a_clicker_steps_an_element_and_then_moves_on() {
         page.key("Escape")?;
         page.wait_until("return a.shadowRoot.activeElement?.className === 'box'")?;
         page.key("ArrowRight")?;
-        page.wait_until(&format!("return Reveal.getIndices().h === 2 && !{LAST_STATE}.playing"))
+        page.wait_until(&format!("return Reveal.getIndices().h === 2 && !{LAST_STATE}.playing"))?;
+
+        assert_eq!(press(page, "ArrowLeft")?.0, 1);
+        check_that_ready_reaches_every_ancestor_but_the_deck(page)
     });
 }
 
@@ -276,50 +301,13 @@ fn a_clicker_steps_a_plain_frame_and_other_keys_stay_the_decks() {
     });
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_figures_ready_event_reaches_every_ancestor_but_the_deck() {
-    VISIT.run("deck-ready", IDLE_PAGE, |page| {
-        open_deck(page, "deck-ready", "<quorum-playground id=a autoplay=0></quorum-playground>")?;
-        event(page, "a", "ready")?;
-        let heard = page.eval(
-            "const heard = []; Reveal.on('ready', () => heard.push('deck')); \
-             for (const node of [a, a.parentNode, document]) \
-               node.addEventListener('ready', ({target}) => heard.push(`${node.nodeName} ${target.id}`)); \
-             a.setAttribute('scenario', 'paxos'); return a.getState().then(() => heard)",
-        )?;
-        assert_eq!(heard, json!(["QUORUM-PLAYGROUND a", "SECTION a", "#document a"]));
-        Ok(())
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_placeholder_names_a_lesson_as_notepad_or_pandoc_saved_it() {
-    VISIT.run("element-dialects", IDLE_PAGE, |page| {
-        let folder = host_folder("dialects")?;
-        fs::write(folder.join("western.md"), b"# Gr\xf6\xdfe \x80\r\n")?;
-        fs::write(folder.join("cyrillic.md"), b"# \xcb\xe8\xe4\xe5\xf0\r\n")?;
-        let body = "<quorum-playground id=a load=click lesson=western.md></quorum-playground>\
-             <quorum-playground id=b load=click>---\ntitle: 'Week 1'\n---\n\n``` {.run}\nprotocol raft\n```</quorum-playground>\
-             <quorum-playground id=c load=click lesson=cyrillic.md></quorum-playground>";
-        open_host(page, &folder, body)?;
-        page.wait_until("return [a, b].every(figure => figure.shadowRoot.querySelector('button'))")?;
-        let titles = page.eval("return [a, b].map(figure => figure.shadowRoot.querySelector('.title').textContent)")?;
-        assert_eq!(titles, json!(["Größe €", "Week 1"]));
-        assert_eq!(event(page, "c", "error")?["text"], "The lesson cyrillic.md is no text in UTF-8: save it in that encoding.");
-        Ok(())
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_lesson_in_a_text_column_fits_a_laptops_screen() {
-    VISIT.run("element-column", IDLE_PAGE, |page| {
-        let body = "<quorum-playground id=a load=click lesson=SITE/course/raft.md></quorum-playground>";
-        open_host(page, &host_folder("column")?, body)?;
-        page.eval("a.style.width = '760px'; a.removeAttribute('load')")?;
-        event(page, "a", "ready")?;
-        page.wait_until("return a.offsetHeight === 660")
-    });
+fn check_that_ready_reaches_every_ancestor_but_the_deck(page: &Page) -> Result<()> {
+    let heard = page.eval(
+        "const heard = []; Reveal.on('ready', () => heard.push('deck')); \
+         for (const node of [a, a.parentNode, document]) \
+           node.addEventListener('ready', ({target}) => heard.push(`${node.nodeName} ${target.id}`)); \
+         a.setAttribute('scenario', 'paxos'); return a.getState().then(() => heard)",
+    )?;
+    assert_eq!(heard, json!(["QUORUM-PLAYGROUND a", "SECTION a", "#document a"]));
+    Ok(())
 }

@@ -1,6 +1,6 @@
 //! The page without scripts, without WebAssembly, without an origin, and after a panic.
 
-use crate::steps::{ready, step};
+use crate::steps::{at_step, ready, step};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 
@@ -26,10 +26,7 @@ fn in_a_frame_without_an_origin_it_works_and_stores_nothing() {
         assert_eq!(page.eval(storage)?, "SecurityError");
         let opened = step(page)?;
         page.click(".playback-buttons .step")?;
-        page.wait_until(&format!(
-            "return document.querySelector('.readout b').textContent === '{}'",
-            opened + 1
-        ))?;
+        at_step(page, opened + 1)?;
         // There is no clipboard either: what is to be copied stands in a field.
         page.click("[data-lit=n0] > [role=button]")?;
         page.wait_for(".node.is-selected")?;
@@ -44,23 +41,11 @@ fn in_a_frame_without_an_origin_it_works_and_stores_nothing() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn where_a_frame_without_an_origin_may_not_read_the_files_it_says_so() {
-    Visit::wide().still().run("sandboxed-unshared", "hosts/talking.html", |page| {
-        enter_sandbox(page, "?embed=1")?;
-        page.wait_for("#no-load")?;
-        assert!(page.text("#no-load")?.contains("allow-same-origin"));
-        assert_eq!(page.eval("return getComputedStyle(document.querySelector('.loading')).display")?, "none");
-        Ok(())
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_panic_shows_what_happened_a_link_and_a_reload() {
     Visit::wide().still().run("panic", "", |page| {
         ready(page)?;
         page.key("ArrowRight")?;
-        page.wait_until("return document.querySelector('.readout b').textContent === '175'")?;
+        at_step(page, 175)?;
         // A browser that refuses to make elements: no page can go on then, and this one panics.
         page.eval("Document.prototype.createElementNS = Document.prototype.createElement = () => { throw new Error('broken') }")?;
         page.key("ArrowRight")?;
@@ -72,7 +57,6 @@ fn a_panic_shows_what_happened_a_link_and_a_reload() {
         let link = link.as_str().context("a link")?.to_owned();
         assert!(link.contains("#v1.") && (link.ends_with("@175") || link.ends_with("@176")), "{link}");
         assert_eq!(page.eval("return getComputedStyle(document.querySelector('#page')).display")?, "none");
-        page.screenshot("panic")?;
         page.click("#panic-reload")?;
         ready(page)?;
         assert!([175, 176].contains(&step(page)?));
@@ -82,31 +66,38 @@ fn a_panic_shows_what_happened_a_link_and_a_reload() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn without_web_assembly_it_says_what_is_missing() {
-    Visit::wide().still().run("no-wasm", "hosts/talking.html", |page| {
-        let home = page.eval("return location.href.split('hosts/')[0]")?;
-        page.before_each_load("delete globalThis.WebAssembly")?;
-        page.goto(home.as_str().context("an address")?)?;
-        page.wait_for("#no-wasm")?;
-        assert!(page.text("#no-wasm")?.contains("WebAssembly"));
-        assert_eq!(page.count(".stage-svg")?, 0);
-        assert_eq!(page.eval("return document.documentElement.scrollWidth")?, 1440);
-        page.screenshot("no-wasm")
+fn a_page_that_cannot_start_says_what_is_missing() {
+    Visit::wide().still().run("no-start", "hosts/talking.html", |page| {
+        open_in_a_sandbox_that_may_not_read_the_files(page)?;
+        open_without_web_assembly(page)?;
+        open_without_scripts(page)
     });
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn without_scripts_it_says_what_is_missing() {
-    Visit::wide().still().run("no-scripts", "hosts/talking.html", |page| {
-        let home = page.eval("return location.href.split('hosts/')[0]")?;
-        page.allow_scripts(false)?;
-        page.goto(home.as_str().context("an address")?)?;
-        page.wait_for("noscript .plain")?;
-        assert!(page.text("noscript .plain")?.contains("needs JavaScript"));
-        let shown = "return getComputedStyle(document.querySelector('.loading')).display";
-        assert_eq!(page.eval(shown)?, "none", "nothing is loading");
-        page.screenshot("no-scripts")?;
-        page.allow_scripts(true)
-    });
+fn open_in_a_sandbox_that_may_not_read_the_files(page: &mut Page) -> Result<()> {
+    enter_sandbox(page, "?embed=1")?;
+    page.wait_for("#no-load")?;
+    assert!(page.text("#no-load")?.contains("allow-same-origin"));
+    assert_eq!(page.eval("return getComputedStyle(document.querySelector('.loading')).display")?, "none");
+    page.leave_frame()
+}
+
+fn open_without_web_assembly(page: &mut Page) -> Result<()> {
+    page.before_each_load("delete globalThis.WebAssembly")?;
+    page.goto(&page.server().url(""))?;
+    page.wait_for("#no-wasm")?;
+    assert!(page.text("#no-wasm")?.contains("WebAssembly"));
+    assert_eq!(page.count(".stage-svg")?, 0);
+    assert_eq!(page.eval("return document.documentElement.scrollWidth")?, 1440);
+    Ok(())
+}
+
+fn open_without_scripts(page: &mut Page) -> Result<()> {
+    page.allow_scripts(false)?;
+    page.goto(&page.server().url(""))?;
+    page.wait_for("noscript .plain")?;
+    assert!(page.text("noscript .plain")?.contains("needs JavaScript"));
+    let shown = "return getComputedStyle(document.querySelector('.loading')).display";
+    assert_eq!(page.eval(shown)?, "none", "nothing is loading");
+    page.allow_scripts(true)
 }

@@ -3,7 +3,7 @@
 use crate::figures::{KEY_STEPS, open};
 use crate::npm_package::node;
 use crate::same_verdicts::cli::quorum;
-use crate::steps::{axe, click_text, from_header, place, press_until, ready};
+use crate::steps::{axe, click_text, from_header, place, press_until, ready, until_gone};
 use anyhow::{Context, Result, ensure};
 use playground_tests::{Page, Visit, target_folder};
 use serde_json::json;
@@ -11,6 +11,11 @@ use std::fs;
 use std::path::Path;
 
 const SAVE: &str = ".export-save button";
+/// The most steps in the range that the page suggests.
+const RANGE_STEPS_MAX: u64 = 200;
+
+/// Returns the error of Mermaid's parser, or `null`.
+const CHECK_MERMAID: &str = "return mermaid.parse(arguments[0]).then(() => null, String)";
 
 /// Returns the faults of a log by ShiViz's rules: its default pattern matches every line, a host's counter grows by 1, and a clock
 /// is the maximum of the clocks of the earlier events that it names.
@@ -46,6 +51,11 @@ fn open_exports(page: &Page) -> Result<()> {
     click_text(page, ".share-tabs button", "Export")
 }
 
+/// Returns the names of the system and the scenario, which are the heading of the page's exports.
+fn run_title(page: &Page) -> Result<String> {
+    Ok(serde_json::from_value(page.eval("return document.querySelector('.top h1').textContent")?)?)
+}
+
 /// Sets fields, each found by its label.
 fn choose(page: &Page, fields: &[(&str, &str)]) -> Result<()> {
     let set = "const field = document.querySelector(`.export-form [aria-label='${arguments[0]}']`); if (!field) return false; \
@@ -61,10 +71,6 @@ fn download(page: &Page, fields: &[(&str, &str)]) -> Result<(String, Vec<u8>)> {
     Ok((path.file_name().context("no name")?.display().to_string(), fs::read(&path)?))
 }
 
-fn download_text(page: &Page, picture: &str, format: &str) -> Result<String> {
-    Ok(String::from_utf8(download(page, &[("Picture", picture), ("Format", format)])?.1)?)
-}
-
 fn until_preview(page: &Page, words: &str) -> Result<()> {
     let shows = "const box = document.querySelector('.export-preview'), image = box?.querySelector('img'); \
                  return (image?.naturalWidth ? decodeURIComponent(image.src) : box?.textContent)?.includes(arguments[0])";
@@ -77,6 +83,13 @@ fn written_by_quorum(line: &str, name: &str) -> Result<Vec<u8>> {
     let output = quorum(["export", "--title", "", "-o", &path].into_iter().chain(line.split(' ')), None)?;
     ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     Ok(fs::read(path)?)
+}
+
+/// Returns what `quorum export` prints under a heading.
+fn printed_by_quorum(line: &str, title: &str) -> Result<String> {
+    let output = quorum(["export", "--title", title].into_iter().chain(line.split(' ')), None)?;
+    ensure!(output.status.success(), "{line}: {}", String::from_utf8_lossy(&output.stderr));
+    Ok(String::from_utf8(output.stdout)?)
 }
 
 #[test]
@@ -108,9 +121,26 @@ fn the_page_saves_the_picture_on_the_screen_with_the_bytes_of_quorum_in_any_them
             name == "pbft-space-time.zip"
                 && String::from_utf8_lossy(&bytes).contains("pbft-space-time-2.svg")
         );
-        page.screenshot("exports")?;
-        axe(page)
+        axe(page)?;
+        page.key("Escape")?;
+        save_a_system_in_javascript_as_text(page)
     });
+}
+
+fn save_a_system_in_javascript_as_text(page: &Page) -> Result<()> {
+    open(page, "snapshot", 12)?;
+    open_exports(page)?;
+    let title = run_title(page)?;
+    for (picture, format, flags) in [
+        ("Space-time", "Mermaid", "--from 1 --to 12"),
+        ("Space-time", "ShiViz", "--from 1 --to 12"),
+        ("Topology", "SVG", "--stage --at 12"),
+    ] {
+        let (_, bytes) = download(page, &[("Picture", picture), ("Format", format)])?;
+        let line = format!("snapshot {flags} --format {}", format.to_lowercase());
+        ensure!(bytes == printed_by_quorum(&line, &title)?.as_bytes(), "{format} differs");
+    }
+    Ok(())
 }
 
 #[test]
@@ -155,63 +185,65 @@ fn a_long_export_fits_a_phone_shows_its_progress_and_is_cancelled_by_keyboard() 
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn every_system_exports_what_mermaid_and_shiviz_accept_and_readable_figures() {
+fn every_system_exports_valid_texts_and_readable_figures_and_a_print_takes_one_page() {
     Visit::wide().still().run("all-exports", "#raft@1", |page| {
         ready(page)?;
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../node_modules/mermaid/dist/mermaid.min.js");
-        let mermaid =
-            std::fs::read_to_string(path).context("mermaid is not installed: run `cargo xtask setup`")?;
-        // The bundle expects its top-level variable to be global, but the driver runs it as a function.
-        page.eval(&mermaid.replacen(
-            "var __esbuild_esm_mermaid_nm;",
-            "globalThis.__esbuild_esm_mermaid_nm = {};",
-            1,
-        ))?;
-        let parse = "return mermaid.parse(arguments[0]).then(() => null, String)";
-        ensure!(
-            page.eval_with(parse, &[json!("sequenceDiagram\n n1->>n2: a; b")])?.is_string(),
-            "the parser is strict"
-        );
-        for (slug, step) in KEY_STEPS {
-            open(page, slug, step)?;
-            open_exports(page)?;
-            let diagram = download_text(page, "Space-time", "Mermaid")?;
-            assert_eq!(page.eval_with(parse, &[json!(diagram)])?, json!(null), "{slug}");
-            for (picture, format, check) in [
-                ("Space-time", "ShiViz", CHECK_SHIVIZ),
-                ("Space-time", "SVG", CHECK_TEXTS),
-                ("Topology", "SVG", CHECK_TEXTS),
-            ] {
-                assert_eq!(
-                    page.eval_with(check, &[json!(download_text(page, picture, format)?)])?,
-                    json!([]),
-                    "{slug}: {picture} as {format}"
-                );
-            }
-            page.key("Escape")?;
-        }
-        Ok(())
+        print_pictures_with_their_sentences(page)?;
+        load_mermaid(page)?;
+        KEY_STEPS.into_iter().try_for_each(|(slug, step)| check_exports(page, slug, step).context(slug))
     });
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_printed_picture_and_its_sentence_take_one_page() {
-    Visit::wide().still().run("print", "#raft@1", |page| {
-        ready(page)?;
-        // The caption may follow on a second page.
-        page.eval("document.querySelector('.side').style.setProperty('display', 'none', 'important')")?;
-        for (slug, step) in
-            KEY_STEPS.into_iter().filter(|(slug, _)| ["raft", "pbft", "quorum", "retry"].contains(slug))
-        {
-            open(page, slug, step)?;
-            for orientation in ["portrait", "landscape"] {
-                ensure!(
-                    String::from_utf8_lossy(&page.print(orientation)?).contains("/Count 1\n"),
-                    "{slug}, {orientation}"
-                );
-            }
+fn print_pictures_with_their_sentences(page: &Page) -> Result<()> {
+    // The caption may follow on a second page.
+    page.eval("document.querySelector('.side').style.setProperty('display', 'none', 'important')")?;
+    for (slug, step) in
+        KEY_STEPS.into_iter().filter(|(slug, _)| ["raft", "pbft", "quorum", "retry"].contains(slug))
+    {
+        open(page, slug, step)?;
+        for orientation in ["portrait", "landscape"] {
+            ensure!(
+                String::from_utf8_lossy(&page.print(orientation)?).contains("/Count 1\n"),
+                "{slug}, {orientation}"
+            );
         }
-        Ok(())
-    });
+    }
+    page.eval("document.querySelector('.side').style.removeProperty('display')").map(drop)
+}
+
+fn load_mermaid(page: &Page) -> Result<()> {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../node_modules/mermaid/dist/mermaid.min.js");
+    let mermaid = fs::read_to_string(path).context("mermaid is not installed: run `cargo xtask setup`")?;
+    // The bundle expects its top-level variable to be global, but the driver runs it as a function.
+    page.eval(&mermaid.replacen(
+        "var __esbuild_esm_mermaid_nm;",
+        "globalThis.__esbuild_esm_mermaid_nm = {};",
+        1,
+    ))?;
+    ensure!(
+        page.eval_with(CHECK_MERMAID, &[json!("sequenceDiagram\n n1->>n2: a; b")])?.is_string(),
+        "the parser is strict"
+    );
+    Ok(())
+}
+
+/// Checks the diagram that the page saves. `quorum` writes the other files, with the page's heading and range.
+fn check_exports(page: &Page, slug: &str, step: u64) -> Result<()> {
+    open(page, slug, step)?;
+    open_exports(page)?;
+    let (_, diagram) = download(page, &[("Picture", "Space-time"), ("Format", "SVG")])?;
+    assert_eq!(page.eval_with(CHECK_TEXTS, &[json!(String::from_utf8(diagram)?)])?, json!([]), "{slug}");
+    page.key("Escape")?;
+    until_gone(page, "dialog")?;
+
+    let title = run_title(page)?;
+    let range = format!("{slug} --from {} --to {step}", step.saturating_sub(RANGE_STEPS_MAX) + 1);
+    for (line, check, wanted) in [
+        (format!("{range} --format mermaid"), CHECK_MERMAID, json!(null)),
+        (format!("{range} --format shiviz"), CHECK_SHIVIZ, json!([])),
+        (format!("{slug} --stage --at {step} --format svg"), CHECK_TEXTS, json!([])),
+    ] {
+        assert_eq!(page.eval_with(check, &[json!(printed_by_quorum(&line, &title)?)])?, wanted, "{line}");
+    }
+    Ok(())
 }

@@ -1,5 +1,6 @@
 //! The page on other people's hosts: web servers with stock file types, slide decks, and pages that size their frames.
 
+use crate::element::IDLE_PAGE;
 use crate::steps::ready;
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit, site_folder, target_folder};
@@ -46,87 +47,6 @@ pub(crate) fn find_entry(site: &Path, prefix: &str, suffix: &str) -> Result<Stri
     names
         .find(|name| name.starts_with(prefix) && name.ends_with(suffix))
         .with_context(|| format!("no {prefix}*{suffix}"))
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn every_published_file_has_a_type_on_stock_nginx() {
-    Visit::wide().still().run("file-types", "#raft", |page| {
-        let mut files = files_of(&site_folder()?, "")?;
-        // A lesson and the result of its check are read as bytes, whatever their type. The manual's examples are downloads.
-        files.retain(|file| {
-            !file.ends_with(".md") && !file.ends_with(".bin") && !file.starts_with("manual/examples/")
-        });
-        assert!(files.iter().any(|file| file.ends_with("/start-worker.js")), "{files:?}");
-        let types = page.eval_with(
-            "return Promise.all(arguments[0].map(file => fetch(file, {method: 'HEAD'}) \
-             .then(response => response.ok && response.headers.get('content-type'))))",
-            &[json!(files)],
-        )?;
-        for (at, file) in files.iter().enumerate() {
-            assert_ne!(types[at].as_str().context(file.clone())?, "application/octet-stream", "{file}");
-        }
-        Ok(())
-    });
-}
-
-/// Checks that the page names the cause of a load failure, and does not blame the connection.
-fn assert_cause(page: &Page, cause: &str) -> Result<()> {
-    page.wait_for("#no-load")?;
-    let text = page.text("#no-load")?;
-    assert!(text.contains(cause) && !text.contains("Check the connection"), "{text}");
-    Ok(())
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_script_with_the_wrong_type_is_named_as_the_cause() -> Result<()> {
-    let folder = copy_of_site("site-with-wrong-type")?;
-    let loader = find_entry(&folder, "loader-", ".js")?;
-    fs::rename(folder.join(&loader), folder.join("loader.mjs"))?;
-    let index = folder.join("index.html");
-    fs::write(&index, fs::read_to_string(&index)?.replace(&loader, "loader.mjs"))?;
-    Visit::wide().run_of(&folder, "/", "wrong-type", "#raft", |page| {
-        assert_cause(page, "wrong file type")?;
-        page.expect_errors(&["MIME type"])
-    });
-    Ok(())
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_missing_file_is_named_as_the_cause_and_can_be_tried_again() -> Result<()> {
-    for (prefix, suffix) in [("loader-", ".js"), ("playground-web-", ".wasm")] {
-        let folder = copy_of_site("site-with-missing-file")?;
-        let missing = find_entry(&folder, prefix, suffix)?;
-        fs::remove_file(folder.join(&missing))?;
-        Visit::wide().run_of(&folder, "/", "missing-file", "#pbft", |page| {
-            assert_cause(page, "The server answered with an error")?;
-            page.screenshot("missing-file")?;
-            fs::copy(site_folder()?.join(&missing), folder.join(&missing))?;
-            page.click("#load-again")?;
-            ready(page)?;
-            page.wait_until("return document.title.includes('PBFT')")?;
-            page.expect_errors(&["404"])
-        });
-    }
-    Ok(())
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn opened_as_a_file_the_page_asks_for_a_web_server() {
-    Visit::wide().run("as-file", "#raft", |page| {
-        ready(page)?;
-        let index = std::path::absolute(site_folder()?.join("index.html"))?;
-        page.goto(&format!(
-            "file:///{}",
-            index.to_string_lossy().replace('\\', "/").trim_start_matches('/')
-        ))?;
-        assert_cause(page, "Start a web server")?;
-        page.screenshot("as-file")?;
-        page.expect_errors(&["file://"])
-    });
 }
 
 /// Replaces the host page's content by a frame of the page. The host sends `on_load` to it when it has loaded, and records what the
@@ -181,7 +101,9 @@ fn the_height_is_that_of_the_content_whatever_the_frames_is() {
     Visit::wide().sized(900, 1600).still().run("frame-height", "hosts/plain.html", |page| {
         let mut heights = Vec::new();
         for frame_px in [300, 1500] {
-            embed(page, "?embed=1#raft@174", frame_px, &[])?;
+            // The page removes `step` from its address at once; the host still knows the frame by its `src`.
+            embed(page, "?embed=1&step=174#raft", frame_px, &[])?;
+            compare_the_three_resize_messages(page)?;
             page.wait_until(&format!("return {LAST_HEIGHT}"))?;
             heights.push(page.eval(&format!("return {LAST_HEIGHT}"))?.as_u64().context("a height")?);
         }
@@ -191,7 +113,6 @@ fn the_height_is_that_of_the_content_whatever_the_frames_is() {
         // At that height nothing needs scrolling.
         page.eval(&format!("box.height = {height}"))?;
         page.wait_until(&format!("return box.contentDocument.documentElement.scrollHeight === {height}"))?;
-        page.screenshot("frame-height")?;
         // Another width changes it, without a step of the run.
         page.eval("box.width = 860")?;
         page.wait_until(&format!("return {LAST_HEIGHT} !== {height}"))?;
@@ -200,21 +121,116 @@ fn the_height_is_that_of_the_content_whatever_the_frames_is() {
     });
 }
 
+fn compare_the_three_resize_messages(page: &Page) -> Result<()> {
+    page.wait_until("return received.some(message => message.context)")?;
+    let (source, height) =
+        (page.eval("return box.src")?, page.eval("return received.find(m => m.height).height")?);
+    let expected = json!([
+        {"source": "quorum-playground", "v": 1, "type": "resize", "height": height},
+        {"subject": "lti.frameResize", "height": height},
+        {"src": source, "context": "iframe.resize", "height": height},
+    ]);
+    assert_eq!(page.eval("return received.filter(message => message.height).slice(0, 3)")?, expected);
+    Ok(())
+}
+
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn all_three_resize_messages_agree_and_one_names_the_frames_source() {
-    Visit::wide().still().run("frame-source", "hosts/plain.html", |page| {
-        // The page removes `step` from its address at once; the host still knows the frame by its `src`.
-        embed(page, "?embed=1&step=3#raft", 560, &[])?;
-        page.wait_until("return received.some(message => message.context)")?;
-        let (source, height) =
-            (page.eval("return box.src")?, page.eval("return received.find(m => m.height).height")?);
-        let expected = json!([
-            {"source": "quorum-playground", "v": 1, "type": "resize", "height": height},
-            {"subject": "lti.frameResize", "height": height},
-            {"src": source, "context": "iframe.resize", "height": height},
-        ]);
-        assert_eq!(page.eval("return received.filter(message => message.height).slice(0, 3)")?, expected);
+fn published_files_have_a_type_on_stock_nginx_and_a_hash_in_their_path() {
+    Visit::wide().still().run("file-types", IDLE_PAGE, |page| {
+        check_the_types_on_stock_nginx(page)?;
+        check_the_hashes_in_paths()
+    });
+}
+
+fn check_the_types_on_stock_nginx(page: &Page) -> Result<()> {
+    let mut files = files_of(&site_folder()?, "")?;
+    // A lesson and the result of its check are read as bytes, whatever their type. The manual's examples are downloads.
+    files.retain(|file| {
+        !file.ends_with(".md") && !file.ends_with(".bin") && !file.starts_with("manual/examples/")
+    });
+    assert!(files.iter().any(|file| file.ends_with("/start-worker.js")), "{files:?}");
+    let types = page.eval_with(
+        "return Promise.all(arguments[0].map(file => fetch(file, {method: 'HEAD'}) \
+         .then(response => response.ok && response.headers.get('content-type'))))",
+        &[json!(files)],
+    )?;
+    for (at, file) in files.iter().enumerate() {
+        assert_ne!(types[at].as_str().context(file.clone())?, "application/octet-stream", "{file}");
+    }
+    Ok(())
+}
+
+/// A browser's cache can then never supply a file of another build.
+fn check_the_hashes_in_paths() -> Result<()> {
+    // Trunk drops a hash's leading zeros.
+    let is_hash = |word: &str| word.len() >= 10 && word.chars().all(|c| c.is_ascii_hexdigit());
+    let mut unhashed = files_of(&site_folder()?, "")?;
+    // Lecturers, host pages and readers refer to these by name.
+    let is_public = |file: &str| {
+        ["course/", "element/", "hosts/", "manual/"].iter().any(|folder| file.starts_with(folder))
+    };
+    unhashed.retain(|file| !is_public(file) && !file.split(['-', '_', '.', '/']).any(is_hash));
+    unhashed.sort();
+    assert_eq!(
+        unhashed,
+        [
+            "LICENSE-Inter.txt",
+            "catalogue/programs.json",
+            "catalogue/thumbnails.svg",
+            "index.html",
+            "service-worker.js"
+        ]
+    );
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn each_mistake_in_hosting_the_site_is_named_as_the_cause() -> Result<()> {
+    let site = copy_of_site("badly-hosted-site")?;
+    Visit::wide().run_of(&site, "/", "badly-hosted", IDLE_PAGE, |page| {
+        page.open_file(&site.join("index.html"))?;
+        assert_cause(page, "Start a web server")?;
+        serve_a_script_with_the_wrong_type(page, &site)?;
+        // The local file can report errors until the browser has left it.
+        page.expect_errors(&["file://"])?;
+        for (prefix, suffix) in [("loader-", ".js"), ("playground-web-", ".wasm")] {
+            restore_a_missing_file_and_try_again(page, &site.join(find_entry(&site, prefix, suffix)?))?;
+        }
         Ok(())
     });
+    Ok(())
+}
+
+/// Checks that the page names the cause of a load failure, and does not blame the connection.
+fn assert_cause(page: &Page, cause: &str) -> Result<()> {
+    page.wait_for("#no-load")?;
+    let text = page.text("#no-load")?;
+    assert!(text.contains(cause) && !text.contains("Check the connection"), "{text}");
+    Ok(())
+}
+
+fn serve_a_script_with_the_wrong_type(page: &mut Page, site: &Path) -> Result<()> {
+    let loader = find_entry(site, "loader-", ".js")?;
+    fs::copy(site.join(&loader), site.join("loader.mjs"))?;
+    let html = fs::read_to_string(site.join("index.html"))?;
+    fs::write(site.join("wrong-type.html"), html.replace(&loader, "loader.mjs"))?;
+    page.goto(&page.server().url("wrong-type.html"))?;
+    assert_cause(page, "wrong file type")?;
+    page.expect_errors(&["MIME type"])
+}
+
+fn restore_a_missing_file_and_try_again(page: &mut Page, file: &Path) -> Result<()> {
+    // A change of only the fragment would load nothing.
+    page.goto("about:blank")?;
+    let content = fs::read(file)?;
+    fs::remove_file(file)?;
+    page.goto(&page.server().url("#pbft"))?;
+    assert_cause(page, "The server answered with an error")?;
+    fs::write(file, content)?;
+    page.click("#load-again")?;
+    ready(page)?;
+    page.wait_until("return document.title.includes('PBFT')")?;
+    page.expect_errors(&["404"])
 }

@@ -1,6 +1,9 @@
 //! Keys reach everything: links too, and the focus is never lost on the way.
 
-use crate::steps::{at_step, choose, click_text, flights, labels, ready, step, until_gone, until_label};
+use crate::steps::{
+    TOGGLE, at_step, choose, flights, focus, labels, open_run, press_until, ready, step, until_gone,
+    until_label, until_playing,
+};
 use anyhow::{Context, Result, bail};
 use playground_tests::{Page, Visit};
 
@@ -27,243 +30,245 @@ fn tab_to(page: &Page, words: &str) -> Result<()> {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_node_keeps_the_focus_when_the_inspector_opens_and_a_button_keeps_it() {
-    Visit::wide().still().run("focus-stays", "", |page| {
+fn nodes_links_and_panels_are_operated_by_keyboard_and_the_focus_is_never_lost() {
+    Visit::wide().still().run("focus", "#raft@174", |page| {
         ready(page)?;
-        tab_to(page, "n1, ")?;
-        assert_eq!(page.count(".inspected")?, 0);
-        page.key("Enter")?;
-        page.wait_for(".inspected .heading")?;
-        until_focused(page, "n1, ")?;
-        // Once more goes to what can be done, and a button that is replaced hands the focus on.
-        page.key("Enter")?;
-        page.wait_until("return document.activeElement.closest('.toolbar')")?;
-        for _ in 0..8 {
-            if page.eval(FOCUSED)?.as_str().unwrap_or_default().starts_with("Crash") {
-                break;
-            }
-            page.key("Tab")?;
+        tab_from_a_node_to_its_links(page)?;
+        crash_n1_from_its_toolbar(page)?;
+        open_and_close_each_tool(page)?;
+        cut_and_heal_a_link(page)?;
+        crash_and_restart_the_focused_node(page)?;
+        use_the_letters_of_a_node_a_message_and_a_link(page)
+    });
+}
+
+fn tab_from_a_node_to_its_links(page: &Page) -> Result<()> {
+    tab_to(page, "n1, ")?;
+    page.key("ArrowDown")?;
+    until_focused(page, "n2, ")?;
+    page.key("Tab")?;
+    until_focused(page, "link n2 → n1")
+}
+
+/// The first link of n2 must have the focus.
+fn crash_n1_from_its_toolbar(page: &Page) -> Result<()> {
+    page.key("Shift+Tab")?;
+    page.key("ArrowUp")?;
+    until_focused(page, "n1, ")?;
+    assert_eq!(page.count(".inspected")?, 0);
+    page.key("Enter")?;
+    page.wait_for(".inspected .heading")?;
+    until_focused(page, "n1, ")?;
+    // Once more goes to what can be done, and a button that is replaced hands the focus on.
+    page.key("Enter")?;
+    page.wait_until("return document.activeElement.closest('.toolbar')")?;
+    for _ in 0..8 {
+        if page.eval(FOCUSED)?.as_str().unwrap_or_default().starts_with("Crash") {
+            break;
         }
-        page.key("Enter")?;
-        until_label(page, 0, "crashed")?;
-        until_focused(page, "Restart n1")
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn links_are_named_stops_and_are_cut_and_healed_by_keyboard() {
-    Visit::wide().still().run("links-by-keyboard", "", |page| {
-        ready(page)?;
-        // The first scene has a cut of its own.
-        page.key("Home")?;
-        page.wait_until("return !document.querySelector('.fence')")?;
-        page.key("1")?;
-        page.wait_for(".node.is-selected")?;
-        page.key("k")?;
-        until_focused(page, "link n1 → n2, open both ways")?;
-        page.key("k")?;
-        until_focused(page, "link n1 → n3, open both ways")?;
-        page.screenshot("link-focused")?;
-        page.key("Enter")?;
-        page.wait_for(".link-selected")?;
-        until_focused(page, "link n1 → n3")?;
-        page.key("Enter")?;
-        until_focused(page, "Cut n1 → n3")?;
-        page.key("Enter")?;
-        page.wait_for(".tick")?;
-        until_focused(page, "Heal n1 → n3")?;
-        page.key("k")?;
-        page.key("k")?;
-        until_focused(page, "link n1 → n3, cut; back open")?;
-        page.key("ArrowDown")?;
-        until_focused(page, "link n1 → n4, open both ways")?;
-        page.key("ArrowUp")?;
-        page.key("Enter")?;
-        until_focused(page, "Heal n1 → n3")?;
-        page.key("Enter")?;
-        until_focused(page, "Cut n1 → n3")?;
-        assert_eq!(page.count(".tick")?, 0);
-        // Another node has other links.
-        page.key("4")?;
-        until_focused(page, "n4, ")?;
-        // It stands in the map of keys.
-        page.key("?")?;
-        assert!(page.text(".keys")?.contains("links of the selected node"));
-        Ok(())
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn every_command_of_what_is_selected_has_a_letter() {
-    Visit::wide().still().run("letters", "#raft/leader-crash", |page| {
-        ready(page)?;
-        page.key("1")?;
-        page.wait_for(".toolbar")?;
-        page.key("z")?;
-        until_label(page, 0, "paused")?;
-        page.key("z")?;
-        page.wait_until("return !document.querySelector('.node > [role=button]').getAttribute('aria-label').includes('paused')")?;
-        page.key("i")?;
-        page.wait_for(".fence")?;
-        page.key("r")?;
-        until_gone(page, ".fence")?;
-        page.key("f")?;
-        page.wait_until("return /still leads/.test(document.querySelector('.why').textContent)")?;
-        page.key("c")?;
-        until_label(page, 0, "crashed")?;
-        page.key("c")?;
-        page.wait_until("return !document.querySelector('.node > [role=button]').getAttribute('aria-label').includes('crashed')")?;
-        // A message, by its name.
-        let before = flights(page)?;
-        page.eval("document.querySelector('.flight [role=button]').focus()")?;
-        page.key("Enter")?;
-        page.wait_for(".flight.is-selected")?;
-        page.key("u")?;
-        page.wait_until(&format!("return document.querySelectorAll('.flight').length === {}", before.len() + 1))?;
-        page.key("d")?;
-        page.wait_until(&format!("return document.querySelectorAll('.flight').length === {}", before.len()))?;
-        // On a link it means the link, not the node that is selected.
-        page.key("1")?;
-        page.key("k")?;
-        until_focused(page, "link n1 → n2")?;
-        page.key("i")?;
-        page.wait_for(".tick")?;
-        assert!(page.text(".why-sentence")?.starts_with("Messages from n1 to n2 are lost"));
-        // A key that does nothing says so.
-        page.key("Escape")?;
-        page.key("g")?;
-        page.wait_until("return /“g” does nothing here/.test(document.body.textContent)")
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn links_come_after_their_node_in_the_order_of_tab() {
-    Visit::wide().still().run("links-by-tab", "", |page| {
-        ready(page)?;
-        tab_to(page, "n1, ")?;
-        page.key("ArrowDown")?;
-        until_focused(page, "n2, ")?;
         page.key("Tab")?;
-        until_focused(page, "link n2 → n1")
-    });
+    }
+    page.key("Enter")?;
+    until_label(page, 0, "crashed")?;
+    until_focused(page, "Restart n1")
 }
 
-fn playing(page: &Page, is_playing: bool) -> Result<()> {
-    let word = if is_playing { "Pause" } else { "Play" };
-    page.wait_until(&format!(
-        "return document.querySelector('.playback-buttons .primary').textContent === '{word}'"
-    ))
-    .with_context(|| format!("the button says {word}"))
-}
-
-/// Space plays and pauses, arrows step, wherever the focus is: on a node, a button, a list.
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn keys_of_time_do_the_same_wherever_the_focus_is() {
-    Visit::wide().still().manual_clock().run("same-keys", "?speed=0.001", |page| {
-        ready(page)?;
-        page.key("1")?;
-        page.wait_for(".toolbar")?;
-        // Whatever Space could do by pressing what has the focus.
-        let pressed = "return JSON.stringify([document.querySelectorAll('.branch option').length, \
-                       document.querySelector('.tabs button').ariaPressed, document.querySelector('h1').textContent])";
-        let before = page.eval(pressed)?;
-        for place in [
-            ".node [tabindex='0']",
-            ".toolbar button",
-            ".playback-buttons .next",
-            ".tabs button",
-            ".speed-pick",
-            ".scrubber",
-        ] {
-            let focus = format!("const e = document.querySelector(\"{place}\"); e.focus(); return document.activeElement === e");
-            assert_eq!(page.eval(&focus)?, true, "{place}");
-            page.key("Space")?;
-            playing(page, true).context(place)?;
-            page.key("Space")?;
-            playing(page, false).context(place)?;
-            assert_eq!(page.eval(pressed)?, before, "{place}: Space did something else, too");
-            page.wait_for(".toolbar")?;
-            page.eval(&focus)?;
-            let at = step(page)?;
-            if place != ".speed-pick" {
-                page.key("ArrowRight")?;
-                at_step(page, at + 1).context(place)?;
-            }
-        }
-        let at = step(page)?;
-        choose(page)?;
-// A text keeps its keys until Escape, which leaves it.
-        page.eval("const e = document.querySelector('#seed'); e.focus(); e.select()")?;
-        page.type_text("12")?;
-        page.key("ArrowLeft")?;
-        assert_eq!(page.eval("return document.querySelector('#seed').value")?, "12");
-        assert_eq!(step(page)?, at);
-        Ok(())
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_letter_acts_on_what_has_the_ring() {
-    Visit::wide().still().run("marked", "", |page| {
-        ready(page)?;
-        let opened = step(page)?;
-        page.key("1")?;
-        until_focused(page, "n1, ")?;
-        // Stepping leaves the mark where it is.
-        page.key("ArrowRight")?;
-        at_step(page, opened + 1)?;
-        until_focused(page, "n1, ")?;
-        page.key("ArrowDown")?;
+fn open_and_close_each_tool(page: &Page) -> Result<()> {
+    for (key, panel) in [("x", "Filter the questions"), ("m", "Metrics"), ("h", "Client history")] {
+        page.key("2")?;
         until_focused(page, "n2, ")?;
-        page.key("c")?;
-        until_label(page, 1, "crashed")?;
-        page.wait_for(".node.is-selected[data-lit=n1]")?;
-        assert!(!labels(page)?[0].contains("crashed"));
-        Ok(())
-    });
+        page.key(key)?;
+        until_focused(page, panel)?;
+        page.wait_until("return document.querySelector('[data-tool-panel] button')")?;
+        until_gone(page, "[aria-label='Loading the questions']")?;
+        page.key("Tab")?;
+        page.wait_until("return document.activeElement.closest('[data-tool-panel] *')")?;
+        page.key("Escape")?;
+        until_gone(page, "[data-tool-panel]")?;
+        until_focused(page, "n2, ")?;
+        // Once more lets go of the node.
+        page.wait_for(".node.is-selected")?;
+        page.key("Escape")?;
+        until_gone(page, ".node.is-selected")?;
+    }
+    Ok(())
+}
+
+fn cut_and_heal_a_link(page: &Page) -> Result<()> {
+    open_run(page, "raft@174")?;
+    // The first scene has a cut of its own.
+    page.key("Home")?;
+    page.wait_until("return !document.querySelector('.fence')")?;
+    page.key("1")?;
+    page.wait_for(".node.is-selected")?;
+    page.key("k")?;
+    until_focused(page, "link n1 → n2, open both ways")?;
+    page.key("k")?;
+    until_focused(page, "link n1 → n3, open both ways")?;
+    page.key("Enter")?;
+    page.wait_for(".link-selected")?;
+    until_focused(page, "link n1 → n3")?;
+    page.key("Enter")?;
+    until_focused(page, "Cut n1 → n3")?;
+    page.key("Enter")?;
+    page.wait_for(".tick")?;
+    until_focused(page, "Heal n1 → n3")?;
+    page.key("k")?;
+    page.key("k")?;
+    until_focused(page, "link n1 → n3, cut; back open")?;
+    page.key("ArrowDown")?;
+    until_focused(page, "link n1 → n4, open both ways")?;
+    page.key("ArrowUp")?;
+    page.key("Enter")?;
+    until_focused(page, "Heal n1 → n3")?;
+    page.key("Enter")?;
+    until_focused(page, "Cut n1 → n3")?;
+    assert_eq!(page.count(".tick")?, 0);
+    // Another node has other links.
+    page.key("4")?;
+    until_focused(page, "n4, ")?;
+    // It stands in the map of keys.
+    page.key("?")?;
+    assert!(page.text(".keys")?.contains("links of the selected node"));
+    page.key("Escape")?;
+    until_gone(page, "dialog")
+}
+
+fn crash_and_restart_the_focused_node(page: &Page) -> Result<()> {
+    open_run(page, "raft@174")?;
+    let opened = step(page)?;
+    page.key("1")?;
+    until_focused(page, "n1, ")?;
+    // Stepping leaves the mark where it is.
+    page.key("ArrowRight")?;
+    at_step(page, opened + 1)?;
+    until_focused(page, "n1, ")?;
+    page.key("ArrowDown")?;
+    until_focused(page, "n2, ")?;
+    page.key("c")?;
+    until_label(page, 1, "crashed")?;
+    page.wait_for(".node.is-selected[data-lit=n1]")?;
+    assert!(!labels(page)?[0].contains("crashed"));
+    page.key("c")?;
+    until_label(page, 1, "follower")
+}
+
+fn use_the_letters_of_a_node_a_message_and_a_link(page: &Page) -> Result<()> {
+    open_run(page, "raft/leader-crash")?;
+    page.key("1")?;
+    page.wait_for(".toolbar")?;
+    page.key("z")?;
+    until_label(page, 0, "paused")?;
+    page.key("z")?;
+    page.wait_until("return !document.querySelector('.node > [role=button]').getAttribute('aria-label').includes('paused')")?;
+    page.key("i")?;
+    page.wait_for(".fence")?;
+    page.key("r")?;
+    until_gone(page, ".fence")?;
+    page.key("f")?;
+    page.wait_until("return /still leads/.test(document.querySelector('.why').textContent)")?;
+    page.key("c")?;
+    until_label(page, 0, "crashed")?;
+    page.key("c")?;
+    page.wait_until("return !document.querySelector('.node > [role=button]').getAttribute('aria-label').includes('crashed')")?;
+    // A message, by its name.
+    let before = flights(page)?;
+    focus(page, ".flight [role=button]")?;
+    page.key("Enter")?;
+    page.wait_for(".flight.is-selected")?;
+    page.key("u")?;
+    page.wait_until(&format!("return document.querySelectorAll('.flight').length === {}", before.len() + 1))?;
+    page.key("d")?;
+    page.wait_until(&format!("return document.querySelectorAll('.flight').length === {}", before.len()))?;
+    // On a link it means the link, not the node that is selected.
+    page.key("1")?;
+    page.key("k")?;
+    until_focused(page, "link n1 → n2")?;
+    page.key("i")?;
+    page.wait_for(".tick")?;
+    assert!(page.text(".why-sentence")?.starts_with("Messages from n1 to n2 are lost"));
+    // A key that does nothing says so.
+    page.key("Escape")?;
+    page.key("g")?;
+    page.wait_until("return /“g” does nothing here/.test(document.body.textContent)")
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_panel_opened_by_key_takes_the_focus_and_escape_gives_it_back() {
-    Visit::wide().still().run("panel-focus", "", |page| {
+fn space_plays_and_arrows_step_wherever_the_focus_is_except_in_a_field() {
+    Visit::wide().still().manual_clock().run("same-keys", "?speed=0.001#raft@174", |page| {
         ready(page)?;
-        for (key, panel) in [("x", "Filter the questions"), ("m", "Metrics"), ("h", "Client history")] {
-            page.key("2")?;
-            until_focused(page, "n2, ")?;
-            page.key(key)?;
-            until_focused(page, panel)?;
-            page.wait_until("return document.querySelector('[data-tool-panel] button')")?;
-            until_gone(page, "[aria-label='Loading the questions']")?;
-            page.key("Tab")?;
-            page.wait_until("return document.activeElement.closest('[data-tool-panel] *')")?;
-            page.key("Escape")?;
-            until_gone(page, "[data-tool-panel]")?;
-            until_focused(page, "n2, ")?;
-            // Once more lets go of the node.
-            page.wait_for(".node.is-selected")?;
-            page.key("Escape")?;
-            until_gone(page, ".node.is-selected")?;
-        }
-        Ok(())
+        tab_to_step_and_press_enter(page)?;
+        play_and_step_from_each_control(page)?;
+        choose(page)?;
+        tick_a_check_box(page)?;
+        // Leaving the field would restart the run with the typed seed, so this step is the last.
+        type_in_a_field(page)
     });
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn space_ticks_a_check_box_and_does_not_play() {
-    Visit::wide().still().run("space-ticks", "", |page| {
-        choose(page)?;
-        page.eval("document.querySelector('.twins input').focus()")?;
+fn tab_to_step_and_press_enter(page: &Page) -> Result<()> {
+    focus(page, "#stage")?;
+    press_until(page, "Tab", "return document.activeElement.matches('.playback-buttons .step')")?;
+    page.key("Enter")?;
+    at_step(page, 175)?;
+    assert_eq!(page.text(TOGGLE)?, "Play");
+    page.key("Space")?;
+    until_playing(page, true)?;
+    page.key("Space")?;
+    until_playing(page, false)
+}
+
+fn play_and_step_from_each_control(page: &Page) -> Result<()> {
+    page.key("1")?;
+    page.wait_for(".toolbar")?;
+    // Whatever Space could do by pressing what has the focus.
+    let pressed = "return JSON.stringify([document.querySelectorAll('.branch option').length, \
+                   document.querySelector('.tabs button').ariaPressed, document.querySelector('h1').textContent])";
+    let before = page.eval(pressed)?;
+    for place in [
+        ".node [tabindex='0']",
+        ".toolbar button",
+        ".playback-buttons .next",
+        ".tabs button",
+        ".speed-pick",
+        ".scrubber",
+    ] {
+        let focus = format!(
+            "const e = document.querySelector(\"{place}\"); e.focus(); return document.activeElement === e"
+        );
+        assert_eq!(page.eval(&focus)?, true, "{place}");
         page.key("Space")?;
-        page.wait_for(".twins input:checked")?;
-        playing(page, false)
-    });
+        until_playing(page, true).context(place)?;
+        page.key("Space")?;
+        until_playing(page, false).context(place)?;
+        assert_eq!(page.eval(pressed)?, before, "{place}: Space did something else, too");
+        page.wait_for(".toolbar")?;
+        page.eval(&focus)?;
+        let at = step(page)?;
+        if place != ".speed-pick" {
+            page.key("ArrowRight")?;
+            at_step(page, at + 1).context(place)?;
+        }
+    }
+    Ok(())
+}
+
+fn type_in_a_field(page: &Page) -> Result<()> {
+    let at = step(page)?;
+    page.eval("const e = document.querySelector('#seed'); e.focus(); e.select()")?;
+    page.type_text("12")?;
+    page.key("ArrowLeft")?;
+    assert_eq!(page.eval("return document.querySelector('#seed').value")?, "12");
+    assert_eq!(step(page)?, at);
+    Ok(())
+}
+
+fn tick_a_check_box(page: &Page) -> Result<()> {
+    focus(page, ".twins input")?;
+    page.key("Space")?;
+    page.wait_for(".twins input:checked")?;
+    until_playing(page, false)
 }
 
 #[test]
@@ -284,25 +289,5 @@ fn a_partition_is_made_by_keyboard_in_a_task() {
         page.key("Enter")?;
         page.wait_for(".fence")?;
         until_focused(page, "More")
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_time_shown_runs_on_between_two_events() {
-    Visit::wide().manual_clock().run("time-runs", "?speed=0.001", |page| {
-        ready(page)?;
-        let seen = "return [document.querySelector('.readout b').textContent, document.querySelector('.when').textContent]";
-        page.key(" ")?;
-        page.advance(80)?;
-        let first = page.eval(seen)?;
-        page.advance(200)?;
-        let later = page.eval(seen)?;
-        page.key(" ")?;
-        assert_eq!(later[0], first[0], "the step is the same");
-        assert_ne!(later[1], first[1], "the time is not");
-        // At rest it is the time at which the picture stands.
-        click_text(page, ".playback-buttons .button", "Step")?;
-        page.advance_until(&format!("return document.querySelector('.readout b').textContent !== {}", first[0]))
     });
 }

@@ -1,6 +1,6 @@
 //! More nodes than can be read one by one.
 
-use crate::steps::{axe, place};
+use crate::steps::{axe, enter, place, says};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 
@@ -25,18 +25,13 @@ fn a_thousand_nodes_hear_the_news_and_a_cut_parts_them() {
         let before = infected(page)?;
         assert!((100..1_000).contains(&before), "{before}");
         axe(page)?;
-        page.screenshot("large-cluster")?;
         // A dot is a node like any other.
-        page.eval("const e = document.querySelector('#large-cluster-node'); e.focus(); e.select()")?;
-        page.type_text("500")?;
-        page.key("Enter")?;
+        enter(page, "#large-cluster-node", "500")?;
         page.wait_until("return document.querySelector('.inspected h2')?.textContent.startsWith('g500')")?;
         assert!(page.text(".inspected")?.contains("What it knows"));
         assert!(page.text(".toolbar")?.contains("Crash"));
         page.eval("[...document.querySelectorAll('.large-cluster-legend button')].pop().click()")?;
-        page.wait_until(
-            "return document.querySelector('.large-cluster-legend').textContent.includes('Heal the partition')",
-        )?;
+        says(page, ".large-cluster-legend", "Heal the partition")?;
         let way = page.eval("return [...document.querySelectorAll('.stage-svg .large-cluster-dots')].map((dots) => dots.getAttribute('d')).join('')")?;
         let way = way.as_str().context("a path")?;
         let middle = place(page, ".stage-svg")?[2] / 2.0;
@@ -45,6 +40,6 @@ fn a_thousand_nodes_hear_the_news_and_a_cut_parts_them() {
             !across.into_iter().any(|x: f64| (x - middle).abs() < 5.0),
             "nobody stands between the halves"
         );
-        page.screenshot("large-cluster-cut")
+        Ok(())
     });
 }

@@ -1,6 +1,8 @@
 //! The lesson player.
 
-use crate::steps::{axe, click_text, from_header, from_menu, place, step, texts, until_gone};
+use crate::element::IDLE_PAGE;
+use crate::lesson_editor::choose_file;
+use crate::steps::{axe, click_text, from_header, from_menu, place, says, step, texts, until_gone};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 use serde_json::json;
@@ -56,16 +58,11 @@ pub(crate) fn go(page: &mut Page, suffix: &str) -> Result<()> {
     page.goto(&format!("{}{suffix}", base.as_str().unwrap_or_default()))
 }
 
-pub(crate) fn shows(page: &Page, selector: &str, words: &str) -> Result<()> {
-    let script = "return document.querySelector(arguments[0])?.textContent.includes(arguments[1])";
-    page.wait_until_with(script, &[json!(selector), json!(words)])
-}
-
 /// Answers the prediction wrongly, and waits for the task.
 pub(crate) fn reach_task(page: &Page) -> Result<()> {
     click_text(page, ".prediction .option", "Nobody")?;
     page.click(MAIN)?;
-    shows(page, ".task-status", "Goal not reached yet")
+    says(page, ".task-status", "Goal not reached yet")
 }
 
 /// Selects the leader, or a follower, with its number key.
@@ -73,13 +70,13 @@ pub(crate) fn select(page: &Page, role: &str) -> Result<()> {
     let script = "return [...document.querySelectorAll('.stage .node')].findIndex(node =>
         node.querySelector('.role')?.textContent.startsWith(arguments[0])) + 1";
     page.key(&page.eval_with(script, &[json!(role)])?.to_string())?;
-    shows(page, ".lesson-details .role", role)
+    says(page, ".lesson-details .role", role)
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_lesson_is_played_to_its_end_and_its_task_handed_in() {
-    Visit::wide().run("lesson-whole", "", |page| {
+    Visit::wide().run("lesson-whole", IDLE_PAGE, |page| {
         open(page, LESSON)?;
         page.wait_for(".prediction")?;
         // Markup stays text.
@@ -88,9 +85,9 @@ fn a_lesson_is_played_to_its_end_and_its_task_handed_in() {
         assert_eq!(page.count("h1 b, .prose img, .prose a, .prediction i")?, 0);
         // Nothing lies ahead on the timeline, and the run does not go on without an answer.
         let first = step(page)?;
-        shows(page, ".readout", &format!("{first} of {first}"))?;
+        says(page, ".readout", &format!("{first} of {first}"))?;
         page.key("ArrowRight")?;
-        shows(page, ".notice", "Choose an answer first")?;
+        says(page, ".notice", "Choose an answer first")?;
         axe(page)?;
 
         reach_task(page)?;
@@ -98,7 +95,7 @@ fn a_lesson_is_played_to_its_end_and_its_task_handed_in() {
         assert_eq!(page.text(".revealed dl > :last-child dd")?, "Another server");
         select(page, "leader")?;
         click_text(page, ".toolbar button", "Crash")?;
-        shows(page, ".task-status", "Solved at step")?;
+        says(page, ".task-status", "Solved at step")?;
         page.wait_until("return Object.values(localStorage).includes('finished')")?;
         axe(page)?;
         from_header(page, "Share")?;
@@ -109,7 +106,7 @@ fn a_lesson_is_played_to_its_end_and_its_task_handed_in() {
         page.key("Escape")?;
         until_gone(page, "dialog")?;
         page.key("ArrowRight")?;
-        shows(page, ".lesson-summary dl", "Predictions right0 of 1Tasks solved1 of 1")?;
+        says(page, ".lesson-summary dl", "Predictions right0 of 1Tasks solved1 of 1")?;
         // The page after the task shows the student's solution.
         page.wait_until("return document.querySelectorAll('.node.is-crashed').length === 2")?;
         page.eval("navigator.clipboard.writeText = async text => { window.copied = text }")?;
@@ -121,11 +118,11 @@ fn a_lesson_is_played_to_its_end_and_its_task_handed_in() {
         let progress = page.eval(stored)?;
         assert!(progress.to_string().contains("finished"), "{progress}");
         page.goto(&link)?;
-        shows(page, ".task", "a handed-in answer")?;
-        shows(page, ".task-status", "Solved at step")?;
+        says(page, ".task", "a handed-in answer")?;
+        says(page, ".task-status", "Solved at step")?;
         // The next answer differs only in its fragment.
         page.eval("location.hash = 'paxos'")?;
-        shows(page, ".task-status", "the protocol is paxos, not raft")?;
+        says(page, ".task-status", "the protocol is paxos, not raft")?;
         assert_eq!(page.eval(stored)?, progress, "the viewer's own progress stays");
         Ok(())
     });
@@ -134,20 +131,20 @@ fn a_lesson_is_played_to_its_end_and_its_task_handed_in() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn an_attempt_keeps_to_the_rules_and_survives_exploring_and_a_reload() {
-    Visit::wide().still().run("lesson-attempt", "", |page| {
+    Visit::wide().still().run("lesson-attempt", IDLE_PAGE, |page| {
         open(page, LESSON)?;
         page.wait_for(".prediction")?;
         reach_task(page)?;
         select(page, "follower")?;
         page.key("z")?;
-        shows(page, ".notice", "does not allow you to pause")?;
+        says(page, ".notice", "does not allow you to pause")?;
         page.key("c")?;
-        shows(page, ".task-faults", "1 of 1 used")?;
+        says(page, ".task-faults", "1 of 1 used")?;
         let attempt = step(page)?;
         select(page, "leader")?;
         assert_eq!(page.text(".toolbar")?, "More", "no fault is left to offer");
         page.key("c")?;
-        shows(page, ".notice", "allows only 1 fault")?;
+        says(page, ".notice", "allows only 1 fault")?;
         assert_eq!(step(page)?, attempt);
 
         from_header(page, "Explore freely")?;
@@ -156,46 +153,46 @@ fn an_attempt_keeps_to_the_rules_and_survives_exploring_and_a_reload() {
         until_gone(page, ".node.leads")?;
         page.reload()?;
         click_text(page, ".lesson-return button", "Return to the lesson")?;
-        shows(page, ".task-status", "Goal not reached yet")?;
+        says(page, ".task-status", "Goal not reached yet")?;
         assert_eq!(step(page)?, attempt, "the experiment is no part of the attempt");
 
         click_text(page, MAIN, "Hint")?;
         page.reload()?;
-        shows(page, ".task-faults", "1 of 1 used")?;
-        shows(page, ".task-hints", "heartbeats")?;
-        shows(page, ".revealed", "Nobody")?;
+        says(page, ".task-faults", "1 of 1 used")?;
+        says(page, ".task-hints", "heartbeats")?;
+        says(page, ".revealed", "Nobody")?;
         from_menu(page, "task-menu", "Watch the solution")?;
-        shows(page, ".task-rules pre", "crash leader")?;
+        says(page, ".task-rules pre", "crash leader")?;
         assert_eq!(page.count(".task.is-passed")?, 0);
         click_text(page, ".task-rules button", "Return to my attempt")?;
         from_menu(page, "task-menu", "Try again")?;
-        shows(page, ".task-faults", "0 of 1 used")?;
+        says(page, ".task-faults", "0 of 1 used")?;
         click_text(page, ".notice button", "Undo")?;
-        shows(page, ".task-faults", "1 of 1 used")?;
+        says(page, ".task-faults", "1 of 1 used")?;
 
         from_header(page, "Start over")?;
         page.wait_for(".prediction .option:enabled")?;
         click_text(page, ".notice button", "Undo")?;
         page.reload()?;
-        shows(page, ".revealed", "Nobody")?;
-        shows(page, ".task-faults", "1 of 1 used")
+        says(page, ".revealed", "Nobody")?;
+        says(page, ".task-faults", "1 of 1 used")
     });
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_lesson_that_cannot_be_opened_says_why() {
-    Visit::phone().run("lesson-errors", "", |page| {
+    Visit::phone().run("lesson-errors", IDLE_PAGE, |page| {
         open(page, &LESSON.replace("faults: 1", "faults: many"))?;
-        shows(page, ".lesson-loading li", "Line 24, column 9: wanted a whole number of faults")?;
+        says(page, ".lesson-loading li", "Line 24, column 9: wanted a whole number of faults")?;
         go(page, "?lesson=index.html")?;
-        shows(page, ".lesson-loading", "is a web page, not a Markdown file")?;
+        says(page, ".lesson-loading", "is a web page, not a Markdown file")?;
         // Under another scheme, the test's own server is another origin.
         let host = page.eval("return location.host")?;
         go(page, &format!("?lesson=https://{}/week1.md", host.as_str().unwrap_or_default()))?;
-        shows(page, ".lesson-loading", "is not on this site")?;
+        says(page, ".lesson-loading", "is not on this site")?;
         go(page, "?lesson=missing.md")?;
-        shows(page, ".lesson-loading", "does not exist (HTTP 404)")?;
+        says(page, ".lesson-loading", "does not exist (HTTP 404)")?;
         page.expect_errors(&["404"])?;
         click_text(page, ".lesson-loading button", "Close")?;
         page.wait_for(".transport")?;
@@ -206,47 +203,8 @@ fn a_lesson_that_cannot_be_opened_says_why() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_task_has_few_buttons_and_keeps_its_question_on_the_screen() {
-    Visit::phone().plain().still().sized(390, 664).run("task-buttons", "?lesson=course/challenge-raft.md", |page| {
-        page.wait_for("[data-lesson=task] .node")?;
-        page.key("5")?;
-        page.wait_for(".toolbar")?;
-        let buttons = "return [...document.querySelectorAll('button:not(.name), summary, select, input')] \
-                .filter(e => e.checkVisibility()).map(e => e.textContent || e.title)";
-        assert_eq!(texts(page, buttons)?.join(", "), "Menu, Clear the selection, Hint, More, Figure, Topology, Space-time, Put x 2, Get x, Isolate, More, Why?, \
-                 Back, Play, Step, Next event, More");
-        page.tap(".toolbar .menu-button")?;
-        let offered = "return [...document.querySelectorAll('#more-actions :is(button, summary)')].map(e => e.textContent)";
-        assert_eq!(texts(page, offered)?, ["Crash", "Pause", "Put", "Get", "Partition the network"]);
-        page.eval("scrollTo(0, document.documentElement.scrollHeight)")?;
-        assert_eq!(place(page, ".task")?[1].round(), 0.0);
-        assert_ne!(page.text(".task-status")?, "Goal not reached yet.", "it says what is missing");
-        Ok(())
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn on_a_phone_a_task_is_solved_and_left_without_scrolling() {
-    Visit::phone().plain().still().sized(390, 664).run("task-phone", "", |page| {
-        open(page, LESSON)?;
-        click_text(page, MAIN, "Choose an answer")?;
-        reach_task(page)?;
-        select(page, "leader")?;
-        page.eval("scrollTo(0, 0)")?;
-        let [_, top, _, height] = place(page, ".stage-svg")?;
-        assert!(top + height <= place(page, ".toolbar")?[1], "the actions cover the picture");
-        click_text(page, ".toolbar button", "Crash")?;
-        shows(page, ".task-status", "Solved at step")?;
-        page.tap(".task .primary")?;
-        page.wait_for(".lesson-summary")
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_drawn_line_costs_one_fault_or_none() {
-    Visit::wide().still().run("task-line", "", |page| {
+    Visit::wide().still().run("task-line", IDLE_PAGE, |page| {
         open(page, &LESSON.replace("faults: 1\nallow: crash", "faults: 3\nallow: crash, cut"))?;
         page.wait_for(".prediction")?;
         reach_task(page)?;
@@ -254,17 +212,9 @@ fn a_drawn_line_costs_one_fault_or_none() {
         let (upper_left, lower_left) = (node(4)?, node(3)?);
         let (y, [x, _, width, _]) = (upper_left.1 * 0.6 + lower_left.1 * 0.4, place(page, ".stage-svg")?);
         page.drag(&[(x + width - 8.0, y), (node(0)?.0, y), (lower_left.0, y)])?;
-        shows(page, ".notice", "That line would cost")?;
+        says(page, ".notice", "That line would cost")?;
         page.drag(&[(x + width - 8.0, y), (node(0)?.0, y), (x + 8.0, y)])?;
-        shows(page, ".task-faults", "1 of 3 used")
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_page_that_ends_with_a_wait_tells_the_last_event() {
-    Visit::wide().still().run("lesson-wait", "?lesson=course/quorums.md", |page| {
-        shows(page, ".why-sentence", "Earlier, at step 6: c1 completes its write of 20")
+        says(page, ".task-faults", "1 of 3 used")
     });
 }
 
@@ -273,9 +223,56 @@ fn a_page_that_ends_with_a_wait_tells_the_last_event() {
 fn on_a_phone_a_task_keeps_its_figure_and_is_solved_with_one_play() {
     Visit::phone().plain().sized(390, 664).run("task-figure", "?lesson=course/hash-ring.md&task=1", |page| {
         click_text(page, ".node-row button", "s3")?;
-        shows(page, ".figures figcaption", "next server clockwise")?;
+        says(page, ".figures figcaption", "next server clockwise")?;
         click_text(page, ".toolbar button", "Leave")?;
         page.tap(".playback-buttons .primary")?;
-        shows(page, ".task-status", "Solved at step")
+        says(page, ".task-status", "Solved at step")
     });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn on_a_phone_a_task_has_few_buttons_and_is_solved_without_scrolling() {
+    let visit = Visit::phone().plain().still().sized(390, 664);
+    visit.run("task-phone", "?lesson=course/challenge-raft.md", |page| {
+        check_the_few_buttons_and_the_pinned_question(page)?;
+        page.key("Escape")?;
+        solve_and_leave_a_task_without_scrolling(page)
+    });
+}
+
+fn check_the_few_buttons_and_the_pinned_question(page: &Page) -> Result<()> {
+    page.wait_for("[data-lesson=task] .node")?;
+    page.key("5")?;
+    page.wait_for(".toolbar")?;
+    let buttons = "return [...document.querySelectorAll('button:not(.name), summary, select, input')] \
+            .filter(e => e.checkVisibility()).map(e => e.textContent || e.title)";
+    assert_eq!(
+        texts(page, buttons)?.join(", "),
+        "Menu, Clear the selection, Hint, More, Figure, Topology, Space-time, Put x 2, Get x, Isolate, More, Why?, \
+             Back, Play, Step, Next event, More"
+    );
+    page.tap(".toolbar .menu-button")?;
+    let offered =
+        "return [...document.querySelectorAll('#more-actions :is(button, summary)')].map(e => e.textContent)";
+    assert_eq!(texts(page, offered)?, ["Crash", "Pause", "Put", "Get", "Partition the network"]);
+    page.eval("scrollTo(0, document.documentElement.scrollHeight)")?;
+    assert_eq!(place(page, ".task")?[1].round(), 0.0);
+    assert_ne!(page.text(".task-status")?, "Goal not reached yet.", "it says what is missing");
+    Ok(())
+}
+
+fn solve_and_leave_a_task_without_scrolling(page: &Page) -> Result<()> {
+    from_header(page, "Course")?;
+    choose_file(page, "#lesson-file", LESSON.as_bytes())?;
+    click_text(page, MAIN, "Choose an answer")?;
+    reach_task(page)?;
+    select(page, "leader")?;
+    page.eval("scrollTo(0, 0)")?;
+    let [_, top, _, height] = place(page, ".stage-svg")?;
+    assert!(top + height <= place(page, ".toolbar")?[1], "the actions cover the picture");
+    click_text(page, ".toolbar button", "Crash")?;
+    says(page, ".task-status", "Solved at step")?;
+    page.tap(".task .primary")?;
+    page.wait_for(".lesson-summary")
 }

@@ -30,6 +30,7 @@ mod narration;
 mod navigation;
 mod npm_package;
 mod offline;
+mod phone;
 mod pointer_input;
 mod programs;
 mod progress;

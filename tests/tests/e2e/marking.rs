@@ -1,6 +1,6 @@
 //! The marking view.
 
-use crate::steps::{at_step, axe, click_text, from_header, ready, texts, until_gone};
+use crate::steps::{at_step, axe, click_text, from_header, ready, says, texts, until_gone};
 use anyhow::{Result, ensure};
 use playground_tests::{Page, Visit};
 use serde_json::json;
@@ -34,47 +34,6 @@ fn shows_students(page: &Page, wanted: &str) -> Result<()> {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_file_of_answers_is_graded_filtered_saved_and_kept() {
-    Visit::wide().still().run("marking", "#raft", |page| {
-        ready(page)?;
-        open_marking(page)?;
-        choose_file(page, "marking-lesson", "week1.md", LESSON)?;
-        choose_file(page, "marking-answers", "answers.xlsx", "PK\u{3}\u{4}")?;
-        grade(page)?;
-        ensure!(page.text(".marking-error")?.starts_with("“answers.xlsx” is a workbook"));
-        choose_file(page, "marking-answers", "answers.csv", ANSWERS)?;
-        until_gone(page, ".marking-error")?;
-        grade(page)?;
-        assert_eq!(page.text("#marking-totals")?, "3 of 8 answers passed");
-        page.screenshot("marking")?;
-        axe(page)?;
-        click_text(page, ".marking button", "Failed")?;
-        shows_students(page, "4,5,6,7,8")?;
-        click_text(page, ".marking button", "Identical")?;
-        shows_students(page, "1,3")?;
-
-        page.eval("URL.createObjectURL = blob => { blob.arrayBuffer().then(bytes => window.saved = bytes); return '' }; \
-                   HTMLAnchorElement.prototype.click = () => {}")?;
-        click_text(page, ".marking button", "Download CSV")?;
-        page.wait_until("return !!window.saved")?;
-        let lines = texts(page, "return new TextDecoder('utf-8', { ignoreBOM: true }).decode(window.saved).split('\\r\\n')")?;
-        ensure!(lines.len() == 10 && lines[0].starts_with("\u{feff}Line,Student,"), "{lines:?}");
-
-        page.click("dialog header button")?;
-        until_gone(page, ".marking")?;
-        open_marking(page)?;
-        assert_eq!(page.text(".marking-file")?, "answers.csv");
-        shows_students(page, "1,2,3,4,5,6,7,8")?;
-        // The list's addresses are on another site.
-        let link = page.attribute(".marking-open a[target=_blank]", "href")?.unwrap_or_default();
-        ensure!(link.starts_with("http://127.0.0.1:") && lines[1].ends_with(&link), "{link}");
-        page.goto(&link)?;
-        at_step(page, 48)
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_thousand_pasted_rows_fit_a_phone_and_stay_text() {
     Visit::phone().still().run("marking-phone", "#raft", |page| {
         ready(page)?;
@@ -96,7 +55,6 @@ fn a_thousand_pasted_rows_fit_a_phone_and_stay_text() {
         assert_eq!(page.text("#marking-totals")?, "375 of 1,000 answers passed");
         assert_eq!(page.text(".marking tbody th bdi:first-child")?, "Student <b>1</b>");
         assert_eq!(page.count(".marking tbody tr")?, 100);
-        page.screenshot("marking-phone")?;
         click_text(page, ".marking button", "Show more")?;
         page.wait_for(".marking tbody tr:nth-child(200)")?;
         let fits = page.eval("const dialog = document.querySelector('dialog'); return dialog.scrollWidth <= dialog.clientWidth")?;
@@ -107,34 +65,85 @@ fn a_thousand_pasted_rows_fit_a_phone_and_stay_text() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn an_unclear_column_is_asked_for_and_a_roster_gives_marks_for_canvas() {
-    Visit::wide().still().run("marking-columns", "#raft", |page| {
+fn files_of_answers_are_graded_filtered_and_saved_and_an_answer_is_opened() {
+    Visit::wide().still().run("marking", "#raft", |page| {
         ready(page)?;
         open_marking(page)?;
-        let link = ANSWERS.lines().nth(1).and_then(|row| row.rsplit(',').next()).unwrap_or_default();
+        leave_a_lab_to_the_command(page)?;
         choose_file(page, "marking-lesson", "week1.md", LESSON)?;
-        choose_file(
-            page,
-            "marking-answers",
-            "a.csv",
-            &format!("Numero,Vastaus,Palaute\n1001,{link},\n1002,,{link}"),
-        )?;
-        page.wait_for("#marking-roster")?;
-        let roster = "Student,ID,SIS User ID,SIS Login ID,Section\nA,7,1001,a,S\nB,8,1002,b,S";
-        choose_file(page, "marking-roster", "gradebook.csv", roster)?;
-        until_gone(page, "#marking-roster")?;
-        grade(page)?;
-        assert_eq!(page.text(".marking-columns[open] label")?, "Column 2 “Vastaus” links in 1 of 2 rows");
-        assert_eq!(page.count(".marking-results")?, 0);
-        axe(page)?;
-        page.click(".marking-columns input")?;
-        grade(page)?;
-        ensure!(page.text(".marking-notes")?.contains("The answers are in column 2 “Vastaus”."));
-        page.eval(
-            "URL.createObjectURL = blob => { blob.text().then(text => window.saved = text); return '' }; \
-                   HTMLAnchorElement.prototype.click = () => {}",
-        )?;
-        click_text(page, ".marking button", "Download marks for Canvas")?;
-        page.wait_until("return window.saved?.endsWith('Points Possible,,,1\\r\\nA,7,,1\\r\\nB,8,,0\\r\\n')")
+        let link = grade_filter_save_and_reopen(page)?;
+        choose_an_unclear_column_and_save_marks_for_canvas(page)?;
+        page.goto(&link)?;
+        at_step(page, 48)
     });
+}
+
+fn leave_a_lab_to_the_command(page: &Page) -> Result<()> {
+    choose_file(page, "marking-lesson", "lab.md", include_str!("../../../docs/examples/lab-maximum.md"))?;
+    says(page, "dialog [role=alert]", "quorum grade")
+}
+
+/// Returns the link to the first answer.
+fn grade_filter_save_and_reopen(page: &Page) -> Result<String> {
+    choose_file(page, "marking-answers", "answers.xlsx", "PK\u{3}\u{4}")?;
+    grade(page)?;
+    ensure!(page.text(".marking-error")?.starts_with("“answers.xlsx” is a workbook"));
+    choose_file(page, "marking-answers", "answers.csv", ANSWERS)?;
+    until_gone(page, ".marking-error")?;
+    grade(page)?;
+    assert_eq!(page.text("#marking-totals")?, "3 of 8 answers passed");
+    axe(page)?;
+    click_text(page, ".marking button", "Failed")?;
+    shows_students(page, "4,5,6,7,8")?;
+    click_text(page, ".marking button", "Identical")?;
+    shows_students(page, "1,3")?;
+
+    page.eval("URL.createObjectURL = blob => { blob.arrayBuffer().then(bytes => window.saved = bytes); return '' }; \
+               HTMLAnchorElement.prototype.click = () => {}")?;
+    click_text(page, ".marking button", "Download CSV")?;
+    page.wait_until("return !!window.saved")?;
+    let lines = texts(
+        page,
+        "return new TextDecoder('utf-8', { ignoreBOM: true }).decode(window.saved).split('\\r\\n')",
+    )?;
+    ensure!(lines.len() == 10 && lines[0].starts_with("\u{feff}Line,Student,"), "{lines:?}");
+
+    page.click("dialog header button")?;
+    until_gone(page, ".marking")?;
+    open_marking(page)?;
+    assert_eq!(page.text(".marking-file")?, "answers.csv");
+    shows_students(page, "1,2,3,4,5,6,7,8")?;
+    // The list's addresses are on another site.
+    let link = page.attribute(".marking-open a[target=_blank]", "href")?.unwrap_or_default();
+    ensure!(link.starts_with("http://127.0.0.1:") && lines[1].ends_with(&link), "{link}");
+    Ok(link)
+}
+
+fn choose_an_unclear_column_and_save_marks_for_canvas(page: &Page) -> Result<()> {
+    let link = ANSWERS.lines().nth(1).and_then(|row| row.rsplit(',').next()).unwrap_or_default();
+    choose_file(
+        page,
+        "marking-answers",
+        "a.csv",
+        &format!("Numero,Vastaus,Palaute\n1001,{link},\n1002,,{link}"),
+    )?;
+    says(page, ".marking-file", "a.csv")?;
+    page.wait_for("#marking-roster")?;
+    let roster = "Student,ID,SIS User ID,SIS Login ID,Section\nA,7,1001,a,S\nB,8,1002,b,S";
+    choose_file(page, "marking-roster", "gradebook.csv", roster)?;
+    until_gone(page, "#marking-roster")?;
+    grade(page)?;
+    assert_eq!(page.text(".marking-columns[open] label")?, "Column 2 “Vastaus” links in 1 of 2 rows");
+    assert_eq!(page.count(".marking-results")?, 0);
+    axe(page)?;
+    page.click(".marking-columns input")?;
+    grade(page)?;
+    ensure!(page.text(".marking-notes")?.contains("The answers are in column 2 “Vastaus”."));
+    page.eval(
+        "window.saved = null; \
+         URL.createObjectURL = blob => { blob.text().then(text => window.saved = text); return '' }; \
+         HTMLAnchorElement.prototype.click = () => {}",
+    )?;
+    click_text(page, ".marking button", "Download marks for Canvas")?;
+    page.wait_until("return window.saved?.endsWith('Points Possible,,,1\\r\\nA,7,,1\\r\\nB,8,,0\\r\\n')")
 }

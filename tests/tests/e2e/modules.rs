@@ -1,8 +1,8 @@
 //! Testing a WebAssembly module in the page.
 
-use crate::lesson_editor::{choose_file, says};
+use crate::lesson_editor::choose_file;
 use crate::same_verdicts::cli::quorum;
-use crate::steps::{axe, click_text};
+use crate::steps::{axe, click_text, says};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 use serde_json::json;

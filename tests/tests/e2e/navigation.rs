@@ -1,9 +1,11 @@
 //! The ways between the parts of the site.
 
+use crate::element::IDLE_PAGE;
 use crate::hosts::copy_of_site;
-use crate::lesson_editor::{choose_file, says};
-use crate::steps::{axe, click_text, from_header, ready, texts, until_gone};
-use anyhow::Result;
+use crate::lesson_editor::choose_file;
+use crate::protocols::titled;
+use crate::steps::{axe, click_text, from_header, open_run, ready, says, texts, until_gone};
+use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 use std::fs;
 
@@ -11,60 +13,65 @@ use std::fs;
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn the_header_leads_everywhere_from_a_tour_a_lesson_and_a_lab() {
     for (name, visit) in [("header-wide", Visit::wide()), ("header-phone", Visit::phone())] {
-        visit.still().run(name, "#raft", |page| {
-            for (address, content) in [
-                ("index.html#pbft/first-minute", ".tour"),
-                ("?lesson=course/chain.md", "[data-lesson]"),
-                ("?lesson=course/lab-echo.md", "[data-lab][data-program]"),
-            ] {
-                page.goto(&page.server().url(address))?;
+        visit.still().run(name, "#pbft/first-minute", |page| {
+            page.wait_for(".tour")?;
+            follow_the_header_to_the_editor(page).context("from a tour")?;
+            for (title, content) in
+                [("Chain replication", "[data-lesson]"), ("Echo", "[data-lab][data-program]")]
+            {
+                from_header(page, "Course")?;
+                click_text(page, ".course-lesson b", title)?;
                 page.wait_for(content)?;
-                page.click("[popovertarget=main-menu]")?;
-                page.wait_for("#main-menu a")?;
-                let labels = texts(
-                    page,
-                    "return [...document.querySelectorAll('.top :is(a, button)')].map(e => e.textContent)",
-                )?;
-                for label in ["Systems", "Course", "Labs", "Your program", "Maelstrom", "Manual"] {
-                    assert!(labels.iter().any(|own| own == label), "{address}: {label}");
-                }
-                click_text(page, "#main-menu a", "Your program")?;
-                page.wait_for(".program [aria-label='Close the editor']")?;
+                follow_the_header_to_the_editor(page).context(title)?;
             }
             Ok(())
         });
     }
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_system_leads_to_its_lab_and_back_and_the_course_continues_there() {
-    Visit::wide().still().run("related", "#quorum", |page| {
-        ready(page)?;
-        click_text(page, "summary", "In the course")?;
-        click_text(page, ".related button", "Lab: A quorum register")?;
-        page.wait_for("[data-lab][data-program]")?;
-        from_header(page, "System: Quorum")?;
-        page.wait_for("[data-protocol=quorum]")?;
-        from_header(page, "Course")?;
-        click_text(page, ".course button", "Continue: Lab 6")?;
-        until_gone(page, "dialog")?;
-        says(page, "h1", "Lab 6")
-    });
+fn follow_the_header_to_the_editor(page: &Page) -> Result<()> {
+    page.click("[popovertarget=main-menu]")?;
+    page.wait_for("#main-menu a")?;
+    let labels =
+        texts(page, "return [...document.querySelectorAll('.top :is(a, button)')].map(e => e.textContent)")?;
+    for label in ["Systems", "Course", "Labs", "Your program", "Maelstrom", "Manual"] {
+        assert!(labels.iter().any(|own| own == label), "{label}");
+    }
+    click_text(page, "#main-menu a", "Your program")?;
+    // The draft's run opens after the editor, and would cancel the loading of a lesson.
+    page.wait_for("[data-protocol^=js-] .program [aria-label='Close the editor']")
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_labs_and_the_lecturers_tools_have_addresses() {
-    Visit::wide().still().run("course-tabs", "#labs", |page| {
-        page.wait_for(".course-lesson")?;
-        assert_eq!([page.count(".course-lesson")?, page.count("[data-kind=Lab]")?], [8, 8]);
-        click_text(page, ".course button", "For lecturers")?;
-        page.wait_until("return location.hash === '#teaching'")?;
-        axe(page)?;
-        page.back()?;
-        page.wait_for("[data-kind=Lab]")
+fn the_labs_are_reached_by_their_address_from_a_system_and_from_the_course() {
+    Visit::wide().still().run("labs", "#labs", |page| {
+        go_to_the_lecturers_tools_and_back(page)?;
+        go_from_a_system_to_its_lab_and_continue_there(page)
     });
+}
+
+fn go_to_the_lecturers_tools_and_back(page: &Page) -> Result<()> {
+    page.wait_for(".course-lesson")?;
+    assert_eq!([page.count(".course-lesson")?, page.count("[data-kind=Lab]")?], [8, 8]);
+    click_text(page, ".course button", "For lecturers")?;
+    page.wait_until("return location.hash === '#teaching'")?;
+    axe(page)?;
+    page.back()?;
+    page.wait_for("[data-kind=Lab]")
+}
+
+fn go_from_a_system_to_its_lab_and_continue_there(page: &Page) -> Result<()> {
+    open_run(page, "quorum")?;
+    click_text(page, "summary", "In the course")?;
+    click_text(page, ".related button", "Lab: A quorum register")?;
+    page.wait_for("[data-lab][data-program]")?;
+    from_header(page, "System: Quorum")?;
+    page.wait_for("[data-protocol=quorum]")?;
+    from_header(page, "Course")?;
+    click_text(page, ".course button", "Continue: Lab 6")?;
+    until_gone(page, "dialog")?;
+    titled(page, "Lab 6")
 }
 
 #[test]
@@ -102,7 +109,7 @@ fn back_and_forward_return_to_the_lesson_or_the_run_that_was_on_the_screen() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn back_returns_to_a_lab_that_was_left_before_its_first_run_had_opened() {
-    Visit::wide().still().run("back-to-lab", "#raft", |page| {
+    Visit::wide().still().run("back-to-lab", IDLE_PAGE, |page| {
         // This worker never answers, so the labs keep the run with which the page has started.
         page.before_each_load(
             "window.Worker = class extends EventTarget { postMessage() {} terminate() {} }",
@@ -121,17 +128,40 @@ fn back_returns_to_a_lab_that_was_left_before_its_first_run_had_opened() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn back_returns_to_a_lesson_from_a_file_after_another_has_replaced_it() {
-    Visit::wide().still().run("back-to-file", "#course", |page| {
-        page.wait_for("#lesson-file")?;
-        choose_file(page, "#lesson-file", b"# From a file\n```run\nprotocol ping-pong\n```\nIts only page.")?;
-        says(page, "[data-lesson] h1", "From a file")?;
+fn back_returns_to_the_editor_to_what_lay_behind_a_dialog_and_to_a_lesson_from_a_file() {
+    Visit::wide().still().run("back-behind", "#chain", |page| {
+        ready(page)?;
+        return_through_the_editor_and_dialogs(page)?;
         from_header(page, "Course")?;
-        click_text(page, ".course-lesson b", "Chain replication")?;
-        says(page, "[data-lesson] h1", "Chain replication")?;
-        page.eval("history.go(-2)")?;
-        says(page, ".prose", "Its only page.")
+        return_to_a_lesson_from_a_file(page)
     });
+}
+
+fn return_through_the_editor_and_dialogs(page: &Page) -> Result<()> {
+    page.click(".top a[href='#program']")?;
+    page.wait_for("[data-protocol^=js-] #program-editor")?;
+    from_header(page, "Course")?;
+    click_text(page, ".course-lesson b", "Quorums")?;
+    says(page, "[data-lesson] h1", "Quorums")?;
+    page.back()?;
+    page.wait_for("[data-protocol^=js-]:has(#program-editor) dialog .course")?;
+    page.back()?;
+    until_gone(page, "dialog")?;
+    from_header(page, "Help")?;
+    page.wait_for("dialog")?;
+    page.back()?;
+    page.wait_for("[data-protocol=chain]:not(:has(dialog))")
+}
+
+fn return_to_a_lesson_from_a_file(page: &Page) -> Result<()> {
+    page.wait_for("#lesson-file")?;
+    choose_file(page, "#lesson-file", b"# From a file\n```run\nprotocol ping-pong\n```\nIts only page.")?;
+    says(page, "[data-lesson] h1", "From a file")?;
+    from_header(page, "Course")?;
+    click_text(page, ".course-lesson b", "Chain replication")?;
+    says(page, "[data-lesson] h1", "Chain replication")?;
+    page.eval("history.go(-2)")?;
+    says(page, ".prose", "Its only page.")
 }
 
 #[test]
@@ -154,25 +184,4 @@ fn a_built_in_lesson_opens_without_the_worker_unless_it_has_been_edited() -> Res
         Ok(())
     });
     Ok(())
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn back_returns_to_the_editor_and_to_what_lay_behind_a_dialog() {
-    Visit::wide().still().run("back-behind", "#chain", |page| {
-        ready(page)?;
-        page.click(".top a[href='#program']")?;
-        page.wait_for("[data-protocol^=js-] #program-editor")?;
-        from_header(page, "Course")?;
-        click_text(page, ".course-lesson b", "Quorums")?;
-        says(page, "[data-lesson] h1", "Quorums")?;
-        page.back()?;
-        page.wait_for("[data-protocol^=js-]:has(#program-editor) dialog .course")?;
-        page.back()?;
-        until_gone(page, "dialog")?;
-        from_header(page, "Help")?;
-        page.wait_for("dialog")?;
-        page.back()?;
-        page.wait_for("[data-protocol=chain]:not(:has(dialog))")
-    });
 }

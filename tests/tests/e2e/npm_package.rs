@@ -137,7 +137,6 @@ fn the_example_page_steps_goes_back_and_crashes_a_server() {
         assert_eq!(page.count(".server")?, 5);
         assert!(page.count(".message")? >= 4, "a new leader writes to every other server");
         assert_eq!(page.axe_violations()?, []);
-        page.screenshot("engine-example")?;
 
         page.click("#step")?;
         assert_ne!(page.text("#position")?, elected);

@@ -108,7 +108,7 @@ fn update(page: &Page) -> Result<bool> {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn an_update_is_stored_only_whole_and_an_open_page_keeps_its_build() -> Result<()> {
+fn an_update_is_stored_only_whole_an_open_page_keeps_its_build_and_the_site_is_retired() -> Result<()> {
     let site = copy_of_site("offline-update")?;
     let old_lesson = fs::read_to_string(site.join(LESSON))?;
     Visit::wide().still().with_service_worker().run_of(&site, "/", "offline-update", "#raft", |page| {
@@ -142,8 +142,22 @@ fn an_update_is_stored_only_whole_and_an_open_page_keeps_its_build() -> Result<(
         ready(page)?;
         assert_eq!(page.eval(BUILD_OF_PAGE)?, NEW_BUILD);
         assert_eq!(fetched(page, LESSON)?, "# A new lesson");
-        page.wait_until(&format!("return (async () => {STORED_BUILDS}.join() === '{NEW_BUILD}')()"))
+        page.wait_until(&format!("return (async () => {STORED_BUILDS}.join() === '{NEW_BUILD}')()"))?;
+        retire_the_site(page, &site)
     });
+    Ok(())
+}
+
+/// Publishes the retiring worker, which must remove itself and only its own caches.
+fn retire_the_site(page: &mut Page, site: &Path) -> Result<()> {
+    let [own, other] =
+        ["", "copy/"].map(|folder| format!("quorum-playground lessons {}", page.server().url(folder)));
+    page.eval(&format!("return caches.open('{own}').then(() => caches.open('{other}')).then(() => null)"))?;
+    fs::copy(site.join("hosts/retire-service-worker.js"), site.join("service-worker.js"))?;
+    page.reload()?;
+    ready(page)?;
+    page.wait_until("return navigator.serviceWorker.getRegistration().then(found => !found)")?;
+    assert_eq!(page.eval("return caches.keys()")?, Value::from([other]));
     Ok(())
 }
 
@@ -178,7 +192,6 @@ fn a_saved_run_opens_from_a_file_with_its_step_its_question_and_the_tools() {
         ready(page)?;
         let file = page.download(save_run)?;
         page.wait_until("return document.querySelector('.save-as-html').textContent.includes('MB')")?;
-        page.screenshot("saved-run")?;
         page.server().stop();
         page.click(".save-as-html button")?;
         assert!(page.text(".save-as-html [role=alert]")?.starts_with("No file was saved."));
@@ -202,7 +215,6 @@ fn a_saved_run_opens_from_a_file_with_its_step_its_question_and_the_tools() {
         search(page, 1)?;
         save_run(page)?;
         assert!(page.text(".save-as-html [role=alert]")?.contains("itself a saved file"));
-        page.screenshot("saved-run-opened")?;
 
         let whole = fs::read(&file)?;
         let cut_off = file.with_file_name("cut-off.html");
@@ -236,16 +248,16 @@ fn a_saved_lesson_opens_from_a_file_and_its_text_stays_text() {
         page.wait_until("return document.querySelector('.editor-status[aria-busy=false]') && document.querySelector('.lesson-editor .save-as-html')")?;
         let file = page.download(|page| page.click(".lesson-editor .save-as-html button"))?;
         assert!(file.ends_with("week-1-title-script.html"), "{}", file.display());
-        page.screenshot("saved-lesson")?;
 
         page.server().stop();
         page.open_file(&file)?;
-        for _ in ["opened", "reloaded"] {
+        for is_reloaded in [false, true] {
+            if is_reloaded {
+                page.reload()?;
+            }
             let text = page.text(".lesson-text")?;
             assert!(text.contains("\"></script><img src=x id=injected> &amp; <!--, also in Ελληνικά."), "{text}");
             assert_eq!(page.count("#injected")?, 0);
-            page.screenshot("saved-lesson-opened")?;
-            page.reload()?;
         }
         assert_eq!(page.attribute("meta[name=site]", "content")?, Some(page.server().url("")));
         Ok(())

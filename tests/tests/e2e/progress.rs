@@ -2,8 +2,8 @@
 
 use crate::drafts::fill;
 use crate::lesson_editor::{choose_file, open_editor, source};
-use crate::lessons::{LESSON, go, open, reach_task, select, shows};
-use crate::steps::{axe, click_text, from_header, until_gone};
+use crate::lessons::{LESSON, go, open, reach_task, select};
+use crate::steps::{axe, click_text, from_header, says, until_gone};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 use serde_json::{Value, json};
@@ -16,7 +16,7 @@ fn solve(page: &Page) -> Result<()> {
     reach_task(page)?;
     select(page, "leader")?;
     page.key("c")?;
-    shows(page, ".task-status", "Solved at step")
+    says(page, ".task-status", "Solved at step")
 }
 
 fn stored(page: &Page) -> Result<Value> {
@@ -57,18 +57,18 @@ fn a_solution_outlasts_a_second_tab_and_edits_of_its_task() {
         let work = take_stored(page)?;
         assert!(work.to_string().contains("/week1.md"), "copies of the site have their own keys: {work}");
         go(page, "?lesson=week1.md&task=1")?;
-        shows(page, ".task-status", "Goal not reached yet")?;
+        says(page, ".task-status", "Goal not reached yet")?;
         write_as_another_tab(page, work)?;
         click_text(page, ".guide-buttons .button", "Hint")?;
         page.reload()?;
-        shows(page, ".task-status", "Solved at step")?;
-        shows(page, ".task-hints", "heartbeats")?;
+        says(page, ".task-status", "Solved at step")?;
+        says(page, ".task-hints", "heartbeats")?;
 
         open(page, &LESSON.replace("allow: crash", "allow: cut").replace("solution:\n  crash leader\n", ""))?;
         click_text(page, ".task-outdated button", "Show that run")?;
-        shows(page, ".task-status", "not allowed to crash")?;
+        says(page, ".task-status", "not allowed to crash")?;
         open(page, &LESSON.replace("faults: 1", "faults: 2"))?;
-        shows(page, ".task-status", "Solved at step")
+        says(page, ".task-status", "Solved at step")
     });
 }
 
@@ -79,18 +79,18 @@ fn work_that_a_full_store_refuses_is_downloaded_and_imported_elsewhere() {
         page.eval(FILL_STORAGE)?;
         open(page, LESSON)?;
         solve(page)?;
-        shows(page, ".notice", "Your solution is not saved")?;
+        says(page, ".notice", "Your solution is not saved")?;
         axe(page)?;
         let file = fs::read(page.download(|page| page.click(".not-saved button"))?)?;
         take_stored(page)?;
         go(page, "#course")?;
         choose_file(page, "#progress-file", &file[..file.len() / 2])?;
-        shows(page, ".course-error", "Nothing was imported")?;
+        says(page, ".course-error", "Nothing was imported")?;
         choose_file(page, "#progress-file", &file)?;
-        shows(page, ".progress-file", "was added to yours")?;
+        says(page, ".progress-file", "was added to yours")?;
         go(page, "?lesson=week1.md")?;
-        shows(page, ".task-status", "Solved at step")?;
-        shows(page, ".revealed", "Nobody")
+        says(page, ".task-status", "Solved at step")?;
+        says(page, ".revealed", "Nobody")
     });
 }
 
@@ -101,7 +101,7 @@ fn a_variant_is_handed_in_under_its_id_and_viewed_under_another() {
     Visit::wide().still().run("progress-variant", "?load=click", |page| {
         open(page, &varied.replace("faults: 1", "points: 3\nfaults: 1"))?;
         enter_id(page, " ")?;
-        shows(page, ".course-error", "with a letter or digit")?;
+        says(page, ".course-error", "with a letter or digit")?;
         axe(page)?;
         enter_id(page, "S 1")?;
         solve(page)?;
@@ -114,19 +114,19 @@ fn a_variant_is_handed_in_under_its_id_and_viewed_under_another() {
 
         let work = stored(page)?;
         page.goto(&link.replace("=s1", "=s3"))?;
-        shows(page, ".lesson-summary dl", "Tasks solved0 of 1Points0 of 3")?;
+        says(page, ".lesson-summary dl", "Tasks solved0 of 1Points0 of 3")?;
         page.goto(&link)?;
         page.click(".lesson-summary li button")?;
-        shows(page, ".task-status", "Solved at step")?;
+        says(page, ".task-status", "Solved at step")?;
         page.reload()?;
-        shows(page, ".lesson-summary dl", "Tasks solved1 of 1Points3 of 3")?;
+        says(page, ".lesson-summary dl", "Tasks solved1 of 1Points3 of 3")?;
         assert_eq!(stored(page)?, work);
         click_text(page, ".guide-buttons .button", "Open the lesson")?;
-        shows(page, ".lesson-student", "s2")?;
+        says(page, ".lesson-student", "s2")?;
         assert_eq!(page.eval("return location.search")?, "?lesson=week1.md");
         page.click(".lesson-student button")?;
         enter_id(page, "s1")?;
-        shows(page, ".task-status", "Solved at step")
+        says(page, ".task-status", "Solved at step")
     });
 }
 
@@ -139,14 +139,14 @@ fn answers_to_a_lesson_file_ask_for_the_file_and_a_cut_link_says_so() {
         let link = hand_in(page)?;
         page.eval_with("location.href = arguments[0]", &[json!(link)])?;
         choose_file(page, ".lesson-loading #lesson-file", LESSON.as_bytes())?;
-        shows(page, ".lesson-summary", "Handed-in answersTasks solved1 of 1")?;
+        says(page, ".lesson-summary", "Handed-in answersTasks solved1 of 1")?;
         page.eval("location.hash = location.hash.slice(0, -3)")?;
-        shows(page, ".lesson-loading", "The answers in this link can't be read")?;
+        says(page, ".lesson-loading", "The answers in this link can't be read")?;
         click_text(page, ".lesson-loading button", "Close")?;
         page.wait_until("return location.hash.startsWith('#v1.')")?;
         from_header(page, "Course")?;
         choose_file(page, "#lesson-file", LESSON.as_bytes())?;
-        shows(page, ".lesson-summary", "Predictions right0 of 1Tasks solved1 of 1")?;
+        says(page, ".lesson-summary", "Predictions right0 of 1Tasks solved1 of 1")?;
 
         from_header(page, "Course")?;
         choose_file(page, "#lesson-file", LESSON.replacen("# ", "# Corrected: ", 1).as_bytes())?;
@@ -159,7 +159,7 @@ fn answers_to_a_lesson_file_ask_for_the_file_and_a_cut_link_says_so() {
             link.split_once('#').context("a fragment")?.1
         ))?;
         choose_file(page, ".lesson-loading #lesson-file", LESSON.as_bytes())?;
-        shows(page, ".lesson-summary", "Handed-in answersTasks solved1 of 1")
+        says(page, ".lesson-summary", "Handed-in answersTasks solved1 of 1")
     });
 }
 
@@ -177,8 +177,8 @@ fn the_editor_keeps_another_tabs_draft_and_warns_of_a_full_store() {
         open_editor(page)?;
         assert_eq!(source(page)?, "# Mine");
         assert_eq!(page.count(".editor-files option[value^=earlier]")?, 1);
-        shows(page, ".editor-files select", "Earlier draft: Theirs")?;
-        shows(page, ".editor-files select", "Challenge 1: ")?;
+        says(page, ".editor-files select", "Earlier draft: Theirs")?;
+        says(page, ".editor-files select", "Challenge 1: ")?;
 
         page.eval(FILL_STORAGE)?;
         fill(page, "#lesson-text", LESSON)?;
@@ -196,14 +196,14 @@ fn a_task_solved_in_the_full_page_counts_and_the_next_task_hands_in_both() {
     Visit::wide().still().run("progress-full-page", "?load=click", |page| {
         open(page, &LESSON.replace("That is all", second))?;
         go(page, "?embed=1&lesson=week1.md&task=1")?;
-        shows(page, ".task-status", "Goal not reached yet")?;
+        says(page, ".task-status", "Goal not reached yet")?;
         let link = page.eval("return document.querySelector('a.full').href")?;
         for address in [link.as_str().context("a link")?, &page.server().url("?lesson=week1.md&task=2")] {
             page.goto(address)?;
-            shows(page, ".task-status", "Goal not reached yet")?;
+            says(page, ".task-status", "Goal not reached yet")?;
             select(page, "leader")?;
             page.key("c")?;
-            shows(page, ".task-status", "Solved at step")?;
+            says(page, ".task-status", "Solved at step")?;
         }
         page.eval("navigator.clipboard.writeText = async text => { window.copied = text }")?;
         page.click(".guide-buttons .hand-in")?;

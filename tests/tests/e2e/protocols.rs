@@ -1,73 +1,88 @@
 //! Opening protocols by name, and switching between them.
 
-use crate::steps::{axe, open_check, ready, step, texts};
-use anyhow::Result;
+use crate::steps::{at_step, axe, open_check, open_run, ready, says, set_value, step, texts, until_gone};
+use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 
 /// Waits until the title says something.
 pub(crate) fn titled(page: &Page, words: &str) -> Result<()> {
-    page.wait_until(&format!("return document.querySelector('h1').textContent.includes('{words}')"))
-}
-
-/// Chooses from a list.
-pub(crate) fn pick(page: &Page, label: &str, value: &str) -> Result<()> {
-    page.eval(&format!(
-        "const e = document.querySelector('select[aria-label=\"{label}\"]'); e.value = '{value}'; \
-         e.dispatchEvent(new Event('change', {{bubbles: true}}))"
-    ))?;
-    Ok(())
+    says(page, "h1", words)
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_protocol_or_a_scenario_opens_by_its_name() {
-    for (fragment, words) in [
-        ("#pbft", "PBFT"),
-        ("#multi-paxos", "Multi-Paxos"),
-        ("#quorum", "uorum"),
-        ("#clocks", "Logical clocks"),
-        ("#lock", "ock"),
-        ("#retry", "etr"),
-    ] {
-        Visit::wide().still().run(&fragment[1..], fragment, |page| {
-            ready(page)?;
-            titled(page, words)?;
-            page.screenshot(&fragment[1..])?;
-            axe(page)
-        });
-    }
+fn systems_and_scenarios_open_by_name_and_can_be_stepped_and_checked() {
     Visit::wide().still().run("by-name", "#raft/figure-8", |page| {
         ready(page)?;
         titled(page, "Figure 8")?;
         page.eval("location.hash = 'raft/no-such-story'")?;
-        page.wait_for(".notice")?;
-        assert!(page.text(".notice")?.contains("there is no scenario “no-such-story”"));
-        Ok(())
+        says(page, ".notice", "there is no scenario “no-such-story”")?;
+        // The page goes back from the invalid address, which must not undo the next one.
+        page.wait_until("return location.hash.startsWith('#v1.')")?;
+        open_and_step_other_systems(page)?;
+        open_run(page, "paxos@0")?;
+        open_check(page)?;
+        count_orbits_and_states(page)?;
+        check_raft_without_symmetry(page)
     });
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn stepping_and_searching_work_after_a_change_of_protocol() {
-    Visit::wide().still().dark().run("another-protocol", "", |page| {
+fn open_and_step_other_systems(page: &Page) -> Result<()> {
+    for (slug, title) in [
+        ("pbft", "PBFT"),
+        ("multi-paxos", "Multi-Paxos"),
+        ("quorum", "Quorum"),
+        ("clocks", "Logical clocks"),
+        ("lock", "ock"),
+        ("retry", "etr"),
+    ] {
+        open_run(page, slug)?;
         ready(page)?;
-        page.eval("location.hash = 'multi-paxos'")?;
-        titled(page, "Multi-Paxos")?;
-        ready(page)?;
+        titled(page, title)?;
+        axe(page).context(slug)?;
         let before = step(page)?;
         page.key("ArrowRight")?;
-        page.wait_until(&format!(
-            "return document.querySelector('.readout b').textContent === '{}'",
-            before + 1
-        ))?;
-        page.eval("location.hash = 'raft'")?;
-        titled(page, "Raft")?;
-        open_check(page)?;
+        at_step(page, before + 1)?;
+    }
+    Ok(())
+}
+
+fn count_orbits_and_states(page: &Page) -> Result<()> {
+    page.wait_for(".explore .start")?;
+    // This row comes with the worker's first reply, and moves the button.
+    page.wait_for("#bound-symmetry")?;
+    // One at a time: each change is made to the bounds that are shown.
+    for (bound, value) in [("commands", 0), ("timeouts", 1), ("crashes", 0)] {
+        set_value(page, &format!("#bound-{bound}"), &value.to_string())?;
+    }
+    let counted = |page: &Page, what: &str| -> Result<u64> {
         page.click(".explore .start")?;
-        page.wait_for(".explore :is(.under-way, .outcome)")?;
-        assert_eq!(page.count("dialog")?, 0);
-        Ok(())
-    });
+        page.wait_until(&format!(
+            "return document.querySelector('.outcome.complete .search-work')?.textContent.match('^Reached [0-9,]* {what}')"
+        ))?;
+        let said = page.text(".search-work")?;
+        let number = said.split(' ').nth(1);
+        let number = number.with_context(|| format!("no number in “{said}”"))?;
+        Ok(number.replace(',', "").parse()?)
+    };
+    let orbits = counted(page, "orbits")?;
+    page.click("#bound-symmetry input")?;
+    page.wait_until("return !document.querySelector('#bound-symmetry input').checked")?;
+    let states = counted(page, "states")?;
+    assert!(orbits < states, "{orbits} orbits, {states} states");
+    Ok(())
+}
+
+fn check_raft_without_symmetry(page: &Page) -> Result<()> {
+    open_run(page, "raft")?;
+    titled(page, "Raft")?;
+    page.wait_for(".explore .start")?;
+    until_gone(page, "#bound-symmetry")?;
+    until_gone(page, ".explore .outcome > *")?;
+    page.click(".explore .start")?;
+    page.wait_for(".explore :is(.under-way, .outcome > *)")?;
+    assert_eq!(page.count("dialog")?, 0);
+    Ok(())
 }
 
 #[test]
@@ -79,14 +94,13 @@ fn the_same_script_is_compared_on_several_protocols() {
         page.wait_for(".measured")?;
         page.click(".compare .primary")?;
         page.wait_until("return document.querySelectorAll('.compared thead th').length === 4")?;
-        page.wait_until("return document.querySelector('.compare').textContent.includes('Done.')")?;
+        says(page, ".compare", "Done.")?;
         let heads = texts(page, "return [...document.querySelectorAll('.compared thead th')].map(e => e.textContent)")?;
         assert_eq!(heads, ["Raft", "Multi-Paxos", "Paxos for each command", "PBFT"]);
         let answered = "return [...document.querySelectorAll('.compared tbody tr')][1].textContent";
         assert_eq!(page.eval(answered)?, "Answered20/2020/2020/2020/20");
         let fits = "const t = document.querySelector('.compared'); return t.scrollWidth <= t.parentElement.clientWidth";
         assert_eq!(page.eval(fits)?, true, "all four stand in the panel");
-        page.screenshot("compare")?;
         axe(page)?;
         page.click(".compared thead th:last-child button")?;
         titled(page, "PBFT")

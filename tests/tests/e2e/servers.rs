@@ -1,12 +1,11 @@
 //! The site on servers that redirect, have no folder indexes, fail or hang.
 
 use crate::element::{IDLE_PAGE, VISIT, event, host_folder, open_host};
-use crate::hosts::copy_of_site;
 use crate::offline::{fetched, wait_until_stored};
 use crate::steps::{at_step, ready};
 use anyhow::Result;
 use playground_tests::{Page, site_folder};
-use serde_json::{Value, json};
+use serde_json::json;
 use std::fs;
 
 fn response(status: u16, header: &str, body: &str) -> String {
@@ -102,26 +101,4 @@ fn a_stored_lesson_outlasts_every_failure_and_goes_only_with_its_file() {
         assert_eq!(fetched(page, "week1.md")?, "# Week 1");
         page.expect_errors(&["week1.md", "404"])
     });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_retiring_worker_removes_itself_and_only_its_own_caches() -> Result<()> {
-    let site = copy_of_site("retired-site")?;
-    VISIT.with_service_worker().run_of(&site, "/", "retired-site", "#raft", |page| {
-        ready(page)?;
-        wait_until_stored(page)?;
-        let [own, other] =
-            ["", "copy/"].map(|folder| format!("quorum-playground lessons {}", page.server().url(folder)));
-        page.eval(&format!(
-            "return caches.open('{own}').then(() => caches.open('{other}')).then(() => null)"
-        ))?;
-        fs::copy(site.join("hosts/retire-service-worker.js"), site.join("service-worker.js"))?;
-        page.reload()?;
-        ready(page)?;
-        page.wait_until("return navigator.serviceWorker.getRegistration().then(found => !found)")?;
-        assert_eq!(page.eval("return caches.keys()")?, Value::from([other]));
-        Ok(())
-    });
-    Ok(())
 }

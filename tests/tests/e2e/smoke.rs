@@ -5,25 +5,11 @@ use playground_tests::Visit;
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_page_opens_without_console_errors() {
-    Visit::wide().run("smoke", "", |page| {
+fn the_site_opens_under_a_sub_path_with_the_fonts_and_the_locale_of_the_tests() {
+    Visit::wide().run_under("/some/sub/path/", "smoke", "#raft@174", |page| {
         at_step(page, 174)?;
-        page.screenshot("smoke")
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_same_folder_works_under_a_sub_path() {
-    Visit::wide().run_under("/some/sub/path/", "sub-path", "", |page| at_step(page, 174));
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_browser_has_the_fonts_and_the_locale_of_the_tests() {
-    Visit::wide().run("environment", "", |page| {
         let width = "const pen = document.createElement('canvas').getContext('2d'); \
-                     pen.font = '100px ' + arguments[0]; return Math.round(pen.measureText('Quorum').width)";
+                 pen.font = '100px ' + arguments[0]; return Math.round(pen.measureText('Quorum').width)";
         if cfg!(target_os = "linux") {
             assert_eq!(page.eval_with(width, &["system-ui".into()])?, 405, "DejaVu Sans");
             assert_eq!(page.eval_with(width, &["monospace".into()])?, 361, "DejaVu Sans Mono");

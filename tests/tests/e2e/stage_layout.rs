@@ -1,14 +1,19 @@
 //! The shape of the page: widths, room, themes, motion, accessibility.
 
-use crate::steps::{at_step, axe, choose, figure_lines, place, ready};
+use crate::steps::{
+    at_step, axe, choose, focus, from_menu, is_shown, open_panel, open_run, place, ready, resize, settle,
+    texts, until_gone,
+};
 use anyhow::{Result, ensure};
 use playground_tests::{Page, Visit};
+
+const DESKTOP: Visit = Visit::wide().still();
 
 /// The parts that stand under each other at every width.
 const PARTS: [&str; 6] = [".top", ".stage-box", ".picture-foot", ".why", ".side", ".foot"];
 
 /// The document is exactly as wide as the screen, and no part lies over another or beyond its edge.
-fn fits(page: &Page, width: u32, height: u32) -> Result<()> {
+pub(crate) fn fits(page: &Page, width: u32, height: u32) -> Result<()> {
     let wide = page.eval("return document.documentElement.scrollWidth")?;
     ensure!(wide == width, "the document is {wide} wide on a screen of {width}");
     page.wait_until("return (innerWidth >= 1000) === !document.querySelector('[data-column]')")?;
@@ -16,11 +21,7 @@ fn fits(page: &Page, width: u32, height: u32) -> Result<()> {
     page.eval("scrollTo(0, document.documentElement.scrollHeight)")?;
     let mut before: Vec<(&str, [f64; 4])> = vec![];
     for part in PARTS {
-        if page.eval_with(
-            "return document.querySelector(arguments[0])?.getClientRects().length ?? 0",
-            &[part.into()],
-        )? == 0
-        {
+        if !is_shown(page, part)? {
             continue;
         }
         let [x, y, w, h] = place(page, part)?;
@@ -37,63 +38,70 @@ fn fits(page: &Page, width: u32, height: u32) -> Result<()> {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn every_width_is_exact_and_nothing_lies_over_anything() {
-    Visit::wide().still().run("widths", "", |page| {
+fn the_page_fits_each_size_of_window() {
+    DESKTOP.run("widths", "#raft@174", |page| {
         ready(page)?;
-        for (width, height) in [(1440, 900), (1280, 720), (1024, 768), (768, 1024), (600, 800)] {
-            page.become_viewer(&Visit::wide().still().sized(width, height))?;
-            page.wait_until(&format!("return innerWidth === {width}"))?;
-            fits(page, width, height)?;
-        }
-        Ok(())
+        check_desktops_and_tablets(page)?;
+        check_each_tab_on_phones(page)?;
+        check_the_title_of_each_scenario(page)?;
+        check_that_the_roles_of_paxos_stand_in_bands(page)
     });
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn phones_of_390_and_320_are_exact() {
-    Visit::phone().still().run("phones", "", |page| {
-        ready(page)?;
-        for (width, height) in [(390, 844), (320, 640)] {
-            page.become_viewer(&Visit::phone().still().sized(width, height))?;
-            page.wait_until(&format!("return innerWidth === {width}"))?;
-            fits(page, width, height)?;
-            for tab in 1..=4 {
-                page.tap(&format!(".tabs button:nth-child({tab})"))?;
-                fits(page, width, height)?;
-            }
-        }
-        Ok(())
-    });
+fn check_desktops_and_tablets(page: &mut Page) -> Result<()> {
+    for (width, height) in [(1440, 900), (1280, 720), (1024, 768), (768, 1024), (600, 800)] {
+        resize(page, DESKTOP.sized(width, height))?;
+        fits(page, width, height)?;
+    }
+    Ok(())
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_phone_on_its_side_keeps_the_stage_and_play_in_sight() {
-    let visit = || Visit::phone().plain().still().sized(844, 342);
-    let in_sight = |page: &Page, part: &str| -> Result<()> {
-        let [_, y, _, h] = place(page, part)?;
-        ensure!(h > 20.0 && y >= 0.0 && y + h <= 342.5, "{part} is at {y}, {h} high");
-        Ok(())
-    };
-    visit().run("phone-side", "", |page| {
-        ready(page)?;
-        [".stage-box", ".why-sentence", ".playback-buttons .primary"]
-            .iter()
-            .try_for_each(|part| in_sight(page, part))?;
+fn check_each_tab_on_phones(page: &mut Page) -> Result<()> {
+    for (width, height) in [(390, 844), (320, 640)] {
+        resize(page, Visit::phone().still().sized(width, height))?;
+        fits(page, width, height)?;
+        for tab in 1..=4 {
+            page.tap(&format!(".tabs button:nth-child({tab})"))?;
+            fits(page, width, height)?;
+        }
+    }
+    Ok(())
+}
+
+fn check_the_title_of_each_scenario(page: &mut Page) -> Result<()> {
+    resize(page, DESKTOP.sized(1024, 768))?;
+    open_panel(page, "Run")?;
+    page.click(".top-title button")?;
+    let titles = texts(
+        page,
+        "return [...document.querySelectorAll('.scenarios [aria-pressed]')].map(e => e.textContent)",
+    )?;
+    page.key("Escape")?;
+    ensure!(titles.len() > 1, "{titles:?}");
+    for title in titles {
+        from_menu(page, "scenarios", &title)?;
+        let [left, own, right] =
+            [place(page, ".top-left")?, place(page, ".top-title button")?, place(page, ".top-right")?];
         ensure!(
-            place(page, ".stage-box")?[3] >= 200.0,
-            "the stage is {} high",
-            place(page, ".stage-box")?[3]
+            left[0] + left[2] <= own[0] && own[0] + own[2] <= right[0] && right[0] + right[2] <= 1024.0,
+            "{title}"
         );
-        page.screenshot("phone-side")
-    });
-    visit().new().run("phone-side-tour", "", |page| {
-        page.wait_until("return document.querySelector('.tour p')?.textContent.length > 9")?;
-        [".stage-box", ".tour p", ".tour .button"].iter().try_for_each(|part| in_sight(page, part))?;
-        ensure!(place(page, ".tour")?[1] > place(page, ".stage-box")?[1], "it is told under the stage");
-        page.screenshot("phone-side-tour")
-    });
+    }
+    Ok(())
+}
+
+fn check_that_the_roles_of_paxos_stand_in_bands(page: &mut Page) -> Result<()> {
+    open_run(page, "paxos")?;
+    ready(page)?;
+    for (width, height) in [(1440, 900), (1024, 768), (390, 844)] {
+        resize(page, DESKTOP.sized(width, height))?;
+        let low = |list: Vec<f64>| list.into_iter().fold(0.0, f64::max);
+        let (proposers, learners) = (low(heights(page, "p")?), low(heights(page, "l")?));
+        for acceptor in heights(page, "a")? {
+            ensure!(proposers + 60.0 < acceptor && acceptor + 60.0 < learners, "at {width}");
+        }
+    }
+    Ok(())
 }
 
 /// The middles of the cards whose names begin with a letter, from top to bottom of the screen.
@@ -107,128 +115,134 @@ fn heights(page: &Page, letter: &str) -> Result<Vec<f64>> {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn bands_stand_apart_so_that_messages_flow_down() {
-    Visit::wide().still().run("bands", "#paxos", |page| {
-        page.wait_until("return document.querySelector('h1')?.textContent.startsWith('Paxos')")?;
+fn a_selection_moves_no_node_and_its_buttons_cover_none() {
+    DESKTOP.run("selection", "#raft@174", |page| {
         ready(page)?;
-        for (width, height) in [(1440, 900), (1024, 768), (390, 844)] {
-            page.become_viewer(&Visit::wide().still().sized(width, height))?;
-            page.wait_until(&format!("return innerWidth === {width}"))?;
-            let low = |list: Vec<f64>| list.into_iter().fold(0.0, f64::max);
-            let (proposers, learners) = (low(heights(page, "p")?), low(heights(page, "l")?));
-            for acceptor in heights(page, "a")? {
-                ensure!(proposers + 60.0 < acceptor && acceptor + 60.0 < learners, "at {width}");
-            }
+        select_each_node_and_a_message(page)?;
+        for (width, height, run) in [
+            (1440, 900, "raft/split-vote"),
+            (1366, 657, "raft"),
+            (1280, 720, "raft"),
+            (1280, 800, "raft/split-vote"),
+            (1024, 768, "raft"),
+        ] {
+            resize(page, DESKTOP.sized(width, height))?;
+            open_run(page, run)?;
+            select_and_release_n4(page)?;
         }
         Ok(())
     });
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_phone_shows_logs_and_roles_and_keeps_the_buttons_off_the_stage() {
-    Visit::phone().still().run("phone-truth", "", |page| {
-        ready(page)?;
-        assert_eq!(figure_lines(page)?.len(), 5);
-        assert!(page.count(".node .role")? >= 5, "each server says its role");
-        page.tap("[data-lit=n2] > [role=button]")?;
-        page.wait_for(".toolbar")?;
-        let [_, y, _, h] = place(page, ".stage-figure")?;
-        assert!(place(page, ".toolbar")?[1] >= y + h - 0.5);
-        Ok(())
-    });
-}
+/// Whether the row of buttons lies on nothing that must be read.
+const CLEAR: &str = "const of = e => e.getBoundingClientRect(); const row = of(document.querySelector('.toolbar')); \
+    const things = document.querySelectorAll('.node .node-card, .node .epoch'); \
+    return row.width > 0 && ![...things].some(e => { const r = of(e); return r.left < row.right - 1 \
+        && row.left < r.right - 1 && r.top < row.bottom - 1 && row.top < r.bottom - 1 })";
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_stage_is_the_page() {
-    Visit::wide().plain().still().run("stage-share", "", |page| {
-        ready(page)?;
-        for (width, height, least) in [(1366, 657, 0.45), (1440, 900, 0.6)] {
-            page.become_viewer(&Visit::wide().still().sized(width, height))?;
-            page.wait_until(&format!("return innerWidth === {width}"))?;
-            // The topology and the figure, with their row of actions.
-            let [.., w, h] = place(page, ".picture")?;
-            let share = w * h / f64::from(width * height);
-            assert!(share >= least, "the stage has {share:.3} of a screen of {width}×{height}");
+fn select_each_node_and_a_message(page: &mut Page) -> Result<()> {
+    for width in [1440, 1024, 768] {
+        resize(page, DESKTOP.sized(width, 800))?;
+        for node in 1..=5 {
+            page.key(&node.to_string())?;
+            page.wait_for(&format!(".node.is-selected[data-lit=n{}]", node - 1))?;
+            page.wait_until(CLEAR)?;
         }
-        let [_, top, ..] = place(page, ".stage-box")?;
-        assert!(top <= 88.0, "the header and the phases take {top} px");
-        page.click("[data-lit=n0] > [role=button]")?;
-        page.wait_for(".inspected")?;
-        let [x, _, w, _] = place(page, ".stage-box")?;
-        assert!(x + w <= place(page, ".inspected")?[0] + 0.5, "the inspector stands beside the stage");
-        fits(page, 1440, 900)?;
-        choose(page)?;
-        fits(page, 1440, 900)
-    });
+        focus(page, ".flight [role=button]")?;
+        page.key("Enter")?;
+        page.wait_for(".flight.is-selected")?;
+        page.wait_until(CLEAR)?;
+    }
+    Ok(())
+}
+
+fn select_and_release_n4(page: &Page) -> Result<()> {
+    let before = place(page, "[data-lit=n3] .node-card")?;
+    page.key("4")?;
+    page.wait_for(".inspected .heading")?;
+    assert_eq!(place(page, "[data-lit=n3] .node-card")?[..2], before[..2]);
+    // The buttons stand beside the node, and nowhere else.
+    assert!(page.text(".toolbar")?.contains("Crash"));
+    assert!(!page.text(".inspected")?.contains("Crash"));
+    page.key("Escape")?;
+    until_gone(page, ".inspected")?;
+    assert_eq!(place(page, "[data-lit=n3] .node-card")?[..2], before[..2]);
+    Ok(())
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn themes_are_worn_and_remembered() {
-    Visit::wide().still().run("themes", "", |page| {
+fn the_page_is_accessible_and_follows_the_preferences_for_motion_and_colour() {
+    DESKTOP.run("preferences", "#raft@174", |page| {
         ready(page)?;
-        let ground = "return getComputedStyle(document.documentElement).backgroundColor";
-        let light = page.eval(ground)?;
-        page.become_viewer(&Visit::wide().still().dark())?;
-        let dark = page.eval(ground)?;
-        assert_ne!(light, dark, "the system's wish counts");
-        page.click(".theme")?;
-        page.wait_until("return document.documentElement.dataset.theme === 'light'")?;
-        assert_eq!(page.eval(ground)?, light);
-        page.reload()?;
-        ready(page)?;
-        assert_eq!(page.eval(ground)?, light);
-        Ok(())
+        check_accessibility_in_both_themes(page)?;
+        step_without_animation(page)?;
+        choose_a_theme_and_reload(page)
     });
+}
+
+fn check_accessibility_in_both_themes(page: &mut Page) -> Result<()> {
+    axe(page)?;
+    page.key("1")?;
+    page.wait_for(".toolbar")?;
+    axe(page)?;
+    choose(page)?;
+    axe(page)?;
+    page.become_viewer(&DESKTOP.dark())?;
+    axe(page)?;
+    page.key("?")?;
+    page.wait_for("dialog[open]")?;
+    axe(page)?;
+    page.key("Escape")?;
+    until_gone(page, "dialog")?;
+    page.become_viewer(&DESKTOP)
+}
+
+fn step_without_animation(page: &mut Page) -> Result<()> {
+    page.reload()?;
+    ready(page)?;
+    settle(page)?;
+    page.eval(
+        "window.frames_asked = 0; const ask = requestAnimationFrame; \
+               window.requestAnimationFrame = f => { window.frames_asked += 1; return ask(f); }",
+    )?;
+    page.key("ArrowRight")?;
+    at_step(page, 175)?;
+    assert_eq!(page.eval("return window.frames_asked")?, 0);
+    Ok(())
+}
+
+fn choose_a_theme_and_reload(page: &mut Page) -> Result<()> {
+    let ground = "return getComputedStyle(document.documentElement).backgroundColor";
+    let light = page.eval(ground)?;
+    page.become_viewer(&DESKTOP.dark())?;
+    let dark = page.eval(ground)?;
+    assert_ne!(light, dark, "the system's wish counts");
+    page.click(".theme")?;
+    page.wait_until("return document.documentElement.dataset.theme === 'light'")?;
+    assert_eq!(page.eval(ground)?, light);
+    page.reload()?;
+    ready(page)?;
+    assert_eq!(page.eval(ground)?, light);
+    Ok(())
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn who_wants_less_motion_gets_jumps() {
-    Visit::wide().still().run("still", "", |page| {
+fn a_slide_has_its_title_whole_and_nothing_beside_the_story() {
+    Visit::wide().plain().still().sized(1280, 720).run("slide", "?theme=projector#raft@174", |page| {
         ready(page)?;
-        page.eval(
-            "window.frames_asked = 0; const ask = requestAnimationFrame; \
-                   window.requestAnimationFrame = f => { window.frames_asked += 1; return ask(f); }",
-        )?;
-        page.key("ArrowRight")?;
+        let is_whole =
+            "const e = document.querySelector('.top-title button'); return e.scrollWidth <= e.clientWidth";
+        assert_eq!(page.eval(is_whole)?, true);
+        for hidden in [".why-full", ".more-controls", ".spacetime-figure"] {
+            assert!(!is_shown(page, hidden)?, "{hidden}");
+        }
+        page.click(".playback-buttons .step")?;
         at_step(page, 175)?;
-        assert_eq!(page.eval("return window.frames_asked")?, 0);
-        Ok(())
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_page_is_accessible() {
-    Visit::wide().still().run("axe", "", |page| {
-        ready(page)?;
-        axe(page)?;
-        page.key("1")?;
-        page.wait_for(".toolbar")?;
-        axe(page)?;
-        choose(page)?;
-        axe(page)?;
-        page.become_viewer(&Visit::wide().still().dark())?;
-        axe(page)?;
-        page.key("?")?;
-        page.wait_for("dialog[open]")?;
-        axe(page)
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_phone_is_accessible_by_day_and_by_night() {
-    Visit::phone().still().run("axe-phone", "", |page| {
-        ready(page)?;
-        axe(page)?;
-        page.become_viewer(&Visit::phone().still().dark())?;
-        page.tap("[data-lit=n2] > [role=button]")?;
-        page.wait_for(".node.is-selected")?;
-        page.wait_for(".inspected .heading")?;
-        axe(page)
+        // The way back to the full page is in sight.
+        page.click(".unfold")?;
+        page.click(".theme")?;
+        page.wait_until("return document.documentElement.dataset.theme === 'contrast'")
     });
 }

@@ -1,15 +1,91 @@
 //! Steps that the tests share: selectors, and common user actions.
 
 use anyhow::{Context, Result, bail, ensure};
-use playground_tests::Page;
+use playground_tests::{Page, Visit};
 use serde_json::json;
 
 /// The button that plays and pauses.
 pub(crate) const TOGGLE: &str = ".playback-buttons .primary";
 
+/// A promise that resolves when the page has rendered its state. Yew can postpone a render to a later task.
+const RENDERED: &str = "new Promise(done => setTimeout(() => setTimeout(() => setTimeout(done))))";
+
 /// Waits until the topology is drawn, or the figure that a narrow screen shows in its place.
 pub(crate) fn ready(page: &Page) -> Result<()> {
     page.wait_for(".stage-svg .node, .stage-box:not(:has(.stage)) .drawing > *")
+}
+
+/// Types the name of a run, such as `raft/split-vote@7`, into the address bar, and waits for that run.
+///
+/// The page does not load again. The run is new, and nothing is selected or has the focus. The side panel keeps its tab.
+pub(crate) fn open_run(page: &Page, name: &str) -> Result<()> {
+    // The page replaces the name by a link when it has opened the run.
+    let is_open = format!(
+        "return location.hash.startsWith('#v1') && {RENDERED}.then(() => !document.querySelector('.way')
+            && document.querySelector('.layout').dataset.protocol === arguments[0].split(/[/@]/)[0])"
+    );
+    page.wait_for("[data-protocol]")?;
+    page.eval_with("document.activeElement.blur(); location.hash = arguments[0]", &[json!(name)])?;
+    page.wait_until_with(&is_open, &[json!(name)])?;
+    if let Some((_, step)) = name.split_once('@') {
+        at_step(page, step.parse()?)?;
+    }
+    settle(page)
+}
+
+/// Waits until the pictures are drawn for their room, in the site's typeface. The page must not have a manual clock.
+pub(crate) fn settle(page: &Page) -> Result<()> {
+    page.eval(concat!(include_str!("settle.js"), "return settle()")).map(drop)
+}
+
+/// Changes the screen to that of `visit`, and waits for the new layout.
+pub(crate) fn resize(page: &mut Page, visit: Visit) -> Result<()> {
+    page.become_viewer(&visit)?;
+    page.wait_until(&format!(
+        "return innerWidth === {} && innerHeight === {}",
+        visit.width_px, visit.height_px
+    ))?;
+    settle(page)
+}
+
+/// Waits until the text of the first match contains some words.
+pub(crate) fn says(page: &Page, selector: &str, words: &str) -> Result<()> {
+    let script = "return document.querySelector(arguments[0])?.textContent.includes(arguments[1])";
+    page.wait_until_with(script, &[json!(selector), json!(words)])
+}
+
+/// Returns whether the first match takes up room.
+pub(crate) fn is_shown(page: &Page, selector: &str) -> Result<bool> {
+    let script = "return !!document.querySelector(arguments[0])?.getClientRects().length";
+    Ok(page.eval_with(script, &[json!(selector)])? == true)
+}
+
+/// Gives the first match the focus.
+pub(crate) fn focus(page: &Page, selector: &str) -> Result<()> {
+    page.eval_with("document.querySelector(arguments[0]).focus()", &[json!(selector)]).map(drop)
+}
+
+/// Types a text over that of a field, and presses Enter.
+pub(crate) fn enter(page: &Page, selector: &str, text: &str) -> Result<()> {
+    page.eval_with(
+        "const e = document.querySelector(arguments[0]); e.focus(); e.select()",
+        &[json!(selector)],
+    )?;
+    page.type_text(text)?;
+    page.key("Enter")
+}
+
+/// Sets the value of a list or a field.
+pub(crate) fn set_value(page: &Page, selector: &str, value: &str) -> Result<()> {
+    let script = "const e = document.querySelector(arguments[0]); e.value = arguments[1]; \
+                  e.dispatchEvent(new Event('change', {bubbles: true}))";
+    page.eval_with(&format!("{script}; return {RENDERED}"), &[json!(selector), json!(value)]).map(drop)
+}
+
+/// Waits until the run plays, or is paused.
+pub(crate) fn until_playing(page: &Page, is_playing: bool) -> Result<()> {
+    let word = if is_playing { "Pause" } else { "Play" };
+    page.wait_until(&format!("return document.querySelector('{TOGGLE}').textContent === '{word}'"))
 }
 
 /// The step shown.

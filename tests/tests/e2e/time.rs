@@ -1,28 +1,37 @@
 //! Time: a story opens paused, plays, stops, goes back and forth, and ends.
 
-use crate::steps::{TOGGLE, at_step, flights, place, ready, step, texts, until_label};
-use anyhow::Result;
+use crate::protocols::titled;
+use crate::steps::{
+    TOGGLE, at_step, click_text, flights, focus, from_menu, place, ready, says, set_value, step, texts,
+    until_label, until_playing,
+};
+use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_link_opens_paused_in_mid_story_and_one_press_loses_the_uncommitted_entry() {
+fn a_link_opens_paused_and_plays_at_its_speed() {
     Visit::wide().manual_clock().run("opening", "?speed=0.033#raft@174", |page| {
         ready(page)?;
-        assert_eq!(page.text(TOGGLE)?, "Play");
-        assert!(step(page)? > 100);
-        assert!(flights(page)?.len() >= 3, "messages are drawn in flight");
-        let moving = "return [...document.querySelectorAll('.flight')].map(e => e.getAttribute('transform'))";
-        let before = texts(page, moving)?;
-        page.advance(200)?;
-        assert_eq!(texts(page, moving)?, before, "nothing moves at rest");
-
-        until_label(page, 0, "n1, leader, term 1")?;
-        page.click(TOGGLE)?;
-        page.advance_until(&label_says("n1, follower, term 3"))?;
-        // The entry of term 1 that no majority had is gone; the new leader's stand in its place.
-        page.advance_until(&label_says("4 log entries, 4 committed"))
+        play_until_the_uncommitted_entry_is_lost(page)?;
+        read_a_turning_point_while_time_goes_on(page)
     });
+}
+
+fn play_until_the_uncommitted_entry_is_lost(page: &Page) -> Result<()> {
+    assert_eq!(page.text(TOGGLE)?, "Play");
+    assert!(step(page)? > 100);
+    assert!(flights(page)?.len() >= 3, "messages are drawn in flight");
+    let moving = "return [...document.querySelectorAll('.flight')].map(e => e.getAttribute('transform'))";
+    let before = texts(page, moving)?;
+    page.advance(200)?;
+    assert_eq!(texts(page, moving)?, before, "nothing moves at rest");
+
+    until_label(page, 0, "n1, leader, term 1")?;
+    page.click(TOGGLE)?;
+    page.advance_until(&label_says("n1, follower, term 3"))?;
+    // The entry of term 1 that no majority had is gone; the new leader's stand in its place.
+    page.advance_until(&label_says("4 log entries, 4 committed"))
 }
 
 /// A script that is true once the label of the first node has some words.
@@ -30,167 +39,186 @@ fn label_says(words: &str) -> String {
     format!("return document.querySelector('.node > [role=button]').ariaLabel.includes({words:?})")
 }
 
-/// Pictures are rare where they make frames late. A rest is no late frame: after it the next picture comes at once.
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn after_a_short_pause_the_picture_moves_at_once() {
-    Visit::wide().manual_clock().run("pause", "?speed=0.1", |page| {
-        ready(page)?;
-        page.click(TOGGLE)?;
-        page.advance(300)?;
-        page.click(TOGGLE)?;
-        page.advance(600)?;
-        let rested = step(page)?;
-        page.click(TOGGLE)?;
-        page.advance(1_500)?;
-        assert!(step(page)? > rested, "it still shows step {rested}");
-        Ok(())
-    });
+/// The open run must be playing.
+fn read_a_turning_point_while_time_goes_on(page: &Page) -> Result<()> {
+    page.click(TOGGLE)?;
+    from_menu(page, "scenarios", "First election")?;
+    titled(page, "First election")?;
+    until_playing(page, false)?;
+    page.click(TOGGLE)?;
+    let is_said =
+        "return document.querySelector('.why-sentence').textContent.includes('n2 wins the election')";
+    page.advance_until(is_said)?;
+    let step_then = step(page)?;
+    page.advance(900)?;
+    assert_eq!(page.eval(is_said)?, true, "the sentence stays");
+    assert!(step(page)? > step_then, "time does not");
+    Ok(())
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn played_as_a_story_each_turning_point_can_be_read() {
-    Visit::wide().manual_clock().run("story", "", |page| {
+fn guided_playback_waits_at_a_turning_point() {
+    Visit::wide().manual_clock().run("story", "#raft@174", |page| {
         ready(page)?;
-        assert_eq!(page.text(".speed-pick option:checked")?, "Guided");
+        read_a_turning_point(page)?;
         page.click(TOGGLE)?;
-        // The two losses are told together.
-        let is_said = "return /n1 drops x ← 7.*Similarly for n2/ \
-            .test(document.querySelector('.why-sentence').textContent)";
-        page.advance_until(is_said)?;
-        page.advance(2_000)?;
-        assert_eq!(page.eval(is_said)?, true, "for two seconds");
-        assert_eq!((page.text(TOGGLE)?.as_str(), step(page)?), ("Pause", 176));
-        Ok(())
+        step_by_mouse_and_play_by_space(page)?;
+        check_that_events_stay_at_their_times(page)
     });
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_turning_point_can_be_read_by_the_clock_too() {
-    Visit::wide().manual_clock().run("clock", "?speed=0.033#raft/first-election", |page| {
-        ready(page)?;
-        page.click(TOGGLE)?;
-        let is_said =
-            "return document.querySelector('.why-sentence').textContent.includes('n2 wins the election')";
-        page.advance_until(is_said)?;
-        let step_then = step(page)?;
-        page.advance(900)?;
-        assert_eq!(page.eval(is_said)?, true, "the sentence stays");
-        assert!(step(page)? > step_then, "time does not");
-        Ok(())
-    });
+fn read_a_turning_point(page: &Page) -> Result<()> {
+    assert_eq!(page.text(".speed-pick option:checked")?, "Guided");
+    page.click(TOGGLE)?;
+    // The two losses are told together.
+    let is_said = "return /n1 drops x ← 7.*Similarly for n2/ \
+        .test(document.querySelector('.why-sentence').textContent)";
+    page.advance_until(is_said)?;
+    page.advance(2_000)?;
+    assert_eq!(page.eval(is_said)?, true, "for two seconds");
+    assert_eq!((page.text(TOGGLE)?.as_str(), step(page)?), ("Pause", 176));
+    Ok(())
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn space_plays_after_a_button_was_used_by_mouse() {
-    Visit::wide().manual_clock().run("space", "", |page| {
-        ready(page)?;
-        page.click(".playback-buttons .step")?;
-        page.advance(1_000)?;
-        at_step(page, 175)?;
+fn step_by_mouse_and_play_by_space(page: &Page) -> Result<()> {
+    let before = step(page)?;
+    page.click(".playback-buttons .step")?;
+    page.advance(1_000)?;
+    at_step(page, before + 1)?;
+    page.key("Space")?;
+    until_playing(page, true)?;
+    page.key("Space")?;
+    until_playing(page, false)
+}
+
+fn check_that_events_stay_at_their_times(page: &Page) -> Result<()> {
+    page.eval("location.hash = 'paxos'")?;
+    page.wait_for("[data-protocol=paxos] .node")?;
+    for word in ["Pause", "Play"] {
         page.key("Space")?;
-        page.wait_until(
-            "return document.querySelector('.playback-buttons .primary').textContent === 'Pause'",
-        )?;
-        page.key("Space")?;
-        page.wait_until("return document.querySelector('.playback-buttons .primary').textContent === 'Play'")
-    });
+        page.advance(400)?;
+        says(page, ".playback-buttons .primary", word)?;
+        assert_eq!(page.count(".spacetime-dots:not([transform])")?, 1);
+    }
+    Ok(())
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn enter_presses_a_button_reached_by_keyboard_and_space_plays() {
-    Visit::wide().still().manual_clock().run("tab", "", |page| {
+fn a_run_is_played_faster_and_faster_to_its_end() {
+    Visit::wide().manual_clock().run("speeds", "?speed=0.001", |page| {
         ready(page)?;
-        page.eval("document.querySelector('#stage').focus()")?;
-        for _ in 0..40 {
-            page.key("Tab")?;
-            if page.eval("return document.activeElement.matches('.playback-buttons .step')")? == true {
-                page.key("Enter")?;
-                at_step(page, 175)?;
-                assert_eq!(page.text(TOGGLE)?, "Play");
-                page.key("Space")?;
-                return page.wait_until(
-                    "return document.querySelector('.playback-buttons .primary').textContent === 'Pause'",
-                );
-            }
-        }
-        panic!("Tab never came to Step");
+        watch_the_time_between_two_events(page)?;
+        set_speed(page, "Clock 1:10")?;
+        pause_and_resume(page)?;
+        set_speed(page, "Clock 1:1")?;
+        play_to_the_end_replay_and_go_on(page)
     });
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn keys_step_and_go_back_and_find_what_matters() {
-    Visit::wide().still().run("keys", "", |page| {
-        ready(page)?;
-        let opened = step(page)?;
-        page.key("ArrowRight")?;
-        at_step(page, opened + 1)?;
-        page.key("ArrowLeft")?;
-        page.key("ArrowLeft")?;
-        at_step(page, opened - 1)?;
-        page.key("Shift+ArrowLeft")?;
-        let mark = step(page)?;
-        assert!(mark < opened - 1);
-        page.key("Shift+ArrowRight")?;
-        assert!(step(page)? > mark);
-        page.key("Home")?;
-        at_step(page, 0)?;
-        assert_eq!(page.attribute(".playback-buttons .back", "aria-disabled")?.as_deref(), Some("true"));
-        page.click(".playback-buttons .back")?;
-        page.wait_until("return document.querySelector('.notice')?.textContent.includes('beginning')")
-    });
+fn set_speed(page: &Page, label: &str) -> Result<()> {
+    let labels = texts(page, "return [...document.querySelector('.speed-pick').options].map(e => e.text)")?;
+    let index = labels.iter().position(|own| own == label).context("no such speed")?;
+    set_value(page, ".speed-pick", &index.to_string())
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_scrubber_takes_keys_and_the_mouse() {
-    Visit::wide().still().run("scrubber", "", |page| {
-        ready(page)?;
-        page.eval("document.querySelector('.scrubber').focus()")?;
-        page.key("End")?;
-        at_step(page, 254)?;
-        page.key("PageDown")?;
-        at_step(page, 244)?;
-        page.key("ArrowLeft")?;
-        at_step(page, 243)?;
-        assert_eq!(page.attribute(".scrubber", "aria-valuenow")?.as_deref(), Some("243"));
-        let [x, y, width, height] = place(page, ".scrubber")?;
-        let middle = y + height - 11.0;
-        page.drag(&[(x + width * 0.75, middle), (x + width * 0.6, middle), (x + width / 2.0, middle)])?;
-        page.wait_until("return Math.abs(document.querySelector('.readout b').textContent - 127) < 3")
-    });
+fn watch_the_time_between_two_events(page: &Page) -> Result<()> {
+    let seen = "return [document.querySelector('.readout b').textContent, document.querySelector('.when').textContent]";
+    page.key(" ")?;
+    page.advance(80)?;
+    let first = page.eval(seen)?;
+    page.advance(200)?;
+    let later = page.eval(seen)?;
+    page.key(" ")?;
+    assert_eq!(later[0], first[0], "the step is the same");
+    assert_ne!(later[1], first[1], "the time is not");
+    // At rest it is the time at which the picture stands.
+    click_text(page, ".playback-buttons .button", "Step")?;
+    page.advance_until(&format!("return document.querySelector('.readout b').textContent !== {}", first[0]))
+}
+
+/// The page draws less often after a late frame. A pause must not count as one.
+fn pause_and_resume(page: &Page) -> Result<()> {
+    page.click(TOGGLE)?;
+    page.advance(300)?;
+    page.click(TOGGLE)?;
+    page.advance(600)?;
+    let rested = step(page)?;
+    page.click(TOGGLE)?;
+    page.advance(1_500)?;
+    assert!(step(page)? > rested, "it still shows step {rested}");
+    // A step back pauses before the end of the run, even if playback has reached the end.
+    page.key("ArrowLeft")?;
+    until_playing(page, false)
 }
 
 const IS_OVER: &str = "return !!document.querySelector('.caption.over')";
 
-fn played_to_its_end(page: &Page) -> Result<()> {
-    ready(page)?;
+fn play_to_the_end_replay_and_go_on(page: &Page) -> Result<()> {
     page.key("Space")?;
-    page.advance_until(IS_OVER)
+    page.advance_until(IS_OVER)?;
+    at_step(page, 254)?;
+    let said = page.text(".caption")?;
+    assert!(said.contains("The run ends here.") && said.contains("4 commits"), "{said}");
+    page.click(".caption .button:first-child")?;
+    page.wait_until("return document.querySelector('.readout b').textContent < 254")?;
+    page.advance_until(IS_OVER)?;
+    let next = page.text(".caption .next")?;
+    page.click(".caption .next")?;
+    page.wait_until(&format!(
+        "return {next:?}.endsWith(document.querySelector('h1').textContent.split(' · ')[1])"
+    ))
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_story_ends_with_what_was_decided_and_what_to_try() {
-    Visit::wide().manual_clock().run("end", "?speed=1", |page| {
-        played_to_its_end(page)?;
-        at_step(page, 254)?;
-        let said = page.text(".caption")?;
-        assert!(said.contains("The run ends here.") && said.contains("4 commits"), "{said}");
-        page.click(".caption .button:first-child")?;
-        page.wait_until("return document.querySelector('.readout b').textContent < 254")?;
-        page.advance_until(IS_OVER)?;
-        let next = page.text(".caption .next")?;
-        page.click(".caption .next")?;
-        page.wait_until(&format!(
-            "return {next:?}.endsWith(document.querySelector('h1').textContent.split(' · ')[1])"
-        ))
+fn keys_and_the_scrubber_move_through_a_run() {
+    Visit::wide().still().run("seeking", "#raft@174", |page| {
+        ready(page)?;
+        step_and_jump_by_keys(page)?;
+        use_the_scrubber(page)
     });
+}
+
+fn step_and_jump_by_keys(page: &Page) -> Result<()> {
+    let opened = step(page)?;
+    page.key("ArrowRight")?;
+    at_step(page, opened + 1)?;
+    page.key("ArrowLeft")?;
+    page.key("ArrowLeft")?;
+    at_step(page, opened - 1)?;
+    page.key("Shift+ArrowLeft")?;
+    let mark = step(page)?;
+    assert!(mark < opened - 1);
+    page.key("Shift+ArrowRight")?;
+    assert!(step(page)? > mark);
+    page.key("Home")?;
+    at_step(page, 0)?;
+    assert_eq!(page.attribute(".playback-buttons .back", "aria-disabled")?.as_deref(), Some("true"));
+    page.click(".playback-buttons .back")?;
+    says(page, ".notice", "beginning")
+}
+
+fn use_the_scrubber(page: &Page) -> Result<()> {
+    focus(page, ".scrubber")?;
+    page.key("End")?;
+    at_step(page, 254)?;
+    says(page, ".caption.over", "The dropped 7")?;
+    page.key("PageDown")?;
+    page.key("PageDown")?;
+    at_step(page, 234)?;
+    page.key("PageUp")?;
+    at_step(page, 244)?;
+    page.key("ArrowRight")?;
+    at_step(page, 245)?;
+    page.key("ArrowLeft")?;
+    at_step(page, 244)?;
+    assert_eq!(page.attribute(".scrubber", "aria-valuenow")?.as_deref(), Some("244"));
+    let [x, y, width, height] = place(page, ".scrubber")?;
+    let middle = y + height - 11.0;
+    page.drag(&[(x + width * 0.75, middle), (x + width * 0.6, middle), (x + width / 2.0, middle)])?;
+    page.wait_until("return Math.abs(document.querySelector('.readout b').textContent - 127) < 3")
 }
 
 #[test]

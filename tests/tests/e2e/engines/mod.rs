@@ -4,9 +4,9 @@ mod paint;
 
 use crate::element::{IDLE_PAGE, event, host_folder, open_host};
 use crate::figures::{KEY_STEPS, open};
-use crate::lesson_editor::{choose_file, says};
+use crate::lesson_editor::choose_file;
 use crate::modules::a_module_is_tested_or_the_page_says_why_not;
-use crate::steps::{TOGGLE, at_step, click_text, press_until, step};
+use crate::steps::{TOGGLE, at_step, click_text, open_run, press_until, says, step};
 use crate::whole::parts_off_screen;
 use anyhow::{Context, Result, ensure};
 use paint::{FIGURE_TEXTS, FIGURES, MESSAGES, NODES, Part, painted, painted_in_frame};
@@ -36,15 +36,13 @@ in_both_browsers!(
     all_systems_are_painted,
     messages_are_painted_during_playback,
     lessons_are_painted_and_take_an_answer,
-    a_task_opens_on_one_screen_of_a_narrow_window,
     labs_fail_a_wrong_program_and_pass_a_right_one,
     embedded_runs_are_painted_and_play,
     a_module_is_tested_or_the_page_says_why_not,
-    invisible_messages_and_errors_are_noticed,
 );
 
 /// A step at which nine commits are in flight.
-const COMMITS: &str = "#pbft/normal-request@17";
+const COMMITS: &str = "pbft/normal-request@17";
 
 const TOPOLOGY: &[&[Part]] = &[&[MESSAGES], &[NODES]];
 const TOPOLOGY_AND_FIGURES: &[&[Part]] = &[&[MESSAGES, FIGURE_TEXTS], &[NODES, FIGURES]];
@@ -73,7 +71,7 @@ fn all_systems_are_painted(visit: Visit, name: &str) {
             }
         }
         ensure!(faults.is_empty(), "{} systems fail:\n{}", faults.len(), faults.join("\n"));
-        Ok(())
+        hide_messages_and_log_an_error(page)
     });
 }
 
@@ -104,16 +102,19 @@ fn lessons_are_painted_and_take_an_answer(visit: Visit, name: &str) {
         page.click(".guide-buttons .button")?;
         says(page, ".revealed dl > :last-child dd", "25")?;
         assert_eq!(page.eval(visibility)?, "visible");
-        painted(page, &[&[NODES, FIGURE_TEXTS, Part::of(".revealed dd")]])
+        painted(page, &[&[NODES, FIGURE_TEXTS, Part::of(".revealed dd")]])?;
+        open_a_task_on_one_screen_of_a_narrow_window(page, visit)
     });
 }
 
-fn a_task_opens_on_one_screen_of_a_narrow_window(visit: Visit, name: &str) {
-    visit.still().sized(500, 664).run(name, "?lesson=course/challenge-retry.md", |page| {
-        page.wait_for(".node-row")?;
-        assert_eq!(parts_off_screen(page)?, [""; 0]);
-        Ok(())
-    });
+fn open_a_task_on_one_screen_of_a_narrow_window(page: &mut Page, visit: Visit) -> Result<()> {
+    // Collects the errors of this document before it is left.
+    page.console()?;
+    page.become_viewer(&visit.sized(500, 664))?;
+    page.goto(&page.server().url("?lesson=course/challenge-retry.md"))?;
+    page.wait_for(".node-row")?;
+    assert_eq!(parts_off_screen(page)?, [""; 0]);
+    Ok(())
 }
 
 fn labs_fail_a_wrong_program_and_pass_a_right_one(visit: Visit, name: &str) {
@@ -134,8 +135,7 @@ fn labs_fail_a_wrong_program_and_pass_a_right_one(visit: Visit, name: &str) {
 /// The host page is on another site, and the clock is the browser's own.
 fn embedded_runs_are_painted_and_play(visit: Visit, name: &str) {
     visit.run(name, IDLE_PAGE, |page| {
-        let body =
-            format!("<quorum-playground id=a height=800 scenario={}></quorum-playground>", &COMMITS[1..]);
+        let body = format!("<quorum-playground id=a height=800 scenario={COMMITS}></quorum-playground>");
         open_host(page, &host_folder(name)?, &body)?;
         event(page, "a", "ready")?;
         painted_in_frame(page, "#a", TOPOLOGY_AND_FIGURES)?;
@@ -148,14 +148,12 @@ fn embedded_runs_are_painted_and_play(visit: Visit, name: &str) {
     });
 }
 
-/// Shows that the other tests can fail.
-fn invisible_messages_and_errors_are_noticed(visit: Visit, name: &str) {
-    visit.run(name, COMMITS, |page| {
-        at_step(page, 17)?;
-        page.eval("document.styleSheets[0].insertRule('.flight { visibility: hidden !important }')")?;
-        let faults = painted(page, TOPOLOGY).unwrap_err().to_string();
-        assert_eq!(faults.matches("paints 0 pixels").count(), 9, "{faults}");
-        page.eval("window.console.error('on purpose')")?;
-        page.expect_errors(&["on purpose"])
-    });
+/// Shows that the checks of pixels and of the console can fail.
+fn hide_messages_and_log_an_error(page: &mut Page) -> Result<()> {
+    open_run(page, COMMITS)?;
+    page.eval("document.styleSheets[0].insertRule('.flight { visibility: hidden !important }')")?;
+    let faults = painted(page, TOPOLOGY).unwrap_err().to_string();
+    assert_eq!(faults.matches("paints 0 pixels").count(), 9, "{faults}");
+    page.eval("window.console.error('on purpose')")?;
+    page.expect_errors(&["on purpose"])
 }

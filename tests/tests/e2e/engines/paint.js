@@ -51,20 +51,23 @@ function setHidden(selector, isHidden) {
   return settle();
 }
 
-/** Draws a screenshot, given in Base64, with the point `origin` at the top left. */
-async function decode(png, origin) {
+/** The screenshots so far, as canvas contexts. */
+const screenshots = [];
+
+/** Keeps a screenshot, given in Base64, with the point `origin` at the top left. */
+async function addScreenshot(png, origin) {
   const image = new Image();
   image.src = `data:image/png;base64,${png}`;
   await image.decode();
   const canvas = Object.assign(document.createElement("canvas"), { width: image.width, height: image.height });
   const context = canvas.getContext("2d", { willReadFrequently: true });
   context.drawImage(image, -Math.round(origin[0]), -Math.round(origin[1]));
-  return context;
+  screenshots.push(context);
 }
 
-/** Returns, for each region, in how many pixels two screenshots differ. */
-async function countChanges(screenshots, origin, regions) {
-  const contexts = await Promise.all(screenshots.map((png) => decode(png, origin)));
+/** Returns, for each region, in how many pixels the last two screenshots differ. */
+function countChanges(regions) {
+  const contexts = screenshots.slice(-2);
   return regions.map(({ x, y, width, height }) => {
     const [a, b] = contexts.map((context) => context.getImageData(x, y, width + 1, height + 1).data);
     const differs = (at) => Math.abs(a[at] - b[at]) >= CONTRAST_MIN;
@@ -74,4 +77,4 @@ async function countChanges(screenshots, origin, regions) {
   });
 }
 
-window.paintCheck = { locate, settle, setHidden, countChanges };
+window.paintCheck = { locate, settle, setHidden, addScreenshot, countChanges };

@@ -68,20 +68,20 @@ fn compare(
     page.eval(include_str!("paint.js"))?;
     call("settle", &[])?;
     let mut faults = Vec::new();
-    let mut shown = capture()?;
+    let add_screenshot = || call("addScreenshot", &[json!(capture()?), origin.clone()]);
+    add_screenshot()?;
     for layer in layers {
         set_hidden(layer, true)?;
-        let hidden = capture()?;
+        add_screenshot()?;
         for Part { selector, pixels_min } in *layer {
             let regions = call("locate", &[json!(selector)])?;
-            let counts = call("countChanges", &[json!([shown, hidden]), origin.clone(), regions.clone()])?;
+            let counts = call("countChanges", std::slice::from_ref(&regions))?;
             let counts: Vec<u64> = serde_json::from_value(counts)?;
             ensure!(!counts.is_empty(), "no `{selector}` is in view");
             for (index, count) in counts.iter().enumerate().filter(|(_, count)| *count < pixels_min) {
                 faults.push(format!("`{selector}` {} paints {count} pixels", regions[index]["name"]));
             }
         }
-        shown = hidden;
     }
     set_hidden(&parts, false)?;
     ensure!(faults.is_empty(), "{}", faults.join("; "));

@@ -3,7 +3,7 @@
 use super::tasks::*;
 use super::{VISIT, folders, open, path_of, retry_in, wait_for_retry};
 use crate::element::{IDLE_PAGE, event, host_folder, open_host};
-use crate::lesson_editor::says;
+use crate::steps::says;
 use anyhow::{Context, Result, ensure};
 use playground_tests::{Page, site_folder};
 use std::collections::BTreeSet;

@@ -3,7 +3,7 @@
 use super::tasks::{ECHO_LAB, TEST_LAB, enter_solution, stored_marks};
 use super::{VISIT, open, path_of, retry_in};
 use crate::element::IDLE_PAGE;
-use crate::lesson_editor::says;
+use crate::steps::says;
 use anyhow::Result;
 use playground_tests::{Page, site_folder};
 use std::fs;

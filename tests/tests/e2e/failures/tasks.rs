@@ -3,7 +3,7 @@
 use crate::drafts::fill;
 use crate::lesson_editor::choose_file;
 use crate::marking::{ANSWERS, LESSON, grade};
-use crate::steps::{click_text, from_header, from_menu, history_tab, ready};
+use crate::steps::{click_text, from_header, from_menu, history_tab, ready, says};
 use anyhow::Result;
 use playground_tests::Page;
 
@@ -354,7 +354,7 @@ pub(super) const TEST_RIGHT_PROGRAM: Task = Task {
     start: |page| {
         PLAY_PROGRAM.run(page)?;
         choose_file(page, "#program-file", include_bytes!("../../../../docs/examples/echo.js"))?;
-        crate::lesson_editor::says(page, ".top h1", "Echo")?;
+        says(page, ".top h1", "Echo")?;
         page.click(".program .primary")
     },
     panel: ".worker-failure",

@@ -2,16 +2,17 @@
 
 use super::{VISIT, in_editor, status, type_at};
 use crate::drafts::fill;
-use crate::element::{IDLE_PAGE, event, host_folder, open_host};
-use crate::lesson_editor::{open_editor, says};
-use crate::lessons::{go, open};
+use crate::lesson_editor::open_editor;
+use crate::lessons::go;
+use crate::loading::switch_to;
 use crate::npm_package::node;
 use crate::offline::{save_run, wait_until_stored};
-use crate::steps::{at_step, click_text, from_menu, ready};
+use crate::steps::{at_step, click_text, from_menu, ready, says};
 use anyhow::Result;
+use playground_tests::Page;
 
-const LESSON: &str = "# Probes\n```run\nprotocol swim\nrun 100 ms\n```\n\
-                      ```task\nquestion: Crash n1.\ngoal: n1 is crashed\nsolution:\ncrash n1\n```";
+const LESSON: &str = "# Writes\n```run\nprotocol chain\ns1 writes 0 3\ns1 writes 1 2\nrun 100 ms\n```\n\
+                      ```task\nquestion: Write.\ngoal: seq of s1 is 3\nallow: operations\nsolution:\ns1 writes 0 2\n```";
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
@@ -33,18 +34,16 @@ fn the_index_downloads_no_program_and_an_opened_one_works_offline() {
         page.reload()?;
         page.wait_for("[data-protocol=swim]")?;
         page.eval("location.hash = 'chain'")?;
-        page.wait_for("[data-protocol=chain]")
+        page.wait_for("[data-protocol=chain]")?;
+        check_that_the_generals_are_not_said_to_have_decided_nothing(page)
     });
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_generals_are_not_said_to_have_decided_nothing() {
-    VISIT.run("built-in-end", "#byzantine-generals@10", |page| {
-        says(page, ".layout", "Replay")?;
-        assert!(!page.text(".layout")?.contains("Nothing was decided"));
-        Ok(())
-    });
+fn check_that_the_generals_are_not_said_to_have_decided_nothing(page: &Page) -> Result<()> {
+    switch_to(page, "byzantine-generals@10")?;
+    says(page, ".layout", "Replay")?;
+    assert!(!page.text(".layout")?.contains("Nothing was decided"));
+    Ok(())
 }
 
 #[test]
@@ -98,27 +97,14 @@ fn a_lesson_is_checked_saved_and_graded() {
         ready(page)?;
         open_editor(page)?;
         fill(page, "#lesson-text", LESSON)?;
-        says(page, ".lesson-editor", "SWIM")?;
+        says(page, ".editor-preview", "Chain replication")?;
         let file = page.download(|page| page.click(".lesson-editor .save-as-html button"))?;
         page.server().stop();
         page.open_file(&file)?;
         says(page, ".task-status", "Goal not reached yet")?;
-        page.key("1")?;
-        click_text(page, ".toolbar button", "Crash")?;
+        read_the_labels_of_a_server(page)?;
+        click_text(page, ".toolbar button", "Write")?;
         says(page, ".task-status", "Solved at step")
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_element_plays_a_run_text() {
-    VISIT.run("built-in-element", IDLE_PAGE, |page| {
-        let element = "<quorum-playground id=a>protocol swim\nuntil step 5\nopen here</quorum-playground>";
-        open_host(page, &host_folder("built-in")?, element)?;
-        event(page, "a", "ready")?;
-        let state = page.eval("return a.getState()")?;
-        assert_eq!((&state["protocol"], &state["step"]), (&"swim".into(), &5.into()));
-        Ok(())
     });
 }
 
@@ -142,21 +128,15 @@ fn scenarios_end_in_the_same_state_in_the_package_as_natively() -> Result<()> {
     Ok(())
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_task_names_numeric_arguments_and_keeps_the_label_of_a_long_value_whole() {
-    let lesson = "# Chain\n```run\nprotocol chain\ns1 writes 0 3\ns1 writes 1 2\nrun 100 ms\n```\n\
-                  ```task\nquestion: Write.\ngoal: seq of s1 is 3\nallow: operations\nsolution:\ns1 writes 0 2\n```";
-    VISIT.run("built-in-labels", "", |page| {
-        open(page, lesson)?;
-        page.wait_for("[data-lesson=task] .node")?;
-        page.key("2")?;
-        says(page, ".toolbar", "Write key 0, value 1")?;
-        page.wait_for(".facts dt")?;
-        let lines = "const range = new Range(), labels = [...document.querySelectorAll('.facts dt')];
-            range.selectNodeContents(labels.find(label => label.textContent === 'hist'));
-            return range.getClientRects().length";
-        assert_eq!(page.eval(lines)?, 1);
-        Ok(())
-    });
+/// Selects s1. Its action names the numeric arguments, and the label of its long value stays on one line.
+fn read_the_labels_of_a_server(page: &Page) -> Result<()> {
+    page.wait_for("[data-lesson=task] .node")?;
+    page.key("2")?;
+    says(page, ".toolbar", "Write key 0, value 1")?;
+    page.wait_for(".facts dt")?;
+    let lines = "const range = new Range(), labels = [...document.querySelectorAll('.facts dt')];
+        range.selectNodeContents(labels.find(label => label.textContent === 'hist'));
+        return range.getClientRects().length";
+    assert_eq!(page.eval(lines)?, 1);
+    Ok(())
 }

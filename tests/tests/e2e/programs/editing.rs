@@ -1,24 +1,26 @@
 //! Writing, testing and keeping a program.
 
 use super::{EDITOR, ELECTION, FLOOD, VISIT, find_lost_value, in_editor, open_source, status, type_at};
-use crate::lesson_editor::{choose_file, says, utf16_with_crlf};
+use crate::lesson_editor::{choose_file, utf16_with_crlf};
 use crate::loading::search;
-use crate::steps::{at_step, axe, click_text, from_header, from_menu, ready, until_gone};
+use crate::steps::{at_step, axe, click_text, from_header, from_menu, ready, says, until_gone};
 use crate::whole::flaws;
-use playground_tests::Visit;
+use anyhow::Result;
+use playground_tests::{Page, Visit};
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn the_tutorial_breaks_a_broadcast_and_an_edit_repairs_the_same_run() {
-    VISIT.run("program-tutorial", "#raft", |page| {
+    VISIT.plain().run("program-tutorial", "#raft", |page| {
         ready(page)?;
         from_header(page, "Program")?;
+        page.wait_until("return document.activeElement.id === 'program-editor'")?;
         status(page, "Nothing fails in this run")?;
         find_lost_value(page)?;
         at_step(page, 10)?;
         in_editor(page, ".cm-marked-line", "read(node, msg)")?;
+        assert_eq!(flaws(page)?, [""; 0]);
         axe(page)?;
-        page.screenshot("program-failure")?;
 
         click_text(page, ".picture-choice button", "Figure")?;
         click_text(page, ".program-step button", "on.read, line 13")?;
@@ -47,80 +49,76 @@ fn the_tutorial_breaks_a_broadcast_and_an_edit_repairs_the_same_run() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_draft_survives_a_reload_a_template_and_a_link() {
+fn typed_drafts_are_kept_and_a_file_is_opened_saved_and_model_checked() {
     VISIT.run("program-drafts", "#program", |page| {
         status(page, "Nothing fails")?;
-        type_at(page, 3, "my mistake")?;
-        for _ in ["typed", "reloaded"] {
-            status(page, "Error at line 3")?;
-            in_editor(page, ".cm-content", "my mistake")?;
-            page.reload()?;
-        }
+        keep_a_typed_draft_through_a_reload_a_template_and_a_link(page)?;
+        keep_a_typed_draft_while_many_files_are_opened(page)?;
+        open_and_save_the_election(page)?;
+        model_check_the_election_and_leave_the_editor(page)
+    });
+}
+
+fn keep_a_typed_draft_through_a_reload_a_template_and_a_link(page: &mut Page) -> Result<()> {
+    type_at(page, 3, "my mistake")?;
+    for _ in ["typed", "reloaded"] {
         status(page, "Error at line 3")?;
-        from_menu(page, "program-templates", "Atomic commit")?;
-        says(page, "h1", "Atomic commit")?;
-        page.back()?;
-        in_editor(page, ".cm-content", "Flooding broadcast")?;
-        from_menu(page, "program-templates", "Flooding broadcast 23 lines, with “my mistake")?;
         in_editor(page, ".cm-content", "my mistake")?;
+        page.reload()?;
+    }
+    status(page, "Error at line 3")?;
+    from_menu(page, "program-templates", "Atomic commit")?;
+    says(page, "h1", "Atomic commit")?;
+    page.back()?;
+    in_editor(page, ".cm-content", "Flooding broadcast")?;
+    from_menu(page, "program-templates", "Flooding broadcast 23 lines, with “my mistake")?;
+    in_editor(page, ".cm-content", "my mistake")?;
 
-        type_at(page, 2, "another ")?;
-        page.key("Control+a")?;
-        page.type_text("x")?;
-        from_menu(page, "program-templates", "Flooding broadcast 23 lines")?;
-        in_editor(page, ".cm-content", "another")?;
+    type_at(page, 2, "another ")?;
+    page.key("Control+a")?;
+    page.type_text("x")?;
+    from_menu(page, "program-templates", "Flooding broadcast 23 lines")?;
+    in_editor(page, ".cm-content", "another")
+}
 
-        choose_file(page, "#program-file", &utf16_with_crlf(ELECTION))?;
-        says(page, "h1", "Raft election")?;
-        let file = page.download(|page| click_text(page, ".program button", "Save"))?;
-        assert!(file.ends_with("raft-election.js"));
-        assert_eq!(std::fs::read_to_string(file)?, ELECTION);
+fn keep_a_typed_draft_while_many_files_are_opened(page: &Page) -> Result<()> {
+    type_at(page, 3, "not lost ")?;
+    in_editor(page, ".cm-content", "not lost")?;
+    status(page, "Error at line")?;
+    for number in 10..22 {
+        open_source(page, &format!("// student {number}\n{FLOOD}"))?;
+        in_editor(page, ".cm-content", &format!("student {number}"))?;
+    }
+    from_menu(page, "program-templates", "Flooding broadcast 23 lines")?;
+    in_editor(page, ".cm-content", "not lost")
+}
+
+fn open_and_save_the_election(page: &Page) -> Result<()> {
+    choose_file(page, "#program-file", &utf16_with_crlf(ELECTION))?;
+    says(page, "h1", "Raft election")?;
+    let file = page.download(|page| click_text(page, ".program button", "Save"))?;
+    assert!(file.ends_with("raft-election.js"));
+    assert_eq!(std::fs::read_to_string(file)?, ELECTION);
+    Ok(())
+}
+
+fn model_check_the_election_and_leave_the_editor(page: &mut Page) -> Result<()> {
+    from_header(page, "Search")?;
+    page.click("#search-tab-check")?;
+    search(page, 1)?;
+    click_text(page, ".overview-line button", "Edit the source")?;
+    in_editor(page, ".cm-content", "Raft election")?;
+    page.eval("location.hash = 'paxos'")?;
+    until_gone(page, "#tool-program")
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn on_a_phone_the_editor_and_its_pictures_are_whole() {
+    Visit::phone().plain().still().sized(390, 664).run("program-phone", "#program", |page| {
+        status(page, "Nothing fails")?;
+        find_lost_value(page)?;
+        assert_eq!(flaws(page)?, [""; 0]);
         Ok(())
     });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn opened_files_do_not_push_out_a_typed_draft() {
-    VISIT.run("program-many-files", "#program", |page| {
-        status(page, "Nothing fails")?;
-        type_at(page, 3, "my mistake")?;
-        status(page, "Error at line 3")?;
-        for number in 10..22 {
-            open_source(page, &format!("// student {number}\n{FLOOD}"))?;
-            in_editor(page, ".cm-content", &format!("student {number}"))?;
-        }
-        from_menu(page, "program-templates", "Flooding broadcast 23 lines")?;
-        in_editor(page, ".cm-content", "my mistake")
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_model_checker_takes_a_program_and_another_system_closes_the_editor() {
-    VISIT.run("program-search", "#program", |page| {
-        open_source(page, ELECTION)?;
-        says(page, "h1", "Raft election")?;
-        from_header(page, "Search")?;
-        page.click("#search-tab-check")?;
-        search(page, 1)?;
-        click_text(page, ".overview-line button", "Edit the source")?;
-        in_editor(page, ".cm-content", "Raft election")?;
-        page.eval("location.hash = 'paxos'")?;
-        until_gone(page, "#tool-program")
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_editor_and_its_pictures_are_whole() {
-    for (name, visit) in [("program-wide", VISIT), ("program-phone", Visit::phone().still().sized(390, 664))]
-    {
-        visit.plain().run(name, "#program", |page| {
-            status(page, "Nothing fails")?;
-            find_lost_value(page)?;
-            assert_eq!(flaws(page)?, [""; 0]);
-            Ok(())
-        });
-    }
 }

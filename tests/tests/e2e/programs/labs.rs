@@ -1,9 +1,10 @@
 //! Labs: the ways to open one, its tests, and the student's code.
 
 use super::{VISIT, in_editor, open_source, status, type_at};
-use crate::lesson_editor::{choose_file, open_editor, says};
+use crate::element::IDLE_PAGE;
+use crate::lesson_editor::{choose_file, open_editor};
 use crate::lessons::{go, open};
-use crate::steps::{axe, click_text, from_header, from_menu, ready, texts};
+use crate::steps::{axe, click_text, from_header, from_menu, ready, says, texts};
 use anyhow::Result;
 use playground_tests::Page;
 use std::fs;
@@ -37,7 +38,7 @@ fn saved(page: &Page) -> Result<String> {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_failure_opens_as_a_run_and_an_edit_replays_it_under_the_same_specs() {
-    VISIT.run("lab-test", "#raft", |page| {
+    VISIT.run("lab-test", IDLE_PAGE, |page| {
         open(page, LAB)?;
         in_lab(page)?;
         click_text(page, ".lab-stage summary", "What is tested")?;
@@ -46,6 +47,7 @@ fn a_failure_opens_as_a_run_and_an_edit_replays_it_under_the_same_specs() {
         axe(page)?;
         test_all(page, "Passed 0 of 2 stages, for 0 of 3 points.")?;
         page.wait_for("[data-lab=run] .debug-evidence h2")?;
+        let failure = page.eval("return location.hash")?;
         page.click(".lab-stages li:last-child button")?;
         assert!(!page.text(".program")?.contains("Who sends a lost message again?"));
         click_text(page, ".program button", "Show a hint")?;
@@ -66,25 +68,19 @@ fn a_failure_opens_as_a_run_and_an_edit_replays_it_under_the_same_specs() {
         in_lab(page)?;
         assert_eq!(signs(page)?, ["passed"; 2]);
         assert_eq!(saved(page)?, block("solution"));
-        Ok(())
+
+        go(page, failure.as_str().unwrap())?;
+        edit_a_failure_outside_its_lab(page)
     });
 }
 
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn outside_its_lab_a_failure_keeps_its_specs_out_of_the_editor() {
-    VISIT.run("lab-link", "#raft", |page| {
-        open(page, LAB)?;
-        test_all(page, "Passed 0 of 2")?;
-        page.wait_for("[data-lab=run] .debug-evidence h2")?;
-        let fragment = page.eval("return location.hash")?;
-        go(page, fragment.as_str().unwrap())?;
-        says(page, ".program .fold", "specs apply")?;
-        type_at(page, 1, "0;")?;
-        status(page, "the greatest bid is")?;
-        assert_eq!(saved(page)?, format!("0;{}", block("starter").trim_end()));
-        Ok(())
-    });
+/// The lab's specs still apply, but stay out of the editor.
+fn edit_a_failure_outside_its_lab(page: &Page) -> Result<()> {
+    says(page, ".program .fold", "specs apply")?;
+    type_at(page, 1, "0;")?;
+    status(page, "the greatest bid is")?;
+    assert_eq!(saved(page)?, format!("0;{}", block("starter").trim_end()));
+    Ok(())
 }
 
 #[test]
@@ -153,17 +149,6 @@ fn a_previewed_lab_is_saved_as_one_file_without_its_solution() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn marking_a_lab_is_left_to_the_command() {
-    VISIT.run("lab-marking", "#course", |page| {
-        click_text(page, ".course button", "For lecturers")?;
-        click_text(page, ".course button", "Mark homework")?;
-        choose_file(page, "#marking-lesson", LAB.as_bytes())?;
-        says(page, "dialog [role=alert]", "quorum grade")
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_small_window_or_frame_shows_the_code_without_scrolling() {
     for address in ["#program", "?embed=1#program", &format!("{ECHO}&embed=1")] {
         VISIT.sized(700, 560).run("lab-small", address, |page| {
@@ -183,14 +168,5 @@ fn a_failure_after_a_mere_wait_outlasts_an_edit_that_fixes_nothing() {
         page.wait_for("[data-lab=run] .debug-evidence h2")?;
         type_at(page, 1, "0;")?;
         status(page, "nobody leads")
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_editor_takes_the_focus_when_it_is_opened() {
-    VISIT.run("program-focus", "#raft", |page| {
-        from_header(page, "Program")?;
-        page.wait_until("return document.activeElement.id === 'program-editor'")
     });
 }

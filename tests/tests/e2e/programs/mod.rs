@@ -7,8 +7,8 @@ mod labs;
 mod mistakes;
 mod sharing;
 
-use crate::lesson_editor::{choose_file, says};
-use crate::steps::click_text;
+use crate::lesson_editor::choose_file;
+use crate::steps::{click_text, says};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 

@@ -2,17 +2,17 @@
 
 use super::{FLOOD, VISIT, find_lost_value, in_editor, open_source, status};
 use crate::element::{IDLE_PAGE, event, host_folder, open_host};
-use crate::lesson_editor::says;
 use crate::npm_package::node;
 use crate::offline::{save_run, wait_until_stored};
 use crate::same_verdicts::cli::quorum;
-use crate::steps::{at_step, click_text, from_header, ready};
+use crate::steps::{at_step, click_text, from_header, ready, says};
 use anyhow::Result;
+use playground_tests::Page;
 use serde_json::Value;
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_package_the_command_and_the_page_give_one_fingerprint() -> Result<()> {
+fn elements_play_programs_with_the_fingerprint_of_the_package_and_the_command() -> Result<()> {
     let script = "import { loadProgram, open } from 'quorum-playground';
         const run = open(`${await loadProgram(process.argv[1])}@9999`);
         console.log(JSON.stringify([run.link(), run.fingerprint()]))";
@@ -25,12 +25,17 @@ fn the_package_the_command_and_the_page_give_one_fingerprint() -> Result<()> {
         open_host(
             page,
             &host_folder("program")?,
-            "<quorum-playground id=a scenario=raft></quorum-playground>",
+            "<quorum-playground id=a height=400 scenario=raft></quorum-playground>\
+             <quorum-playground id=b height=400>protocol swim\nuntil step 5\nopen here</quorum-playground>",
         )?;
         event(page, "a", "ready")?;
         let state = page.eval_with("return a.load(arguments[0]).then(a.getState)", &[link.into()])?;
         assert_eq!((&state["fingerprint"], &state["violated"]), (&fingerprint.into(), &false.into()));
         assert_ne!(state["step"], 0);
+
+        event(page, "b", "ready")?;
+        let state = page.eval("return b.getState()")?;
+        assert_eq!((&state["protocol"], &state["step"]), (&"swim".into(), &5.into()));
         Ok(())
     });
     Ok(())
@@ -73,20 +78,41 @@ fn a_program_that_is_too_long_for_a_link_is_offered_as_a_file() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_editor_is_downloaded_only_when_it_is_opened_and_then_works_offline() {
-    VISIT.with_service_worker().run("program-offline", "#raft", |page| {
+fn the_editor_and_the_manual_are_downloaded_only_when_opened_and_then_work_offline() {
+    VISIT.with_service_worker().run_under("/courses/7/", "program-offline", "#raft", |page| {
         ready(page)?;
         wait_until_stored(page)?;
-        assert_eq!(page.server().requests().iter().find(|path| path.contains("programs-")), None);
-        page.eval("location.hash = 'program'")?;
-        status(page, "Nothing fails")?;
-        page.wait_until(
-            "const folder = document.querySelector('meta[name=programs-folder]').content;
-             return caches.match(folder + 'quickjs.wasm').then(Boolean)",
-        )?;
+        store_the_editor_by_opening_it(page)?;
+        let program = page.eval("return location.href")?;
+        store_the_manual_by_opening_it(page)?;
         page.server().stop();
-        page.reload()?;
+        search_the_manual(page)?;
+        page.goto(program.as_str().unwrap())?;
         in_editor(page, ".cm-content", "function learn")?;
         find_lost_value(page)
     });
+}
+
+fn store_the_editor_by_opening_it(page: &Page) -> Result<()> {
+    assert_eq!(page.server().requests().iter().find(|path| path.contains("programs-")), None);
+    page.eval("location.hash = 'program'")?;
+    status(page, "Nothing fails")?;
+    page.wait_until(
+        "const folder = document.querySelector('meta[name=programs-folder]').content;
+         return caches.match(folder + 'quickjs.wasm').then(Boolean)",
+    )
+}
+
+fn store_the_manual_by_opening_it(page: &mut Page) -> Result<()> {
+    assert_eq!(page.server().requests().iter().find(|path| path.contains("manual/")), None);
+    page.goto(&page.server().url("manual/introduction.html"))?;
+    // Files are stored in the order of their names, and this is the manual's last.
+    page.wait_until("return caches.match('writing-a-protocol.html').then(Boolean)")
+}
+
+fn search_the_manual(page: &mut Page) -> Result<()> {
+    page.goto(&page.server().url("manual/?search=gradebook"))?;
+    page.wait_for("#mdbook-searchresults a[href*=homework]")?;
+    page.click("#mdbook-searchresults a[href*=homework]")?;
+    says(page, "main h1", "Homework")
 }

@@ -34,237 +34,245 @@ fn shows(page: &Page, selector: &str, text: &str) -> Result<()> {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_lost_value_is_followed_from_its_finding_to_the_partition() {
-    for visit in [Visit::wide(), Visit::phone().dark()] {
-        visit.still().run("recording-evidence", "#recording", |page| {
-            page.wait_for(".recording-drop")?;
-            axe(page)?;
-            open(page, LOST)?;
-            click_text(page, ".recording-finding button", "Show the evidence")?;
-            page.wait_for(".recording-evidence")?;
-            until_label(page, 2, "n2, in the evidence")?;
-            axe(page)?;
-
-            click_text(page, ".recording-finding button", "Follow 17")?;
-            shows(page, ".why-sentence", "n0 receives broadcast from c1.")?;
-            shows(page, ".recording-follow output", "Seen so far at 1 of 3 nodes")?;
-            (0..4).try_for_each(|_| page.key("ArrowRight"))?;
-            shows(page, ".why-sentence", "The gossip from n0 to n2 is lost in a partition.")?;
-            shows(page, ".recording-follow output", "Seen so far at 2 of 3 nodes")?;
-            assert_eq!(
-                (page.count(".stage-svg .fence")?, labels(page)?[1].as_str()),
-                (1, "n1, has had the value")
-            );
-            page.screenshot("recording")?;
-            click_text(page, ".picture-choice button", "Space-time")?;
-            page.wait_for(".lane-name")?;
-            assert_eq!(page.count(".stage-svg .stroke")?, 3);
-            axe(page)?;
-            click_text(page, ".recording-follow button", "Show all")?;
-            at_step(page, 12)?;
-
-            click_text(page, ".picture-choice button", "Latency")?;
-            page.wait_for(".latencies")?;
-            page.center(".stage-svg")?;
-            let first_point = "const e = document.querySelector('.latencies'), [x, y] = e.getAttribute('d').match(/[\\d.]+/g); \
-                               const box = e.closest('svg').getBoundingClientRect(); return [box.x + +x, box.y + +y]";
-            page.drag(&[serde_json::from_value(page.eval(first_point)?)?])?;
-            shows(page, ".side .heading h2", "broadcast")
-        });
-    }
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_keyboard_reaches_a_value_a_body_and_standard_error() {
-    Visit::wide().still().run("recording-keyboard", "#recording", |page| {
+fn on_a_phone_the_picture_stays_in_view_and_a_lost_value_is_followed() {
+    Visit::phone().dark().still().run("recording-phone", "#raft@20", |page| {
+        ready(page)?;
+        move_the_focus_in_the_footer_without_scrolling(page)?;
+        page.eval("location.hash = 'recording'")?;
+        page.wait_for(".recording-drop")?;
+        axe(page)?;
         open(page, LOST)?;
-        press_until(page, "Tab", "return document.activeElement.ariaLabel === 'n0'")?;
-        page.key("Enter")?;
-        page.key("Shift+ArrowRight")?;
-        shows(page, ".why-sentence", "A partition: n2 is cut off from n0 and n1.")?;
-        shows(page, ".recording-log .now pre", "got 16")?;
-        shows(page, ".recording-log .ahead pre", "got <b>17</b>")?;
-        axe(page)?;
-        page.key("c")?;
-        ensure!(page.text(".notice p")?.starts_with("A recording can't be changed, forked or searched"));
-        page.key("l")?;
-        shows(page, ".notice p", "A recording can't be shared as a link. Send its file.")?;
-
-        let follow = |value| {
-            press_until(page, "Shift+Tab", "return document.activeElement.id === 'follow'")?;
-            page.type_text(value)?;
-            page.key("Enter")
-        };
-        follow("99")?;
-        shows(page, ".recording-follow output", "No message or operation has this value.")?;
-        at_step(page, 7)?;
-        follow("16")?;
-        at_step(page, 1)?;
-        press_until(page, "Tab", "return document.activeElement.textContent === 'Details'")?;
-        page.key("Enter")?;
-        shows(page, ".side pre", "{\n  \"type\": \"broadcast\",\n  \"message\": 16\n}")?;
-        axe(page)?;
-        page.key("Escape")?;
-        page.key(" ")?;
-        at_step(page, 18)?;
-        shows(page, TOGGLE, "Replay")
+        move_the_focus_in_the_footer_without_scrolling(page)?;
+        follow_the_lost_value_to_the_partition(page)
     });
 }
 
+fn move_the_focus_in_the_footer_without_scrolling(page: &Page) -> Result<()> {
+    page.eval_with("document.querySelector(arguments[0]).focus(); scrollTo(0, 0)", &[json!(TOGGLE)])?;
+    page.key("Tab")?;
+    page.key("Tab")?;
+    assert_eq!(page.eval("return [!!document.activeElement.closest('.foot'), scrollY]")?, json!([true, 0]));
+    page.eval("document.activeElement.blur()").map(drop)
+}
+
+fn follow_the_lost_value_to_the_partition(page: &Page) -> Result<()> {
+    click_text(page, ".recording-finding button", "Show the evidence")?;
+    page.wait_for(".recording-evidence")?;
+    until_label(page, 2, "n2, in the evidence")?;
+    axe(page)?;
+
+    click_text(page, ".recording-finding button", "Follow 17")?;
+    shows(page, ".why-sentence", "n0 receives broadcast from c1.")?;
+    shows(page, ".recording-follow output", "Seen so far at 1 of 3 nodes")?;
+    (0..4).try_for_each(|_| page.key("ArrowRight"))?;
+    shows(page, ".why-sentence", "The gossip from n0 to n2 is lost in a partition.")?;
+    shows(page, ".recording-follow output", "Seen so far at 2 of 3 nodes")?;
+    assert_eq!((page.count(".stage-svg .fence")?, labels(page)?[1].as_str()), (1, "n1, has had the value"));
+    click_text(page, ".picture-choice button", "Space-time")?;
+    page.wait_for(".lane-name")?;
+    assert_eq!(page.count(".stage-svg .stroke")?, 3);
+    axe(page)?;
+    click_text(page, ".recording-follow button", "Show all")?;
+    at_step(page, 12)?;
+
+    click_text(page, ".picture-choice button", "Latency")?;
+    page.wait_for(".latencies")?;
+    page.center(".stage-svg")?;
+    let first_point = "const e = document.querySelector('.latencies'), [x, y] = e.getAttribute('d').match(/[\\d.]+/g); \
+                       const box = e.closest('svg').getBoundingClientRect(); return [box.x + +x, box.y + +y]";
+    page.drag(&[serde_json::from_value(page.eval(first_point)?)?])?;
+    shows(page, ".side .heading h2", "broadcast")
+}
+
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_run_and_the_recording_keep_their_steps_and_a_failed_drop_loses_nothing() {
+fn a_recording_opens_beside_a_run_and_a_lost_value_is_followed() {
     Visit::wide().still().run("recording-back", "#raft@20", |page| {
         ready(page)?;
         from_header(page, "Recording")?;
+        page.wait_for(".recording-drop")?;
+        axe(page)?;
         open(page, LOST)?;
-        page.key("ArrowRight")?;
-        page.back()?;
-        at_step(page, 20)?;
-        page.key("ArrowRight")?;
-        at_step(page, 21)?;
-        page.forward()?;
-        at_step(page, 1)?;
-
-        drop_file(page, "cut.jsonl", &LOST[..LOST.len() / 2])?;
-        ensure!(page.text("dialog .recording-error")?.contains("cut.jsonl"));
-        axe(page)?;
-        page.key("Escape")?;
-        until_gone(page, "dialog")?;
-        at_step(page, 1)?;
-        from_header(page, "Simulator")?;
-        at_step(page, 21)
+        keep_both_steps_through_switching_and_a_failed_drop(page)?;
+        from_header(page, "Recording")?;
+        follow_the_lost_value_to_the_partition(page)
     });
+}
+
+/// Starts at step 0 of a recording, with the simulator at step 20, and ends in the simulator.
+fn keep_both_steps_through_switching_and_a_failed_drop(page: &Page) -> Result<()> {
+    page.key("ArrowRight")?;
+    page.back()?;
+    at_step(page, 20)?;
+    page.key("ArrowRight")?;
+    at_step(page, 21)?;
+    page.forward()?;
+    at_step(page, 1)?;
+
+    drop_file(page, "cut.jsonl", &LOST[..LOST.len() / 2])?;
+    ensure!(page.text("dialog .recording-error")?.contains("cut.jsonl"));
+    axe(page)?;
+    page.key("Escape")?;
+    until_gone(page, "dialog")?;
+    at_step(page, 1)?;
+    from_header(page, "Simulator")?;
+    at_step(page, 21)
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_store_offers_its_runs_and_shows_both_verdicts_and_the_cycle() {
-    Visit::wide().still().run("recording-store", "#recording", |page| {
-        page.wait_for(".recording-drop")?;
-        let runs = ["store/txn-list-append/20250102T100000.000Z", "store/txn-list-append/20250101T100000.000Z"];
-        let choose = "const [runs, files] = arguments, input = document.getElementById('recording-folder'), data = new DataTransfer(); \
-                      for (const run of runs) for (const name in files) data.items.add(new File([files[name]], `${run}/${name}`)); \
-                      input.files = data.files; input.dispatchEvent(new Event('change', { bubbles: true }))";
-        let files = json!({
-            "history.edn": WRITE_SKEW,
-            "jepsen.log": "INFO jepsen.core: Running test:\n{:nodes [\"n0\" \"n1\"]}\n",
-            "node-logs/n0.log": "started\n",
-            "results.edn": "{:valid? true}",
-        });
-        page.eval_with(choose, &[json!(runs), files])?;
-        page.wait_for(".recording-runs")?;
-        assert_eq!(texts(page, "return [...document.querySelectorAll('.recording-runs button')].map(e => e.textContent)")?, runs);
-        click_text(page, ".recording-runs button", runs[1])?;
-        assert_eq!([page.text(".recording-verdict h2")?, page.text(".recording-theirs b")?], ["Invalid", "Valid"]);
-        page.click(".node .node-card")?;
-        shows(page, ".recording-log", "started")?;
-        page.key("Escape")?;
-        click_text(page, ".recording-finding button", "Show the cycle")?;
-        page.wait_for(".cycle-drawing")?;
-        assert_eq!(page.count(".cycle-reasons li")?, 2);
-        page.screenshot("recording-cycle")?;
-        shows(page, ".recording-evidence button", "0.003 s · n0: read key 1 as [], append 7 to key 2 → ok")?;
-        axe(page)?;
-        press_until(page, "Tab", "return document.activeElement.ariaLabel === 'Consistency model'")?;
-        page.key("ArrowUp")?;
-        shows(page, ".recording-verdict h2", "Valid")?;
-        page.wait_until("return document.activeElement.value === 'strong-snapshot-isolation'")
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_user_names_a_workload_that_the_history_does_not_reveal() {
-    Visit::wide().still().run("recording-workload", "#recording", |page| {
-        let history = "{:time 1000, :type :invoke, :process 0, :f :read, :value nil}\n\
-                       {:time 2000, :type :ok, :process 0, :f :read, :value 0}";
-        page.wait_for(".recording-drop")?;
-        choose_file(page, "recording-file", "history.edn", history)?;
-        click_text(page, ".recording-runs button", "pn-counter")?;
-        shows(page, "h1", "Recording · pn-counter")
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn an_address_opens_only_a_file_of_the_site_and_can_be_cancelled() {
+fn an_address_opens_only_a_file_of_the_site_and_a_chosen_file_is_read_by_keyboard() {
     Visit::wide().still().run("recording-address", "?recording=data:,text#recording", |page| {
-        ensure!(page.text(".recording-error")?.contains("is not on this site"));
-        page.server().mount("/runs/", &Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/e2e/recordings"));
-        page.goto(&page.server().url("?recording=runs/lost.jsonl&maelstrom-verdict=unknown"))?;
-        shows(page, ".recording-theirs b", "Unknown")?;
-        shows(page, "h1", "Recording · broadcast")?;
-
-        page.server().answer_with("/slow", "");
-        page.goto(&page.server().url("?recording=slow#recording"))?;
-        click_text(page, ".way button", "Cancel")?;
-        until_gone(page, ".way")?;
-        open(page, LOST)
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_recording_of_200_000_events_renders_only_what_is_near_the_step() {
-    Visit::wide().still().run("recording-large", "#recording", |page| {
-        let (start, end) = LOST.split_at(LOST.find("{\"log\"").expect("it has a log"));
-        let message = json!({ "message": { "sent_us": 5_500_000, "arrival_us": 5_600_000, "src": "n0", "dest": "n1", "body": { "type": "ping" } } });
-        open(page, &[start, &format!("{message}\n").repeat(100_000), end].concat())?;
-        open_panel(page, "Events")?;
-        page.click(".scrubber")?;
-        shows(page, ".legend li", "in flight (the latest 100)")?;
-        page.key("End")?;
-        shows(page, ".readout b", "200018")?;
-        shows(page, ".event.now .title", "The test ends.")?;
-        ensure!(page.count(".event")? < 30, "only the visible rows and a few more are rendered");
-        Ok(())
-    });
-}
-
-#[test]
-#[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_picture_stays_in_view_while_the_focus_moves_in_the_footer() {
-    Visit::phone().still().run("footer-focus", "#raft@20", |page| {
-        let check = || -> Result<()> {
-            page.eval_with("document.querySelector(arguments[0]).focus(); scrollTo(0, 0)", &[json!(TOGGLE)])?;
-            page.key("Tab")?;
-            page.key("Tab")?;
-            assert_eq!(
-                page.eval("return [!!document.activeElement.closest('.foot'), scrollY]")?,
-                json!([true, 0])
-            );
-            Ok(())
-        };
-        ready(page)?;
-        check()?;
-        page.eval("location.hash = 'recording'")?;
+        open_addresses_and_cancel_a_slow_one(page)?;
         open(page, LOST)?;
-        check()
+        reach_a_value_a_body_and_standard_error_by_keyboard(page)
     });
+}
+
+fn open_addresses_and_cancel_a_slow_one(page: &mut Page) -> Result<()> {
+    ensure!(page.text(".recording-error")?.contains("is not on this site"));
+    page.server().mount("/runs/", &Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/e2e/recordings"));
+    page.goto(&page.server().url("?recording=runs/lost.jsonl&maelstrom-verdict=unknown"))?;
+    shows(page, ".recording-theirs b", "Unknown")?;
+    shows(page, "h1", "Recording · broadcast")?;
+
+    page.server().answer_with("/slow", "");
+    page.goto(&page.server().url("?recording=slow#recording"))?;
+    click_text(page, ".way button", "Cancel")?;
+    until_gone(page, ".way")
+}
+
+fn reach_a_value_a_body_and_standard_error_by_keyboard(page: &Page) -> Result<()> {
+    press_until(page, "Tab", "return document.activeElement.ariaLabel === 'n0'")?;
+    page.key("Enter")?;
+    page.key("Shift+ArrowRight")?;
+    shows(page, ".why-sentence", "A partition: n2 is cut off from n0 and n1.")?;
+    shows(page, ".recording-log .now pre", "got 16")?;
+    shows(page, ".recording-log .ahead pre", "got <b>17</b>")?;
+    axe(page)?;
+    page.key("c")?;
+    ensure!(page.text(".notice p")?.starts_with("A recording can't be changed, forked or searched"));
+    page.key("l")?;
+    shows(page, ".notice p", "A recording can't be shared as a link. Send its file.")?;
+
+    let follow = |value| {
+        press_until(page, "Shift+Tab", "return document.activeElement.id === 'follow'")?;
+        page.type_text(value)?;
+        page.key("Enter")
+    };
+    follow("99")?;
+    shows(page, ".recording-follow output", "No message or operation has this value.")?;
+    at_step(page, 7)?;
+    follow("16")?;
+    at_step(page, 1)?;
+    press_until(page, "Tab", "return document.activeElement.textContent === 'Details'")?;
+    page.key("Enter")?;
+    shows(page, ".side pre", "{\n  \"type\": \"broadcast\",\n  \"message\": 16\n}")?;
+    axe(page)?;
+    page.key("Escape")?;
+    page.key(" ")?;
+    at_step(page, 18)?;
+    shows(page, TOGGLE, "Replay")
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_crash_that_is_dropped_on_the_simulator_opens_at_its_first_line_in_a_searchable_log() {
-    Visit::wide().still().run("recording-crash", "#raft@20", |page| {
-        let stack = (0..500).map(|number| format!("goroutine {number} [running]"));
-        let lines = ["fatal error: concurrent map writes".into()].into_iter().chain(stack);
-        let logs =
-            lines.map(|text: String| json!({ "log": { "node": "n0", "time_us": 4_000_000, "text": text } }));
-        let end = json!({ "end": { "reason": "node-error", "node": "n0", "sentence": "n0 exited." } });
-        let mut file = LOST[..LOST.find("{\"end\"").expect("it has an end")].to_owned();
-        file.extend(logs.chain([end]).map(|record| format!("{record}\n")));
+fn a_crash_a_store_a_bare_history_and_a_long_recording_open_in_turn() {
+    Visit::wide().still().run("recording-kinds", "#raft@20", |page| {
         ready(page)?;
-        drop_file(page, "crash.recording.gz", &file)?;
-        click_text(page, ".side button", "Show its standard error")?;
-        shows(page, ".recording-log .now pre", "fatal error: concurrent map writes")?;
-        page.click(".recording-search input")?;
-        page.type_text("NE 400")?;
-        shows(page, ".recording-search + .fine", "Found in 1 of 503 lines.")?;
-        axe(page)?;
-        page.click(".recording-log button")?;
-        shows(page, ".recording-log .now + li pre", "goroutine 401 [running]")
+        drop_a_crash_and_search_its_log(page)?;
+        open_a_store_with_both_verdicts_and_a_cycle(page)?;
+        name_a_workload_that_the_history_does_not_reveal(page)?;
+        render_only_a_few_of_200_000_events(page)
     });
+}
+
+fn open_file_dialog(page: &Page) -> Result<()> {
+    click_text(page, ".top button", "Open")?;
+    page.wait_for(".recording-drop")
+}
+
+fn drop_a_crash_and_search_its_log(page: &Page) -> Result<()> {
+    let stack = (0..500).map(|number| format!("goroutine {number} [running]"));
+    let lines = ["fatal error: concurrent map writes".into()].into_iter().chain(stack);
+    let logs =
+        lines.map(|text: String| json!({ "log": { "node": "n0", "time_us": 4_000_000, "text": text } }));
+    let end = json!({ "end": { "reason": "node-error", "node": "n0", "sentence": "n0 exited." } });
+    let mut file = LOST[..LOST.find("{\"end\"").expect("it has an end")].to_owned();
+    file.extend(logs.chain([end]).map(|record| format!("{record}\n")));
+    drop_file(page, "crash.recording.gz", &file)?;
+    click_text(page, ".side button", "Show its standard error")?;
+    shows(page, ".recording-log .now pre", "fatal error: concurrent map writes")?;
+    page.click(".recording-search input")?;
+    page.type_text("NE 400")?;
+    shows(page, ".recording-search + .fine", "Found in 1 of 503 lines.")?;
+    axe(page)?;
+    page.click(".recording-log button")?;
+    shows(page, ".recording-log .now + li pre", "goroutine 401 [running]")
+}
+
+fn open_a_store_with_both_verdicts_and_a_cycle(page: &Page) -> Result<()> {
+    open_file_dialog(page)?;
+    let runs = ["store/txn-list-append/20250102T100000.000Z", "store/txn-list-append/20250101T100000.000Z"];
+    let choose = "const [runs, files] = arguments, input = document.getElementById('recording-folder'), data = new DataTransfer(); \
+                  for (const run of runs) for (const name in files) data.items.add(new File([files[name]], `${run}/${name}`)); \
+                  input.files = data.files; input.dispatchEvent(new Event('change', { bubbles: true }))";
+    let files = json!({
+        "history.edn": WRITE_SKEW,
+        "jepsen.log": "INFO jepsen.core: Running test:\n{:nodes [\"n0\" \"n1\"]}\n",
+        "node-logs/n0.log": "started\n",
+        "results.edn": "{:valid? true}",
+    });
+    page.eval_with(choose, &[json!(runs), files])?;
+    page.wait_for(".recording-runs")?;
+    assert_eq!(
+        texts(
+            page,
+            "return [...document.querySelectorAll('.recording-runs button')].map(e => e.textContent)"
+        )?,
+        runs
+    );
+    click_text(page, ".recording-runs button", runs[1])?;
+    until_gone(page, "dialog")?;
+    assert_eq!(
+        [page.text(".recording-verdict h2")?, page.text(".recording-theirs b")?],
+        ["Invalid", "Valid"]
+    );
+    page.click(".node .node-card")?;
+    shows(page, ".recording-log", "started")?;
+    page.key("Escape")?;
+    click_text(page, ".recording-finding button", "Show the cycle")?;
+    page.wait_for(".cycle-drawing")?;
+    assert_eq!(page.count(".cycle-reasons li")?, 2);
+    shows(page, ".recording-evidence button", "0.003 s · n0: read key 1 as [], append 7 to key 2 → ok")?;
+    axe(page)?;
+    press_until(page, "Tab", "return document.activeElement.ariaLabel === 'Consistency model'")?;
+    page.key("ArrowUp")?;
+    shows(page, ".recording-verdict h2", "Valid")?;
+    page.wait_until("return document.activeElement.value === 'strong-snapshot-isolation'")
+}
+
+fn name_a_workload_that_the_history_does_not_reveal(page: &Page) -> Result<()> {
+    let history = "{:time 1000, :type :invoke, :process 0, :f :read, :value nil}\n\
+                   {:time 2000, :type :ok, :process 0, :f :read, :value 0}";
+    open_file_dialog(page)?;
+    choose_file(page, "recording-file", "history.edn", history)?;
+    click_text(page, ".recording-runs button", "pn-counter")?;
+    shows(page, "h1", "Recording · pn-counter")
+}
+
+fn render_only_a_few_of_200_000_events(page: &Page) -> Result<()> {
+    let (start, end) = LOST.split_at(LOST.find("{\"log\"").expect("it has a log"));
+    let message = json!({ "message": { "sent_us": 5_500_000, "arrival_us": 5_600_000, "src": "n0", "dest": "n1", "body": { "type": "ping" } } });
+    open_file_dialog(page)?;
+    open(page, &[start, &format!("{message}\n").repeat(100_000), end].concat())?;
+    until_gone(page, "dialog")?;
+    open_panel(page, "Events")?;
+    page.click(".scrubber")?;
+    shows(page, ".legend li", "in flight (the latest 100)")?;
+    page.key("End")?;
+    shows(page, ".readout b", "200018")?;
+    shows(page, ".event.now .title", "The test ends.")?;
+    ensure!(page.count(".event")? < 30, "only the visible rows and a few more are rendered");
+    Ok(())
 }

@@ -6,19 +6,28 @@ use crate::npm_package::node;
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 
+const PRELUDE: &str = "import { EngineError, checkHistory, open } from 'quorum-playground';
+    const orError = (call) => { try { return call(); } catch (error) { return error; } };";
+
 #[test]
 #[ignore = "needs Node.js and the npm tarball: cargo xtask test"]
 fn the_npm_package_gives_the_verdicts() -> Result<()> {
-    for (question, verdict, words) in QUESTIONS {
-        if let Some(answer) = ask(question).with_context(|| format!("{question:?}"))? {
-            answer.require(question, verdict, words);
-        }
+    let (questions, scripts): (Vec<_>, String) =
+        QUESTIONS.into_iter().filter_map(|row| Some((row, script(row.0)?))).unzip();
+    let output = node().args(["--input-type=module", "--eval", &format!("{PRELUDE}{scripts}")]).output()?;
+    ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    let answers = String::from_utf8(output.stdout)?;
+    assert_eq!(answers.lines().count(), questions.len());
+    for ((question, wanted, words), line) in questions.into_iter().zip(answers.lines()) {
+        let [verdict, text]: [String; 2] =
+            serde_json::from_str(line).with_context(|| format!("{question:?}"))?;
+        Answer { verdict, text }.require(question, wanted, words);
     }
     Ok(())
 }
 
-/// Returns `None` if the package lacks the tool.
-fn ask(question: Question) -> Result<Option<Answer>> {
+/// Returns a line of JavaScript that prints the verdict and the text, or `None` if the package lacks the tool.
+fn script(question: Question) -> Option<String> {
     let (call, answer) = match question {
         Question::Explore { run, timers } => {
             (format!("open('{run}').explore({{ timers: {timers} }})"), "result.outcome, result.summary")
@@ -42,20 +51,12 @@ fn ask(question: Question) -> Result<Option<Answer>> {
             format!("open('{first}').compare(open('{second}')).difference"),
             "result === null ? 'same' : `${result.kind} at step ${result.first.step}`, ''",
         ),
-        Question::Sweep(_) | Question::Grade => return Ok(None),
+        Question::Sweep(_) | Question::Grade => return None,
         Question::Open(address) => (format!("open('{address}')"), "String(result.currentStep), ''"),
         Question::OpenInvalid(address) => (
             format!("orError(() => open('{address}'))"),
             "result instanceof EngineError ? 'refused' : 'opened', result.message ?? ''",
         ),
     };
-    let script = format!(
-        "import {{ EngineError, checkHistory, open }} from 'quorum-playground'; \
-         const orError = (call) => {{ try {{ return call(); }} catch (error) {{ return error; }} }}; \
-         const result = {call}; console.log(JSON.stringify([{answer}]))"
-    );
-    let output = node().args(["--input-type=module", "--eval", &script]).output()?;
-    ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    let [verdict, text]: [String; 2] = serde_json::from_slice(&output.stdout)?;
-    Ok(Some(Answer { verdict, text }))
+    Some(format!("{{ const result = {call}; console.log(JSON.stringify([{answer}])) }}\n"))
 }

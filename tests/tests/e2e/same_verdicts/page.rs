@@ -2,52 +2,74 @@
 
 use super::Answer;
 use super::questions::{QUESTIONS, Question, RAFT, history};
+use crate::loading::switch_to;
 use crate::marking;
-use crate::steps::{at_step, click_text, history_tab, ready, texts};
+use crate::steps::{at_step, click_text, history_tab, ready, texts, until_gone};
 use anyhow::{Context, Result, bail};
 use playground_tests::{Page, Visit};
 use serde_json::json;
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn the_page_gives_the_verdicts() {
+fn the_tools_of_the_page_give_the_verdicts() {
+    Visit::wide().plain().still().run("same-verdicts", "#ping-pong", |page| {
+        ready(page)?;
+        for (question, verdict, words) in QUESTIONS {
+            let answer = match question {
+                Question::Explore { run, timers } => in_run(page, run, |page| explore(page, timers)),
+                Question::History { read } => in_run(page, RAFT, |page| check_history(page, &history(read))),
+                Question::Find { condition, states } => {
+                    in_run(page, RAFT, |page| find(page, condition, states))
+                }
+                Question::Shorten(run) => in_run(page, run, shorten),
+                Question::Likelihood(run) => in_run(page, run, likelihood),
+                Question::Compare(run, second) => in_run(page, run, |page| compare(page, second)),
+                Question::Sweep(run) => in_run(page, run, sweep),
+                Question::Grade => grade(page),
+                Question::Open(_) | Question::OpenInvalid(_) => continue,
+            };
+            answer.with_context(|| format!("{question:?}"))?.require(question, verdict, words);
+        }
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn the_page_starts_at_the_step_of_each_address_or_refuses_it() {
     for (question, verdict, words) in QUESTIONS {
-        let address = match question {
-            Question::Explore { run, .. }
-            | Question::Shorten(run)
-            | Question::Likelihood(run)
-            | Question::Compare(run, _)
-            | Question::Sweep(run)
-            | Question::Open(run)
-            | Question::OpenInvalid(run) => run,
-            Question::History { .. } | Question::Find { .. } => RAFT,
-            Question::Grade => "raft",
-        };
+        let (Question::Open(address) | Question::OpenInvalid(address)) = question else { continue };
         // A tour plays by itself, and does not show the step.
         let has_tour = address.ends_with('!');
         let visit = if has_tour { Visit::wide().manual_clock() } else { Visit::wide() };
         let suffix = if address.contains('#') { address.into() } else { format!("#{address}") };
-        visit.still().run("same-verdicts", &suffix, |page| {
+        visit.plain().still().run("same-addresses", &suffix, |page| {
             ready(page)?;
             if has_tour {
                 click_text(page, ".tour button", "Explore freely")?;
             }
-            let answer = match question {
-                Question::Explore { timers, .. } => explore(page, timers)?,
-                Question::History { read } => check_history(page, &history(read))?,
-                Question::Find { condition, states } => find(page, condition, states)?,
-                Question::Shorten(_) => shorten(page)?,
-                Question::Likelihood(_) => likelihood(page)?,
-                Question::Compare(_, second) => compare(page, second)?,
-                Question::Sweep(_) => sweep(page)?,
-                Question::Grade => grade(page)?,
-                Question::Open(_) => return at_step(page, verdict.parse()?),
-                Question::OpenInvalid(_) => refusal(page)?,
-            };
-            answer.require(question, verdict, words);
+            if let Question::Open(_) = question {
+                return at_step(page, verdict.parse()?);
+            }
+            refusal(page)?.require(question, verdict, words);
             Ok(())
         });
     }
+}
+
+/// Opens a run and asks a tool. Then returns to ping-pong, which discards the answer, and closes the tool.
+fn in_run(page: &Page, address: &str, ask: impl FnOnce(&Page) -> Result<Answer>) -> Result<Answer> {
+    page.eval_with("location.hash = arguments[0]", &[json!(address)])?;
+    page.wait_for("[data-protocol]:not([data-protocol=ping-pong])")?;
+    if let Some((_, step)) = address.split_once('@') {
+        at_step(page, step.parse()?)?;
+    }
+    let answer = ask(page)?;
+    switch_to(page, "ping-pong")?;
+    // The button can move when the tool's result for ping-pong arrives, so a mouse click could miss.
+    page.eval("document.querySelector(`[data-tool-panel] [aria-label^='Close the']`).click()")?;
+    until_gone(page, "[data-tool-panel]")?;
+    Ok(answer)
 }
 
 fn explore(page: &Page, timers: u8) -> Result<Answer> {
@@ -117,6 +139,7 @@ fn compare(page: &Page, second: &str) -> Result<Answer> {
     fill(page, "#compare-link", second)?;
     page.eval("document.querySelector('.compare-tab [type=submit]').click()")?;
     let text = page.text(".side-by-side-difference")?;
+    page.click("dialog [aria-label=Close]")?;
     if text.contains("No difference") {
         return Ok(Answer { verdict: "same".into(), text });
     }
@@ -167,7 +190,9 @@ fn grade(page: &Page) -> Result<Answer> {
     let text = page.text(".marking-table")?;
     // Each cell has a tick or a cross, and then the result.
     let results = "return [...document.querySelectorAll('.marking-verdict')].map(e => e.textContent.slice(2).toLowerCase())";
-    Ok(Answer { verdict: texts(page, results)?.join(" "), text })
+    let verdict = texts(page, results)?.join(" ");
+    page.click("dialog header button")?;
+    Ok(Answer { verdict, text })
 }
 
 /// Reads the notice about the address. The page shows another run in its place.

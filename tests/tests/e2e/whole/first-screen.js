@@ -1,4 +1,4 @@
-// Defines `findPartsOffScreen`, which lists the parts of a lesson's page that a reader must scroll to. It follows `flaws.js`.
+// Defines `findPartsOffScreen`, which lists the parts of a lesson's page that a reader must scroll to. It follows `settle.js`.
 
 /* global document, settle, window */
 

@@ -1,6 +1,6 @@
-// Defines `findFlaws`, which lists what a reader cannot see or reach on the page.
+// Defines `findFlaws`, which lists what a reader cannot see or reach on the page. It follows `settle.js`.
 
-/* global document, getComputedStyle, NodeFilter, requestAnimationFrame, window */
+/* global document, getComputedStyle, NodeFilter, settle, window */
 
 /** A figure in a lesson on a phone, which scrolls if it is taller than its share of the screen. */
 const SCROLLING_FIGURE = "[data-column][data-lesson=text] .figures";
@@ -67,16 +67,6 @@ function* strayShapes(root) {
         yield `outside: ${shape.tagName} of .${shape.closest("[class]").classList[0]}`;
       }
     }
-  }
-}
-
-/** Waits until the pictures are drawn for their room, which takes a few frames after each change of size. */
-async function settle() {
-  await document.fonts.ready;
-  const measure = () => JSON.stringify([...document.querySelectorAll(".layout, .stage-box svg")].map((part) => part.getBoundingClientRect()));
-  for (let before, equalFrames = 0; equalFrames < 3; before = measure()) {
-    await new Promise(requestAnimationFrame);
-    equalFrames = measure() === before ? equalFrames + 1 : 0;
   }
 }
 

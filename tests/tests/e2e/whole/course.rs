@@ -1,0 +1,87 @@
+//! Every page of every lesson. On a phone, its main parts must also fit on one screen.
+
+use super::{DESKTOP, Screen, flaws, parts_off_screen};
+use crate::steps::{at_step, texts};
+use anyhow::Result;
+use playground_tests::Page;
+
+/// Takes one step towards the page after `arguments[0]`, and returns whether that is shown.
+const TURN_PAGE: &str = "
+    const find = selector => document.querySelector(selector);
+    if (parseInt(find('.guide-place').textContent) > arguments[0]) return true;
+    (find('.prediction:not(:has([aria-pressed=true])) .option') ?? find('#task-menu .item:last-child')
+        ?? find('[popovertarget=task-menu]') ?? find('.guide-buttons .button')).click()";
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn all_lessons_are_whole_on_a_desktop() {
+    check_lessons(Screen::Desktop);
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn all_lessons_are_whole_in_a_frame() {
+    check_lessons(Screen::Frame);
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn all_lessons_are_whole_on_a_phone() {
+    check_lessons(Screen::Phone);
+}
+
+fn check_lessons(screen: Screen) {
+    screen.check("lessons", |page| {
+        let mut found = Vec::new();
+        for (index, title) in open_course(page)?.iter().enumerate() {
+            open_lesson(page, index, title)?;
+            found.extend(check_pages(page, screen)?.iter().map(|flaw| format!("{title}, {flaw}")));
+        }
+        Ok(found)
+    });
+}
+
+/// Returns the flaws on all pages of the open lesson or lab.
+fn check_pages(page: &Page, screen: Screen) -> Result<Vec<String>> {
+    if page.count("[data-lab]")? > 0 {
+        return flaws(page);
+    }
+    let mut found = Vec::new();
+    for number in 1_u32.. {
+        let mut own = if screen == Screen::Phone { parts_off_screen(page)? } else { Vec::new() };
+        own.extend(flaws(page)?);
+        found.extend(own.iter().map(|flaw| format!("page {number}: {flaw}")));
+        if page.count(".lesson-summary")? > 0 {
+            break;
+        }
+        page.wait_until_with(TURN_PAGE, &[number.into()])?;
+    }
+    Ok(found)
+}
+
+/// Opens the course's index, and returns the titles of its lessons.
+fn open_course(page: &Page) -> Result<Vec<String>> {
+    page.eval("location.hash = 'course'")?;
+    page.wait_for(".course-lesson b")?;
+    texts(page, "return [...document.querySelectorAll('.course-lesson b')].map(e => e.textContent)")
+}
+
+fn open_lesson(page: &Page, index: usize, title: &str) -> Result<()> {
+    let is_open = "return document.querySelector(':is([data-lesson], [data-lab][data-program]) h1')
+        ?.textContent.replace(/^Lab .: /, '') === arguments[0]";
+    open_course(page)?;
+    page.eval(&format!("document.querySelectorAll('.course-lesson')[{index}].click()"))?;
+    page.wait_until_with(is_open, &[title.into()])
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_message_that_touches_a_small_node_does_not_take_its_clicks() {
+    DESKTOP.sized(700, 740).run("whole-small-nodes", "?embed=1&lesson=course/failure-detection.md", |page| {
+        page.wait_for(".guide-place")?;
+        page.wait_until_with(TURN_PAGE, &[11.into()])?;
+        at_step(page, 635)?;
+        assert_eq!(flaws(page)?, [""; 0]);
+        Ok(())
+    });
+}
