@@ -41,7 +41,7 @@ const IN_PAGE_SLICE_MS = 6;
 const ELEMENT_FRAME = "quorum-playground-element";
 /** How the slug of a program begins. */
 const PROGRAM_PREFIX = "js-";
-const DOWNLOAD_FAILURE = "A script could not be loaded. Check the connection. If the site was updated, reload the page.";
+const DOWNLOAD_FAILURE = "A part of the site could not be loaded. Check the connection. If the site was updated, reload the page.";
 
 /**
  * Returns an element of `index.html`.
@@ -107,7 +107,7 @@ function importRetryable(url) {
  * @param {Worker} worker
  */
 function watchWorker(worker) {
-  const reportEnd = () => worker.dispatchEvent(new ErrorEvent("error", { message: "the browser has ended a worker" }));
+  const reportEnd = () => worker.dispatchEvent(new ErrorEvent("error", { message: "the browser has stopped a background task" }));
   worker.addEventListener("message", ({ data }) => data.lock && navigator.locks.request(data.lock, reportEnd).catch(() => undefined));
   return worker;
 }
@@ -119,7 +119,16 @@ function watchWorker(worker) {
  * @returns {Promise<Response>}
  */
 async function fetchModule(url) {
-  if (window.name !== ELEMENT_FRAME) return fetch(url);
+  const response = await (window.name === ELEMENT_FRAME ? fetchShared(url) : fetch(url));
+  // The browser may have cached a login page or a host's fallback page under this address.
+  return response.headers.get("content-type")?.includes("html") && response.ok ? fetch(url, { cache: "reload" }) : response;
+}
+
+/**
+ * @param {string} url
+ * @returns {Promise<Response>}
+ */
+async function fetchShared(url) {
   const { fetchOnce } = await import(new URL("element/fetch-once.js", import.meta.url).href).catch(() => ({ fetchOnce: fetch }));
   return fetchOnce(url);
 }

@@ -17,7 +17,16 @@ let interpreterAttempts = 0;
  */
 async function fetchModule(path) {
   const url = new URL(path, import.meta.url).href;
-  if (self.name !== "quorum-playground-element") return fetch(url);
+  const response = await (self.name === "quorum-playground-element" ? fetchShared(url) : fetch(url));
+  // The browser may have cached a login page or a host's fallback page under this address.
+  return response.headers.get("content-type")?.includes("html") && response.ok ? fetch(url, { cache: "reload" }) : response;
+}
+
+/**
+ * @param {string} url
+ * @returns {Promise<Response>}
+ */
+async function fetchShared(url) {
   const { fetchOnce } = await import(new URL("../element/fetch-once.js", import.meta.url).href).catch(() => ({ fetchOnce: fetch }));
   return fetchOnce(url);
 }

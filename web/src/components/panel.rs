@@ -50,7 +50,7 @@ pub struct WorkerFailureProps {
 pub fn WorkerFailure(WorkerFailureProps { reason, on_retry }: &WorkerFailureProps) -> Html {
     html! {
         <div class="worker-failure" role="alert">
-            <p>{ format!("This could not be computed: {reason}. Your run is unchanged.") }</p>
+            <p>{ format!("This could not be computed: {reason}. Your work is unchanged.") }</p>
             <button type="button" class="button" onclick={on_retry.reform(|_| ())}>{ "Try again" }</button>
         </div>
     }

@@ -118,6 +118,24 @@ fn a_lab_gets_no_mark_without_an_interpreter_and_passes_if_only_its_helper_has_n
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_login_page_that_is_cached_as_the_interpreter_is_replaced() {
+    const HEAD: &str = "HTTP/1.1 200 OK\r\ncontent-type: text/html\r\ncache-control: max-age=600";
+    VISIT.run("cached-login-page", IDLE_PAGE, |page| {
+        let path = path_of("programs/quickjs.wasm")?;
+        for (address, task) in [("#chain", OPEN_PROGRAM_LINK), ("#program", PLAY_PROGRAM)] {
+            page.server().answer_with(&path, &format!("{HEAD}\r\ncontent-length: 6\r\n\r\nLog in"));
+            open(page, address)?;
+            wait_for_retry(page, task.panel)?;
+            page.server().restore(&path);
+            retry_in(page, task.panel)?;
+            task.wait_for_result(page)?;
+        }
+        Ok(())
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
 fn an_element_is_tried_again_and_does_without_shared_downloads() {
     VISIT.run("refused-element", IDLE_PAGE, |page| {
         let retry = "const button = a.shadowRoot?.querySelector('button'); button?.click(); return button?.textContent === 'Try again'";

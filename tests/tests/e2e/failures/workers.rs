@@ -77,7 +77,7 @@ fn doom(page: &Page, job: &str) -> Result<()> {
 fn fail_and_retry(page: &Page, task: &Task) -> Result<()> {
     (task.start)(page)?;
     wait_for_retry(page, task.panel)?;
-    says(page, "body", "he browser has ended a worker")?;
+    says(page, "body", "he browser has stopped a background task")?;
     retry_in(page, task.panel)?;
     task.wait_for_result(page)
 }
@@ -172,7 +172,9 @@ fn a_lab_passes_without_its_helper_and_keeps_its_marks_without_its_worker() {
         doom(page, "TestLab")?;
         (TEST_LAB.start)(page)?;
         wait_for_retry(page, TEST_LAB.panel)?;
+        says(page, ".lab-score", "The test did not finish.")?;
         assert_eq!(stored_marks(page)?, marks);
+        page.reload()?;
         TEST_LAB.wait_for_result(page)
     });
 }
@@ -205,7 +207,11 @@ fn a_modules_seed_goes_to_a_new_worker_and_a_found_failure_is_always_reported() 
         };
         prepare(page, &["runSeed", "shorten"])?;
         (TEST_MODULE.start)(page)?;
-        says(page, ".module-status", "It could not be shortened: the browser has ended a worker.")?;
+        says(
+            page,
+            ".module-status",
+            "It could not be shortened: the browser has stopped a background task.",
+        )?;
         page.wait_for(".recording-finding")?;
 
         prepare(page, &["runSeed", "runSeed"])?;

@@ -86,7 +86,9 @@ fn score(tests: &StageTests) -> String {
     let all = || 0..stages.len();
     let count = counted(stages.len() as u64, "stage");
     let total = counted(stages.iter().map(|stage| u64::from(stage.points)).sum(), "point");
-    if all().any(|index| tests.verdict(index).is_some()) {
+    if tests.task.phase().error().is_some() {
+        "The test did not finish.".into()
+    } else if all().any(|index| tests.verdict(index).is_some()) {
         score_sentence(stages, |index| tests.verdict(index) == Some(Verdict::Passed))
     } else if all().any(|index| tests.result(index).is_some_and(|own| own.has_passed_older_tests())) {
         "These results are from older tests. Test again.".into()
