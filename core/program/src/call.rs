@@ -66,6 +66,8 @@ fn send(
     source: &'static ProgramSource,
     input: &str,
 ) -> Result<String, ProgramError> {
+    // A failed call makes the interpreter forget its program, and in the npm package such a call may throw instead of returning.
+    CURRENT.set(None);
     let output = interpreter(input);
     CURRENT.set(output.is_ok().then_some(&source.slug));
     output.map_err(|error| match error {
