@@ -147,7 +147,7 @@ impl Server {
     }
 }
 
-/// A path whose requests fail.
+/// A URL path that the server answers with 503, and the counts of its requests.
 #[derive(Debug, Default)]
 struct Outage {
     path: String,

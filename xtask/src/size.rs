@@ -27,7 +27,7 @@ const SCRIPT: &str = "
 /// A quality of brotli.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Quality {
-    /// The quality of the budget. It takes about a sixtieth of the time.
+    /// The quality at which the budget is checked, because `Best` takes minutes.
     Fast = 5,
     /// The quality that hosts use for compressing in advance.
     Best = 11,

@@ -57,7 +57,7 @@ impl TestResults {
     }
 }
 
-/// Returns the time in a verdict such as `ok <0.019s>`.
+/// Returns a test's duration from the end of its output line, such as `ok <0.019s>`.
 fn time_of(verdict: &str) -> Option<Duration> {
     Duration::try_from_secs_f64(verdict.split_once('<')?.1.strip_suffix("s>")?.parse().ok()?).ok()
 }

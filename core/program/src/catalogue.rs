@@ -145,8 +145,8 @@ impl Programs {
         [self.contents().built_in.clone(), ProgramSource::all()].concat()
     }
 
-    /// Runs `work`, and returns `None` if it has lacked the interpreter or a built-in source. Its result would blame the user's input
-    /// for that. A front end downloads both, and repeats the work.
+    /// Runs `work`, and returns `None` if the work needed the interpreter or a built-in source that is not downloaded yet.
+    /// The work's result would then blame the user's input. A front end downloads the missing files, and repeats the work.
     pub fn if_downloaded<T>(&self, work: impl FnOnce() -> T) -> Option<T> {
         self.contents().needs_download = false;
         let result = work();

@@ -131,7 +131,7 @@ impl Process {
         Ok(())
     }
 
-    /// Notes whether the memory has grown as the last call announced.
+    /// Sets `refused_bytes` if the module asked for more memory in its previous host call, and has not got that memory.
     pub(super) fn check_growth(&mut self, call: &Call<'_>) {
         if let Some(bytes) = self.requested_bytes.take().filter(|bytes| call.memory_bytes() < *bytes) {
             self.refused_bytes = Some(bytes);

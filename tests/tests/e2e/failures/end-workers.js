@@ -6,16 +6,16 @@
   const JOIN = 4;
   const PLAY = 5;
   const faults = (window.faults = {
-    /** The name of a job. Its worker ends instead of sending its first reply. The window's name sets it before the page loads. */
+    /** The job whose worker is terminated at its first reply. A test can set `window.name` to name the job before the page loads. */
     job: window.name,
-    /** Whether the next helper that gets parts ends instead of sending their results. */
+    /** Whether to terminate the next helper worker that gets a `Play` request, before its reply arrives. */
     helper: false,
-    /** The methods of the tester of modules in which a worker ends, one after the other. */
+    /** Names of the module tester's methods, in order. The worker that is asked to run the next method is terminated. */
     methods: [],
   });
   Object.defineProperty(navigator, "hardwareConcurrency", { value: 2 });
 
-  /** Each worker, by the port that it serves. */
+  /** Maps each message port to the worker that received the port. */
   const workers = new Map();
   const postToWorker = Worker.prototype.postMessage;
   Worker.prototype.postMessage = function (message, transfer) {
@@ -27,7 +27,7 @@
     }
   };
 
-  /** The first worker's requests to play. They wait until a helper has joined, or it could play all parts alone. */
+  /** `Play` requests to the first worker, held until a helper worker joins. Otherwise the first worker could do the whole job. */
   const held = [];
   let hasHelper = false;
   window.MessageChannel = class extends MessageChannel {

@@ -16,7 +16,7 @@ pub(super) struct Task {
     pub(super) start: fn(&Page) -> Result<()>,
     /// The selector of the element that offers *Try again*.
     pub(super) panel: &'static str,
-    /// The selector of the element that shows the result, and a part of its text or value.
+    /// The selector of the result's element, and words that this element's text or value must contain.
     result: (&'static str, &'static str),
 }
 
@@ -239,11 +239,11 @@ pub(super) const GRADE: Task = Task {
     result: ("#marking-totals", "3 of 8 answers passed"),
 };
 
-/// The address names a lesson.
+/// The page must be open at the address of a lesson.
 pub(super) const OPEN_LESSON: Task =
     Task { start: |_| Ok(()), panel: ".lesson-loading", result: (".guide-buttons .button", "") };
 
-/// The address names a challenge.
+/// The page must be open at the address of a challenge.
 pub(super) const PROTECTION: Task = Task {
     start: |page| {
         from_menu(page, "task-menu", "Watch")?;
@@ -253,7 +253,7 @@ pub(super) const PROTECTION: Task = Task {
     result: (".protection .find-verdict", ""),
 };
 
-/// The address names a run of chain replication.
+/// The page must be open at the address of a run of chain replication.
 pub(super) const OPEN_PROGRAM_LINK: Task =
     Task { start: |_| Ok(()), panel: "#no-load", result: (".top h1", "Chain") };
 
@@ -266,15 +266,15 @@ pub(super) const SWITCH_TO_PROGRAM: Task = Task {
     result: (".top h1", "Chain"),
 };
 
-/// The address is `#systems`.
+/// The page must be open at `#systems`.
 pub(super) const OPEN_CATALOGUE: Task =
     Task { start: |_| Ok(()), panel: "#page", result: ("#page", "Google File System") };
 
-/// The address is `#program`.
+/// The page must be open at `#program`.
 pub(super) const OPEN_EDITOR: Task =
     Task { start: |_| Ok(()), panel: ".program-source", result: ("#program-editor", "") };
 
-/// The address is `#program`.
+/// The page must be open at `#program`.
 pub(super) const PLAY_PROGRAM: Task =
     Task { start: |_| Ok(()), panel: ".worker-failure", result: (".top h1", "Flooding broadcast") };
 
@@ -349,7 +349,7 @@ pub(super) const FIND_IN_RANDOM_RUNS: Task = Task {
     result: (".is-unknown", "only random runs were tried"),
 };
 
-/// The address is `#program`.
+/// The page must be open at `#program`.
 pub(super) const TEST_RIGHT_PROGRAM: Task = Task {
     start: |page| {
         PLAY_PROGRAM.run(page)?;
