@@ -3,24 +3,25 @@
 //! The recovery keeps its length, so a slow but correct program is not made to fail.
 
 use crate::{Case, Engine, Run, Test};
+use playground_analysis::search::DeltaDebugging;
 use playground_engine::time::{MS, S};
 use playground_maelstrom::check::{Finding, Verdict};
 use playground_maelstrom::harness::Script;
 
-/// The most runs.
+/// Maximum number of runs for shortening one failure.
 const RUNS_MAX: u32 = 400;
-/// The most work of all runs.
+/// Maximum number of work units that the runs for one failure may use together.
 const WORK_MAX: u64 = 1 << 32;
-/// The longest times between events that are tried, in order.
+/// The limits on the time between two events of a case that shortening tries, in order.
 const GAPS_US: [u64; 3] = [100 * MS, S, 6 * S];
 
 /// A smaller case that fails like a seed's run.
 pub struct Shortened {
-    /// The case.
+    /// The nodes, operations and faults that remain.
     pub case: Case,
-    /// Its run.
+    /// The failing run of `case`.
     pub run: Run,
-    /// How much was removed.
+    /// A sentence that says how much was removed.
     pub sentence: String,
 }
 
@@ -58,15 +59,16 @@ struct Search<'a, E> {
     /// The failure to keep; `None` for a node's error.
     finding: Option<&'a Finding>,
     on_progress: &'a dyn Fn(&Case),
-    /// The smallest case so far, and its run unless it is the whole one.
+    /// The smallest case so far, which still fails.
     case: Case,
+    /// The run of `case`; `None` until a smaller case has failed.
     run: Option<Run>,
     runs: u32,
     work: u64,
 }
 
 impl<E: Engine> Search<'_, E> {
-    /// Tries only the operations that the finding names, and else all up to the last of them.
+    /// Tries only the operations that the finding names, and then all operations up to the last named one.
     async fn try_evidence(&mut self) {
         let Some(evidence) = self.finding.and_then(|own| own.evidence.as_ref()) else { return };
         let named = &evidence.operations;
@@ -88,17 +90,16 @@ impl<E: Engine> Search<'_, E> {
         }
     }
 
-    /// Tries to remove halves of a list, then quarters, and so on, each time from its end.
+    /// Removes the items of one of the case's lists that the failure does not need.
     async fn remove_items<T>(&mut self, list: fn(&mut Script) -> &mut Vec<T>) {
-        let mut size = usize::MAX;
-        while size > 1 {
-            let mut end = list(&mut self.case.script).len();
-            size = size.min(end).div_ceil(2);
-            while end > 0 {
-                let start = end.saturating_sub(size);
-                self.try_edit(|case| drop(list(&mut case.script).drain(start..end))).await;
-                end = start;
-            }
+        let mut removals = DeltaDebugging::new(list(&mut self.case.script).len());
+        while let Some(range) = removals.proposal() {
+            // The indices count from the end of the list, so that the earliest occurrence of the failure is kept.
+            let len = list(&mut self.case.script).len();
+            self.try_edit(|case| drop(list(&mut case.script).drain(len - range.end..len - range.start)))
+                .await;
+            let new_len = list(&mut self.case.script).len();
+            removals.advance((new_len < len).then_some(new_len));
         }
     }
 

@@ -3,19 +3,21 @@
 //!
 //! As in TigerBeetle's simulator there are two phases. Safety is checked throughout, liveness only after the faults have ended,
 //! because no protocol guarantees progress under arbitrary faults.
+//!
+//! [`run`] plays one run by a fixed [`Plan`]. [`Search`] and [`shrink()`] use the random search and the shortener of [`crate::search`].
 
 mod mix;
-mod search;
 mod shrink;
 
 #[allow(deprecated, reason = "the released paths")]
 pub use crate::deprecated::{BadFuture, Far, Hunt, JUDGE_STEPS_MAX};
+pub use crate::search::explore::{Counterexample, Search, SearchProgress};
 pub use mix::ExtraFaults;
-pub use search::{Counterexample, Search, SearchProgress};
 pub use shrink::{Shrunk, shrink};
 
-use super::faults::recovery;
-use playground_engine::action::{Command, DiskDeed};
+use crate::faults::heal;
+use crate::search::broken::first_broken;
+use playground_engine::action::Command;
 use playground_engine::entry::Entry;
 use playground_engine::entry::OpenError;
 use playground_engine::history::Value;
@@ -25,7 +27,6 @@ use playground_engine::linearizability::{Checker, Spec, Verdict};
 use playground_engine::recipe::Recipe;
 use playground_engine::session::{Ran, Session};
 use playground_engine::time::{MS, Time};
-use playground_engine::view::{DiskState, Lens};
 
 /// The faults that a chaos run may have, and its length.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -130,7 +131,7 @@ pub fn run_with(
             is_unjudged: false,
         });
     }
-    heal(session, plan);
+    heal(session, plan.heal_liars);
     let (broken, missed) = await_goals(session, plan.steps_max);
     let (unexplained, is_unjudged) = match check_history(session) {
         HistoryCheck::Passed => (None, false),
@@ -147,16 +148,15 @@ fn inject_faults(
     extra: ExtraFaults,
     random: &mut Stream,
 ) -> Option<(&'static str, u64)> {
-    let from = session.present();
     degrade_links(session, plan, random);
     for _ in 0..plan.deeds {
         let gap = random.between(0, plan.gap_max_us);
-        if let Some(broken) = run_for(session, gap, plan.steps_max, from) {
+        if let Some(broken) = run_for(session, gap, plan.steps_max) {
             return Some(broken);
         }
         for command in mix::draw(session, plan, extra, random) {
             if session.command(command).is_ok()
-                && let Some(broken) = first_broken(session, from)
+                && let Some(broken) = first_broken(session, 0)
             {
                 return Some(broken);
             }
@@ -193,35 +193,10 @@ fn check_history(session: &dyn Session) -> HistoryCheck {
     }
 }
 
-/// Returns the properties that failed after step `from`, each with the step of its failure. A property is omitted if the search
-/// itself violated one of its assumptions after `from`, since that is no counterexample. The run up to `from` is the user's choice.
-fn broken_after(session: &dyn Session, from: u64) -> impl Iterator<Item = (&'static str, u64)> {
-    session.findings().properties.into_iter().filter_map(move |property| {
-        let step = property.failure.as_ref()?.step;
-        // The released results of the protocols in Rust consider only the first violation.
-        let is_excused = if session.meta().is_program() {
-            let mut violations = property.assumptions.iter().filter_map(|own| own.violation.as_ref());
-            violations.any(|violation| from < violation.step && violation.step <= step)
-        } else {
-            property.violated_assumption().is_some_and(|(_, violation)| violation.step > from)
-        };
-        let is_other_algorithm = property.assumptions.iter().any(|assumption| {
-            assumption.violation.is_some()
-                && session.vocabulary().algorithm_assumptions.contains(&assumption.id)
-        });
-        (step > from && !is_excused && !is_other_algorithm).then_some((property.id, step))
-    })
-}
-
-/// Returns the earliest failure of [`broken_after`].
-fn first_broken(session: &dyn Session, from: u64) -> Option<(&'static str, u64)> {
-    broken_after(session, from).min_by_key(|(_, step)| *step)
-}
-
-fn run_for(session: &mut dyn Session, us: u64, steps_max: u64, from: u64) -> Option<(&'static str, u64)> {
+fn run_for(session: &mut dyn Session, us: u64, steps_max: u64) -> Option<(&'static str, u64)> {
     let until = session.now().after(us);
     match session.run_until(until, steps_max) {
-        Ran::Violated => first_broken(session, from),
+        Ran::Violated => first_broken(session, 0),
         Ran::Reached | Ran::Idle | Ran::OutOfSteps => None,
     }
 }
@@ -243,33 +218,6 @@ fn degrade_links(session: &mut dyn Session, plan: &Plan, random: &mut Stream) {
         spacing_us: 0,
     };
     session.command(Command::Link { from: None, to: None, profile }).ok();
-}
-
-/// Repairs links, disks and clock rates, and restarts or resumes every node. Byzantine nodes become correct if the plan says so.
-pub(crate) fn heal(session: &mut dyn Session, plan: &Plan) {
-    let frame = session.frame(&Lens::BARE);
-    let mut commands = vec![
-        Command::Manual(false),
-        Command::HealAll,
-        Command::Link { from: None, to: None, profile: LinkProfile::default() },
-    ];
-    for node in &frame.nodes {
-        let id = node.id;
-        if node.timers.iter().any(|timer| timer.due >= Time::NEVER) {
-            commands.push(Command::ClockSpeed { node: id, percent: 100 });
-        }
-        commands.push(Command::ClockDrift { node: id, ppm: 0 });
-        if node.disk != DiskState::Works {
-            commands.push(Command::Disk { node: id, deed: DiskDeed::Mend });
-        }
-        if plan.heal_liars && node.behaviour.is_some() {
-            commands.push(Command::Byzantine { node: id, behaviour: 0 });
-        }
-        commands.extend(recovery(node));
-    }
-    for command in commands {
-        session.command(command).ok();
-    }
 }
 
 /// Runs until all goals hold at once or the longest goal deadline has passed. Returns the first failed property, if any, and the

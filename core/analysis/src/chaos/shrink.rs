@@ -13,9 +13,6 @@ pub struct Shrunk {
     pub attempts: u32,
 }
 
-/// Maximum number of candidate runs.
-const ATTEMPTS_MAX: u32 = 2_000;
-
 /// Shrinks a failing run with a [`Shortener`].
 ///
 /// Removes commands as long as the property still fails within as many steps as before, and moves the remaining ones earlier where
@@ -27,11 +24,6 @@ pub fn shrink(entry: &Entry, recipe: &Recipe, property: &str) -> Result<Shrunk, 
     let Some(mut shortener) = Shortener::for_failure(entry.open(recipe)?, 0, property) else {
         return Ok(Shrunk { recipe: recipe.clone(), attempts: 0 });
     };
-    while advance(&mut shortener) {}
+    while shortener.advance_within_limit() {}
     Ok(Shrunk { recipe: shortener.best().recipe, attempts: shortener.progress().attempts })
-}
-
-/// Makes one attempt. Returns `false` once shrinking has ended.
-pub(super) fn advance(shortener: &mut Shortener) -> bool {
-    shortener.advance() && shortener.progress().attempts < ATTEMPTS_MAX
 }

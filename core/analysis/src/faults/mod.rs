@@ -6,9 +6,10 @@ use playground_engine::action::{Command, CutFate, DiskDeed, Ways};
 use playground_engine::id::{MessageId, NodeId};
 use playground_engine::internal::Stream;
 use playground_engine::kernel::{Latency, LinkProfile, Shape};
-use playground_engine::protocol::Meta;
-use playground_engine::time::MS;
-use playground_engine::view::{Frame, MemberKind, NodeFrame, Rank, Status};
+use playground_engine::protocol::{Meta, OperationKind};
+use playground_engine::session::Session;
+use playground_engine::time::{MS, Time};
+use playground_engine::view::{DiskState, Frame, Lens, MemberKind, NodeFrame, Rank, Status};
 
 /// What to draw. A variant without a description is the command of that name, aimed at the generator's node or message.
 #[derive(Clone, Copy)]
@@ -245,4 +246,36 @@ pub(super) fn recovery(node: &NodeFrame) -> Option<Command> {
 /// Returns whether a node is up and has a leading role.
 pub(super) fn is_leading(node: &NodeFrame) -> bool {
     node.status == Status::Up && node.view.rank == Rank::Leads
+}
+
+/// Repairs links, disks and clock rates, and restarts or resumes every node. Byzantine nodes become correct if `heals_byzantine`.
+pub(super) fn heal(session: &mut dyn Session, heals_byzantine: bool) {
+    let frame = session.frame(&Lens::BARE);
+    let mut commands = vec![
+        Command::Manual(false),
+        Command::HealAll,
+        Command::Link { from: None, to: None, profile: LinkProfile::default() },
+    ];
+    for node in &frame.nodes {
+        let id = node.id;
+        if node.timers.iter().any(|timer| timer.due >= Time::NEVER) {
+            commands.push(Command::ClockSpeed { node: id, percent: 100 });
+        }
+        commands.push(Command::ClockDrift { node: id, ppm: 0 });
+        if node.disk != DiskState::Works {
+            commands.push(Command::Disk { node: id, deed: DiskDeed::Mend });
+        }
+        if heals_byzantine && node.behaviour.is_some() {
+            commands.push(Command::Byzantine { node: id, behaviour: 0 });
+        }
+        commands.extend(recovery(node));
+    }
+    for command in commands {
+        session.command(command).ok();
+    }
+}
+
+/// Returns whether a program declares its own requests. Such requests all count as writes, whatever they do.
+pub(super) fn has_custom_requests(meta: &Meta) -> bool {
+    meta.is_program() && meta.operations.iter().all(|operation| operation.kind != OperationKind::Read)
 }

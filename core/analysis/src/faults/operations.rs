@@ -1,6 +1,6 @@
 //! Random operations. One goes to a leader at least half the time, since other nodes refuse most operations.
 
-use super::{Generator, is_leading, nodes_where};
+use super::{Generator, has_custom_requests, is_leading, nodes_where};
 use playground_engine::action::Command;
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{AT, ArgSpec, OperationKind, TO};
@@ -56,8 +56,6 @@ impl Generator<'_> {
         let via =
             favourite.and_then(|node| spec.at(&self.frame.nodes[node.index()].name)).map(|(_, value)| value);
         // Reads should meet writes at one key. A program's own requests may need different keys to conflict.
-        let has_own_requests =
-            self.meta.is_program() && specs.iter().all(|own| own.kind != OperationKind::Read);
         let args = spec.args.iter().map(|arg| {
             let named: Vec<u64> =
                 named.iter().filter_map(|text| arg.read(text)).filter(|value| arg.takes(*value)).collect();
@@ -69,7 +67,7 @@ impl Generator<'_> {
                 None if arg.id == "value" && arg.takes(arg.default + earlier + 1) => {
                     arg.default + earlier + 1
                 }
-                None if arg.id == "key" && has_own_requests => self.random.between(0, arg.max),
+                None if arg.id == "key" && has_custom_requests(self.meta) => self.random.between(0, arg.max),
                 None if self.one_in(if arg.id == "key" { 8 } else { 2 }) => self.random.between(0, arg.max),
                 None => arg.default,
             }

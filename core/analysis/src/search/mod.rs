@@ -14,25 +14,35 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
+pub(crate) mod broken;
+mod delta_debugging;
 mod error;
+pub(crate) mod explore;
 mod find;
 mod likelihood;
+mod options;
 mod outcome;
+mod query;
 mod random;
+mod sampling;
 mod shorten;
 mod suggest;
 #[doc(hidden)]
 pub mod testing;
 
+#[doc(hidden)]
+pub use delta_debugging::DeltaDebugging;
 pub use error::SearchError;
 pub use find::{
-    FaultKind, FindOptions, FindPhase, FindProgress, FindQuery, FindVerdict, Finder, Found, NoProof,
-    PlannedRun, PlayedRun, STATES_MAX, Widening, unseen_negations,
+    FindPhase, FindProgress, FindVerdict, Finder, Found, NoProof, PlannedRun, PlayedRun, STATES_MAX,
+    unseen_negations,
 };
 pub use likelihood::{
     Batch, Curve, Estimator, Experiment, Jump, LaterActions, Point, SAMPLES_MAX, Sampler, Tally,
 };
+pub use options::{FindOptions, Widening};
 pub use outcome::Outcome;
+pub use query::{FaultKind, FindQuery};
 pub use shorten::{ShortenProgress, Shortened, Shortener};
 pub use suggest::{Suggestion, suggestions};
 

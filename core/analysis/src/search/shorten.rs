@@ -1,5 +1,6 @@
-//! Removes the actions that a run does not need for its outcome, by delta debugging (Zeller and Hildebrandt 2002).
+//! Removes the actions that a run does not need for its outcome, by [`DeltaDebugging`].
 
+use super::delta_debugging::DeltaDebugging;
 use super::error::SearchError;
 use super::outcome::{BadRun, Outcome};
 use crate::replay::{TimedAction, Trial, TrialEnd, actions_of};
@@ -16,6 +17,8 @@ const EXTRA_TIME_MIN_US: u64 = 500 * MS;
 const EXTRA_STEPS: u64 = 2_000;
 /// An attempt to shorten a failure may take twice the steps of the best run, and this many more.
 const FAILURE_EXTRA_STEPS: u64 = 50;
+/// Maximum number of attempts to shorten a counterexample that a random run has found.
+const ATTEMPTS_MAX: u32 = 2_000;
 
 /// A run from which no single action can be removed without losing its outcome.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -54,25 +57,21 @@ pub struct Shortener {
     best: Recipe,
     /// The actions of `best` after the trial's `since`.
     actions: Vec<TimedAction>,
-    /// The number of those with which the session's run still begins.
+    /// The number of `actions` with which the session's run still begins.
     shared: usize,
     /// Whether actions may also move to earlier times.
     may_move: bool,
     pass: Pass,
-    /// The index of the first action that the next attempt changes.
-    at: usize,
-    /// Whether an attempt of this pass has succeeded.
-    has_improved: bool,
     progress: ShortenProgress,
 }
 
-/// What each attempt of one pass over the actions tries.
+/// How the next attempt changes the actions.
 #[derive(Clone, Copy)]
 enum Pass {
-    /// To remove this many consecutive actions.
-    Remove(usize),
-    /// To save steps by halving the time before an action.
-    MoveEarlier,
+    /// Removes some actions.
+    Remove(DeltaDebugging),
+    /// Halves the time before the action at `index`, to save steps. `has_moved` is whether an attempt of this pass has succeeded.
+    MoveEarlier { index: usize, has_moved: bool },
 }
 
 impl Shortener {
@@ -141,20 +140,9 @@ impl Shortener {
         let count = actions.len();
         let progress =
             ShortenProgress { actions_before: count, actions: count, attempts: 0, is_minimal: count == 0 };
-        let (best, pass) = (session.recipe_here(), Pass::Remove(count.div_ceil(2)));
-        Self {
-            session,
-            outcome,
-            trial,
-            best,
-            actions,
-            shared: count,
-            may_move: false,
-            pass,
-            at: 0,
-            has_improved: false,
-            progress,
-        }
+        let best = session.recipe_here();
+        let pass = Pass::Remove(DeltaDebugging::new(count));
+        Self { session, outcome, trial, best, actions, shared: count, may_move: false, pass, progress }
     }
 
     /// Makes one attempt. Returns `false` once the run is minimal.
@@ -162,60 +150,74 @@ impl Shortener {
         if self.progress.is_minimal {
             return false;
         }
-        let (candidate, width, steps_max) = match self.pass {
-            Pass::Remove(width) => (self.without(width), width, u64::MAX),
-            Pass::MoveEarlier => (self.moved_earlier(), 1, self.best.length - 1),
+        let next = match self.pass {
+            Pass::Remove(removals) => self.try_removal(removals),
+            Pass::MoveEarlier { index, has_moved } => self.try_move(index, has_moved),
         };
-        if self.attempt(&candidate) && self.session.present() <= steps_max {
-            self.best = self.session.recipe_here();
-            self.actions = actions_of(&mut *self.session, self.trial.since);
-            (self.shared, self.has_improved) = (self.actions.len(), true);
-            self.progress.actions = self.actions.len();
-            if self.may_move {
-                // An attempt that misses the failure would otherwise cost as much as the original run.
-                self.trial.step_max = self.trial.step_max.min(2 * self.best.length + FAILURE_EXTRA_STEPS);
-            }
-        } else {
-            self.at += width;
-        }
-        if self.at >= self.actions.len() {
-            match self.next_pass() {
-                Some(pass) => (self.pass, self.at, self.has_improved) = (pass, 0, false),
-                None => self.progress.is_minimal = true,
-            }
+        match next.filter(|_| !self.actions.is_empty()) {
+            Some(pass) => self.pass = pass,
+            None => self.progress.is_minimal = true,
         }
         !self.progress.is_minimal
     }
 
-    fn next_pass(&self) -> Option<Pass> {
-        match self.pass {
-            _ if self.actions.is_empty() => None,
-            Pass::Remove(width @ 2..) => Some(Pass::Remove(width / 2)),
-            // One change can make an earlier action unnecessary, so single removals are repeated.
-            _ if self.has_improved => Some(Pass::Remove(1)),
-            Pass::Remove(_) => self.may_move.then_some(Pass::MoveEarlier),
-            Pass::MoveEarlier => None,
+    /// Like [`Shortener::advance`], but also returns `false` after [`ATTEMPTS_MAX`] attempts.
+    pub(crate) fn advance_within_limit(&mut self) -> bool {
+        self.advance() && self.progress.attempts < ATTEMPTS_MAX
+    }
+
+    /// Tries the proposed removal. Returns what to try next, if anything.
+    fn try_removal(&mut self, mut removals: DeltaDebugging) -> Option<Pass> {
+        let range = removals.proposal()?;
+        let candidate = [&self.actions[..range.start], &self.actions[range.end..]].concat();
+        let is_reached = self.attempt(&candidate, range.start);
+        if is_reached {
+            self.keep_attempt();
+        }
+        removals.advance(is_reached.then_some(self.actions.len()));
+        match removals.proposal() {
+            Some(_) => Some(Pass::Remove(removals)),
+            None => self.may_move.then_some(Pass::MoveEarlier { index: 0, has_moved: false }),
         }
     }
 
-    fn without(&self, width: usize) -> Vec<TimedAction> {
-        [&self.actions[..self.at], &self.actions[self.actions.len().min(self.at + width)..]].concat()
-    }
-
-    fn moved_earlier(&mut self) -> Vec<TimedAction> {
-        let before = match self.actions[..self.at].last() {
+    /// Tries to halve the time before the action at `index`. Returns what to try next, if anything.
+    fn try_move(&mut self, mut index: usize, mut has_moved: bool) -> Option<Pass> {
+        let before = match self.actions[..index].last() {
             Some(previous) => previous.at,
             None => self.session.time_of(self.trial.since),
         };
-        let (mut actions, by_us) = (self.actions.clone(), self.actions[self.at].at.since(before) / 2);
-        actions[self.at..].iter_mut().for_each(|action| action.at = Time(action.at.us() - by_us));
-        actions
+        let by_us = self.actions[index].at.since(before) / 2;
+        let mut candidate = self.actions.clone();
+        candidate[index..].iter_mut().for_each(|action| action.at = Time(action.at.us() - by_us));
+        if self.attempt(&candidate, index) && self.session.present() < self.best.length {
+            self.keep_attempt();
+            has_moved = true;
+        } else {
+            index += 1;
+        }
+        if index < self.actions.len() {
+            return Some(Pass::MoveEarlier { index, has_moved });
+        }
+        has_moved.then(|| Pass::Remove(DeltaDebugging::of_single_items(self.actions.len())))
     }
 
-    /// Plays other actions, from the last one that the session's run shares with them. Returns whether they reach the outcome.
-    fn attempt(&mut self, candidate: &[TimedAction]) -> bool {
+    /// Makes the last attempt's run the best run.
+    fn keep_attempt(&mut self) {
+        self.best = self.session.recipe_here();
+        self.actions = actions_of(&mut *self.session, self.trial.since);
+        self.shared = self.actions.len();
+        self.progress.actions = self.actions.len();
+        if self.may_move {
+            // An attempt that misses the failure would otherwise cost as much as the original run.
+            self.trial.step_max = self.trial.step_max.min(2 * self.best.length + FAILURE_EXTRA_STEPS);
+        }
+    }
+
+    /// Plays `candidate`, whose first `unchanged` actions are those of the best run. Returns whether it reaches the outcome.
+    fn attempt(&mut self, candidate: &[TimedAction], unchanged: usize) -> bool {
         self.progress.attempts += 1;
-        let (kept, rest) = candidate.split_at(self.shared.min(self.at));
+        let (kept, rest) = candidate.split_at(self.shared.min(unchanged));
         self.session.timeline_mut().rewind(kept.last().map_or(self.trial.since, |last| last.step + 1));
         let is_reached = self.trial.play(&mut *self.session, kept.last(), rest) == TrialEnd::Reached;
         // The replay leaves out waits that the original did not need, which moves later steps.

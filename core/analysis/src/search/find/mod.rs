@@ -2,24 +2,22 @@
 //! perhaps random runs beyond the query's bounds.
 
 mod exhaustive;
-mod options;
 mod parallel;
 mod proof;
-mod query;
-mod sampling;
 mod signature;
 mod vacuity;
 mod verdict;
 mod witnesses;
 
-pub use options::{FindOptions, Widening};
 pub use parallel::{PlannedRun, PlayedRun};
-pub use query::{FaultKind, FindQuery};
 pub use verdict::{FindVerdict, Found, NoProof};
 pub use witnesses::unseen_negations;
 
 use super::error::{SearchError, at_most};
+use super::options::FindOptions;
 use super::outcome::Outcome;
+use super::query::{FaultKind, FindQuery};
+use super::sampling::Sampling;
 use super::shorten::Shortener;
 use exhaustive::{Exhaustive, Step};
 use playground_engine::entry::Entry;
@@ -27,7 +25,6 @@ use playground_engine::explore::Job;
 use playground_engine::recipe::Recipe;
 use playground_engine::script::{Aliases, Predicate};
 use playground_engine::session::Session;
-use sampling::Sampling;
 use serde::{Deserialize, Serialize};
 use signature::signature;
 use vacuity::Claim;
@@ -169,7 +166,7 @@ impl Finder {
                 return Err(SearchError::AlreadyTrue(session.present()));
             }
             let predicate = if keeps_assumptions { predicate.within_assumptions(session) } else { predicate };
-            let sampling = Sampling::new(session, &predicate, &query, &options);
+            let sampling = Sampling::for_condition(session, &predicate, &query, &options);
             let negated = Witnesses::new(entry, session.recipe_here(), predicate.negated_parts(), &query);
             Ok(Cluster { predicate, sampling, negated })
         };
@@ -212,20 +209,12 @@ impl Finder {
 
     /// Plays one random run, expands a few states, or makes one attempt to shorten. Returns `false` once there is a verdict.
     pub fn advance(&mut self) -> bool {
-        self.advance_with(&mut Sampling::play_one)
+        self.advance_on(1, &|_| {})
     }
 
     /// Like [`Finder::advance`], but plays a round of random runs on several threads. `run_jobs` must run the jobs, in parallel if
     /// it can, and return when all are done.
     pub fn advance_on(&mut self, threads: usize, run_jobs: &dyn Fn(Vec<Job<'_>>)) -> bool {
-        if threads < 2 {
-            self.advance()
-        } else {
-            self.advance_with(&mut |own| own.play_round(threads, run_jobs))
-        }
-    }
-
-    fn advance_with(&mut self, play: &mut dyn FnMut(&mut Sampling) -> (u32, Option<Recipe>)) -> bool {
         if let Some(claim) = self.claim.take() {
             self.examine(claim);
             return self.verdict.is_none();
@@ -244,7 +233,7 @@ impl Finder {
             },
             FindPhase::Sampling if self.runs < self.runs_max() => {
                 let cluster = self.busy_cluster();
-                let (runs, reached) = play(&mut self.clusters[cluster].sampling);
+                let (runs, reached) = self.clusters[cluster].sampling.play_on(threads, run_jobs);
                 self.runs += runs;
                 if let Some(recipe) = reached {
                     self.claim_run(recipe, cluster);

@@ -3,8 +3,8 @@
 //! These runs only show that the words of a part can be true. So they have at least the default faults and operations, whatever
 //! the question allows. Every shard plays the same ones, on one thread.
 
-use super::sampling::Sampling;
 use super::{FaultKind, FindOptions, FindQuery};
+use crate::search::sampling::Sampling;
 use playground_engine::entry::{Entry, OpenError};
 use playground_engine::recipe::Recipe;
 use playground_engine::script::Predicate;
@@ -89,7 +89,8 @@ impl Witnesses {
             return false;
         };
         let options = FindOptions { settings: true, ..FindOptions::default() };
-        let begin = |this: &Self| Sampling::new(&*this.open(&this.start), &any, &this.query, &options);
+        let begin =
+            |this: &Self| Sampling::for_condition(&*this.open(&this.start), &any, &this.query, &options);
         let mut sampling = self.sampling.take().unwrap_or_else(|| begin(self));
         if !sampling.is_busy() {
             // The rounds after the first also have early timeouts and bad links.

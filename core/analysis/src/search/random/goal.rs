@@ -1,15 +1,19 @@
 //! What a random run looks for.
 
+use crate::search::broken::first_broken;
 use playground_engine::script::Evaluator;
 use playground_engine::session::Session;
 use playground_engine::timeline::Timeline;
 
 /// The reason to end a run at a step.
+#[derive(Clone)]
 pub(crate) enum Goal {
     /// This condition holds.
     Condition(Box<Evaluator>),
     /// Any property has failed.
     Failure,
+    /// A property has failed after step `since`, and the search has violated none of the property's assumptions.
+    Counterexample { since: u64 },
 }
 
 impl Goal {
@@ -17,7 +21,7 @@ impl Goal {
     pub(super) fn step(&mut self, timeline: &mut Timeline) -> bool {
         match self {
             Self::Condition(evaluator) => evaluator.step(timeline),
-            Self::Failure => timeline.step(),
+            Self::Failure | Self::Counterexample { .. } => timeline.step(),
         }
     }
 
@@ -33,15 +37,18 @@ impl Goal {
         match self {
             Self::Condition(evaluator) => evaluator.holds(),
             Self::Failure => timeline.has_failed(),
+            Self::Counterexample { since } => {
+                timeline.has_failed() && first_broken(timeline, *since).is_some()
+            }
         }
     }
 
-    /// Returns whether no continuation of the run can reach it.
+    /// Returns whether no continuation of the run can reach the goal.
     pub(super) fn is_out_of_reach(&self, timeline: &Timeline) -> bool {
         matches!(self, Self::Condition(evaluator) if evaluator.is_out_of_reach(timeline))
     }
 
-    /// Returns whether time alone may reach it.
+    /// Returns whether time alone may reach the goal.
     pub(super) fn is_timing(&self, timeline: &Timeline) -> bool {
         matches!(self, Self::Condition(evaluator) if evaluator.is_timing(timeline))
     }

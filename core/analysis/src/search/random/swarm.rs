@@ -2,7 +2,7 @@
 //! three crashes and no partition is then far more likely than under one fixed mix.
 
 use super::Mix;
-use crate::faults::Draw;
+use crate::faults::{Draw, has_custom_requests};
 use crate::search::FaultKind;
 use playground_engine::action::{Command, DiskDeed};
 use playground_engine::internal::Stream;
@@ -105,10 +105,10 @@ impl Swarm {
 /// Returns the first write and the first read. A program's own requests all count as writes, so none of them is preferred.
 fn plain_operations(operations: &[u8], meta: &Meta) -> Vec<u8> {
     let first = |kind| operations.iter().copied().find(|own| meta.operations[usize::from(*own)].kind == kind);
-    match [first(OperationKind::Write), first(OperationKind::Read)] {
-        [_, None] if meta.is_program() => operations.into(),
-        both => both.into_iter().flatten().collect(),
+    if has_custom_requests(meta) {
+        return operations.into();
     }
+    [OperationKind::Write, OperationKind::Read].into_iter().filter_map(first).collect()
 }
 
 /// Returns a command that makes all links as bad as some kinds of fault allow: with a widely varying latency, which reorders every

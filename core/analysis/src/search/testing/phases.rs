@@ -1,8 +1,7 @@
 //! The parts of a test's run that are not random actions: a steady load, and the end.
 
 use super::{STEPS_MAX, Settings};
-use crate::chaos::{Plan, heal};
-use crate::faults::{Draw, Generator, is_leading, nodes_where};
+use crate::faults::{Draw, Generator, heal, is_leading, nodes_where};
 use playground_engine::action::Command;
 use playground_engine::internal::Stream;
 use playground_engine::protocol::{OperationKind, OperationSpec};
@@ -40,7 +39,7 @@ pub(super) fn settle_and_ask(
     let crashes = if index % 2 == 1 { settings.tolerates } else { 0 };
     let has_reads = session.meta().operations.iter().any(|own| own.kind == OperationKind::Read);
     let ends_with_updates = index % 4 < 2 || !has_reads || settings.rate.is_some();
-    heal(session, &Plan::default());
+    heal(session, true);
     (0..crashes).try_for_each(|_| crash_a_server(session, random));
     // The others must not need the crashed servers for an update either.
     if crashes > 0 && settings.rate.is_none() {

@@ -1,14 +1,17 @@
 //! Search for a counterexample: bounded model checking first, then random runs that go deeper.
 //!
 //! The model checker is exhaustive within its bounds, but it ignores time, and a violation may need more events than the bounds
-//! allow. The random runs are ordinary timed runs with slow and lossy links, partitions and pauses. A failing one is shrunk.
+//! allow. The random runs are those of a [`Finder`](super::Finder), with any broken property as their goal. A failing run is shortened.
 
-use super::{ExtraFaults, Plan, broken_after, inject_faults, shrink};
-use crate::search::Shortener;
+use super::broken::{broken_after, first_broken};
+use super::options::{FindOptions, Widening};
+use super::query::FindQuery;
+use super::random::Goal;
+use super::sampling::{ROUND_RUNS, Sampling};
+use super::shorten::Shortener;
 use playground_engine::entry::Entry;
 use playground_engine::entry::OpenError;
 use playground_engine::explore::{Bounds, Ending, Exploration, Job, Progress};
-use playground_engine::internal::Stream;
 use playground_engine::recipe::Recipe;
 use playground_engine::session::Session;
 use playground_engine::view::Lens;
@@ -16,19 +19,17 @@ use serde::{Deserialize, Serialize};
 
 /// Maximum number of rejected model checker paths before the search moves on to random runs.
 const REJECTED_PATHS_MAX: u32 = 200;
-/// Maximum number of steps between two faults or operations of a random run.
-const GAP_STEPS_MAX: u64 = 200;
-
-/// Number of random runs that each worker plays in one unit of work.
-const RUNS_PER_WORKER: u32 = 8;
+/// Number of faults, and of operations, that the first random runs may have. Later runs have more.
+const FIRST_BUDGET: u8 = 4;
 
 /// An incremental search for a counterexample that continues a given run.
 pub struct Search {
     exploration: Box<dyn Exploration>,
     /// The run that is searched. It is rewound to step `from` before each attempt.
     session: Box<dyn Session>,
-    /// Its protocol and recipe, from which each worker opens a run of its own.
-    start: (Entry, Recipe),
+    entry: Entry,
+    /// The random runs; `None` until the first run is needed.
+    sampling: Option<Sampling>,
     from: u64,
     random_runs_max: u32,
     counts: SearchProgress,
@@ -71,7 +72,8 @@ impl Search {
         Ok(Self {
             exploration: entry.explore(recipe, bounds)?,
             session: entry.open(recipe)?,
-            start: (*entry, recipe.clone()),
+            entry: *entry,
+            sampling: None,
             from: recipe.length,
             random_runs_max,
             counts: SearchProgress::default(),
@@ -103,19 +105,14 @@ impl Search {
         }
         match self.shrinking.take() {
             Some((mut shortener, property)) => {
-                if shrink::advance(&mut shortener) {
+                if shortener.advance_within_limit() {
                     self.shrinking = Some((shortener, property));
                 } else {
                     self.session = self.reopen(&shortener.best().recipe);
                     self.found = self.counterexample_here(property);
                 }
             }
-            None if self.counts.futures < self.random_runs_max => {
-                let may_fail = workers <= 1 || self.skip_to_failing_run(workers, each);
-                if may_fail {
-                    self.play_random_run();
-                }
-            }
+            None if self.counts.futures < self.random_runs_max => self.play_random_runs(workers, each),
             None => {}
         }
         self.counts.is_shrinking = self.shrinking.is_some();
@@ -158,40 +155,34 @@ impl Search {
         self.caveat_of(self.found.as_ref()?.property)
     }
 
-    /// Plays a batch of random runs on several workers, and counts those before the first that fails. Returns whether one failed.
-    fn skip_to_failing_run(&mut self, workers: usize, each: &dyn Fn(Vec<Job<'_>>)) -> bool {
-        let first = self.counts.futures;
-        let end =
-            first.saturating_add(RUNS_PER_WORKER.saturating_mul(workers as u32)).min(self.random_runs_max);
-        let (entry, recipe) = &self.start;
-        let mut failing = vec![None; workers];
-        let jobs = (first..end).zip(&mut failing).map(|(own_first, failing)| -> Job<'_> {
-            Box::new(move || {
-                let mut session = entry.open(recipe).expect("the search has opened the same recipe");
-                let fails = |number: &u32| random_run(&mut *session, recipe.length, *number).is_some();
-                *failing = (own_first..end).step_by(workers).find(fails);
-            })
+    /// Plays the next random run, or a round of runs on several workers. Starts to shorten the first run that breaks a property.
+    fn play_random_runs(&mut self, workers: usize, each: &dyn Fn(Vec<Job<'_>>)) {
+        let query = FindQuery { faults: FIRST_BUDGET, operations: FIRST_BUDGET, ..FindQuery::new("") };
+        let options =
+            FindOptions { settings: true, widening: Some(Widening::default()), ..FindOptions::default() };
+        let sampling = self.sampling.get_or_insert_with(|| {
+            self.session.timeline_mut().rewind(self.from);
+            Sampling::new(&*self.session, Goal::Counterexample { since: self.from }, &query, &options)
         });
-        each(jobs.collect());
-        let first_failing = failing.into_iter().flatten().min();
-        self.counts.futures = first_failing.unwrap_or(end);
-        first_failing.is_some()
-    }
-
-    /// Plays the next random run, and starts to shrink it if it fails.
-    fn play_random_run(&mut self) {
-        let (session, number) = (&mut *self.session, self.counts.futures);
-        self.counts.futures += 1;
-        let Some((property, step)) = random_run(session, self.from, number) else { return };
-        session.seek(step);
-        match Shortener::for_failure(self.reopen(&self.session.recipe_here()), self.from, property) {
+        let played = self.counts.futures;
+        if !sampling.is_busy() {
+            // No bounds limit these runs, so every second round has the dense runs, stress runs and bad links of a wider search.
+            let is_wider = played / ROUND_RUNS % 2 == 1;
+            sampling.plan((played, self.random_runs_max - played), is_wider, &query, &options);
+        }
+        let (runs, failing) = sampling.play_on(workers, each);
+        self.counts.futures += runs;
+        let Some(failing) = failing else { return };
+        self.session = self.reopen(&failing);
+        let (property, _) = first_broken(&*self.session, self.from).expect("the run has reached its goal");
+        match Shortener::for_failure(self.reopen(&failing), self.from, property) {
             Some(shortener) => self.shrinking = Some((shortener, property)),
             None => self.found = self.counterexample_here(property),
         }
     }
 
     fn reopen(&self, recipe: &Recipe) -> Box<dyn Session> {
-        self.start.0.open(recipe).expect("the search has played this run")
+        self.entry.open(recipe).expect("the search has played this run")
     }
 
     /// Returns the run up to the current step as a counterexample, if `property` has failed.
@@ -222,13 +213,4 @@ impl Search {
     pub fn exploration(&self) -> &dyn Exploration {
         &*self.exploration
     }
-}
-
-/// Plays a random run from step `from`, and returns the property that it breaks and the step. Every second run keeps the links as they
-/// are, to find failures that need no unreliable links.
-fn random_run(session: &mut dyn Session, from: u64, number: u32) -> Option<(&'static str, u64)> {
-    session.timeline_mut().rewind(from);
-    let byzantine_max = usize::from(!session.meta().behaviours.is_empty());
-    let plan = Plan { links: number % 2 == 1, byzantine_max, steps_max: GAP_STEPS_MAX, ..Plan::default() };
-    inject_faults(session, &plan, ExtraFaults::None, &mut Stream::new(number.into(), 0xf07e_5000))
 }

@@ -3,12 +3,13 @@
 //! Architecture invariant: a round's runs depend only on earlier rounds, and their results are taken in order. So the answer does
 //! not depend on the number of threads.
 
-use super::{FaultKind, FindOptions, FindQuery, Widening};
-use crate::search::random::{self, Corpus, Goal, Mix, Plan, Played, Spent, Start, Stress, Style};
+use super::options::{FindOptions, Widening};
+use super::query::{FaultKind, FindQuery};
+use super::random::{self, Corpus, Goal, Mix, Plan, Played, Spent, Start, Stress, Style};
 use playground_engine::explore::Job;
 use playground_engine::internal::Stream;
 use playground_engine::recipe::Recipe;
-use playground_engine::script::{Evaluator, Predicate};
+use playground_engine::script::Predicate;
 use playground_engine::session::Session;
 use playground_engine::timeline::Timeline;
 use std::collections::{BTreeMap, VecDeque};
@@ -16,7 +17,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 /// The number of runs in a round.
-const ROUND_RUNS: u32 = 64;
+pub(super) const ROUND_RUNS: u32 = 64;
 /// Budgets that may grow do so by one with each round, up to this many times.
 const GROWTH_MAX: u32 = 8;
 /// If both budgets may grow, one in this many runs beyond the query's bounds is a stress run, and three in four are dense.
@@ -27,8 +28,8 @@ const RACE_PERIOD: u32 = 4;
 /// The random runs from one start.
 pub(super) struct Sampling {
     start: Start,
-    /// The condition at the start.
-    evaluator: Evaluator,
+    /// What the runs look for. Each run gets a copy, which has observed the start.
+    goal: Goal,
     corpus: Corpus,
     /// One timeline for each thread.
     timelines: Vec<Timeline>,
@@ -40,39 +41,45 @@ pub(super) struct Sampling {
     planned: VecDeque<Plan>,
     /// The results that other workers have sent for the first of those, by the run's number.
     received: BTreeMap<u64, Played>,
-    /// The runs of the round that have been played, and have not reached the condition.
+    /// The runs of the round that have been played, and have not reached the goal.
     missed: Vec<Played>,
 }
 
 impl Sampling {
-    /// Prepares runs that continue a session's current step.
-    pub(super) fn new(
+    /// Prepares runs that continue a session's current step, and look for `goal`.
+    pub(super) fn new(session: &dyn Session, goal: Goal, query: &FindQuery, options: &FindOptions) -> Self {
+        let since = session.present();
+        let is_possible =
+            |kind: &FaultKind| *kind != FaultKind::Byzantine || !session.meta().behaviours.is_empty();
+        let kinds: Arc<[FaultKind]> = query.kinds.iter().copied().filter(is_possible).collect();
+        let operations = session.timeline().search_operations(options.settings);
+        Self {
+            start: Start { since, last: since + query.steps, operations, values: vec![] },
+            goal,
+            corpus: Corpus::default(),
+            timelines: vec![opened(session.timeline())],
+            wider_kinds: Arc::clone(&kinds),
+            kinds,
+            planned: VecDeque::new(),
+            received: BTreeMap::new(),
+            missed: vec![],
+        }
+    }
+
+    /// Prepares runs that look for a condition. Their operations prefer the values that the condition names.
+    pub(super) fn for_condition(
         session: &dyn Session,
         predicate: &Predicate,
         query: &FindQuery,
         options: &FindOptions,
     ) -> Self {
-        let (since, meta) = (session.present(), session.meta());
-        let is_possible = |kind: &FaultKind| *kind != FaultKind::Byzantine || !meta.behaviours.is_empty();
-        let kinds: Vec<FaultKind> = query.kinds.iter().copied().filter(is_possible).collect();
-        let adds_disks = options.widening.is_some_and(|own| own.disks) && predicate.is_broken_property();
-        let wider_kinds = kinds.iter().copied().chain(adds_disks.then_some(FaultKind::Disk)).collect();
-        Self {
-            start: Start {
-                since,
-                last: since + query.steps,
-                operations: session.timeline().search_operations(options.settings),
-                values: predicate.named_values(),
-            },
-            evaluator: predicate.evaluator(session, since),
-            corpus: Corpus::default(),
-            timelines: vec![opened(session.timeline())],
-            kinds: kinds.into(),
-            wider_kinds,
-            planned: VecDeque::new(),
-            received: BTreeMap::new(),
-            missed: vec![],
+        let goal = Goal::Condition(predicate.evaluator(session, session.present()).into());
+        let mut this = Self::new(session, goal, query, options);
+        this.start.values = predicate.named_values();
+        if options.widening.is_some_and(|own| own.disks) && predicate.is_broken_property() {
+            this.wider_kinds = this.kinds.iter().copied().chain([FaultKind::Disk]).collect();
         }
+        this
     }
 
     /// Returns whether a round is under way.
@@ -149,7 +156,7 @@ impl Sampling {
         }
     }
 
-    /// Plays the next run of the round. Returns the number of runs played, and the run if it has reached the condition.
+    /// Plays the next run of the round. Returns the number of runs played, and the run if it has reached the goal.
     pub(super) fn play_one(&mut self) -> (u32, Option<Recipe>) {
         let Some(plan) = self.planned.front().cloned() else { return (0, None) };
         let played = self.received.remove(&plan.number).unwrap_or_else(|| self.play(&plan));
@@ -158,7 +165,7 @@ impl Sampling {
 
     /// Plays a run, which another worker may have planned.
     pub(super) fn play(&mut self, plan: &Plan) -> Played {
-        play(&mut self.timelines[0], &self.start, &self.evaluator, &self.corpus, plan)
+        play(&mut self.timelines[0], &self.start, &self.goal, &self.corpus, plan)
     }
 
     /// Returns the round's next runs for other workers to play; none while their earlier results have not been taken.
@@ -171,12 +178,15 @@ impl Sampling {
         self.received.insert(number, played);
     }
 
-    /// Like [`Sampling::play_one`], for the runs up to the first that reaches the condition, on several threads.
-    pub(super) fn play_round(
+    /// Like [`Sampling::play_one`], but several threads play the round's runs up to the first run that reaches the goal.
+    pub(super) fn play_on(
         &mut self,
         threads: usize,
         run_jobs: &dyn Fn(Vec<Job<'_>>),
     ) -> (u32, Option<Recipe>) {
+        if threads < 2 {
+            return self.play_one();
+        }
         let threads = threads.min(self.planned.len());
         while self.timelines.len() < threads {
             self.timelines[0].rewind(self.start.since);
@@ -186,14 +196,14 @@ impl Sampling {
         let (start, corpus, planned) = (&self.start, &self.corpus, &self.planned);
         let mut results: Vec<Vec<(usize, Played)>> = (0..threads).map(|_| vec![]).collect();
         let jobs = self.timelines.iter_mut().zip(&mut results).map(|(timeline, results)| -> Job<'_> {
-            let evaluator = self.evaluator.clone();
+            let goal = self.goal.clone();
             Box::new(move || {
                 let claim = || {
                     Some(next.fetch_add(1, Ordering::Relaxed))
                         .filter(|index| *index < end.load(Ordering::Relaxed))
                 };
                 while let Some(index) = claim() {
-                    let played = play(timeline, start, &evaluator, corpus, &planned[index]);
+                    let played = play(timeline, start, &goal, corpus, &planned[index]);
                     if matches!(played, Played::Reached(_)) {
                         end.fetch_min(index, Ordering::Relaxed);
                     }
@@ -207,7 +217,7 @@ impl Sampling {
         self.take(results.into_iter().map(|(_, played)| played))
     }
 
-    /// Takes the results of the round's next runs, up to the first that has reached the condition.
+    /// Takes the results of the round's next runs, up to the first that has reached the goal.
     fn take(&mut self, results: impl IntoIterator<Item = Played>) -> (u32, Option<Recipe>) {
         let mut count = 0;
         for played in results {
@@ -222,16 +232,10 @@ impl Sampling {
     }
 }
 
-/// Plays a run on a timeline that holds the start of the search. `evaluator` has observed that start.
-fn play(
-    timeline: &mut Timeline,
-    start: &Start,
-    evaluator: &Evaluator,
-    corpus: &Corpus,
-    plan: &Plan,
-) -> Played {
+/// Plays a run on a timeline that holds the start of the search. `goal` has observed that start.
+fn play(timeline: &mut Timeline, start: &Start, goal: &Goal, corpus: &Corpus, plan: &Plan) -> Played {
     timeline.rewind(start.since);
-    random::play(timeline, start, Goal::Condition(evaluator.clone().into()), corpus, plan)
+    random::play(timeline, start, goal.clone(), corpus, plan)
 }
 
 /// Returns a separate timeline with the same run, at the same step.

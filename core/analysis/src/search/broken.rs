@@ -1,0 +1,23 @@
+//! Decides which failures of properties are counterexamples.
+
+use playground_engine::session::Session;
+
+/// Returns the properties that failed after step `from`, each with the step of its failure. A property is omitted if the search
+/// itself violated one of its assumptions after `from`, since that is no counterexample. The run up to `from` is the user's choice.
+pub(super) fn broken_after(session: &dyn Session, from: u64) -> impl Iterator<Item = (&'static str, u64)> {
+    session.findings().properties.into_iter().filter_map(move |property| {
+        let step = property.failure.as_ref()?.step;
+        let mut violations = property.assumptions.iter().filter_map(|own| own.violation.as_ref());
+        let is_excused = violations.any(|violation| from < violation.step && violation.step <= step);
+        let is_other_algorithm = property.assumptions.iter().any(|assumption| {
+            assumption.violation.is_some()
+                && session.vocabulary().algorithm_assumptions.contains(&assumption.id)
+        });
+        (step > from && !is_excused && !is_other_algorithm).then_some((property.id, step))
+    })
+}
+
+/// Returns the earliest failure of [`broken_after`].
+pub(crate) fn first_broken(session: &dyn Session, from: u64) -> Option<(&'static str, u64)> {
+    broken_after(session, from).min_by_key(|(_, step)| *step)
+}
