@@ -34,7 +34,7 @@ pub enum Target {
     Link {
         /// The link alone: `v1.…`.
         link: String,
-        /// Its content.
+        /// The decoded link.
         recipe: Recipe,
     },
     /// A scenario or a tour: `raft/figure-8`. It opens at the step that it names.
@@ -47,8 +47,7 @@ pub enum Target {
 }
 
 impl Address {
-    /// Parses an address. It may be percent-encoded, as mail and chat programs leave it. As on the page, `step=` in a URL's query
-    /// overrides `@STEP`.
+    /// Parses an address, which may be percent-encoded. As on the page, `step=` in a URL's query overrides `@STEP`.
     ///
     /// # Errors
     /// The text names no run, its step is no number, or its link is damaged.
@@ -75,7 +74,7 @@ impl Address {
     /// Returns the run's protocol.
     ///
     /// # Errors
-    /// It is not in the catalogue.
+    /// The protocol is not in the catalogue.
     pub fn entry(&self, catalogue: Catalogue) -> Result<&'static Entry, AddressError> {
         match &self.target {
             Target::Link { recipe, .. } => Ok(catalogue.find(&recipe.protocol)?),
@@ -103,13 +102,13 @@ impl Address {
 /// Why an address cannot be read or opened. It is displayed as a clause.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum AddressError {
-    /// It is empty, or a URL without a fragment.
+    /// The address is empty, or a URL without a fragment.
     NoRun,
-    /// Its step is not a whole number.
+    /// The step is not a whole number.
     Step,
-    /// Its link is damaged.
+    /// The link is damaged.
     Link(LinkError),
-    /// Its run cannot be opened.
+    /// The run cannot be opened.
     Open {
         /// The reason.
         error: OpenError,
@@ -140,7 +139,7 @@ impl From<OpenError> for AddressError {
 /// Finds a protocol by its slug or its title, in any letter case.
 ///
 /// # Errors
-/// It is not in the catalogue.
+/// The protocol is not in the catalogue.
 pub fn find_protocol(catalogue: Catalogue, name: &str) -> Result<&'static Entry, AddressError> {
     let slug = protocol_slug(name);
     let found = catalogue.find(name).or_else(|error| slug.map_or(Err(error), |slug| catalogue.find(slug)));
@@ -155,7 +154,7 @@ pub fn find_protocol(catalogue: Catalogue, name: &str) -> Result<&'static Entry,
     })
 }
 
-/// Parses a step number. One that is too large for `u64` is beyond the end of every run, and no error.
+/// Parses a step number. A number too large for `u64` becomes `u64::MAX`, which is beyond the end of every run.
 pub fn parse_step(text: &str) -> Option<u64> {
     let is_digits = text.bytes().all(|byte| byte.is_ascii_digit());
     match text.parse::<u64>() {

@@ -12,9 +12,9 @@ use playground_engine::session::{Forecast, Session};
 use playground_engine::view::{Lens, MemberKind, NodeFrame, Rank, Status};
 use std::collections::BTreeMap;
 
-/// The most servers whose state is read.
+/// Maximum number of servers whose state is read.
 const SERVERS_MAX: usize = 16;
-/// Up to this step, the writes that clients make on their own are listed too. Later only those count that are still stored.
+/// Up to this step, a new value avoids all earlier writes. After it, only the user's writes and the stored values are avoided.
 const LISTED_STEPS_MAX: u64 = 10_000;
 /// Panels without log entries.
 const LENS: Lens = Lens { panels: true, ..Lens::BARE };
@@ -102,7 +102,7 @@ impl Draft<'_> {
         }
     }
 
-    /// Returns an argument's values, from its default on and then around.
+    /// Returns an argument's possible values, rotated so that the default comes first.
     fn candidates(&self, arg: &ArgSpec) -> Vec<u64> {
         let mut all = if arg.is_written() {
             (0..=arg.max).collect()
@@ -114,8 +114,8 @@ impl Draft<'_> {
         all
     }
 
-    /// Returns a value that is neither stored nor written so far. If all are taken, it prefers one that the key and the node do not
-    /// hold, and then the one written longest ago.
+    /// Returns a value that is neither stored nor written so far. If all values are taken, prefers a value that the key and the
+    /// node do not hold, and then the value written longest ago.
     fn new_value(&self, index: usize) -> Option<u64> {
         let (arg, key) = (&self.spec.args[index], self.key(index));
         // For each stored value: whether the key holds it, and whether the node does.
@@ -181,12 +181,12 @@ impl Draft<'_> {
         Some(set.map_or(spec.default_value(), |(_, value)| value))
     }
 
-    /// Returns the key to which an argument applies: the first argument, unless it is that one itself.
+    /// Returns the key to which argument `index` applies, which is the first argument; `None` for the first argument itself.
     fn key(&self, index: usize) -> Option<String> {
         (index > 0).then(|| self.spec.args[0].show(self.args[0]))
     }
 
-    /// Returns the first servers, and the node itself if it is one.
+    /// Returns the servers among the first [`SERVERS_MAX`] nodes, and the operation's node if it is a server.
     fn servers(&self) -> impl Iterator<Item = NodeFrame> {
         let members = self.session.timeline().members().iter().enumerate();
         members

@@ -1,10 +1,9 @@
 //! The fragment of a link that hands in all tasks of a lesson: `answers/COUNT/TASK/v1.LINK/TASK/v1.LINK`.
 //!
-//! Each run has its own checksum. The count shows a link that was cut off between two of them.
+//! Each run has its own checksum. `COUNT` reveals a link that was cut off between two runs.
 //!
-//! The link of a single task is `?lesson=ADDRESS&task=ID#v1.LINK@STEP`. For a lesson from a file it has the query
-//! `?question=…&goal=…&since=STEP` instead. Opening that one checks the goal, but not the budget, the allowed actions or
-//! `lasts:`.
+//! The link of a single task is `?lesson=ADDRESS&task=ID#v1.LINK@STEP`. For a lesson from a file the query is
+//! `?question=…&goal=…&since=STEP`. Opening such a link checks the goal, but not the budget, the allowed actions or `lasts:`.
 
 use playground_engine::recipe::Recipe;
 

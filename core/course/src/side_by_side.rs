@@ -19,7 +19,7 @@ use playground_engine::time::Time;
 use playground_engine::view::{Frame, StepView};
 use std::fmt;
 
-/// The most steps of either run.
+/// Maximum length of either run, in steps.
 pub const STEPS_MAX: u64 = 100_000;
 
 /// A position in both runs.
@@ -65,7 +65,7 @@ pub struct Difference {
     pub moment: usize,
     /// Each run's next event after those that they share; `None` if a run only waits from there on.
     pub events: [Option<StepView>; 2],
-    /// In what way they differ.
+    /// How the two events differ.
     pub kind: DifferenceKind,
 }
 
@@ -131,7 +131,7 @@ impl fmt::Display for Error {
 
 impl std::error::Error for Error {}
 
-/// Aligns the current branches of two sessions at once.
+/// Aligns the current branches of two sessions in one call. [`Aligner`] does the same in slices.
 ///
 /// # Errors
 /// A run is too long, or one of its commands is not possible.
@@ -177,7 +177,7 @@ impl Aligner {
         (first.present() + second.present()) as f64 / (first.length() + second.length()).max(1) as f64
     }
 
-    /// Plays at most `events_max` further events of each run. Returns the alignment once both have ended.
+    /// Plays at most `events_max` further events of each run. Returns the alignment once both runs have ended.
     ///
     /// # Errors
     /// A command of a run is not possible.

@@ -25,7 +25,7 @@ impl Encoding {
 /// Returns the text of a file, with its byte order mark if it has one, and its encoding.
 ///
 /// # Errors
-/// The file is in another encoding. The message continues a sentence that begins with the file's name: `is in UTF-32`.
+/// The file is neither UTF-8 nor UTF-16. The message continues a sentence that begins with the file's name: `is in UTF-32`.
 pub fn decode(bytes: Vec<u8>) -> Result<(String, Encoding), String> {
     let (unit, encoding): (fn([u8; 2]) -> u16, _) = match bytes[..] {
         [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => return Err("is in UTF-32".into()),
@@ -72,7 +72,7 @@ pub fn refuse_binary(bytes: &[u8]) -> Result<(), String> {
     Err(format!("is {format}, not plain text"))
 }
 
-/// Returns the source of a program, in any encoding that is accepted when the program is handed in.
+/// Decodes a program's source from UTF-8, UTF-16 or Windows-1252, the encodings that grading accepts.
 ///
 /// # Errors
 /// The file is no text. The message continues a sentence that begins with the file's name.

@@ -11,7 +11,7 @@ use playground_engine::session::{Ran, Session};
 use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
 
-/// The most steps that a replay may have beyond those of the original.
+/// Maximum number of steps by which a replay may exceed the original run.
 const ADDED_STEPS_MAX: u64 = 20_000;
 /// How far a run that no longer fails is continued, in time and in steps.
 const LOOK_AHEAD_US: u64 = 60_000_000;
@@ -22,25 +22,25 @@ const LOOK_AHEAD_STEPS_MAX: u64 = 1_000;
 pub struct Replayed {
     /// The run.
     pub recipe: Recipe,
-    /// The step to show: the first at which a property fails, or else that at the same time as before.
+    /// The step to show: the first step at which a property fails, or else the step at the simulated time shown before the edit.
     pub step: u64,
     /// Whether a property fails.
     pub has_failed: bool,
-    /// Says so, and what could not be repeated.
+    /// The verdict, and what could not be repeated, in whole sentences.
     pub sentence: String,
 }
 
 /// Plays a program's first scenario.
 ///
 /// # Errors
-/// It cannot be played. The error is a clause.
+/// The scenario cannot be played. The error is a clause.
 pub fn first_run(edited: &Entry) -> Result<Replayed, String> {
     let mut opened = edited.scenario(edited.scenarios[0].id).map_err(|error| error.to_string())?;
     Ok(describe(&mut *opened.session, opened.opens_at, ""))
 }
 
-/// Repeats a run of an earlier version, which is shown at `step`. A scenario is played from its new text. In any other run, each
-/// command keeps its time, since the new version may send other messages.
+/// Replays `run`, which was shown at `step`, with the `edited` program. A scenario is played from its new text. In any other run,
+/// each command keeps its simulated time rather than its step, since the edited program may send other messages.
 ///
 /// # Errors
 /// The run cannot be opened, or the scenario cannot be played. The error is a clause.
@@ -80,7 +80,7 @@ pub fn replay(catalogue: Catalogue, edited: &Entry, run: &Recipe, step: u64) -> 
     Ok(replayed)
 }
 
-/// Returns the new run, and sentences on what it lacks.
+/// Repeats the commands of `original` with the edited program. Returns the new run, and sentences on what was left out.
 fn repeat_commands(edited: &Entry, original: &mut dyn Session) -> (Box<dyn Session>, String) {
     let Recipe { params, seed, length, .. } = original.recipe();
     let (mut kept, mut remarks) = (Params::defaults(edited.meta.params), String::new());

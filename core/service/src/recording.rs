@@ -29,7 +29,7 @@ pub struct Report {
     pub recording: Recording,
     /// The result of its check.
     pub report: check::Report,
-    /// The latency of each value of a set.
+    /// For each value added to a set, the time until reads stopped missing the value.
     pub stable_latencies: Vec<StableLatency>,
     /// Maelstrom's own verdict, if the run is from a store that has one.
     pub maelstrom_verdict: Option<Verdict>,

@@ -1,9 +1,9 @@
 //! Does work on a thread that can be abandoned. This is not for WebAssembly: the page ends its worker instead.
 //!
-//! The [meter](playground_program::meter) acts only between calls into a program, and cannot count all that happens within one, such as comparing two long
-//! strings. A thread cannot be killed, so an abandoned one runs until its call returns or the process ends.
+//! The [meter](playground_program::meter) acts only between calls into a program, and misses some work within a call, such as
+//! comparing two long strings. A thread cannot be killed, so an abandoned thread runs until its call returns or the process ends.
 //!
-//! Time is counted in ticks, not read from a clock, so a process that was suspended abandons nothing for that.
+//! Time is counted in ticks, not read from a clock, so suspending the process does not cause a timeout.
 
 use playground_program::meter::Gauge;
 use std::sync::Arc;
@@ -13,30 +13,30 @@ use std::time::Duration;
 const TICK: Duration = Duration::from_millis(50);
 /// How long work may take to end by itself after it has been told to stop.
 const GRACE: Duration = Duration::from_millis(500);
-/// The time that one unit of counted work explains, in nanoseconds: a hundred times the usual, for slow and busy machines.
+/// The time allowed per unit of metered work, in nanoseconds: a hundred times the usual time, for slow and busy machines.
 const UNIT_NS: u64 = 100;
 
 /// Returns whether work must stop. Once it has returned `true`, it must keep doing so.
 pub type StopTest = Arc<dyn Fn() -> bool + Send + Sync>;
 
-/// The limits on the time of one piece of work.
+/// Runs an action on its own thread, within time limits.
 #[derive(Clone)]
 pub struct Watchdog {
     pub(crate) should_stop: StopTest,
-    /// Maximum time in the interpreter that the counted work does not explain.
+    /// Maximum time in the interpreter beyond the time allowed for the metered work.
     pub(crate) unexplained_max: Duration,
-    /// Maximum time in all.
+    /// Maximum total time.
     pub(crate) total_max: Duration,
 }
 
-/// Why work has no result.
+/// Why a watched action has no result.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Abandoned {
-    /// It was told to stop, and did not.
+    /// The action was told to stop, and did not return within the grace period.
     Stopped,
-    /// It has reached a limit on its time.
+    /// The action reached a time limit.
     TooSlow,
-    /// It has panicked, or has got no thread.
+    /// The action panicked, or its thread could not be started.
     Broken,
 }
 
@@ -60,7 +60,7 @@ impl Watchdog {
     /// Runs an action on a new thread, which has a new interpreter and an empty cache, and calls `on_tick` while it waits.
     ///
     /// # Errors
-    /// The action has not returned.
+    /// The action did not stop when told to, timed out, panicked, or could not be started.
     pub fn run<T: Send + 'static>(
         &self,
         action: impl FnOnce() -> T + Send + 'static,
@@ -72,10 +72,10 @@ impl Watchdog {
             shared.attach();
             _ = sender.send(action());
         });
-        let mut account = Account::default();
+        let mut excess = ExcessTime::default();
         let result = wait(&result, &*self.should_stop, |waited| {
             on_tick();
-            account.tick(gauge.work(), gauge.is_interpreting()) > self.unexplained_max
+            excess.tick(gauge.work(), gauge.is_interpreting()) > self.unexplained_max
                 || waited > self.total_max
         });
         gauge.abandon();
@@ -83,12 +83,12 @@ impl Watchdog {
     }
 }
 
-/// Starts a thread that nobody joins. If that fails, the action's channels are closed, which [`wait`] reports.
+/// Starts a detached thread. If the thread cannot start, the action's channels are closed, which [`wait`] reports.
 pub(crate) fn spawn(action: impl FnOnce() + Send + 'static) {
     _ = std::thread::Builder::new().spawn(action);
 }
 
-/// Waits for another thread's result. `is_late` gets the time so far, at each tick.
+/// Waits for another thread's result. At each tick, `is_late` gets the time waited so far and returns whether to give up.
 pub(crate) fn wait<T>(
     result: &Receiver<T>,
     should_stop: &dyn Fn() -> bool,
@@ -110,15 +110,15 @@ pub(crate) fn wait<T>(
     }
 }
 
-/// Sets a thread's time in the interpreter against its counted work. Earlier work gives no credit for later time.
+/// Tracks how far a thread's time in the interpreter exceeds the time allowed for its metered work. Unused time is not carried over.
 #[derive(Default)]
-struct Account {
+struct ExcessTime {
     work: u64,
     unexplained: Duration,
 }
 
-impl Account {
-    /// Adds one tick, and returns the unexplained time.
+impl ExcessTime {
+    /// Adds one tick, and returns the excess time so far. `work` is the thread's total metered work.
     fn tick(&mut self, work: u64, is_interpreting: bool) -> Duration {
         let explained = Duration::from_nanos((work - self.work).saturating_mul(UNIT_NS));
         let spent = if is_interpreting { TICK } else { Duration::ZERO };
@@ -134,11 +134,11 @@ mod tests {
     #[test]
     fn only_time_in_the_interpreter_without_counted_work_adds_up() {
         let unexplained_ms = |work_per_tick: u64, is_interpreting| {
-            let (mut account, earlier) = (Account::default(), 1 << 40);
+            let (mut excess, earlier) = (ExcessTime::default(), 1 << 40);
             for tick in 0..=10 {
-                account.tick(earlier + tick * work_per_tick, is_interpreting);
+                excess.tick(earlier + tick * work_per_tick, is_interpreting);
             }
-            account.unexplained.as_millis()
+            excess.unexplained.as_millis()
         };
         assert_eq!([0, 100_000, 500_000].map(|work| unexplained_ms(work, true)), [500, 400, 0]);
         assert_eq!(unexplained_ms(0, false), 0);

@@ -10,9 +10,9 @@ use serde::{Deserialize, Serialize};
 /// Who has handed in which program.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Class {
-    /// The students, in the order of their files, and then those whom only the roster has.
+    /// The students in the order of their files, followed by the roster's students who handed in nothing.
     pub members: Vec<Member>,
-    /// The different programs.
+    /// The source code of each distinct program.
     pub sources: Vec<String>,
     /// Sentences about the files.
     pub notes: Vec<String>,
@@ -22,7 +22,7 @@ pub struct Class {
 /// One student of a [`Class`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Member {
-    /// Who it is.
+    /// The student's name, id and email address.
     pub student: Student,
     /// What there is to grade.
     pub handed_in: HandedIn,
@@ -43,12 +43,12 @@ pub enum HandedIn {
     },
     /// No file.
     Nothing,
-    /// The teacher has to look, for the reason in this clause.
+    /// No program could be chosen, so the teacher has to look. Holds the reason, as a clause.
     Unclear(String),
 }
 
 impl Class {
-    /// Reads a folder or ZIP, and the roster. Of a student's several programs, one with the `preferred` name counts.
+    /// Reads a folder or ZIP, and the roster. If a student has several programs, the file named `preferred` is chosen.
     ///
     /// # Errors
     /// The input as a whole cannot be read.

@@ -11,10 +11,10 @@ use super::missing::is_missing_id;
 use crate::lesson::StudentId;
 use std::collections::{BTreeMap, HashMap};
 
-/// An id with this many digits is taken for a student number.
+/// Minimum number of digits for an id to count as a student number.
 const NUMBER_DIGITS_MIN: usize = 3;
 
-/// Returns the id of each submission, or why it has none, and notes the column in the list.
+/// Returns each submission's id, or why it has none. Records the chosen column in the list's notes and choices.
 pub(super) fn assign(
     list: &mut AnswerList,
     wanted: Option<&str>,
@@ -54,34 +54,35 @@ pub(super) fn assign(
     Ok(list.submissions.iter().map(id).collect())
 }
 
-/// Returns whether at least half of the ids, in a column and in the links, are student numbers.
+/// Returns whether at least half of the ids in `column` and in the links are student numbers.
 fn has_numbers(list: &AnswerList, column: usize) -> bool {
     let (mut numbers, mut all) = (0, 0);
-    for id in list.submissions.iter().flat_map(|own| [id_in(own, column), claim(own).cloned()]).flatten() {
+    for id in list.submissions.iter().flat_map(|own| [id_in(own, column), claimed_id(own).cloned()]).flatten()
+    {
         numbers += usize::from(id.as_str().matches(char::is_numeric).count() >= NUMBER_DIGITS_MIN);
         all += 1;
     }
     2 * numbers >= all
 }
 
-/// Returns a submission's id, unless its cell may hold something else. The wrong variant would cost the student all points.
+/// Returns a submission's id, or `None` if the cell may not be an id. A wrong id selects the wrong variant, which costs all points.
 fn certain_id(submission: &Submission, column: usize, has_numbers: bool) -> Option<StudentId> {
-    let (cell, claimed) = (submission.fields.get(column)?, claim(submission));
+    let (cell, claimed) = (submission.fields.get(column)?, claimed_id(submission));
     let is_claimed = |text: &str| claimed.is_some() && StudentId::parse(text).ok().as_ref() == claimed;
     let Some(id) = in_cell(cell) else {
-        // Among user names, `nan` can be one.
+        // If the ids are user names, `nan` can be a real id.
         return claimed
             .filter(|_| !has_numbers && cell.chars().all(char::is_alphanumeric) && is_claimed(cell))
             .cloned();
     };
-    // Among numbers, a word in any language is a remark, and `1.001` may be a formatted 1001.
+    // If the ids are numbers, a cell without digits is a remark, and `1.001` may be a formatted 1001.
     let is_doubtful =
         has_numbers && (!cell.contains(char::is_numeric) || is_claimed(&cell.replace(['.', '\'', '’'], "")));
     (claimed == Some(&id) || !is_doubtful).then_some(id)
 }
 
 /// Returns the id that a submission's links name.
-fn claim(submission: &Submission) -> Option<&StudentId> {
+fn claimed_id(submission: &Submission) -> Option<&StudentId> {
     submission.links.iter().find_map(|link| link.student.as_ref())
 }
 
@@ -89,7 +90,7 @@ fn claim(submission: &Submission) -> Option<&StudentId> {
 fn count_agreement(list: &AnswerList) -> (usize, Vec<usize>) {
     let mut claims = HashMap::<&StudentId, Vec<&Submission>>::new();
     for own in &list.submissions {
-        if let Some(id) = claim(own) {
+        if let Some(id) = claimed_id(own) {
             claims.entry(id).or_default().push(own);
         }
     }
@@ -118,7 +119,7 @@ pub(super) fn in_cell(cell: &str) -> Option<StudentId> {
     StudentId::parse(id).ok().filter(|_| !is_rounded && !is_missing_id(&number))
 }
 
-/// Notes the students who have the same id as another, which a form allows if they type it in.
+/// Adds notes about students who share an id, which can happen when they type the id into a form.
 fn note_shared_ids(AnswerList { submissions, notes, .. }: &mut AnswerList, column: usize) {
     let mut holders = BTreeMap::<StudentId, Vec<usize>>::new();
     for group in by_student(submissions) {

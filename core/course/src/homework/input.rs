@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// The number of columns that a sentence names.
+/// Maximum number of items that a sentence lists by name.
 const NAMED_MAX: usize = 12;
 
 /// The answers of a class, and how to read them. A column is given by its number from 1, or by its heading.
@@ -48,7 +48,7 @@ impl Source {
 pub struct File {
     /// Its name. In a folder, its path with `/` between the parts.
     pub name: String,
-    /// Its content. One byte over the limit for its kind is enough to have it refused.
+    /// The content. For an oversized file, one byte more than the limit is enough.
     pub bytes: Vec<u8>,
 }
 
@@ -81,7 +81,7 @@ pub enum Purpose {
 pub struct Choice {
     /// What is chosen.
     pub purpose: Purpose,
-    /// The columns that come into question.
+    /// The candidate columns.
     pub options: Vec<Column>,
 }
 
@@ -92,9 +92,9 @@ pub struct Column {
     pub number: usize,
     /// Its number and heading: `column 3 “Answer”`.
     pub name: String,
-    /// What speaks for it: `links in 7 of 8 rows`.
+    /// Why the column is a candidate: `links in 7 of 8 rows`.
     pub evidence: String,
-    /// Whether it is used.
+    /// Whether the column is used.
     pub is_chosen: bool,
 }
 
@@ -118,7 +118,7 @@ pub(super) fn column_name(headings: &[String], index: usize) -> String {
     }
 }
 
-/// Names several columns.
+/// Returns the numbers and headings of several columns, joined with commas.
 pub(super) fn column_names(headings: &[String], indices: impl IntoIterator<Item = usize>) -> String {
     listed(indices.into_iter().map(|index| column_name(headings, index)))
 }

@@ -14,13 +14,13 @@ use playground_engine::recipe::{LinkError, Recipe};
 pub(super) const VERSION: &str = "v1.";
 /// The greatest number of lines over which a link is joined.
 pub(super) const PIECES_MAX: usize = 64;
-/// The number of places in a cell at which a link is tried. Each can take hundreds of repairs.
+/// Maximum number of positions in a cell at which a link is decoded. Each position can cost hundreds of repair attempts.
 const STARTS_MAX: usize = 10 * ROW_LINKS_MAX;
-/// Without a `#` before it, anything shorter after [`VERSION`] is taken for a version number.
+/// Minimum number of characters after [`VERSION`] in a damaged link without `#`. Shorter text is taken for a version number.
 const BARE_CHARS_MIN: usize = 8;
-/// The longest word that is removed from the end of a link. Moodle's worksheet joins the next line to it, and RTF has `\par`.
+/// Maximum number of stray characters removed from a link's end. Moodle's worksheet appends the next line, and RTF appends `\par`.
 const JOINED_CHARS_MAX: usize = 24;
-/// The same for a link of several lines, which a dash or Markdown's `__` may follow.
+/// Maximum number of stray characters removed from the end of a multi-line link, such as a dash or Markdown's `__`.
 const JOINED_MARKS_MAX: usize = 3;
 /// How often an address may have been percent-encoded, once for each mail filter.
 const ENCODINGS_MAX: usize = 3;
@@ -141,7 +141,7 @@ pub(super) fn distinct<'a>(links: impl IntoIterator<Item = &'a Link>) -> Vec<Lin
     distinct
 }
 
-/// Returns the words of a cell before its first address, markup or link: all of it if there is none.
+/// Returns the words of a cell before its first address, markup or link, or the whole cell if it has none of these.
 pub(super) fn text_before_link(cell: &str) -> &str {
     let starts = [
         "http:",
@@ -225,7 +225,7 @@ fn ends_in_word(text: &str) -> bool {
     text.ends_with(|letter: char| letter.is_alphanumeric() || "/.@".contains(letter))
 }
 
-/// Decodes a link without up to `extra_max` characters at its end.
+/// Decodes a link, dropping up to `extra_max` trailing characters if necessary.
 fn decode(link: &str, extra_max: usize) -> Result<Recipe, LinkError> {
     Recipe::from_link(link).or_else(|error| {
         (0..link.len())

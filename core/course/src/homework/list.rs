@@ -51,9 +51,9 @@ pub(super) struct Submission {
     pub(super) account: Option<(Platform, String)>,
     /// The student's numbers, user names and addresses, by which a roster's row is found.
     pub(super) aliases: Vec<String>,
-    /// The cells, one of which may be the id for variants. Those with answers are empty.
+    /// The row's cells, one of which may be the id for variants. Cells in answer columns are empty.
     pub(super) fields: Vec<String>,
-    /// The cells before the mark in the file that the platform imports; empty if it does not know the student.
+    /// The cells that precede the mark in the platform's import file; empty if the platform does not know the student.
     pub(super) record: Vec<String>,
     /// The different links.
     pub(super) links: Vec<Link>,
@@ -99,7 +99,7 @@ pub(super) enum Gradebook {
     Canvas,
 }
 
-/// Returns the indices of each student's submissions. One that names nobody stands alone.
+/// Returns the indices of the submissions, grouped by student. An anonymous submission is a group of its own.
 pub(super) fn by_student(submissions: &[Submission]) -> Vec<Vec<usize>> {
     let (mut groups, mut indices) = (Vec::<Vec<usize>>::new(), HashMap::new());
     for (index, Submission { student, account, aliases, fields, .. }) in submissions.iter().enumerate() {

@@ -11,11 +11,11 @@ use serde::{Deserialize, Serialize};
 /// The points of one student. Of several answers to a task, the best counts.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mark {
-    /// Whose they are.
+    /// The student who gets the points.
     pub student: Student,
     /// The points for each of [`Results::tasks`]; `None` if it was not graded.
     pub points: Vec<Option<u32>>,
-    /// The cells by which the platform knows the student; empty if it does not.
+    /// The cells that identify the student in the platform's import file; empty if the platform does not know the student.
     pub(super) record: Vec<String>,
 }
 

@@ -66,7 +66,7 @@ impl Results {
     }
 }
 
-/// Returns rows of one width as CSV in which no cell is a formula or has a control character.
+/// Returns the rows as CSV, with formulas escaped and control characters replaced. All rows must have the same length.
 pub(super) fn write_csv(rows: Vec<Vec<String>>, delimiter: u8) -> String {
     let mut writer =
         WriterBuilder::new().delimiter(delimiter).terminator(Terminator::CRLF).from_writer(vec![]);

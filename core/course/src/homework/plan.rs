@@ -17,9 +17,9 @@ use std::collections::HashMap;
 use std::sync::OnceLock;
 use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 
-/// The steps that are replayed of one submission's links, for each task of the lesson.
+/// Maximum number of steps replayed for one submission, per task of the lesson.
 const SUBMISSION_STEPS_MAX: u64 = 5 * TASK_STEPS_MAX;
-/// A submission with more steps is replayed after the others, so that it does not use up their time.
+/// A submission with more steps than this is replayed last, so that it cannot delay the other submissions.
 const USUAL_STEPS_MAX: u64 = TASK_STEPS_MAX / 4;
 
 /// What the answers are graded against.
@@ -31,7 +31,7 @@ pub struct Assignment {
     pub tasks: Vec<Task>,
     /// Its text, from which each student's variant is built.
     pub markdown: String,
-    /// The warnings that bear on marks: [`Lesson::unplayed`], [`Lesson::vacuous_goals`] and [`Task::ungraded`].
+    /// The warnings that affect marks: [`Lesson::unplayed`], [`Lesson::vacuous_goals`] and [`Task::ungraded`].
     pub warnings: Vec<Diagnostic>,
     /// The id of the only task to grade.
     pub selected: Option<String>,
@@ -56,8 +56,7 @@ impl Assignment {
     }
 }
 
-/// The jobs that a list needs, with the results of those that are done. A job builds a variant or replays a link, and equal
-/// links share one.
+/// The jobs needed to grade a list, and their results so far. A job builds a variant or replays a link. Equal links share a job.
 pub struct Plan {
     catalogue: Catalogue,
     pub(super) assignment: Assignment,
@@ -74,9 +73,9 @@ pub struct Plan {
 
 /// The jobs of one submission, as indices.
 pub(super) struct Work {
-    /// `None` if no graded task varies.
+    /// The index in [`Plan::variants`]; `None` if no graded task varies.
     pub(super) variant: Option<usize>,
-    /// The replay of each link. Only a run within [`SUBMISSION_STEPS_MAX`] has one.
+    /// For each link, its index in [`Plan::replays`]; `None` if the link is not a run or would exceed [`SUBMISSION_STEPS_MAX`].
     pub(super) replays: Vec<Option<usize>>,
 }
 
@@ -98,7 +97,7 @@ pub(super) struct Replay {
 pub(super) struct Outcome {
     /// The index of each task that the run may answer, the likeliest first, with its grade.
     pub(super) grades: Vec<(usize, Grade)>,
-    /// The index of the task that it answers, if that is not the one being graded.
+    /// The index of the task that the run answers, if that is not the task being graded.
     pub(super) other_task: Option<usize>,
 }
 
@@ -113,7 +112,7 @@ impl Plan {
     /// Reads the answers, and plans their grading.
     ///
     /// # Errors
-    /// A file cannot be read, a column has to be chosen, there is no such task, or its protocol is not in the catalogue.
+    /// A file cannot be read, a column has to be chosen, the selected task does not exist, or a protocol is not in the catalogue.
     pub fn new(catalogue: Catalogue, assignment: Assignment, input: &Input) -> Result<Self, Refusal> {
         let tasks = &assignment.tasks;
         let only_task = select(tasks, assignment.selected.as_deref())?;

@@ -5,7 +5,7 @@ use super::list::{Gradebook, Student};
 use super::marks::Mark;
 use serde::{Deserialize, Serialize};
 
-/// The number of other students that are named for an identical answer. A whole class may have found the same one.
+/// Maximum number of other students named for an identical answer. A whole class may have found the same answer.
 const NAMES_MAX: usize = 5;
 
 /// The results of a list.
@@ -32,27 +32,27 @@ pub struct Results {
 /// The result of one student for one task. A fact that could not be established is `None`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Answer {
-    /// The line of the file on which the row begins, or the number of the student's files, from 1; 0 if only the roster has the student.
+    /// The line on which the row begins, or the student's position in a folder, from 1; 0 if only the roster has the student.
     pub line: u32,
-    /// Who handed it in.
+    /// The student who handed in the answer.
     pub student: Student,
     /// The index of the student in [`Results::marks`].
     pub mark: usize,
     /// The id of the task.
     pub task: Option<String>,
-    /// Whether it passes.
+    /// Whether the answer passes.
     pub verdict: Verdict,
-    /// Whether the run reaches the goal, by fair means or not.
+    /// Whether the run reaches the goal, even if it breaks the task's rules.
     pub is_goal_reached: Option<bool>,
     /// The first step at which the goal holds.
     pub goal_step: Option<u64>,
     /// The number of faults up to the goal, or else to the end.
     pub faults: Option<u32>,
-    /// Whether the run leaves the task's start.
+    /// Whether the run deviates from the task's starting run.
     pub has_changed_start: Option<bool>,
     /// Whether the protocol, a parameter or the seed is not the task's.
     pub has_changed_settings: Option<bool>,
-    /// Every reason why it fails or is not graded, as clauses.
+    /// Every reason why the answer fails or is not graded, as clauses.
     pub problems: Vec<String>,
     /// Remarks that do not affect the verdict, as clauses.
     pub notes: Vec<String>,
@@ -67,12 +67,12 @@ pub struct Answer {
 /// Whether an answer passes.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Verdict {
-    /// It reaches the goal within the task's rules.
+    /// The run reaches the goal within the task's rules.
     Pass,
-    /// It does not, or there is no run to grade.
+    /// The run misses the goal or breaks a rule, or there is no run to grade.
     #[default]
     Fail,
-    /// Grading was stopped before its turn, or something is missing that is not the student's fault.
+    /// Grading was stopped before this answer, or something is missing that is not the student's fault.
     NotGraded,
 }
 
@@ -92,13 +92,13 @@ impl Verdict {
 pub struct Totals {
     /// All answers.
     pub answers: usize,
-    /// Those that pass.
+    /// Answers that pass.
     pub passed: usize,
-    /// Those that fail.
+    /// Answers that fail.
     pub failed: usize,
-    /// Those that neither pass nor fail.
+    /// Answers that neither pass nor fail.
     pub not_graded: usize,
-    /// Those that are identical to another student's.
+    /// Answers that are identical to another student's.
     pub identical: usize,
 }
 

@@ -28,14 +28,14 @@ enum Rank {
 /// A link with the task that it is taken to answer.
 struct Attempt<'a> {
     link: &'a Link,
-    /// The index of its replay.
+    /// The link's index in [`Plan::replays`].
     replay: Option<usize>,
     task: Option<usize>,
     other_task: Option<usize>,
     grade: Option<&'a Grade>,
-    /// Why it is not an answer to this student's variant, as a clause.
+    /// Why the link is not an answer to this student's variant, as a clause.
     mismatch: Option<String>,
-    /// Whether its task gives no pass and no fail.
+    /// Whether the task is [not graded](Task::ungraded).
     is_ungraded: bool,
 }
 
@@ -48,7 +48,7 @@ impl Attempt<'_> {
             (Target::Run(_), None) => Rank::NotGraded,
             _ if self.other_task.is_some() => Rank::OtherTask,
             (_, None) => Rank::Damaged,
-            // It must not draw a link away from a task that is graded.
+            // An ungraded task must not outrank a graded task that the link may also answer.
             _ if self.is_ungraded => Rank::Failed,
             (_, Some(grade)) if grade.actions.is_empty() && grade.problems.is_empty() => Rank::Question,
             (_, Some(grade)) if grade.problems.iter().any(is_built_in) => Rank::BuiltIn,
@@ -215,7 +215,7 @@ impl<'a> Row<'a> {
         for (task, _) in
             self.plan.graded_tasks().filter(|(task, _)| attempts.iter().all(|own| own.task != Some(*task)))
         {
-            let doubt = self.submission.doubt.clone().or_else(|| self.unproven(task));
+            let doubt = self.submission.doubt.clone().or_else(|| self.reason_not_to_fail(task));
             answers.extend(doubt.map(|doubt| (self.not_graded(Some(task), Some(doubt)), None)));
         }
         if answers.is_empty() {
@@ -253,10 +253,10 @@ impl<'a> Row<'a> {
         }
         if let Some(mismatch) = &attempt.mismatch {
             (answer.verdict, answer.problems) = (Verdict::Fail, vec![mismatch.clone()]);
-            // They were measured from a start that this run does not have.
+            // These values were measured from a start that this run does not have.
             (answer.is_goal_reached, answer.goal_step, answer.faults) = (None, None, None);
         } else if let (Verdict::Fail, Some(why)) =
-            (answer.verdict, attempt.task.and_then(|task| self.unproven(task)))
+            (answer.verdict, attempt.task.and_then(|task| self.reason_not_to_fail(task)))
         {
             answer.verdict = Verdict::NotGraded;
             answer.problems.push(why);
@@ -268,8 +268,8 @@ impl<'a> Row<'a> {
         answer
     }
 
-    /// Returns a clause if a task is not graded, or if this student's variant of it may have no solution.
-    fn unproven(&self, task: usize) -> Option<String> {
+    /// Returns why a student must not fail a task, as a clause: the task is not graded, or this variant may have no solution.
+    fn reason_not_to_fail(&self, task: usize) -> Option<String> {
         if let Some(warning) = &self.tasks[task].ungraded {
             return Some(warning.text.clone());
         }

@@ -108,7 +108,7 @@ impl ActionKind {
         general.map(|(_, description, _)| (*description).into()).unwrap_or_default()
     }
 
-    /// Returns the kinds that count as no fault, but can do the work of one or change the system.
+    /// Returns the kinds of action that do not count as faults, but can have a fault's effect or reconfigure the system.
     pub(super) fn outside_budget(session: &dyn Session) -> Vec<Self> {
         let ids = [session.vocabulary().settings, &[busy_server::SLOW.id, busy_server::BREAK.id, "transfer"]]
             .concat();

@@ -69,13 +69,13 @@ impl BlockKind {
         self.is_code() || self == Self::Stage
     }
 
-    /// Returns the kind with a name, in any case.
+    /// Returns the kind with this name, ignoring case. The kinds of a lab are not matched.
     pub(super) fn named(word: &str) -> Option<Self> {
         KINDS.iter().find(|(name, _)| name.eq_ignore_ascii_case(word)).map(|(_, kind)| *kind)
     }
 }
 
-/// Only this many warnings about the prose are reported, and as many doubts.
+/// Maximum number of warnings about the prose. The same limit applies separately to doubts.
 const WARNINGS_MAX: usize = 20;
 
 /// A block, and the prose before it.
@@ -120,11 +120,11 @@ pub(super) struct Document {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Braced {
     Played,
-    /// As the release `2f9cfc85` reads it.
+    /// As ordinary code, which is how the release `2f9cfc85` reads such a block.
     ShownAsCode,
 }
 
-/// Splits a lesson.
+/// Splits a lesson's Markdown into prose and blocks.
 pub(super) fn split(markdown: &str, braced: Braced) -> Result<Document, Diagnostic> {
     if markdown.len() > LESSON_BYTES_MAX {
         let size = markdown.len();
@@ -157,7 +157,7 @@ pub(super) fn split(markdown: &str, braced: Braced) -> Result<Document, Diagnost
     Ok(Document { title, language, blocks, last_prose: prose.take(), warnings, first_doubt, source })
 }
 
-/// Returns whether a lesson has a starter and a stage. In any other, the blocks of a lab are ordinary code, as they always were.
+/// Returns whether a lesson has a starter and a stage. In any other lesson, the blocks of a lab are ordinary code.
 pub(super) fn has_lab(source: &Source) -> bool {
     let kinds = Vec::from_iter(source.events().filter_map(|(event, _)| match event {
         Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => BlockKind::of_lab(&info),

@@ -13,14 +13,14 @@ use serde::{Deserialize, Serialize};
 
 /// A check gives up after this many runs that reach the goal against the task's rules.
 const FORBIDDEN_RUNS_MAX: u32 = 20;
-/// Why a check that has found only such runs is no proof.
+/// The reason reported if every run that reaches the goal breaks the task's rules.
 const REACHED_OTHERWISE: &str = "the goal can still be reached with actions that this task does not allow";
 
-/// The model checker is given 0, 1 and so on up to this many timeouts, for as long as it ends in a proof.
+/// Maximum number of timeouts for the model checker. The bound rises from 0 for as long as each search ends in a proof.
 const TIMERS_MAX: u8 = 2;
-/// Its limit of states without timeouts, if a proof is possible.
+/// The model checker's state limit for a proof without timeouts, and for the search with the rule off.
 const STATES_MAX: u64 = 1_000_000;
-/// Its limit of states with timeouts.
+/// The model checker's state limit for a proof with timeouts.
 const DEEPER_STATES_MAX: u64 = 100_000;
 
 /// The kinds of fault that a search has, each with the action that permits it.
@@ -39,7 +39,7 @@ const FAULTS: [(FaultKind, ActionKind); 9] = [
 /// The rule that protects against a task's goal.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Protection {
-    /// The parameters that switch it on, as the lesson gives them.
+    /// The parameters that switch the rule on, as the lesson gives them.
     pub settings: String,
     /// The task's start under those parameters.
     pub start: Recipe,
@@ -48,7 +48,7 @@ pub struct Protection {
 /// Whether a challenge can be won with its protecting rule switched on.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ProtectionVerdict {
-    /// No play within the model checker's bounds wins, although one does with the rule off. Holds their description, in whole sentences.
+    /// Within the model checker's bounds, a play wins only with the rule off. Holds the bounds, in whole sentences.
     Proved(String),
     /// No play that was tried wins. Holds the reason why that is no proof.
     Sampled(String),
@@ -66,7 +66,7 @@ pub struct ProtectionCheck {
     query: FindQuery,
     finder: Finder,
     stage: Stage,
-    /// The work of the searches before the current one.
+    /// The numbers of random runs and of states in the earlier searches.
     done: (u32, u64),
     /// The number of runs found that the task's rules forbid.
     forbidden: u32,
@@ -75,9 +75,10 @@ pub struct ProtectionCheck {
 enum Stage {
     /// Random runs, and the model checker without timeouts.
     First,
-    /// The model checker with one more timeout than the last proof, of which this describes the bounds.
+    /// The model checker with one more timeout than before. Holds the bounds of the last proof, if any.
     Deeper(Option<String>),
-    /// The model checker with the bounds of that proof and the rule off. If it cannot win either, the proof says nothing about the rule.
+    /// The model checker with the rule off and the last proof's bounds, which this variant holds. If no play wins here either,
+    /// the proof says nothing about the rule.
     Control(String),
 }
 
@@ -122,7 +123,7 @@ impl ProtectionCheck {
         }
         let sampled = |reason: &str| Some(ProtectionVerdict::Sampled(reason.into()));
         let verdict = match self.finder.verdict() {
-            // The rule may be what keeps a part of the goal false. The win with the rule off is then its witness.
+            // The rule itself may keep a part of the goal false. A win with the rule off then shows that the part can be true.
             FindVerdict::NotFound(NoProof::UnseenPart) => FindVerdict::Impossible,
             verdict => verdict,
         };

@@ -22,7 +22,7 @@ pub struct Progress {
 
 /// Reads a lesson, and plays its runs, stops, predictions and sample solutions. Its protocols must be in the catalogue.
 ///
-/// After a mistake in a run, the blocks up to the next `run` block are not played. Whatever varies has its first value.
+/// After a mistake in a run, the blocks up to the next `run` block are not played. Each `vary:` variable takes its first value.
 pub fn check(catalogue: Catalogue, markdown: &str, on_progress: &mut dyn FnMut(Progress)) -> Checked {
     check_for(catalogue, markdown, None, on_progress)
 }
@@ -127,9 +127,9 @@ struct Compiler {
     pages: Vec<Page>,
     /// The prose of the page that is not yet finished.
     prose: Vec<Prose>,
-    /// The line at which that page begins.
+    /// The line at which the unfinished page begins.
     line: u32,
-    /// `None` before the first run, and after a mistake in the current one.
+    /// The current run; `None` before the first `run` block, and after a mistake in the run.
     run: Option<LessonRun>,
     diagnostics: Vec<Diagnostic>,
     vacuous_goals: Vec<Diagnostic>,
@@ -145,7 +145,7 @@ impl Compiler {
                 self.run = None;
             }
         }
-        // The reader must know that the prose from here on is not about the picture.
+        // Tell the reader that the run has stopped, so the following prose no longer matches the picture.
         let stopped = self.run.as_ref().and_then(|run| run.stopped.as_ref());
         if let Some(warning) = stopped.filter(|own| own.line >= block.position.line) {
             let text = format!("The lesson has a mistake in {warning}.");
@@ -183,7 +183,7 @@ impl Compiler {
                 let failed_solution = if is_varied { self.failed_solution } else { Severity::Error };
                 let task =
                     run.task(block, fields, &Vec::from_iter(ids), failed_solution, &mut self.diagnostics)?;
-                // The example variant stands for those of all students.
+                // Only the example variant is checked for vacuous goals, not each student's variant.
                 if self.student.is_none() && task.ungraded.is_none() {
                     self.vacuous_goals.extend(run.vacuous_goal(&task, fields.required("goal")?));
                 }

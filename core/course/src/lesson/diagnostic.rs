@@ -20,7 +20,7 @@ pub struct Diagnostic {
     pub line: u32,
     /// The column, from 1, in characters.
     pub column: u32,
-    /// Whether the lesson opens despite it.
+    /// Whether the mistake keeps the lesson from opening.
     pub severity: Severity,
     /// What is wrong and what was expected: a sentence without its full stop.
     pub text: String,
@@ -58,7 +58,8 @@ impl Position {
         Self { line: self.line + error.line - 1, column }.error(error.text)
     }
 
-    /// Adds the warnings about a text that begins at this position. Returns the one for its refusal, which begins with `consequence`.
+    /// Adds `doubts` about the text at this position to `warnings`. If the text was refused, also returns the warning about the
+    /// refusal, prefixed with `consequence`.
     pub(super) fn warn_of(
         self,
         doubts: Doubts,

@@ -41,9 +41,9 @@ struct Setting {
     kind: Discriminant<Command>,
     /// The sender and the receiver, or the clock's node twice; `None` for every node.
     ends: [Option<NodeId>; 2],
-    /// The harm of each kind that it does now. Of several links, the least counts.
+    /// The current severity of each kind of harm, such as delay or loss. For several links, the lowest severity.
     harm: [u64; 5],
-    /// Whether it has been made better since its last fault.
+    /// Whether some harm has been reduced since the setting last counted as a fault.
     is_improved: bool,
 }
 

@@ -79,12 +79,12 @@ impl Fields {
         Ok(Self { position: block.position, fields, script, line_kinds })
     }
 
-    /// Returns the fields with a key that may be repeated.
+    /// Returns all fields with this key.
     pub(super) fn all(&self, key: &'static str) -> impl Iterator<Item = &Field> {
         self.fields.iter().filter(move |field| field.key == key)
     }
 
-    /// Returns the field with a key that may stand once.
+    /// Returns the field with this key, if any. A repeated key is an error.
     pub(super) fn optional(&self, key: &'static str) -> Result<Option<&Field>, Diagnostic> {
         match self.all(key).nth(1) {
             Some(second) => Err(second.position.error(format!("“{key}:” stands twice in this block"))),
@@ -92,7 +92,7 @@ impl Fields {
         }
     }
 
-    /// Returns the field with a key that must stand once.
+    /// Returns the field with this key. A missing or repeated key is an error.
     pub(super) fn required(&self, key: &'static str) -> Result<&Field, Diagnostic> {
         self.optional(key)?.ok_or_else(|| self.position.error(format!("this block needs a line “{key}: …”")))
     }

@@ -25,7 +25,7 @@ pub struct Grade {
     pub goal: GoalStatus,
     /// The student's own commands up to the goal, or else to the end, each with the step that it follows.
     pub actions: Vec<(u64, Command)>,
-    /// The number of faults among them, with the messages that were held by hand.
+    /// The number of faults in `actions`, plus the number of messages that were held back by hand.
     pub faults: u32,
     /// Why the answer does not pass, besides the goal.
     pub problems: Vec<Problem>,
@@ -48,9 +48,9 @@ impl Grade {
 pub enum GoalStatus {
     /// The goal first holds at this step.
     Reached(u64),
-    /// It holds at no step up to the run's end.
+    /// The goal holds at no step of the run.
     NotReached,
-    /// The run could not be replayed to its end. One of the problems says why, or [`Task::ungraded`].
+    /// The run was not replayed to its end. [`Grade::problems`] or [`Task::ungraded`] says why.
     Unknown,
 }
 
@@ -59,7 +59,7 @@ pub enum GoalStatus {
 pub enum Problem {
     /// The protocol, a parameter or the seed is not the task's. Holds each difference: `n is 3, not 5`.
     ChangedSettings(Vec<String>),
-    /// The run leaves the task's start at this step, or ends before it.
+    /// The run deviates from the task's starting run at this step, or ends before this step.
     ChangedStart(u64),
     /// More faults were used than the task allows.
     TooManyFaults {
@@ -114,10 +114,10 @@ pub struct Grader {
 }
 
 impl Grader {
-    /// Creates the grader of a task, whose protocol must be in the catalogue.
+    /// Creates the grader of a task.
     ///
     /// # Errors
-    /// It is not.
+    /// The task's protocol is not in the catalogue.
     pub fn new(catalogue: Catalogue, task: &Task) -> Result<Self, String> {
         let entry = catalogue.find(&task.start.protocol).map_err(|error| error.to_string())?;
         let slug = entry.meta.slug;
@@ -201,7 +201,7 @@ impl Grader {
         scenarios.into_iter().find(|(_, run)| solves(self.grade(run))).map(|(address, _)| address)
     }
 
-    /// Returns the refusal of the goal at the end of the last replay. A field that began as `null` may hold a list by then.
+    /// Returns why the goal is refused at the end of the last replay, if it is. A field that began as `null` may hold a list by then.
     pub(super) fn late_refusal(&self) -> Option<Doubts> {
         let session = &*self.last.as_ref()?.session;
         let (goal, doubts) =

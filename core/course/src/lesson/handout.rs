@@ -16,7 +16,7 @@ impl Checked {
     /// Like [`without_solutions`], for the Markdown that was checked.
     ///
     /// # Errors
-    /// Also if the lesson has [unplayed blocks](super::Lesson::unplayed), which the copy would play.
+    /// As for [`without_solutions`], or the lesson has [unplayed blocks](super::Lesson::unplayed), which the copy would play.
     pub fn handout(&self, markdown: &str) -> Result<String, Diagnostic> {
         let unplayed = self.lesson.as_ref().and_then(|lesson| lesson.unplayed.clone());
         unplayed.map_or_else(|| without_solutions(markdown), Err)

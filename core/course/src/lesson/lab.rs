@@ -17,7 +17,7 @@ use std::ops::RangeInclusive;
 
 const DEFAULT_RUNS: u32 = 100;
 const RUNS_MAX: u32 = 10_000;
-/// With more requests, a failing run might not fit in a link.
+/// Maximum number of requests in a burst. With more, a failing run might not fit in a link.
 const BURST_MAX: u32 = 1_500;
 const LAG_MAX: u32 = 500;
 const DEFAULT_STATES: u64 = 50_000;
@@ -60,20 +60,20 @@ pub struct Stage {
     pub specs: String,
     /// The lines of the run language with which each run begins. Line 1 is the one after `line`.
     pub script: String,
-    /// For some of those lines, the number and what it means if the line cannot be played.
+    /// For each script line with an `otherwise:`, its line number and the message to show if the line cannot be played.
     pub explanations: Vec<(u32, String)>,
-    /// The number of random runs, with those that leave the script out.
+    /// The number of random runs, including `unscripted_runs`.
     pub runs: u32,
-    /// The number of those. They come last.
+    /// The number of random runs that skip the script. These runs come last.
     #[serde(default)]
     pub unscripted_runs: u32,
-    /// The nodes and values of the script that may change places.
+    /// The nodes and values of the script that may be permuted from run to run.
     #[serde(default)]
     pub renamable: Renamable,
-    /// The most requests in a burst or a series.
+    /// Maximum number of requests in a burst or a series.
     #[serde(default)]
     pub burst: u16,
-    /// The most updates or retries that a minority misses.
+    /// Maximum number of updates or retries that a minority of the nodes misses.
     #[serde(default)]
     pub lag: u16,
     /// The duration of the longest random fault, in seconds.
@@ -81,16 +81,16 @@ pub struct Stage {
     pub outage_seconds: u16,
     /// Requests a second, for a steady load without faults.
     pub rate: Option<u32>,
-    /// The most messages per request in a run.
+    /// Maximum number of messages per request, averaged over a run.
     pub messages_max: Option<u32>,
     /// The bounds of a model check from the script's end, which follows the random runs.
     pub bounds: Option<Bounds>,
-    /// What to look at if it fails.
+    /// Hints for a student whose program fails the stage.
     pub hints: Vec<String>,
 }
 
 impl Stage {
-    /// Returns its own settings as lines such as `faults: crash, loss`, and the specs above its block.
+    /// Returns the stage's settings as lines such as `faults: crash, loss`, and the source of the specs above the stage's block.
     pub fn settings_and_specs(&self) -> (String, String) {
         let mut specs = Vec::from_iter(spec::modules(&self.specs));
         let json = specs.pop().and_then(|own| own.strip_prefix("export default ")?.split(';').next());
@@ -104,7 +104,7 @@ impl Stage {
     }
 }
 
-/// Removes and reads the blocks from a lab's first one on, if there are any.
+/// Removes the first lab block and all later blocks from `blocks`, and reads them as a lab; `None` if there is no starter.
 pub(super) fn read(
     blocks: &mut Vec<Block>,
     last_prose: &[Prose],
@@ -205,7 +205,7 @@ fn explanations(block: &Block, fields: &Fields) -> Result<Vec<(u32, String)>, Di
     all.collect()
 }
 
-/// Returns the fields that are keys of a program.
+/// Returns the stage's fields that override a program's settings, as a JSON object.
 fn settings(fields: &Fields) -> Result<Value, Diagnostic> {
     type Read = fn(&Field) -> Result<Value, Diagnostic>;
     let keys: [(&str, &str, Read); 6] = [

@@ -108,7 +108,7 @@ pub struct Lesson {
     pub vacuous_goals: Vec<Diagnostic>,
     /// The pages, at least one unless the lesson is only a lab. The last one's `next` is [`Next::End`].
     pub pages: Vec<Page>,
-    /// The programming task that follows them.
+    /// The programming task that follows the pages.
     pub lab: Option<Lab>,
 }
 

@@ -17,7 +17,7 @@ impl Prechecked {
         Self { markdown_fingerprint: Fingerprint::of(markdown), lesson }
     }
 
-    /// Returns the lesson, unless `markdown` has been edited since or the lesson depends on the student.
+    /// Returns the lesson; `None` if `markdown` is not the text that was checked, or if the lesson varies by student.
     pub fn into_lesson(self, markdown: &str) -> Option<Lesson> {
         let is_valid = self.markdown_fingerprint == Fingerprint::of(markdown) && !self.lesson.is_varied();
         is_valid.then_some(self.lesson)

@@ -124,7 +124,7 @@ impl ProseBuilder {
         std::mem::take(&mut self.finished)
     }
 
-    /// Adds an event. What a problem is about has been added as text.
+    /// Adds a parser event, and returns its problem, if any. Unsupported content is added as plain text.
     pub(super) fn push(&mut self, event: Event<'_>) -> Option<ProseProblem> {
         match event {
             Event::Start(_) if self.open.len() == DEPTH_MAX => return Some(ProseProblem::TooDeep),
@@ -239,7 +239,7 @@ fn join_lines(content: &mut [Prose]) {
     }
 }
 
-/// Returns the tag for one of Markdown's, or why only its content is shown.
+/// Converts a Markdown tag. The error says why only the element's content is shown.
 fn tag_of(tag: MarkdownTag<'_>) -> Result<Option<Tag>, &'static str> {
     Ok(Some(match tag {
         MarkdownTag::Paragraph | MarkdownTag::HtmlBlock => Tag::Paragraph,

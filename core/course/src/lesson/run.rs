@@ -30,7 +30,7 @@ use playground_program::Catalogue;
 const RUN_ON_STEPS: u64 = 2_000;
 /// The condition of the option that is correct if no other is.
 const OTHERWISE: &str = "otherwise";
-/// What follows from an `until` that cannot be used, and from such a goal.
+/// The consequence that the warning about an unusable `until` condition states.
 const STOPPED: &str = "the run stops here, and its later tasks are not graded";
 const UNGRADED: &str = "this task is not graded";
 
@@ -39,7 +39,7 @@ pub(super) struct LessonRun {
     catalogue: Catalogue,
     session: Box<dyn Session>,
     aliases: Aliases,
-    /// The warning about an `until` that cannot be used. The run stays before that line.
+    /// The warning about an unusable `until` condition, if the run has stopped before such a line.
     pub(super) stopped: Option<Diagnostic>,
 }
 
@@ -100,7 +100,7 @@ impl LessonRun {
         self.check_result(block, fields, since, warnings)
     }
 
-    /// Plays a `predict` block, and finds the option that came true. Returns `None` if that needs a condition that cannot be used.
+    /// Plays a `predict` block, and finds the correct option. Returns `None` if an unusable condition leaves the answer unknown.
     pub(super) fn predict(
         &mut self,
         block: &Block,
@@ -232,7 +232,7 @@ impl LessonRun {
         Ok(task)
     }
 
-    /// Checks a task's `goal:` and `lasts:`. Returns the warning that keeps it from being graded, if there is one.
+    /// Checks a task's `goal:` and `lasts:`. Returns the warning that keeps the task from being graded, if any.
     fn check_goal(
         &self,
         task: &Task,
@@ -259,7 +259,7 @@ impl LessonRun {
         Ok(position.warn_of(doubts, UNGRADED, warnings))
     }
 
-    /// Returns a warning if a task's goal negates a part that is true neither in the sample solution nor in some random runs.
+    /// Returns a warning if a task's goal negates a part that is never true in the sample solution or in a sample of random runs.
     pub(super) fn vacuous_goal(&self, task: &Task, goal: &Field) -> Option<Diagnostic> {
         let entry = self.catalogue.find(&task.start.protocol).ok()?;
         let run = task.solution.as_ref().map_or(&task.start, |solution| &solution.run);
@@ -341,7 +341,7 @@ impl LessonRun {
         }
     }
 
-    /// Plays a block's lines, unless the run has stopped. `consequence` says what follows if it stops now.
+    /// Plays a block's lines, unless the run has stopped. If an unusable condition stops the run, the warning begins with `consequence`.
     fn play_lines(
         &mut self,
         block: &Block,
@@ -388,7 +388,7 @@ impl LessonRun {
         Ok(())
     }
 
-    /// Tests a condition at the current step; `None` if it has no exact reading.
+    /// Returns whether a condition holds at the current step; `None`, with a warning, if the condition cannot be used.
     fn holds(
         &self,
         condition: &str,

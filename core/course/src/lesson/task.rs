@@ -41,7 +41,7 @@ pub struct Task {
     pub faults_max: Option<u32>,
     /// The actions that the student may take; `None` for all.
     pub allowed: Option<Vec<ActionKind>>,
-    /// The exceptions from those: actions that would get round the budget of faults, unless `allow:` names them.
+    /// Exceptions to `allowed`: the actions that would get round the budget of faults and that `allow:` does not name.
     pub excluded: Vec<ActionKind>,
     /// Hints, to be shown one by one on request.
     pub hints: Vec<String>,
@@ -49,7 +49,7 @@ pub struct Task {
     pub protection: Option<Protection>,
     /// The sample solution, if the file has one.
     pub solution: Option<Solution>,
-    /// Why no answer passes or fails: the goal cannot be used, or a condition on the way to the start.
+    /// Why the task is not graded: its goal, or an `until` condition that leads to its start, cannot be used.
     pub ungraded: Option<Diagnostic>,
 }
 

@@ -32,7 +32,7 @@ pub struct VariantCheck<'a> {
     students: usize,
     /// For each varied task, by its line: the result, and its variants so far by the link of their start.
     tasks: BTreeMap<u32, (TaskVariants, BTreeMap<String, Vec<Task>>)>,
-    /// For each line with an error: the first one, its student, and the number of students with one there.
+    /// For each line with an error: the first error, its student, and the number of students with an error in that line.
     errors: BTreeMap<u32, (Diagnostic, StudentId, usize)>,
 }
 
@@ -113,7 +113,7 @@ impl<'a> VariantCheck<'a> {
     }
 }
 
-/// Returns whether the sample solution of one of some variants passes a task.
+/// Returns whether the sample solution of any of `variants` passes `task`.
 fn accepts_any(catalogue: Catalogue, task: &Task, variants: &[Task]) -> bool {
     let mut solutions = variants.iter().take(COMPARISONS_MAX).filter_map(|variant| variant.solution.as_ref());
     Grader::new(catalogue, task)

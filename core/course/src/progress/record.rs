@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 pub struct Record {
     /// The index of the current page.
     pub(super) page: usize,
-    /// The pages of the version that was saved last, and then those of other versions that have work, latest first.
+    /// The pages of the lesson version that was saved last, then the pages with work from other versions, latest first.
     pub(super) pages: Vec<PageProgress>,
 }
 
@@ -27,7 +27,7 @@ impl Record {
         self.page = after.page;
     }
 
-    /// Adds the work of another record. Where both have an answer or a place in the lesson, this one's stays.
+    /// Adds the work of `other`. If both records have an answer or a current page, `self` wins.
     pub fn merge(&mut self, other: Self) {
         let places = self.places_of(&other.pages);
         for (index, (place, page)) in places.into_iter().zip(other.pages).enumerate() {
@@ -49,7 +49,7 @@ impl Record {
         Self { page: progress.page, pages: progress.pages }
     }
 
-    /// Like [`Record::only_solutions`], for the pages that ask the same as one of a lesson's.
+    /// Like [`Record::only_solutions`], but keeps only the pages that ask the same as a page of `progress`.
     pub fn solutions_for(mut self, progress: &Progress) -> Self {
         self.pages.retain(|page| progress.pages.iter().any(|own| own.fingerprint == page.fingerprint));
         self.only_solutions()
@@ -66,7 +66,7 @@ impl Record {
 }
 
 impl PageProgress {
-    /// Replaces the attempt, which joins the other attempts.
+    /// Replaces the current attempt, and moves the old attempt to `other_attempts`.
     pub fn replace_attempt(&mut self, attempt: Option<SavedRun>) {
         let replaced = std::mem::replace(&mut self.attempt, attempt);
         self.keep_attempts(replaced);

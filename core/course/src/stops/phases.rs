@@ -13,7 +13,7 @@ pub(super) const SYSTEMS: [&str; 7] =
 
 /// A round of messages that one rule sends.
 pub(super) struct Phase {
-    /// The last step in which a node joins it before the next phase begins.
+    /// The last step in which a node joins this phase before the next phase begins.
     pub(super) step: u64,
     /// The nodes that have joined it, each with the guards of its rule.
     members: Vec<(String, Vec<String>)>,
@@ -48,14 +48,14 @@ fn is_marked(step: &StepView) -> bool {
     !step.marks.is_empty() || step.whys.iter().any(|why| why.weight == Weight::TurningPoint)
 }
 
-/// Returns whether a step answers a marked one. The first to send may do so indirectly, or go on with what a fault has interrupted.
+/// Returns whether `step` answers `marked`. The first phase may answer indirectly, or resume what a fault has interrupted.
 fn answers(step: &StepView, marked: &StepView, is_first: bool) -> bool {
     let is_fault = matches!(marked.kind, StepKind::Fault | StepKind::Dropped);
     step.cause == Some(marked.step) || is_first && (is_fault || step.cause > Some(marked.step))
 }
 
 impl Phase {
-    /// Returns the nodes that joined earlier, with the same guards as the last. A backup that accepted another digest is not one.
+    /// Returns the earlier members with the same guards as the last member. This excludes a backup that accepted another digest.
     pub(super) fn others(mut self) -> Vec<String> {
         let Some((_, last)) = self.members.pop() else { return vec![] };
         self.members.into_iter().filter(|(_, guards)| *guards == last).map(|(node, _)| node).collect()

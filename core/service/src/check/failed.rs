@@ -7,11 +7,11 @@ use playground_engine::id::NodeId;
 use playground_engine::session::Session;
 use playground_program::Program;
 
-/// Shortening ends when its attempts have taken this much [work](work_of).
+/// Maximum total [work](work_of) of the attempts to shorten a run.
 const WORK_MAX: u64 = 60_000;
-/// A command leads to about this many new steps. The other steps, such as heartbeats, repeat and come from the cache.
+/// Estimated number of uncached steps per command. Other steps, such as heartbeats, repeat and come from the cache.
 const NEW_STEPS_PER_COMMAND: u64 = 5;
-/// A new step counts once more for each this many bytes of data.
+/// The bytes of state and requests that add one unit of work to an uncached step.
 const BYTES_PER_WEIGHT: usize = 600;
 /// The usual size of a request with its reply, in bytes.
 const REQUEST_BYTES: usize = 100;
@@ -67,7 +67,7 @@ impl FailedRun {
             Shortening::Running { shortener, work } => {
                 let has_more = shortener.advance();
                 let (attempt, best) = (shortener.last_attempt(), shortener.best().recipe);
-                // Attempts that each save a quarter of the steps cost at most three runs together.
+                // An attempt that removes a quarter of the steps is free: all such attempts together cost at most three runs.
                 if 4 * best.length > 3 * recipe.length {
                     *work += work_of(program, attempt);
                 }
@@ -84,7 +84,7 @@ impl FailedRun {
     }
 }
 
-/// Returns the steps of a run, weighted by the data that handlers and properties get. Unlike a time, this is the same on every machine.
+/// Returns a run's cost: its steps, weighted by the size of its state and requests. Unlike time, the cost is machine-independent.
 fn work_of(program: &Program, session: &dyn Session) -> u64 {
     let timeline = session.timeline();
     let nodes =

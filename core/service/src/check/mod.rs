@@ -22,21 +22,21 @@ use run::Outcome;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, VecDeque};
 
-/// The fewest runs of a test, unless the user gives their number.
+/// Minimum number of runs in a test, unless the user gives a number.
 pub const RUNS_MIN: u64 = 200;
-/// After those runs, the test goes on until its [work](Progress::work) reaches this amount.
+/// After [`RUNS_MIN`] runs, the test continues until its [work](Progress::work) reaches this many steps.
 const WORK_MAX: u64 = 250_000;
-/// The work to start a run, and to make and check a request, in steps.
+/// The cost of starting a run, in steps. `REQUEST_WORK` is the cost of making and checking a request.
 const RUN_WORK: u64 = 10;
 const REQUEST_WORK: u64 = 10;
-/// A test ends after this many runs that do not end, since each takes the most steps that a run may. A stage ends after one.
+/// A test stops after this many runs reach the step limit, since such runs are slow. A lab's stage stops after the first such run.
 const ENDLESS_RUNS_MAX: u64 = 5;
-/// The fewest and the most runs in a round. Its runs depend only on earlier rounds, so workers can play them at once. A failure is then
-/// known only when all have ended, so the first rounds are short.
+/// Minimum and maximum number of runs in a round. A round depends only on earlier rounds, so workers can play its runs in
+/// parallel. A failure is then reported only when the whole round has ended, so the first rounds are short.
 const ROUND_RUNS: (u64, u64) = (4, 24);
-/// Part of what a stored result is valid for. Raise it when the same stage gets other runs.
+/// Version of the generated tests. Raise it when an unchanged stage gets different runs, to invalidate stored results.
 pub const TESTS_VERSION: u32 = 5;
-/// What stands for the property of a failure if a stage's line cannot be played, and the stage does not say what that means.
+/// The value of [`Failure::property`] if a line of a stage's script cannot be played and has no `otherwise:`.
 pub(crate) const UNPLAYABLE: &str = "unplayable line";
 
 /// What to test.
@@ -44,7 +44,7 @@ pub(crate) const UNPLAYABLE: &str = "unplayable line";
 pub struct Request {
     /// The program, its parameters and the first seed. The commands are not used.
     pub start: Recipe,
-    /// The number of runs, each with the next seed; `None` for as many as a fixed amount of work allows.
+    /// The number of runs, which use consecutive seeds; `None` for as many runs as a fixed amount of work allows.
     pub runs: Option<u64>,
     /// The kinds of fault; `None` for the program's own.
     pub faults: Option<Vec<Fault>>,
@@ -53,18 +53,18 @@ pub struct Request {
 /// How far a test has come.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Progress {
-    /// The runs so far.
+    /// The number of runs so far.
     pub runs: u64,
-    /// Their steps.
+    /// The number of steps in all runs.
     pub steps: u64,
-    /// Their requests.
+    /// The number of requests in all runs.
     pub requests: u64,
-    /// The faults that were injected into them.
+    /// The number of faults injected in all runs.
     pub faults: u64,
 }
 
 impl Progress {
-    /// Estimates how many runs a test without a given number will have played at its end.
+    /// Estimates the final number of runs of a test whose [`Request::runs`] is `None`.
     pub fn expected_runs(self) -> u64 {
         if self.runs < RUNS_MIN { RUNS_MIN } else { self.runs.max(self.runs * WORK_MAX / self.work()) }
     }
@@ -80,9 +80,9 @@ pub struct Check {
     program: &'static Program,
     request: Request,
     planner: Planner,
-    /// The runs of the current round that have not been handed out.
+    /// The runs of the current round that have not been played or given to a worker.
     planned: VecDeque<Run>,
-    /// The stage of a lab that it tests.
+    /// The lab stage under test, if any.
     stage: Option<Stage>,
     progress: Progress,
     /// The “sometimes” properties that have not held yet.
@@ -94,15 +94,15 @@ pub struct Check {
     /// The runs that violated an assumption.
     outside_assumptions: Unjudged,
     failed: Option<FailedRun>,
-    /// The runs that have been played before their turn, by their indices.
-    early: BTreeMap<u64, Played>,
+    /// Results that arrived out of order and wait for earlier runs, by run index.
+    out_of_order: BTreeMap<u64, Played>,
 }
 
-/// The runs without a failure that do not count as passed, for one reason.
+/// A tally of runs that neither failed nor passed, all for the same reason.
 #[derive(Default)]
 struct Unjudged {
     count: u64,
-    /// What happened in the first.
+    /// The description of the first such run.
     first: Option<String>,
 }
 
@@ -159,9 +159,9 @@ impl Parallel for Check {
     }
 
     fn add(&mut self, played: Played) {
-        self.early.insert(played.index, played);
+        self.out_of_order.insert(played.index, played);
         while self.needs_runs()
-            && let Some(next) = self.early.remove(&self.progress.runs)
+            && let Some(next) = self.out_of_order.remove(&self.progress.runs)
         {
             self.count(next);
         }
@@ -204,7 +204,7 @@ impl Check {
             endless: Unjudged::default(),
             outside_assumptions: Unjudged::default(),
             failed: None,
-            early: BTreeMap::new(),
+            out_of_order: BTreeMap::new(),
         })
     }
 
@@ -217,7 +217,7 @@ impl Check {
         self.failed.is_none() && self.has_runs_left() && self.endless.count < endless_max
     }
 
-    /// Returns the runs of the current round that have not been handed out. After its last one, plans the next round.
+    /// Returns the queue of planned runs. If the queue is empty and the test needs more runs, plans the next round first.
     fn round(&mut self) -> &mut VecDeque<Run> {
         if !self.needs_runs() {
             self.planned.clear();

@@ -27,11 +27,11 @@ pub struct Report {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
-    /// No run fails, and the runs have done all that they should. That is no proof.
+    /// No run fails, every operation has succeeded, and every “sometimes” property has held. This is not a proof.
     Passed,
     /// A run fails.
     Failed,
-    /// None fails, but the runs show too little, or the test was stopped.
+    /// No run fails, but the runs cover too little, or the test was stopped.
     Inconclusive,
 }
 
@@ -91,7 +91,7 @@ pub(crate) fn failure_sentence(property: &str, step: u64, witness: &str) -> Stri
     format!("{what} at step {step}: {}.", witness.trim_end_matches('.'))
 }
 
-/// Returns why runs without a failure do not make a pass.
+/// Returns why a test without a failure is inconclusive, as a clause; `None` if the test passes.
 fn doubt(check: &Check) -> Option<String> {
     let runs = counted(check.progress.runs, "run");
     let stop = check.has_runs_left().then(|| format!("the test was stopped after {runs}"));

@@ -1,4 +1,4 @@
-//! Plays and judges one run of a test. Its plan has all that it needs, so any worker can do it.
+//! Plays and judges one run of a test. A planned run is self-contained, so any worker can play it.
 
 use super::{Check, Failure, Progress, UNPLAYABLE, first_violation};
 use crate::text::{counted, grouped};
@@ -23,7 +23,7 @@ pub struct Run {
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Played {
     pub(super) index: u64,
-    /// What it adds to the test's progress.
+    /// This run's contribution to the test's progress.
     pub(super) progress: Progress,
     pub(super) outcome: Outcome,
 }
@@ -34,11 +34,11 @@ pub(super) enum Outcome {
     Violation(Failure),
     /// The run as a whole is wrong, although no property fails.
     Failure(Failure),
-    /// It has reached the limit of steps. The text is a clause.
+    /// The run reached the step limit. Holds a clause that says so.
     Endless(String),
-    /// It violates an assumption. The text says how.
+    /// The run violates an assumption of the program. Holds a description of the violation.
     OutsideAssumptions(String),
-    /// Nothing is wrong. These “sometimes” properties have held, and these operations have succeeded.
+    /// The run passes. `reached` lists the “sometimes” properties that held, and `answered` the operations that succeeded.
     Passed { reached: Vec<String>, answered: Vec<String>, discoveries: Discoveries },
 }
 
@@ -64,7 +64,7 @@ impl Run {
         let (steps, requests) = (session.present(), session.operations().len() as u64);
         let faults = session.recipe().commands.iter().filter(|(_, own)| own.injects_fault()).count() as u64;
         let properties = session.findings().properties;
-        // It is not the program's doing if a stress run has too many requests to check them all.
+        // The program is not at fault if a stress run has too many requests to check.
         let is_excused = |id| id == SMALL_HISTORY && self.test.is_stress();
         let mut violated = properties.iter().filter_map(|own| own.violated_assumption());
         let outcome = if let Some((property, step, witness)) = first_violation(&*session) {
@@ -88,7 +88,7 @@ impl Run {
     }
 }
 
-/// Returns how a run exceeds its stage's limit on messages, and goes back to the step at which it does.
+/// If a run exceeds its stage's message limit, seeks to the first step over the limit and returns a description of the excess.
 fn excess_of_messages(check: &Check, session: &mut dyn Session) -> Option<String> {
     let (limit, requests) = (check.stage.as_ref()?.messages_max?, session.operations().len() as u64);
     let (sent, allowed) = (session.timeline().messages_sent(), u64::from(limit) * requests);
@@ -147,10 +147,10 @@ fn play_script(session: &mut dyn Session, stage: &Stage, index: u64) -> Result<(
     Err((kind, witness))
 }
 
-/// Goes back to the last step at which a node does something new since the last command. Returns whether that saves half of
-/// the steps since then.
+/// Seeks back to the last step after the last command at which a node does something new, if that removes more than half of the
+/// steps after the command. Returns whether the run was cut.
 ///
-/// No line of a script can be left out, because a right program could then fail too.
+/// The usual shortening does not apply: without one of the script's lines, a correct program could fail too.
 fn cut_repetitions(session: &mut dyn Session) -> bool {
     let (end, commands) = (session.present(), session.recipe_here().commands);
     let last_command = commands.iter().rfind(|(_, command)| !matches!(command, Command::Wait { .. }));

@@ -8,7 +8,7 @@ use playground_program::meter;
 use std::sync::mpsc::{Sender, channel};
 
 impl Check {
-    /// Runs a test until it ends, is stopped or is abandoned. Returns its last report, and whether it has come to its end.
+    /// Runs a test until it finishes, is stopped or is abandoned. Returns the last report, and whether the test finished.
     ///
     /// # Errors
     /// The test cannot be started.

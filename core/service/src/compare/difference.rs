@@ -79,7 +79,7 @@ impl Task for FirstDifference {
 /// The result of comparing two runs.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Report {
-    /// Whether they differ.
+    /// Whether the runs differ.
     pub verdict: Verdict,
     /// The verdict and its simulated time, with a full stop.
     pub headline: String,
@@ -107,13 +107,13 @@ impl Report {
 /// Whether two runs differ.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Verdict {
-    /// They do, first in this.
+    /// The runs differ. Holds the first difference.
     Different(Difference),
-    /// They agree for as long as both last.
+    /// The runs agree for as long as both last.
     Same,
-    /// They have not been played to their ends.
+    /// The runs have not been played to their ends.
     Unfinished,
-    /// One cannot be played, for this reason, which is a clause.
+    /// A run cannot be played. Holds the reason, as a clause.
     Failed(String),
 }
 
@@ -145,7 +145,7 @@ pub struct Event {
     pub at: Time,
     /// What happens, without a full stop.
     pub text: String,
-    /// What it does, if the runs differ in that.
+    /// The event's effect, if the runs differ in their effects.
     pub effect: Option<String>,
 }
 

@@ -93,11 +93,11 @@ pub struct Report {
 /// Whether every system has been measured. One seed proves no ranking: see [`CAVEAT`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Verdict {
-    /// It has.
+    /// Every system has been measured.
     Complete,
-    /// Some are still to be played.
+    /// Some systems are still to be played.
     Unfinished,
-    /// One could not be played.
+    /// A system could not be played.
     Failed,
 }
 
@@ -116,7 +116,7 @@ pub struct Row {
     pub in_time_milli: Option<u64>,
     /// Messages per answered command, in thousandths.
     pub messages_milli: Option<u64>,
-    /// The same without the messages of an idle cluster.
+    /// Like `messages_milli`, without the messages that an idle cluster sends.
     pub own_messages_milli: Option<u64>,
     /// The median latency, in microseconds.
     pub latency_p50_us: Option<u64>,

@@ -1,4 +1,4 @@
-//! The bounds that a user has given, and what a search makes of the others.
+//! The search bounds that a user has given, and the defaults for the remaining bounds.
 
 use playground_analysis::search::{FaultKind, FindOptions, FindQuery, Widening};
 
@@ -9,13 +9,13 @@ pub struct Bounds {
     pub faults: Option<u8>,
     /// See [`FindQuery::kinds`].
     pub kinds: Option<Vec<FaultKind>>,
-    /// Whether the search keeps to the system's assumptions. By default it does, unless `kinds` is given.
+    /// Whether the search keeps to the system's assumptions. The default is `true` unless `kinds` is given.
     pub assumptions: Option<bool>,
     /// See [`FindQuery::operations`].
     pub operations: Option<u8>,
     /// See [`FindQuery::timers`].
     pub timers: Option<u8>,
-    /// The number of random runs. If it is given, the search keeps to all its bounds.
+    /// The number of random runs. If it is given, `wider_runs` defaults to 0.
     pub runs: Option<u32>,
     /// The number of random runs beyond the default bounds.
     pub wider_runs: Option<u32>,
@@ -52,7 +52,7 @@ impl Bounds {
         self.options().widening.is_some()
     }
 
-    /// Returns these bounds with that switched on or off.
+    /// Returns these bounds with [widening](Self::widens) switched on or off.
     #[must_use]
     pub fn with_widening(self, widens: bool) -> Self {
         Self { wider_runs: Some(if widens { Widening::default().runs } else { 0 }), ..self }
@@ -63,7 +63,7 @@ impl Bounds {
         self.assumptions.unwrap_or(self.kinds.is_none())
     }
 
-    /// Returns these bounds, either within the system's assumptions or beyond them.
+    /// Returns these bounds with [`Bounds::assumptions`] set to `keeps`.
     #[must_use]
     pub fn with_assumptions(self, keeps: bool) -> Self {
         Self { assumptions: Some(keeps), ..self }

@@ -34,14 +34,14 @@ pub struct Request {
     pub query: FindQuery,
     /// What the search may do beyond the query.
     pub options: FindOptions,
-    /// Whether the search leaves out the runs in which its faults violate an assumption of the system.
+    /// Whether the search skips runs whose injected faults violate an assumption of the system.
     #[serde(default)]
     pub keeps_assumptions: bool,
     /// The names that the condition may use for nodes.
     pub aliases: Aliases,
     /// How many runs to find that differ in more than names and timing; at least one is searched for.
     pub count: usize,
-    /// The listed question that this search answers, if any.
+    /// The system's predefined question that this search answers, if any.
     pub question: Option<Question>,
 }
 
@@ -59,7 +59,7 @@ impl Request {
         }
     }
 
-    /// Returns a request for one run within the bounds that a user has given. The others have their defaults, and may be widened.
+    /// Returns a request for one run within a user's bounds. Bounds that are not given have their defaults, and may be widened.
     pub fn within(start: Recipe, condition: &str, bounds: &Bounds) -> Self {
         Self {
             options: bounds.options(),
@@ -94,7 +94,7 @@ impl Find {
         let smaller_cluster = size(&recipe).filter(|_| size(start).is_none());
         let cluster =
             smaller_cluster.map(|size| format!(" This is a smaller cluster than the default: n is {size}."));
-        // The counts leave out the actions of the start.
+        // The counts exclude the commands of the starting run.
         let counts = match () {
             () if start.commands.is_empty() => format!(": {}", parts.join(", ")),
             () if question.is_some() => String::new(),
@@ -121,7 +121,7 @@ impl Find {
         }
     }
 
-    /// Returns the answer that a found run gives. The session is at its last step.
+    /// Returns the one-sentence answer for a found run. `session` must be at the run's last step.
     fn answer(
         &self,
         session: &mut dyn Session,
@@ -138,7 +138,7 @@ impl Find {
                 Some(Question { outcome, yes: Some(_), .. } | Question { outcome: outcome @ Some(_), .. }),
                 _,
             ) => {
-                // The last step may show only a part of the condition, but the question's author has seen it.
+                // The last step may show only part of the condition. The question's author can set `outcome` in that case.
                 let clause = outcome.clone().or(finding).or_else(|| outcome::last_step(session));
                 let comma = if violated.is_some() { "," } else { "" };
                 format!("Yes{comma}{outside}: {}.", clause.unwrap_or(reached))
@@ -151,7 +151,7 @@ impl Find {
         }
     }
 
-    /// Says why a search without a run is no proof.
+    /// Returns sentences on why finding no run does not prove that none exists.
     fn caveat(&self, why: NoProof) -> String {
         match &self.finder.unseen_parts()[..] {
             [] if self.request.question.is_some() => format!("This is no proof: {}.", why.reason()),
@@ -162,7 +162,7 @@ impl Find {
         }
     }
 
-    /// Says which runs a listed question tries, since the user has not chosen its start and its bounds.
+    /// Returns a sentence with the start and the bounds of a predefined question, which the user has not chosen.
     fn scope(&self) -> Option<String> {
         let Request { question, query, options, .. } = &self.request;
         let start = match &question.as_ref().filter(|_| options.widening.is_none())?.start[..] {
@@ -182,14 +182,14 @@ impl Find {
         Some(format!("The runs {start} {faults}{kinds} and {operations}."))
     }
 
-    /// Returns whether the user has let the search inject faults without regard to assumptions that the system has.
+    /// Returns whether the system has assumptions and the user has allowed faults that may violate them.
     fn is_beyond_assumptions(&self) -> bool {
         let Request { keeps_assumptions, question, query, .. } = &self.request;
         self.has_assumptions && !keeps_assumptions && question.is_none() && query.faults > 0
     }
 
-    /// Says which assumptions the search has kept to, if any.
-    fn assumed(&self) -> Option<String> {
+    /// Returns sentences that list the assumptions that the search has kept to, if any.
+    fn assumptions_note(&self) -> Option<String> {
         let texts = Some(self.finder.assumptions()).filter(|texts| !texts.is_empty())?;
         Some(format!(
             "The search kept to the system's assumptions: {}. To search beyond them, allow a kind of fault by name, or in the page switch off “Keep to the system's assumptions”.",
@@ -284,7 +284,7 @@ impl Task for Find {
             advice,
             scope: no_proof
                 .filter(|_| found.is_empty())
-                .and_then(|_| self.scope().or_else(|| self.assumed())),
+                .and_then(|_| self.scope().or_else(|| self.assumptions_note())),
             no_proof,
             found,
             progress,

@@ -6,7 +6,7 @@ use playground_engine::script::Predicate;
 use playground_engine::session::Session;
 use playground_engine::view::{AssumptionView, PropertyView, StepKind, main_reason};
 
-/// Returns the text of a finding that the condition names, if there is one at a session's current step.
+/// Returns the text of an anomaly or property failure that the condition names and that occurs at the session's current step.
 pub(super) fn named_finding(session: &dyn Session, predicate: &Predicate) -> Option<String> {
     let (step, (kinds, _)) = (session.present(), predicate.named_findings());
     let anomalies = session.findings().anomalies.into_iter();
@@ -15,14 +15,14 @@ pub(super) fn named_finding(session: &dyn Session, predicate: &Predicate) -> Opt
     anomalies.chain(failures).find(|own| own.step == step).map(|own| own.text)
 }
 
-/// Returns the sentence of a session's current step, unless that is an action or only lets time pass.
+/// Returns the sentence of the session's current step; `None` if the step is a user's action or only lets time pass.
 pub(super) fn last_step(session: &mut dyn Session) -> Option<String> {
     let step = session.present();
     let last = session.steps(step..step + 1).pop().filter(|last| last.kind != StepKind::Hand)?;
     Some(main_reason(&last).map_or(&last.title, |why| &why.sentence).plain())
 }
 
-/// Returns a sentence that says so if a property that the condition names has failed only outside its assumptions.
+/// Returns a caveat if a property that the condition names has failed in a run that violates the property's assumptions.
 pub(super) fn violated_assumption(session: &dyn Session, predicate: &Predicate) -> Option<String> {
     let mut failed = named_properties(session, predicate).filter(|own| own.failure.is_some());
     failed
@@ -42,7 +42,7 @@ fn named_properties(
     session.findings().properties.into_iter().filter(move |own| is_named(&ids, &own.id))
 }
 
-/// `None` names every finding.
+/// Returns whether `names` contains this finding. `None` matches any finding.
 fn is_named<T: PartialEq>(names: &[Option<T>], own: &T) -> bool {
     names.iter().any(|name| name.as_ref().is_none_or(|name| name == own))
 }

@@ -6,16 +6,16 @@ use playground_analysis::search::{FindProgress, NoProof};
 use playground_engine::recipe::Recipe;
 use serde::{Deserialize, Serialize};
 
-/// The end of an answer's first sentence if it [is beyond the assumptions](Report::is_beyond_assumptions).
+/// The clause added to the headline and the answer if [`Report::is_beyond_assumptions`] is set.
 pub(super) const BEYOND_ASSUMPTIONS: &str =
     ", although the search was not limited to the system's assumptions";
 
 /// The result of a search.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Report {
-    /// The listed question that was asked, if any.
+    /// The system's predefined question that was asked, if any.
     pub question: Option<Question>,
-    /// The condition as it was understood.
+    /// The condition as the parser understood it.
     #[serde(default)]
     pub reading: String,
     /// Whether a run reaches the condition.
@@ -24,34 +24,34 @@ pub struct Report {
     pub headline: String,
     /// What follows the headline: the last run found, the bounds of the proof, or why there is no proof.
     pub sentence: String,
-    /// What was tested, where the condition's words leave that open.
+    /// Explanations of how ambiguous words in the condition were interpreted.
     pub meanings: Vec<String>,
     /// If nothing was found and nothing proved: what to try next, in whole sentences.
     pub advice: Option<String>,
-    /// If nothing was found and nothing proved: which runs a listed question has tried, or which assumptions a search has kept to.
+    /// If nothing was found or proved: the start and bounds of a predefined question, or the assumptions that the search kept to.
     pub scope: Option<String>,
     /// Whether nothing was found although the user has allowed faults without regard to the system's assumptions.
     #[serde(default)]
     pub is_beyond_assumptions: bool,
-    /// If fewer runs were found than asked for: why that is no proof.
+    /// If fewer runs were found than requested: why the search does not prove that no further run exists.
     pub no_proof: Option<NoProof>,
     /// The parts of the condition that were never true, if that is why there is no verdict.
     #[serde(default)]
     pub unseen: Vec<String>,
-    /// The runs, oldest first.
+    /// The runs found, in the order of discovery.
     pub found: Vec<FoundRun>,
     /// The work done.
     pub progress: FindProgress,
 }
 
 impl Report {
-    /// Adds the report of a later shard of the same search. The order matters, because only the first runs the model checker.
-    /// The runs stay those of one shard, since only within a shard are they known to differ.
+    /// Merges the report of a later shard of the same search. The order matters, because only the first shard runs the model
+    /// checker. Keeps the found runs of a single shard, since runs from different shards may be duplicates.
     pub fn add(&mut self, later: Self) {
         let mut progress = self.progress;
         progress.runs = progress.runs.saturating_add(later.progress.runs);
         progress.runs_max = progress.runs_max.saturating_add(later.progress.runs_max);
-        // A run that rests on an unseen part is no answer, but it rules out a proof.
+        // A run that matches only by negating a never-true part is not an answer, but it rules out a proof.
         let rules_out_proof = self.found.is_empty() && later.no_proof == Some(NoProof::UnseenNegation);
         if later.found.len() > self.found.len() || rules_out_proof {
             *self = later;
@@ -79,7 +79,7 @@ impl Report {
         }
     }
 
-    /// Returns the reason that the question gives for this answer. A search that was stopped has none.
+    /// Returns the predefined question's explanation of the verdict; `None` if the search was stopped or has no verdict.
     pub fn explanation(&self) -> Option<&str> {
         let question = self.question.as_ref()?;
         match self.verdict {
@@ -93,7 +93,7 @@ impl Report {
         matches!(self.no_proof, Some(NoProof::UnseenNegation | NoProof::UnseenPart))
     }
 
-    /// Returns what the proof covers, if there is one.
+    /// Returns the bounds of the proof in words, if the condition was proved impossible.
     pub fn proof_bounds(&self) -> Option<&str> {
         (self.verdict == Verdict::Impossible).then_some(&self.sentence)
     }
@@ -103,11 +103,11 @@ impl Report {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
-    /// At least one does.
+    /// At least one run reaches the condition.
     Found,
-    /// None within the bounds does. That is proved.
+    /// It is proved that no run within the bounds reaches the condition.
     Impossible,
-    /// None was found, but one may exist.
+    /// No run was found, but such a run may exist.
     NotFound,
 }
 
@@ -120,20 +120,20 @@ pub struct FoundRun {
     pub text: String,
     /// The number of faults that the search added, without early timers.
     pub faults: u32,
-    /// The number of timers that it fired before they were due.
+    /// The number of timers that the search fired before they were due.
     pub early_timers: u32,
-    /// The number of operations that it added.
+    /// The number of operations that the search added.
     pub operations: u32,
-    /// The size of its cluster, if the search chose a smaller one.
+    /// The number of servers, if the search chose a smaller cluster than the default.
     pub smaller_cluster: Option<u64>,
-    /// The step and those numbers, as a sentence.
+    /// A summary such as `Found at step 40: 1 fault, 2 operations.`
     pub sentence: String,
-    /// See [`FoundRun::answer`]. It is empty in a shard of an earlier release.
+    /// See [`FoundRun::answer`]. Empty if the run was read from a shard that an earlier release wrote.
     #[serde(default)]
     pub(super) answer: String,
-    /// A sentence that names an assumption which the run violates, if the answer may depend on that.
+    /// A sentence that names an assumption that the run violates, if the answer may depend on the violation.
     pub caveat: Option<String>,
-    /// Its operations, faults and repairs, each as its step and a sentence.
+    /// The run's operations, faults and repairs, each as its step and a sentence.
     #[serde(default)]
     pub actions: Vec<(u64, String)>,
 }

@@ -30,7 +30,7 @@ pub struct LabGrading {
 /// One student's result in one stage.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StageGrade {
-    /// Whether it gives the stage's points.
+    /// Whether the student gets the stage's points.
     pub verdict: Verdict,
     /// The reason.
     pub sentence: String,
@@ -58,10 +58,10 @@ impl LabGrading {
         Ok(Self { title, stages, class, has_solution: lab.solution.is_some(), grades, interrupted: vec![] })
     }
 
-    /// Tests the sources whose indices are selected. `run_jobs` must run up to `workers` jobs, in parallel if it can. `on_progress`
-    /// gets the number of tests that have ended, and of all.
+    /// Tests the sources whose indices are selected. `run_jobs` must run up to `workers` jobs, in parallel if it can.
+    /// `on_progress` gets the number of finished tests and the total.
     ///
-    /// One job tests all stages of a program, so that a slow program occupies only one.
+    /// One job tests all stages of a program, so that a slow program occupies only one worker.
     pub fn test<T>(
         &mut self,
         tester: &Tester,
@@ -96,7 +96,7 @@ impl LabGrading {
         self.grades.iter().enumerate().all(|(index, grades)| !is_selected(index) || !grades.contains(&None))
     }
 
-    /// Returns whether its indices and lengths agree, as they may not after it has been read from a file.
+    /// Returns whether the grades match the stages and the students' programs. A grading that was read from a file may not.
     pub fn is_consistent(&self) -> bool {
         let is_unknown = |own: &Member| matches!(own.handed_in, HandedIn::Program { source, .. } if source >= self.grades.len());
         self.grades.iter().all(|own| own.len() == self.stages.len())

@@ -15,7 +15,7 @@ use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::time::Duration;
 
-/// The time after which [`Grading::jobs`] abandons a replay. One usually takes milliseconds.
+/// The time after which [`Grading::jobs`] abandons a replay. A replay usually takes milliseconds.
 const REPLAY_TIME_MAX: Duration = Duration::from_secs(30);
 
 /// What to grade.
@@ -150,7 +150,7 @@ impl Queue {
         }
     }
 
-    /// Hands the jobs to a worker, which is replaced if it does not finish one.
+    /// Runs the remaining jobs on a worker thread. Replaces the thread if a job times out or panics.
     fn do_watched(&self, should_stop: &dyn Fn() -> bool) {
         let mut worker = None;
         while !should_stop()

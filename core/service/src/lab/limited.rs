@@ -12,36 +12,36 @@ use std::sync::Arc;
 use std::sync::mpsc::{Sender, channel};
 use std::time::Duration;
 
-/// The work that a stage may take in any case, for each run, and for each state of its model check, in the units of the [`meter`].
+/// A stage's base limit on work, in [`meter`] units. Each run adds `RUN_WORK`, and each model-checked state `STATE_WORK`.
 const STAGE_WORK: u64 = 20_000_000_000;
 const RUN_WORK: u64 = 400_000_000;
 const STATE_WORK: u64 = 500_000;
-/// The time that a stage may take for each unit of its limit on work, in nanoseconds.
+/// A stage's time limit per unit of its work limit, in nanoseconds.
 const UNIT_NS_MAX: u64 = 5;
 
 /// How stages are tested.
 #[derive(Clone)]
 pub struct Tester {
-    /// What loads the programs.
+    /// The catalogue that loads the programs.
     pub catalogue: Catalogue,
     /// The seed of each stage's first run.
     pub seed: u64,
-    /// The limit on a stage's work, relative to the usual one.
+    /// The limit on a stage's work, as a percentage of the default limit.
     pub work_percent: u32,
     /// Whether a failing run is shortened.
     pub shortens: bool,
-    /// Is asked before each call into a program. Once it has returned `true`, it must keep doing so.
+    /// Returns whether to stop. Called before each call into a program. Once it has returned `true`, it must keep doing so.
     pub should_stop: Arc<dyn Fn() -> bool + Send + Sync>,
 }
 
 /// Why a test does not show whether a program deserves a stage's points.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Undecided {
-    /// It was stopped, or has not begun.
+    /// The test was stopped, or has not begun.
     Stopped,
-    /// It has reached the limit on its work.
+    /// The test reached its work limit.
     TooMuchWork,
-    /// The [`Watchdog`] has abandoned it at a limit on its time.
+    /// The [`Watchdog`] abandoned the test at a time limit.
     TooSlow,
     /// A property throws. The spec may be wrong, or the program's fields may have another form than the task prescribes.
     SpecThrows {
@@ -50,7 +50,7 @@ pub enum Undecided {
         /// The result that a student sees.
         result: Box<StageResult>,
     },
-    /// The test itself has panicked, or has got no thread.
+    /// The test itself panicked, or its thread could not be started.
     Broken,
 }
 
@@ -75,7 +75,7 @@ impl Undecided {
 }
 
 impl Tester {
-    /// Creates a tester with seed 1 and the usual limits, which is never stopped.
+    /// Creates a tester with seed 1, the default limits, and a `should_stop` that is always false.
     pub fn new(catalogue: Catalogue) -> Self {
         Self { catalogue, seed: 1, work_percent: 100, shortens: true, should_stop: Arc::new(|| false) }
     }
@@ -85,12 +85,12 @@ impl Tester {
     /// A new thread has a new interpreter and an empty cache, so the counted work does not depend on earlier tests.
     ///
     /// # Errors
-    /// The test has no verdict that a mark could rest on.
+    /// The test ended without a verdict that can be used for a mark.
     pub fn test(&self, source: &str, stage: &Stage) -> Result<StageResult, Undecided> {
         if (self.should_stop)() {
             return Err(Undecided::Stopped);
         }
-        // A lower limit on work leaves the times alone, so that its results do not depend on the machine.
+        // A lower work limit does not lower the time limits, so that the results do not depend on the machine.
         let percent = self.work_percent.max(100);
         let mut watchdog = Watchdog::new(self.should_stop.clone());
         watchdog.unexplained_max = watchdog.unexplained_max * percent / 100;
@@ -105,7 +105,7 @@ impl Tester {
                     Abandoned::Broken => Undecided::Broken,
                 })
             });
-        // Whatever has ended the shortening, the shortest failure so far stands.
+        // If the shortening was interrupted, the shortest failure so far is the result.
         match (tested, failures.try_iter().last()) {
             (Err(why), Some(failure)) if !matches!(why, Undecided::SpecThrows { .. }) => {
                 self.unless_spec_throws(failure)
@@ -114,8 +114,8 @@ impl Tester {
         }
     }
 
-    /// Tests a program against each stage in turn, until the test is stopped. After a stage that was abandoned the others are too,
-    /// since each could leave a busy thread behind.
+    /// Tests a program against each stage in turn, until the test is stopped. After a stage times out, the later stages are
+    /// reported as too slow without being run, since each could leave a busy thread behind.
     pub fn test_each(
         &self,
         source: &str,
@@ -153,7 +153,7 @@ impl Tester {
         self.unless_spec_throws(result)
     }
 
-    /// Returns a result, unless a property throws in its run. That run has ended within the limits before, so its replay needs none.
+    /// Returns `result`, or an error if a property throws in the failing run. The run has finished before, so its replay needs no limits.
     fn unless_spec_throws(&self, result: StageResult) -> Result<StageResult, Undecided> {
         match result.failure.as_ref().and_then(|run| error_of_property(self.catalogue, run)) {
             Some(error) => Err(Undecided::SpecThrows { error, result: result.into() }),

@@ -34,7 +34,7 @@ pub struct Request {
 pub struct Progress {
     /// The number of stages that have a result.
     pub stages: usize,
-    /// The runs of the next one so far.
+    /// The number of runs played so far in the current stage.
     pub runs: u64,
 }
 
@@ -43,11 +43,11 @@ pub struct Progress {
 pub struct Report {
     /// The result of each stage that has ended, in the order of the request.
     pub stages: Vec<StageResult>,
-    /// The shortest failure so far of the next stage, while it is being shortened. It is that stage's result if the test ends now.
+    /// The current stage's shortest failure so far, during shortening. It becomes the stage's result if the test is stopped now.
     pub failure_so_far: Option<StageResult>,
     /// Whether every stage of the request has passed.
     pub has_passed: bool,
-    /// Says how many have, and their points.
+    /// A sentence with the number of passed stages and the points earned.
     pub sentence: String,
 }
 
@@ -56,13 +56,13 @@ pub struct Report {
 pub struct StageResult {
     /// Whether the program has passed.
     pub verdict: Verdict,
-    /// The stage's points if it has, or else 0.
+    /// The stage's points if the program has passed, or else 0.
     pub points: u32,
     /// The verdict, with its reason.
     pub sentence: String,
     /// The run that fails at its last step. Its program is the source with the stage's specs.
     pub failure: Option<Recipe>,
-    /// Whether that run ends at a line of the stage that cannot be played, which may be the fault of the stage.
+    /// Whether the failing run ends at a script line that cannot be played, which may be a mistake in the stage.
     pub is_unplayable: bool,
 }
 
@@ -72,7 +72,7 @@ pub struct TestLab {
     request: Request,
     results: Vec<StageResult>,
     current: StageTest,
-    /// The stage whose runs this task plays as a part of its own or of another worker's test, with its index.
+    /// The index and the test of the stage for which [`Parallel::play`] was last called, kept for the next call.
     played: Option<(usize, StageTest)>,
 }
 
@@ -141,7 +141,7 @@ impl Parallel for TestLab {
 }
 
 impl Report {
-    /// Sums up the results of the first stages.
+    /// Creates a report from the results so far, which belong to the first of `stages`.
     pub fn new(stages: &[Stage], results: Vec<StageResult>) -> Self {
         let has_passed =
             |index| results.get(index).is_some_and(|own: &StageResult| own.verdict == Verdict::Passed);
@@ -158,7 +158,7 @@ impl Report {
     }
 }
 
-/// Says how many stages have passed, and their points. `has_passed` gets the index of each.
+/// Returns a sentence with the number of passed stages and the points earned. `has_passed` gets a stage's index.
 pub fn score_sentence(stages: &[Stage], has_passed: impl Fn(usize) -> bool) -> String {
     let earned = Vec::from_iter(
         (0..stages.len()).filter(|index| has_passed(*index)).map(|index| stages[index].points),

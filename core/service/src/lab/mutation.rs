@@ -1,6 +1,6 @@
-//! Measures a lab by mutation testing: how many mechanical mistakes in a right solution does it catch?
+//! Measures a lab by mutation testing: how many small, mechanical edits of a correct solution does the lab catch?
 //!
-//! Many mutants are right too. So a mutant counts as wrong only if the lab, or a much longer search with the same stages, shows that.
+//! Many mutants are correct too. So a mutant counts as wrong only if it fails the lab, or a much longer search with the same stages.
 
 use super::{Tester, Undecided};
 use crate::check::Verdict;
@@ -13,15 +13,15 @@ use serde::Serialize;
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use std::sync::{Mutex, PoisonError};
 
-/// How many times as long as the lab's test the search on a survivor usually is.
+/// Default for [`Measurement::factor`].
 pub const DEFAULT_FACTOR: u32 = 100;
-/// The longer search begins this many seeds later, so that it repeats no run.
+/// Offset of the longer search's first seed, so that the search repeats none of the lab's runs.
 const SEED_OFFSET: u64 = 1 << 32;
 
 /// The mutants of one solution, with their results so far.
 #[derive(Debug, Clone)]
 pub struct Measurement {
-    /// How many times as long as the lab's test the search on a survivor is.
+    /// The multiplier for each stage's number of runs in the longer search on mutants that pass the lab; 0 skips that search.
     pub factor: u32,
     /// The mutants that load, in the order of the source.
     pub mutants: Vec<MutantResult>,
@@ -36,36 +36,36 @@ pub struct MutantResult {
     pub line: u32,
     /// What the edit does.
     pub change: String,
-    /// The first byte that it replaces, and the byte after the last.
+    /// The byte range of the solution that the edit replaces. The end is exclusive.
     pub bytes: [usize; 2],
-    /// What takes their place.
+    /// The text that replaces `bytes`.
     pub replacement: &'static str,
-    /// How it has fared.
+    /// The result of testing the mutant.
     pub result: Fate,
-    /// The stage that it has not passed, from 1.
+    /// The number of the first stage that the mutant did not pass, from 1.
     pub stage: Option<usize>,
-    /// That stage's verdict.
+    /// The verdict of `stage`, with its reason.
     pub sentence: Option<String>,
 }
 
-/// How a mutant has fared.
+/// The result of testing a mutant.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Fate {
-    /// The measurement was stopped before it had a result.
+    /// The mutant has not been tested, or its test was stopped.
     Untested,
-    /// It does not pass the lab.
+    /// The mutant does not pass the lab.
     Caught,
-    /// It passes the lab, and the longer search has not ended.
+    /// The mutant passes the lab, and the longer search was skipped or has not finished.
     Passed,
-    /// It passes the lab, but the longer search finds a failure.
+    /// The mutant passes the lab, but the longer search finds a failure.
     Missed,
-    /// It passes both. It may be right.
+    /// The mutant passes the lab and the longer search. It may be correct.
     Survived,
 }
 
 impl Measurement {
-    /// Makes the mutants of a solution that passes the stages.
+    /// Generates the mutants of `solution`, which must pass the stages. Mutants that do not load are left out.
     pub fn new(solution: &str, stages: &[Stage], factor: u32, tester: &Tester) -> Self {
         let specs = stages.first().map_or("", |stage| &stage.specs);
         let loads =
@@ -82,8 +82,8 @@ impl Measurement {
         Self { factor, mutants: mutants.collect(), solution: solution.into(), stages: stages.into() }
     }
 
-    /// Runs the lab on each mutant, and then the longer search on each that has passed. `run_jobs` must run up to `workers` jobs, in
-    /// parallel if it can. `on_progress` gets the number of mutants that are done in the current phase, and of all.
+    /// Runs the lab on each mutant, and then the longer search on the mutants that passed. `run_jobs` must run up to `workers`
+    /// jobs, in parallel if it can. `on_progress` gets the number of finished mutants and the total, both for the current phase.
     pub fn run(
         &mut self,
         tester: &Tester,
@@ -113,12 +113,12 @@ impl Measurement {
         }
     }
 
-    /// Returns the number of mutants with a result.
+    /// Returns the number of mutants with this result.
     pub fn count(&self, result: Fate) -> u64 {
         self.mutants.iter().filter(|own| own.result == result).count() as u64
     }
 
-    /// Sums the results up.
+    /// Returns a summary of the results, in whole sentences.
     pub fn sentence(&self) -> String {
         let (caught, wrong) = (self.count(Fate::Caught), self.count(Fate::Caught) + self.count(Fate::Missed));
         let mut sentence = format!(
@@ -152,7 +152,7 @@ impl MutantResult {
                 Err(Undecided::Stopped) => return,
                 tested => tested.unwrap_or_else(|why| why.to_result()),
             };
-            // A stage that is inconclusive gives no points, but in the longer search it shows no mistake.
+            // An inconclusive stage gives no points, so the lab catches the mutant. In the longer search, only a failure counts.
             if result.verdict == Verdict::Failed || result.verdict == Verdict::Inconclusive && !is_longer {
                 self.result = if is_longer { Fate::Missed } else { Fate::Caught };
                 (self.stage, self.sentence) = (Some(number), Some(result.sentence));

@@ -79,7 +79,7 @@ impl StageTest {
         })
     }
 
-    /// Returns the stage's random runs, while those are being played.
+    /// Returns the check that plays the stage's random runs; `None` before and after that phase.
     pub(super) fn random_runs(&mut self) -> Option<&mut Check> {
         if let Self::Running { check, .. } = self { Some(check) } else { None }
     }

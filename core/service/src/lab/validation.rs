@@ -37,7 +37,7 @@ fn check_declarations(catalogue: Catalogue, lab: &Lab, stage: &Stage) -> Result<
     if let Some(name) = stage.renamable.nodes.iter().find(is_unknown) {
         return Err(error(stage.line, format!("“rename:” names {name}, which is no node of this stage")));
     }
-    // All lines are parsed before any is played, so an invalid last one keeps the starter from having to play them.
+    // All lines are parsed before any is played, so appending an invalid line checks the syntax without playing the script.
     if let Err(own) = play_on(&mut *session, &format!("{}until", stage.script))
         && own.line as usize <= stage.script.lines().count()
     {

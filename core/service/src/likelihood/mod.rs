@@ -52,7 +52,7 @@ pub struct Likelihood {
     /// A report replays two continuations. That moves the sampler's session, but changes none of its results.
     sampler: RefCell<Sampler>,
     estimator: Estimator,
-    /// Computed for the first report, which a helper never gives.
+    /// How the outcome was parsed. Computed on the first report, so helper tasks, which never report, skip the cost.
     understanding: OnceCell<Understanding>,
 }
 

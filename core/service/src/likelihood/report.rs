@@ -11,11 +11,11 @@ use serde::{Deserialize, Serialize};
 pub struct Report {
     /// Whether the curve rises clearly.
     pub verdict: Verdict,
-    /// Where it rises most, as a sentence.
+    /// A sentence on where the curve rises most.
     pub sentence: String,
-    /// Sentences about a negated part that was never seen true, and about continuations that reached the step limit.
+    /// Warnings about negated parts of the outcome that were never true, and about continuations that reached the step limit.
     pub caveat: Option<String>,
-    /// The outcome as it was understood.
+    /// The outcome as the parser understood it.
     pub reading: Outcome,
     /// What was measured.
     pub experiment: Experiment,
@@ -25,16 +25,16 @@ pub struct Report {
     pub times: Vec<Time>,
     /// A continuation from the jump that has the outcome.
     pub bad: Option<Continuation>,
-    /// A continuation from the jump that ends without it.
+    /// A continuation from the jump that ends without the outcome.
     pub good: Option<Continuation>,
 }
 
 /// Whether a curve rises clearly.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Verdict {
-    /// It does, at [`Curve::jump`].
+    /// The curve rises clearly at [`Curve::jump`].
     Jump,
-    /// It does not.
+    /// The curve has no clear rise.
     NoJump,
     /// Some continuations have not been played, so a jump may still appear or move.
     Unfinished,
@@ -77,7 +77,7 @@ pub fn describe_exact(curve: &Curve) -> Option<String> {
     Some(format!("Counted as bad without playing: {continuations} from step {step}, which has the outcome."))
 }
 
-/// Returns a share in whole per cent, or with its significant digits below 1 % and above 99 %.
+/// Formats a share from 0 to 1 as a whole percentage, or with more digits below 1 % and above 99 %.
 pub fn percent(share: f64) -> String {
     percent_number(share) + " %"
 }

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 pub struct CheckProtection {
     check: ProtectionCheck,
     verdict: Option<ProtectionVerdict>,
-    /// The protocol's title, if with the rule on it is a consensus protocol as published.
+    /// The protocol's title, if it is a consensus protocol and no faulty variant remains with the rule on.
     published: Option<&'static str>,
 }
 
@@ -79,12 +79,12 @@ fn value(spec: &ParamSpec, run: &Recipe) -> u64 {
     run.params.iter().rfind(|(id, _)| id == spec.id).map_or(spec.default_value(), |(_, value)| *value)
 }
 
-/// Returns whether a run is one of a faulty variant.
+/// Returns whether a run uses a faulty variant of its protocol.
 fn is_faulty(meta: &Meta, run: &Recipe) -> bool {
     meta.params.iter().any(|spec| spec.group == ParamGroup::Twin && value(spec, run) != spec.default_value())
 }
 
-/// Says that the limit is the search's, so that nobody takes it for a doubt about the protocol.
+/// Returns the explanation of a search without a proof, worded so that it casts no doubt on the protocol.
 fn sampled_sentence(reason: &str, published: Option<&str>) -> String {
     let proof = published
         .map(|title| format!(" The safety of {title} rests on its published proof, not on this search."));

@@ -4,8 +4,8 @@ use crate::find::Bounds;
 use playground_analysis::search::FaultKind;
 use serde::{Deserialize, Serialize};
 
-/// The bounds of a question's search, named as in the npm package's `find`. The defaults are smaller, and no bound grows, so that
-/// the answer takes seconds.
+/// The bounds of a question's search, named as in the npm package's `find`. The defaults are smaller than `find`'s, and the
+/// search never widens them, so that the answer takes seconds.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct QuestionBounds {
@@ -51,7 +51,7 @@ impl From<QuestionBounds> for Bounds {
     }
 }
 
-/// A kind of fault that is written as its word in the run language.
+/// A kind of fault, serialized as its name in the run language.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "&str")]
 struct FaultId(FaultKind);

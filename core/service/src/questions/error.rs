@@ -12,9 +12,9 @@ pub enum QuestionError {
     NotAList,
     /// A question has a missing, unknown or mistyped field.
     Malformed {
-        /// Its position in the array.
+        /// The question's index in the array.
         index: usize,
-        /// What is wrong with it.
+        /// What is wrong with the question.
         why: String,
     },
     /// A field is not valid in the run language.
@@ -30,7 +30,7 @@ pub enum QuestionError {
     Open(OpenError),
     /// No question has this id or text.
     Unknown {
-        /// What was asked for.
+        /// The id or text that was asked for.
         name: String,
         /// The ids of the system's questions.
         ids: Vec<String>,

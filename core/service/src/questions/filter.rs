@@ -7,20 +7,21 @@ use playground_engine::internal::stem;
 const STOP_WORDS: &str = "a an the can could will would may might must should do does did is has it its this that there they \
     them their i my we you if of in on to at by for from with and or but as so what why how when who which happen possible ever \
     still even just really then than some any up make s t node";
-/// The most questions that are shown if none has all the words.
+/// Maximum number of questions shown if no question has all the typed words.
 const CLOSEST_MAX: usize = 6;
 
 /// The questions to show for a typed text.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Matches {
-    /// Their positions in the whole list, the best first.
+    /// The indices of the matching questions, best match first.
     pub indices: Vec<usize>,
-    /// A sentence that says so if they do not match the whole text.
+    /// A notice for the user if no question matches all the typed words.
     pub notice: Option<String>,
 }
 
 impl Matches {
-    /// Returns the questions that have all or most of a text's words or their synonyms; else the closest ones; else all.
+    /// Returns the questions that have all or most of the typed words or their synonyms. Falls back to the closest questions,
+    /// then to all.
     pub fn of(questions: &[Question], typed: &str) -> Self {
         let texts: Vec<_> =
             questions.iter().map(|own| [words(&own.question), words(&own.keywords)]).collect();
@@ -29,7 +30,7 @@ impl Matches {
         for term in &terms {
             let weights: Vec<usize> =
                 texts.iter().map(|[question, keywords]| term.weight(question, keywords)).collect();
-            // A word that few questions have says more.
+            // A word that occurs in few questions gets more weight.
             let rarity = 1_000 / (2 + weights.iter().filter(|weight| **weight > 0).count());
             for (index, weight) in weights.into_iter().enumerate() {
                 scores[index] += weight * rarity;
@@ -41,7 +42,7 @@ impl Matches {
                 let mut own = text.iter().flat_map(|words| words.windows(2));
                 own.any(|own| own[0].stem == pair[0].word.stem && own[1].stem == pair[1].word.stem)
             };
-            // Words that stand together in both texts count for a quarter more.
+            // Each pair of words that is adjacent in both texts adds a quarter to the score.
             *score += *score * terms.windows(2).filter(has_phrase).count() / 4;
             // The real system comes before a faulty variant, whose answer is usually the opposite.
             *score -= if question.with.contains("twin-") { *score / 5 } else { 0 };
@@ -76,12 +77,12 @@ struct Term {
     word: Word,
     /// The stems of related words.
     related: Vec<String>,
-    /// Whether the user may still be typing it.
+    /// Whether the word may be incomplete, because the typed text ends with it.
     is_prefix: bool,
 }
 
 impl Term {
-    /// Returns how well a question has this word; 0 if it does not.
+    /// Returns how well a question matches this word, from 0 (not at all) to 4 (its text has the word).
     fn weight(&self, question: &[Word], keywords: &[Word]) -> usize {
         let is_same = |own: &Word| {
             own.stem == self.word.stem || self.is_prefix && own.text.starts_with(&self.word.text)

@@ -1,6 +1,6 @@
-//! The questions that a system offers, in a student's words. Each stands for one search, and has the reason for its answer.
+//! A system's predefined questions, in a student's words. Each question defines a search, and explains the search's answer.
 //!
-//! Those of the Rust systems are JSON files in `questions/`. A program declares the same data.
+//! The questions of the Rust systems are JSON files in `questions/`. A program declares the same data in its source.
 
 mod bounds;
 mod built_in;
@@ -26,14 +26,14 @@ const START_STEPS_MAX: u64 = 5_000;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Question {
-    /// Its name on the command line: `two-leaders`.
+    /// The question's name on the command line: `two-leaders`.
     pub id: String,
-    /// `Can two servers lead at once?`
+    /// The question's text: `Can two servers lead at once?`
     pub question: String,
-    /// Other words by which the list's filter finds it.
+    /// Additional words that match this question when the list is filtered.
     #[serde(default)]
     pub keywords: String,
-    /// The parameters, as after `with` in a run text. All others have their defaults.
+    /// The parameters, as after `with` in a run text. All other parameters have their defaults.
     #[serde(default)]
     pub with: String,
     /// Lines of the run language that lead to the step at which the search begins.
@@ -48,7 +48,7 @@ pub struct Question {
     pub outcome: Option<String>,
     /// The reason to give if a run is found, in whole sentences.
     pub yes: Option<String>,
-    /// The reason to give if the search ends without one.
+    /// The reason to give if the search finishes without finding a run.
     pub no: Option<String>,
 }
 
@@ -61,7 +61,7 @@ impl Question {
         self.request_within(entry, &self.bounds.clone().into())
     }
 
-    /// Like [`Question::request`]. With other bounds than the question's, its reasons are left out: they explain another search.
+    /// Like [`Question::request`], with custom bounds. If they differ from the question's bounds, `outcome`, `yes` and `no` are dropped.
     ///
     /// # Errors
     /// See [`Question::request`].
@@ -99,7 +99,7 @@ pub fn list(entry: &Entry) -> Result<Vec<Question>, QuestionError> {
 /// Returns the question with this id or this whole text.
 ///
 /// # Errors
-/// There is none. A similar question is never taken for it.
+/// No question has this id or text, or a program's declaration is invalid. A merely similar question does not match.
 pub fn named(entry: &Entry, name: &str) -> Result<Question, QuestionError> {
     let all = list(entry)?;
     let plain = |text: &str| text.trim().trim_end_matches('?').to_lowercase();

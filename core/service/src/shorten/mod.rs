@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 pub struct Request {
     /// The whole run.
     pub run: Recipe,
-    /// What it must keep; `None` for the worst thing in it.
+    /// The outcome that the shortened run must keep; `None` for the worst finding in the run.
     pub outcome: Option<Outcome>,
     /// The names that the outcome may use for nodes.
     pub aliases: Aliases,
@@ -97,11 +97,11 @@ pub struct Report {
     pub recipe: Recipe,
     /// The run in the run language.
     pub text: String,
-    /// The outcome that it keeps.
+    /// The outcome that the shortened run keeps.
     pub outcome: Outcome,
-    /// That outcome as it was understood.
+    /// `outcome` as the parser understood it.
     pub reading: Outcome,
-    /// The end of the sentence, if the outcome negates a part that was never seen true.
+    /// A warning if the outcome negates a part that was never seen true. `sentence` ends with this warning too.
     pub caveat: Option<String>,
     /// The length of the original run, in steps.
     pub steps_before: u64,
@@ -112,9 +112,9 @@ pub struct Report {
 /// Whether a further action can be removed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Verdict {
-    /// No single one can.
+    /// No single action can be removed.
     Minimal,
-    /// Some have not been tried.
+    /// Some removals have not been tried.
     Unfinished,
 }
 

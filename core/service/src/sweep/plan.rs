@@ -67,22 +67,22 @@ impl Plan {
 
 /// What happens in each run.
 pub struct Source {
-    /// What notes call it.
+    /// The name of the run text in notes; empty for other sources.
     name: String,
     // A closure rather than an enum, because playing a run text links every protocol into the program.
     play: Box<Play>,
 }
 
-/// Plays on the run that a recipe without commands begins. An error is a clause that names the seed.
+/// Plays one run, starting from a recipe without commands. An error is a clause.
 type Play = dyn Fn(&Entry, Recipe) -> Result<(Played, Vec<Note>), String> + Send + Sync;
 
 impl Source {
-    /// The protocol runs by itself for ten seconds.
+    /// Returns a source in which the protocol runs by itself for ten seconds.
     pub fn idle() -> Self {
         Self::repeating(Interventions::none())
     }
 
-    /// The commands of a run are repeated: see [`Interventions`].
+    /// Returns a source that repeats the commands of a run: see [`Interventions`].
     ///
     /// # Errors
     /// The run cannot be opened.
@@ -90,7 +90,7 @@ impl Source {
         Interventions::of(entry, run).map(Self::repeating).map_err(|error| error.to_string())
     }
 
-    /// A run text is played as it is written. `name` is what errors and notes call it.
+    /// Returns a source that plays a run text as written. `name` identifies the text in errors and notes.
     pub fn text(catalogue: Catalogue, text: String, name: String) -> Self {
         let own_name = name.clone();
         let play = move |_: &Entry, start: Recipe| {

@@ -16,7 +16,7 @@ pub struct Report {
     pub runs: u64,
     /// The measures, in the protocol's order.
     pub measures: Vec<Measure>,
-    /// For each line of a run text that has a note: the least seed with one, and the note.
+    /// For each line of a run text that has a note: the lowest seed that produced a note, and that note.
     notes: BTreeMap<u32, (u64, String)>,
     /// The least seed that could not be played, and why.
     failure: Option<(u64, String)>,
@@ -44,7 +44,7 @@ impl Report {
         }
     }
 
-    /// Returns why a seed could not be played, as a clause. Of several such seeds, it is about the least.
+    /// Returns why the lowest unplayable seed could not be played, as a clause.
     pub fn failure(&self) -> Option<&str> {
         self.failure.as_ref().map(|(_, reason)| reason.as_str())
     }
@@ -93,11 +93,11 @@ impl Report {
 /// Whether every seed of a sweep has been played.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Verdict {
-    /// It has.
+    /// Every seed has been played.
     Complete,
-    /// Some are still to be played.
+    /// Some seeds are still to be played.
     Unfinished,
-    /// One cannot be played.
+    /// A seed cannot be played.
     Failed,
 }
 

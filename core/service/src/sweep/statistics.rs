@@ -44,18 +44,18 @@ impl Statistics {
     }
 }
 
-/// The resolution of a histogram, which counts in whole steps.
+/// The resolution of a histogram: values are rounded down to whole multiples of a step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Grid {
-    /// A step is 1 in this decimal place of the measure's unit.
+    /// The number of decimal places: one step is `10^-decimals` of the measure's unit.
     pub decimals: i32,
 }
 
 impl Grid {
-    /// The grid of ordinary values.
+    /// The default grid, with steps of 0.001.
     pub const THOUSANDTHS: Self = Self { decimals: DECIMALS };
 
-    /// Returns a grid that tells values from `min` to `max` apart.
+    /// Returns a grid that is fine enough to distinguish values between `min` and `max`.
     pub fn covering(min: f64, max: f64) -> Self {
         if max > 1.0 {
             return Self::THOUSANDTHS;

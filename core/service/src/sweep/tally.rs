@@ -13,7 +13,7 @@ pub struct Tally {
     pub runs: u64,
     /// The number of commands that could not be given, in all runs together.
     pub left_out: u64,
-    /// The value of each run that has one, in thousandths of the unit. A small value has a fraction.
+    /// The measured values, at most one per run, in thousandths of the unit. Small values may be fractional.
     pub values: Vec<f64>,
     /// The greatest seed for which theory predicts a value, and that value in thousandths.
     last_prediction: Option<(u64, f64)>,
@@ -58,7 +58,7 @@ impl Tally {
         Statistics::of(self.values.clone())
     }
 
-    /// Returns what theory predicts, in the measure's unit. One run to which the formula does not apply makes it wrong for the mean.
+    /// Returns the value that theory predicts, in the measure's unit; `None` unless the formula applies to every run with a value.
     pub fn theory(&self) -> Option<f64> {
         self.last_prediction.filter(|_| !self.has_unpredicted).map(|(_, theory)| in_units(theory))
     }

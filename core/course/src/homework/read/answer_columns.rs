@@ -10,10 +10,10 @@ use crate::homework::input::{Choice, Column, Purpose, Refusal, column_name, find
 use crate::homework::links::{Link, Target};
 use std::collections::{BTreeMap, HashSet};
 
-/// The least number of different runs that shows a column to be the work of a class.
+/// Minimum number of distinct runs for a column to count as the work of a class.
 const RUNS_MIN: usize = 3;
 
-/// Returns the columns that come into question, of which `wanted` are chosen, or else those that are certain.
+/// Returns the candidate columns, with those named in `wanted` chosen. If `wanted` is empty, detects the answer columns.
 pub(super) fn choose(sheet: &Sheet, wanted: &[String]) -> Result<Choice, Refusal> {
     let mut survey = Survey { sheet, links: vec![vec![]; sheet.headings.len()], rows: 0 };
     for row in sheet.rows.iter().filter(|row| !row.is_above_header) {
@@ -80,7 +80,7 @@ impl Survey<'_> {
         is_only_candidate || is_only_request && runs > 1 || self.has_variety(column)
     }
 
-    /// Returns whether a column without links could be the one in which the students should have put them.
+    /// Returns whether a column has no links but could be the column in which students were asked to answer.
     fn may_be_unanswered(&self, column: usize) -> bool {
         let (shape, is_unknown) = (self.sheet.shapes[column], self.sheet.columns.role(column).is_none());
         let could_be = match self.sheet.header {
@@ -98,7 +98,7 @@ impl Survey<'_> {
         self.links[column].is_empty() && (could_be || self.is_answer(column))
     }
 
-    /// Returns whether most rows have a run of their own in a column. A teacher repeats a few.
+    /// Returns whether most rows have a distinct run in a column. A teacher's feedback repeats a few runs.
     fn has_variety(&self, column: usize) -> bool {
         let runs = self.run_count(column);
         runs >= RUNS_MIN && 2 * runs > self.rows
@@ -135,7 +135,7 @@ impl Survey<'_> {
         })
     }
 
-    /// Returns the task that most links of a column name. Unless every column has such names, the protocol stands for it.
+    /// Returns the task that most links of a column name. If some column's links name no task, returns the commonest protocol instead.
     fn usual_task(&self, column: usize) -> Option<&str> {
         let are_named =
             self.links.iter().all(|links| links.is_empty() || links.iter().any(|link| link.task.is_some()));

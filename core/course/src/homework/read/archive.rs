@@ -18,7 +18,7 @@ impl<'a> Archive<'a> {
         self.0.index_for_name(path).is_some()
     }
 
-    /// Returns the files, each up to one byte over `file_bytes_max`.
+    /// Returns the archive's files, each truncated to `file_bytes_max + 1` bytes.
     pub(super) fn unpack(&mut self, file_bytes_max: usize) -> Result<Vec<File>, String> {
         let (mut files, mut total) = (vec![], 0);
         for index in 0..self.0.len() {

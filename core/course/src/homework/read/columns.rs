@@ -9,7 +9,7 @@ use crate::homework::missing::{is_error, is_missing, is_missing_id};
 use csv::StringRecord;
 use std::collections::HashSet;
 
-/// Longer names and headings are cut, in characters.
+/// Maximum length of a label, in characters.
 const LABEL_CHARS_MAX: usize = 100;
 const NAMES: [Role; 3] = [Role::FullName, Role::FirstName, Role::Surname];
 const IDS: [Role; 3] = [Role::StudentId, Role::UserName, Role::OtherId];
@@ -56,9 +56,9 @@ impl Columns {
         columns
     }
 
-    /// Unless a column has one of `roles`, gives the first of them to an unknown column of a shape, and returns that.
+    /// Gives `roles[0]` to a column that has `shape` and no role, and returns its index. Does nothing if one of `roles` is assigned.
     ///
-    /// It is the first that tells the rows apart about as well as any, so that a group or a course is not taken for a student.
+    /// Columns with few distinct values are skipped, so that a group or a course is not taken for a student.
     fn infer(
         &mut self,
         rows: &[&StringRecord],
@@ -78,7 +78,7 @@ impl Columns {
         Some(column)
     }
 
-    /// Takes a column of words for the name, with the next if that differs between students and may be the name's other part.
+    /// Marks a text column as the name. Marks the next column as the surname if it looks like the name's second part.
     fn infer_name(&mut self, rows: &[&StringRecord], shapes: &[Shape]) {
         let Some(first) = self.infer(rows, shapes, Shape::Text, &NAMES) else { return };
         let second = first + 1;
@@ -170,7 +170,7 @@ fn unlabelled_student(row: &StringRecord) -> Student {
     Student { name: names.join(" "), ..student }
 }
 
-/// Returns a cell as one short line, without the marks that would reverse the text after it.
+/// Returns a cell as one short line, without characters that change the text direction.
 pub(in crate::homework) fn label(cell: &str) -> String {
     let words = cell
         .split(|letter: char| letter.is_whitespace() || letter.is_control())

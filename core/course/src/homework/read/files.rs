@@ -11,7 +11,7 @@ use crate::text::decode_export;
 use playground_engine::entry::Entry;
 use std::collections::HashMap;
 
-/// Maximum size of one student's files that are searched for links, in bytes.
+/// Maximum total size of the files that are searched for one student's links, in bytes.
 const SEARCHED_BYTES_MAX: usize = 2 * FILE_BYTES_MAX;
 /// What operating systems leave in folders and archives, besides names that begin with a dot.
 const SYSTEM_FILES: [&str; 3] = ["__MACOSX", "Thumbs.db", "desktop.ini"];
@@ -26,7 +26,7 @@ pub(super) fn unread(files: &[File]) -> AnswerList {
     by_owner(files, without_added_ending, |file, submission| submission.files.push(file.clone()))
 }
 
-/// `owner_path` returns the part of a path that may name a student.
+/// Groups files into one submission per student. `owner_path` returns the part of a path that may name a student.
 fn by_owner(
     files: &[File],
     owner_path: fn(&str) -> &str,
@@ -59,7 +59,7 @@ fn by_owner(
     }
 }
 
-/// Returns the only file if it is a table, as in the archive from Google Forms. It is a whole class's, not one student's.
+/// Returns the only file if it is a table of the whole class's answers, as in the archive from Google Forms.
 pub(super) fn only_list(files: &[File]) -> Option<&File> {
     let [file] = visible(files)[..] else { return None };
     let is_table = [".csv", ".tsv", ".xlsx"].iter().any(|ending| file.name.to_lowercase().ends_with(ending));

@@ -1,8 +1,8 @@
-//! The headings whose meaning is known. No list of them is complete, so they only save the teacher a question.
+//! The headings whose meaning is known. The list cannot be complete: it only saves the teacher from choosing a column.
 
 use crate::homework::links::text_before_link;
 
-/// Longer cells are no known headings, in bytes.
+/// Maximum length of a known heading, in bytes.
 const HEADING_BYTES_MAX: usize = 100;
 
 /// What a column holds.

@@ -131,10 +131,10 @@ fn open_folder(files: Cow<'_, [File]>) -> Result<Content<'_>, String> {
     }
 }
 
-/// Checks the number of files in a folder, and the bytes that have been read of them.
+/// Checks a folder's number of files and total size in bytes.
 ///
 /// # Errors
-/// One is over its limit. The message continues a sentence that begins with the folder's name.
+/// Either number exceeds its limit. The message continues a sentence that begins with the folder's name.
 pub fn check_folder_size(files: usize, bytes: usize) -> Result<(), String> {
     if files > ROWS_MAX {
         return Err(format!("has more than {ROWS_MAX} files, the most that are read"));

@@ -8,7 +8,7 @@ use crate::homework::list::{Gradebook, Platform, Submission};
 use crate::homework::missing::is_missing;
 use csv::StringRecord;
 
-/// Where a platform's list has what, as indices of columns.
+/// The column indices of a platform's export.
 pub(super) enum Layout {
     /// The order of `mod/assign/gradingtable.php`, which is the same in every language: the participant, the student, the grade,
     /// the maximum, the time of the submission, its text, the time of the grade, and the feedback.
@@ -25,7 +25,7 @@ impl Layout {
     fn canvas(header: &StringRecord) -> Option<Self> {
         let headings: Vec<_> = header.iter().map(normalized).collect();
         let id = headings.iter().position(|heading| heading == "id")?;
-        // In a form's list, “ID” numbers the responses. So in another place it needs one more of Canvas's headings.
+        // In a form's export, “ID” numbers the responses. So an “ID” outside columns 2 and 3 needs another Canvas heading.
         if !(1..=2).contains(&id) && !headings.iter().any(|own| own == "student" || own == "section id") {
             return None;
         }
@@ -83,7 +83,7 @@ impl Layout {
             Self::Moodle { graded, .. } => {
                 submission.account =
                     Some((Platform::Moodle, cell(0)[unnumbered(cell(0)).len()..].trim().into()));
-                // Moodle needs the time to protect a newer grade.
+                // Moodle needs the time of the last grading, so that the import does not overwrite a newer grade.
                 if !is_missing(cell(graded)) {
                     submission.record = vec![cell(0).into(), label(cell(1)), cell(graded).into()];
                 }
@@ -108,7 +108,7 @@ fn values<'a>(rows: &[&'a StringRecord], column: usize) -> impl Iterator<Item = 
     cells(rows, column).filter(|cell| !is_missing(cell))
 }
 
-/// Returns whether every value of a column has a time, or the dash that Moodle writes for none.
+/// Returns whether a column has values, and each is a time or the dash that Moodle writes for “never”.
 fn has_times(rows: &[&StringRecord], column: usize) -> bool {
     values(rows, column).next().is_some()
         && values(rows, column)

@@ -1,8 +1,7 @@
-//! Finds the program among one student's files. Where that is not certain, the teacher has to look.
+//! Finds the program among one student's files. If the choice is ambiguous, the student is left for the teacher to grade.
 //!
-//! Copies of the program, the starter, `*.config.js` and scripts without an export do not count as further programs. The
-//! unchanged starter alone is tested, with a note. Beside a file such as a PDF, which may hold the real answer, it is not
-//! graded.
+//! Copies of the program, the starter, `*.config.js` and scripts without an export do not count as further programs. An unchanged
+//! starter is tested, with a note, unless it comes with a file such as a PDF, which may hold the real answer.
 
 use super::archive::Archive;
 use super::files::visible;
@@ -23,8 +22,7 @@ pub(in crate::homework) struct Candidate {
     pub(in crate::homework) source: Result<String, String>,
 }
 
-/// Returns a student's program, or why none can be chosen. Of several, one with the `preferred` name counts. Adds a note about the
-/// other files.
+/// Returns a student's program, or why none can be chosen. Prefers the file named `preferred`, and notes the untested files.
 pub(in crate::homework) fn choose(
     files: &[&File],
     starter: &str,
@@ -63,7 +61,7 @@ pub(in crate::homework) fn choose(
     Ok(chosen)
 }
 
-/// Returns a source without what makes no difference to a test: its kind of line ends, its specs, and DOS's end of file.
+/// Returns a source with uniform line ends, and without its specs and DOS's end-of-file character.
 pub(in crate::homework) fn normalized(source: &str) -> String {
     spec::apply(source.trim_end_matches('\u{1a}'), "")
 }
@@ -149,7 +147,7 @@ fn has_export(text: &str) -> bool {
         || text.split("export").skip(1).any(|rest| rest.trim_start().starts_with("default"))
 }
 
-/// A platform puts its own prefix, which ends in a number or `file`, and an underscore before a file's name.
+/// Returns whether the file at `path` is called `name`, ignoring a platform's prefix that ends in a number or `file`, and `_`.
 fn has_name(path: &str, name: &str) -> bool {
     let path = without_added_ending(path).to_lowercase();
     path.strip_suffix(&name.to_lowercase()).is_some_and(|before| {

@@ -65,7 +65,7 @@ pub(super) fn join(mut list: AnswerList, roster: AnswerList) -> Result<AnswerLis
 struct Index<'a> {
     rows: &'a [Submission],
     accounts: HashMap<&'a (Platform, String), usize>,
-    /// `None` for an alias that several rows have.
+    /// The row index of each alias; `None` for an alias that several rows have.
     aliases: HashMap<StudentId, Option<usize>>,
 }
 
@@ -98,7 +98,7 @@ fn aliases(submission: &Submission) -> impl Iterator<Item = StudentId> {
     submission.aliases.iter().filter_map(|alias| ids::in_cell(alias))
 }
 
-/// Returns whether the number in a Moodle file's name cannot be that of a row's participant. Groups have numbers of their own.
+/// Returns whether a Moodle file belongs to a group whose number merely equals that of the row's participant.
 fn is_moodle_group(submission: &Submission, row: &Submission) -> bool {
     let Some((Platform::Moodle, _)) = submission.account else { return false };
     let (name, own) = (letters(&submission.student.name), letters(&row.student.name));

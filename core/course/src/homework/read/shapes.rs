@@ -6,9 +6,9 @@ use csv::StringRecord;
 
 /// The number of rows from which the shape of a column is judged.
 const SAMPLE_ROWS: usize = 200;
-/// Shorter numbers are scores or counts, not ids.
+/// Minimum length of an id, in characters. Shorter numbers are scores or counts.
 const ID_CHARS_MIN: usize = 4;
-/// Longer cells are text, whatever numbers they hold, in bytes.
+/// Maximum length of an address, id, time or number, in bytes. Longer cells count as text.
 const VALUE_BYTES_MAX: usize = 120;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

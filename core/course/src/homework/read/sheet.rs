@@ -33,7 +33,7 @@ pub(super) struct Sheet {
 pub(super) struct StudentRow {
     pub(super) line: u32,
     pub(super) cells: StringRecord,
-    /// Each cell that has links: its column, and the links. A cell beyond the last column counts as part of that.
+    /// The column index and the links of each cell that has links. A cell beyond the last column counts as part of the last column.
     pub(super) links: Vec<(usize, Vec<Link>)>,
     pub(super) is_above_header: bool,
     pub(super) has_unclosed_quote: bool,

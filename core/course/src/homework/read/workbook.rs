@@ -51,7 +51,7 @@ fn overstates_strings(part: &[u8]) -> bool {
     })
 }
 
-/// Reads cell by cell, since two distant cells would make the library's dense range huge.
+/// Returns a sheet's rows. Reads cell by cell, since two distant cells would make the library's dense range huge.
 fn read_sheet(workbook: &mut Xlsx<Cursor<&[u8]>>, name: &str) -> Result<Vec<Row>, String> {
     let mut targets = BTreeMap::new();
     for link in workbook.hyperlinks_by_sheet_name(name).map_err(unreadable)? {

@@ -1,17 +1,17 @@
 //! Finds the author's comments, in the syntax of any common Markdown tool.
 //!
-//! These are HTML, Obsidian, MDX, Hugo, Liquid, Jinja, Handlebars, kramdown and CriticMarkup. Between backticks or fences, a
-//! comment is ordinary text.
+//! The syntaxes are those of HTML, Obsidian, MDX, Hugo, Liquid, Jinja, Handlebars, ERB, kramdown, CriticMarkup and LaTeX. Between
+//! backticks or fences, a comment is ordinary text.
 
 use super::source::{Edit, literal_bytes, parse};
 use super::{BlockKind, is_fence, language_of};
 use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
 use std::ops::Range;
 
-/// What is left of a comment that ends a list, since the list would go on without it.
+/// The replacement for a comment that ends a list. Without it, the list would continue.
 pub(in crate::lesson) const LIST_SEPARATOR: &str = "<!-- -->";
 
-/// The opening and the closing delimiter of each syntax.
+/// The opening and the closing delimiter of each comment syntax.
 const SYNTAXES: [(&str, &str); 14] = [
     ("<!--", "-->"),
     ("<![CDATA[", "]]>"),
@@ -39,7 +39,7 @@ pub(super) fn is_in(text: &str) -> bool {
     SYNTAXES.iter().any(|(opening, _)| text.contains(opening))
 }
 
-/// Returns the edits that remove the comments; and for the first one whose end is not certain, an offset and the reason.
+/// Returns the edits that remove the comments, and the offset and description of the first comment whose end is ambiguous.
 pub(super) fn find(text: &str) -> (Vec<Edit>, Option<(usize, String)>) {
     let mut finder = Finder { text, ..Finder::default() };
     finder.read_structure();

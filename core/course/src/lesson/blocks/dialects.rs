@@ -24,7 +24,7 @@ pub(super) fn edits(text: &str) -> Vec<Edit> {
     edits
 }
 
-/// Replaces a no-break or other special space after a heading's `#` by a plain one. Some keyboards type it there unnoticed.
+/// Returns edits that replace a non-ASCII space after a heading's `#` by a plain space. Some keyboards type a no-break space there.
 pub(super) fn heading_spaces(text: &str) -> Vec<Edit> {
     let is_literal = literal_bytes(text);
     let edit = |(offset, line): (usize, &str)| {

@@ -207,7 +207,7 @@ impl<'a> Finder<'a> {
     }
 }
 
-/// Returns whether other programs may hide some of an element. `rest` is the text from its start, and `typed` its own.
+/// Returns whether other programs may hide part of an element. `typed` is the element's text, and `rest` all text from its start.
 fn hides(event: &Event<'_>, rest: &str, typed: &str) -> bool {
     let has_tex_comment = || typed.replace("\\\\", "").replace("\\%", "").contains('%');
     let has_hiding_tag =

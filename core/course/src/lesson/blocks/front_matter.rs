@@ -12,7 +12,7 @@ pub(in crate::lesson) struct FrontMatter {
     pub(in crate::lesson) title: Option<String>,
     /// The language as it was typed.
     language: Option<(Position, String)>,
-    /// The first fence, which suggests that the dashes were meant as rules.
+    /// The position of the first fence inside the front matter. A fence suggests that the dashes were meant as horizontal rules.
     pub(super) fence: Option<Position>,
 }
 

@@ -27,7 +27,7 @@ pub(super) fn find(source: &Source) -> Vec<(usize, String)> {
     doubts
 }
 
-/// Returns the fences that resemble a lab's, or else the first of a lab that lacks its starter or its stages.
+/// Returns a doubt for each misnamed lab fence, or else for the first block of a lab that lacks its starter or its stages.
 pub(super) fn in_fences(source: &Source) -> Vec<(usize, String)> {
     let is_lab = has_lab(source);
     let misnamed = fences(source).filter_map(|(offset, info, typed)| {
@@ -64,7 +64,7 @@ pub(super) fn in_fences(source: &Source) -> Vec<(usize, String)> {
     Vec::from_iter(blocks.first().map(|(offset, _)| (*offset, why.into())))
 }
 
-/// Checks that none of the solution is in a block that students get, or after its own.
+/// Returns a warning if a block of code may reveal the solution to students.
 pub(super) fn in_code(block: &Block, all: &[Block]) -> Option<Diagnostic> {
     let lines = || block.text.lines().map(str::trim);
     let is_repeated = |other: &Block| {
@@ -113,7 +113,7 @@ fn resembled_fence(info: &str) -> Option<&'static str> {
     })
 }
 
-/// Returns the offset of the first program outside the blocks for programs. Prose may name its first words as code.
+/// Returns the offset of the first `export default` outside a lab's code blocks, examples and inline code.
 fn stray_program(source: &Source) -> Option<usize> {
     let mut is_allowed = vec![false; source.text.len()];
     for (event, range) in source.events() {

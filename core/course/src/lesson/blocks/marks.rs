@@ -37,7 +37,7 @@ pub(super) fn edits(text: &str) -> Vec<Edit> {
     edits
 }
 
-/// Returns the side of some asterisks that needs a [`LETTER`].
+/// Returns the offset, `start` or `end`, at which a run of asterisks needs a [`LETTER`].
 fn letter_offset(text: &str, start: usize, end: usize) -> Option<usize> {
     let sides = [text[..start].chars().next_back()?, text[end..].chars().next()?];
     if !sides.into_iter().any(is_wide) || sides.into_iter().any(|side| side.is_whitespace() || side == '_') {

@@ -1,4 +1,4 @@
-//! What setting a text needs to know about its writing system.
+//! Text direction and word spacing in different writing systems.
 
 /// The languages that are usually written from right to left, and the scripts that are.
 const RIGHT_TO_LEFT_SUBTAGS: [&str; 12] =
