@@ -1,5 +1,7 @@
 //! What the teacher gives to be graded, and the questions that come back if it is not clear.
 
+use super::label::label;
+use super::{ARCHIVE_BYTES_MAX, ROWS_MAX};
 use serde::{Deserialize, Serialize};
 
 /// Maximum number of items that a sentence lists by name.
@@ -110,6 +112,20 @@ impl Choice {
     }
 }
 
+/// Checks a folder's number of files and total size in bytes.
+///
+/// # Errors
+/// Either number exceeds its limit. The message continues a sentence that begins with the folder's name.
+pub fn check_folder_size(files: usize, bytes: usize) -> Result<(), String> {
+    if files > ROWS_MAX {
+        return Err(format!("has more than {ROWS_MAX} files, the most that are read"));
+    }
+    if bytes > ARCHIVE_BYTES_MAX {
+        return Err(format!("holds more than {} MiB, the most that is read", ARCHIVE_BYTES_MAX >> 20));
+    }
+    Ok(())
+}
+
 /// Returns the number and the heading of a column.
 pub(super) fn column_name(headings: &[String], index: usize) -> String {
     match headings.get(index).filter(|heading| !heading.is_empty()) {
@@ -128,7 +144,7 @@ pub(super) fn find_column(headings: &[String], wanted: &str) -> Result<usize, St
     if let Some(number) = wanted.trim().parse().ok().filter(|number| (1..=headings.len()).contains(number)) {
         return Ok(number - 1);
     }
-    let (heading, all) = (super::read::label(wanted).to_lowercase(), 0..headings.len());
+    let (heading, all) = (label(wanted).to_lowercase(), 0..headings.len());
     let found: Vec<_> = all.clone().filter(|index| headings[*index].to_lowercase() == heading).collect();
     match found[..] {
         [index] => Ok(index),

@@ -4,6 +4,7 @@
 //! another run. The step after `@` is only where the student was looking, and is not read.
 
 use super::ROW_LINKS_MAX;
+use super::label::label;
 use crate::hand_in;
 use crate::lesson::StudentId;
 use percent_encoding::percent_decode_str;
@@ -270,7 +271,7 @@ fn find_scenario(text: &str, slug: &str) -> Option<Link> {
     in_fragments.chain(alone).find_map(|(before, fragment)| {
         let rest = fragment.strip_prefix(slug).filter(|rest| !rest.starts_with(is_payload))?;
         let length = rest.strip_prefix('/').map_or(0, |id| 1 + split_payload(id).0.len());
-        let address = super::read::label(&fragment[..slug.len() + length]);
+        let address = label(&fragment[..slug.len() + length]);
         Some(Link { target: Target::Scenario(address), task: task_of(before), student: None })
     })
 }

@@ -1,46 +1,11 @@
-//! Adds up each student's points, and writes them for a spreadsheet or for a platform's import.
+//! Writes each student's points for a spreadsheet or for a platform's import.
 //!
 //! The formats follow Moodle's `importgradeslib.php` and Canvas's `gradebook_importer.rb`.
 
 use super::input::listed;
-use super::list::{Gradebook, Platform, Student, Submission};
+use super::list::{Gradebook, Platform, Student};
 use super::output::{or_empty, write_csv};
-use super::results::{Answer, Results, Verdict};
-use serde::{Deserialize, Serialize};
-
-/// The points of one student. Of several answers to a task, the best counts.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Mark {
-    /// The student who gets the points.
-    pub student: Student,
-    /// The points for each of [`Results::tasks`]; `None` if it was not graded.
-    pub points: Vec<Option<u32>>,
-    /// The cells that identify the student in the platform's import file; empty if the platform does not know the student.
-    pub(super) record: Vec<String>,
-}
-
-impl Mark {
-    pub(super) fn new(submission: &Submission, tasks: &[(String, u32)], answers: &[&Answer]) -> Self {
-        let points = tasks.iter().map(|(id, points)| {
-            let has = |verdict| {
-                answers
-                    .iter()
-                    .any(|own| own.verdict == verdict && own.task.as_ref().is_none_or(|task| task == id))
-            };
-            if has(Verdict::Pass) { Some(*points) } else { (!has(Verdict::NotGraded)).then_some(0) }
-        });
-        Self {
-            student: submission.student.clone(),
-            points: points.collect(),
-            record: submission.record.clone(),
-        }
-    }
-
-    /// Returns the sum of the points; `None` if a task was not graded.
-    pub fn total(&self) -> Option<u32> {
-        self.points.iter().copied().sum()
-    }
-}
+use super::results::Results;
 
 /// A file that a platform imports.
 #[derive(Debug, Clone, PartialEq, Eq)]

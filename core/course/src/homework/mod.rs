@@ -35,6 +35,7 @@
 mod class;
 mod ids;
 mod input;
+mod label;
 mod links;
 mod list;
 mod marks;
@@ -48,12 +49,11 @@ mod tests;
 mod verdicts;
 
 pub use class::{Class, HandedIn, Member};
-pub use input::{Choice, Column, File, Input, Purpose, Refusal, Source};
+pub use input::{Choice, Column, File, Input, Purpose, Refusal, Source, check_folder_size};
 pub use list::{Platform, Student};
-pub use marks::{Import, Mark};
+pub use marks::Import;
 pub use plan::{Assignment, Plan, Replayer};
-pub use read::check_folder_size;
-pub use results::{Answer, Results, Totals, Verdict};
+pub use results::{Answer, Mark, Results, Totals, Verdict};
 
 /// Maximum size of a list of answers, in bytes.
 pub const LIST_BYTES_MAX: usize = 8 * 1024 * 1024;

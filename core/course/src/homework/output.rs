@@ -1,6 +1,6 @@
 //! Writes results as CSV for a spreadsheet.
 
-use super::read::is_directional;
+use super::label::is_directional;
 use super::results::{Answer, Results};
 use csv::{Terminator, WriterBuilder};
 

@@ -1,8 +1,7 @@
 //! The results of grading a list, as plain data.
 
 use super::input::Choice;
-use super::list::{Gradebook, Student};
-use super::marks::Mark;
+use super::list::{Gradebook, Student, Submission};
 use serde::{Deserialize, Serialize};
 
 /// Maximum number of other students named for an identical answer. A whole class may have found the same answer.
@@ -84,6 +83,40 @@ impl Verdict {
             Self::Fail => "fail",
             Self::NotGraded => "not graded",
         }
+    }
+}
+
+/// The points of one student. Of several answers to a task, the best counts.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Mark {
+    /// The student who gets the points.
+    pub student: Student,
+    /// The points for each of [`Results::tasks`]; `None` if it was not graded.
+    pub points: Vec<Option<u32>>,
+    /// The cells that identify the student in the platform's import file; empty if the platform does not know the student.
+    pub(super) record: Vec<String>,
+}
+
+impl Mark {
+    pub(super) fn new(submission: &Submission, tasks: &[(String, u32)], answers: &[&Answer]) -> Self {
+        let points = tasks.iter().map(|(id, points)| {
+            let has = |verdict| {
+                answers
+                    .iter()
+                    .any(|own| own.verdict == verdict && own.task.as_ref().is_none_or(|task| task == id))
+            };
+            if has(Verdict::Pass) { Some(*points) } else { (!has(Verdict::NotGraded)).then_some(0) }
+        });
+        Self {
+            student: submission.student.clone(),
+            points: points.collect(),
+            record: submission.record.clone(),
+        }
+    }
+
+    /// Returns the sum of the points; `None` if a task was not graded.
+    pub fn total(&self) -> Option<u32> {
+        self.points.iter().copied().sum()
     }
 }
 

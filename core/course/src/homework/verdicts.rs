@@ -3,9 +3,8 @@
 use super::input::listed;
 use super::links::{Link, Target};
 use super::list::{Submission, by_student};
-use super::marks::Mark;
 use super::plan::{Plan, Work, named_task};
-use super::results::{Answer, Results, Verdict};
+use super::results::{Answer, Mark, Results, Verdict};
 use crate::lesson::{GoalStatus, Grade, Problem, StudentId, Task};
 use playground_engine::action::Command;
 use playground_engine::recipe::Recipe;

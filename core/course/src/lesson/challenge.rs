@@ -36,15 +36,6 @@ const FAULTS: [(FaultKind, ActionKind); 9] = [
     (FaultKind::Disk, ActionKind::Disk),
 ];
 
-/// The rule that protects against a task's goal.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Protection {
-    /// The parameters that switch the rule on, as the lesson gives them.
-    pub settings: String,
-    /// The task's start under those parameters.
-    pub start: Recipe,
-}
-
 /// Whether a challenge can be won with its protecting rule switched on.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ProtectionVerdict {

@@ -1,7 +1,9 @@
 //! Plays the blocks of a lesson in order, and collects its pages and its mistakes.
 
-use super::blocks::{self, Block, BlockKind, Braced, Document};
+use super::block::Block;
 use super::diagnostic::{Diagnostic, Position, Severity};
+use super::document::{self, Braced, Document};
+use super::fence::BlockKind;
 use super::fields::Fields;
 use super::prose::{Prose, Tag};
 use super::run::LessonRun;
@@ -38,7 +40,7 @@ pub fn check_for(
 ) -> Checked {
     let failed_solution = if student.is_some() { Severity::Warning } else { Severity::Error };
     let checked = compile(catalogue, markdown, Braced::Played, student, failed_solution, on_progress);
-    let Some(error) = checked.first_error().filter(|_| blocks::has_braced_block(markdown)) else {
+    let Some(error) = checked.first_error().filter(|_| document::has_braced_block(markdown)) else {
         return checked;
     };
     // A file that opened while such blocks were not played must keep opening.
@@ -64,7 +66,7 @@ pub(super) fn compile(
     on_progress: &mut dyn FnMut(Progress),
 ) -> Checked {
     let Document { mut blocks, last_prose, warnings, title, language, .. } =
-        match blocks::split(markdown, braced) {
+        match document::split(markdown, braced) {
             Ok(document) => document,
             Err(error) => return Checked { lesson: None, diagnostics: vec![error] },
         };

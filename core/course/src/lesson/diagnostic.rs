@@ -4,6 +4,9 @@ use playground_engine::script::{Doubts, ScriptError};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
+/// Maximum number of warnings about the prose. The same limit applies separately to doubts.
+pub(super) const WARNINGS_MAX: usize = 20;
+
 /// Whether a mistake keeps a lesson from opening.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Severity {

@@ -1,7 +1,8 @@
 //! The content of a block: `key: value` lines, and lines of the run language.
 
-use super::blocks::{Block, BlockKind};
+use super::block::Block;
 use super::diagnostic::{Diagnostic, Position, quoted};
+use super::fence::BlockKind;
 use playground_engine::script::did_you_mean;
 
 /// Maximum length of a value, in characters.

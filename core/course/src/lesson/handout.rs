@@ -5,9 +5,12 @@
 
 mod block;
 
-use super::blocks::{self, Block, BlockKind, Braced, Document, Source, language_of, unmarked};
+use super::block::Block;
 use super::diagnostic::{Diagnostic, Position, Severity};
+use super::document::{self, Braced, Document};
+use super::fence::{BlockKind, language_of};
 use super::prose::{self, Prose};
+use super::source::{Source, has_lab, unmarked};
 use super::{Checked, lab};
 use pulldown_cmark::{CodeBlockKind, Event, LinkType, Tag, TagEnd};
 use std::ops::Range;
@@ -28,7 +31,7 @@ impl Checked {
 /// # Errors
 /// The blocks of the lesson cannot be read, or something else in it looks like a block or a hidden answer.
 pub fn without_solutions(markdown: &str) -> Result<String, Diagnostic> {
-    let mut document = blocks::split(markdown, Braced::Played)?;
+    let mut document = document::split(markdown, Braced::Played)?;
     if let Some(doubt) = document.first_doubt {
         return Err(Diagnostic { severity: Severity::Error, ..doubt });
     }
@@ -66,7 +69,7 @@ fn check_copy(original: &Document, handout: &str) -> Result<(), Diagnostic> {
             .map(|own| (words(&own.prose), block::lines_for_students(own).ok()));
         blocks.chain([(words(&document.last_prose), None)]).collect()
     };
-    let copy = blocks::split(handout, Braced::Played).map_err(|error| {
+    let copy = document::split(handout, Braced::Played).map_err(|error| {
         Position::START.error(format!("the students' copy would not open: {}", error.text))
     })?;
     let Some(page) = pages(original).iter().zip(&pages(&copy)).position(|(own, other)| own != other) else {
@@ -88,7 +91,7 @@ struct Writer<'a> {
 impl Writer<'_> {
     fn write(&mut self, blocks: &[Block]) -> Result<(), Diagnostic> {
         let (source, mut blocks, mut addresses) = (self.source, blocks.iter(), vec![]);
-        let has_lab = blocks::has_lab(source);
+        let has_lab = has_lab(source);
         for (event, range) in source.events() {
             self.copy_markup(range.start);
             let typed = &source.text[range.clone()];
@@ -99,7 +102,7 @@ impl Writer<'_> {
                         Some(block) if block.kind.is_code() => {
                             self.write_fenced(range, &info, Some(block))?
                         }
-                        None if has_lab && blocks::is_example(&info) => {
+                        None if has_lab && document::is_example(&info) => {
                             self.write_fenced(range, &info, None)?
                         }
                         block => self.write_fenced(range, language_of(&info), block)?,

@@ -1,7 +1,8 @@
 //! A lab: starter code, and stages of tests. `docs/labs.md` describes its blocks. Reading them runs no JavaScript.
 
-use super::blocks::{Block, BlockKind};
+use super::block::Block;
 use super::diagnostic::{Diagnostic, quoted};
+use super::fence::BlockKind;
 use super::fields::{Field, Fields};
 use super::prose::Prose;
 use super::task::read_points;

@@ -28,11 +28,13 @@
 //! ```
 
 mod actions;
-mod blocks;
+mod block;
 mod challenge;
 mod compile;
 mod diagnostic;
+mod document;
 mod faults;
+mod fence;
 mod fields;
 mod grader;
 mod handout;
@@ -42,15 +44,17 @@ mod prechecked;
 mod prose;
 mod replay;
 mod run;
+mod source;
 mod student;
 mod task;
 #[cfg(test)]
 mod tests;
 mod variant;
 mod variant_check;
+mod writing_system;
 
 pub use actions::ActionKind;
-pub use challenge::{Protection, ProtectionCheck, ProtectionVerdict};
+pub use challenge::{ProtectionCheck, ProtectionVerdict};
 pub use compile::{Progress, check, check_for};
 pub use diagnostic::{Diagnostic, Severity};
 pub use faults::count_faults;
@@ -58,10 +62,11 @@ pub use grader::{GoalStatus, Grade, Grader, Problem};
 pub use handout::without_solutions;
 pub use lab::{Lab, Stage};
 pub use prechecked::Prechecked;
-pub use prose::{MATH_ATTRIBUTES, MATH_ELEMENTS, Prose, Tag, is_right_to_left};
+pub use prose::{MATH_ATTRIBUTES, MATH_ELEMENTS, Prose, Tag};
 pub use student::StudentId;
-pub use task::{Solution, Task};
+pub use task::{Protection, Solution, Task};
 pub use variant_check::{TaskVariants, VariantCheck};
+pub use writing_system::is_right_to_left;
 
 use playground_engine::recipe::Recipe;
 use serde::{Deserialize, Serialize};

@@ -1,16 +1,13 @@
 //! A lesson's prose as a tree of known elements. No part of it is ever HTML.
 
 mod formula;
-mod writing_system;
 
 pub use formula::{MATH_ATTRIBUTES, MATH_ELEMENTS};
-pub use writing_system::is_right_to_left;
-pub(super) use writing_system::is_wide;
 
-use super::blocks::{LIST_SEPARATOR, unmarked};
+use super::source::{LIST_SEPARATOR, unmarked};
+use super::writing_system::is_unspaced;
 use pulldown_cmark::{Event, HeadingLevel, Tag as MarkdownTag};
 use serde::{Deserialize, Serialize};
-use writing_system::is_unspaced;
 
 /// Elements nested deeper than this are refused, because the tree is sent and drawn recursively.
 const DEPTH_MAX: usize = 16;

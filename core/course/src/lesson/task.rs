@@ -1,7 +1,6 @@
 //! A task: a goal that the student must reach by acting on the run.
 
 use super::actions::ActionKind;
-use super::challenge::Protection;
 use super::diagnostic::{Diagnostic, quoted};
 use super::fields::Field;
 use playground_engine::action::Command;
@@ -51,6 +50,15 @@ pub struct Task {
     pub solution: Option<Solution>,
     /// Why the task is not graded: its goal, or an `until` condition that leads to its start, cannot be used.
     pub ungraded: Option<Diagnostic>,
+}
+
+/// The rule that protects against a task's goal.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Protection {
+    /// The parameters that switch the rule on, as the lesson gives them.
+    pub settings: String,
+    /// The task's start under those parameters.
+    pub start: Recipe,
 }
 
 /// A task's sample solution.

@@ -1,6 +1,6 @@
 //! The `vary:` lines of a `run` block, and the placeholders that they fill.
 
-use super::blocks::Block;
+use super::block::Block;
 use super::diagnostic::{Diagnostic, Position, quoted};
 use super::fields::{Field, Fields};
 use super::student::StudentId;

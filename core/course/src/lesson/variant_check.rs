@@ -1,8 +1,8 @@
 //! Checks that the variants of a lesson can be solved, and that they differ.
 
-use super::blocks::Braced;
 use super::compile::{check_for, compile};
 use super::diagnostic::{Diagnostic, Position, Severity, quoted};
+use super::document::Braced;
 use super::grader::Grader;
 use super::student::StudentId;
 use super::task::Task;

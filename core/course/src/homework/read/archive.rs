@@ -1,7 +1,7 @@
 //! Unpacks a ZIP archive in memory, within limits that do not rely on the sizes that it declares.
 
-use super::{check_folder_size, label};
-use crate::homework::File;
+use crate::homework::input::{File, check_folder_size};
+use crate::homework::label::label;
 use std::fmt::Display;
 use std::io::{Cursor, Read};
 use zip::ZipArchive;

@@ -3,14 +3,13 @@
 use super::headings::{Role, role};
 use super::platforms::Layout;
 use super::shapes::{Shape, cells};
+use crate::homework::label::label;
 use crate::homework::links::{VERSION, text_before_link};
 use crate::homework::list::Student;
 use crate::homework::missing::{is_error, is_missing, is_missing_id};
 use csv::StringRecord;
 use std::collections::HashSet;
 
-/// Maximum length of a label, in characters.
-const LABEL_CHARS_MAX: usize = 100;
 const NAMES: [Role; 3] = [Role::FullName, Role::FirstName, Role::Surname];
 const IDS: [Role; 3] = [Role::StudentId, Role::UserName, Role::OtherId];
 
@@ -168,19 +167,4 @@ fn unlabelled_student(row: &StringRecord) -> Student {
         }
     }
     Student { name: names.join(" "), ..student }
-}
-
-/// Returns a cell as one short line, without characters that change the text direction.
-pub(in crate::homework) fn label(cell: &str) -> String {
-    let words = cell
-        .split(|letter: char| letter.is_whitespace() || letter.is_control())
-        .filter(|word| !word.is_empty());
-    let letters = words.flat_map(|word| word.chars().chain([' ']));
-    let letters = letters.filter(|letter| !is_directional(*letter));
-    letters.take(LABEL_CHARS_MAX).collect::<String>().trim().into()
-}
-
-/// Returns whether a character changes the direction of the text after it.
-pub(in crate::homework) fn is_directional(letter: char) -> bool {
-    matches!(letter, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }

@@ -1,10 +1,9 @@
 //! Reads one submission for each student from files, whose names say whose they are.
 
 use super::headings::suggests_teacher;
-use super::label;
 use super::platforms::canvas_record;
-use super::programs::without_added_ending;
 use super::shapes::{Shape, is_digits};
+use crate::homework::label::label;
 use crate::homework::list::{AnswerList, Gradebook, Platform, Student, Submission};
 use crate::homework::{FILE_BYTES_MAX, File, links};
 use crate::text::decode_export;
@@ -62,7 +61,7 @@ fn by_owner(
 /// Returns the only file if it is a table of the whole class's answers, as in the archive from Google Forms.
 pub(super) fn only_list(files: &[File]) -> Option<&File> {
     let [file] = visible(files)[..] else { return None };
-    let is_table = [".csv", ".tsv", ".xlsx"].iter().any(|ending| file.name.to_lowercase().ends_with(ending));
+    let is_table = ends_in(&file.name, &[".csv", ".tsv", ".xlsx"]);
     (is_table && on_platform(&file.name).is_none()).then_some(file)
 }
 
@@ -74,6 +73,16 @@ pub(super) fn visible(files: &[File]) -> Vec<&File> {
     let mut files: Vec<_> = files.iter().filter(|file| !file.name.split('/').any(is_hidden)).collect();
     files.sort_by_key(|file| &file.name);
     files
+}
+
+/// Returns a path without the `.txt` or `.zip` that an editor or a file manager has added to a program's name.
+pub(super) fn without_added_ending(path: &str) -> &str {
+    let is_added = ends_in(path, &[".js.txt", ".mjs.txt", ".js.zip", ".mjs.zip"]);
+    path.rsplit_once('.').filter(|_| is_added).map_or(path, |(name, _)| name)
+}
+
+pub(super) fn ends_in(path: &str, endings: &[&str]) -> bool {
+    endings.iter().any(|ending| path.to_ascii_lowercase().ends_with(ending))
 }
 
 /// Returns the path of the deepest folder that holds all of some sorted files, with its last slash.

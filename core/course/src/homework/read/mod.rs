@@ -17,11 +17,10 @@ mod sheet;
 mod table;
 mod workbook;
 
-pub(super) use columns::{is_directional, label};
-
-use super::input::{File, Input, Refusal, Source};
+use super::input::{File, Input, Refusal, Source, check_folder_size};
+use super::label::label;
 use super::list::AnswerList;
-use super::{ARCHIVE_BYTES_MAX, FILE_BYTES_MAX, ROW_LINKS_MAX, ROWS_MAX};
+use super::{FILE_BYTES_MAX, ROW_LINKS_MAX};
 use archive::Archive;
 use playground_engine::entry::Entry;
 use sheet::Sheet;
@@ -129,18 +128,4 @@ fn open_folder(files: Cow<'_, [File]>) -> Result<Content<'_>, String> {
         Some(file) => Err(format!("holds only the list “{}”: open that file itself", label(&file.name))),
         None => Ok(Content::Files(files)),
     }
-}
-
-/// Checks a folder's number of files and total size in bytes.
-///
-/// # Errors
-/// Either number exceeds its limit. The message continues a sentence that begins with the folder's name.
-pub fn check_folder_size(files: usize, bytes: usize) -> Result<(), String> {
-    if files > ROWS_MAX {
-        return Err(format!("has more than {ROWS_MAX} files, the most that are read"));
-    }
-    if bytes > ARCHIVE_BYTES_MAX {
-        return Err(format!("holds more than {} MiB, the most that is read", ARCHIVE_BYTES_MAX >> 20));
-    }
-    Ok(())
 }

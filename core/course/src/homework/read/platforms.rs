@@ -1,9 +1,9 @@
 //! Recognises Moodle's grading worksheet and Canvas's lists, and keeps what their imports need.
 
 use super::headings::{Role, normalized, unnumbered};
-use super::label;
 use super::shapes::{Shape, cells, is_digits};
 use crate::homework::ids;
+use crate::homework::label::label;
 use crate::homework::list::{Gradebook, Platform, Submission};
 use crate::homework::missing::is_missing;
 use csv::StringRecord;

@@ -4,9 +4,9 @@
 //! starter is tested, with a note, unless it comes with a file such as a PDF, which may hold the real answer.
 
 use super::archive::Archive;
-use super::files::visible;
-use super::label;
+use super::files::{ends_in, visible, without_added_ending};
 use crate::homework::input::listed;
+use crate::homework::label::label;
 use crate::homework::{FILE_BYTES_MAX, File};
 use crate::text::decode_export;
 use playground_program::{SOURCE_BYTES_MAX, spec};
@@ -64,12 +64,6 @@ pub(in crate::homework) fn choose(
 /// Returns a source with uniform line ends, and without its specs and DOS's end-of-file character.
 pub(in crate::homework) fn normalized(source: &str) -> String {
     spec::apply(source.trim_end_matches('\u{1a}'), "")
-}
-
-/// Returns a path without the `.txt` or `.zip` that an editor or a file manager has added to a program's name.
-pub(super) fn without_added_ending(path: &str) -> &str {
-    let is_added = ends_in(path, &[".js.txt", ".mjs.txt", ".js.zip", ".mjs.zip"]);
-    path.rsplit_once('.').filter(|_| is_added).map_or(path, |(name, _)| name)
 }
 
 #[derive(Default)]
@@ -154,10 +148,6 @@ fn has_name(path: &str, name: &str) -> bool {
         let prefix = before.strip_suffix('_').unwrap_or_default();
         before.ends_with('/') || prefix.ends_with(char::is_numeric) || prefix.ends_with("_file")
     })
-}
-
-fn ends_in(path: &str, endings: &[&str]) -> bool {
-    endings.iter().any(|ending| path.to_ascii_lowercase().ends_with(ending))
 }
 
 fn names<'a>(paths: impl IntoIterator<Item = &'a String>) -> String {

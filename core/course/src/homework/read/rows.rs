@@ -1,10 +1,11 @@
 //! Turns the rows of a table into submissions.
 
-use super::columns::{Columns, label};
+use super::columns::Columns;
 use super::headings::Role;
 use super::shapes::Shape;
 use super::sheet::{Sheet, StudentRow};
 use crate::homework::input::{Choice, column_name, column_names};
+use crate::homework::label::label;
 use crate::homework::links;
 use crate::homework::list::{AnswerList, Submission, by_student};
 use crate::homework::missing::{is_error, is_missing};

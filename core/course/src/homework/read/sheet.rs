@@ -1,12 +1,13 @@
 //! A table whose header, columns and links have been found.
 
-use super::columns::{Columns, label};
+use super::columns::Columns;
 use super::header;
 use super::headings::{Role, known_headings, normalized};
 use super::platforms::Layout;
 use super::shapes::Shape;
 use super::table::{self, COLUMNS_MAX, Row, Table};
 use crate::homework::ROWS_MAX;
+use crate::homework::label::label;
 use crate::homework::links::{self, Link, PIECES_MAX, Target};
 use crate::homework::missing::is_missing;
 use csv::StringRecord;

@@ -1,8 +1,8 @@
 //! Reads the table in an `.xlsx` workbook.
 
 use super::archive::{Archive, unreadable};
-use super::label;
 use super::table::{self, COLUMNS_MAX, Row, TABLE_ROWS_MAX, Table};
+use crate::homework::label::label;
 use crate::homework::links::VERSION;
 use crate::homework::{ARCHIVE_BYTES_MAX, LIST_BYTES_MAX};
 use calamine::{Data, Reader, SheetType, SheetVisible, Xlsx, XlsxFormulaMetadata};

@@ -1,7 +1,8 @@
 //! The lines of a block that a student gets.
 
-use crate::lesson::blocks::{Block, BlockKind};
+use crate::lesson::block::Block;
 use crate::lesson::diagnostic::Diagnostic;
+use crate::lesson::fence::BlockKind;
 use crate::lesson::fields::{Fields, LineKind};
 use playground_engine::script::without_comment;
 

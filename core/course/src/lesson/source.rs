@@ -1,22 +1,30 @@
 //! A lesson's text as the parser gets it, and the way back to positions in the file.
 
-use super::front_matter::FrontMatter;
-use super::{comments, dialects, marks};
-use crate::lesson::diagnostic::Position;
+mod comments;
+mod dialects;
+mod front_matter;
+mod labels;
+mod marks;
+mod scan;
+
+pub(super) use comments::LIST_SEPARATOR;
+pub(super) use front_matter::key_and_value;
+pub(super) use labels::{is_plain_container, is_suspect_label, words};
+pub(super) use marks::unmarked;
+pub(super) use scan::{has_comment, lines};
+
+use super::diagnostic::Position;
+use super::fence::BlockKind;
+use front_matter::FrontMatter;
 use playground_engine::internal::CompactSort;
 use pulldown_cmark::{CodeBlockKind, Event, OffsetIter, Options, Parser, Tag};
-use std::ops::Range;
-
-const OPTIONS: Options = Options::ENABLE_TABLES.union(Options::ENABLE_YAML_STYLE_METADATA_BLOCKS);
-
-/// A range of a text, and what replaces it.
-pub(super) type Edit = (Range<usize>, &'static str);
+use scan::{Edit, OPTIONS};
 
 /// A lesson's file, rewritten for the parser.
-pub(in crate::lesson) struct Source {
-    /// CommonMark without front matter and comments. It has [marks](super::marks).
-    pub(in crate::lesson) text: String,
-    pub(in crate::lesson) front_matter: FrontMatter,
+pub(super) struct Source {
+    /// CommonMark without front matter and comments. It has [marks].
+    pub(super) text: String,
+    pub(super) front_matter: FrontMatter,
     /// The first comment whose end is not certain, and why.
     pub(super) unclear_comment: Option<(Position, String)>,
     /// The file, with `\n` for every line end.
@@ -42,13 +50,13 @@ impl Source {
     }
 
     /// Parses the text.
-    pub(in crate::lesson) fn events(&self) -> OffsetIter<'_> {
+    pub(super) fn events(&self) -> OffsetIter<'_> {
         Parser::new_ext(&self.text, OPTIONS | Options::ENABLE_MATH | Options::ENABLE_STRIKETHROUGH)
             .into_offset_iter()
     }
 
     /// Returns the part of a line of the text that comes before an offset.
-    pub(in crate::lesson) fn line_before(&self, offset: usize) -> &str {
+    pub(super) fn line_before(&self, offset: usize) -> &str {
         self.text[..offset].rsplit('\n').next().unwrap_or_default()
     }
 
@@ -82,30 +90,11 @@ impl Source {
     }
 }
 
-/// Parses a text that has no marks yet, and so without formulas.
-pub(super) fn parse(text: &str) -> OffsetIter<'_> {
-    Parser::new_ext(text, OPTIONS).into_offset_iter()
-}
-
-/// Returns for each byte of a text whether it stands for itself: it is code, or follows a backslash.
-pub(super) fn literal_bytes(text: &str) -> Vec<bool> {
-    let mut is_literal = vec![false; text.len()];
-    for (event, range) in parse(text) {
-        match event {
-            // An indented comment is still meant as one.
-            Event::Start(Tag::CodeBlock(CodeBlockKind::Indented))
-                if comments::begins(text[range.clone()].trim_start()) => {}
-            Event::Start(Tag::CodeBlock(_)) | Event::Code(_) => is_literal[range].fill(true),
-            _ => {}
-        }
-    }
-    for offset in 1..text.len() {
-        is_literal[offset] |= text.as_bytes()[offset - 1] == b'\\' && !is_literal[offset - 1];
-    }
-    is_literal
-}
-
-/// Returns the lines of a text without their ends, each with its offset.
-pub(super) fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
-    text.split('\n').scan(0, |next, line| Some((std::mem::replace(next, *next + line.len() + 1), line)))
+/// Returns whether a lesson has a starter and a stage. In any other lesson, the blocks of a lab are ordinary code.
+pub(super) fn has_lab(source: &Source) -> bool {
+    let kinds = Vec::from_iter(source.events().filter_map(|(event, _)| match event {
+        Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => BlockKind::of_lab(&info),
+        _ => None,
+    }));
+    kinds.contains(&BlockKind::Starter) && kinds.contains(&BlockKind::Stage)
 }

@@ -1,8 +1,8 @@
 //! Rewrites what pandoc and Obsidian add to Markdown as CommonMark.
 
-use super::doubts::{is_plain_container, is_suspect_label};
-use super::source::{Edit, lines, literal_bytes, parse};
-use crate::lesson::prose::is_wide;
+use super::labels::{is_plain_container, is_suspect_label};
+use super::scan::{Edit, lines, literal_bytes, parse};
+use crate::lesson::writing_system::is_wide;
 use pulldown_cmark::{Event, Tag};
 
 /// Returns the edits for a text without comments.

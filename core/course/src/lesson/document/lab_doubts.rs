@@ -1,8 +1,9 @@
 //! Finds the blocks of a lab that are misnamed, and the programs that may be its solution. A doubt is an offset and a reason.
 
-use super::doubts::words;
-use super::{Block, BlockKind, Source, WARNINGS_MAX, has_lab};
-use crate::lesson::diagnostic::{Diagnostic, quoted};
+use crate::lesson::block::Block;
+use crate::lesson::diagnostic::{Diagnostic, WARNINGS_MAX, quoted};
+use crate::lesson::fence::BlockKind;
+use crate::lesson::source::{Source, has_lab, words};
 use playground_engine::script::did_you_mean;
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 

@@ -1,8 +1,8 @@
 //! The title and the language at the top of a file: in YAML, in TOML, or in pandoc's title block. Other keys are never read.
 
-use super::is_fence;
-use super::source::{lines, parse};
+use super::scan::{lines, parse};
 use crate::lesson::diagnostic::{Diagnostic, Position, quoted};
+use crate::lesson::fence::is_fence;
 use pulldown_cmark::Event;
 
 /// What a file's front matter declares.
@@ -13,7 +13,7 @@ pub(in crate::lesson) struct FrontMatter {
     /// The language as it was typed.
     language: Option<(Position, String)>,
     /// The position of the first fence inside the front matter. A fence suggests that the dashes were meant as horizontal rules.
-    pub(super) fence: Option<Position>,
+    pub(in crate::lesson) fence: Option<Position>,
 }
 
 impl FrontMatter {
@@ -26,7 +26,7 @@ impl FrontMatter {
     }
 
     /// Returns the title without its formatting.
-    pub(super) fn plain_title(&self) -> Option<String> {
+    pub(in crate::lesson) fn plain_title(&self) -> Option<String> {
         let heading = format!("# {}", self.title.as_ref()?);
         let parts = parse(&heading).filter_map(|(event, _)| match event {
             Event::Text(text) | Event::Code(text) | Event::InlineHtml(text) => Some(text.into_string()),
@@ -36,7 +36,7 @@ impl FrontMatter {
     }
 
     /// Returns the language, or a warning if it has not the form of a BCP 47 tag.
-    pub(super) fn language(&self) -> Result<Option<String>, Diagnostic> {
+    pub(in crate::lesson) fn language(&self) -> Result<Option<String>, Diagnostic> {
         let Some((position, typed)) = &self.language else { return Ok(None) };
         let parts: Vec<&str> = typed.split(['-', '_']).collect();
         let is_subtag = |part: &&str| {
@@ -75,7 +75,7 @@ impl FrontMatter {
 }
 
 /// Splits a line `key: value` or `key = value` that is not indented.
-pub(super) fn key_and_value(line: &str) -> Option<(&str, &str)> {
+pub(in crate::lesson) fn key_and_value(line: &str) -> Option<(&str, &str)> {
     let (key, value) = line.split_once([':', '='])?;
     let key = key.trim_end().trim_matches(['"', '\'']);
     let is_key =

@@ -3,41 +3,13 @@
 //! The syntaxes are those of HTML, Obsidian, MDX, Hugo, Liquid, Jinja, Handlebars, ERB, kramdown, CriticMarkup and LaTeX. Between
 //! backticks or fences, a comment is ordinary text.
 
-use super::source::{Edit, literal_bytes, parse};
-use super::{BlockKind, is_fence, language_of};
+use super::scan::{COMMENT_SYNTAXES, Edit, literal_bytes, parse};
+use crate::lesson::fence::{BlockKind, is_fence, language_of};
 use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
 use std::ops::Range;
 
 /// The replacement for a comment that ends a list. Without it, the list would continue.
 pub(in crate::lesson) const LIST_SEPARATOR: &str = "<!-- -->";
-
-/// The opening and the closing delimiter of each comment syntax.
-const SYNTAXES: [(&str, &str); 14] = [
-    ("<!--", "-->"),
-    ("<![CDATA[", "]]>"),
-    ("<?", "?>"),
-    ("%%", "%%"),                          // Obsidian
-    ("{/*", "*/}"),                        // MDX
-    ("{{/*", "*/}}"),                      // Hugo
-    ("{{!", "}}"),                         // Handlebars
-    ("{# ", "#}"),                         // Jinja
-    ("<%#", "%>"),                         // ERB
-    ("{>>", "<<}"),                        // CriticMarkup
-    ("{% comment %}", "{% endcomment %}"), // Liquid
-    ("{%- comment -%}", "{%- endcomment -%}"),
-    ("{::comment}", "{:/comment}"), // kramdown
-    ("\\begin{comment}", "\\end{comment}"),
-];
-
-/// Returns whether a text begins with a comment.
-pub(super) fn begins(text: &str) -> bool {
-    SYNTAXES.iter().any(|(opening, _)| text.starts_with(opening))
-}
-
-/// Returns whether a comment begins anywhere in a text.
-pub(super) fn is_in(text: &str) -> bool {
-    SYNTAXES.iter().any(|(opening, _)| text.contains(opening))
-}
 
 /// Returns the edits that remove the comments, and the offset and description of the first comment whose end is ambiguous.
 pub(super) fn find(text: &str) -> (Vec<Edit>, Option<(usize, String)>) {
@@ -55,7 +27,7 @@ struct Finder<'a> {
     /// The offsets of the elements that follow a list, in order.
     after_lists: Vec<usize>,
     /// For each syntax, the offset before which it opens no comment. This keeps the search linear.
-    refused_until: [usize; SYNTAXES.len()],
+    refused_until: [usize; COMMENT_SYNTAXES.len()],
     edits: Vec<Edit>,
     unclear: Option<(usize, String)>,
 }
@@ -126,11 +98,12 @@ impl Finder<'_> {
 
     /// Returns the end of the comment that begins at an offset, if one does.
     fn end_of_comment(&mut self, start: usize) -> Option<usize> {
-        let syntax = SYNTAXES.iter().position(|(opening, _)| self.text[start..].starts_with(opening))?;
+        let syntax =
+            COMMENT_SYNTAXES.iter().position(|(opening, _)| self.text[start..].starts_with(opening))?;
         if start < self.refused_until[syntax] {
             return None;
         }
-        let (opening, closing) = SYNTAXES[syntax];
+        let (opening, closing) = COMMENT_SYNTAXES[syntax];
         // The delimiters may overlap, as in `<!-->`.
         let inside = start + 2;
         let Some(end) = self.text[inside..].find(closing).map(|length| inside + length + closing.len())

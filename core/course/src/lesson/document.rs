@@ -4,102 +4,20 @@
 //! from that. Whatever may be a block or a hidden answer, but is read as neither, is a *doubt*: a warning for the lesson, and an
 //! error for its handout.
 
-mod comments;
-mod dialects;
 mod doubts;
-mod front_matter;
 mod lab_doubts;
-mod marks;
 mod solutions;
-mod source;
 
-pub(super) use comments::LIST_SEPARATOR;
 pub(super) use lab_doubts::is_example;
-pub(super) use marks::unmarked;
-pub(super) use source::Source;
 
-use super::diagnostic::{Diagnostic, Position};
+use super::block::Block;
+use super::diagnostic::{Diagnostic, Position, WARNINGS_MAX};
+use super::fence::{BlockKind, is_fence, language_of};
 use super::prose::{Prose, ProseBuilder, ProseProblem};
+use super::source::{Source, has_lab, unmarked};
 use super::{BLOCKS_MAX, LESSON_BYTES_MAX};
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 use std::ops::Range;
-
-/// The kind of a block, which is the language of its opening fence.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum BlockKind {
-    Run,
-    Stop,
-    Predict,
-    Task,
-    // The blocks of a lab. All but the last hold JavaScript.
-    Starter,
-    Spec,
-    Solution,
-    Stage,
-}
-
-const KINDS: [(&str, BlockKind); 4] = [
-    ("run", BlockKind::Run),
-    ("stop", BlockKind::Stop),
-    ("predict", BlockKind::Predict),
-    ("task", BlockKind::Task),
-];
-
-impl BlockKind {
-    /// Returns the kind that the text after an opening fence names.
-    pub(super) fn of(info: &str, has_lab: bool) -> Option<Self> {
-        Self::named(language_of(info)).or(Self::of_lab(info).filter(|_| has_lab))
-    }
-
-    fn of_lab(info: &str) -> Option<Self> {
-        match Vec::from_iter(info.to_lowercase().split_whitespace())[..] {
-            ["js" | "javascript", "starter"] => Some(Self::Starter),
-            ["js" | "javascript", "spec"] => Some(Self::Spec),
-            ["js" | "javascript", "solution"] => Some(Self::Solution),
-            ["stage"] => Some(Self::Stage),
-            _ => None,
-        }
-    }
-
-    pub(super) fn is_code(self) -> bool {
-        matches!(self, Self::Starter | Self::Spec | Self::Solution)
-    }
-
-    pub(super) fn is_of_lab(self) -> bool {
-        self.is_code() || self == Self::Stage
-    }
-
-    /// Returns the kind with this name, ignoring case. The kinds of a lab are not matched.
-    pub(super) fn named(word: &str) -> Option<Self> {
-        KINDS.iter().find(|(name, _)| name.eq_ignore_ascii_case(word)).map(|(_, kind)| *kind)
-    }
-}
-
-/// Maximum number of warnings about the prose. The same limit applies separately to doubts.
-const WARNINGS_MAX: usize = 20;
-
-/// A block, and the prose before it.
-pub(super) struct Block {
-    pub(super) prose: Vec<Prose>,
-    pub(super) kind: BlockKind,
-    /// The position of the opening fence.
-    pub(super) position: Position,
-    /// The lines between the fences, as they stand in the file, but with spaces for the `>` of enclosing quotes. JavaScript
-    /// is without that indentation.
-    pub(super) text: String,
-}
-
-impl Block {
-    /// Returns the position at which the text begins.
-    pub(super) fn text_start(&self) -> Position {
-        Position { line: self.position.line + 1, column: 1 }
-    }
-
-    /// Returns the line after the closing fence.
-    pub(super) fn line_after(&self) -> u32 {
-        self.position.line + self.text.lines().count() as u32 + 2
-    }
-}
 
 /// A lesson that has been split but not played.
 pub(super) struct Document {
@@ -157,26 +75,10 @@ pub(super) fn split(markdown: &str, braced: Braced) -> Result<Document, Diagnost
     Ok(Document { title, language, blocks, last_prose: prose.take(), warnings, first_doubt, source })
 }
 
-/// Returns whether a lesson has a starter and a stage. In any other lesson, the blocks of a lab are ordinary code.
-pub(super) fn has_lab(source: &Source) -> bool {
-    let kinds = Vec::from_iter(source.events().filter_map(|(event, _)| match event {
-        Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => BlockKind::of_lab(&info),
-        _ => None,
-    }));
-    kinds.contains(&BlockKind::Starter) && kinds.contains(&BlockKind::Stage)
-}
-
 /// Returns whether it matters how blocks with braces are read.
 pub(super) fn has_braced_block(markdown: &str) -> bool {
     let count = |braced| split(markdown, braced).ok().map(|document| document.blocks.len());
     count(Braced::Played) != count(Braced::ShownAsCode)
-}
-
-/// Returns the language in the text after an opening fence: `task` for `task`, `{task}` and pandoc's `{#id .task}`.
-pub(super) fn language_of(info: &str) -> &str {
-    let mut words = info.split(|letter: char| letter.is_whitespace() || "{}".contains(letter));
-    let word = words.find(|word| !word.is_empty() && !word.contains(['=', '"']) && !word.starts_with('#'));
-    word.unwrap_or_default().trim_start_matches('.')
 }
 
 struct Reader<'a> {
@@ -271,8 +173,4 @@ fn fenced_code(block: &str, content: &str) -> Option<String> {
     };
     let is_closed = block.lines().count() == content.lines().count() + 2;
     (is_closed && !content.lines().map(str::trim_start).any(opens_block)).then(|| unmarked(content))
-}
-
-fn is_fence(line: &str) -> bool {
-    ["```", "~~~"].iter().any(|fence| line.trim_start().starts_with(fence))
 }

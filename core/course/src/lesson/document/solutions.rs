@@ -1,8 +1,9 @@
 //! Recognises a solution outside a task's `solution:`, by its label or by its lines.
 
-use super::source::lines;
-use super::{Block, BlockKind};
+use crate::lesson::block::Block;
+use crate::lesson::fence::BlockKind;
 use crate::lesson::fields::{Fields, LineKind};
+use crate::lesson::source::lines;
 
 /// What the word for a solution begins with, in some languages. [`repeated_in`] works in any.
 const WORDS: &str = "solution|answer key|model answer|lösung|musterlösung|corrigé|solución|soluzion|solução|oplossing|\

@@ -2,8 +2,8 @@
 //!
 //! The marks are Unicode noncharacters, which the parser takes for letters. Whatever it returns must be [`unmarked`].
 
-use super::source::{Edit, literal_bytes};
-use crate::lesson::prose::is_wide;
+use super::scan::{Edit, literal_bytes};
+use crate::lesson::writing_system::is_wide;
 
 /// Replaces a dollar sign that delimits no formula.
 const DOLLAR: &str = "\u{fdd0}";

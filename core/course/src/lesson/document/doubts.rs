@@ -1,10 +1,13 @@
 //! Finds what may be a block or a hidden answer, but is shown to the student as it stands.
 
-use super::front_matter::key_and_value;
-use super::source::{Source, lines};
-use super::{Block, BlockKind, KINDS, WARNINGS_MAX, comments, has_lab, lab_doubts, language_of, solutions};
-use crate::lesson::diagnostic::{Diagnostic, Position, quoted};
+use super::{lab_doubts, solutions};
+use crate::lesson::block::Block;
+use crate::lesson::diagnostic::{Diagnostic, Position, WARNINGS_MAX, quoted};
+use crate::lesson::fence::{BlockKind, KINDS, language_of};
 use crate::lesson::fields::Fields;
+use crate::lesson::source::{
+    Source, has_comment, has_lab, is_plain_container, is_suspect_label, key_and_value, lines, words,
+};
 use playground_engine::internal::CompactSort;
 use playground_engine::script::did_you_mean;
 use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
@@ -12,13 +15,6 @@ use std::collections::BTreeSet;
 
 /// Languages of ordinary code blocks that are spelled like a kind.
 const SIMILAR_LANGUAGES: [&str; 6] = ["rust", "ruby", "ron", "text", "bash", "toml"];
-/// Names, classes and attributes with which other tools keep something from the reader.
-const HIDING_WORDS: &str = "answer answers aside collapse comment details endcomment hidden hide include instructor none noscript notes \
-    private script secret solution solutions speaker spoiler teacher template";
-/// The kinds of div and callout that are meant for every reader. Any other may mean "solution" in some language.
-const PLAIN_CONTAINERS: &str = "abstract attention bug caution center check cite column columns corollary danger definition done \
-    error example exercise fail failure faq help hint homework important info lemma missing note proof question quote remark \
-    success summary theorem tip tldr todo warning";
 
 const UNREAD_BLOCK: &str = "this looks like a block, but is shown and not played: begin a block with a line such as “```task”, \
     not indented, after a blank line and outside other blocks";
@@ -54,7 +50,7 @@ pub(super) fn find(source: &Source, blocks: &[Block]) -> Vec<Diagnostic> {
             .front_matter
             .title
             .iter()
-            .filter(|title| comments::is_in(title))
+            .filter(|title| has_comment(title))
             .map(|_| Position::START.warning(HIDDEN)),
     );
     doubts.extend(blocks.iter().filter(|block| !block.kind.is_code()).filter_map(in_block));
@@ -62,20 +58,6 @@ pub(super) fn find(source: &Source, blocks: &[Block]) -> Vec<Diagnostic> {
     doubts.compact_sort_by_key(|doubt| (doubt.line, doubt.column));
     doubts.truncate(WARNINGS_MAX);
     doubts
-}
-
-/// Returns whether a tag or a list of attributes may hide its element. Ids do not count, since pandoc makes them from titles.
-pub(super) fn is_suspect_label(label: &str) -> bool {
-    let parts = label
-        .split_whitespace()
-        .filter(|part| !["#", "href=", "src="].iter().any(|own| part.starts_with(own)));
-    parts.flat_map(words).any(|word| is_among(word, HIDING_WORDS))
-}
-
-/// Returns whether the text after `:::` or `[!` opens something that is meant for every reader.
-pub(super) fn is_plain_container(label: &str) -> bool {
-    let name = words(language_of(label)).find(|word| *word != "callout");
-    name.is_some_and(|name| is_among(name, PLAIN_CONTAINERS)) && !is_suspect_label(label)
 }
 
 /// How a byte of the text reaches the student.
@@ -215,7 +197,7 @@ fn hides(event: &Event<'_>, rest: &str, typed: &str) -> bool {
     let after = &rest[typed.len()..];
     match event {
         Event::Start(Tag::HtmlBlock) | Event::InlineHtml(_) => has_hiding_tag(),
-        Event::Code(_) if after.starts_with("{=") => has_hiding_tag() || comments::is_in(typed),
+        Event::Code(_) if after.starts_with("{=") => has_hiding_tag() || has_comment(typed),
         Event::Code(_) | Event::Start(Tag::Link { .. } | Tag::Image { .. }) => after
             .strip_prefix('{')
             .and_then(|list| list.split(['{', '}', '\n']).next())
@@ -227,7 +209,7 @@ fn hides(event: &Event<'_>, rest: &str, typed: &str) -> bool {
                 || language_of(info) == "math" && has_tex_comment()
         }
         // It may be prose that was indented by mistake.
-        Event::Start(Tag::CodeBlock(CodeBlockKind::Indented)) => comments::is_in(typed),
+        Event::Start(Tag::CodeBlock(CodeBlockKind::Indented)) => has_comment(typed),
         Event::Start(Tag::MetadataBlock(_)) => typed.lines().any(|line| key_and_value(line).is_some()),
         // Front matter that is not closed.
         Event::Rule => rest.lines().nth(1).and_then(key_and_value).is_some(),
@@ -271,7 +253,7 @@ fn in_block(block: &Block) -> Option<Diagnostic> {
         let is_solution = line == "solution"
             || line.ends_with(" solution:")
             || key.is_some_and(|key| key.starts_with('s') && !did_you_mean(key, ["solution"]).is_empty());
-        let is_comment = line.starts_with("# ") || line.starts_with("//") || comments::is_in(&line);
+        let is_comment = line.starts_with("# ") || line.starts_with("//") || has_comment(&line);
         let why = if is_solution { STRAY_SOLUTION } else { is_comment.then_some(HIDDEN)? };
         Some((number, why))
     });
@@ -290,12 +272,4 @@ fn has_opening_fence(line: &str) -> bool {
 
 fn names_kind(label: &str) -> bool {
     words(label).any(|word| BlockKind::named(word).is_some())
-}
-
-pub(super) fn words(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty())
-}
-
-fn is_among(word: &str, list: &str) -> bool {
-    list.split(' ').any(|own| own.eq_ignore_ascii_case(word))
 }

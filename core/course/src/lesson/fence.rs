@@ -1,0 +1,63 @@
+//! Recognises the fence of a code block, and the kind of lesson block that it opens.
+
+/// The kind of a block, which is the language of its opening fence.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum BlockKind {
+    Run,
+    Stop,
+    Predict,
+    Task,
+    // The blocks of a lab. All but the last hold JavaScript.
+    Starter,
+    Spec,
+    Solution,
+    Stage,
+}
+
+pub(super) const KINDS: [(&str, BlockKind); 4] = [
+    ("run", BlockKind::Run),
+    ("stop", BlockKind::Stop),
+    ("predict", BlockKind::Predict),
+    ("task", BlockKind::Task),
+];
+
+impl BlockKind {
+    /// Returns the kind that the text after an opening fence names.
+    pub(super) fn of(info: &str, has_lab: bool) -> Option<Self> {
+        Self::named(language_of(info)).or(Self::of_lab(info).filter(|_| has_lab))
+    }
+
+    pub(super) fn of_lab(info: &str) -> Option<Self> {
+        match Vec::from_iter(info.to_lowercase().split_whitespace())[..] {
+            ["js" | "javascript", "starter"] => Some(Self::Starter),
+            ["js" | "javascript", "spec"] => Some(Self::Spec),
+            ["js" | "javascript", "solution"] => Some(Self::Solution),
+            ["stage"] => Some(Self::Stage),
+            _ => None,
+        }
+    }
+
+    pub(super) fn is_code(self) -> bool {
+        matches!(self, Self::Starter | Self::Spec | Self::Solution)
+    }
+
+    pub(super) fn is_of_lab(self) -> bool {
+        self.is_code() || self == Self::Stage
+    }
+
+    /// Returns the kind with this name, ignoring case. The kinds of a lab are not matched.
+    pub(super) fn named(word: &str) -> Option<Self> {
+        KINDS.iter().find(|(name, _)| name.eq_ignore_ascii_case(word)).map(|(_, kind)| *kind)
+    }
+}
+
+/// Returns the language in the text after an opening fence: `task` for `task`, `{task}` and pandoc's `{#id .task}`.
+pub(super) fn language_of(info: &str) -> &str {
+    let mut words = info.split(|letter: char| letter.is_whitespace() || "{}".contains(letter));
+    let word = words.find(|word| !word.is_empty() && !word.contains(['=', '"']) && !word.starts_with('#'));
+    word.unwrap_or_default().trim_start_matches('.')
+}
+
+pub(super) fn is_fence(line: &str) -> bool {
+    ["```", "~~~"].iter().any(|fence| line.trim_start().starts_with(fence))
+}

@@ -1,0 +1,34 @@
+//! Tells whether the name, class or attributes of an element may hide it in other Markdown tools.
+
+use crate::lesson::fence::language_of;
+
+/// Names, classes and attributes with which other tools keep something from the reader.
+const HIDING_WORDS: &str = "answer answers aside collapse comment details endcomment hidden hide include instructor none noscript notes \
+    private script secret solution solutions speaker spoiler teacher template";
+
+/// The kinds of div and callout that are meant for every reader. Any other may mean "solution" in some language.
+const PLAIN_CONTAINERS: &str = "abstract attention bug caution center check cite column columns corollary danger definition done \
+    error example exercise fail failure faq help hint homework important info lemma missing note proof question quote remark \
+    success summary theorem tip tldr todo warning";
+
+/// Returns whether a tag or a list of attributes may hide its element. Ids do not count, since pandoc makes them from titles.
+pub(in crate::lesson) fn is_suspect_label(label: &str) -> bool {
+    let parts = label
+        .split_whitespace()
+        .filter(|part| !["#", "href=", "src="].iter().any(|own| part.starts_with(own)));
+    parts.flat_map(words).any(|word| is_among(word, HIDING_WORDS))
+}
+
+/// Returns whether the text after `:::` or `[!` opens something that is meant for every reader.
+pub(in crate::lesson) fn is_plain_container(label: &str) -> bool {
+    let name = words(language_of(label)).find(|word| *word != "callout");
+    name.is_some_and(|name| is_among(name, PLAIN_CONTAINERS)) && !is_suspect_label(label)
+}
+
+pub(in crate::lesson) fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty())
+}
+
+fn is_among(word: &str, list: &str) -> bool {
+    list.split(' ').any(|own| own.eq_ignore_ascii_case(word))
+}
