@@ -35,13 +35,6 @@ pub struct Report {
     pub maelstrom_verdict: Option<Verdict>,
 }
 
-impl Open {
-    /// Returns the same as [`Task::report`], without copying the recording.
-    pub fn into_report(self) -> Report {
-        Report::new(self.opened, &self.checker)
-    }
-}
-
 impl Task for Open {
     type Request = Request;
     type Error = String;
@@ -60,17 +53,11 @@ impl Task for Open {
     fn progress(&self) {}
 
     fn report(&self) -> Report {
-        Report::new(self.opened.clone(), &self.checker)
-    }
-}
-
-impl Report {
-    fn new(opened: Opened, checker: &Checker) -> Self {
-        Self {
-            recording: opened.recording,
-            report: checker.report(),
-            stable_latencies: checker.stable_latencies().into(),
-            maelstrom_verdict: opened.maelstrom_verdict,
+        Report {
+            recording: self.opened.recording.clone(),
+            report: self.checker.report(),
+            stable_latencies: self.checker.stable_latencies().into(),
+            maelstrom_verdict: self.opened.maelstrom_verdict,
         }
     }
 }

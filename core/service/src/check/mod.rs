@@ -1,25 +1,26 @@
 //! Tests a program: plays its workload under many seeds and faults, and shortens the first run that fails.
 
-mod failed;
+mod failure;
 mod report;
 mod run;
+mod shortening;
 mod watched;
 
+pub use failure::Failure;
+pub(crate) use failure::{failure_sentence, first_violation};
 pub use playground_analysis::search::testing::Fault;
-pub(crate) use report::failure_sentence;
-pub use report::{Failure, Report, Verdict};
+pub use report::{Report, Verdict};
 pub use run::{Played, Run};
 
 use crate::{Parallel, Status, Task};
-use failed::FailedRun;
 use playground_analysis::search::testing::{Planner, Settings};
 use playground_course::lesson::Stage;
 use playground_engine::recipe::Recipe;
-use playground_engine::session::Session;
 use playground_program::Catalogue;
 use playground_program::Program;
 use run::Outcome;
 use serde::{Deserialize, Serialize};
+use shortening::FailedRun;
 use std::collections::{BTreeMap, VecDeque};
 
 /// Minimum number of runs in a test, unless the user gives a number.
@@ -251,13 +252,4 @@ impl Check {
             faults: self.progress.faults + progress.faults,
         };
     }
-}
-
-/// Returns the property that has failed first up to the current step, with its step and its witness.
-pub(crate) fn first_violation(session: &dyn Session) -> Option<(&'static str, u64, String)> {
-    let properties = session.findings().properties;
-    let failures = properties
-        .iter()
-        .filter_map(|own| Some((own.id, own.failure.as_ref()?.step, report::witness_of(own)?)));
-    failures.min_by_key(|(_, step, _)| *step)
 }

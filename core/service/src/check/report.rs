@@ -1,11 +1,7 @@
 //! The verdict of a program's test.
 
-use super::{Check, Fault, Progress};
-use crate::text::{counted, grouped, property_name};
-use playground_engine::recipe::Recipe;
-use playground_engine::script;
-use playground_engine::view::PropertyView;
-use playground_program::{Catalogue, NO_ERRORS};
+use super::{Check, Failure, Fault, Progress};
+use crate::text::{counted, grouped};
 use serde::{Deserialize, Serialize};
 
 /// The result of a test.
@@ -35,17 +31,6 @@ pub enum Verdict {
     Inconclusive,
 }
 
-/// A run in which a property fails.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Failure {
-    /// The property's id.
-    pub property: String,
-    /// What is wrong, without a full stop.
-    pub witness: String,
-    /// The run. The property fails at its last step.
-    pub recipe: Recipe,
-}
-
 impl Report {
     pub(super) fn of(check: &Check) -> Self {
         let failure = check.failed.as_ref().map(|failed| failed.failure.clone());
@@ -65,30 +50,6 @@ impl Report {
             .map(|(_, name)| (*name).into());
         Self { verdict, sentence, faults: faults.collect(), progress: check.progress, failure }
     }
-}
-
-impl Failure {
-    /// Returns the run in the run language.
-    pub fn text(&self, catalogue: Catalogue) -> String {
-        let entry = catalogue.find(&self.recipe.protocol).expect("the test has loaded this program");
-        script::write(entry, &self.recipe, self.recipe.length).expect("the test has played this run")
-    }
-}
-
-/// Returns how a property has failed, and the assumption that the run has violated before, if any.
-pub(super) fn witness_of(property: &PropertyView) -> Option<String> {
-    let mut text = property.failure.as_ref()?.text.trim_end_matches('.').to_owned();
-    text.extend(property.caveat().map(|caveat| format!(". It is not guaranteed here: {caveat}")));
-    Some(text)
-}
-
-pub(crate) fn failure_sentence(property: &str, step: u64, witness: &str) -> String {
-    let what = if property == NO_ERRORS {
-        "Error".into()
-    } else {
-        format!("Failed: {} is violated", property_name(property))
-    };
-    format!("{what} at step {step}: {}.", witness.trim_end_matches('.'))
 }
 
 /// Returns why a test without a failure is inconclusive, as a clause; `None` if the test passes.

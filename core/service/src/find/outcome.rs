@@ -15,7 +15,7 @@ pub(super) fn named_finding(session: &dyn Session, predicate: &Predicate) -> Opt
     anomalies.chain(failures).find(|own| own.step == step).map(|own| own.text)
 }
 
-/// Returns the sentence of the session's current step; `None` if the step is a user's action or only lets time pass.
+/// Returns the sentence of the session's current step; `None` for a [`StepKind::Hand`] step, such as a wait.
 pub(super) fn last_step(session: &mut dyn Session) -> Option<String> {
     let step = session.present();
     let last = session.steps(step..step + 1).pop().filter(|last| last.kind != StepKind::Hand)?;

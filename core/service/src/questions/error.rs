@@ -1,6 +1,5 @@
 //! Why a question cannot be listed or asked.
 
-use super::Question;
 use playground_engine::entry::OpenError;
 use playground_engine::script::ScriptError;
 use std::fmt;
@@ -35,12 +34,6 @@ pub enum QuestionError {
         /// The ids of the system's questions.
         ids: Vec<String>,
     },
-}
-
-impl QuestionError {
-    pub(super) fn unknown(name: &str, all: &[Question]) -> Self {
-        Self::Unknown { name: name.into(), ids: all.iter().map(|own| own.id.clone()).collect() }
-    }
 }
 
 impl fmt::Display for QuestionError {

@@ -104,7 +104,10 @@ pub fn named(entry: &Entry, name: &str) -> Result<Question, QuestionError> {
     let all = list(entry)?;
     let plain = |text: &str| text.trim().trim_end_matches('?').to_lowercase();
     let question = all.iter().find(|own| own.id == name || plain(&own.question) == plain(name));
-    question.cloned().ok_or_else(|| QuestionError::unknown(name, &all))
+    question.cloned().ok_or_else(|| QuestionError::Unknown {
+        name: name.into(),
+        ids: all.iter().map(|own| own.id.clone()).collect(),
+    })
 }
 
 fn parse(json: &str) -> Result<Vec<Question>, QuestionError> {

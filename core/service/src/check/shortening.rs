@@ -1,6 +1,6 @@
 //! The run that has failed a test, while it is being shortened. The shortest failure so far can be reported at any time.
 
-use super::report::{Failure, failure_sentence, witness_of};
+use super::failure::{Failure, failure_sentence, witness_of};
 use crate::Status;
 use playground_analysis::search::Shortener;
 use playground_engine::id::NodeId;

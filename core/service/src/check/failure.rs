@@ -1,0 +1,52 @@
+//! Finds and describes the failure of a property in a run.
+
+use crate::text::property_name;
+use playground_engine::recipe::Recipe;
+use playground_engine::script;
+use playground_engine::session::Session;
+use playground_engine::view::PropertyView;
+use playground_program::{Catalogue, NO_ERRORS};
+use serde::{Deserialize, Serialize};
+
+/// A run in which a property fails.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Failure {
+    /// The property's id.
+    pub property: String,
+    /// What is wrong, without a full stop.
+    pub witness: String,
+    /// The run. The property fails at its last step.
+    pub recipe: Recipe,
+}
+
+impl Failure {
+    /// Returns the run in the run language.
+    pub fn text(&self, catalogue: Catalogue) -> String {
+        let entry = catalogue.find(&self.recipe.protocol).expect("the test has loaded this program");
+        script::write(entry, &self.recipe, self.recipe.length).expect("the test has played this run")
+    }
+}
+
+/// Returns the property that has failed first up to the current step, with its step and its witness.
+pub(crate) fn first_violation(session: &dyn Session) -> Option<(&'static str, u64, String)> {
+    let properties = session.findings().properties;
+    let failures =
+        properties.iter().filter_map(|own| Some((own.id, own.failure.as_ref()?.step, witness_of(own)?)));
+    failures.min_by_key(|(_, step, _)| *step)
+}
+
+/// Returns how a property has failed, and the assumption that the run has violated before, if any.
+pub(super) fn witness_of(property: &PropertyView) -> Option<String> {
+    let mut text = property.failure.as_ref()?.text.trim_end_matches('.').to_owned();
+    text.extend(property.caveat().map(|caveat| format!(". It is not guaranteed here: {caveat}")));
+    Some(text)
+}
+
+pub(crate) fn failure_sentence(property: &str, step: u64, witness: &str) -> String {
+    let what = if property == NO_ERRORS {
+        "Error".into()
+    } else {
+        format!("Failed: {} is violated", property_name(property))
+    };
+    format!("{what} at step {step}: {}.", witness.trim_end_matches('.'))
+}
