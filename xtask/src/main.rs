@@ -19,7 +19,6 @@
 //! | [`npm_package`] | write the engine as an npm tarball |
 //! | [`notices`] | collect the licences of third-party code |
 //! | [`post_build`] | Trunk's hook: joins the style sheets, and adds hashes |
-//! | [`minify`] | minify the scripts of the page |
 //! | [`checks`], [`check_steps`] | the order of the steps of `test`, and what each runs |
 //! | [`imports`] | check that the core's wasm imports nothing |
 //! | [`test_output`], [`report`] | count test results, and print the summary |
@@ -38,7 +37,6 @@ mod imports;
 mod install;
 mod libraries;
 mod manual;
-mod minify;
 mod notices;
 mod npm_package;
 mod package;

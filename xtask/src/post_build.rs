@@ -51,7 +51,6 @@ pub(crate) fn run() -> Result<()> {
     if is_release {
         crate::wasm_opt::optimise_modules(&site)?;
         crate::function_order::sort_modules(&site)?;
-        crate::minify::page(&site)?;
     }
     crate::bundle::write(&site.join("programs"))?;
     crate::bundle::write_for_modules(&site.join("modules"))?;
