@@ -3,10 +3,12 @@
 mod bound;
 mod chance;
 mod folders;
+#[path = "../../released/protocols/probe.rs"]
 pub(crate) mod probe;
 mod properties;
 pub(crate) mod storm;
 mod table;
+#[path = "../../released/protocols/two_phase.rs"]
 pub(crate) mod two_phase;
 
 pub(crate) use bound::LoopBound;
