@@ -20,7 +20,7 @@ use serde::{Deserialize, Serialize};
 /// Maximum number of rejected model checker paths before the search moves on to random runs.
 const REJECTED_PATHS_MAX: u32 = 200;
 /// Number of faults, and of operations, that the first random runs may have. Later runs have more.
-const FIRST_BUDGET: u8 = 4;
+const FIRST_BUDGET: u8 = 12;
 
 /// An incremental search for a counterexample that continues a given run.
 pub struct Search {
