@@ -64,25 +64,27 @@ pub(super) fn check(
         (Workload::Echo, _) if body["echo"] != request["echo"] => {
             Err(malformed(&format!("{} as “echo”", request["echo"])))
         }
-        (Workload::UniqueIds, _) => unique(calls, call, body.get("id").ok_or_else(|| malformed("an “id”"))?),
-        (Workload::Broadcast, "read") => {
-            set(calls, call, body["messages"].as_array().ok_or_else(|| malformed("an array as “messages”"))?)
-        }
-        (Workload::GSet, "read") => {
-            set(calls, call, body["value"].as_array().ok_or_else(|| malformed("an array as “value”"))?)
-        }
-        (Workload::GCounter | Workload::PnCounter, "read") => counter(
-            calls,
-            call,
-            body["value"].as_i64().ok_or_else(|| malformed("a whole number as “value”"))?,
-        ),
         (Workload::LinKv | Workload::Register, "read")
             if !body["value"].is_null() && !body["value"].is_i64() =>
         {
             Err(malformed("a whole number as “value”"))
         }
         (Workload::LinKv | Workload::Register, _) => linearizable(calls, call),
-        _ => Ok(()),
+        _ => {
+            let Some(field) = workload.reply_field(call.name) else { return Ok(()) };
+            let missing = || malformed(&field.description());
+            let result = body.get(field.name).ok_or_else(missing)?;
+            match workload {
+                Workload::UniqueIds => unique(calls, call, result),
+                Workload::Broadcast | Workload::GSet => {
+                    set(calls, call, result.as_array().ok_or_else(missing)?)
+                }
+                Workload::GCounter | Workload::PnCounter => {
+                    counter(calls, call, result.as_i64().ok_or_else(missing)?)
+                }
+                _ => Ok(()),
+            }
+        }
     }
 }
 

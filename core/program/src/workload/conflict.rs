@@ -141,6 +141,6 @@ impl Workload {
 
     /// Returns the result in a reply to a read.
     pub(crate) fn read_result(self, reply: &Value) -> &Value {
-        &reply[if matches!(self, Self::Broadcast) { "messages" } else { "value" }]
+        &reply[self.reply_field("read").map_or("value", |field| field.name)]
     }
 }

@@ -18,7 +18,7 @@ use playground_engine::id::OperationId;
 use playground_engine::protocol::{ArgSpec, Operation, OperationKind, OperationSpec, Outcome};
 use playground_engine::view::MemberKind;
 use playground_transactions::Model;
-use playground_workload::error;
+use playground_workload::{ReplyField, error};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::sync::Arc;
@@ -142,6 +142,11 @@ impl Workload {
             Self::LinKv | Self::Register => Shared::LinKv,
             Self::TxnListAppend(_) | Self::TxnRwRegister(_) | Self::Own(_) => return None,
         })
+    }
+
+    /// Returns the field that holds the result in the reply to a request of the type `kind`.
+    fn reply_field(self, kind: &str) -> Option<ReplyField> {
+        self.in_maelstrom()?.reply_field(kind)
     }
 
     pub(crate) const fn is_linearizable(self) -> bool {

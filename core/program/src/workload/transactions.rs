@@ -8,6 +8,7 @@ use playground_engine::history::{self, History};
 use playground_engine::protocol::{ArgSpec, Operation, OperationSpec};
 use playground_engine::value::Say;
 use playground_transactions::{Anomaly, Checker, Model, Options, Verdict};
+use playground_workload::rules::transaction::check_steps;
 use serde_json::{Value, json};
 
 const KEYS: u64 = 3;
@@ -86,19 +87,12 @@ pub(super) fn first_anomaly(
 
 /// Returns whether a reply repeats the steps of its request, with a result of the right form for each read.
 pub(super) fn is_well_formed(workload: Workload, request: &Value, reply: &Value) -> bool {
-    let is_result = |result: &Value| match (workload, result) {
-        (Workload::TxnListAppend(_), Value::Array(elements)) => elements.iter().all(Value::is_i64),
-        (Workload::TxnListAppend(_), _) => result.is_null(),
-        _ => result.is_null() || result.is_i64(),
+    let has_lists = matches!(workload, Workload::TxnListAppend(_));
+    let has_only_integers = |step: &Value| match &step[2] {
+        Value::Array(elements) => has_lists && elements.iter().all(Value::is_i64),
+        value => value.is_null() || value.is_i64(),
     };
-    let answers = |(asked, answered): (&Value, &Value)| match answered.as_array().map(Vec::as_slice) {
-        Some([action, key, result]) if asked[0] == "r" => {
-            *action == asked[0] && *key == asked[1] && is_result(result)
-        }
-        _ => asked == answered,
-    };
-    let steps = request["txn"].as_array().zip(reply["txn"].as_array());
-    steps.is_some_and(|(asked, answered)| {
-        asked.len() == answered.len() && asked.iter().zip(answered).all(answers)
+    request["txn"].as_array().zip(reply["txn"].as_array()).is_some_and(|(asked, answered)| {
+        check_steps(asked, answered, has_lists).is_ok() && answered.iter().all(has_only_integers)
     })
 }

@@ -5,3 +5,4 @@ pub mod key_value;
 pub mod set;
 #[cfg(test)]
 mod tests;
+pub mod transaction;

@@ -4,6 +4,7 @@ use super::keys::Keys;
 use super::{Generator, Invocation, Step};
 use crate::harness::Options;
 use playground_engine::internal::Stream;
+use playground_workload::rules::transaction::check_steps;
 use playground_workload::{Object, Workload};
 use serde_json::{Value, json};
 
@@ -29,20 +30,6 @@ impl Transactions {
         let (key, value) = self.keys.write(plan);
         json!([if self.has_lists { "append" } else { "w" }, key, value])
     }
-
-    /// Returns what a step of a reply should be, unless it is that.
-    fn mismatch(&self, asked: &Value, answered: &Value) -> Option<String> {
-        if asked[0] != "r" {
-            return (asked != answered).then(|| asked.to_string());
-        }
-        match answered.as_array().map(Vec::as_slice) {
-            Some([function, key, value]) if *function == asked[0] && *key == asked[1] => {
-                (self.has_lists && !value.is_array() && !value.is_null())
-                    .then(|| "a read of an array or null".into())
-            }
-            _ => Some(format!("a read of key {}", asked[1])),
-        }
-    }
 }
 
 impl Generator for Transactions {
@@ -55,14 +42,7 @@ impl Generator for Transactions {
         let asked = request["txn"].as_array().expect("a transaction is an array");
         let (answered, json) =
             reply.get::<Vec<Value>>("txn").zip(reply.json("txn")).ok_or("an array as “txn”")?;
-        if answered.len() != asked.len() {
-            return Err(format!("one result for each step of {}", request["txn"]));
-        }
-        for (index, (asked, answered)) in asked.iter().zip(&answered).enumerate() {
-            if let Some(wanted) = self.mismatch(asked, answered) {
-                return Err(format!("{wanted} as step {}", index + 1));
-            }
-        }
+        check_steps(asked, &answered, self.has_lists)?;
         Ok(Step::Ok(json.into()))
     }
 
