@@ -59,6 +59,19 @@ impl Workload {
         }
     }
 
+    /// Returns the names that the workload's operations have in a history, such as `read`.
+    pub const fn functions(self) -> &'static [&'static str] {
+        match self {
+            Self::Echo => &["echo"],
+            Self::UniqueIds => &["generate"],
+            Self::Broadcast => &["broadcast", "read"],
+            Self::GSet | Self::GCounter | Self::PnCounter => &["add", "read"],
+            Self::LinKv => &["read", "write", "cas"],
+            Self::Kafka => &["send", "poll", "assign", "crash"],
+            Self::TxnListAppend | Self::TxnRwRegister => &["txn"],
+        }
+    }
+
     /// Returns the one with this name.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|own| own.name() == name)

@@ -22,7 +22,6 @@ mod unique_ids;
 
 pub use report::{Finding, Quantiles, Report, Statistics, Verdict};
 
-use crate::store::functions;
 use playground_recording::{Ending, Recording, StableLatency, Workload, text};
 
 /// A check that runs in slices. It borrows nothing, so each call must be given the same recording.
@@ -35,7 +34,7 @@ pub struct Checker {
 impl Checker {
     /// Prepares the check.
     pub fn new(recording: &Recording) -> Self {
-        let known = functions(recording.setup.workload);
+        let known = recording.setup.workload.functions();
         let foreign = recording.operations.iter().find(|own| !known.contains(&&*own.function));
         let stage = match foreign {
             Some(operation) => Err(operations::misfit(recording, operation)),

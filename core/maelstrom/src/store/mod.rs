@@ -18,7 +18,6 @@ mod tests;
 pub use playground_recording::file::BYTES_MAX;
 pub use runs::{Run, is_needed, is_run_file, runs};
 pub use setup::NO_WORKLOAD;
-pub(crate) use setup::functions;
 
 use crate::challenge::Challenge;
 use crate::check::Verdict;

@@ -94,7 +94,7 @@ impl<'a> Sources<'a> {
                 .or_else(|| self.path.rsplit('/').find_map(Workload::named)),
         };
         let workload = workload.ok_or(NO_WORKLOAD)?;
-        match operations.iter().find(|operation| !functions(workload).contains(&&*operation.function)) {
+        match operations.iter().find(|operation| !workload.functions().contains(&&*operation.function)) {
             Some(other) => {
                 Err(format!("the workload {} has no operation :{}", workload.name(), other.function))
             }
@@ -169,19 +169,6 @@ fn inferred_workload(operations: &[Operation]) -> Option<Workload> {
         "add" if has_input("-") => Some(Workload::PnCounter),
         "add" => Some(Workload::GCounter),
         "txn" if has_input("\"w\"") => Some(Workload::TxnRwRegister),
-        function => Workload::ALL.into_iter().find(|workload| functions(*workload).contains(&function)),
-    }
-}
-
-/// Returns the functions of a workload's operations.
-pub(crate) fn functions(workload: Workload) -> &'static [&'static str] {
-    match workload {
-        Workload::Echo => &["echo"],
-        Workload::UniqueIds => &["generate"],
-        Workload::Broadcast => &["broadcast", "read"],
-        Workload::GSet | Workload::GCounter | Workload::PnCounter => &["add", "read"],
-        Workload::LinKv => &["read", "write", "cas"],
-        Workload::Kafka => &["send", "poll", "assign", "crash"],
-        Workload::TxnListAppend | Workload::TxnRwRegister => &["txn"],
+        function => Workload::ALL.into_iter().find(|workload| workload.functions().contains(&function)),
     }
 }
