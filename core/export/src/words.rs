@@ -23,7 +23,7 @@ pub(crate) fn violation(property: &PropertyView) -> Option<(u64, String)> {
     Some((failure.step, text))
 }
 
-/// Describes the latest harmful anomaly. Its own text is in the present tense, so later only its kind is named.
+/// Describes the latest harmful anomaly. The anomaly's text is in the present tense, so after its step only its kind is named.
 pub(crate) fn anomaly(findings: &Findings, step: u64) -> Option<String> {
     let AnomalyView { kind, latest, .. } = findings.harms().max_by_key(|anomaly| anomaly.latest.step)?;
     let text = if latest.step == step { &latest.text } else { kind.title() };

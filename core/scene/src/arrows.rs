@@ -89,7 +89,7 @@ impl Arrow {
         }
     }
 
-    /// Returns the direction at a fraction of the way, in radians.
+    /// Returns the arrow's direction at `fraction` of the way from its start to its end, in radians.
     pub fn direction(&self, fraction: f64) -> f64 {
         self.at(fraction - 0.01).angle_to(self.at(fraction + 0.01))
     }

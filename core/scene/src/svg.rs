@@ -117,7 +117,7 @@ fn write(file: &mut String, shape: &Shape, palette: Palette) {
     file.extend(["</", name, ">\n"]);
 }
 
-/// Returns a text as the content of an element.
+/// Escapes text for use inside an XML element, and replaces control characters with spaces.
 pub fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace(char::is_control, " ")
 }

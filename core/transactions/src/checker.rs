@@ -26,7 +26,7 @@ pub struct Checker {
     graph: Graph,
     /// Begins when the graph is complete.
     search: Option<Search>,
-    /// Begins when the search for cycles is finished.
+    /// The search over the possible orders of writes; `None` until the search for cycles has finished.
     orders: Option<Orders>,
 }
 
@@ -35,8 +35,8 @@ pub struct Checker {
 pub struct Options {
     /// The models that must all hold. If there is none, strict serializability.
     pub models: Vec<Model>,
-    /// Whether to assume that a transaction that first reads and then writes a register follows the version that it read, as Maelstrom does.
-    /// Read committed implies that. Under read uncommitted, registers show no G0 without it.
+    /// Whether to assume, as Maelstrom does, that a transaction's write of a register is newer than the version that it read
+    /// before. Read committed implies this. Under read uncommitted, G0 cannot be found in registers without this assumption.
     pub writes_follow_reads: bool,
     /// What the keys held before the history began, in EDN or JSON: one value for every key, or a map from keys to values.
     pub initial: Option<String>,
@@ -55,15 +55,15 @@ impl Checker {
     /// Prepares the check.
     ///
     /// # Errors
-    /// An operation is no transaction, the history has both appends and writes, or the initial values are unusable.
+    /// Fails if an operation is not a transaction, the history has both appends and writes, or the initial values are invalid.
     pub fn new(history: &History, options: Options) -> Result<Self, Misfit> {
         Self::with_known_order(history, options, Order::RealTime)
     }
 
-    /// Prepares the check of a history whose events show only `known_order`, such as that of [`crate::Completions`].
+    /// Like [`Self::new`], for a history that may lack real-time or per-client order. `known_order` is the strongest order it records.
     ///
     /// # Errors
-    /// Fails in the same cases as [`Self::new`], and if a model needs a wider order.
+    /// Fails in the same cases as [`Self::new`], and if a model needs a stronger order than `known_order`.
     pub fn with_known_order(
         history: &History,
         mut options: Options,
@@ -94,7 +94,7 @@ impl Checker {
         })
     }
 
-    /// Returns the index of the first operation that shows the history to be of another workload.
+    /// Returns the index of the first operation that does not fit `workload`, such as an append in a register workload.
     pub fn first_misfit(&self, workload: Workload) -> Option<usize> {
         if workload == self.transactions.workload {
             return None;
@@ -136,7 +136,7 @@ impl Checker {
         self.is_finished()
     }
 
-    /// Returns the progress. The keys are its first half, and the searches its second.
+    /// Returns the progress of the check. Analysing the keys counts as the first half, and searching for anomalies as the second.
     pub fn progress(&self) -> Progress {
         let half = Search::class_count();
         let done = match &self.search {
@@ -183,7 +183,7 @@ impl Checker {
         }
     }
 
-    /// Checks monotonic atomic view, unless the anomalies so far decide it.
+    /// Checks monotonic atomic view, unless the models already in `ruled_out` determine the result.
     fn check_views(&mut self, ruled_out: &[Model]) {
         let views = std::mem::take(&mut self.views);
         // With lists, every OTV also shows as an anomaly that snapshot isolation forbids.
@@ -238,7 +238,7 @@ pub fn check(history: &History, models: &[Model]) -> Result<Report, Misfit> {
     Ok(checker.report())
 }
 
-/// Returns the error for a model that keeps an order which the history does not show.
+/// Returns the error for a model that needs real-time or per-client order when the history does not record that order.
 fn missing_order(model: Model) -> Misfit {
     let need = match model.order() {
         Order::RealTime => "real-time order, but the history has no invocations",

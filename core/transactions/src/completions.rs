@@ -10,16 +10,16 @@ const PLAIN_FIELDS: [&str; 5] = ["process", "f", "value", "time", "index"];
 
 /// A history whose file has no invocations.
 pub struct Completions {
-    /// The transactions, one after another. That is not their real-time order.
+    /// The transactions, arranged as if they ran sequentially. This sequence is not their real-time order.
     pub history: History,
-    /// The order that the file shows: that of each client if every transaction names its process.
+    /// The order that the file records: per-client order if every transaction names its process, and otherwise only data dependencies.
     pub known_order: Order,
 }
 
 struct Completion {
     line: u32,
     process: Value,
-    /// `None` if the outcome is unknown.
+    /// Whether the transaction committed; `None` if the outcome is unknown.
     has_committed: Option<bool>,
     has_type: bool,
     function: String,
@@ -29,7 +29,7 @@ struct Completion {
 }
 
 impl Completions {
-    /// Reads maps in EDN or JSON. Returns `None` unless they are well formed, all are completions, and one is a transaction.
+    /// Parses EDN or JSON records. Returns `None` unless every record is a valid completion and at least one holds a transaction.
     pub fn read(bytes: &[u8], format: Option<Format>, order: EventOrder) -> Option<Self> {
         let mut all = vec![];
         let mut visit = |record, line| {
@@ -39,7 +39,7 @@ impl Completions {
             is_nemesis || Completion::read(&fields, line).map(|completion| all.push(completion)).is_some()
         };
         read_records(bytes, format, &mut visit).ok()?;
-        // Among maps with a type, a map without one may be an invocation.
+        // If other records have a type, a record without a type may be an invocation.
         if !all.iter().any(|own| has_steps(&own.value))
             || all.iter().any(|own| own.has_type != all[0].has_type)
         {

@@ -12,7 +12,7 @@ pub(crate) struct Graph {
     edges: Vec<Vec<Edge>>,
     outcomes: Vec<Outcome>,
     hubs: Vec<Hub>,
-    /// Edges that rely on a wider order are left out.
+    /// The strongest order that the history records. Edges that need a stronger order, such as real time, are left out.
     known_order: Order,
 }
 
@@ -45,7 +45,7 @@ pub(crate) enum Cause {
     NextAppend(u32),
     /// A list shows the first's append without the second's.
     UnseenAppend,
-    /// The second read the first's write, and then wrote the register. In the graph of `Views`, any reader may show that order.
+    /// The target transaction read the source's write, then overwrote it. In `Views`, another transaction's reads may show this order.
     Overwrote,
     /// The first read a list up to the second's append.
     MissedNext(u32),

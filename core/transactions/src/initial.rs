@@ -11,7 +11,7 @@ use std::collections::{HashMap, HashSet};
 /// The initial values that the user has given.
 pub(crate) struct Initial {
     by_key: HashMap<Value, Value>,
-    /// The value of all other keys.
+    /// The initial value of every key that is not in `by_key`.
     default: Value,
 }
 
@@ -55,7 +55,7 @@ impl Initial {
     }
 }
 
-/// Returns the keys that a key of the map may stand for, the exact key first. A JSON object has only strings as keys.
+/// Returns `key`, followed by its forms as a string, a keyword and an integer. A JSON object can spell its keys only as strings.
 fn spellings(key: &Value) -> Vec<Value> {
     let name = match key {
         Value::Keyword(name) | Value::Text(name) => name.clone(),

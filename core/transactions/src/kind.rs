@@ -28,11 +28,11 @@ pub enum Kind {
     LostUpdate,
     /// A dependency cycle.
     Cycle(Order, Shape),
-    /// Every order of the registers' versions has a cycle that snapshot isolation forbids.
+    /// Every possible order of the registers' writes gives a dependency cycle that snapshot isolation forbids.
     NoSnapshotOrder(Order),
-    /// Every order of the registers' versions has a cycle.
+    /// Every possible order of the registers' writes gives a dependency cycle, so the history is not serializable.
     NoSerialOrder(Order),
-    /// OTV: a transaction saw a write of another, and a later read missed a write of that same transaction.
+    /// Observed transaction vanishes (OTV): a transaction saw a write of transaction T, and later missed a write of T.
     VanishedTransaction,
 }
 
@@ -68,7 +68,7 @@ impl Kind {
         self.names().1
     }
 
-    /// Returns the order among transactions that it relies on.
+    /// Returns the order that this kind of anomaly relies on: data dependencies alone, per-client order or real-time order.
     pub(crate) fn order(self) -> Order {
         match self {
             Self::Cycle(order, _) | Self::NoSnapshotOrder(order) | Self::NoSerialOrder(order) => order,

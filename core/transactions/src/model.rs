@@ -34,7 +34,7 @@ pub enum Model {
     /// Serializable, in real-time order.
     #[default]
     StrictSerializable,
-    /// Read committed, and no observed transaction vanishes (Bailis et al. 2014).
+    /// Read committed, and a transaction that has seen one write of another transaction then sees all its writes (Bailis et al. 2014).
     MonotonicAtomicView,
 }
 
@@ -88,7 +88,7 @@ impl Model {
         }
     }
 
-    /// Returns the order among transactions that the model keeps.
+    /// Returns the order that the model must respect: data dependencies alone, per-client order or real-time order.
     pub(crate) fn order(self) -> Order {
         self.definition().2
     }

@@ -18,7 +18,7 @@ pub struct Report {
     pub anomalies: Vec<Anomaly>,
     /// The anomalies that only other models forbid.
     pub allowed: Vec<Anomaly>,
-    /// All models that the anomalies rule out. That includes an OTV which the lists show only as a wider anomaly.
+    /// All consistency models that the history violates. An OTV counts here even if only a more general anomaly is listed.
     pub ruled_out: Vec<Model>,
 }
 

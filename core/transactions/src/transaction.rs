@@ -17,7 +17,7 @@ pub(crate) struct Transactions {
     pub begins_at_zero: bool,
     /// The initial values, if the user has given any. They take precedence over `begins_at_zero`.
     pub initial: Option<Initial>,
-    /// The widest order that the event indices show.
+    /// The strongest order that the history records: real-time order, per-client order, or only data dependencies.
     pub known_order: Order,
 }
 

@@ -13,11 +13,11 @@ const RULER_HEIGHT: f64 = 20.0;
 /// The least height of a row, which holds two lines of the smallest text.
 const ROW_HEIGHT_MIN: f64 = 30.0;
 const ROW_HEIGHT_MAX: f64 = 84.0;
-/// On a lower canvas the legend has one line, for the two marks.
+/// Minimum canvas height for the full legend, in pixels. A shorter canvas explains only the commit index and `nextIndex`.
 const TALL: f64 = 210.0;
 /// Short logs get this many columns if they fit, so that entries keep their size while the logs grow.
 const COLUMNS_MIN: u64 = 5;
-/// The gap before and after the logs.
+/// The horizontal gap on each side of the log entries, in pixels.
 const GAP: f64 = 8.0;
 
 pub(super) fn draw(logs: &Logs, canvas: &Canvas<'_>) -> Picture {
@@ -30,7 +30,7 @@ pub(super) fn draw(logs: &Logs, canvas: &Canvas<'_>) -> Picture {
     flow::column([Picture::new(canvas.width, height, shapes), legend], LEGEND_GAP, Anchor::Start)
 }
 
-/// Logs with their measures on a canvas, in pixels.
+/// The layout of the logs on a canvas. All lengths are in pixels.
 struct Table<'a> {
     logs: &'a Logs,
     /// The indices that are drawn.
@@ -39,7 +39,7 @@ struct Table<'a> {
     column_width: f64,
     fact_width: f64,
     row_height: f64,
-    /// The font size of headings and facts.
+    /// The font size of the row headings and of the values to the right of the logs.
     font_size: f64,
     entry_font_size: f64,
 }
@@ -66,7 +66,7 @@ impl<'a> Table<'a> {
         let room = canvas.width - heading_width - 2.0 * GAP - fact_width * logs.fact_titles.len() as f64;
         let count = ((room / (entry + 5.0)) as u64).clamp(1, wanted);
         if count < wanted && (count <= COLUMNS_MIN || indices.start == 1) {
-            // An empty last column gives way to an entry.
+            // If columns are scarce, drop the empty last column to show one more entry.
             let used = logs.rows.iter().map(|row| row.last_index).chain(logs.focus).max();
             indices.end = indices.end.min(used.unwrap_or(0) + 1);
         }
@@ -85,13 +85,13 @@ impl<'a> Table<'a> {
         }
     }
 
-    /// Returns the left edge of an index, or the nearer end of the ruler.
+    /// Returns the x of the left edge of a log index's column. An index that is not shown is clamped to the visible range.
     fn x(&self, index: u64) -> f64 {
         let column = index.clamp(self.shown.start, self.shown.end) - self.shown.start;
         self.heading_width + GAP + column as f64 * self.column_width
     }
 
-    /// Returns the left edge of a column of facts.
+    /// Returns the x of the left edge of a column of facts, which are the values shown to the right of each log.
     fn fact_x(&self, column: usize) -> f64 {
         self.x(self.shown.end) + GAP + column as f64 * self.fact_width
     }
@@ -101,7 +101,7 @@ impl<'a> Table<'a> {
         RULER_HEIGHT + row as f64 * self.row_height
     }
 
-    /// Shades the row that has changed, and the column of the focus.
+    /// Shades the row that has changed, and the column of the log index in `Logs::focus`.
     fn bands(&self, width: f64, height: f64) -> Shape {
         let changed = self.logs.rows.iter().position(|row| row.is_changed);
         let row = changed.map(|row| Rect { x: 0.0, y: self.y(row), w: width, h: self.row_height });
@@ -177,12 +177,12 @@ impl<'a> Table<'a> {
     }
 }
 
-/// Returns the width of a text above its note, in the smallest font.
+/// Returns the width of the wider of `text` and `note` in the smallest font, in pixels.
 fn text_width(text: &str, note: &str) -> f64 {
     Font::SMALL.bold().width(text).max(Font::SMALL.width(note))
 }
 
-/// Returns the box of a cell, if it has one. Entries show their term's colour before they are committed too.
+/// Returns the style of a cell's box, or `None` for plain text. Uncommitted entries also show their term's colour.
 fn style(cell: &GridCell) -> Option<BoxStyle> {
     match cell.look {
         Look::Text => None,
@@ -205,7 +205,7 @@ fn tile(cell: &GridCell, style: Option<BoxStyle>, area: Rect, size: f64) -> Shap
     Shape::group(style.map(|style| style.paint(Shape::rect(area, 4.0))).into_iter().chain([text, note]))
 }
 
-/// Returns the height that is kept for the legend, so that the rows do not move when it grows: one to three lines.
+/// Returns the height reserved for the legend, in pixels. It depends only on the canvas, so rows stay still as the legend grows.
 fn legend_height(canvas: &Canvas<'_>) -> f64 {
     match () {
         () if canvas.height < TALL => 24.0,
@@ -223,7 +223,7 @@ fn next_mark(tip: Point, height: f64) -> Shape {
     Shape::path(PathData::polyline(&[left, tip, right]).0).fill(Color::Ink2)
 }
 
-/// Explains the marks once there are entries, and the rare looks only while they are used.
+/// Draws the legend, which is empty while the logs are empty. Rare entry styles are listed only while an entry uses them.
 fn legend(logs: &Logs, canvas: &Canvas<'_>) -> Picture {
     let entries = || logs.rows.iter().flat_map(|row| &row.entries);
     if entries().next().is_none() {

@@ -1,4 +1,4 @@
-//! Estimates over one axis. Each row has a name, a bar between its bounds with a dot at its value, and a note.
+//! Draws estimates along one axis. Each row has a name, a bar from the lower to the upper bound, a dot at the estimate, and a note.
 
 use super::intervals::bar_style;
 use super::plot::horizontal_ticks;

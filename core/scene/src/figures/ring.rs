@@ -13,9 +13,9 @@ use std::f64::consts::TAU;
 const MARGIN: f64 = 36.0;
 /// More items than this are dots without text.
 const LABELLED_ITEMS_MAX: usize = 32;
-/// The items of a circle with a smaller radius are dots too.
+/// Minimum radius of a ring whose items are labelled, in pixels. A smaller ring draws its items as dots.
 const LABELLED_RADIUS_MIN: f64 = 120.0;
-/// More arcs than this have no spokes or arrowheads.
+/// Maximum number of arcs for which spokes and arrowheads are drawn.
 const SECTORS_MAX: usize = 10;
 
 pub(super) fn draw(ring: &Ring, canvas: &Canvas<'_>) -> Picture {
@@ -54,7 +54,7 @@ impl Circle {
         shapes.collect()
     }
 
-    /// Divides the circle into a sector for each arc, so that an item's arc can be told without colour.
+    /// Draws a line from the centre to the end of each arc, so that the arcs can be told apart without colour.
     fn spokes(&self, arcs: &[(u32, GridCell)]) -> Option<Shape> {
         let mut path = PathData::default();
         for (end, _) in arcs {

@@ -1,4 +1,4 @@
-//! Logs in thin rows under a figure. The numbers in use get wide columns, and the rest of the windows is compressed.
+//! Draws logs as thin rows under a figure. Sequence numbers in use get wide columns, and the other numbers get narrow columns.
 
 use super::grid::cell::style;
 use super::{Canvas, WIDE};
@@ -11,14 +11,14 @@ use playground_engine::view::figure::strip::{LogStrip, StripRow};
 const FONT: Font = Font::SMALL.bold();
 const RULER_HEIGHT: f64 = 18.0;
 const ROW_HEIGHT: f64 = 22.0;
-/// The room that a text leaves free in its box, or beside the next part of its row.
+/// The horizontal padding of a text in its box, and the gap between the parts of a row, in pixels.
 const PADDING: f64 = 10.0;
 const COLUMN_WIDTH_MAX: f64 = 160.0;
-/// The least share of the width that the compressed numbers get, on a narrow and on a wide canvas.
+/// Minimum fraction of the width reserved for the narrow columns: on a narrow canvas, and on a wide canvas.
 const COMPRESSED_SHARES: (f64, f64) = (0.12, 0.3);
-/// The least width of a number at which a window is divided into its numbers.
+/// Minimum column width, in pixels, at which the sequence numbers in a log's window are drawn separately.
 const DIVIDED_WIDTH_MIN: f64 = 5.0;
-/// A lower canvas has no strip while only one number is in use without harm, since the figure shows that one.
+/// Canvas height in pixels below which the strip is omitted if it would show only one sequence number and no harm.
 const TALL: f64 = 340.0;
 
 pub(super) fn draw(strip: &LogStrip, canvas: &Canvas<'_>) -> Picture {
@@ -44,18 +44,18 @@ pub(super) fn draw(strip: &LogStrip, canvas: &Canvas<'_>) -> Picture {
     picture
 }
 
-/// Where the numbers are.
+/// Maps sequence numbers to x coordinates.
 #[derive(Clone, Copy)]
 struct Ruler {
     /// The x at which the rows begin, after their names.
     left: f64,
-    /// The x of the states.
+    /// The x at which the text of each row's state begins, to the right of the log.
     right: f64,
     /// The lowest watermark, and its x.
     origin: (u64, f64),
-    /// The highest number that has an entry or is discarded.
+    /// The highest sequence number that has an entry or has been discarded.
     last_used: u64,
-    /// The numbers above the first of these, up to the second, have wide columns.
+    /// The sequence numbers that have wide columns: `wide.0 + 1..=wide.1`.
     wide: (u64, u64),
     wide_width: f64,
     narrow_width: f64,
@@ -79,7 +79,7 @@ impl Ruler {
         let discarded = if low == 0 { 0.0 } else { width * if width < WIDE { 0.14 } else { 0.25 } };
         let room = (right - FONT.width(&high_label(high)) - 1.5 * PADDING - left - discarded).max(1.0);
         let for_wide = room * (1.0 - if width < WIDE { COMPRESSED_SHARES.0 } else { COMPRESSED_SHARES.1 });
-        // A second column is kept free, so that the first keeps its width when the next entry comes.
+        // A second column is reserved, so that the first column keeps its width when the next entry arrives.
         let end = last_used.max(low + 2).min(high).max(low + 1);
         let count = ((for_wide / (text + PADDING)) as u64).clamp(1, end - low);
         let last = strip.focus.map_or(end, |focus| focus + count / 2).clamp(low + count, end);
@@ -90,7 +90,7 @@ impl Ruler {
         Self { left, right, origin, last_used, wide: (last - count, last), wide_width, narrow_width }
     }
 
-    /// Returns the right edge of a number's column.
+    /// Returns the x of the right edge of a sequence number's column.
     fn x(self, number: u64) -> f64 {
         let wide = number.clamp(self.wide.0, self.wide.1) - self.wide.0;
         let narrow = number.saturating_sub(self.origin.0) - wide;
@@ -101,7 +101,7 @@ impl Ruler {
 struct Drawing<'a> {
     ruler: Ruler,
     shapes: Vec<Shape>,
-    /// A cell for each note that had no room.
+    /// The cells whose notes did not fit, and which the legend therefore explains.
     keys: Vec<&'a GridCell>,
 }
 
@@ -182,12 +182,12 @@ fn high_label(high: u64) -> String {
     format!("H = {high}")
 }
 
-/// Returns the part of a row between two edges.
+/// Returns the rectangle from `left` to `right` in the row that is centred on `y`.
 fn bar(left: f64, right: f64, y: f64) -> Rect {
     Rect::around(Point::new(left.midpoint(right), y), right - left, ROW_HEIGHT - 3.0)
 }
 
-/// Draws the two ends of a window.
+/// Draws square brackets at the two ends of a log's window of sequence numbers.
 fn brackets(left: f64, right: f64, y: f64) -> Shape {
     let [left, right, top] = [left + 4.0, right - 4.0, y - 9.0].map(px);
     Shape::path(format!("M{left} {top}h-4v18h4M{right} {top}h4v18h-4")).stroke(Color::Ink, 2.0)

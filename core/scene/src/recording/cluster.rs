@@ -22,7 +22,7 @@ const MARGIN: f64 = 8.0;
 pub(super) struct Cluster {
     /// The nodes, in the area that a partition divides.
     pub nodes: Geometry,
-    /// The nodes, the services and the clients, on the whole stage.
+    /// The positions of all endpoints: nodes, services and clients.
     pub places: Geometry,
 }
 
@@ -65,7 +65,7 @@ impl Cluster {
         Self { nodes, places: Geometry::of_spots(spots, width, height) }
     }
 
-    /// Returns the lane between two places.
+    /// Returns the path of a message between two endpoints, given as indices into `places`.
     pub(super) fn arrow(&self, from: usize, to: usize) -> Arrow {
         self.places.lane(NodeId::at(from), NodeId::at(to))
     }

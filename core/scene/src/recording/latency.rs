@@ -1,4 +1,4 @@
-//! Plots latencies against the time at which each began: those of the operations, and under them those of a set's values.
+//! Plots the latency of each operation against its start time. For a set, a second panel plots how long each value took to become stable.
 
 use super::legend::entry;
 use crate::geometry::{Point, Rect};
@@ -8,29 +8,29 @@ use crate::{Anchor, Color, Font, Picture, Shape, ticks};
 use playground_engine::measure::Unit;
 use playground_recording::{Outcome, Recording, StableLatency, text};
 
-/// The room around a panel, for its title and its axes.
+/// The margins around a panel, which hold its title and axes, in pixels.
 const LEFT: f64 = 64.0;
 const RIGHT: f64 = 24.0;
 const TOP: f64 = 34.0;
 const BOTTOM: f64 = 28.0;
-/// A shorter latency is drawn as this long on the logarithmic axis.
+/// The lowest latency on the logarithmic axis, in microseconds. Shorter latencies are rounded up to this value.
 const LATENCY_MIN_US: u64 = 10;
-/// How far from a point a click may be.
+/// Maximum distance between a click and the point that the click selects, in pixels.
 const REACH: f64 = 24.0;
 
-/// What a point stands for.
+/// The operation or value whose latency a point of the plot shows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Sample {
     /// The operation with this index.
     Operation(u32),
-    /// A value of a set.
+    /// A value that a client added to the replicated set.
     Value(i64),
 }
 
-/// A kind of point.
+/// The label and style of one category of points, such as errors.
 struct Series {
     label: &'static str,
-    /// Path data from the point's centre.
+    /// The SVG path data of the symbol, relative to the point's centre.
     symbol: &'static str,
     color: Color,
     stroke_width: f64,
@@ -44,7 +44,7 @@ const NO_REPLY: Series =
 const VALUE: Series = Series { label: "a value, unless the last read lacks it", color: Color::ToneA, ..OK };
 
 impl Series {
-    /// Draws all its points as one path.
+    /// Draws the series' symbol at each of `points`, as one path.
     fn draw(&self, points: &mut dyn Iterator<Item = Point>) -> Shape {
         let mut path = PathData(String::new());
         for at in points {
@@ -54,7 +54,7 @@ impl Series {
     }
 }
 
-/// The plot. It does not change with the step, apart from its [cursor](Self::cursor).
+/// A scatter plot of a recording's latencies. Only its [cursor](Self::cursor) depends on the current step.
 pub struct LatencyPlot {
     /// The axes, the faults and the points.
     pub shapes: Vec<Shape>,
@@ -98,7 +98,7 @@ impl LatencyPlot {
         Shape::line(top, Point { y: top.y + self.area.h, ..top }).stroke(Color::Accent, 1.5)
     }
 
-    /// Returns what the nearest point stands for, if one is near.
+    /// Returns the operation or value of the point nearest to `at`, or `None` if no point is close enough.
     pub fn sample_at(&self, at: Point) -> Option<Sample> {
         let distances = self.points.iter().map(|(point, _, sample)| (point.distance(at), *sample));
         distances.filter(|own| own.0 <= REACH).min_by(|a, b| a.0.total_cmp(&b.0)).map(|own| own.1)
@@ -108,7 +108,7 @@ impl LatencyPlot {
         self.area.x + self.area.w * time_us as f64 / self.duration_us as f64
     }
 
-    /// The axis is logarithmic, because a timeout is thousands of times as long as a reply.
+    /// Adds the panel of reply latencies. Its axis is logarithmic, because a timeout is thousands of times as long as a reply.
     fn add_replies(&mut self, recording: &Recording, panel: Rect) {
         let ended = recording.operations.iter().zip(0..).filter_map(|(operation, index)| {
             let length_us = operation.completed_us?.saturating_sub(operation.invoked_us);

@@ -13,7 +13,7 @@ use playground_recording::{Delivery, LossCause};
 
 /// The most messages in flight that are drawn.
 pub(super) const FLIGHTS_MAX: usize = 100;
-/// The most messages in flight that have a shaft and a label. More are only arrowheads.
+/// Maximum number of messages in flight that are drawn as labelled arrows. With more messages, only arrowheads are drawn.
 const LABELS_MAX: usize = 6;
 /// The number of steps for which a message stays after it has ended.
 const RECENT_STEPS: usize = 10;
@@ -61,7 +61,7 @@ struct Traffic<'a> {
     moment: &'a Moment<'a>,
     cluster: &'a Cluster,
     fences: &'a Fences,
-    /// What a label must not cover.
+    /// The areas that a message's label must not cover.
     taken: Vec<Rect>,
     arrows: Vec<Shape>,
     labels: Vec<Shape>,

@@ -15,7 +15,7 @@ use playground_engine::view::figure::stamped::{Arrival, Stamped, StampedEvent, S
 const LARGE_SIZE: (f64, f64) = (520.0, 170.0);
 /// The greatest distance between two lanes.
 const LANE_PITCH_MAX: f64 = 150.0;
-/// How far the cut reaches beyond its first and last lane.
+/// The length by which the line of a cut extends above its first process and below its last process, in pixels.
 const CUT_OVERHANG: f64 = 24.0;
 
 /// Draws events with their clocks, over the key and the formulas.
@@ -99,7 +99,7 @@ pub fn stamped(figure: &Stamped, canvas: &Canvas<'_>) -> Picture {
     flow::column([picture, notes], 0.0, Anchor::Start)
 }
 
-/// Draws the cut, and shades its past. The line is broad and pale, so that an arrow along it stays visible.
+/// Draws the line of the cut, and shades the area before the cut. The line is pale, so that overlapping arrows stay visible.
 fn cut(figure: &Stamped, diagram: &Diagram, centers: &[Point], distance: f64) -> Vec<Shape> {
     let parts = cut_parts(figure, diagram, centers, distance).into_iter().map(|mut points| {
         let line = Shape::path(PathData::polyline(&points).0).stroke(Color::Accent, 8.0).opacity(0.35);
@@ -109,8 +109,8 @@ fn cut(figure: &Stamped, diagram: &Diagram, centers: &[Point], distance: f64) ->
     parts.collect()
 }
 
-/// Returns a line for each group of adjacent rows that the cut has reached. It crosses a row at the event on the cut, or else at a
-/// distance before the first later one.
+/// Returns a polyline for each group of adjacent rows that the cut has reached. The polyline crosses a row at the event on
+/// the cut, or else `distance` pixels before the row's first event after the cut.
 fn cut_parts(figure: &Stamped, diagram: &Diagram, centers: &[Point], distance: f64) -> Vec<Vec<Point>> {
     let (area, mut parts, mut points) = (diagram.area, vec![], vec![]);
     let is_cut = |row: usize| row < figure.cut.len() && !figure.uncut_rows.contains(&row);
@@ -130,8 +130,8 @@ fn cut_parts(figure: &Stamped, diagram: &Diagram, centers: &[Point], distance: f
     parts
 }
 
-/// Returns the column of each event: that of the event before it, unless that column holds its row, its cause, or the sending
-/// of a lost message for its row.
+/// Returns the column of each event. An event starts a new column if the current column already has an event of the same
+/// row, or the sending of a message that the event receives or that was lost on the way to the event's row.
 fn columns(figure: &Stamped) -> Vec<usize> {
     let (mut column, mut first, mut columns) = (0, 0, vec![]);
     for (index, event) in figure.events.iter().enumerate() {
@@ -144,7 +144,7 @@ fn columns(figure: &Stamped) -> Vec<usize> {
         {
             (column, first) = (column + 1, index);
         }
-        // Such an arrow reads as two, one of which may seem to cross the cut backwards.
+        // An arrow through an unrelated event looks like two arrows, one of which may seem to cross the cut backwards.
         if !figure.cut.is_empty() && passes_through_event(figure, &columns, column) {
             (column, first) = (column + 1, index);
         }

@@ -144,7 +144,7 @@ impl Stroke {
     }
 }
 
-/// Returns where the segment from `a` to `b` crosses that from `c` to `d`, as a fraction of the first.
+/// Returns where the segments `a`–`b` and `c`–`d` cross, as a fraction of the way from `a` to `b`.
 fn crossing(a: Point, b: Point, c: Point, d: Point) -> Option<f64> {
     let (rx, ry) = (b.x - a.x, b.y - a.y);
     let (sx, sy) = (d.x - c.x, d.y - c.y);

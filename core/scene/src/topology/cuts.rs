@@ -19,7 +19,7 @@ pub fn heal_command(frame: &Frame, subject: Subject) -> Option<Command> {
 }
 
 impl Fences {
-    /// Returns the command that heals all links between the two sides of a fence, or the one link of a tick.
+    /// Returns the command that heals `subject`: all links between two sides of a partition, or a single cut link.
     pub(super) fn heal(&self, subject: Subject) -> Option<Command> {
         let (from, to, ways) = match subject {
             Subject::Partition(a, b) => (self.sides.members(a), self.sides.members(b), Ways::Both),
@@ -50,7 +50,7 @@ impl Fences {
     }
 }
 
-/// Draws the shaded area of each side. A client that reaches several sides stands on none.
+/// Shades the area of each side of a partition. The area around a client that reaches several sides stays unshaded.
 pub(crate) fn draw_grounds(fences: &Fences, geometry: &Geometry) -> Shape {
     let grounds = fences.grounds.iter().enumerate().filter(|(_, data)| !data.is_empty());
     let grounds = grounds.map(|(side, data)| {
@@ -61,7 +61,7 @@ pub(crate) fn draw_grounds(fences: &Fences, geometry: &Geometry) -> Shape {
     Shape::group(grounds.chain(fences.sides.undivided().map(clearing)))
 }
 
-/// Draws a line as a fence with posts.
+/// Paints `line` in the style of a partition line: a solid stroke with short crossbars.
 pub fn fence(line: Shape) -> Vec<Shape> {
     vec![
         line.clone().class("fence-hit"),
@@ -71,7 +71,7 @@ pub fn fence(line: Shape) -> Vec<Shape> {
 }
 
 impl Fence {
-    /// Draws the fence with its name.
+    /// Draws the partition line, with the label “partition” if there is room.
     pub(crate) fn shapes(&self) -> Vec<Shape> {
         let mut shapes = fence(Shape::path(self.path()));
         if let Some(area) = self.sign.map(|sign| Rect { h: sign.h / 2.0, ..sign }) {
@@ -83,7 +83,7 @@ impl Fence {
     }
 }
 
-/// Draws a cut link whole, with a gap and a cross. If only one direction is cut, an arrow points at the cross.
+/// Draws a cut link as a line with a cross in a gap. If only one direction is cut, an arrow points at the cross.
 pub(crate) fn cut_link(line: Arrow, is_one_way: bool) -> Shape {
     cut_link_at(line, is_one_way, Tick::AT)
 }
@@ -99,7 +99,7 @@ fn cut_link_at(line: Arrow, is_one_way: bool, at: f64) -> Shape {
     ])
 }
 
-/// Draws the fences and the single cut links.
+/// Draws the partition lines and the single cut links.
 pub(super) fn draw_fences(fences: &Fences, frame: &Frame) -> Shape {
     let piece = |subject: Subject, parts: Vec<Shape>| {
         let tooltip = Shape::tooltip(fences.heal_label(subject, frame));

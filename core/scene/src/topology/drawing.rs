@@ -13,7 +13,7 @@ use playground_engine::protocol::Meta;
 use playground_engine::view::{Annotations, FlightFrame, Frame};
 use std::rc::Rc;
 
-/// The most messages among which each broadcast has its own label.
+/// Maximum number of messages in flight at which each broadcast has its own label. With more messages, equal labels are merged.
 const UNCROWDED_MAX: usize = 6;
 
 /// The positions of everything in one frame.
@@ -30,14 +30,14 @@ pub struct Drawing {
     pub timer: Option<TimerBar>,
     pub(super) flights: Vec<Flight>,
     pub(super) step_arrow: Option<StepArrow>,
-    /// The label of the step's message or other cause.
+    /// The label that says what caused the current step, such as a message or a timer.
     pub(super) step_label: Option<Shape>,
-    /// What no label may cover, besides the nodes.
+    /// The areas that message labels must not cover, in addition to the nodes.
     pub(super) obstacles: Vec<Rect>,
 }
 
 impl Drawing {
-    /// Lays out a frame. `unfolded` says for each message whether it is an arrow.
+    /// Lays out a frame. `unfolded[i]` says whether message `i` of the frame is drawn as an arrow rather than a dot.
     pub fn new(
         meta: &Meta,
         frame: &Frame,
@@ -63,7 +63,7 @@ impl Drawing {
             let text = qualified(annotations.message_labels.get(index).map_or(name, String::as_str), flight);
             let label = MessageLabel::new(&text, color, geometry.text_size(), false);
             let is_new = flight.sent_step == frame.step;
-            // Among many messages, the older ones with equal words share a label too.
+            // In a crowded frame, older messages with the same text share a label, even if their senders differ.
             let is_crowded = frame.flights.len() > UNCROWDED_MAX && !is_new;
             let is_sibling = |other: &Flight| {
                 other.label == label && (is_crowded || frame.flights[other.index].from == flight.from)
@@ -89,7 +89,7 @@ impl Drawing {
         obstacles.extend(
             named_dot(frame, &geometry).map(|id| dot_name(&frame.nodes[id.index()], &geometry).bounds()),
         );
-        // The step's label avoids the arrowheads where the step has left them.
+        // The step's label avoids the positions that the arrowheads have at the time of the step.
         let heads = flights.iter().map(|flight| head_area(flight.route.at(frame.now.us() as f64)));
         let mut taken: Vec<Rect> = heads.chain(obstacles).collect();
         let step_arrow = annotations
@@ -110,7 +110,7 @@ impl Drawing {
     }
 }
 
-/// Draws the step's cause beside its node, or else in the middle, if there is room, and adds its area to `taken`.
+/// Draws `cause` as a label near the step's node, or else near the centre, and adds its area to `taken`. `None` if there is no room.
 fn cause_label(
     frame: &Frame,
     cause: &str,
@@ -132,7 +132,7 @@ fn cause_label(
     Some(Shape::group(leader_line.into_iter().chain([label.shape().translate(at)])))
 }
 
-/// Adds to a message's label that it is a lie or a duplicate.
+/// Returns `label` with “lie: ” in front if the message is forged, and “ (copy)” behind if it is a duplicate.
 fn qualified(label: &str, flight: &FlightFrame) -> String {
     [if flight.forged { "lie: " } else { "" }, label, if flight.copy_of.is_some() { " (copy)" } else { "" }]
         .concat()
@@ -164,9 +164,9 @@ pub(super) struct Flight {
     pub route: Route,
     pub trace: Trace,
     pub label: MessageLabel,
-    /// The position of the first flight of those that share one label.
+    /// The index in `Drawing::flights` of the first message of this broadcast. A broadcast's messages share one label.
     pub broadcast: usize,
-    /// Whether the current step sent it.
+    /// Whether the current step sent the message.
     pub is_new: bool,
     pub is_forged: bool,
 }

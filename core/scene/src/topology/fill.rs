@@ -14,14 +14,14 @@ pub(crate) enum Fill {
     Reached,
     /// Its role is the word for [`MarkKind::Lost`]: it has the value, but no longer passes it on.
     Spent,
-    /// It holds the value that has this colour.
+    /// The node holds a value, which is shown in this colour.
     Value(Color),
-    /// It is a client that waits, backs off or has given up.
+    /// The node is a client that waits, backs off or has given up.
     Activity(Activity),
 }
 
 impl Fill {
-    /// Returns how far a spreading value has come at a node. A crashed node has none, and neither has one without a headline.
+    /// Returns the fill of a node that a spreading value, such as a rumour, has reached. `None` for other nodes and crashed nodes.
     pub(super) fn of(meta: &Meta, node: &NodeFrame) -> Option<Self> {
         let (kind, _) = meta.marks.iter().find(|(_, words)| words[0] == node.view.role)?;
         match kind {

@@ -3,9 +3,9 @@
 use playground_engine::id::NodeId;
 use playground_engine::view::{AnomalyKind, AnomalyView, Findings, Frame};
 
-/// Returns the nodes that the latest violation names, or else the latest harmful anomaly.
+/// Returns the nodes named in the latest violation or, without a violation, in the latest harmful anomaly.
 ///
-/// If it names none and happened in the frame's step, the result is the node that took the step.
+/// If that finding names no node and happened in the frame's step, returns the node that took the step.
 pub fn concerned_nodes(findings: &Findings, frame: &Frame) -> Vec<NodeId> {
     let failures = findings.properties.iter().rev().filter_map(|property| property.failure.as_ref());
     // Lost data stays lost. Other harm is over, and its nodes would look broken for the rest of the run.

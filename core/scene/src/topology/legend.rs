@@ -1,4 +1,4 @@
-//! The legend. It explains only the visible marks that have no words of their own.
+//! The legend of the topology. It lists only the symbols that are visible and have no label in the drawing.
 
 use super::fill::{Fill, redundancy_note};
 use super::symbols::{self, BUNDLE};
@@ -76,7 +76,7 @@ pub(super) fn draw(entries: Vec<Entry>, width: f64) -> Picture {
     picture
 }
 
-/// Returns the entries for a frame.
+/// Returns the legend entries for the symbols in a frame.
 pub fn entries(view: &View<'_>) -> Vec<Entry> {
     let View { meta, frame, drawing, .. } = *view;
     let mut entries = Vec::from_iter((!view.marked.is_empty()).then(finding_entry));

@@ -5,10 +5,10 @@ use super::view::subject_group;
 use crate::{Color, Shape, Subject};
 use playground_engine::id::NodeId;
 
-/// The most nodes whose links can be selected with the pointer.
+/// Maximum number of nodes in a cluster whose links can be selected with the pointer.
 const LINKED_NODES_MAX: usize = 9;
 
-/// Draws the links of the architecture and those of the selection. The others appear only under the pointer.
+/// Draws the system's fixed links, and the selected link or the links of the selected node. Other links appear only on hover.
 pub(super) fn draw_links(view: &View<'_>) -> Shape {
     let geometry = &view.drawing.geometry;
     let mut parts = Vec::new();

@@ -7,10 +7,10 @@ use super::view::{button, decoration, subject_group};
 use super::{ORIGIN, Pose, View, labels};
 use crate::{Color, Shape, Subject};
 
-/// The most messages that all show the rest of their lanes.
+/// Maximum number of arrows for which every message's path is drawn. With more arrows, only new or selected messages show a path.
 const LANES_MAX: usize = 12;
 
-/// Draws the lanes as dotted lines, which show where the messages go.
+/// Draws the paths of the messages in flight as dotted lines from sender to receiver.
 pub(super) fn draw_lanes(view: &View<'_>) -> Shape {
     let flights = &view.drawing.flights;
     let shown = flights.iter().filter(|flight| {
@@ -26,7 +26,7 @@ pub(super) fn draw_lanes(view: &View<'_>) -> Shape {
     decoration("message-lanes", shown.map(lane))
 }
 
-/// Draws the shafts. Without poses they are empty, for the page to fill.
+/// Draws the shafts of the message arrows. If `poses` is empty, the paths are left empty for the page to animate.
 pub(super) fn draw_shafts(view: &View<'_>, poses: &[Pose]) -> Shape {
     let shafts = view.drawing.flights.iter().enumerate().map(|(index, flight)| {
         let width = if flight.is_new { 3.0 } else { 2.0 };
@@ -38,18 +38,19 @@ pub(super) fn draw_shafts(view: &View<'_>, poses: &[Pose]) -> Shape {
     decoration("shafts", shafts)
 }
 
-/// Draws the heads with their labels. Tab stops at the selected one, or else at the first.
+/// Draws the messages' arrowheads and labels. The Tab key stops at the selected message, or else at the first message.
 pub(super) fn draw_flights(view: &View<'_>, poses: &[Pose]) -> Shape {
     let tab_stop = view.drawing.flight_index(view.interaction.selected).unwrap_or(0);
     let draw = |(index, flight)| draw_flight(view, flight, poses.get(index), index == tab_stop);
     Shape::group(view.drawing.flights.iter().enumerate().map(draw)).class("flights")
 }
 
-/// The page moves the group, turns its first child (the head), redraws the second (the leader line), and moves or hides its last child (the label).
+/// Draws one message as a group. The page's animation relies on the order of the children: the arrowhead is first, the line
+/// to the label is second, and the label is last.
 fn draw_flight(view: &View<'_>, flight: &Flight, pose: Option<&Pose>, is_tab_stop: bool) -> Shape {
     let subject = Subject::Message(flight.route.id);
     let (is_selected, ring) = (view.is_selected(subject), Shape::circle(ORIGIN, 12.0).class("focus-ring"));
-    // A head may touch a node, and must leave it the clicks on its centre.
+    // An arrowhead may touch a node, but must not capture clicks on the node's centre.
     let reach = (view.drawing.geometry.spots[0].size.h / 2.0).min(13.0);
     let target = Shape::group([
         Shape::circle(ORIGIN, reach).class("hit"),
@@ -79,7 +80,7 @@ fn draw_flight(view: &View<'_>, flight: &Flight, pose: Option<&Pose>, is_tab_sto
         .translate(pose.map_or(ORIGIN, |pose| pose.at))
 }
 
-/// Returns the opacity of an arrow. Those that earlier steps have sent recede, and among many more so.
+/// Returns the opacity of a message's arrow. Messages from earlier steps are fainter, especially in a crowded frame.
 fn opacity(view: &View<'_>, flight: &Flight) -> f64 {
     match view.drawing.flights.len() {
         _ if flight.is_new => 1.0,

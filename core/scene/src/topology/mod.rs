@@ -5,12 +5,11 @@
 //!
 //! A shape without paint is a target for the pointer or the focus, which only the page uses.
 //!
-//! Terms, which the style sheets use too:
+//! Terms:
 //! - The *stage* is the area of the drawing, without the legend.
-//! - A *card* is a node. A *lane* is the path of the messages from one card to another.
-//! - A *flight* is a message drawn as an arrow. Among too many it is *folded* to a dot.
-//! - A *fence* is the line between the *sides* of a network partition, and a *ground* is the shaded area of one side.
-//! - A *tick* marks a single cut link.
+//! - A *card* is the box that represents a node. A *lane* is the path of the messages from one card to another.
+//! - A *flight* is a message drawn as an arrow. If there are too many messages, a message is *folded*: drawn as a dot.
+//! - A *fence* is the line between two *sides* of a network partition. In the style sheets, `tick` is the cross on a cut link.
 
 mod bundles;
 mod card;
@@ -64,14 +63,14 @@ use crate::geometry::Point;
 /// How the nodes are placed on the stage.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Placement {
-    /// As the system arranges them: by default around a ring.
+    /// The arrangement that the system declares, which is a ring by default.
     #[default]
     Ring,
     /// Side by side.
     Line,
 }
 
-/// The font of signs and the legend.
+/// The font of the legend, and of labels such as “partition”.
 pub const FONT: crate::Font = crate::Font::new(13.0);
 
 pub(crate) const ORIGIN: Point = Point::new(0.0, 0.0);

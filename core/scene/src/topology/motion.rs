@@ -1,6 +1,6 @@
-//! Places the arrows in flight at a simulated time, and their labels where they cover nothing.
+//! Computes the positions of the message arrows at a simulated time, and places their labels so that they cover nothing.
 //!
-//! A label moves along its arrow to a free place, and is left out if there is none. Only the step's own message always has one.
+//! A label is omitted if there is no free position along its arrow. Only the message of the current step is always labelled.
 
 use super::Drawing;
 use super::drawing::Flight;
@@ -13,42 +13,42 @@ use std::f64::consts::FRAC_PI_2;
 
 /// The length of an arrowhead in flight, in pixels.
 pub(crate) const HEAD: f64 = 14.0;
-/// The distance between the places that a label tries along its lane, in pixels.
+/// The distance between candidate positions for a label along a message's path, in pixels.
 const LABEL_PITCH: f64 = 6.0;
-/// The number of such places in each direction.
+/// The number of candidate positions for a label on each side of its preferred position.
 const LABEL_PLACES: u8 = 20;
 
-/// The distances that a label tries from its lane, each a share of half its own extent plus a gap in pixels: on the lane, touching
-/// it, and beside its arrowhead.
+/// The sideways offsets to try between a label and its message's path: on the path, touching the path, and clear of the
+/// arrowhead. Each pair is a multiple of half the label's extent, and an additional gap in pixels.
 const OFFSETS: [(f64, f64); 5] = [(0.0, 0.0), (0.6, 0.0), (-0.6, 0.0), (1.0, HEAD), (-1.0, -HEAD)];
 
-/// Where an arrow is at one time.
+/// The position of a message's arrow and label at one simulated time.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Pose {
-    /// The centre of its head.
+    /// The centre of the arrowhead.
     pub at: Point,
     /// The direction of travel, in degrees.
     pub angle: f64,
-    /// The path data of its shaft, from the sender to the head.
+    /// The SVG path data of the arrow's shaft, from the sender to the arrowhead.
     pub shaft: String,
-    /// The centre of its label, relative to the head; `None` if there is no room, or another arrow of its broadcast has it.
+    /// The label's centre, relative to the arrowhead; `None` if there is no room, or another arrow of the broadcast is labelled.
     pub label: Option<Point>,
 }
 
 impl Pose {
-    /// Returns the path data of the line from the head to the label, which shows whose label it is.
+    /// Returns the SVG path data of the line that connects the arrowhead to its label.
     pub fn leader_line(&self) -> String {
         self.label.map_or_else(String::new, |label| PathData::polyline(&[Point::default(), label]).0)
     }
 }
 
 impl Drawing {
-    /// Returns the pose of each arrow. The selected one gets its label first, then those that the step sent.
+    /// Returns the position of each arrow at `now_us`. The selected message gets space for its label first, then newly sent messages.
     pub fn poses(&self, now_us: f64, selected: Option<Subject>) -> Vec<Pose> {
         self.place(now_us, selected).0
     }
 
-    /// Returns the areas of all arrowheads, labels and signs.
+    /// Returns the areas that arrowheads, labels and the marks of network cuts cover at `now_us`.
     pub fn occupied(&self, now_us: f64, selected: Option<Subject>) -> Vec<Rect> {
         self.place(now_us, selected).1
     }
@@ -61,7 +61,7 @@ impl Drawing {
         let sent =
             |is_new| (0..self.flights.len()).filter(move |index| self.flights[*index].is_new == is_new);
         let order = self.flight_index(selected).into_iter().chain(sent(true)).chain(sent(false));
-        // What the step has sent may stand further off, if its lanes are too short for a label.
+        // A newly sent message gets a second try further from its path, in case the path is too short for a label.
         let again = sent(true).filter(|index| self.flights[*index].broadcast == *index);
         for (index, is_far) in order.map(|index| (index, false)).chain(again.map(|index| (index, true))) {
             let (flight, head) = (&self.flights[index], poses[index].at);
@@ -76,7 +76,7 @@ impl Drawing {
         (poses, taken)
     }
 
-    /// Returns a free place for a label, if possible off the lanes of messages with other words.
+    /// Returns a free position for a message's label, if possible away from the paths of messages with a different label.
     fn label_center(&self, flight: &Flight, now_us: f64, is_far: bool, taken: &[Rect]) -> Option<Point> {
         let (Flight { route, label, .. }, regions) = (flight, &self.fences.regions);
         // Beyond a cut, the label would suggest that the message had passed it.
@@ -103,7 +103,7 @@ impl Drawing {
     }
 }
 
-/// Points along a lane, so close together that no label fits between two.
+/// Points sampled along a message's path, used to test whether a label would cover the path.
 pub(super) struct Trace(Vec<Point>);
 
 impl Trace {
@@ -128,7 +128,7 @@ pub(crate) fn head_area(at: Point) -> Rect {
     Rect::around(at, HEAD - 2.0, HEAD - 2.0)
 }
 
-/// Returns a free centre for a label of this size near a fraction of its lane, at the first offset that has one.
+/// Returns a centre that `is_free` accepts for a label of `size`, on or beside `lane` and close to the fraction `near` of the lane.
 pub(crate) fn label_place(
     size: Rect,
     lane: &Arrow,

@@ -46,7 +46,7 @@ impl TimerBar {
         })
     }
 
-    /// Returns its width at a time.
+    /// Returns the bar's width at `now_us`, in pixels. The width shrinks to 0 as the timer runs out.
     pub fn width(&self, now_us: f64) -> f64 {
         self.area.w * ((self.due_us - now_us) / (self.due_us - self.set_us).max(1.0)).clamp(0.0, 1.0)
     }
@@ -69,7 +69,7 @@ pub(super) fn draw_nodes(view: &View<'_>) -> Shape {
     Shape::group(nodes.map(|(node, spot)| draw_node(view, node, spot))).class("nodes")
 }
 
-/// Draws a glow under the node that took the step. The receiver of a lost message has done nothing.
+/// Draws a glow under the node that took the step. A step that only loses a message has no glow.
 pub(super) fn draw_actor(view: &View<'_>) -> Shape {
     let step = view
         .frame
@@ -155,12 +155,12 @@ fn class(card: &Card<'_>, is_selected: bool) -> String {
     ["node ", rank, " ", status, lying, if is_selected { " is-selected" } else { "" }].concat()
 }
 
-/// Returns the dot that shows its name: the node that took the step. The page shows the others' on hover and focus.
+/// Returns the node that took the step, if it is drawn as a dot. Other dots show their names only on hover or focus.
 pub(super) fn named_dot(frame: &Frame, geometry: &Geometry) -> Option<NodeId> {
     frame.last.as_ref()?.node.filter(|id| geometry.spots[id.index()].size.is_dot())
 }
 
-/// Places the name of a dot on its inner side, where there is room.
+/// Returns the name label of a node that is drawn as a dot. The label is on the side towards the centre of the drawing.
 pub(super) fn dot_name(node: &NodeFrame, geometry: &Geometry) -> Text {
     let (spot, font) = (&geometry.spots[node.id.index()], FONT.bold());
     let half = font.width(&node.name) / 2.0;

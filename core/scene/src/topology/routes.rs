@@ -15,7 +15,7 @@ use playground_engine::view::{FlightFate, FlightFrame, Frame};
 pub struct Route {
     /// The message.
     pub id: MessageId,
-    /// The path, from card to card.
+    /// The message's path from the sender to the receiver.
     pub lane: Arrow,
     sent_us: f64,
     /// When it arrives or is lost, in microseconds.
@@ -24,7 +24,7 @@ pub struct Route {
     covers: f64,
     /// The fraction of the path at which it is held or a fence stops it.
     pub stop: f64,
-    /// The fraction of the path before any cut.
+    /// The fraction of the path that the message can travel before a network cut blocks it.
     pub(super) open: f64,
 }
 
@@ -137,14 +137,14 @@ fn route(flight: &FlightFrame, lane: Arrow, fences: &Fences, queues: &mut Vec<(N
     Route { id: flight.id, lane, sent_us, end_us, covers, stop, open }
 }
 
-/// The most messages that are all drawn as arrows during playback.
+/// Maximum number of messages in flight that are all drawn as arrows during playback. With more messages, dots are used.
 const ARROWS_PLAYING_MAX: usize = 12;
-/// The most messages that are all drawn as arrows while paused.
+/// Maximum number of messages in flight that are all drawn as arrows while playback is paused.
 const ARROWS_PAUSED_MAX: usize = 40;
 /// The most messages that are unfolded because their node is hovered, focused or selected.
 const ARROWS_ATTENDED_MAX: usize = 16;
 
-/// A hovered, focused or selected node or message. Its messages are drawn as arrows even among many.
+/// A node or message that is hovered, focused or selected. The messages concerned are drawn as arrows even in a crowded frame.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Attention {
     /// The node, if it is one.
@@ -164,7 +164,7 @@ impl Attention {
     }
 }
 
-/// Returns for each message whether it is drawn as an arrow, and not folded to a dot. While paused, those that the step sent are arrows.
+/// Returns, for each message in flight, whether it is drawn as an arrow (`true`) or, in a crowded frame, as a dot.
 pub fn unfolded(frame: &Frame, playing: bool, attended: &[Attention]) -> Vec<bool> {
     let flights = &frame.flights;
     let most = if playing { ARROWS_PLAYING_MAX } else { ARROWS_PAUSED_MAX };

@@ -17,7 +17,7 @@ const HEAD: f64 = 20.0;
 pub(crate) struct StepArrow {
     lane: Arrow,
     pub(super) trace: Trace,
-    /// The fraction of the lane at which it was lost.
+    /// The fraction of the path at which the message was lost; `None` if the message was delivered.
     pub lost_at: Option<f64>,
     label: MessageLabel,
     label_at: Point,
@@ -25,7 +25,7 @@ pub(crate) struct StepArrow {
 }
 
 impl StepArrow {
-    /// Lays out the message of a run's step, and adds its head and its label to `taken`.
+    /// Lays out the message that the current step delivered or lost. Adds the areas of the arrow's ends and label to `taken`.
     pub(super) fn new(
         meta: &Meta,
         frame: &Frame,
@@ -35,7 +35,7 @@ impl StepArrow {
         taken: &mut Vec<Rect>,
     ) -> Self {
         let StepMessage { from, to, is_forged, .. } = *message;
-        // It would hide the messages that follow it on the same link.
+        // Bend the arrow aside, so that it does not hide later messages on the same link.
         let followers =
             frame.flights.iter().filter(|flight| (flight.from, flight.to) == (from, to)).take(2).count();
         let lane = geometry.lane_beside(from, to, followers as f64 * PITCH);
@@ -51,7 +51,7 @@ impl StepArrow {
         }
     }
 
-    /// Lays out a message on a lane, and adds its head and its label to `taken`.
+    /// Lays out a message's arrow along `lane`. Adds the areas of the arrow's ends and label to `taken`.
     pub(crate) fn along(
         lane: Arrow,
         lost_at: Option<f64>,
@@ -112,13 +112,13 @@ impl StepArrow {
     }
 }
 
-/// Returns the nearest centre at which an area is on the stage.
+/// Returns the point nearest to `at` at which a rectangle of the size of `area` can be centred and stay inside the drawing.
 fn inside(area: Rect, at: Point, geometry: &Geometry) -> Point {
     let (x, y) = (area.w / 2.0 + 4.0, area.h / 2.0 + 4.0);
     Point::new(clamp_or_low(at.x, x, geometry.w - x), clamp_or_low(at.y, y, geometry.h - y))
 }
 
-/// Returns the centre of the nearest free place for an area.
+/// Searches outwards from `area` for a rectangle of the same size that `is_free` accepts, and returns its centre.
 pub(super) fn nearest_free(
     area: Rect,
     geometry: &Geometry,

@@ -1,4 +1,4 @@
-//! The symbols that the topology shares with its legend, recordings and the help. Each lies around the origin.
+//! The symbols that the topology shares with its legend, recordings and the help. Each symbol is centred on the origin.
 
 use super::ORIGIN;
 use crate::geometry::{Point, Rect};
@@ -16,7 +16,7 @@ pub(super) fn kind_color(meta: &Meta, kind: u8) -> Color {
     meta.messages.get(usize::from(kind)).map_or(Color::ToneE, |kind| kind.tone.into())
 }
 
-/// The words on a message.
+/// The label on a message's arrow.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct MessageLabel {
     pub text: String,
@@ -25,13 +25,13 @@ pub(crate) struct MessageLabel {
 }
 
 impl MessageLabel {
-    /// Creates a label. That of the step's message is larger, and filled with its colour.
+    /// Creates a label with font size `size`. The label of the current step (`is_of_step`) is larger, bold and filled with `color`.
     pub(crate) fn new(text: &str, color: Color, size: f64, is_of_step: bool) -> Self {
         let font = if is_of_step { Font::new(size + 1.0).bold() } else { Font::new(size) };
         Self::within(LABEL_WIDTH_MAX * font.size, text, color, font)
     }
 
-    /// Creates a label whose text is at most this wide. A bold one is filled.
+    /// Creates a label whose text is shortened to `width` pixels. A label with a bold font is filled with `color`.
     pub(super) fn within(width: f64, text: &str, color: Color, font: Font) -> Self {
         Self { text: font.shorten(text, width), color, font }
     }
@@ -76,7 +76,7 @@ pub(crate) fn arrowhead(size: f64, color: Color) -> Shape {
     polygon(&[(10, 0), (-10, 9), (-6, 0), (-10, -9)], size).fill(color)
 }
 
-/// Returns the unpainted crown of a leader.
+/// Returns the crown icon that marks a leader, without a fill or a stroke.
 pub fn crown(size: f64) -> Shape {
     polygon(&[(-8, 7), (-10, -6), (-4, 0), (0, -8), (4, 0), (10, -6), (8, 7)], size).class("crown")
 }
@@ -113,7 +113,7 @@ pub fn cross() -> Shape {
     Shape::group([cross.clone().stroke(Color::Page, 9.0), cross.stroke(Color::Ink, 3.0)])
 }
 
-/// Returns the warning sign of a node that a violation or a loss concerns.
+/// Returns the warning icon for a node that is involved in a violation or a harmful anomaly.
 pub fn warning() -> Shape {
     const TRIANGLE: &str = "M0-7L8 7H-8Z";
     Shape::group([
@@ -136,7 +136,7 @@ pub fn hatching(area: Rect) -> Shape {
     Shape::path(data.0).stroke(Color::Edge, 0.8)
 }
 
-/// Returns the unpainted outline of a Byzantine node.
+/// Returns the jagged outline that marks a Byzantine node, without a fill or a stroke.
 pub(super) fn jagged(area: Rect) -> Shape {
     let (corners, mut points) = (area.corners(), vec![]);
     for (index, from) in corners.into_iter().enumerate() {

@@ -21,7 +21,7 @@ pub struct View<'a> {
     pub frame: &'a Frame,
     /// The frame's layout.
     pub drawing: &'a Drawing,
-    /// The words and counts of the frame.
+    /// The texts and counters to show on the frame's nodes and messages.
     pub annotations: &'a Annotations,
     /// The nodes that a finding concerns.
     pub marked: &'a [NodeId],
@@ -38,7 +38,7 @@ pub struct Interaction {
     pub selected: Option<Subject>,
     /// The node at which Tab stops.
     pub tab_stop: NodeId,
-    /// Whether playback passes the step without a sentence. Its delivery is then not emphasised.
+    /// Whether playback passes this step without narrating it. The step's node and delivered message are then not highlighted.
     pub is_passing: bool,
 }
 

@@ -17,7 +17,7 @@ pub(crate) struct ReadsFrom {
     writes: BTreeMap<u32, ByKey<Vec<Access>>>,
     /// One of its reads of each key, with the writer.
     reads: BTreeMap<u32, ByKey<(Access, u32)>>,
-    /// The keys that it read in their initial state.
+    /// For each transaction, the keys that it read in their initial state.
     initial_reads: BTreeMap<u32, Vec<Access>>,
 }
 

@@ -64,7 +64,7 @@ pub(super) fn infer(
     versions.iter().for_each(|version| reads_from.add(key.accesses[0], version.writer, &version.reads));
 }
 
-/// Adds the reads, except those of a transaction's own write: that write is newer than all that the transaction has observed.
+/// Adds a register's reads to `views`. Skips reads of a transaction's own write, which is newer than any write that it has observed.
 fn add_views(key: &Key<'_>, by_version: &BTreeMap<Option<usize>, Vec<&Read<'_>>>, views: &mut Views) {
     let reads = by_version.iter().flat_map(|(&version, reads)| {
         let writer = version.map(|write| key.writes[write].at.transaction);

@@ -7,7 +7,7 @@ use crate::graph::{Cause, Graph};
 use crate::transaction::{Access, Outcome, Transactions};
 use std::collections::BTreeMap;
 
-/// The most successors of a version that get an edge from all its reads. This keeps the graph linear with many clients.
+/// Maximum number of a version's successors that get an edge from every read of the version. The limit keeps the graph's size linear.
 const SUCCESSORS_MAX: usize = 16;
 
 /// A final write that did not abort, with its reads by other transactions.
@@ -49,7 +49,7 @@ pub(super) fn infer(all: &Transactions, versions: &[Version], graph: &mut Graph)
     for (process, seen) in by_process {
         let order = if process.is_some() { Order::Process } else { Order::RealTime };
         visit_replacements(all, seen, order, |old, writer| {
-            // The order that one client saw also holds for the reads of the others.
+            // The order of versions that one client saw also holds for the reads of other clients.
             successors[old.version] += 1;
             let reads = if successors[old.version] <= SUCCESSORS_MAX {
                 &versions[old.version].reads
@@ -61,7 +61,7 @@ pub(super) fn infer(all: &Transactions, versions: &[Version], graph: &mut Graph)
     }
 }
 
-/// Visits each version with the writer of the first that replaced it. A read that began after any such version began after that one.
+/// Calls `visit` with each version and the writer of the earliest version known to have replaced it. Later replacements are implied.
 fn visit_replacements(
     all: &Transactions,
     mut seen: Vec<Sightings>,

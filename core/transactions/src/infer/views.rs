@@ -14,10 +14,10 @@ use crate::{Kind, TOLD_STEPS_MAX, Workload};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// The writes that each read saw. A key is identified by its first access.
+/// Records which writes each read saw, for checking monotonic atomic view. A key is identified by its first access in the history.
 #[derive(Default)]
 pub(crate) struct Views {
-    /// The writes that reads can refer to, key after key. A list's appends are in their order.
+    /// The writes that reads can refer to, grouped by key. The appends to a list are in list order.
     writes: Vec<Access>,
     versions: Vec<Version>,
     reads: Vec<View>,
@@ -27,15 +27,15 @@ pub(crate) struct Views {
 struct Version {
     at: Access,
     key: Access,
-    /// Its index in [`Views::writes`], if it is there.
+    /// The index of the write in [`Views::writes`]; `None` if the write is not listed there.
     position: Option<usize>,
 }
 
-/// A read.
+/// A read of one key, with the writes that the read saw.
 struct View {
     at: Access,
     key: Access,
-    /// The range of [`Views::writes`] that it saw, which is empty for the initial state.
+    /// The range of [`Views::writes`] that the read saw. Empty if the read saw the initial state.
     seen: Range<usize>,
 }
 
@@ -46,7 +46,7 @@ struct Observation {
     read: Access,
 }
 
-/// A read after an observation, which did not return the observed transaction's version of its key.
+/// A read that missed a transaction's write, although the reader had already seen a write of that transaction.
 struct Miss {
     observation: Observation,
     version: Access,
@@ -56,7 +56,7 @@ struct Miss {
 }
 
 impl Views {
-    /// Adds a key. `order` has indices of the key's writes, and each read comes with the range of `order` that it saw.
+    /// Records a key's writes and reads. `order` lists indices into `key.writes`; each read has the range of `order` that it saw.
     pub(super) fn add(
         &mut self,
         key: &Key<'_>,
@@ -78,7 +78,7 @@ impl Views {
         }));
     }
 
-    /// Reports the observed transactions that vanish. The history must have no anomaly that read committed forbids.
+    /// Adds each OTV (observed transaction vanishes) anomaly to `findings`. The history must satisfy read committed.
     pub(crate) fn check(mut self, all: &Transactions, findings: &mut Findings) {
         self.versions.sort_unstable_by_key(|version| (version.at.transaction, version.key));
         self.reads.sort_unstable_by_key(|read| (read.at.transaction, read.key, read.at));
@@ -97,7 +97,7 @@ impl Views {
         }
     }
 
-    /// Returns the misses among one transaction's reads, which are sorted by key.
+    /// Returns the reads that missed a write of a transaction already observed. `reads` are one transaction's reads, sorted by key.
     ///
     /// An observation is compared only with the next read of each key. Comparing each read with the previous read of its key covers the rest.
     fn misses(&self, workload: Workload, reads: &[View]) -> Vec<Miss> {
@@ -143,7 +143,7 @@ impl Views {
         all.filter(|own| own.write.transaction != own.read.transaction)
     }
 
-    /// Returns the earliest observation of each writer.
+    /// Returns, for each transaction whose writes `reads` saw, the earliest read that saw such a write.
     fn first_observations(&self, reads: &[View]) -> BTreeMap<u32, Observation> {
         let mut by_writer = BTreeMap::new();
         for observation in reads.iter().flat_map(|read| self.observations(read)) {
@@ -155,7 +155,7 @@ impl Views {
         by_writer
     }
 
-    /// Reports if no order of the registers' writes makes each missed version older than the value that was read.
+    /// Reports an OTV anomaly if no order of the registers' writes makes each missed write older than the value read instead.
     fn check_write_order(&self, all: &Transactions, misses: &[Miss], findings: &mut Findings) {
         let mut graph = Graph::new(all);
         for Observation { write, read } in self.reads.iter().flat_map(|read| self.observations(read)) {
@@ -174,7 +174,7 @@ impl Views {
         }
     }
 
-    /// Returns the transactions of a cycle followed by the readers that order them, and the cycle in words.
+    /// Returns the transactions involved in a cycle (its members, then the readers that prove its edges) and a text that explains it.
     fn explain(&self, all: &Transactions, misses: &[Miss], cycle: &[u32]) -> (Vec<u32>, String) {
         let (mut members, mut sentence) = (cycle.to_vec(), String::new());
         let mut name = |id: u32| {

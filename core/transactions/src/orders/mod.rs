@@ -13,7 +13,7 @@ use crate::words::no_order;
 use crate::{Kind, Model, Order};
 use polygraph::{MEMBERS_MAX, Polygraph};
 
-/// The models that depend on the order of writes, each with its anomaly. None is after a weaker one.
+/// The models that depend on the order of writes, each with the anomaly that violates it. Stronger models come first.
 const LEVELS: [(Model, Kind); 6] = [
     (Model::StrictSerializable, Kind::NoSerialOrder(Order::RealTime)),
     (Model::StrongSnapshotIsolation, Kind::NoSnapshotOrder(Order::RealTime)),
@@ -22,12 +22,12 @@ const LEVELS: [(Model, Kind); 6] = [
     (Model::Serializable, Kind::NoSerialOrder(Order::Data)),
     (Model::SnapshotIsolation, Kind::NoSnapshotOrder(Order::Data)),
 ];
-/// No further window begins after this much work, in the units of [`Polygraph::work`].
+/// The work budget of the whole search, in the units of [`Polygraph::work`]. The budget is checked between windows of transactions.
 const WORK_MAX: usize = 40_000_000;
 
-/// The search of one history.
+/// The state of the search for an order of writes that explains a history. Each step searches one window of transactions.
 pub(crate) struct Orders {
-    /// The levels that are not ruled out.
+    /// The entries of [`LEVELS`] whose models have not been ruled out yet.
     open: Vec<(Model, Kind)>,
     /// The first transaction of the next window.
     start: u32,
@@ -36,7 +36,7 @@ pub(crate) struct Orders {
 }
 
 impl Orders {
-    /// Prepares the search under the models that the anomalies so far have left.
+    /// Prepares the search for the consistency models that are not in `ruled_out`.
     pub(crate) fn new(all: &Transactions, reads_from: &ReadsFrom, ruled_out: &[Model]) -> Self {
         let mut open = LEVELS.to_vec();
         open.retain(|(model, _)| reads_from.writer_count() > 1 && !ruled_out.contains(model));
@@ -48,7 +48,7 @@ impl Orders {
         self.open.is_empty() || self.start == self.end || self.work > WORK_MAX
     }
 
-    /// Searches the next window.
+    /// Searches the next window of transactions, and adds an anomaly to `findings` if no order explains the window under some model.
     pub(crate) fn advance(&mut self, all: &Transactions, reads_from: &ReadsFrom, findings: &mut Findings) {
         let window = self.next_window(reads_from);
         let mut has_order = |members: &[u32], kind| {
@@ -68,7 +68,7 @@ impl Orders {
             }
         }
         while let Some((_, kind)) = violated.pop() {
-            // The example keeps only the transactions that it needs.
+            // Shrink the counterexample to the transactions that the anomaly needs.
             let mut members = window.clone();
             for index in (0..members.len()).rev() {
                 let member = members.remove(index);
@@ -82,7 +82,7 @@ impl Orders {
         }
     }
 
-    /// Returns consecutive transactions with those that they read from, in order, and moves on by half of them.
+    /// Returns the sorted ids of the next consecutive transactions and of the writers that they read from. Windows overlap by half.
     fn next_window(&mut self, reads_from: &ReadsFrom) -> Vec<u32> {
         let mut members = vec![];
         for next in self.start..self.end {

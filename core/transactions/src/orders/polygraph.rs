@@ -1,41 +1,42 @@
 //! Decides whether some order of a few transactions explains their reads.
 //!
-//! A transaction has two events: its snapshot, at which it reads, and its commit. In a serial order they are one. Of two writers of a key,
-//! one commits before the other's snapshot, and whoever read the first has its snapshot before the second commits. The search makes
-//! each such choice that is forced, and backtracks over the others.
+//! A transaction has two events: its snapshot, at which it reads, and its commit. In a serial order the two events coincide.
+//! If A and B write the same key, the search must choose which is first. If A is first, A commits before B's snapshot, and
+//! every reader of A's write takes its snapshot before B commits. The search makes the forced choices, and backtracks over
+//! the remaining choices.
 
 use crate::infer::ReadsFrom;
 use crate::transaction::{Access, Outcome, Transactions};
 use crate::{Kind, Order};
 use std::collections::BTreeMap;
 
-/// The most transactions whose events fit into [`Events`].
+/// Maximum number of transactions in one search. Each transaction needs two bits of [`Events`].
 pub(super) const MEMBERS_MAX: usize = 64;
-/// One search gives up after this much work.
+/// The work after which the search of one polygraph gives up, in the units of [`Polygraph::work`].
 const WORK_MAX: usize = 1_000_000;
-/// The work of adding edges, or of looking up a key.
+/// The units of work that are counted for adding a set of edges or looking up a key.
 const STEP_WORK: usize = 16;
 
-/// A set with one bit for each event. A member's snapshot has the member's index.
+/// A bit set of snapshot and commit events. Bit `i` is the snapshot of the search's `i`th transaction.
 type Events = u128;
-/// Edges from some events to another.
+/// Edges with a common target: the set of source events, and the index of the target event.
 type Edges = (Events, usize);
-/// The edges that follow from either order of two writers.
+/// The two possible orders of two transactions that write the same key, each given as the edges that the order implies.
 type Choice = [[Edges; 2]; 2];
 
-/// The edges that every order has, and the choices between further ones.
+/// Constraints on the order of events: edges that must hold, and pairs of alternative edges of which one alternative must hold.
 pub(super) struct Polygraph {
     event_count: usize,
     known: Vec<Edges>,
     choices: Vec<Choice>,
-    /// The work so far. Examining a choice is one unit.
+    /// The amount of search work done so far. Examining one [`Choice`] counts as one unit.
     pub work: usize,
 }
 
 impl Polygraph {
-    /// Returns the constraints whose contradiction is the anomaly `kind`. The members are in ascending order.
+    /// Builds the ordering constraints on the transactions `members` (sorted ids). If no order meets them, they show the anomaly `kind`.
     ///
-    /// A member of unknown outcome counts as committed: unless it was read, it can come last.
+    /// A transaction of unknown outcome counts as committed: if nobody read its writes, it can be ordered last.
     pub(super) fn new(all: &Transactions, reads_from: &ReadsFrom, members: &[u32], kind: Kind) -> Self {
         let count = members.len();
         let offset = if matches!(kind, Kind::NoSnapshotOrder(_)) { count } else { 0 };
@@ -49,9 +50,9 @@ impl Polygraph {
             }
         }
         let (mut known, mut choices) = (vec![], vec![]);
-        // By two writers, who read the first's version of a key that both wrote.
+        // For each pair of writers, the transactions that read the first writer's version of a key that both wrote.
         let mut readers: Vec<Events> = vec![0; count * count];
-        // By writer, who read the initial state of one of its keys.
+        // For each writer, the transactions that read the initial state of a key that the writer wrote.
         let mut initial_readers: Vec<Events> = vec![0; count];
         for (reader, &id) in members.iter().enumerate() {
             let mut earlier = predecessors(all, members, id, kind.order());
@@ -82,7 +83,7 @@ impl Polygraph {
         Self { event_count: count + offset, known, choices, work }
     }
 
-    /// Returns whether the choices can be made without a cycle, or `None` if the search gave up.
+    /// Returns whether some order of the events meets all constraints, or `None` if the search ran out of budget.
     pub(super) fn has_order(&mut self) -> Option<bool> {
         let mut order = PartialOrder((0..self.event_count).map(|event| 1 << event).collect());
         for &edges in &self.known {
@@ -94,7 +95,7 @@ impl Polygraph {
         self.search(order, 0)
     }
 
-    /// Extends an order in which the first `made` choices are made. It reorders only the others.
+    /// Returns whether `order`, which satisfies `choices[..made]`, can satisfy the other choices too; `None` if the budget runs out.
     fn search(&mut self, mut order: PartialOrder, mut made: usize) -> Option<bool> {
         while made < self.choices.len() {
             self.work += self.choices.len() - made;
@@ -133,7 +134,7 @@ impl Polygraph {
     }
 }
 
-/// For each event, itself and all that must follow it.
+/// A transitively closed order of events. Entry `i` is the set of event `i` and all events that must follow it.
 #[derive(Clone)]
 struct PartialOrder(Vec<Events>);
 
@@ -150,7 +151,7 @@ impl PartialOrder {
     }
 }
 
-/// Returns the members that precede a transaction in this order.
+/// Returns the set of transactions in `members` that must precede transaction `id` under `order`.
 fn predecessors(all: &Transactions, members: &[u32], id: u32, order: Order) -> Events {
     let own = all.get(id);
     members.iter().enumerate().fold(0, |set, (member, &other)| {

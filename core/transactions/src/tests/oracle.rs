@@ -5,7 +5,7 @@ pub(super) const KEYS: usize = 6;
 #[derive(Debug, Clone)]
 pub(super) struct Case {
     pub is_list: bool,
-    /// Whether a transaction that begins by reading another's last write of a register, and then writes it, must commit after that one.
+    /// Whether a transaction that first reads T's final write of a register, and then writes the register, must commit after T.
     pub writes_follow_reads: bool,
     pub transactions: Vec<Transaction>,
 }

@@ -311,8 +311,9 @@ fn nearly_serial(random: &mut Stream, planned: &[Transaction]) -> (Vec<Transacti
     (transactions, lists)
 }
 
-/// Returns a history of one or two registers. A read sees any write if `is_dirty`. Otherwise it sees a final write of an earlier
-/// transaction and agrees with its own, so that only the order of versions can be wrong.
+/// Returns a history of one or two registers. If `is_dirty`, a read sees any write. Otherwise a read sees an earlier
+/// transaction's final write, or repeats what its transaction last read or wrote, so that only the order of versions can be
+/// wrong.
 fn contended(seed: u64, is_dirty: bool) -> Case {
     let random = &mut Stream::new(seed, 1);
     let (mut transactions, keys) = (plan(random, 4, true), 1 + below(random, 2));

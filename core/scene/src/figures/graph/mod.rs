@@ -15,9 +15,9 @@ use playground_engine::view::figure::grid::{GridCell, Look};
 /// The font of tags, and of the labels of arrows.
 const LABEL_FONT: Font = Font::SMALL.bold();
 const LABEL_HEIGHT: f64 = 16.0;
-/// The number of straight pieces of a route.
+/// The number of straight segments that approximate a curved arrow.
 const PIECES: usize = 16;
-/// The points of a route at which its label is tried, in order of preference.
+/// The indices of the points of a [`Route`] at which the arrow's label may be placed, in order of preference.
 const LABEL_POINTS: [usize; 9] = [8, 6, 10, 5, 11, 4, 12, 3, 13];
 
 /// The points of an arrow, from its start to its tip.
@@ -25,11 +25,11 @@ type Route = [Point; PIECES + 1];
 
 /// A graph that has been laid out.
 struct Placed {
-    /// What lies behind the arrows. It has the size of the drawing.
+    /// The background, which is drawn behind the arrows and sets the size of the whole picture.
     backdrop: Picture,
     /// The shape and the area of each node.
     nodes: Vec<(Shape, Rect)>,
-    /// For each node, the places for its tag, the best first.
+    /// For each node, the candidate areas for its tag (a small label beside the node), in order of preference.
     tag_places: Vec<Vec<Rect>>,
     /// The route of each edge.
     routes: Vec<Route>,
@@ -73,7 +73,7 @@ pub(super) fn draw(graph: &Graph, canvas: &Canvas<'_>) -> Picture {
     flow::column([picture, legend], LEGEND_GAP, Anchor::Start)
 }
 
-/// Samples a curve, which is given as a function of the share of the way.
+/// Samples a curve into a [`Route`]. `point_at` maps a fraction from 0 to 1 to a point on the curve.
 fn route(point_at: impl Fn(f64) -> Point) -> Route {
     std::array::from_fn(|index| point_at(index as f64 / PIECES as f64))
 }

@@ -1,4 +1,4 @@
-//! Places nodes on a circle. An unlabelled arrow to the next node follows the circle, and any other curves through its inside.
+//! Places nodes on a circle. An unlabelled arrow to the next node follows the circle; other arrows curve through the inside.
 
 use super::{LABEL_HEIGHT, Placed, Route, earlier_parallels, label_area, route};
 use crate::arrows::Arrow;
@@ -12,7 +12,7 @@ use std::f64::consts::TAU;
 
 /// The radius of a node that has only a label, such as a key.
 const DOT_RADIUS: f64 = 4.5;
-/// The least distance between a curved arrow and the straight line.
+/// Minimum distance between the middle of a curved arrow and the straight line between its ends, in pixels.
 const BEND_MIN: f64 = 18.0;
 
 struct Circle {
@@ -74,7 +74,7 @@ impl Circle {
         )
     }
 
-    /// Returns places outside the circle, and then inside it.
+    /// Returns the candidate areas for a node's tag: first the areas outside the circle, then an area inside.
     fn tag_places(&self, node: &Node) -> Vec<Rect> {
         let (center, size) = (self.center_of(node), label_area(self.center, &node.tag));
         let places = [0.0, 0.1, -0.1, 0.2, -0.2, 0.5].map(|turns| {
@@ -105,7 +105,7 @@ impl Circle {
         let whole = Arrow::new(start, end, bend, 0.0);
         let start = start.towards(whole.direction(0.02), self.radius_of(from));
         let end = end.towards(whole.direction(0.98), -self.radius_of(to) - 1.0);
-        // The middle stays where it was, although the ends have moved towards it.
+        // The arrow's midpoint stays in place, although the arrow was shortened at both ends.
         let arrow = Arrow::new(start, end, inwards * whole.at(0.5).distance(start.lerp(end, 0.5)), 0.0);
         route(|share| arrow.at(share))
     }

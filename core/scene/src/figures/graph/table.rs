@@ -12,18 +12,18 @@ const FONT: Font = Font::new(13.0);
 const HEADING_HEIGHT: f64 = 20.0;
 /// The least height of a node with a text and a note.
 const NODE_HEIGHT_MIN: f64 = 30.0;
-/// The bends with which an arrow tries to avoid other nodes, in pixels.
+/// The sideways bends that are tried, in order, to route an arrow around other nodes, in pixels.
 const BENDS: [f64; 7] = [0.0, 14.0, -14.0, 28.0, -28.0, 44.0, -44.0];
 
-/// The sizes of one drawing. Widths and heights are those on the screen, whichever way the columns run.
+/// The dimensions of the table, in pixels. Widths are horizontal on the screen, even if the columns run from top to bottom.
 struct Layout {
     /// Whether the columns run from top to bottom.
     is_turned: bool,
-    /// The free width on either side.
+    /// The empty width to the left and to the right of the table, in pixels.
     margin: f64,
-    /// The first place of a node, with the gaps around it.
+    /// The area of the table cell in the first row and column, including the gaps around its node.
     first: Rect,
-    /// The size of a node, and its offset from the middle of its place.
+    /// The size of a node (`w`, `h`), and the node's offset from the centre of its table cell (`x`, `y`).
     node: Rect,
 }
 
@@ -98,7 +98,7 @@ impl Layout {
         Rect::around(Point::new(center.x + self.node.x, center.y + self.node.y), self.node.w, self.node.h)
     }
 
-    /// Draws the labels of the columns and rows, and a band behind each row that has one.
+    /// Draws the labels of the columns and rows, and a shaded band behind each labelled row.
     fn headings(&self, table: &Table) -> Vec<Shape> {
         let heading = |place: Rect, is_above: bool, font: Font, text: &str| {
             let (x, y) = (place.center().x + self.node.x, place.center().y + self.node.y);
@@ -141,7 +141,7 @@ impl Layout {
         let side = |own: Rect, other: Rect| {
             let (center, target) = (own.center(), other.center());
             let towards = |from: f64, to: f64, reach: f64| from + (to - from).clamp(-reach, reach);
-            // Between rows, an arrow starts off centre, so that it leaves room for one that arrives there.
+            // Between rows, an arrow starts off centre, to leave room for an arrow that arrives at the same node.
             let (reach_x, reach_y) = match (is_in_row, self.is_turned) {
                 (true, _) => (0.5, 0.5),
                 (false, false) => (0.25, 0.5),

@@ -1,4 +1,4 @@
-//! Single moments: a diamond with a label, and for some a line through all rows.
+//! Draws instants on the time axis as labelled diamonds. Some instants also get a vertical line through all rows.
 
 use super::layout::{Layout, TOP, Taken};
 use super::{line, text};
@@ -8,7 +8,7 @@ use crate::{Color, Shape};
 use playground_engine::view::figure::grid::Look;
 use playground_engine::view::figure::intervals::{Intervals, Mark};
 
-/// Half the width of a diamond, as in its path.
+/// Half the width of a diamond, in pixels. It must match the path in [`draw`].
 const RADIUS: f64 = 7.0;
 
 fn color(mark: &Mark) -> Color {
@@ -22,7 +22,7 @@ pub(super) fn guides<'a>(figure: &'a Intervals, layout: &'a Layout) -> impl Iter
     })
 }
 
-/// Draws the marks of one row at a height. The latest are labelled first, beside their diamonds if there is room.
+/// Draws one row's marks as diamonds at `y`, with labels where there is room. Later marks get their labels first.
 pub(super) fn draw(marks: &[Mark], y: f64, taken: &mut Taken, layout: &Layout) -> Vec<Shape> {
     let font = layout.font.bold();
     let xs = Vec::from_iter(marks.iter().map(|mark| layout.axis.x(mark.at)));

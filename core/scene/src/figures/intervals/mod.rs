@@ -36,7 +36,7 @@ pub(super) fn draw(figure: &Intervals, canvas: &Canvas<'_>) -> Picture {
     flow::column([Picture::new(layout.width, layout.height, shapes), legend], LEGEND_GAP, Anchor::Start)
 }
 
-/// Returns the figure's own legend, and each kind of fault that it shows: a short fault has no room for its label.
+/// Returns the figure's legend entries, plus an entry for each kind of fault shown, since a short bar has no room for a label.
 fn legend_entries(figure: &Intervals) -> Vec<(BarKind, &str)> {
     let faults = [BarKind::Crashed, BarKind::Paused, BarKind::CutOff].into_iter().filter_map(|kind| {
         let mut bars = figure.rows.iter().flat_map(|row| row.bars.iter().chain(&row.conditions));
@@ -71,7 +71,7 @@ fn line(from: (f64, f64), to: (f64, f64)) -> Shape {
     Shape::line(Point::new(from.0, from.1), Point::new(to.0, to.1))
 }
 
-/// Draws the periods of conflict and the current time behind the rows, with their labels over them. The newest band is labelled first.
+/// Draws a labelled band for each period of conflict, and a line at the current time. Newer bands get their labels first.
 fn bands_and_now(figure: &Intervals, layout: &Layout) -> Shape {
     let (mut taken, mut shapes) = (Taken::default(), vec![]);
     let mut label = |font: Font, color: Color, content: &str, x: f64, reach: f64| {
@@ -166,7 +166,7 @@ fn row(figure: &Intervals, index: usize, layout: &Layout) -> Shape {
     Shape::group(highlight.into_iter().chain(name).chain(shapes).chain(moments))
 }
 
-/// Draws bars between two heights. Their texts keep clear of arrows, and of what is `taken`.
+/// Draws a row of bars between `top` and `bottom`. The bars' labels avoid arrows and the ranges in `taken`.
 fn track(
     figure: &Intervals,
     bars: &[Bar],
@@ -184,7 +184,7 @@ fn track(
             taken.add(x_at(middle - layout.font.size / 2.0), x_at(middle + layout.font.size / 2.0));
         }
     }
-    // Deadlines lie behind the other bars, so their texts must avoid those.
+    // Deadlines lie behind the other bars, so a deadline's label must avoid those bars.
     let (deadlines, others): (Vec<&Bar>, Vec<&Bar>) =
         bars.iter().partition(|bar| bar.kind == BarKind::Deadline);
     let front: Vec<_> =

@@ -30,7 +30,7 @@ struct Layout {
     /// The height of the space above and below the cards, inside both shapes.
     margin: f64,
     card: f64,
-    /// The height that transfers add to the lower stem.
+    /// The extra height under the cards for the arrows of transfers, in pixels.
     lanes: f64,
     font: Font,
 }
@@ -67,7 +67,7 @@ impl Layout {
         self.stem + self.band + self.margin
     }
 
-    /// Returns the height without [`Layout::lanes`].
+    /// Returns the height of the figure in pixels, excluding the space for the arrows of transfers.
     fn height(&self) -> f64 {
         2.0 * self.card_top() + self.card
     }
@@ -221,7 +221,7 @@ fn card(element: &Element, index: usize, is_shared: bool, is_harmed: bool, layou
     let value_color = if element.is_behind || element.is_down { Color::Ink3 } else { Color::Ink };
     let count = element.value.lines().count() as f64;
     let values = element.value.lines().enumerate().map(|(index, value)| {
-        // Several values also take the room of the detail.
+        // A card with several values also uses the space of its detail line.
         let (share, size) = if count > 1.0 {
             (0.25 + (index as f64 + 0.5) * 0.5 / count, 0.4 / count)
         } else {

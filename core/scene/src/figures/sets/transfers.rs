@@ -1,4 +1,4 @@
-//! Transfers to the nodes: a labelled lane under the row for each sender, with an arrow up to each receiver.
+//! Draws transfers under the row of nodes. Each sender has a labelled horizontal lane, with an arrow up to each receiver.
 
 use super::Layout;
 use crate::arrows::Arrow;
@@ -7,7 +7,7 @@ use crate::geometry::Point;
 use crate::{BoxStyle, Color, Shape};
 use playground_engine::view::figure::sets::{Delivery, SetTransfer};
 
-/// The height of a lane.
+/// The height of the horizontal lane that holds one sender's arrows, in pixels.
 pub(super) const LANE: f64 = 28.0;
 
 /// Groups the transfers by their labels.
@@ -22,7 +22,7 @@ pub(super) fn lanes(transfers: &[SetTransfer]) -> Vec<Vec<&SetTransfer>> {
     lanes
 }
 
-/// Draws the lanes. An arrow is dashed and stops short of its card unless it is delivered.
+/// Draws each group of transfers as labelled arrows. An undelivered transfer is dashed and stops short of its receiver.
 pub(super) fn draw(lanes: &[Vec<&SetTransfer>], layout: &Layout) -> Shape {
     let (mut arrows, mut labels) = (vec![], vec![]);
     let cards = layout.card_top() + layout.card;

@@ -27,7 +27,7 @@ const TALL: f64 = 280.0;
 /// The least width at which roles may stand beside the names.
 const WIDE: f64 = 400.0;
 
-/// Draws messages in phases, over a legend. A figure that is too tall loses its opening phases, if the rest fits one diagram.
+/// Draws messages grouped into phases, with a legend. If the figure is too tall, its opening phases may be omitted.
 pub fn sequence(figure: &Sequence, canvas: &Canvas<'_>) -> Picture {
     let (whole, lines) = draw(figure, canvas);
     if lines > 1
@@ -39,7 +39,7 @@ pub fn sequence(figure: &Sequence, canvas: &Canvas<'_>) -> Picture {
     whole
 }
 
-/// Leaves out the phases before the first that counts anything, unless the step is in one of them.
+/// Returns the figure from the first phase that has a tally or the current message, or `None` if no phase can be omitted.
 fn without_opening(figure: &Sequence) -> Option<Sequence> {
     let mut rest = figure.clone();
     let [first, _, ..] = &mut rest.stages[..] else { return None };
@@ -51,7 +51,7 @@ fn without_opening(figure: &Sequence) -> Option<Sequence> {
     Some(rest)
 }
 
-/// Returns the picture of all phases, and the number of its diagrams.
+/// Returns the picture of all phases, and the number of stacked diagrams into which the phases were wrapped.
 fn draw(figure: &Sequence, canvas: &Canvas<'_>) -> (Picture, usize) {
     let legend = legend(figure, canvas);
     // Room for a second line keeps the lanes still when the legend grows.
@@ -136,7 +136,7 @@ impl<'a> Layout<'a> {
         for column in &self.lines[line] {
             let Column { band, x, width, index, .. } = *column;
             let (tone, ends) = (tone(self.canvas.meta, band.kind), (x + 1.0, x + width - 1.0));
-            // Only the phase strip marks the current phase, since one step can begin several.
+            // Only the phase strip marks the current phase, since one step can begin several phases.
             let (shade, rule) = if Some(index) <= reached { (0.08, 1.0) } else { (0.025, 0.35) };
             diagram.spans.push(Span::across(SpanKind::Shade(tone, shade), ends, area));
             diagram.spans.push(Span::new(SpanKind::Shade(tone, rule), ends, area.y - 1.5, 3.0));
@@ -144,7 +144,7 @@ impl<'a> Layout<'a> {
             for arrow in &band.arrows {
                 let message = self.message(arrow, (x, tally_x - 1.0), tone);
                 if arrow.is_current {
-                    // It lies on a highlight above all others, so that it can be followed through a crowded phase.
+                    // The current message is highlighted and drawn on top, so that it can be followed through a crowded phase.
                     let highlight =
                         Shape::path(message.arrow.shaft()).stroke(Color::Changed, 11.0).round_caps();
                     front.insert(0, Shape::group([highlight, message.shape(area)]));

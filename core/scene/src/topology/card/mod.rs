@@ -1,7 +1,7 @@
 //! Draws a node as a card, for runs, large clusters and recordings alike.
 //!
-//! Each fact has one place: the term is a tab on the upper left, signs are on the upper right, the rank is beside the name, and the
-//! rest is in the rows under it.
+//! The term is in a tab on the upper left, status icons are on the upper right, and the icon of a leader or candidate is
+//! beside the name. Everything else is in rows under the name.
 //!
 //! All of a node's text is inside its card, so no message crosses a label.
 
@@ -17,23 +17,23 @@ use crate::path::PathData;
 use crate::{Anchor, Color, Font, Shape};
 use playground_engine::view::{Epoch, NodeCard, Rank, Status};
 
-/// Everything that one card shows. It is drawn around the origin.
+/// The contents of a card, which is the box that represents a node. The card is drawn centred on the origin.
 pub(crate) struct Card<'a> {
     pub name: &'a str,
     pub content: &'a NodeCard,
     pub size: CardSize,
     pub is_client: bool,
     pub status: Status,
-    /// The number of messages queued for it while it is paused.
+    /// The number of messages queued for the node while the node is paused.
     pub waiting: usize,
-    /// What it wrongly believes, in the first person.
+    /// A false belief that the node holds, worded in the first person.
     pub belief: Option<String>,
-    /// What its counters are for, if that is not the step's subject; else empty.
+    /// The round that the node's counters refer to, such as a term. Empty if the current step is about the same round.
     pub counted_for: String,
-    /// The name of its timer, if that is the next to expire.
+    /// The name of the node's timer, if that timer is the next in the cluster to expire.
     pub timer: Option<&'a str>,
     pub fill: Option<Fill>,
-    /// Whether a violation or a loss concerns it.
+    /// Whether the node is involved in a violation or a harmful anomaly, and so gets a warning icon.
     pub is_marked: bool,
 }
 
@@ -71,7 +71,7 @@ impl<'a> Card<'a> {
         Shape::rect(self.area().grown(margin), self.size.h * share + margin)
     }
 
-    /// Returns whether it leads, and has not been replaced.
+    /// Returns whether the node is drawn as the current leader. A crashed or replaced leader is not.
     fn is_leader(&self) -> bool {
         let is_replaced = self.content.epoch.as_ref().map_or(self.belief.is_some(), |epoch| epoch.is_old);
         self.content.rank == Rank::Leads
@@ -134,7 +134,7 @@ impl<'a> Card<'a> {
         shapes
     }
 
-    /// Draws the text and the signs.
+    /// Draws the card's text and status icons.
     pub(crate) fn face(&self) -> Vec<Shape> {
         let mut shapes = match self.size.rows {
             _ if self.size.is_dot() => vec![],
@@ -155,7 +155,7 @@ impl<'a> Card<'a> {
         shapes
     }
 
-    /// Draws the name, after the sign of the rank if there is room.
+    /// Draws the node's name, preceded by the icon of a leader or candidate if there is room.
     fn heading(&self, y: f64, size: f64) -> Vec<Shape> {
         let font = Font::new(size.round()).bold().fitted(self.name, self.size.w - 4.0);
         let (name, indent) = (font.shorten(self.name, self.size.w + 2.0), font.size * 1.25);
@@ -178,7 +178,7 @@ impl<'a> Card<'a> {
         if self.status == Status::Crashed { text.stroke(Color::Inset, 7.0) } else { text }
     }
 
-    /// Draws the tab of the term. That of an old term is hollow.
+    /// Draws the tab on the card's upper edge that shows the node's term. The tab of an outdated term is not filled with colour.
     fn tab(&self, epoch: &Epoch) -> Shape {
         let (card, color) = (self.area(), epoch.tone.map_or(Color::Ink2, Color::from));
         let old = Some(format!("old {}", epoch.text))

@@ -22,14 +22,14 @@ enum Kind {
     Timer,
 }
 
-/// The order in which groups of rows get room on a card.
+/// The priority of a group of rows when a card cannot fit all groups. The highest priority is first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Priority {
     Failure,
     Role,
     Counter,
     Value,
-    /// A role that the card's look shows too, or the counter of another round.
+    /// The lowest priority: a role that the card's shape or icon already shows, or a counter of another round.
     Detail,
     Timer,
 }
@@ -78,7 +78,7 @@ impl Card<'_> {
         self.size.w - 2.0 * PADDING
     }
 
-    /// Returns the rows that have room, from the top. The most important groups are taken first.
+    /// Returns the rows that fit on the card, from top to bottom. Groups with a higher priority get space first.
     fn chosen_rows(&self) -> Group {
         let mut groups = self.groups();
         let mut left = self.size.rows;
@@ -99,7 +99,7 @@ impl Card<'_> {
         groups.into_iter().flat_map(|(_, group)| group).collect()
     }
 
-    /// Returns all that the card could show, from the top.
+    /// Returns every group of rows that the card could show, with its priority, from top to bottom.
     fn groups(&self) -> [(Priority, Group); 6] {
         let (content, width) = (self.content, self.text_width());
         let wrapped = |kind, text: &str| -> Group {

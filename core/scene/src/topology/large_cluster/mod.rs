@@ -73,7 +73,7 @@ impl Cluster<'_> {
         ]
     }
 
-    /// Marks the node that took the step, on a stage of this width. The label says what it did.
+    /// Draws a ring around the node that took the step, and a label that says what the node did. `width` is the drawing's width.
     pub fn actor(&self, annotations: &Annotations, width: f64) -> Option<Shape> {
         let step = self.frame.last.as_ref().filter(|step| step.kind != StepKind::Dropped)?;
         let node = self.frame.nodes.get(step.node?.index())?;
@@ -100,7 +100,8 @@ impl Cluster<'_> {
         }
     }
 
-    /// Returns an entry such as `612 infected` for each marker, with all the roles that it stands for. The role of a hub has no symbol.
+    /// Returns a legend entry with the number of nodes, such as `612 infected`, for each node symbol. Roles that share a
+    /// symbol share an entry.
     pub fn role_counts(&self) -> Vec<Entry> {
         let mut counts: BTreeMap<&str, (&NodeFrame, usize)> = BTreeMap::new();
         for node in &self.frame.nodes {

@@ -1,4 +1,4 @@
-//! Places the nodes. It tries the plans that suit a cluster's architecture, and takes the one with the largest cards.
+//! Places the nodes: tries each layout that suits the cluster's architecture, and picks the layout that allows the largest cards.
 
 use super::MARGIN;
 use super::card_size::CardSize;
@@ -12,17 +12,17 @@ use std::f64::consts::{FRAC_PI_2, TAU};
 const GAP_MAX: f64 = 1.3;
 /// The greatest ratio of a small ring's width to its height, and of its height to its width.
 const RING_ASPECT_MAX: (f64, f64) = (1.7, 1.25);
-/// The most clients of a single server that stand in a row. More surround it.
+/// Maximum number of clients that are placed in a row when there is one server. More clients form a ring around the server.
 const CLIENT_ROW_MAX: usize = 3;
-/// The most servers that stay in rows if their system asks for that, even where a ring would have larger cards.
+/// Maximum number of servers for which a system's request for rows is always followed, even if a ring would allow larger cards.
 const STRAIGHT_SERVERS_MAX: usize = 8;
 
 /// A way to place the nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Plan {
-    /// A row for the clients, and under it one for each tier of servers.
+    /// A row for the clients, above a row for each tier of servers.
     Rows,
-    /// The same from left to right.
+    /// A column for the clients, to the left of a column for each tier of servers.
     Columns,
     /// The servers on a ring, and the clients in the corners beside it.
     RingAndCorners,
@@ -45,7 +45,7 @@ pub(super) fn arrange(roster: &Roster, placement: Placement, w: f64, h: f64) -> 
     let (preferred, fallbacks) = cluster.plans();
     let mut best = (0.0, vec![]);
     for (index, size) in CardSize::ALL.into_iter().enumerate() {
-        // Another plan or a tight gap is worth it to keep a row of text, but not for larger text.
+        // Accept a fallback plan or a tight gap to avoid losing a row of text, but not merely to get a larger font.
         let (fallbacks, quiet_weight) =
             if index >= CardSize::SMALLEST_FULL { (fallbacks, 3.5) } else { (&[][..], 1.25) };
         best.0 = f64::NEG_INFINITY;
@@ -65,7 +65,7 @@ pub(super) fn arrange(roster: &Roster, placement: Placement, w: f64, h: f64) -> 
     best.1
 }
 
-/// The indices of the nodes, grouped for placing.
+/// The indices of the nodes, grouped into clients and tiers of servers.
 struct Cluster<'a> {
     roster: &'a Roster,
     clients: Vec<usize>,
@@ -95,7 +95,7 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// Returns the plans that show the architecture, and those for a stage on which these do not fit.
+    /// Returns the preferred layout plans for this cluster, and the fallback plans to try if no preferred plan fits.
     fn plans(&self) -> (&'static [Plan], &'static [Plan]) {
         match self.tiers.concat().len() {
             1 if self.clients.len() > CLIENT_ROW_MAX => (&[Plan::Hub], &[]),
@@ -193,26 +193,26 @@ impl<'a> Cluster<'a> {
     }
 }
 
-/// Returns evenly spaced positions around the middle of a range.
+/// Returns `count` evenly spaced coordinates, at most `pitch_max` apart, centred in `start..start + length`.
 fn spread(count: usize, start: f64, length: f64, pitch_max: f64) -> Vec<f64> {
     let gaps = count as f64 - 1.0;
     let pitch = (length / gaps.max(1.0)).min(pitch_max);
     (0..count).map(|index| start + length / 2.0 + (index as f64 - gaps / 2.0) * pitch).collect()
 }
 
-/// Returns the part of an area that a ring takes: all of it, unless the ring would be needlessly flat or tall.
+/// Returns the bounding box of a ring of `count` nodes: `area`, reduced if the ring would be needlessly flat or tall.
 fn ring_bounds(count: usize, area: Rect, size: CardSize) -> Rect {
     let w = (area.h * RING_ASPECT_MAX.0).max(count as f64 * size.w * 0.9);
     let h = (area.w * RING_ASPECT_MAX.1.min(count as f64 / 4.0)).max(count as f64 * size.h * 0.9);
     Rect::around(area.center(), area.w.min(w), area.h.min(h))
 }
 
-/// Returns points on an ellipse, clockwise from the top, that fill the ring's part of an area.
+/// Returns the centres of `count` nodes on an ellipse inside `area`, clockwise from the top.
 fn ring(count: usize, area: Rect, size: CardSize) -> Vec<Point> {
     const SAMPLES: usize = 720;
     let bounds = ring_bounds(count, area, size);
     let unit = |sample: f64| Point::default().towards(TAU * sample / SAMPLES as f64 - FRAC_PI_2, 1.0);
-    // A few nodes form a regular polygon. Many are spaced by the room that a card needs along the ellipse.
+    // Up to six nodes form a regular polygon. More nodes are spaced by the room that a card needs along the ellipse.
     let mut lengths = vec![0.0];
     for sample in 0..SAMPLES {
         let at = unit(sample as f64 + 0.5);

@@ -11,7 +11,7 @@ pub(crate) struct CardSize {
     pub font: Font,
     /// The number of rows under the name.
     pub rows: usize,
-    /// The least gap between two cards for which this size is chosen.
+    /// Minimum gap between cards of this size, in pixels. If the gap does not fit, the layout tries a smaller size.
     pub gap: f64,
 }
 
@@ -19,7 +19,7 @@ pub(crate) struct CardSize {
 const ROW: f64 = 1.3;
 
 impl CardSize {
-    /// All sizes, from the largest. Text shrinks first, then rows are left out, and at last the name.
+    /// All card sizes, largest first. Smaller sizes first shrink the font, then drop rows, and finally drop the node's name.
     pub(super) const ALL: [Self; 19] = [
         Self::with_rows(20.0, 3, 130.0),
         Self::with_rows(18.0, 3, 112.0),
@@ -41,7 +41,7 @@ impl CardSize {
         Self::plain(5.0, 5.0),
         Self::plain(3.0, 3.0),
     ];
-    /// The index of the smallest size that has all rows.
+    /// The index in [`Self::ALL`] of the smallest card size that still has all rows of text.
     pub(super) const SMALLEST_FULL: usize = 6;
 
     const fn with_rows(text: f64, rows: usize, gap: f64) -> Self {
@@ -63,7 +63,7 @@ impl CardSize {
         }
     }
 
-    /// Returns the size of a client among servers of this size. It needs no row for its role.
+    /// Returns the size of a client's card when servers' cards have this size. A client needs no row for its role.
     pub(super) fn for_client(self) -> Self {
         if self.rows < 3 {
             self
@@ -76,7 +76,7 @@ impl CardSize {
         ROW * self.font.size
     }
 
-    /// Returns how far the tab of the term rises above the card.
+    /// Returns how far the tab that shows the node's term extends above the card, in pixels.
     pub(crate) fn tab_rise(&self) -> f64 {
         if self.rows == 0 { 0.0 } else { self.font.size * 0.9 }
     }

@@ -1,4 +1,4 @@
-//! Moves the clients during a partition: each to the side that it reaches, or onto the fence if it reaches several.
+//! Moves each client to its side of a partition, or onto the partition line if the client reaches several sides.
 
 use super::MARGIN;
 use super::geometry::{Geometry, Spot};
@@ -9,12 +9,12 @@ use playground_engine::view::{Frame, MemberKind};
 
 /// The most nodes among which clients are moved.
 const NODES_MAX: usize = 15;
-/// The number of intervals between the positions that are tried, along each axis.
+/// The number of intervals along each axis of the grid of candidate positions for a client.
 const STEPS: u8 = 30;
 /// The least and the preferred gap between a moved client and another node, in pixels.
 const GAP: (f64, f64) = (10.0, 60.0);
 
-/// Moves each misplaced client to a nearby free position. It stays if there is none. Servers never move.
+/// Moves each client that is on the wrong side of a partition to a nearby free position, if there is any. Servers never move.
 pub(super) fn move_clients(geometry: &mut Geometry, frame: &Frame) {
     let Geometry { w, h, ref mut spots, .. } = *geometry;
     if frame.cuts.is_empty() || spots.len() > NODES_MAX {
@@ -32,7 +32,7 @@ pub(super) fn move_clients(geometry: &mut Geometry, frame: &Frame) {
         nodes.retain(|(spot, _)| spot.kind == MemberKind::Server);
         Regions::of(&nodes)
     });
-    // A second pass lets a client take the place that a later one has left.
+    // A second pass lets a client take the position that a later client has left.
     for index in (0..spots.len()).chain(0..spots.len()) {
         let (here, side) = (spots[index], sides.of[index]);
         let is_right = |spot: &Spot| match side {
@@ -71,7 +71,7 @@ pub(super) fn move_clients(geometry: &mut Geometry, frame: &Frame) {
     }
 }
 
-/// Lets two clients change places if that brings them nearer to their sides. A small stage has no other free position.
+/// Swaps pairs of clients if that brings them nearer to the servers that they reach. A small drawing has no other free position.
 fn swap_clients(spots: &mut [Spot], sides: &Sides) {
     let (clients, servers): (Vec<usize>, Vec<usize>) =
         (0..spots.len()).partition(|index| spots[*index].kind == MemberKind::Client);

@@ -57,11 +57,11 @@ fn distance_to_fence(fences: &Fences, at: Point) -> f64 {
         .fold(f64::INFINITY, f64::min)
 }
 
-/// Checks the marks of one frame's cuts, and returns the number of links that cross a fence.
+/// Checks that exactly the cut links of a frame are drawn as cut. Returns the number of links that cross a partition line.
 fn check(frame: &Frame, geometry: &Geometry, context: &str) -> usize {
     let fences = Fences::of(frame, geometry);
     let has = |from, to| frame.cuts.iter().any(|cut| (cut.from, cut.to) == (from, to));
-    // A client without a side stands on no ground.
+    // A client that reaches several sides is in no side's area.
     let ground =
         |id: NodeId| fences.sides.side(id).and(fences.regions.side_at(geometry.spots[id.index()].center));
     let ids = || frame.nodes.iter().map(|node| node.id);
@@ -74,7 +74,7 @@ fn check(frame: &Frame, geometry: &Geometry, context: &str) -> usize {
         if is_apart {
             let lane = geometry.lane(a, b);
             let stop = fences.open_fraction(a, b, &lane);
-            // A fence may touch a card.
+            // A partition line may touch a card.
             assert!(
                 stop == 0.0 || fences.regions.side_at(lane.at(stop)) == ground(a),
                 "{context}: {a:?} to {b:?}"

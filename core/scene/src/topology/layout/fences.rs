@@ -1,6 +1,6 @@
-//! Computes the shapes of network cuts: the fences between the sides of a partition, their grounds, and single cut links.
+//! Computes the shapes of network cuts: the lines between the sides of a partition, the sides' shaded areas, and single cut links.
 //!
-//! A fence is a straight line where one separates the sides. Otherwise it follows a Voronoi diagram of the nodes.
+//! A partition line is straight if a straight line can separate the sides. Otherwise it follows a Voronoi diagram of the nodes.
 
 use super::geometry::Geometry;
 use super::regions::Regions;
@@ -12,17 +12,17 @@ use crate::path::PathData;
 use playground_engine::id::NodeId;
 use playground_engine::view::Frame;
 
-/// The most cut links that are marked.
+/// Maximum number of cut links that are marked with a cross.
 const TICKS_MAX: usize = 80;
-/// The distance that the mark of a cut link tries to keep from working links, in pixels.
+/// Preferred distance between the cross on a cut link and any working link, in pixels.
 const CLEARANCE: f64 = 20.0;
-/// The most nodes among which it tries that.
+/// Maximum number of nodes for which the crosses on cut links are moved away from working links.
 const CLEARED_NODES_MAX: usize = 8;
 /// The distance before a cut at which a message stops, in pixels.
 const STOP_GAP: f64 = 14.0;
-/// The number of points at which a lane is tested for a fence, or a fence for room.
+/// The number of samples along a line, when finding where a message meets a partition or where a label fits.
 const SAMPLES: u8 = 40;
-/// The width and height of a fence's name with its button, in pixels.
+/// The width and height of the “partition” label together with its Heal button, in pixels.
 const SIGN_SIZE: (f64, f64) = (66.0, 44.0);
 
 /// A cut link that is not part of a partition.
@@ -30,7 +30,7 @@ const SIGN_SIZE: (f64, f64) = (66.0, 44.0);
 pub(crate) struct Tick {
     /// The link, in a direction that is cut.
     pub link: (NodeId, NodeId),
-    /// Its line, in that direction.
+    /// The path of the link, from `link.0` to `link.1`.
     pub line: Arrow,
     /// Whether only this direction is cut.
     pub is_one_way: bool,
@@ -39,15 +39,15 @@ pub(crate) struct Tick {
 }
 
 impl Tick {
-    /// The preferred place of the mark. In the middle, links that cross would share one.
+    /// The preferred position of the cross, as a fraction of the link. At 0.5, the crosses of intersecting links would overlap.
     pub(crate) const AT: f64 = 0.58;
 
-    /// Returns a place for the mark away from the `working` lanes, whose messages it would seem to stop.
+    /// Returns the fraction of `line` at which to draw the cross, away from the `working` links so that they do not look cut.
     fn place(line: &Arrow, working: &[Vec<Point>]) -> f64 {
         let clearance = |at: &f64| {
             working.iter().map(|lane| line.at(*at).distance_to_polyline(lane)).fold(CLEARANCE, f64::min)
         };
-        // Of equal places, this takes the last.
+        // `max_by` returns the last of equal candidates, so the preferred position is last.
         [0.25, 0.78, 0.35, 0.68, 0.45, Self::AT]
             .into_iter()
             .max_by(|a, b| clearance(a).total_cmp(&clearance(b)))
@@ -55,12 +55,12 @@ impl Tick {
     }
 }
 
-/// The boundary between two sides.
+/// The line between two sides of a network partition.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Fence {
     pub subject: Subject,
     pub segments: Vec<[Point; 2]>,
-    /// The area of its name and its button, if there is room.
+    /// The area of the “partition” label and its Heal button; `None` if there is no room.
     pub sign: Option<Rect>,
 }
 
@@ -69,7 +69,7 @@ impl Fence {
         self.segments.iter().map(|ends| PathData::polyline(ends).0).collect()
     }
 
-    /// Returns the points on the fence around which an area of this size covers no node.
+    /// Returns the points on the line at which a rectangle of `w` by `h` can be centred without covering a node.
     pub(crate) fn free_points(&self, (w, h): (f64, f64), geometry: &Geometry) -> Vec<Point> {
         let points = self.segments.iter().flat_map(|[from, to]| fractions().map(|part| from.lerp(*to, part)));
         points.filter(|at| geometry.is_free(&Rect::around(*at, w, h).grown(4.0))).collect()
@@ -82,7 +82,7 @@ pub struct Fences {
     /// The groups of nodes that can still talk to each other.
     pub(crate) sides: Sides,
     pub(crate) regions: Regions,
-    /// The path data of each side's shaded area. It is empty for a number that no side has.
+    /// The SVG path data of the shaded area of each side of the partition, indexed by side. Empty for an unused index.
     pub(crate) grounds: Vec<String>,
     pub(crate) lines: Vec<Fence>,
     pub(crate) ticks: Vec<Tick>,
@@ -116,7 +116,7 @@ impl Fences {
         fences
     }
 
-    /// Returns the points of each lane that is not cut.
+    /// Returns the message path of each link that is not cut, as a polyline.
     pub(super) fn working_lanes(&self, geometry: &Geometry) -> Vec<Vec<Point>> {
         let ids = || (0..geometry.spots.len()).map(NodeId::at);
         let pairs = ids().flat_map(|from| ids().map(move |to| (from, to)));
@@ -124,7 +124,7 @@ impl Fences {
         working.map(|(from, to)| geometry.lane(from, to).points()).collect()
     }
 
-    /// Computes the fences and the grounds of a partition.
+    /// Computes the lines between the sides of a partition, and the shaded area of each side.
     pub(crate) fn between(sides: Sides, geometry: &Geometry) -> Self {
         let regions = if sides.is_partitioned {
             Regions::of(&sides.with_spots(&geometry.spots))
@@ -147,7 +147,7 @@ impl Fences {
             }
         }
         for index in 0..lines.len() {
-            // Far from the centre, a sign is out of the messages' way.
+            // Far from the centre, the label is out of the messages' way.
             let away = |area: &Rect| area.center().distance(geometry.center());
             let areas = lines[index]
                 .free_points(SIGN_SIZE, geometry)
@@ -170,7 +170,7 @@ impl Fences {
         if self.is_cut(from, to) { self.stop(from, to, lane) } else { 1.0 }
     }
 
-    /// Returns the fraction of its lane at which a cut stops a message: just before the fence, or before the mark of its link.
+    /// Returns the fraction of `lane` at which a blocked message stops: just before the partition line or the cross on its link.
     pub(crate) fn stop(&self, from: NodeId, to: NodeId, lane: &Arrow) -> f64 {
         let mark = |link| self.ticks.iter().find(|tick| tick.link == link).map_or(Tick::AT, |tick| tick.at);
         let cut = if self.sides.parts(from, to) && !self.lines.is_empty() {

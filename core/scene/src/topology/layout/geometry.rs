@@ -13,13 +13,13 @@ use playground_engine::id::NodeId;
 use playground_engine::view::{Arrangement, Frame, MemberKind};
 use std::cell::OnceCell;
 
-/// The most nodes for which lanes are routed around obstacles.
+/// Maximum number of nodes for which message paths are routed around other nodes.
 const ROUTED_NODES_MAX: usize = 40;
 
 /// The properties of a cluster that its layout depends on.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Roster {
-    /// The kind and the band of each member, in roster order.
+    /// For each node, in order of id: whether it is a server or a client, and its band (its tier in the layout).
     pub(super) members: Vec<(MemberKind, u8)>,
     pub(super) arrangement: Arrangement,
 }
@@ -30,7 +30,7 @@ impl Roster {
         Self { members: frame.nodes.iter().map(|node| (node.kind, node.band)).collect(), arrangement }
     }
 
-    /// Returns a ring of servers, followed by clients.
+    /// Returns a roster of `servers` servers followed by `clients` clients, arranged as a ring.
     pub fn ring(servers: usize, clients: usize) -> Self {
         let members =
             [vec![(MemberKind::Server, 0); servers], vec![(MemberKind::Client, 0); clients]].concat();
@@ -43,7 +43,7 @@ impl Roster {
 pub struct Spot {
     /// The centre.
     pub center: Point,
-    /// Whether it is a server or a client.
+    /// Whether the node is a server or a client.
     pub kind: MemberKind,
     pub(crate) size: CardSize,
 }
@@ -54,7 +54,7 @@ impl Spot {
         Rect::around(self.center, self.size.w, self.size.h)
     }
 
-    /// Returns the area of the card with the tab and the signs on its upper edge.
+    /// Returns the area of the node's card, including the term tab and the icons that extend above the card.
     pub fn outer(&self) -> Rect {
         let (card, rise) = (self.card(), self.size.tab_rise());
         Rect { y: card.y - rise, h: card.h + rise, ..card }
@@ -72,7 +72,7 @@ pub struct Geometry {
     pub zoom: f64,
     /// The position of each node, in roster order.
     pub spots: Vec<Spot>,
-    /// A cache of the bend and the lane for each ordered pair of nodes. It is empty for a large cluster.
+    /// A cache of the message path, with its bend in pixels, for each ordered pair of nodes. Empty for a large cluster.
     pub(super) lanes: Vec<OnceCell<(f64, Arrow)>>,
 }
 
@@ -84,7 +84,7 @@ impl Geometry {
         geometry
     }
 
-    /// Returns the layout with the largest cards that fit a stage of this size.
+    /// Returns the layout with the largest node cards that fit in an area of `w` by `h`.
     pub fn new(roster: &Roster, placement: Placement, w: f64, h: f64) -> Self {
         Self::of_spots(arrange(roster, placement, w, h), w, h)
     }
@@ -119,18 +119,18 @@ impl Geometry {
         Point::new(self.w / 2.0, self.h / 2.0)
     }
 
-    /// Returns whether two nodes have a link. Clients have none to each other.
+    /// Returns whether two nodes have a link. There is no link between two clients.
     pub(crate) fn is_linked(&self, a: NodeId, b: NodeId) -> bool {
         a != b && [a, b].iter().any(|id| self.spots[id.index()].kind == MemberKind::Server)
     }
 
-    /// Returns whether an area is on the stage and covers no node.
+    /// Returns whether `area` is inside the drawing and covers no node.
     pub(crate) fn is_free(&self, area: &Rect) -> bool {
         area.grown(2.0).is_inside(self.w, self.h)
             && !self.spots.iter().any(|spot| spot.outer().grown(2.0).overlaps(area))
     }
 
-    /// Returns whether an area is free, and overlaps none of `taken`.
+    /// Returns whether `area` is inside the drawing, and overlaps neither a node nor a rectangle in `taken`.
     pub(crate) fn has_room(&self, area: &Rect, taken: &[Rect]) -> bool {
         !taken.iter().any(|other| other.overlaps(area)) && self.is_free(area)
     }

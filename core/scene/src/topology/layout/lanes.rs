@@ -1,4 +1,4 @@
-//! Routes the lanes between nodes around other nodes.
+//! Computes lanes: the paths that messages take from one node to another, bent to avoid other nodes.
 
 use super::MARGIN;
 use super::geometry::{Geometry, Spot};
@@ -6,14 +6,14 @@ use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
 use playground_engine::id::NodeId;
 
-/// The bends that a lane tries, in pixels. No two are opposite, so the two directions of a link stay apart.
+/// The sideways bends to try for a message path, in pixels. No bend is another's negative, so a link's two directions stay apart.
 const BENDS: [f64; 13] =
     [9.0, 24.0, -16.0, 44.0, -34.0, 66.0, -55.0, 90.0, -78.0, 118.0, -104.0, 150.0, -134.0];
-/// The gap between a lane and a card, in pixels.
+/// The gap between a message path and a node's card, in pixels.
 const GAP: f64 = 4.0;
-/// A shorter lane bends further to get this length, in pixels, so that its direction can be seen. An arc needs more.
+/// Minimum length of a straight message path, in pixels. A shorter path is bent to lengthen it, so that its direction is visible.
 const LENGTH_MIN: f64 = 30.0;
-/// The number of segments at whose ends a lane is tested for obstacles.
+/// The number of segments into which a message path is divided to test it for obstacles.
 const SAMPLES: u8 = 24;
 
 impl Geometry {
@@ -22,7 +22,7 @@ impl Geometry {
         self.routed(from, to).1
     }
 
-    /// Returns a path `offset` pixels beside that lane, on a side that has room.
+    /// Returns a message path that bends `offset` pixels away from the usual path between two nodes, on a side that has room.
     pub(crate) fn lane_beside(&self, from: NodeId, to: NodeId, offset: f64) -> Arrow {
         let (bend, lane) = self.routed(from, to);
         if offset == 0.0 { lane } else { self.best(from, to, &[bend + offset, bend - offset, bend]).1 }
@@ -52,7 +52,7 @@ impl Geometry {
         }
     }
 
-    /// Returns the first of the bends with the lowest cost, and its lane.
+    /// Returns the bend in `bends` whose path best avoids obstacles and is long enough, with that path. Earlier bends win ties.
     fn best(&self, from: NodeId, to: NodeId, bends: &[f64]) -> (f64, Arrow) {
         let mut best = (f64::INFINITY, bends[0]);
         for bend in bends {
@@ -81,7 +81,7 @@ impl Geometry {
         whole.part(exit(&whole, a, 0.0, 0.49), exit(&whole, b, 1.0, 0.51))
     }
 
-    /// Returns the length of a lane that lies under cards. Leaving the stage costs far more.
+    /// Returns the length of `lane` that nodes hide, in pixels, plus a large penalty for leaving the drawing.
     fn obstacle_cost(&self, lane: &Arrow) -> f64 {
         let pitch = lane.length() / f64::from(SAMPLES);
         let cost = |sample| match Rect::around(lane.at(f64::from(sample) / f64::from(SAMPLES)), GAP, GAP) {

@@ -11,5 +11,5 @@ mod lanes;
 mod regions;
 pub(super) mod sides;
 
-/// The least margin at the edge of the stage, in pixels.
+/// Minimum margin at the edge of the drawing, in pixels.
 pub(super) const MARGIN: f64 = 8.0;

@@ -7,15 +7,15 @@ use std::f64::consts::TAU;
 /// The number of directions that are tried for a straight boundary.
 const DIRECTIONS: u8 = 72;
 
-/// The sites, each with its side. It has none without a partition.
+/// A Voronoi diagram that assigns each point to a side of a partition. Holds each site with its side; empty without a partition.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub(crate) struct Regions(Vec<(Point, usize)>);
 
-/// A corner of a cell, with the side beyond the edge that starts there; `None` at the edge of the stage.
+/// A corner of a Voronoi cell, and the partition side across the edge that starts at the corner (`None` at the drawing's border).
 pub(super) type Corner = (Point, Option<usize>);
 
 impl Regions {
-    /// Returns the regions of nodes with their sides: two half planes if that is possible, and else a cell around each node.
+    /// Divides the drawing among the partition sides of `nodes`: by a straight line if possible, and else with a cell around each node.
     pub(super) fn of(nodes: &[(Spot, usize)]) -> Self {
         Self::straight(nodes).unwrap_or_else(|| {
             Self(
@@ -28,7 +28,7 @@ impl Regions {
         })
     }
 
-    /// Returns the half planes whose boundary has the widest margin, if there are two sides and a line can separate their cards.
+    /// Divides the drawing by the straight line that best separates two partition sides. `None` for more sides, or if no line does.
     pub(super) fn straight(nodes: &[(Spot, usize)]) -> Option<Self> {
         let first = nodes.first()?.1;
         let mut others = nodes.iter().map(|(_, side)| *side).filter(|side| *side != first);
@@ -53,12 +53,12 @@ impl Regions {
         best.1
     }
 
-    /// Returns the side that a point belongs to.
+    /// Returns the side of the partition in which a point lies, or `None` without a partition.
     pub(crate) fn side_at(&self, at: Point) -> Option<usize> {
         self.0.iter().min_by(|a, b| a.0.distance(at).total_cmp(&b.0.distance(at))).map(|(_, side)| *side)
     }
 
-    /// Returns the side and the cell of each site, on a stage of this size.
+    /// Returns the partition side and the polygon of each Voronoi cell, clipped to an area of `w` by `h`.
     pub(super) fn cells(&self, w: f64, h: f64) -> impl Iterator<Item = (usize, Vec<Corner>)> {
         let stage = [(0.0, 0.0), (w, 0.0), (w, h), (0.0, h)].map(|(x, y)| (Point::new(x, y), None));
         self.0.iter().map(move |(site, side)| {
@@ -67,7 +67,7 @@ impl Regions {
     }
 }
 
-/// Gives the empty middle of a ring to the largest side, so that its messages cross no fence there.
+/// Returns a Voronoi site that gives the empty middle of a ring to the largest side, whose messages then cross no partition line.
 fn middle_site(nodes: &[(Spot, usize)]) -> Option<(Point, usize)> {
     let middle = nodes.iter().map(|(spot, _)| spot.card()).reduce(|all, card| all.union(&card))?.center();
     let sides = || nodes.iter().map(|(_, side)| *side);

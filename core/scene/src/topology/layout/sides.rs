@@ -94,7 +94,7 @@ impl Sides {
         (0..self.of.len()).filter(|index| self.of[*index] == Some(side)).map(NodeId::at).collect()
     }
 
-    /// Returns the position and the side of each node that has a side.
+    /// Pairs each node's position with its side of the partition. Omits clients that reach several sides.
     pub(super) fn with_spots(&self, spots: &[Spot]) -> Vec<(Spot, usize)> {
         spots.iter().zip(&self.of).filter_map(|(spot, side)| Some((*spot, (*side)?))).collect()
     }
