@@ -3,7 +3,7 @@
 use super::Moment;
 use super::cluster::Cluster;
 use crate::path::PathData;
-use crate::topology::{Fences, ORIGIN, Sides, cut_link, draw_grounds};
+use crate::topology::{Fences, ORIGIN, Sides, cut_link, draw_side_areas};
 use crate::{Anchor, Color, Font, Shape, Subject};
 use playground_engine::id::NodeId;
 use playground_recording::FaultKind;
@@ -58,9 +58,9 @@ pub(super) fn draw_network(
     fences: &Fences,
     single: &[(NodeId, NodeId, bool)],
 ) -> Shape {
-    let mut shapes = vec![draw_grounds(fences, &cluster.nodes), draw_neighbours(moment, cluster)];
+    let mut shapes = vec![draw_side_areas(fences, &cluster.nodes), draw_neighbours(moment, cluster)];
     shapes.extend(fences.lines.iter().flat_map(|fence| fence.shapes()));
-    if fences.sides.is_partitioned && fences.grounds.is_empty() {
+    if fences.sides.is_partitioned && fences.side_areas.is_empty() {
         shapes.extend(draw_sides(moment, cluster, &fences.sides));
     }
     for &(from, to, is_one_way) in single {
@@ -86,10 +86,10 @@ fn draw_sides(moment: &Moment<'_>, cluster: &Cluster, sides: &Sides) -> Vec<Shap
 /// Draws the letter of a side around the origin. Every second one is dark.
 pub(super) fn side_badge(side: usize) -> Shape {
     let name = ('A'..='Z').nth(side).map_or_else(|| side.to_string(), String::from);
-    let (ground, ink) =
+    let (background, ink) =
         if side.is_multiple_of(2) { (Color::SideA, Color::Ink) } else { (Color::Ink2, Color::Surface) };
     let letter = Shape::label(ORIGIN, Anchor::Middle, Font::SMALL.bold(), &name).fill(ink);
-    Shape::group([Shape::circle(ORIGIN, 8.0).fill(ground).stroke(Color::Ink2, 1.0), letter])
+    Shape::group([Shape::circle(ORIGIN, 8.0).fill(background).stroke(Color::Ink2, 1.0), letter])
         .class("side-name")
 }
 

@@ -2,10 +2,9 @@
 //!
 //! The line cuts every link that it crosses. If it separates the servers into two groups, it partitions the clients too.
 
-use super::FONT;
 use super::cuts::fence;
-use super::layout::geometry::{Geometry, Spot};
-use super::view::decoration;
+use super::markup::decoration;
+use super::{FONT, Geometry, Spot};
 use crate::geometry::{Point, clamp_or_low};
 use crate::path::PathData;
 use crate::words::counted;

@@ -1,11 +1,11 @@
 //! Draws network cuts. Each fence, and each mark of a single cut link, is a button that heals its cut.
 
 use super::FONT;
-use super::layout::fences::{Fence, Fences, Tick};
+use super::layout::fences::{CutMark, Fences, PartitionLine};
 use super::layout::geometry::Geometry;
 use super::layout::sides::Sides;
+use super::markup::{decoration, subject_group};
 use super::symbols::cross;
-use super::view::{decoration, subject_group};
 use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
 use crate::{Anchor, Color, Shape, Subject};
@@ -51,14 +51,14 @@ impl Fences {
 }
 
 /// Shades the area of each side of a partition. The area around a client that reaches several sides stays unshaded.
-pub(crate) fn draw_grounds(fences: &Fences, geometry: &Geometry) -> Shape {
-    let grounds = fences.grounds.iter().enumerate().filter(|(_, data)| !data.is_empty());
-    let grounds = grounds.map(|(side, data)| {
+pub(crate) fn draw_side_areas(fences: &Fences, geometry: &Geometry) -> Shape {
+    let side_areas = fences.side_areas.iter().enumerate().filter(|(_, data)| !data.is_empty());
+    let side_areas = side_areas.map(|(side, data)| {
         Shape::path(data).fill([Color::SideA, Color::SideB, Color::Page][side % 3]).class("ground")
     });
     let clearing =
         |client: usize| Shape::rect(geometry.spots[client].card().grown(7.0), 24.0).fill(Color::Page);
-    Shape::group(grounds.chain(fences.sides.undivided().map(clearing)))
+    Shape::group(side_areas.chain(fences.sides.bridging_clients().map(clearing)))
 }
 
 /// Paints `line` in the style of a partition line: a solid stroke with short crossbars.
@@ -70,7 +70,7 @@ pub fn fence(line: Shape) -> Vec<Shape> {
     ]
 }
 
-impl Fence {
+impl PartitionLine {
     /// Draws the partition line, with the label “partition” if there is room.
     pub(crate) fn shapes(&self) -> Vec<Shape> {
         let mut shapes = fence(Shape::path(self.path()));
@@ -85,7 +85,7 @@ impl Fence {
 
 /// Draws a cut link as a line with a cross in a gap. If only one direction is cut, an arrow points at the cross.
 pub(crate) fn cut_link(line: Arrow, is_one_way: bool) -> Shape {
-    cut_link_at(line, is_one_way, Tick::AT)
+    cut_link_at(line, is_one_way, CutMark::AT)
 }
 
 fn cut_link_at(line: Arrow, is_one_way: bool, at: f64) -> Shape {
@@ -100,13 +100,13 @@ fn cut_link_at(line: Arrow, is_one_way: bool, at: f64) -> Shape {
 }
 
 /// Draws the partition lines and the single cut links.
-pub(super) fn draw_fences(fences: &Fences, frame: &Frame) -> Shape {
+pub(super) fn draw_cuts(fences: &Fences, frame: &Frame) -> Shape {
     let piece = |subject: Subject, parts: Vec<Shape>| {
         let tooltip = Shape::tooltip(fences.heal_label(subject, frame));
         subject_group(subject, std::iter::once(tooltip).chain(parts)).class("heal")
     };
     let mut parts = Vec::new();
-    for Tick { link: (from, to), line, is_one_way, at } in &fences.ticks {
+    for CutMark { link: (from, to), line, is_one_way, at } in &fences.cut_marks {
         parts.push(piece(Subject::CutLink(*from, *to), vec![cut_link_at(*line, *is_one_way, *at)]));
     }
     for fence in &fences.lines {
@@ -127,7 +127,7 @@ pub(super) fn draw_fences(fences: &Fences, frame: &Frame) -> Shape {
 }
 
 /// Draws a tab stop for each fence. It is invisible until focused, and ignores the pointer.
-pub(super) fn draw_fence_stops(fences: &Fences, frame: &Frame) -> Shape {
+pub(super) fn draw_cut_stops(fences: &Fences, frame: &Frame) -> Shape {
     let stops = fences.lines.iter().map(|fence| {
         let line = Shape::path(fence.path())
             .class("fence-stop")

@@ -1,10 +1,10 @@
 //! The layout of one frame: the routes and labels of its messages, and its timer.
 
 use super::fill::is_redundant;
-use super::motion::{Trace, head_area};
+use super::label_placement::{SampledPath, head_area, nearest_free};
 use super::node::{dot_name, named_dot};
 use super::routes::routes;
-use super::step_arrow::{StepArrow, nearest_free};
+use super::step_arrow::StepArrow;
 use super::symbols::{BUNDLE, MessageLabel, kind_color};
 use super::{Fences, Geometry, Route, Spot, TimerBar};
 use crate::geometry::{Point, Rect};
@@ -72,7 +72,7 @@ impl Drawing {
             flights.push(Flight {
                 index,
                 route,
-                trace: Trace::of(&route.lane),
+                path: SampledPath::of(&route.lane),
                 label,
                 broadcast,
                 is_new,
@@ -85,7 +85,7 @@ impl Drawing {
             count: bundle.count,
         }));
         let mut obstacles: Vec<Rect> = fences.lines.iter().filter_map(|fence| fence.sign).collect();
-        obstacles.extend(fences.ticks.iter().map(|tick| Rect::around(tick.line.at(tick.at), 16.0, 16.0)));
+        obstacles.extend(fences.cut_marks.iter().map(|mark| Rect::around(mark.line.at(mark.at), 16.0, 16.0)));
         obstacles.extend(
             named_dot(frame, &geometry).map(|id| dot_name(&frame.nodes[id.index()], &geometry).bounds()),
         );
@@ -162,7 +162,7 @@ pub(super) struct Flight {
     /// The message's index in the frame.
     pub index: usize,
     pub route: Route,
-    pub trace: Trace,
+    pub path: SampledPath,
     pub label: MessageLabel,
     /// The index in `Drawing::flights` of the first message of this broadcast. A broadcast's messages share one label.
     pub broadcast: usize,

@@ -81,15 +81,15 @@ pub fn entries(view: &View<'_>) -> Vec<Entry> {
     let View { meta, frame, drawing, .. } = *view;
     let mut entries = Vec::from_iter((!view.marked.is_empty()).then(finding_entry));
     push_dot_entries(view, &mut entries);
-    entries.extend((!drawing.fences.ticks.is_empty()).then(|| {
+    entries.extend((!drawing.fences.cut_marks.is_empty()).then(|| {
         Entry::new(symbols::cross(), "cut link")
             .explained("no message passes it. Click the cross to heal it.")
     }));
-    let undivided: Vec<&str> =
-        drawing.fences.sides.undivided().map(|client| frame.nodes[client].name.as_str()).collect();
+    let bridging_clients: Vec<&str> =
+        drawing.fences.sides.bridging_clients().map(|client| frame.nodes[client].name.as_str()).collect();
     entries.extend(
-        (!undivided.is_empty())
-            .then(|| Entry::note(format!("{} can reach across the partition", undivided.join(", ")))),
+        (!bridging_clients.is_empty())
+            .then(|| Entry::note(format!("{} can reach across the partition", bridging_clients.join(", ")))),
     );
     entries.extend(redundancy_note(meta, frame).map(|note| Entry::new(symbols::message(Color::Edge), &note)));
     for (node, _) in frame.nodes.iter().zip(&drawing.geometry.spots).filter(|(_, spot)| spot.size.rows == 0) {

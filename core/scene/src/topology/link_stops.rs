@@ -1,7 +1,7 @@
 //! Makes the links of one node reachable by keyboard. They are invisible until focused, and ignore the pointer.
 
 use super::View;
-use super::view::{button, subject_group};
+use super::markup::{button, subject_group};
 use crate::{Shape, Subject};
 use playground_engine::id::NodeId;
 

@@ -1,7 +1,7 @@
 //! The lines between the nodes.
 
 use super::View;
-use super::view::subject_group;
+use super::markup::subject_group;
 use crate::{Color, Shape, Subject};
 use playground_engine::id::NodeId;
 

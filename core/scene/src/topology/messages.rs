@@ -1,9 +1,9 @@
 //! Draws the messages in flight as arrows that grow from the sender towards the receiver.
 
 use super::drawing::Flight;
-use super::motion::HEAD;
+use super::label_placement::HEAD;
+use super::markup::{button, decoration, subject_group};
 use super::symbols::arrowhead;
-use super::view::{button, decoration, subject_group};
 use super::{ORIGIN, Pose, View, labels};
 use crate::{Color, Shape, Subject};
 

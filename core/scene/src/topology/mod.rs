@@ -19,12 +19,15 @@ mod cuts;
 mod drawing;
 mod fill;
 mod findings;
+mod label_placement;
 mod labels;
 pub mod large_cluster;
+mod layers;
 mod layout;
 pub mod legend;
 mod link_stops;
 mod links;
+mod markup;
 mod messages;
 mod motion;
 mod node;
@@ -41,7 +44,8 @@ pub use drawing::{Dot, Drawing};
 pub use findings::concerned_nodes;
 pub use labels::{describe, describe_node};
 pub use layout::fences::Fences;
-pub use layout::geometry::{Geometry, Roster, Spot};
+pub use layout::geometry::Geometry;
+pub use layout::roster::{Roster, Spot};
 pub use motion::Pose;
 pub use node::{TimerBar, draw_halos};
 pub use routes::{Attention, Route, unfolded};
@@ -50,13 +54,13 @@ pub use view::{Interaction, View};
 
 // The parts that the topology of a recording shares.
 pub(crate) use card::Card;
-pub(crate) use cuts::{cut_link, draw_grounds};
+pub(crate) use cuts::{cut_link, draw_side_areas};
 pub(crate) use fill::Fill;
+pub(crate) use label_placement::{HEAD, head_area, label_place};
 pub(crate) use layout::card_size::CardSize;
 pub(crate) use layout::sides::Sides;
-pub(crate) use motion::{HEAD, head_area, label_place};
+pub(crate) use markup::{decoration, subject_group};
 pub(crate) use step_arrow::StepArrow;
-pub(crate) use view::{decoration, subject_group};
 
 use crate::geometry::Point;
 

@@ -4,23 +4,11 @@
 
 use super::Drawing;
 use super::drawing::Flight;
-use super::step_arrow::nearest_free;
+use super::label_placement::{SampledPath, head_area, label_place, nearest_free};
 use crate::Subject;
 use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
 use crate::path::PathData;
-use std::f64::consts::FRAC_PI_2;
-
-/// The length of an arrowhead in flight, in pixels.
-pub(crate) const HEAD: f64 = 14.0;
-/// The distance between candidate positions for a label along a message's path, in pixels.
-const LABEL_PITCH: f64 = 6.0;
-/// The number of candidate positions for a label on each side of its preferred position.
-const LABEL_PLACES: u8 = 20;
-
-/// The sideways offsets to try between a label and its message's path: on the path, touching the path, and clear of the
-/// arrowhead. Each pair is a multiple of half the label's extent, and an additional gap in pixels.
-const OFFSETS: [(f64, f64); 5] = [(0.0, 0.0), (0.6, 0.0), (-0.6, 0.0), (1.0, HEAD), (-1.0, -HEAD)];
 
 /// The position of a message's arrow and label at one simulated time.
 #[derive(Debug, Clone, PartialEq)]
@@ -88,32 +76,18 @@ impl Drawing {
         };
         if is_far {
             let crosses_card = |area: &Rect| {
-                let leader_line = Trace::of(&Arrow::straight(head, area.center()));
+                let leader_line = SampledPath::of(&Arrow::straight(head, area.center()));
                 self.geometry.spots.iter().any(|spot| leader_line.crosses(&spot.card()))
             };
             return nearest_free(label.area(head), &self.geometry, &|area| {
                 is_free(area) && !crosses_card(area)
             });
         }
-        let others = self.flights.iter().filter(|other| other.label != *label).map(|other| &other.trace);
-        let traces = others.chain(self.step_arrow.iter().map(|arrow| &arrow.trace));
-        let is_clear = |area: &Rect| is_free(area) && !traces.clone().any(|trace| trace.crosses(area));
+        let others = self.flights.iter().filter(|other| other.label != *label).map(|other| &other.path);
+        let paths = others.chain(self.step_arrow.iter().map(|arrow| &arrow.path));
+        let is_clear = |area: &Rect| is_free(area) && !paths.clone().any(|path| path.crosses(area));
         label_place(label.area(head), &lane, part, &is_clear)
             .or_else(|| label_place(label.area(head), &lane, part, &is_free))
-    }
-}
-
-/// Points sampled along a message's path, used to test whether a label would cover the path.
-pub(super) struct Trace(Vec<Point>);
-
-impl Trace {
-    pub(super) fn of(lane: &Arrow) -> Self {
-        let count = (lane.length() / 18.0) as u16 + 1;
-        Self((0..=count).map(|index| lane.at(f64::from(index) / f64::from(count))).collect())
-    }
-
-    pub(super) fn crosses(&self, area: &Rect) -> bool {
-        self.0.iter().any(|point| area.contains(*point))
     }
 }
 
@@ -122,34 +96,4 @@ fn pose(Flight { route, is_forged, .. }: &Flight, now_us: f64) -> Pose {
     let covered = route.lane.part(0.0, part);
     let shaft = if *is_forged { covered.zigzag() } else { covered.shaft() };
     Pose { at: covered.to, angle: route.lane.direction(part).to_degrees(), shaft, label: None }
-}
-
-pub(crate) fn head_area(at: Point) -> Rect {
-    Rect::around(at, HEAD - 2.0, HEAD - 2.0)
-}
-
-/// Returns a centre that `is_free` accepts for a label of `size`, on or beside `lane` and close to the fraction `near` of the lane.
-pub(crate) fn label_place(
-    size: Rect,
-    lane: &Arrow,
-    near: f64,
-    is_free: &dyn Fn(&Rect) -> bool,
-) -> Option<Point> {
-    let pitch = LABEL_PITCH / lane.length().max(1.0);
-    let across = lane.direction(near) + FRAC_PI_2;
-    let aside = (size.w * across.cos().abs() + size.h * across.sin().abs()) / 2.0;
-    for offset in OFFSETS.map(|(share, gap)| aside * share + gap) {
-        for place in 0..=LABEL_PLACES {
-            for part in [near - pitch * f64::from(place), near + pitch * f64::from(place)] {
-                if !(0.0..=1.0).contains(&part) {
-                    continue;
-                }
-                let area = Rect::around(lane.at(part).towards(across, offset), size.w + 3.0, size.h + 3.0);
-                if is_free(&area) {
-                    return Some(area.center());
-                }
-            }
-        }
-    }
-    None
 }

@@ -2,7 +2,7 @@
 
 use super::card::Card;
 use super::fill::Fill;
-use super::view::{decoration, subject_group};
+use super::markup::{decoration, subject_group};
 use super::{FONT, Geometry, Spot, View, labels};
 use crate::geometry::{Point, Rect, clamp_or_low};
 use crate::{Anchor, Color, Shape, Subject, Text};

@@ -1,9 +1,9 @@
 //! Computes where each message is, as a function of simulated time.
 
 use super::bundles::{Bundle, UNBUNDLED_MAX, bundles};
+use super::label_placement::HEAD;
 use super::layout::fences::Fences;
 use super::layout::geometry::Geometry;
-use super::motion::HEAD;
 use crate::Subject;
 use crate::arrows::Arrow;
 use crate::geometry::Point;

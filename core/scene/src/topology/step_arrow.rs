@@ -1,22 +1,21 @@
 //! The message that the current step delivered or lost. It is the thickest arrow, and always has its label.
 
-use super::motion::{Trace, head_area, label_place};
+use super::label_placement::{SampledPath, head_area, inside, label_place, nearest_free};
 use super::routes::PITCH;
 use super::symbols::{MessageLabel, arrowhead, cross, kind_color};
 use super::{Fences, Geometry};
 use crate::arrows::Arrow;
-use crate::geometry::{Point, Rect, clamp_or_low};
+use crate::geometry::{Point, Rect};
 use crate::{Color, Shape};
 use playground_engine::protocol::Meta;
 use playground_engine::view::{Frame, Status, StepMessage};
-use std::f64::consts::TAU;
 
 /// The length of the arrowhead, in pixels.
 const HEAD: f64 = 20.0;
 
 pub(crate) struct StepArrow {
     lane: Arrow,
-    pub(super) trace: Trace,
+    pub(super) path: SampledPath,
     /// The fraction of the path at which the message was lost; `None` if the message was delivered.
     pub lost_at: Option<f64>,
     label: MessageLabel,
@@ -64,7 +63,7 @@ impl StepArrow {
         let label = MessageLabel::new(&text, color, geometry.text_size(), true);
         let mut arrow = Self {
             lane,
-            trace: Trace::of(&lane),
+            path: SampledPath::of(&lane),
             lost_at,
             label,
             label_at: Point::default(),
@@ -110,24 +109,4 @@ impl StepArrow {
     pub(crate) fn label(&self) -> Shape {
         self.label.shape().translate(self.label_at)
     }
-}
-
-/// Returns the point nearest to `at` at which a rectangle of the size of `area` can be centred and stay inside the drawing.
-fn inside(area: Rect, at: Point, geometry: &Geometry) -> Point {
-    let (x, y) = (area.w / 2.0 + 4.0, area.h / 2.0 + 4.0);
-    Point::new(clamp_or_low(at.x, x, geometry.w - x), clamp_or_low(at.y, y, geometry.h - y))
-}
-
-/// Searches outwards from `area` for a rectangle of the same size that `is_free` accepts, and returns its centre.
-pub(super) fn nearest_free(
-    area: Rect,
-    geometry: &Geometry,
-    is_free: &dyn Fn(&Rect) -> bool,
-) -> Option<Point> {
-    let around = |ring: u8| {
-        (0..24_u8).map(move |part| {
-            inside(area, area.center().towards(TAU * f64::from(part) / 24.0, f64::from(ring) * 6.0), geometry)
-        })
-    };
-    (1..=50).flat_map(around).find(|at| is_free(&Rect::around(*at, area.w, area.h)))
 }

@@ -41,10 +41,10 @@ impl MessageLabel {
     }
 
     pub(crate) fn shape(&self) -> Shape {
-        let (ground, ink) =
+        let (background, ink) =
             if self.font.is_bold { (self.color, Color::OnTone) } else { (Color::Surface, Color::Ink) };
         let plate = Shape::rect(self.area(ORIGIN), f64::MAX)
-            .fill(ground)
+            .fill(background)
             .stroke(self.color, 1.5)
             .class("label-plate");
         Shape::group([plate, Shape::label(ORIGIN, Anchor::Middle, self.font, &self.text).fill(ink)])

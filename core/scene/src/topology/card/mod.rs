@@ -10,8 +10,8 @@ mod rows;
 use super::ORIGIN;
 use super::fill::Fill;
 use super::layout::card_size::CardSize;
+use super::markup::button;
 use super::symbols::{crown, hatching, jagged, mask, pause_sign, raised_hand, warning};
-use super::view::button;
 use crate::geometry::{Point, Rect};
 use crate::path::PathData;
 use crate::{Anchor, Color, Font, Shape};
@@ -192,9 +192,10 @@ impl<'a> Card<'a> {
             w: font.width(&text) + 10.0,
             h: font.size * 1.3,
         };
-        let (ground, ink) = if epoch.is_old { (Color::Surface, Color::Ink2) } else { (color, Color::OnTone) };
+        let (background, ink) =
+            if epoch.is_old { (Color::Surface, Color::Ink2) } else { (color, Color::OnTone) };
         Shape::group([
-            Shape::rect(area, 4.0).fill(ground).stroke(color, 1.5),
+            Shape::rect(area, 4.0).fill(background).stroke(color, 1.5),
             Shape::label(area.center(), Anchor::Middle, font, &text).fill(ink),
         ])
         .class("epoch")

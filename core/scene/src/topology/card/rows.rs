@@ -154,7 +154,8 @@ impl Card<'_> {
             .fitted(text, width - 6.0);
         let text = &font.shorten(text, width);
         let plate = Rect::around(at, width + 1.0, self.size.row_height() - 0.5);
-        let ground = |area, color| Shape::rect(area, if self.is_client { plate.h } else { 4.0 }).fill(color);
+        let background =
+            |area, color| Shape::rect(area, if self.is_client { plate.h } else { 4.0 }).fill(color);
         let label = Shape::label(at, Anchor::Middle, font, text);
         match kind {
             Kind::Role => self.text(at, font, text).class("role"),
@@ -172,12 +173,13 @@ impl Card<'_> {
                     .class("timer-name")
             }
             Kind::Belief if self.is_marked => {
-                Shape::group([ground(plate, Color::Danger), label.fill(Color::OnDanger)]).class("node-belief")
+                Shape::group([background(plate, Color::Danger), label.fill(Color::OnDanger)])
+                    .class("node-belief")
             }
-            Kind::Belief => Shape::group([ground(plate, Color::Changed), label]).class("node-belief"),
+            Kind::Belief => Shape::group([background(plate, Color::Changed), label]).class("node-belief"),
             Kind::Failure => {
                 let stamp = Rect::around(at, (font.width(text) + 14.0).min(plate.w), plate.h - 1.0);
-                Shape::group([ground(stamp, Color::Surface).stroke(Color::Ink, 1.5), label])
+                Shape::group([background(stamp, Color::Surface).stroke(Color::Ink, 1.5), label])
                     .class("node-failure")
             }
             Kind::Counter(index) => {
@@ -186,8 +188,8 @@ impl Card<'_> {
                 let share = (counter.count as f64 / counter.needed.max(1) as f64).min(1.0);
                 let is_full = share == 1.0 && counter.tone.is_some();
                 Shape::group([
-                    ground(plate, Color::Surface).stroke(color, 1.0),
-                    ground(Rect { w: plate.w * share, ..plate }, color)
+                    background(plate, Color::Surface).stroke(color, 1.0),
+                    background(Rect { w: plate.w * share, ..plate }, color)
                         .tint(color, if is_full { 1.0 } else { 0.3 }),
                     if is_full { label.fill(Color::OnTone) } else { label },
                 ])

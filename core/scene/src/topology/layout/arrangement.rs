@@ -2,7 +2,7 @@
 
 use super::MARGIN;
 use super::card_size::CardSize;
-use super::geometry::{Roster, Spot};
+use super::roster::{Roster, Spot};
 use crate::geometry::{Point, Rect};
 use crate::topology::Placement;
 use playground_engine::view::{Arrangement, MemberKind};

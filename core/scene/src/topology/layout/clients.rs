@@ -1,8 +1,9 @@
 //! Moves each client to its side of a partition, or onto the partition line if the client reaches several sides.
 
 use super::MARGIN;
-use super::geometry::{Geometry, Spot};
+use super::geometry::Geometry;
 use super::regions::Regions;
+use super::roster::Spot;
 use super::sides::Sides;
 use crate::geometry::Point;
 use playground_engine::view::{Frame, MemberKind};

@@ -62,21 +62,23 @@ fn check(frame: &Frame, geometry: &Geometry, context: &str) -> usize {
     let fences = Fences::of(frame, geometry);
     let has = |from, to| frame.cuts.iter().any(|cut| (cut.from, cut.to) == (from, to));
     // A client that reaches several sides is in no side's area.
-    let ground =
+    let drawn_side =
         |id: NodeId| fences.sides.side(id).and(fences.regions.side_at(geometry.spots[id.index()].center));
     let ids = || frame.nodes.iter().map(|node| node.id);
     let mut fenced = 0;
     for (a, b) in ids().flat_map(|a| ids().map(move |b| (a, b))).filter(|(a, b)| geometry.is_linked(*a, *b)) {
-        let is_apart = ground(a).zip(ground(b)).is_some_and(|(x, y)| x != y);
-        let is_ticked =
-            fences.ticks.iter().any(|tick| tick.link == (a, b) || !tick.is_one_way && tick.link == (b, a));
-        assert_eq!(is_apart || is_ticked, has(a, b), "{context}: {a:?} to {b:?}: {:?}", frame.cuts);
+        let is_apart = drawn_side(a).zip(drawn_side(b)).is_some_and(|(x, y)| x != y);
+        let is_marked = fences
+            .cut_marks
+            .iter()
+            .any(|mark| mark.link == (a, b) || !mark.is_one_way && mark.link == (b, a));
+        assert_eq!(is_apart || is_marked, has(a, b), "{context}: {a:?} to {b:?}: {:?}", frame.cuts);
         if is_apart {
             let lane = geometry.lane(a, b);
             let stop = fences.open_fraction(a, b, &lane);
             // A partition line may touch a card.
             assert!(
-                stop == 0.0 || fences.regions.side_at(lane.at(stop)) == ground(a),
+                stop == 0.0 || fences.regions.side_at(lane.at(stop)) == drawn_side(a),
                 "{context}: {a:?} to {b:?}"
             );
             assert!(distance_to_fence(&fences, lane.at(stop)) < 60.0, "{context}: {a:?} to {b:?}");
@@ -154,12 +156,12 @@ fn a_fence_heals_what_it_cuts_and_nothing_else() {
     let one =
         Command::Cut { from: vec![NodeId(3)], to: vec![NodeId(1)], ways: Ways::Forth, fate: CutFate::Lose };
     session.command(one).unwrap();
-    let (tick, frame) = fences(&*session);
-    assert_eq!((tick.lines.len(), tick.ticks.len(), frame.cuts.len()), (0, 1, 1));
-    let (from, to) = tick.ticks[0].link;
-    session.command(tick.heal(Subject::CutLink(from, to)).unwrap()).unwrap();
+    let (one_link, frame) = fences(&*session);
+    assert_eq!((one_link.lines.len(), one_link.cut_marks.len(), frame.cuts.len()), (0, 1, 1));
+    let (from, to) = one_link.cut_marks[0].link;
+    session.command(one_link.heal(Subject::CutLink(from, to)).unwrap()).unwrap();
     assert!(session.frame(&Lens::default()).cuts.is_empty());
-    assert_eq!(tick.heal(Subject::Link(from, to)), None, "a link is no fence");
+    assert_eq!(one_link.heal(Subject::Link(from, to)), None, "a link is no fence");
 }
 
 #[test]
@@ -234,10 +236,10 @@ fn the_mark_of_a_cut_link_is_on_no_working_link() {
     let frame = session.frame(&Lens::BARE);
     let geometry = stage(&frame, Placement::Ring, 480.0, 600.0);
     let fences = Fences::of(&frame, &geometry);
-    assert_eq!(fences.ticks.len(), 4);
-    for tick in &fences.ticks {
+    assert_eq!(fences.cut_marks.len(), 4);
+    for mark in &fences.cut_marks {
         for lane in fences.working_lanes(&geometry) {
-            assert!(tick.line.at(tick.at).distance_to_polyline(&lane) > 10.0, "{:?}", tick.link);
+            assert!(mark.line.at(mark.at).distance_to_polyline(&lane) > 10.0, "{:?}", mark.link);
         }
     }
 }

@@ -13,7 +13,7 @@ use playground_engine::id::NodeId;
 use playground_engine::view::Frame;
 
 /// Maximum number of cut links that are marked with a cross.
-const TICKS_MAX: usize = 80;
+const CUT_MARKS_MAX: usize = 80;
 /// Preferred distance between the cross on a cut link and any working link, in pixels.
 const CLEARANCE: f64 = 20.0;
 /// Maximum number of nodes for which the crosses on cut links are moved away from working links.
@@ -27,7 +27,7 @@ const SIGN_SIZE: (f64, f64) = (66.0, 44.0);
 
 /// A cut link that is not part of a partition.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub(crate) struct Tick {
+pub(crate) struct CutMark {
     /// The link, in a direction that is cut.
     pub link: (NodeId, NodeId),
     /// The path of the link, from `link.0` to `link.1`.
@@ -38,7 +38,7 @@ pub(crate) struct Tick {
     pub at: f64,
 }
 
-impl Tick {
+impl CutMark {
     /// The preferred position of the cross, as a fraction of the link. At 0.5, the crosses of intersecting links would overlap.
     pub(crate) const AT: f64 = 0.58;
 
@@ -57,14 +57,14 @@ impl Tick {
 
 /// The line between two sides of a network partition.
 #[derive(Debug, Clone, PartialEq)]
-pub(crate) struct Fence {
+pub(crate) struct PartitionLine {
     pub subject: Subject,
     pub segments: Vec<[Point; 2]>,
     /// The area of the “partition” label and its Heal button; `None` if there is no room.
     pub sign: Option<Rect>,
 }
 
-impl Fence {
+impl PartitionLine {
     pub(crate) fn path(&self) -> String {
         self.segments.iter().map(|ends| PathData::polyline(ends).0).collect()
     }
@@ -83,9 +83,9 @@ pub struct Fences {
     pub(crate) sides: Sides,
     pub(crate) regions: Regions,
     /// The SVG path data of the shaded area of each side of the partition, indexed by side. Empty for an unused index.
-    pub(crate) grounds: Vec<String>,
-    pub(crate) lines: Vec<Fence>,
-    pub(crate) ticks: Vec<Tick>,
+    pub(crate) side_areas: Vec<String>,
+    pub(crate) lines: Vec<PartitionLine>,
+    pub(crate) cut_marks: Vec<CutMark>,
 }
 
 impl Fences {
@@ -102,14 +102,14 @@ impl Fences {
             if !fences.sides.parts(from, to)
                 && geometry.is_linked(from, to)
                 && (is_one_way || from < to)
-                && fences.ticks.len() < TICKS_MAX
+                && fences.cut_marks.len() < CUT_MARKS_MAX
             {
                 let line = if is_one_way { geometry.lane(from, to) } else { geometry.link(from, to) };
-                fences.ticks.push(Tick {
+                fences.cut_marks.push(CutMark {
                     link: (from, to),
                     line,
                     is_one_way,
-                    at: Tick::place(&line, &working),
+                    at: CutMark::place(&line, &working),
                 });
             }
         }
@@ -131,18 +131,18 @@ impl Fences {
         } else {
             Regions::default()
         };
-        let (mut grounds, mut lines) = (Vec::<String>::new(), Vec::<Fence>::new());
+        let (mut side_areas, mut lines) = (Vec::<String>::new(), Vec::<PartitionLine>::new());
         for (side, cell) in regions.cells(geometry.w, geometry.h) {
             let corners: Vec<Point> = cell.iter().map(|(corner, _)| *corner).collect();
-            grounds.resize(grounds.len().max(side + 1), String::new());
-            grounds[side] += &PathData::polyline(&corners).0;
+            side_areas.resize(side_areas.len().max(side + 1), String::new());
+            side_areas[side] += &PathData::polyline(&corners).0;
             for (index, (from, beyond)) in cell.into_iter().enumerate() {
                 let Some(other) = beyond.filter(|other| *other > side) else { continue };
                 let (subject, segment) =
                     (Subject::Partition(side, other), [from, corners[(index + 1) % corners.len()]]);
                 match lines.iter_mut().find(|fence| fence.subject == subject) {
                     Some(fence) => fence.segments.push(segment),
-                    None => lines.push(Fence { subject, segments: vec![segment], sign: None }),
+                    None => lines.push(PartitionLine { subject, segments: vec![segment], sign: None }),
                 }
             }
         }
@@ -157,7 +157,7 @@ impl Fences {
                 .filter(|area| !lines.iter().any(|other| other.sign.is_some_and(|sign| sign.overlaps(area))));
             lines[index].sign = free.max_by(|a, b| away(a).total_cmp(&away(b)));
         }
-        Self { sides, regions, grounds, lines, ticks: vec![] }
+        Self { sides, regions, side_areas, lines, cut_marks: vec![] }
     }
 
     /// Returns whether the link from one node to another is cut.
@@ -172,15 +172,16 @@ impl Fences {
 
     /// Returns the fraction of `lane` at which a blocked message stops: just before the partition line or the cross on its link.
     pub(crate) fn stop(&self, from: NodeId, to: NodeId, lane: &Arrow) -> f64 {
-        let mark = |link| self.ticks.iter().find(|tick| tick.link == link).map_or(Tick::AT, |tick| tick.at);
+        let mark_at =
+            |link| self.cut_marks.iter().find(|mark| mark.link == link).map_or(CutMark::AT, |mark| mark.at);
         let cut = if self.sides.parts(from, to) && !self.lines.is_empty() {
             let open =
                 fractions().take_while(|part| self.regions.side_at(lane.at(*part)) == self.sides.side(from));
             open.last().unwrap_or(0.0)
         } else if from > to && self.is_cut(to, from) {
-            1.0 - mark((to, from))
+            1.0 - mark_at((to, from))
         } else {
-            mark((from, to))
+            mark_at((from, to))
         };
         (cut - STOP_GAP / lane.length().max(1.0)).max(cut * 0.6)
     }

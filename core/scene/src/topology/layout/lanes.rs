@@ -1,7 +1,8 @@
 //! Computes lanes: the paths that messages take from one node to another, bent to avoid other nodes.
 
 use super::MARGIN;
-use super::geometry::{Geometry, Spot};
+use super::geometry::Geometry;
+use super::roster::Spot;
 use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
 use playground_engine::id::NodeId;

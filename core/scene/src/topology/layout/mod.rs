@@ -9,6 +9,7 @@ pub(super) mod fences;
 pub(super) mod geometry;
 mod lanes;
 mod regions;
+pub(super) mod roster;
 pub(super) mod sides;
 
 /// Minimum margin at the edge of the drawing, in pixels.

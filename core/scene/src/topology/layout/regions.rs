@@ -1,6 +1,6 @@
 //! Divides the stage among the sides of a partition. Each point belongs to the side of the nearest *site*: a Voronoi diagram.
 
-use super::geometry::Spot;
+use super::roster::Spot;
 use crate::geometry::Point;
 use std::f64::consts::TAU;
 

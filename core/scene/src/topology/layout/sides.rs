@@ -3,7 +3,7 @@
 //! Two servers are disconnected if both directions between them are cut, and the sides are the connected components. A client
 //! belongs to the one side that it reaches. If it reaches several it has no side, and if it reaches none it is a side of its own.
 
-use super::geometry::Spot;
+use super::roster::Spot;
 use playground_engine::id::NodeId;
 use playground_engine::view::{Frame, MemberKind};
 
@@ -100,7 +100,7 @@ impl Sides {
     }
 
     /// Returns the clients that reach several sides of a partition.
-    pub(crate) fn undivided(&self) -> impl Iterator<Item = usize> {
+    pub(crate) fn bridging_clients(&self) -> impl Iterator<Item = usize> {
         (0..self.count).filter(|index| self.is_partitioned && self.of[*index].is_none())
     }
 }
@@ -133,7 +133,7 @@ mod tests {
         // The first client reaches only n1, the second both servers, the third neither.
         let partitioned = sides(2, 3, &[(0, 1), (2, 1), (4, 0), (4, 1)]);
         assert_eq!(partitioned.of, [Some(0), Some(1), Some(0), None, Some(6)]);
-        assert_eq!(Vec::from_iter(partitioned.undivided()), [3]);
+        assert_eq!(Vec::from_iter(partitioned.bridging_clients()), [3]);
     }
 
     #[test]

@@ -1,0 +1,41 @@
+//! Draws the layers of the topology.
+
+use super::View;
+use super::cuts::{draw_cut_stops, draw_cuts, draw_side_areas};
+use super::link_stops::draw_link_stops;
+use super::links::draw_links;
+use super::markup::decoration;
+use super::messages::{draw_flights, draw_lanes, draw_shafts};
+use super::node::{draw_actor, draw_nodes, draw_timer};
+use super::step_arrow::StepArrow;
+use crate::Shape;
+
+impl View<'_> {
+    /// Returns the layers, from back to front. Their number and order never change.
+    pub fn layers(&self) -> Vec<Shape> {
+        let Self { meta, frame, drawing, .. } = *self;
+        let dots_at =
+            |now_us| drawing.dots.iter().map(move |dot| dot.shape(meta).translate(dot.route.at(now_us)));
+        let poses = &self.now_us.map_or(vec![], |now_us| drawing.poses(now_us, self.interaction.selected));
+        let step_arrow = drawing
+            .step_arrow
+            .as_ref()
+            .filter(|arrow| !self.interaction.is_passing || arrow.lost_at.is_some());
+        vec![
+            draw_side_areas(&drawing.fences, &drawing.geometry),
+            draw_actor(self),
+            draw_links(self),
+            draw_cuts(&drawing.fences, frame),
+            draw_lanes(self),
+            draw_shafts(self, poses),
+            decoration("dots", self.now_us.into_iter().flat_map(dots_at)),
+            decoration("step-arrow", step_arrow.map(StepArrow::line)),
+            draw_nodes(self),
+            draw_timer(self),
+            draw_link_stops(self),
+            draw_cut_stops(&drawing.fences, frame),
+            draw_flights(self, poses),
+            decoration("step-label", drawing.step_label.clone().filter(|_| !self.interaction.is_passing)),
+        ]
+    }
+}
