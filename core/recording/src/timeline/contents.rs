@@ -2,8 +2,8 @@
 
 use crate::follow::{OF_KEY, has_keyed_values};
 use crate::{Operation, Outcome, Workload};
+use playground_workload::Object;
 use serde_json::value::RawValue;
-use std::collections::BTreeMap;
 
 /// The most characters of a message's type.
 const NAME_CHARS_MAX: usize = 40;
@@ -21,20 +21,20 @@ pub struct Heading {
 
 impl Heading {
     pub(super) fn of(body: &str) -> Self {
-        let fields: BTreeMap<String, &RawValue> = serde_json::from_str(body).unwrap_or_default();
-        let name = fields.get("type").map_or("(no type)", |name| name.get().trim_matches('"'));
+        let fields = Object::parse(body).unwrap_or_default();
+        let name = fields.json("type").map_or("(no type)", |name| name.trim_matches('"'));
         Self {
             name: name.chars().take(NAME_CHARS_MAX).collect(),
-            is_reply: fields.get("in_reply_to").is_some_and(|id| id.get() != "null"),
+            is_reply: fields.json("in_reply_to").is_some_and(|id| id != "null"),
         }
     }
 }
 
 /// Returns the values of a request to a service, or of its reply: `key "sum", from 3, to 5`.
 pub(super) fn service_values(body: &str) -> String {
-    let fields: BTreeMap<String, &RawValue> = serde_json::from_str(body).unwrap_or_default();
+    let fields = Object::parse(body).unwrap_or_default();
     let names = ["key", "value", "from", "to", "code"].into_iter();
-    Vec::from_iter(names.filter_map(|name| Some(format!("{name} {}", fields.get(name)?.get())))).join(", ")
+    Vec::from_iter(names.filter_map(|name| Some(format!("{name} {}", fields.json(name)?)))).join(", ")
 }
 
 /// Returns the values that an operation introduces. Counters and `lin-kv` have none, because they repeat a few small numbers.
