@@ -4,16 +4,16 @@ use crate::harness::Options;
 use playground_engine::time::{MS, S};
 use playground_recording::{Nemesis, Workload};
 
-/// One part, as a test.
+/// One part of Gossip Glomers, with the options and thresholds of its test.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Challenge {
-    /// Such as `3e`.
+    /// The part's id, such as `3e`.
     pub id: &'static str,
-    /// What it asks for.
+    /// The part's title.
     pub title: &'static str,
-    /// The options of its test, without `--bin`.
+    /// The command-line options of the part's test, without `--bin`.
     pub options: &'static str,
-    /// Its requirements on performance.
+    /// The part's performance requirements, if it has any.
     pub thresholds: Option<Thresholds>,
 }
 
@@ -32,7 +32,7 @@ const LARGE_BROADCAST: &str = "-w broadcast --node-count 25 --time-limit 20 --ra
 const REPLICATED_LOG: &str = "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000";
 
 impl Challenge {
-    /// All of them, in order.
+    /// All challenges, in order.
     pub const ALL: [Self; 14] = [
         Self::new("1", "echo", "-w echo --node-count 1 --time-limit 10"),
         Self::new(
@@ -89,22 +89,22 @@ impl Challenge {
         ),
     ];
 
-    /// Returns the one with this id.
+    /// Returns the challenge with this id.
     pub fn named(id: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|own| own.id.eq_ignore_ascii_case(id))
     }
 
-    /// Returns its options as the words of a command line. Each option is followed by one value.
+    /// Returns the challenge's options as the words of a command line. Each option is followed by one value.
     pub fn words(self) -> impl Iterator<Item = &'static str> {
         self.options.split(' ')
     }
 
-    /// Returns the value of one of its options, such as `--node-count`.
+    /// Returns the value of one of the challenge's options, such as `--node-count`.
     pub fn option(self, name: &str) -> Option<&'static str> {
         self.words().skip_while(|word| *word != name).nth(1)
     }
 
-    /// Returns its test.
+    /// Returns the harness options that run this challenge.
     pub fn test(self) -> Options {
         let number = |name| self.option(name).and_then(|own| own.trim_end_matches('n').parse::<u64>().ok());
         let workload = self.option("-w").and_then(Workload::named).expect("a challenge names its workload");

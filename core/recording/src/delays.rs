@@ -1,16 +1,16 @@
-//! The periods in which the machine held a test up.
+//! The periods in which a busy machine delayed a test.
 
 use serde::{Deserialize, Serialize};
 
-/// Periods in which an event was overdue, or a node waited for a core.
+/// The periods in which a busy machine delayed a test: an event was overdue, or a node waited for a CPU core.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Delays(Vec<(u64, u64)>);
 
 impl Delays {
-    /// Shorter delays also happen on an idle machine, and are left out.
+    /// Minimum length of a recorded delay. Shorter delays also happen on an idle machine.
     const LENGTH_MIN_US: u64 = 5_000;
 
-    /// Adds a period, and merges it with those that it touches.
+    /// Adds a period unless it is very short, and merges it with the periods that it overlaps or touches.
     pub fn add(&mut self, mut start_us: u64, mut end_us: u64) {
         if end_us.saturating_sub(start_us) < Self::LENGTH_MIN_US {
             return;
@@ -22,12 +22,12 @@ impl Delays {
         self.0.insert(touched.start, (start_us, end_us));
     }
 
-    /// Returns the start and end of each period. They are in order, and do not overlap.
+    /// Returns the start and end of each period, in microseconds. The periods are in order, and do not overlap.
     pub fn periods(&self) -> &[(u64, u64)] {
         &self.0
     }
 
-    /// Returns how much of the time after `start_us` they cover, within `length_us`.
+    /// Returns the total delay within the interval that begins at `start_us` and lasts `length_us`.
     pub fn covered_us(&self, start_us: u64, length_us: u64) -> u64 {
         let end_us = start_us + length_us;
         let periods = self.0[self.touching(start_us, end_us)].iter();

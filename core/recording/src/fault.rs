@@ -6,11 +6,11 @@ use serde::{Deserialize, Serialize};
 /// A fault, from its start to its repair.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fault {
-    /// What it does.
+    /// What the fault does.
     pub kind: FaultKind,
-    /// When it began.
+    /// When the fault began.
     pub start_us: u64,
-    /// When it was repaired, if it was.
+    /// When the fault was repaired; `None` if it lasted to the end.
     pub end_us: Option<u64>,
 }
 
@@ -32,14 +32,14 @@ pub enum FaultKind {
 }
 
 impl Fault {
-    /// Returns whether it is in effect at a time.
+    /// Returns whether the fault is in effect at a time.
     pub fn is_active(&self, time_us: u64) -> bool {
         self.start_us <= time_us && self.end_us.is_none_or(|end_us| time_us < end_us)
     }
 }
 
 impl FaultKind {
-    /// Returns whether it cuts the link from one endpoint to another.
+    /// Returns whether the fault cuts the link from one endpoint to another.
     pub fn cuts(&self, from: EndpointId, to: EndpointId) -> bool {
         match self {
             Self::Partition(pairs) => pairs.contains(&(from, to)) || pairs.contains(&(to, from)),
@@ -48,10 +48,11 @@ impl FaultKind {
         }
     }
 
-    /// Returns the nemesis that injects it.
+    /// Returns the nemesis that injects this kind of fault. The formats of recordings and cases do not store a fault's nemesis.
     pub fn nemesis(&self) -> Nemesis {
         match self {
-            // Jepsen's partitions include rings of one-way cuts, while `one-way` cuts only from one group to another.
+            // `partition` cuts three nodes in a one-way ring, in which each receiver is also a sender. `one-way` cuts the links from
+            // one group to another, so no receiver is a sender.
             Self::OneWay(pairs) if pairs.iter().all(|cut| pairs.iter().any(|next| next.0 == cut.1)) => {
                 Nemesis::Partition
             }
@@ -84,11 +85,11 @@ pub enum Nemesis {
 }
 
 impl Nemesis {
-    /// All of them.
+    /// All nemeses.
     pub const ALL: [Self; 6] =
         [Self::Partition, Self::OneWay, Self::Crash, Self::Pause, Self::Loss, Self::Duplicate];
 
-    /// Returns its name on the command line.
+    /// Returns the nemesis's name on the command line.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Partition => "partition",
@@ -100,7 +101,7 @@ impl Nemesis {
         }
     }
 
-    /// Returns the one with this name.
+    /// Returns the nemesis with this name.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|own| own.name() == name)
     }

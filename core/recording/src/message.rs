@@ -10,34 +10,34 @@ pub struct Message {
     pub from: EndpointId,
     /// The receiver.
     pub to: EndpointId,
-    /// When it was sent.
+    /// When the message was sent.
     pub sent_us: u64,
-    /// Its body, an object.
+    /// The message's body, a JSON object.
     pub body: Json,
     /// Whether the body was reduced to its `type` and ids, to bound the recording's size.
     pub is_truncated: bool,
-    /// Whether the network made this copy, of the message before it.
+    /// Whether this message is a copy that the network made of the previous message.
     pub is_duplicate: bool,
-    /// What became of it.
+    /// What became of the message.
     pub delivery: Delivery,
 }
 
 /// What became of a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Delivery {
-    /// It was handed to its receiver.
+    /// The message was handed to its receiver.
     Delivered {
-        /// When.
+        /// The time of delivery.
         time_us: u64,
     },
-    /// It was dropped.
+    /// The message was dropped.
     Lost {
-        /// When it would have arrived.
+        /// When the message would have arrived.
         time_us: u64,
-        /// Why.
+        /// Why the message was dropped.
         cause: LossCause,
     },
-    /// The run ended first.
+    /// The run ended before the message arrived.
     Pending,
 }
 
@@ -45,12 +45,12 @@ pub enum Delivery {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum LossCause {
-    /// Its link was cut, in one direction or both.
+    /// The message's link was cut, in one direction or both.
     Partition,
-    /// The network lost it at random.
+    /// The network lost the message at random.
     Random,
-    /// Its receiver was down.
+    /// The receiver was down.
     Crash,
-    /// A store has no receipt for it, and no partition explains that.
+    /// Maelstrom's store has no receipt for the message, and no partition explains the loss.
     Unknown,
 }

@@ -12,24 +12,24 @@ pub struct Operation {
     pub process: u32,
     /// The node that was asked.
     pub node: EndpointId,
-    /// Such as `read`, `broadcast` or `txn`.
+    /// The operation's name, such as `read`, `broadcast` or `txn`.
     pub function: Box<str>,
     /// The value of the invocation.
     pub input: Json,
-    /// When it was invoked.
+    /// When the operation was invoked.
     pub invoked_us: u64,
     /// When the client had its reply or gave up, if it did.
     pub completed_us: Option<u64>,
-    /// How it ended.
+    /// How the operation ended.
     pub outcome: Outcome,
-    /// Whether it belongs to the final reads, after faults have ended and the cluster has had time to recover.
+    /// Whether the operation is one of the final reads, after faults have ended and the cluster has had time to recover.
     pub is_final: bool,
 }
 
 /// How an operation ended.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Outcome {
-    /// It took effect, with this value.
+    /// The operation took effect, with this result.
     Ok(Json),
     /// The node replied with an error. Its code says whether the operation may have taken effect.
     Error {
@@ -44,15 +44,15 @@ pub enum Outcome {
     NoReply,
 }
 
-/// The time in which a value of a set was known, and reads still lacked it.
+/// How long a value of `broadcast` or `g-set` took to spread: from its first acknowledgement or read to the last read that lacks it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StableLatency {
-    /// When it was first acknowledged or read.
+    /// When the value was first acknowledged or read.
     pub start_us: u64,
-    /// The time from then to the last read that lacks it.
+    /// The time from `start_us` to the start of the last read that lacks the value.
     pub length_us: u64,
-    /// The value.
+    /// The value that was added to the set.
     pub value: i64,
-    /// The operation that made it known, and the last read that lacks it.
+    /// The indices of the operation that first acknowledged or read the value, and of the last read that lacks it, if any read does.
     pub operations: Option<[u32; 2]>,
 }

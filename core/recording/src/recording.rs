@@ -16,7 +16,7 @@ pub struct Recording {
     pub messages: Vec<Message>,
     /// The injected faults.
     pub faults: Vec<Fault>,
-    /// When the machine held the test up. Only tests of `broadcast`, which can have thresholds, record that.
+    /// The periods in which a busy machine delayed the test. Recorded only for `broadcast`, the workload that can have thresholds.
     pub delays: Delays,
     /// The nodes' standard error.
     pub logs: Vec<LogLine>,
@@ -35,7 +35,7 @@ pub struct Setup {
     pub workload: Workload,
     /// The test's command line. It is only displayed.
     pub command: String,
-    /// The seed of the plan. Maelstrom has none.
+    /// The seed of the random operations and faults. Maelstrom's own runs have no seed.
     pub seed: Option<u64>,
     /// The part of Gossip Glomers whose thresholds apply, such as `3e`.
     pub challenge: Option<String>,
@@ -54,7 +54,7 @@ pub struct Setup {
 pub struct EndpointId(pub u32);
 
 impl EndpointId {
-    /// Returns it as an index.
+    /// Returns the id as an index in [`Recording::endpoints`].
     pub const fn index(self) -> usize {
         self.0 as usize
     }
@@ -63,9 +63,9 @@ impl EndpointId {
 /// A sender or receiver of messages.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Endpoint {
-    /// Its name in messages, such as `n2`, `c7` or `lin-kv`.
+    /// The endpoint's name in messages, such as `n2`, `c7` or `lin-kv`.
     pub name: String,
-    /// What it is.
+    /// Whether the endpoint is a node, a service or a client.
     pub kind: EndpointKind,
 }
 
@@ -84,9 +84,9 @@ pub enum EndpointKind {
 /// A line of a node's standard error.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LogLine {
-    /// Who printed it.
+    /// The node that printed the line.
     pub node: EndpointId,
-    /// When it was read. Maelstrom's stores do not say.
+    /// When the line was read. Maelstrom's stores do not record this time.
     pub time_us: Option<u64>,
     /// The line, without its end.
     pub text: Box<str>,
@@ -98,13 +98,13 @@ pub struct LogLine {
 pub enum Ending {
     /// The test ran to its end.
     Completed,
-    /// It was stopped early.
+    /// The test was stopped early.
     Interrupted,
     /// A node did not start, exited or broke the protocol.
     NodeError {
-        /// Which one.
+        /// The node that failed.
         node: EndpointId,
-        /// What it did, as a sentence that names it.
+        /// What went wrong, as a sentence that names the node.
         sentence: String,
     },
 }
@@ -112,9 +112,9 @@ pub enum Ending {
 /// The parts of a recording that support a finding.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Evidence {
-    /// The moment that shows it best.
+    /// The moment that shows the finding best.
     pub time_us: u64,
-    /// The nodes at which it shows.
+    /// The nodes that the finding involves.
     pub nodes: Vec<EndpointId>,
     /// Indices in [`Recording::operations`].
     pub operations: Vec<u32>,
@@ -154,7 +154,7 @@ impl Recording {
         self.endpoints[id.index()].kind
     }
 
-    /// Returns the index of the line of standard error that begins the failed node's crash, if it has printed one that is known.
+    /// Returns the index in `logs` of the line that begins the failed node's Go or Rust panic, if the node printed a panic.
     pub fn crash_line(&self) -> Option<usize> {
         let Ending::NodeError { node, .. } = self.ending else { return None };
         // Go and Rust print the reason first, and then any number of stack frames.

@@ -29,7 +29,7 @@ pub enum Workload {
 }
 
 impl Workload {
-    /// All of them.
+    /// All workloads.
     pub const ALL: [Self; 10] = [
         Self::Echo,
         Self::UniqueIds,
@@ -43,7 +43,7 @@ impl Workload {
         Self::TxnRwRegister,
     ];
 
-    /// Returns its name on the command line.
+    /// Returns the workload's name on the command line.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Echo => "echo",
@@ -72,7 +72,7 @@ impl Workload {
         }
     }
 
-    /// Returns the one with this name.
+    /// Returns the workload with this name.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|own| own.name() == name)
     }

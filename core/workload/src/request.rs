@@ -6,13 +6,13 @@ use serde_json::{Value, json};
 /// The field that holds the result in a successful reply.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ReplyField {
-    /// Its name.
+    /// The field's name.
     pub name: &'static str,
-    /// What it may hold.
+    /// The JSON type that the field must have.
     pub form: Form,
 }
 
-/// A set of JSON values.
+/// The JSON type that a field of a reply must have.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Form {
     /// Any value.
@@ -24,7 +24,7 @@ pub enum Form {
 }
 
 impl ReplyField {
-    /// Returns it as the object of “answers without …”.
+    /// Describes the field in a phrase that completes “answers without …”, such as `an array as “messages”`.
     pub fn description(self) -> String {
         match (self.form, self.name) {
             (Form::Any, "value") => "a “value”".into(),
@@ -50,7 +50,7 @@ impl Workload {
         }
     }
 
-    /// Returns where the reply to such a request has its result, unless it only acknowledges.
+    /// Returns the field that holds the result in the reply to a request of the type `kind`; `None` if the reply only acknowledges.
     pub fn reply_field(self, kind: &str) -> Option<ReplyField> {
         let (name, form) = match (self, kind) {
             (Self::Echo, "echo") => ("echo", Form::Any),

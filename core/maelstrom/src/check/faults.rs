@@ -1,4 +1,4 @@
-//! Finds the kinds of fault that were requested, but tested nothing.
+//! Warns of nemeses whose faults had no effect on the run, and looks up faults for the other checks.
 
 use super::operations::{end_us, is_read, overlaps};
 use playground_recording::follow::{delivered_us, is_between_servers};
@@ -6,7 +6,7 @@ use playground_recording::{
     Delivery, EndpointId, EndpointKind, Fault, FaultKind, LossCause, Message, Nemesis, Operation, Recording,
 };
 
-/// Returns a sentence for each such nemesis.
+/// Returns a warning for each requested nemesis whose faults had no effect on the run.
 pub(super) fn warnings(recording: &Recording) -> impl Iterator<Item = String> {
     recording.setup.nemeses.iter().filter_map(|nemesis| {
         let reason = why_untested(recording, *nemesis)?;
@@ -29,7 +29,7 @@ pub(super) fn cut_of<'a>(recording: &'a Recording, message: &Message) -> Option<
     recording.faults.iter().find(|fault| fault.kind.nemesis() != Nemesis::Loss && has_dropped(fault, message))
 }
 
-/// The one reason that is not certain, because an earlier update may still have been on its way.
+/// The only reason that gives “may have tested nothing”: an earlier update may still have been spreading during the fault.
 const NO_UPDATE: &str = "no update ran during its faults";
 
 fn why_untested(recording: &Recording, nemesis: Nemesis) -> Option<&'static str> {
@@ -102,7 +102,7 @@ fn has_affected_node(recording: &Recording, fault: &Fault) -> bool {
             }
         }));
     let repair_us = fault.end_us.unwrap_or(u64::MAX);
-    // A crash loses what came before it, and a pause delays timers. So activity on both sides is enough.
+    // A crash loses earlier state, and a pause delays timers. So activity before and after the fault counts too.
     activity.clone().any(|(start_us, _)| start_us < repair_us)
         && activity.any(|(_, end_us)| end_us >= fault.start_us)
 }

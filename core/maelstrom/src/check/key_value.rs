@@ -11,11 +11,11 @@ use playground_workload::rules::key_value;
 const SLICE_STEPS: u64 = 50_000;
 /// Search steps after which the check gives up.
 const STEPS_MAX: u64 = 200_000_000;
-/// The most earlier operations that a finding names.
+/// Maximum number of earlier operations that a finding names.
 const CONTEXT_OPERATIONS_MAX: usize = 3;
 
 pub(super) struct Check {
-    /// Its operations have the same indices as the recording's.
+    /// The history to check. Its operations have the same indices as the recording's.
     history: History,
     checker: Checker,
     pub(super) steps_max: u64,
@@ -64,7 +64,7 @@ impl Check {
         earlier[start..].iter().map(|(index, _)| *index).collect()
     }
 
-    /// Returns what a reply claims.
+    /// Describes the result of the operation at `index`, such as `swapped 1 for 2`.
     fn predicate(&self, index: u32) -> String {
         let operation = &self.history.operations()[index as usize];
         let keyed = operation.output().unwrap_or(&operation.input);

@@ -1,6 +1,6 @@
-//! Finds when a busy machine held a run up.
+//! Finds the periods in which a busy machine delayed a run.
 //!
-//! A store, or a recording of version 1, has no record of that. But late messages and gaps between operations show most of it.
+//! Maelstrom's stores and recordings of version 1 list no delays, but late messages and gaps between operations reveal most delays.
 //!
 //! A delay is a period in which an event of the test was overdue, a node waited for a core, a message took longer than the network's
 //! constant latency, or a client was free and its next operation was late. Delays can turn a missed threshold into an unknown verdict,
@@ -12,12 +12,12 @@ use playground_recording::follow::{delivered_us, is_between_servers};
 use playground_recording::{Delays, Recording};
 use std::collections::BTreeSet;
 
-/// A planned gap between operations is at most twice the mean. This factor allows for an inexact mean.
+/// A gap between operations is late beyond this multiple of the mean gap. Planned gaps reach twice the mean; the rest is a margin.
 const GAP_FACTOR: u64 = 3;
-/// After a shorter gap, the clients catch up.
+/// An operation must be later than this to count as a stall, because the clients catch up after a shorter delay.
 const STALL_MIN_US: u64 = 100 * MS;
 
-/// What the machine has cost a run without faults.
+/// The delays and skipped operations that a busy machine caused in a run without faults.
 pub(super) struct Load {
     pub delays: Delays,
     /// The fraction of the planned operations that were left out.
@@ -25,7 +25,7 @@ pub(super) struct Load {
 }
 
 impl Load {
-    /// Measures a run whose network should have at least this latency.
+    /// Measures the effects of machine load on a run. `latency_us` is the network latency that the run's challenge requires.
     pub(super) fn of(recording: &Recording, latency_us: u64) -> Self {
         let mut load = Self { delays: recording.delays.clone(), skipped_share: 0.0 };
         load.add_late_messages(recording, latency_us);
@@ -52,7 +52,7 @@ impl Load {
         let operations @ [first, .., last] = &recording.operations[..count] else { return };
         let length_us = last.invoked_us - first.invoked_us;
         let gap_max_us = GAP_FACTOR * length_us / (count as u64 - 1);
-        // Each client asks one node, so there are at least this many.
+        // Each client asks only one node, so the number of nodes asked is a lower bound on the number of clients.
         let clients = BTreeSet::from_iter(operations.iter().map(|own| own.node)).len();
         let (mut open, mut free_us) = (0, first.invoked_us);
         for event in events(recording) {

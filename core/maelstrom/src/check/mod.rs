@@ -71,7 +71,7 @@ impl Checker {
         self.report.clone()
     }
 
-    /// Returns the latency of each value of a set, once the check has finished.
+    /// Returns how long each value of `broadcast` or `g-set` took to reach all reads. Empty until the check has finished.
     pub fn stable_latencies(&self) -> &[StableLatency] {
         &self.latencies
     }
@@ -155,12 +155,12 @@ trait SlicedCheck {
 struct Judgement {
     /// What is certainly wrong, even if the run ended early.
     findings: Vec<Finding>,
-    /// The sentence of a valid run.
+    /// The sentence that says what held, which the report shows if the run is valid.
     held: String,
-    /// Why the run is not valid even without a finding, as a sentence.
+    /// A sentence that says why the verdict is unknown, unless there is a finding.
     undecided: Option<String>,
     warnings: Vec<String>,
-    /// The stable latencies of a set's values.
+    /// How long each value of `broadcast` or `g-set` took to reach all reads.
     latencies: Vec<StableLatency>,
 }
 

@@ -32,7 +32,7 @@ pub(super) fn is_read(operation: &Operation) -> bool {
     &*operation.function == "read"
 }
 
-/// Returns when an operation ended, or when it began if it never did.
+/// Returns when an operation ended, or when it began if it never ended.
 pub(super) fn end_us(operation: &Operation) -> u64 {
     operation.completed_us.unwrap_or(operation.invoked_us)
 }
@@ -43,7 +43,7 @@ pub(super) fn overlaps(operation: &Operation, fault: &Fault) -> bool {
         || (operation.invoked_us..=end_us(operation)).contains(&fault.start_us)
 }
 
-/// Parses a value for comparison. One that is too deep or too large equals only the same text.
+/// Parses JSON for comparison. A value that is too deep or too large to parse is compared as text.
 pub(super) fn value(json: &str) -> Value {
     read_json(json).unwrap_or_else(|_| Value::Keyword(json.into()))
 }
@@ -66,7 +66,7 @@ pub(super) fn events(recording: &Recording) -> impl Iterator<Item = Event> {
     events.into_iter().map(|(_, event)| event)
 }
 
-/// Returns some operations and their nodes, at the moment when all have ended.
+/// Returns evidence made of the operations at `indices`, their nodes, and the time when the last operation ended.
 pub(super) fn evidence(recording: &Recording, indices: &[u32]) -> Evidence {
     let operations = || indices.iter().map(|index| &recording.operations[*index as usize]);
     let nodes = BTreeSet::from_iter(operations().map(|operation| operation.node));
@@ -109,7 +109,7 @@ pub(super) fn answer(recording: &Recording, operation: &Operation) -> String {
     }
 }
 
-/// Says that an operation of a file cannot be checked.
+/// Returns a sentence that says that an operation does not fit the recording's workload.
 pub(super) fn misfit(recording: &Recording, operation: &Operation) -> String {
     format!(
         "The operation “{}” at {} does not fit the workload {}.",

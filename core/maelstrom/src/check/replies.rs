@@ -97,7 +97,7 @@ fn check_availability(recording: &Recording, required: f64, judgement: &mut Judg
     let (total, ok) = (ended().count(), ended().count() - failures.len());
     let succeeded =
         format!("{} of {} succeeded", text::grouped(ok as u64), text::counted(total, "operation"));
-    // A run that ended early could still have reached a fraction.
+    // A run that ended early might still have reached a required fraction below 1.
     let is_missed = is_total || (is_complete && (ok as f64 / total as f64) < required);
     match failures.first() {
         Some(&(index, first)) if is_missed => {

@@ -34,7 +34,7 @@ pub enum Verdict {
 }
 
 impl Verdict {
-    /// Returns it as a heading.
+    /// Returns the verdict as a heading.
     pub const fn title(self) -> &'static str {
         match self {
             Self::Valid => "Valid",
@@ -50,7 +50,7 @@ impl Verdict {
 pub struct Finding {
     /// A stable id, such as `lost-value` or `G-single`.
     pub kind: String,
-    /// What the id of an anomaly of transactions means.
+    /// A short explanation of `kind`, if the finding is a transaction anomaly such as `G-single`.
     pub meaning: Option<String>,
     /// How many cases were found.
     pub count: usize,
@@ -58,7 +58,7 @@ pub struct Finding {
     pub sentence: String,
     /// Where the example is. A finding about the whole run has none.
     pub evidence: Option<Evidence>,
-    /// The example's dependency cycle, if it is one.
+    /// The dependency cycle among the example's transactions, if there is a cycle.
     pub cycle: Option<Cycle>,
 }
 
@@ -84,9 +84,9 @@ pub struct Statistics {
     pub unknown: usize,
     /// Messages among nodes and services, if messages were recorded.
     pub server_messages: Option<usize>,
-    /// Their three commonest types, each with its count.
+    /// The three commonest types of server message, each with its count.
     pub commonest_messages: Vec<(String, usize)>,
-    /// The server messages, divided by the number of operations.
+    /// The number of server messages, divided by the number of operations.
     pub messages_per_operation: Option<f64>,
     /// The time from a request to its successful reply.
     pub latency: Option<Quantiles>,

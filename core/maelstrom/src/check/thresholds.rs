@@ -12,7 +12,7 @@ const MESSAGES: &str = "messages-per-operation";
 const LATENCIES: [&str; 2] = ["median-latency", "maximum-latency"];
 
 impl Finding {
-    /// Returns whether it is about a figure of the whole run.
+    /// Returns whether the finding is a missed performance threshold of a challenge, rather than a wrong result.
     pub fn is_threshold(&self) -> bool {
         self.kind == MESSAGES || LATENCIES.contains(&self.kind.as_str())
     }
@@ -122,7 +122,7 @@ fn compare(
     let limit = thresholds.messages_per_operation;
     if let Some(ratio) = statistics.messages_per_operation.filter(|ratio| *ratio >= f64::from(limit)) {
         let figure = format!("The servers sent {ratio:.2} messages per operation");
-        // Nodes that send on a timer go on while the clients are held up.
+        // Nodes that send on a timer keep sending while the clients are delayed, which inflates the ratio.
         let best = ratio * (1.0 - load.skipped_share);
         let passing = (best < f64::from(limit)).then(|| format!("{best:.2}"));
         add_miss(MESSAGES, figure, limit.to_string(), passing);

@@ -15,7 +15,7 @@ impl Check {
             Model::named(name)
                 .ok_or_else(|| format!("The consistency model “{}” is not supported.", text::excerpt(name)))
         });
-        // Maelstrom makes the same assumption.
+        // Maelstrom also assumes that writes follow reads.
         let options =
             Options { models: models.collect::<Result<_, _>>()?, writes_follow_reads: true, initial: None };
         let refusal = |index: usize| misfit(recording, &recording.operations[index]);
@@ -49,7 +49,7 @@ impl SlicedCheck for Check {
     }
 }
 
-/// Lists the anomalies that only other models forbid, after a space.
+/// Returns a sentence, with a leading space, that lists the anomalies that the chosen models allow. Empty if there are none.
 fn allowed_sentence(allowed: &[Anomaly]) -> String {
     if allowed.is_empty() {
         return String::new();

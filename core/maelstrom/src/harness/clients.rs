@@ -11,35 +11,35 @@ use playground_recording::{EndpointId, Operation, Outcome, Workload};
 use playground_workload::{Object, error};
 use std::collections::BTreeSet;
 
-/// The time between an error in a final operation and its client's next one.
+/// How long a client waits after a failed final operation before it tries again.
 const FINAL_RETRY_US: u64 = S;
 
 pub(super) struct Clients {
     all: Vec<Client>,
     generator: Box<dyn Generator>,
-    /// Decides the operations.
+    /// The random stream that generates the operations.
     plan: Stream,
-    /// How many operations a script has drawn from it.
+    /// The number of operations generated from `plan` while playing a script, including the operations that the script skips.
     drawn: u32,
-    /// Decides when they begin, and at which client.
+    /// The random stream that decides when each operation begins, and at which client.
     schedule: Stream,
     pace: Pace,
     timeout_us: u64,
-    /// After this, no final operation begins.
+    /// The time after which no final operation begins.
     final_end_us: u64,
-    /// The processes that have ended after an unknown outcome.
+    /// The endpoints of the clients that were replaced after an operation of unknown outcome.
     replaced: BTreeSet<EndpointId>,
 }
 
 struct Client {
     node: EndpointId,
     process: u32,
-    /// Its process's name in messages, once it has sent one.
+    /// The client's endpoint, once the client has sent a message.
     endpoint: Option<EndpointId>,
     last_msg_id: u64,
-    /// The index of its open operation.
+    /// The index of the client's open operation.
     operation: Option<usize>,
-    /// Whether its final operations have ended.
+    /// Whether the client's final operations have ended.
     is_done: bool,
 }
 
@@ -72,7 +72,7 @@ impl Clients {
         self.generator.has_final_reads()
     }
 
-    /// Maelstrom closes a replaced process's client in the sets, the counters and `kafka`, which are the workloads with final reads.
+    /// Returns whether Maelstrom would have closed this client. Maelstrom closes replaced clients only in workloads with final reads.
     pub(super) fn is_closed_in_maelstrom(&self, client: EndpointId) -> bool {
         self.has_final_reads() && self.replaced.contains(&client)
     }
@@ -129,7 +129,7 @@ impl Harness {
         if all[number].operation.is_some() || !self.nodes[scripted.node.index()].is_ready() {
             return pace.block(self.now_us);
         }
-        // The operations that the script leaves out are drawn too, so that this one has its keys and values.
+        // Generate the skipped operations too, so that this operation gets the same keys and values as in the original run.
         for _ in std::mem::replace(drawn, scripted.number + 1)..scripted.number {
             generator.invoke(number, plan);
         }

@@ -7,30 +7,30 @@ pub enum Input<'a> {
     Timeout,
     /// A node has printed a line to its standard output.
     Stdout {
-        /// Which node.
+        /// The node's index.
         node: usize,
         /// The line, with or without its end.
         line: &'a str,
-        /// When it was read from the pipe. The time since then counts as a delay that the machine has caused.
+        /// When the line was read from the pipe. The time since then counts as a delay that the machine has caused.
         read_us: u64,
     },
     /// A node has printed a line to its standard error. This is recorded even after the test has finished.
     Stderr {
-        /// Which node.
+        /// The node's index.
         node: usize,
         /// The line, with or without its end.
         line: &'a str,
     },
     /// A node's process was ready to run, but had to wait for a core.
     Starved {
-        /// Which node.
+        /// The node's index.
         node: usize,
-        /// For how long, since the last such input.
+        /// How long the process has waited since the node's previous `Starved` input.
         waited_us: u64,
     },
     /// A node's process did not start, has exited unasked, or does not read its input. This ends the test.
     Failed {
-        /// Which node.
+        /// The node's index.
         node: usize,
         /// A whole sentence that names the node.
         sentence: &'a str,
@@ -50,7 +50,7 @@ pub enum Output {
     Resume(usize),
     /// Write to a node's standard input.
     Deliver {
-        /// Which node.
+        /// The node's index.
         node: usize,
         /// A message and a line feed.
         line: String,
@@ -62,7 +62,7 @@ pub enum Output {
 /// How far a test is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Progress {
-    /// What it is doing.
+    /// The current phase.
     pub phase: Phase,
     /// The time since all nodes were ready.
     pub elapsed_us: u64,

@@ -6,13 +6,13 @@ use playground_recording::text::{counted, time};
 use playground_recording::{Ending, EndpointId, Outcome};
 
 const MB: usize = 1_000_000;
-/// What a pending message or an operation costs besides its text.
+/// The memory that is counted for each pending message or operation, in addition to its text.
 const OVERHEAD_BYTES: usize = 200;
-/// The longest body that is still recorded in the second half of the budget.
+/// Maximum size of a body that is recorded in full once half of the budget for bodies is used.
 const SMALL_BODY_BYTES: usize = 256;
 /// How many messages a node may send for each that it receives.
 const SENDS_PER_DELIVERY: u64 = 100;
-/// A node may also send one message in each such time.
+/// A node may send one message per interval of this length, in addition to its allowance for received messages.
 const SEND_INTERVAL_US: u64 = 200;
 /// A full recording with more messages than this for each operation is a flood.
 const MESSAGES_PER_OPERATION_MAX: usize = 2_000;
@@ -89,7 +89,7 @@ impl Usage {
 }
 
 impl Harness {
-    /// Returns what to record in place of a body, if that is not all of it.
+    /// Returns the truncated body to record, or `None` if the budget allows the whole body.
     pub(super) fn truncate_if_over_budget(&mut self, body: &str) -> Option<String> {
         let budget = self.usage.limits.body_bytes / if body.len() > SMALL_BODY_BYTES { 2 } else { 1 };
         if self.usage.body_bytes + body.len() <= budget {

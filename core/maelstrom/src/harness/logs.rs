@@ -8,7 +8,7 @@ use std::collections::VecDeque;
 /// The last lines of a node that are always kept: enough for a stack trace.
 const TAIL_LINES: usize = 200;
 const LINE_BYTES_MAX: usize = 2_000;
-/// What a line costs besides its text.
+/// The memory that is counted for each line, in addition to its text.
 const LINE_OVERHEAD_BYTES: usize = 64;
 
 pub(super) struct Logs {
@@ -19,7 +19,7 @@ pub(super) struct Logs {
 #[derive(Clone)]
 struct NodeLog {
     head: Vec<LogLine>,
-    /// How much more `head` takes.
+    /// The number of bytes that still fit in `head`.
     free_bytes: usize,
     tail: VecDeque<LogLine>,
 }

@@ -31,9 +31,9 @@ use playground_engine::time::{MS, S};
 use playground_recording::{Ending, EndpointId, Nemesis, Recording, Workload};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// For how long final operations may begin.
+/// The length of the period after the recovery in which final operations may begin.
 const FINAL_READS_US: u64 = 10 * S;
-/// The most periods of delay that are recorded.
+/// Maximum number of periods in [`Recording::delays`].
 const DELAYS_MAX: usize = 100_000;
 
 /// One test in progress. Times are microseconds since it was created.
@@ -41,7 +41,7 @@ pub struct Harness {
     options: Options,
     recording: Recording,
     phase: Phase,
-    /// It never decreases, and may be a few [ticks](Self::tick) ahead of the driver's time.
+    /// The current time. It never decreases, and may be a few [ticks](Self::tick) ahead of the driver's time.
     now_us: u64,
     /// When all nodes were first ready.
     started_us: Option<u64>,
@@ -52,9 +52,9 @@ pub struct Harness {
     /// The open request of each client that has one.
     requests: BTreeMap<EndpointId, requests::Request>,
     clients: clients::Clients,
-    /// The random numbers of each nemesis.
+    /// The random stream from which each nemesis draws its faults and their times.
     nemeses: BTreeMap<Nemesis, Stream>,
-    /// The index of the fault of each kind that is in effect.
+    /// For each nemesis with an active fault, that fault's index in the recording.
     active: BTreeMap<Nemesis, usize>,
     logs: logs::Logs,
     usage: limits::Usage,
@@ -68,9 +68,9 @@ enum Timer {
     TimeLimit,
     /// When a fault begins or ends.
     Nemesis(Nemesis),
-    /// When a script's fault of this kind ends.
+    /// When the scripted fault of this nemesis is repaired.
     ScriptedRepair(Nemesis),
-    /// When a script's fault with this index begins.
+    /// When the fault at this index of [`Script::faults`] begins.
     ScriptedFault(usize),
     /// When the message with this index arrives.
     Arrival(usize),
@@ -170,7 +170,7 @@ impl Harness {
         self.outputs.pop_front()
     }
 
-    /// Returns when it must next be called, or `None` once the test has finished.
+    /// Returns when [`Self::handle`] must next be called, or `None` once the test has finished.
     pub fn poll_timeout(&self) -> Option<u64> {
         self.timers.first().filter(|_| self.phase != Phase::Finished).map(|(due_us, _)| *due_us)
     }
@@ -266,7 +266,7 @@ impl Harness {
         self.end(Ending::NodeError { node, sentence: format!("{} {predicate}", self.recording.name(node)) });
     }
 
-    /// Records that the machine has held something up until now, if the test measures latencies.
+    /// Records that a busy machine delayed the test from `since_us` until now. Only tests of `broadcast` record delays.
     fn record_delay(&mut self, since_us: u64) {
         let Recording { setup, delays, .. } = &mut self.recording;
         if let Some(started_us) = self.started_us

@@ -1,6 +1,6 @@
 //! Injects and repairs faults. Each nemesis alternates between the two, at times that depend only on the options.
 //!
-//! Each fault, and each gap between two, lasts from half an interval to one and a half. The first fault begins within half an interval.
+//! Each fault, and each gap between faults, lasts 0.5 to 1.5 times the nemesis interval. The first fault begins within half an interval.
 //! The interval is at most half the time limit.
 
 use super::options::Purpose;
@@ -19,7 +19,7 @@ impl Harness {
         self.active.values().map(|index| &self.recording.faults[*index].kind)
     }
 
-    /// Returns the mean time between a nemesis's actions. Its first fault then begins and ends within the time limit.
+    /// Returns the mean time between a nemesis's actions, capped so that the first fault begins and ends within the time limit.
     fn nemesis_interval_us(&self) -> u64 {
         self.options.nemesis_interval_us.min(self.options.time_limit_us / 2).max(INTERVAL_MIN_US)
     }
@@ -53,7 +53,7 @@ impl Harness {
         self.nemeses.insert(nemesis, random);
     }
 
-    /// Injects a script's fault in the place of any other of its kind, unless its node is already down or paused.
+    /// Repairs any active fault of the same nemesis, and injects the script's fault at `index` unless its node is down or paused.
     pub(super) fn on_scripted_fault(&mut self, index: usize) {
         let kind =
             self.options.script.as_ref().expect("a script has set the timer").faults[index].kind.clone();
@@ -98,7 +98,7 @@ impl Harness {
         self.recording.faults.push(Fault { kind, start_us, end_us: None });
     }
 
-    /// Repairs the fault of a kind, and returns whether there was one.
+    /// Repairs the active fault of a nemesis, and returns whether there was such a fault.
     pub(super) fn repair(&mut self, nemesis: Nemesis) -> bool {
         let Some(index) = self.active.remove(&nemesis) else { return false };
         self.recording.faults[index].end_us = Some(self.tick());
@@ -111,9 +111,9 @@ impl Harness {
     }
 }
 
-/// Returns one of Jepsen's four partitions. A shape that would cut nothing isolates one node.
+/// Returns a random partition in one of Jepsen's four shapes. If there are too few nodes for the shape, one node is isolated.
 ///
-/// The first may be the only one of a test. It is never the ring, in which messages can go around every cut.
+/// A test's first partition may be its only partition. So it is never the ring, in which messages can go around every cut.
 fn partition(nodes: &[EndpointId], is_first: bool, random: &mut Stream) -> FaultKind {
     FaultKind::Partition(match (random.below(4), nodes) {
         (0, _) => split(nodes, nodes.len() / 2),

@@ -28,11 +28,11 @@ pub(super) struct Network {
 #[derive(Clone)]
 pub(super) struct Packet {
     pub(super) from: EndpointId,
-    /// The sender that it names. A node that forwards a request may name the client.
+    /// The sender that the message names. A node that forwards a request may name the client.
     src: EndpointId,
     to: EndpointId,
     pub(super) body: String,
-    /// For how long the driver had it before the harness did.
+    /// How long the message waited in the driver before the harness handled it.
     waited_us: u64,
 }
 

@@ -8,22 +8,22 @@ use playground_recording::{EndpointId, EndpointKind, LossCause};
 use playground_workload::Object;
 use serde_json::{Value, json};
 
-/// The time for a reply to `init` or `topology`.
+/// How long a node may take to reply to `init` or `topology`.
 const SETUP_TIMEOUT_US: u64 = 10 * S;
-/// The most time that is added to that while the node waits for a core.
+/// Maximum time that is added to [`SETUP_TIMEOUT_US`] while the node waits for a CPU core.
 const SETUP_EXTENSION_MAX_US: u64 = 50 * S;
-/// From this wait on, the load is named.
+/// If a starting node waits at least this long for a CPU core, the user is told that the machine is too busy.
 const NOTABLE_WAIT_US: u64 = 5 * S;
 
 #[derive(Default)]
 pub(super) struct Node {
     state: State,
     is_paused: bool,
-    /// For how long it has waited for a core during its last `init` or `topology`.
+    /// How long the node has waited for a CPU core during its last `init` or `topology`.
     starved_us: u64,
-    /// Whether it has just started, and may not yet be able to handle messages of nodes and services.
+    /// Whether the node has just started, and may not yet be able to handle messages of nodes and services.
     is_disconnected: bool,
-    /// The messages that have arrived and wait for it, oldest first.
+    /// The indices of the messages that have arrived and wait for the node, oldest first.
     pub(super) held: Vec<usize>,
 }
 
@@ -31,7 +31,7 @@ pub(super) struct Node {
 enum State {
     #[default]
     Down,
-    /// This client has sent it `init` or `topology`.
+    /// The node has yet to answer `init` or `topology` from this client.
     Starting(EndpointId),
     Ready,
 }
@@ -45,13 +45,13 @@ impl Node {
         self.state == State::Ready
     }
 
-    /// Returns whether it is neither down nor paused.
+    /// Returns whether the node is neither down nor paused.
     pub(super) fn is_running(&self) -> bool {
         !self.is_down() && !self.is_paused
     }
 
-    /// Returns the end of a sentence about a start that the machine's load has delayed.
-    fn load(&self) -> Option<String> {
+    /// Returns `waited 7 s for a core, …` with advice, if a busy machine has notably delayed the node's start.
+    fn overload_text(&self) -> Option<String> {
         (self.starved_us >= NOTABLE_WAIT_US).then(|| {
             let seconds = self.starved_us / S;
             format!("waited {seconds} s for a core, because the machine is too busy. Stop other programs, or lower --node-count.")
@@ -91,12 +91,12 @@ impl Harness {
         self.send_request(Caller::Setup, client, node, body, self.now_us.max(healed_us) + SETUP_TIMEOUT_US);
     }
 
-    /// Returns whether a node's [waits for a core](super::Input::Starved) matter now: it is starting, or thresholds apply.
+    /// Returns whether the driver should report a node's [waits for a core](super::Input::Starved): during its start, or with thresholds.
     pub fn is_sensitive_to_load(&self, node: usize) -> bool {
         !self.nodes[node].is_ready() || self.has_thresholds()
     }
 
-    /// Returns whether the verdict depends on latencies.
+    /// Returns whether the test is a challenge with performance thresholds, so that the verdict depends on latencies.
     pub fn has_thresholds(&self) -> bool {
         self.options
             .setup
@@ -106,7 +106,7 @@ impl Harness {
             .is_some_and(|own| own.thresholds.is_some())
     }
 
-    /// Keeps a wait for a core from counting against a node's time to start.
+    /// Extends a starting node's deadline by the time that the node has waited for a CPU core.
     pub(super) fn on_starved(&mut self, index: usize, waited_us: u64) {
         let Node { state: State::Starting(client), starved_us, .. } = self.nodes[index] else { return };
         if self.extend_request(client, waited_us.min(SETUP_EXTENSION_MAX_US.saturating_sub(starved_us))) {
@@ -115,7 +115,7 @@ impl Harness {
     }
 
     fn warn_of_load(&mut self, node: EndpointId) {
-        if let Some(load) = self.nodes[node.index()].load() {
+        if let Some(load) = self.nodes[node.index()].overload_text() {
             self.warn(
                 Warning::SlowStart,
                 format!("The start was delayed: {} {load}", self.recording.name(node)),
@@ -146,7 +146,7 @@ impl Harness {
 
     pub(super) fn on_setup_timeout(&mut self, node: EndpointId, kind: &str) {
         let own = &self.nodes[node.index()];
-        if let Some(load) = own.load().filter(|_| own.starved_us > SETUP_EXTENSION_MAX_US) {
+        if let Some(load) = own.overload_text().filter(|_| own.starved_us > SETUP_EXTENSION_MAX_US) {
             return self.fail(node, &format!("did not answer “{kind}” in time. It {load}"));
         }
         self.warn_of_load(node);
@@ -161,7 +161,7 @@ impl Harness {
         self.fail(node, &predicate);
     }
 
-    /// Lets a new process receive all messages. It is ready, or has sent one whose reply it may need to become ready.
+    /// Lets a restarted node receive all messages, once the node is ready or has sent a message whose reply it may need to get ready.
     pub(super) fn reconnect(&mut self, node: EndpointId) {
         if std::mem::take(&mut self.nodes[node.index()].is_disconnected) {
             self.deliver_held(node);

@@ -19,7 +19,7 @@ pub struct Options {
     pub rate: f64,
     /// The mean delay of messages among nodes and services.
     pub latency_us: u64,
-    /// How that delay varies.
+    /// How the delay of messages varies around `latency_us`.
     pub latency_distribution: LatencyDistribution,
     /// The neighbours that `broadcast` offers.
     pub topology: Topology,
@@ -29,11 +29,11 @@ pub struct Options {
     pub recovery_us: u64,
     /// How many keys of transactions or logs are in use at a time, if not the workload's default.
     pub key_count: Option<u32>,
-    /// The most reads and writes in a transaction.
+    /// Maximum number of reads and writes in a transaction.
     pub txn_length_max: u32,
     /// After how many writes a key of a transaction or log is replaced.
     pub writes_per_key_max: u32,
-    /// The operations and faults, if they are not random. They must [fit](Script::check) the other options.
+    /// The operations and faults to play instead of random ones. The script must [fit](Script::check) the other options.
     pub script: Option<Script>,
     /// Whether each message is logged when it is sent.
     pub log_net_send: bool,
@@ -107,10 +107,10 @@ pub enum LatencyDistribution {
 }
 
 impl LatencyDistribution {
-    /// All of them.
+    /// All distributions.
     pub const ALL: [Self; 3] = [Self::Constant, Self::Uniform, Self::Exponential];
 
-    /// Returns its name on the command line.
+    /// Returns the distribution's name on the command line.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Constant => "constant",

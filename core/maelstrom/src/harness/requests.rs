@@ -13,8 +13,8 @@ pub(super) struct Request {
     pub(super) node: EndpointId,
     pub(super) body: Value,
     deadline_us: u64,
-    /// The id of an earlier request that was answered while this one waited.
-    answered_id: Option<u64>,
+    /// The `in_reply_to` of the last reply that reached the client during this request, but did not match the request's id.
+    mismatched_reply_id: Option<u64>,
 }
 
 impl Request {
@@ -26,7 +26,7 @@ impl Request {
 /// Who waits for a reply.
 #[derive(Clone, Copy)]
 pub(super) enum Caller {
-    /// The start of a node.
+    /// The harness, which has sent `init` or `topology` to a starting node.
     Setup,
     /// The workload's client with this number.
     Client(usize),
@@ -43,10 +43,10 @@ impl Harness {
     ) {
         self.send(Packet::new(client, node, body.to_string()));
         self.timers.insert((deadline_us, Timer::Deadline(client)));
-        self.requests.insert(client, Request { caller, node, body, deadline_us, answered_id: None });
+        self.requests.insert(client, Request { caller, node, body, deadline_us, mismatched_reply_id: None });
     }
 
-    /// Gives a client's request more time. Returns whether it has an open one.
+    /// Postpones the deadline of a client's open request by `extra_us`. Returns `false` if the client has no open request.
     pub(super) fn extend_request(&mut self, client: EndpointId, extra_us: u64) -> bool {
         let Some(request) = self.requests.get_mut(&client) else { return false };
         self.timers.remove(&(request.deadline_us, Timer::Deadline(client)));
@@ -87,14 +87,14 @@ impl Harness {
                 Caller::Client(number) => self.on_client_reply(number, &request, &reply),
             }
         } else if let Some(request) = self.requests.get_mut(&client) {
-            request.answered_id = Some(id);
+            request.mismatched_reply_id = Some(id);
         }
     }
 
     pub(super) fn on_deadline(&mut self, client: EndpointId) {
         let request = self.close_request(client);
-        // After a fault, that reply may only have been late.
-        if let Some(id) = request.answered_id.filter(|_| self.recording.faults.is_empty()) {
+        // After a fault, a reply with another id may just be a late reply to an earlier request.
+        if let Some(id) = request.mismatched_reply_id.filter(|_| self.recording.faults.is_empty()) {
             let (name, wanted) = (self.recording.name(request.node), &request.body["msg_id"]);
             let sentence = format!(
                 "A request to {name} timed out: the reply had “in_reply_to” {id}, but the request was {wanted}."

@@ -1,36 +1,36 @@
-//! Plays given operations and faults, in the place of random ones.
+//! Plays a fixed list of operations and faults instead of random ones.
 
 use super::{Harness, Options, Timer};
 use playground_recording::{EndpointId, Fault, FaultKind, Recording};
 use serde::{Deserialize, Serialize};
 
-/// No recording has more operations.
+/// Upper bound on [`ScriptedOperation::number`]. No recording has more operations.
 const NUMBER_MAX: u32 = 2_000_000;
 
-/// The operations and faults of a test, each in order. Times count from when all nodes are ready.
+/// A fixed list of operations and faults for a test to play, in order of time. Times count from when all nodes are ready.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Script {
-    /// Without the final ones, which every test has.
+    /// The operations to play. The final reads are not listed, because the harness adds them.
     pub operations: Vec<ScriptedOperation>,
-    /// One without an end lasts until the time limit.
+    /// The faults to inject. A fault without an end lasts until the time limit.
     pub faults: Vec<Fault>,
 }
 
-/// One of the operations that a seed plans.
+/// Selects one of the operations that the test's seed generates, and says when and where to send it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ScriptedOperation {
-    /// Its index among those, which decides what it asks.
+    /// The operation's index in the sequence that the seed generates. The index determines the request.
     pub number: u32,
-    /// When it begins, unless its client is busy or its node is not ready. Later operations then wait too.
+    /// When the operation begins. If its client is busy or its node is not ready, this operation and all later operations wait.
     pub start_us: u64,
-    /// Where it goes.
+    /// The node that receives the request.
     pub node: EndpointId,
-    /// Which of that node's clients sends it, from 0.
+    /// The index of the sending client among the clients of `node`.
     pub client: u32,
 }
 
 impl Script {
-    /// Returns what a test without a script has done; `None` if no operation began.
+    /// Returns the script that repeats a recorded random test; `None` if no operation began.
     pub fn of(recording: &Recording, options: &Options) -> Option<Self> {
         let planned = || recording.operations.iter().take_while(|own| !own.is_final);
         let origin_us = planned().next()?.invoked_us;
@@ -49,10 +49,10 @@ impl Script {
         Some(Self { operations: operations.collect(), faults: faults.collect() })
     }
 
-    /// Checks that a test can play it.
+    /// Checks that a test with these options can play the script.
     ///
     /// # Errors
-    /// The first part that does not fit, as a noun phrase.
+    /// Describes the first operation or fault that does not fit the options, as a noun phrase.
     pub fn check(&self, options: &Options) -> Result<(), String> {
         let Options { node_names, concurrency, time_limit_us, setup, .. } = options;
         let is_node = |node: &EndpointId| node.index() < node_names.len();

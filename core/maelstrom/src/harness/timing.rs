@@ -4,7 +4,7 @@ use super::{MS, S};
 use playground_engine::internal::Stream;
 use playground_recording::text::{duration, grouped};
 
-/// How far operations catch up after a delay. More would be a burst that the test did not ask for.
+/// Maximum delay that the clients make up for. Catching up on more would cause a burst that the test did not ask for.
 const BACKLOG_MAX_US: u64 = 100 * MS;
 
 /// The times of operations. As in Jepsen, a gap is uniform between 0 and twice the mean.
@@ -14,13 +14,13 @@ pub(super) struct Pace {
     started_us: u64,
     /// When the next operation is due.
     due_us: u64,
-    /// The time whose operations were left out.
+    /// The total length of the periods whose operations were skipped because of delays.
     skipped_us: u64,
     /// Since when an operation has been waiting for a free client.
     blocked_since_us: Option<u64>,
-    /// The total of such waits.
+    /// The total time for which operations have waited for a free client.
     blocked_us: u64,
-    /// Whether a request has timed out. More clients would then only wait too.
+    /// Whether any request has timed out. If so, the warning about a low rate does not advise more clients, which would only wait too.
     pub(super) has_timeouts: bool,
 }
 
@@ -47,7 +47,7 @@ impl Pace {
         self.blocked_since_us = Some(now_us);
     }
 
-    /// Returns whether an operation was waiting.
+    /// Ends the wait for a free client, and returns whether an operation was waiting.
     pub(super) fn unblock(&mut self, now_us: u64) -> bool {
         let Some(since_us) = self.blocked_since_us.take() else { return false };
         self.blocked_us += now_us.saturating_sub(since_us);

@@ -5,7 +5,7 @@ use playground_recording::EndpointId;
 /// An arrangement of the nodes. It is advice: any node can send to any other.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Topology {
-    /// The smallest square that holds them, filled row by row.
+    /// The smallest square that holds all nodes, filled row by row.
     Grid,
     /// One row.
     Line,
@@ -22,11 +22,11 @@ pub enum Topology {
 }
 
 impl Topology {
-    /// All of them.
+    /// All topologies.
     pub const ALL: [Self; 7] =
         [Self::Grid, Self::Line, Self::Total, Self::Tree, Self::Tree2, Self::Tree3, Self::Tree4];
 
-    /// Returns its name on the command line.
+    /// Returns the topology's name on the command line.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Grid => "grid",

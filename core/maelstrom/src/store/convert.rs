@@ -12,7 +12,7 @@ use playground_recording::{Ending, EndpointId, LogLine, Outcome, Recording};
 
 /// Maximum number of log lines. Each node has an equal share.
 const LOG_LINES_MAX: usize = 500_000;
-/// Maximum size of the logs, shared likewise.
+/// Maximum size of the logs, in bytes. Each node has an equal share.
 const LOG_BYTES_MAX: usize = 32 << 20;
 
 pub(super) fn recording(folder: &Folder<'_>, overrides: &Overrides) -> Result<Recording, Error> {
@@ -120,7 +120,7 @@ fn add_journal(recording: &mut Recording, journal: Journal) -> Result<(), String
     Ok(())
 }
 
-/// Adds each node's standard error. Of a long one it keeps the end, where a crash would be.
+/// Adds each node's standard error. Only the end of a long log is kept, because a crash would be there.
 fn add_logs(recording: &mut Recording, folder: &Folder<'_>) {
     let nodes: Vec<_> = recording.nodes().collect();
     let mut is_shortened = false;

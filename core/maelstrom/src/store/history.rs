@@ -24,9 +24,9 @@ pub(super) struct History {
     pub retired_us: BTreeMap<u32, u64>,
     /// Whether the times are made up.
     pub is_untimed: bool,
-    /// How many more operations `results.edn` counts.
+    /// The number of operations that `results.edn` counts, but the history lacks.
     pub missing_count: usize,
-    /// Whether it reaches the end of the test.
+    /// Whether the history reaches the end of the test.
     pub is_complete: bool,
     /// Whether reading stopped at an unreadable event.
     is_cut_off: bool,
@@ -145,7 +145,7 @@ impl History {
         }
     }
 
-    /// Maelstrom's checkers go by the order of the events, so each is made later than the one before.
+    /// Advances the clock to an event's time. Each event is made later than the last, because Maelstrom's checkers use their order.
     fn advance_clock(&mut self, time_ns: &Value) -> Result<(), String> {
         let time_us = if *time_ns == Value::Nil {
             self.is_untimed = true;

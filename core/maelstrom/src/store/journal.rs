@@ -109,7 +109,7 @@ impl Journal {
         self.sends.iter_mut().map(|sent| &mut sent.stamp).chain(self.receipts.values_mut())
     }
 
-    /// After a missing event, a message without a receipt may well have arrived.
+    /// Drops the events after the first missing event, since a message without a receipt may then have arrived after all.
     fn cut_at_gap(&mut self) {
         let mut numbers: Vec<_> = self.stamps().map(|stamp| stamp.number).collect();
         numbers.sort_unstable();

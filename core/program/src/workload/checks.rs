@@ -12,16 +12,16 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// The most steps of one check for linearizability.
+/// Maximum number of search steps in one check for linearizability.
 const CHECK_STEPS_MAX: u64 = 200_000;
-/// The most earlier calls that a witness names.
+/// Maximum number of earlier calls that the description of a failure names.
 const CONTEXT_CALLS_MAX: usize = 3;
 
 /// What is wrong with a reply. A phrase continues a sentence that begins with the node's name.
 pub(super) enum Problem {
-    /// No correct system gives it.
+    /// No correct system gives this reply.
     Invalid(Phrase),
-    /// It is allowed only until the run has settled.
+    /// The reply is stale or an error, which is allowed only until the run has settled.
     Behind(Phrase),
     /// The check has given up.
     Undecided,
@@ -88,7 +88,7 @@ pub(super) fn check(
     }
 }
 
-/// Checks that some node serves a request, if all were asked the same at the same moment.
+/// Fails if all `server_count` nodes were sent the same request as `latest` at the same moment, and all of them rejected it.
 pub(super) fn available(calls: &[Arc<Call>], latest: &Call, server_count: usize) -> Result<(), Problem> {
     let alike = calls.iter().filter(|call| {
         call.name == latest.name
@@ -179,7 +179,7 @@ fn linearizable(calls: &[Arc<Call>], latest: &Call) -> Result<(), Problem> {
     }
 }
 
-/// Returns whether some order explains the replies to calls; `None` if the check gives up.
+/// Returns whether the calls are linearizable; `None` if the check gives up.
 pub(super) fn is_linearizable(calls: &[&Call]) -> Option<bool> {
     match Checker::check(&history_of(calls), &Spec::new(ModelKind::Kv), CHECK_STEPS_MAX) {
         Ok(Verdict::Explained(_)) => Some(true),
@@ -206,7 +206,7 @@ fn unexplained(calls: &[&Call], latest: &Call) -> Phrase {
         .phrase()
 }
 
-/// Returns what a node's reply about a key claims, as a predicate.
+/// Describes the result of a key-value call, such as `swaps 1 for 2`, to follow the node's name in a sentence.
 pub(super) fn result_of(call: &Call) -> String {
     let body = call.reply.as_ref().map_or(&Value::Null, |(_, reply)| &reply.body);
     match call.operation.args[1..] {
@@ -257,7 +257,7 @@ pub(super) fn events_of<'a>(
     events.into_iter().map(|(_, index, reply)| (index, reply))
 }
 
-/// Returns the number of each call's client.
+/// Assigns a client number to each call, so that each client stays with one node and has at most one open call.
 pub(super) fn clients_of(calls: &[&Call]) -> Vec<usize> {
     let mut last_calls = Vec::<&Call>::new();
     let numbers = calls.iter().map(|call| {

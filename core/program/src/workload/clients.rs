@@ -21,7 +21,7 @@ pub(crate) enum ClientEvent {
     Reply(Reply),
 }
 
-/// The step that is being observed.
+/// What the checks of the clients need to know about the current step of the run.
 pub(crate) struct ObservedStep<'a> {
     pub(crate) node: NodeId,
     pub(crate) roster: &'a [Member],
@@ -39,7 +39,7 @@ pub(crate) struct ObservedStep<'a> {
 #[derive(Debug, Clone, Hash)]
 pub(crate) struct Call {
     pub(crate) operation: Operation,
-    /// The JSON of its message.
+    /// The JSON of the request's message.
     pub(crate) request: Shown<Arc<str>>,
     /// The id of the operation's declaration, such as `read`.
     pub(crate) name: &'static str,
@@ -50,25 +50,25 @@ pub(crate) struct Call {
     pub(crate) reply: Option<(u64, Reply)>,
     /// If the run had settled at the request: the step at which its recovery began, and the time by which the reply is due.
     pub(super) settled: Option<(u64, Time)>,
-    /// Whether the run had settled and, for a read, the last update had had as long to spread.
+    /// Whether an error or a stale reply is a failure: the run had settled and, for a read, the last update had had time to spread.
     must_succeed: bool,
-    /// The time by which it must succeed despite faults.
+    /// The time by which the call must succeed despite faults.
     deadline: Option<Time>,
-    /// Whether its node has crashed before the reply.
+    /// Whether the call's node has crashed before replying.
     is_lost: bool,
-    /// Whether its reply is the run's first invalid one.
+    /// Whether the call has the run's first invalid reply.
     is_invalid: Shown<bool>,
     /// The times of the request and of the reply.
     times: Shown<(Time, Option<Time>)>,
 }
 
 impl Call {
-    /// Returns whether its node can still reply to it.
+    /// Returns whether the call is unanswered, and its node has not crashed since the request.
     pub(crate) const fn is_open(&self) -> bool {
         self.reply.is_none() && !self.is_lost
     }
 
-    /// Returns whether its reply is an error that says nothing about the data.
+    /// Returns whether the reply is an error that says nothing about the data, unlike a missing key or a failed comparison.
     pub(super) fn is_rejected(&self) -> bool {
         self.reply.as_ref().is_some_and(|(_, reply)| {
             reply.is_error()
@@ -89,14 +89,14 @@ pub(crate) struct Clients {
     pub(crate) overdue: Option<String>,
     /// The first request that has missed its deadline.
     pub(crate) late: Option<String>,
-    /// The index of the call that the first of those three is about.
+    /// The index of the call that caused the first failure in `invalid`, `overdue` or `late`.
     pub(crate) blamed: Shown<Option<usize>>,
     /// Whether a check has given up.
     pub(crate) is_undecided: bool,
 }
 
 impl Clients {
-    /// Records and checks the events of a node's last handler. Those that it has seen before change nothing.
+    /// Records and checks the requests and replies of a node's last handler. Events that were already recorded are ignored.
     pub(crate) fn observe(
         &mut self,
         workload: Workload,
@@ -138,14 +138,14 @@ impl Clients {
         }
     }
 
-    /// Returns whether the run has settled, and the last update has had as long to spread.
+    /// Returns whether the run has no fault, and either nothing is pending or `settleMs` have passed since the last fault and update.
     pub(crate) fn has_settled(&self, observed: &ObservedStep<'_>) -> bool {
         let is_past =
             |since: Time| observed.now >= since.max(Time(self.updated_us)).after(observed.settle_us);
         observed.recovery.is_some_and(|own| own.is_idle || is_past(own.since))
     }
 
-    /// Returns the calls as a property gets them.
+    /// Returns the calls as the JSON array that a program's properties receive. `is_timed` adds the times of requests and replies.
     pub(crate) fn to_json(&self, is_timed: bool, roster: &[Member]) -> String {
         let calls = self.calls.iter().map(|call| {
             let (node, request) = (&roster[call.node.index()].name, &call.request.0);
@@ -164,7 +164,7 @@ impl Clients {
         format!("[{}]", Vec::from_iter(calls).join(","))
     }
 
-    /// Returns the positions of each call's request and reply among all of them, as JSON.
+    /// Returns a JSON array with each call's `start` and `end`, which are positions in the sequence of all requests and replies.
     pub(crate) fn spans(&self) -> String {
         let spans = self.calls.iter().map(|call| {
             let end = serde_json::Value::from(call.reply.as_ref().map(|(position, _)| *position));
@@ -191,7 +191,7 @@ impl Clients {
         });
     }
 
-    /// Returns the requests and replies of `lin-kv`, as its property reads them.
+    /// Returns the calls of `lin-kv` as a history for the linearizability checker.
     pub(crate) fn history(&self) -> History {
         checks::history_of(&Vec::from_iter(self.calls.iter().map(Arc::as_ref)))
     }

@@ -1,4 +1,4 @@
-//! Finds the few calls that show why a reply is wrong, or that one is missing.
+//! Finds the few calls that show why a reply is wrong, or that a reply is missing.
 
 use super::checks::{self, Problem, is_acknowledged_before, is_linearizable, result_of, updates};
 use super::clients::Call;
@@ -9,17 +9,17 @@ use std::sync::Arc;
 
 /// The calls that show a failure.
 pub(crate) struct Conflict {
-    /// What they are, as a heading.
+    /// A heading for the calls, such as “Replies with the same id”.
     pub(crate) title: String,
-    /// The index and the description of each, oldest first.
+    /// The index and the description of each call, oldest first.
     pub(crate) calls: Vec<(usize, String)>,
-    /// Why they conflict. It may be empty.
+    /// Why the calls conflict, or an empty text if the title says enough.
     pub(crate) explanation: String,
-    /// The value that a read of a set lacks.
+    /// The acknowledged value that is missing, if the failure is an incomplete read of a set.
     pub(crate) missing: Option<u64>,
 }
 
-/// Returns the calls that show what is wrong with the one at an index.
+/// Returns the calls that show what is wrong with `calls[index]`.
 pub(crate) fn conflict(workload: Workload, calls: &[Arc<Call>], index: usize) -> Conflict {
     let blamed = &calls[index];
     let blamed_and = |is_involved: &dyn Fn(&Call) -> bool| {
@@ -69,7 +69,7 @@ pub(crate) fn conflict(workload: Workload, calls: &[Arc<Call>], index: usize) ->
     found.unwrap_or_else(|| titled("The request and its reply", blamed_and(&|_| false)))
 }
 
-/// Returns calls that no order explains, none of which can be left out; `None` if there are none.
+/// Returns a minimal set of calls on the key of `blamed` that is not linearizable; `None` if no violation is found.
 ///
 /// Simply removing a write could make a correct read look wrong. So a call is left out by forgetting its reply, after which it may take
 /// effect at any later time, or never.
@@ -139,7 +139,7 @@ impl Workload {
         format!("{}{}", request.trim_end(), reply.unwrap_or_default())
     }
 
-    /// Returns the result in a reply to a read.
+    /// Returns the field of a read's reply that holds the result: `messages` for `broadcast`, and otherwise `value`.
     pub(crate) fn read_result(self, reply: &Value) -> &Value {
         &reply[self.reply_field("read").map_or("value", |field| field.name)]
     }

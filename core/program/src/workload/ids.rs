@@ -1,6 +1,6 @@
-//! The `msg_id` of clients' requests. Real clients choose theirs independently, so a program must not rely on their order.
+//! The `msg_id` of clients' requests. Real clients choose their ids independently, so a program must not rely on the order of ids.
 //!
-//! Released links have ids that count up, so shuffling is a parameter of a run. Tests set it.
+//! Released links have ids that count up, so shuffling is a parameter of a run. A program's tests turn shuffling on.
 
 use crate::description::leaked;
 use playground_engine::id::OperationId;
@@ -14,11 +14,11 @@ const PARAM: ParamSpec = ParamSpec {
     group: ParamGroup::Feature,
     bound: None,
 };
-/// Ids are shuffled within blocks of this prime size, by multiplying with a factor. The second factor is its inverse.
+/// Ids are shuffled within blocks of this prime size, by multiplying with `FACTORS.0`. `FACTORS.1` is its inverse modulo `BLOCK`.
 const BLOCK: u64 = 997;
 const FACTORS: (u64, u64) = (616, 717);
 
-/// How a run numbers its requests.
+/// How a run chooses the `msg_id` of each client request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum MessageIds {
     Counted,
@@ -26,7 +26,7 @@ pub(crate) enum MessageIds {
 }
 
 impl MessageIds {
-    /// Adds the parameter, unless the program has taken its name.
+    /// Returns `params` with `shuffled-ids` appended, unless the program declares a parameter of that name.
     pub(crate) fn with_param(params: &'static [ParamSpec]) -> &'static [ParamSpec] {
         let is_taken = params.iter().any(|own| own.id.eq_ignore_ascii_case(PARAM.id));
         leaked(params.iter().copied().chain((!is_taken).then_some(PARAM)))

@@ -1,7 +1,7 @@
 //! Workloads: the requests of clients, in Maelstrom's shapes, and the checks of the replies.
 //!
-//! A request is an operation at a node. As in Maelstrom, it and its reply take no time, and no fault affects them. In a program with
-//! `clients` that node is itself the client, and its messages to the servers are ordinary ones.
+//! A request is an operation at a node. As in Maelstrom, requests and replies take no time, and no fault affects them. In a program with
+//! `clients`, that node is itself the client, and its messages to the servers cross the simulated network.
 
 mod checks;
 mod clients;
@@ -80,13 +80,13 @@ pub(crate) enum Workload {
     Register,
     /// Transactions on lists, which must keep an isolation level.
     TxnListAppend(Model),
-    /// The same on registers.
+    /// Transactions on registers, which must keep an isolation level.
     TxnRwRegister(Model),
-    /// The requests that a program declares. Its own properties judge the replies.
+    /// The requests that a program declares. The program's own properties judge the replies.
     Own(&'static [OperationSpec]),
 }
 
-/// The values of a field of a program's own request.
+/// The allowed values of a field in a request that a program declares: numbers up to a maximum, or a list of words.
 #[derive(Deserialize)]
 #[serde(untagged)]
 pub(crate) enum Argument {
@@ -113,7 +113,7 @@ impl Workload {
         WORKLOADS.iter().position(|own| *own == name).map(|index| all[index])
     }
 
-    /// Returns the workload of some types of request, each with its fields.
+    /// Builds a workload from the request types that a program declares, each with its fields.
     pub(crate) fn own(requests: &'static [(String, Vec<(String, Argument)>)]) -> Self {
         let arg = |(name, argument): &'static (String, Argument)| match argument {
             Argument::UpTo(max) => ArgSpec::number(name, *max, 1.min(*max)),
@@ -129,7 +129,7 @@ impl Workload {
         })))
     }
 
-    /// Returns the workload of Maelstrom that makes its requests from their arguments.
+    /// Returns the Maelstrom workload that defines this workload's messages; `None` for transactions and a program's own requests.
     const fn in_maelstrom(self) -> Option<playground_workload::Workload> {
         use playground_workload::Workload as Shared;
         Some(match self {
@@ -153,7 +153,7 @@ impl Workload {
         matches!(self, Self::LinKv | Self::Register)
     }
 
-    /// Returns the isolation level that its transactions must keep, if it has any.
+    /// Returns the isolation level that transactions must keep; `None` if the workload has no transactions.
     const fn isolation(self) -> Option<Model> {
         match self {
             Self::TxnListAppend(model) | Self::TxnRwRegister(model) => Some(model),
@@ -161,7 +161,7 @@ impl Workload {
         }
     }
 
-    /// Returns its operations. Links store their indices.
+    /// Returns the workload's operations. Links store their indices.
     pub(crate) const fn operations(self) -> &'static [OperationSpec] {
         match self {
             Self::Echo => ECHO,
@@ -177,7 +177,7 @@ impl Workload {
         }
     }
 
-    /// Returns the types of its requests.
+    /// Returns each `type` that the workload's requests can have.
     pub(crate) fn request_types(self) -> impl Iterator<Item = &'static str> {
         self.operations().iter().map(|own| own.id).filter(move |id| {
             !matches!(
@@ -194,7 +194,7 @@ impl Workload {
         body
     }
 
-    /// Returns the same without its id.
+    /// Returns the body of the request for an operation, without `msg_id`.
     pub(crate) fn request(self, whole @ Operation { operation, args, .. }: &Operation) -> Value {
         let OperationSpec { id: kind, args: specs, .. } = self.operations()[usize::from(*operation)];
         let numbers = Vec::from_iter(args.iter().map(|arg| arg.cast_signed()));

@@ -19,7 +19,7 @@ const fn step(id: &'static str, default: u64) -> ArgSpec {
     ArgSpec::named(id, 2 * KEYS, default, STEPS)
 }
 
-/// A `read` is a transaction that reads every key.
+/// The operations of both transaction workloads. A `read` is a transaction that reads every key.
 pub(super) const OPERATIONS: &[OperationSpec] = &[
     update(
         "txn",
@@ -42,7 +42,7 @@ pub(super) fn steps(workload: Workload, Operation { id, args, .. }: &Operation) 
         .collect()
 }
 
-/// Checks the transactions so far.
+/// Checks that the transactions so far have no anomaly that `model` forbids.
 pub(super) fn check(workload: Workload, model: Model, calls: &[&Call]) -> Result<(), Problem> {
     let Some(anomaly) = first_anomaly(workload, model, calls)? else { return Ok(()) };
     let places = anomaly
@@ -54,7 +54,7 @@ pub(super) fn check(workload: Workload, model: Model, calls: &[&Call]) -> Result
     Err(Problem::Invalid((text, Vec::from_iter(places)).phrase()))
 }
 
-/// Returns the gravest anomaly that a model forbids. Its transactions are indices in `calls`.
+/// Returns the most serious anomaly in `calls` that `model` forbids. The anomaly refers to transactions by their indices in `calls`.
 pub(super) fn first_anomaly(
     workload: Workload,
     model: Model,
@@ -73,7 +73,7 @@ pub(super) fn first_anomaly(
             Some(reply) => history.ok(index, history_value(&reply.body["txn"])),
         }
     }
-    // Maelstrom makes the same assumption.
+    // Maelstrom also assumes that writes follow reads.
     let options = Options { models: vec![model], writes_follow_reads: true, initial: None };
     let mut checker = Checker::new(&history, options).map_err(|_| Problem::Undecided)?;
     while !checker.advance() {}

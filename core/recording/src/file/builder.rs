@@ -10,7 +10,7 @@ use crate::{
 };
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The valid recording of the records so far.
+/// Builds a recording from a file's records, and validates each record.
 pub(super) struct Builder {
     recording: Recording,
     ids: BTreeMap<String, EndpointId>,

@@ -1,4 +1,4 @@
-//! The lines of a file. Version 2 added `delay`. A change here changes the format.
+//! The records of a recording file, one per line. Changing these types changes the file format. Version 2 added `delay`.
 
 use crate::{EndpointKind, LossCause, Nemesis, Workload};
 use serde::{Deserialize, Serialize};
@@ -36,7 +36,7 @@ pub(super) struct TestRecord {
     pub duration_us: u64,
     #[serde(default)]
     pub command: String,
-    /// In decimal digits, because many JSON tools round a 64-bit number.
+    /// The seed as a decimal string, because many JSON tools round a 64-bit number.
     pub seed: Option<String>,
     pub challenge: Option<String>,
     pub availability: Option<f64>,

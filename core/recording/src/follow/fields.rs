@@ -38,15 +38,15 @@ pub(super) struct Fields {
 /// How an element came to a node that returned it.
 #[derive(Clone, Copy)]
 struct Arrival {
-    /// The end of the node's first read that holds it.
+    /// The end time of the node's first read that contains the element.
     returned_us: u64,
-    /// The fields in which the node had received it by then.
+    /// The fields in which the node had received the element by `returned_us`.
     fields: FieldSet,
 }
 
 /// What one pass over the messages collects.
 struct Survey {
-    /// By endpoint and element, without the elements that a client gave to the node.
+    /// How each element reached each node, by endpoint and element. Elements that a client gave to the node are left out.
     arrivals: Vec<Vec<Option<Arrival>>>,
     /// The fields that have held each element.
     held: Vec<FieldSet>,

@@ -22,11 +22,11 @@ use scan::{Path, scan};
 /// Where a value went.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Trail {
-    /// The indices of the messages that carry it, in ascending order.
+    /// The indices of the messages that carry the value, in ascending order.
     pub messages: Vec<u32>,
-    /// The indices of further messages that have it in a field of unknown meaning.
+    /// The indices of further messages that have the value in a field of unknown meaning.
     pub uncertain_messages: Vec<u32>,
-    /// The indices of the operations that have it in their input or result, in ascending order.
+    /// The indices of the operations that have the value in their input or result, in ascending order.
     pub operations: Vec<u32>,
     /// For each endpoint, the first time at which the recording shows it with the value.
     pub first_us: Vec<Option<u64>>,
@@ -120,7 +120,7 @@ pub fn follow(recording: &Recording, typed: &str) -> Trail {
     Follower::new(recording).follow(recording, typed)
 }
 
-/// Returns the limits of a value's [`Trail`], for its reader.
+/// Returns a note for the user on how reliable a value's [`Trail`] is.
 pub fn caveat(workload: Workload, typed: &str) -> &'static str {
     if KeyedValue::parse(workload, typed).is_some() {
         "A message counts only if it has the value beside its key, so a node may have had it earlier than shown."

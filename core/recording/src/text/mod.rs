@@ -7,9 +7,9 @@ use crate::{EndpointId, FaultKind, LossCause, Operation, Outcome, Recording};
 use playground_workload::error;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most characters of a value in a sentence.
+/// Maximum number of characters of a value in a sentence.
 const EXCERPT_CHARS_MAX: usize = 80;
-/// The most names in a list.
+/// Maximum number of names in a list.
 const NAMES_MAX: usize = 6;
 
 /// Returns a moment of a run, to the millisecond: `3.2 s`.
@@ -47,7 +47,7 @@ pub fn excerpt(text: &str) -> String {
     }
 }
 
-/// Splits a text at the spaces where a line may break, which is not between a number and its unit of time.
+/// Splits a text into words for line wrapping, but keeps a number together with its unit of time, as in `3 ms`.
 pub fn unbreakable_parts(text: &str) -> Vec<String> {
     let mut parts: Vec<String> = vec![];
     for word in text.split(' ') {
@@ -62,7 +62,7 @@ pub fn unbreakable_parts(text: &str) -> Vec<String> {
     parts
 }
 
-/// Returns a word as it is typed in a shell.
+/// Quotes a word for a POSIX shell, unless the word needs no quotes.
 pub fn shell_word(word: &str) -> String {
     let is_plain = |letter: char| {
         letter.is_alphanumeric() || std::path::is_separator(letter) || "-_.,:+=".contains(letter)

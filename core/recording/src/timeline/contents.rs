@@ -5,17 +5,17 @@ use crate::{Operation, Outcome, Workload};
 use playground_workload::Object;
 use serde_json::value::RawValue;
 
-/// The most characters of a message's type.
+/// Maximum number of characters that are shown of a message's type.
 const NAME_CHARS_MAX: usize = 40;
-/// The most values that are offered for one operation.
+/// Maximum number of values of one operation that the user is offered to follow.
 const VALUES_MAX: usize = 8;
 
 /// What kind of message a body is.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Heading {
-    /// Its `type`, or `(no type)`.
+    /// The body's `type`, or `(no type)`.
     pub name: String,
-    /// Whether it has an `in_reply_to`.
+    /// Whether the body has an `in_reply_to`.
     pub is_reply: bool,
 }
 
@@ -30,7 +30,7 @@ impl Heading {
     }
 }
 
-/// Returns the values of a request to a service, or of its reply: `key "sum", from 3, to 5`.
+/// Summarises the fields of a message to or from a key-value service: `key "sum", from 3, to 5`.
 pub(super) fn service_values(body: &str) -> String {
     let fields = Object::parse(body).unwrap_or_default();
     let names = ["key", "value", "from", "to", "code"].into_iter();

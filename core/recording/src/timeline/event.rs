@@ -5,9 +5,9 @@ use crate::{Delivery, EndpointId, EndpointKind, Evidence, Recording};
 /// The beginning or the end of an item. Events are ordered by time, and at equal times causes come before their effects.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Event {
-    /// When it happened.
+    /// When the event happened.
     pub time_us: u64,
-    /// What it belongs to.
+    /// The message, operation or other item that begins or ends.
     pub item: Item,
     /// Whether a message arrives or is lost, an operation ends, or a fault is repaired.
     pub is_end: bool,
@@ -57,7 +57,7 @@ impl Event {
 }
 
 impl Item {
-    /// Returns its beginning and its end, as far as they are steps.
+    /// Returns the events at which the item begins and ends. Each is `None` unless it is a step of the timeline.
     ///
     /// A client's messages take no time, so each has only the event at its node. The request stands for its operation's beginning.
     pub fn events(self, recording: &Recording) -> [Option<Event>; 2] {

@@ -5,7 +5,7 @@ use super::operation::{operation_text, request_text};
 use super::{Event, Item, Timeline};
 use crate::{Delivery, Ending, EndpointKind, FaultKind, Operation, Outcome, Workload, text};
 
-/// The most characters of an operation and its values in a sentence.
+/// Maximum number of characters of an operation and its values in a sentence.
 const VALUES_CHARS_MAX: usize = 48;
 
 impl Timeline {

@@ -1,6 +1,6 @@
-//! A counter holds the sum of the updates that took effect, and of any of those that may have.
+//! A counter holds the sum of the updates that took effect, plus any subset of the updates of unknown outcome.
 
-/// The most ranges that one computation visits. Small deltas need one each, but the general problem is NP-complete.
+/// Maximum number of ranges that [`Sums::new`] visits. A small delta costs one range, but subset sum is NP-complete in general.
 const RANGES_VISITED_MAX: usize = 1 << 22;
 
 /// The values that a counter may have, as inclusive ranges in ascending order.

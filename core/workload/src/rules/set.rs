@@ -10,7 +10,7 @@ impl Elements {
         &self.0
     }
 
-    /// Returns a value's number.
+    /// Returns a value's index in [`Self::values`], or `None` if no client tried to add the value.
     pub fn index(&self, value: i64) -> Option<usize> {
         // Clients add 0, 1, 2 and so on, so a search is rarely needed.
         match usize::try_from(value) {
@@ -32,7 +32,7 @@ impl FromIterator<i64> for Elements {
 /// The contents of one read. It can be filled again, in a time that depends only on the sizes of the reads.
 #[derive(Debug, Clone, Default)]
 pub struct Read {
-    /// The element at each position, if the value there is one.
+    /// For each value of the read, its index in [`Elements`]; `None` if no client tried to add the value.
     indices: Vec<Option<usize>>,
     /// How often each element occurs.
     counts: Vec<usize>,
@@ -41,9 +41,9 @@ pub struct Read {
 /// Why a read may not hold a value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Surplus {
-    /// It was not added.
+    /// No client added the value.
     Invented,
-    /// It occurs more often than it was added.
+    /// The value occurs more often than it was added.
     Duplicated,
 }
 
@@ -60,17 +60,17 @@ impl Read {
         }
     }
 
-    /// Returns the numbers of the elements that it holds.
+    /// Returns the indices of the elements that the read contains.
     pub fn elements(&self) -> impl Iterator<Item = usize> {
         self.indices.iter().flatten().copied()
     }
 
-    /// Returns whether it holds the element with this number.
+    /// Returns whether the read contains the element with this index.
     pub fn contains(&self, index: usize) -> bool {
         self.counts[index] > 0
     }
 
-    /// Returns the positions of the values that it may not hold, given how often each element may have been added.
+    /// Returns the positions of the read's invented and duplicated values, given how often each element may have been added.
     pub fn surplus(&self, times_added: impl Fn(usize) -> usize) -> impl Iterator<Item = (usize, Surplus)> {
         self.indices.iter().enumerate().filter_map(move |(position, index)| {
             match index.map(|index| (times_added(index), self.counts[index])) {

@@ -36,10 +36,10 @@ pub enum Service {
 }
 
 impl Service {
-    /// All of them.
+    /// All services.
     pub const ALL: [Self; 4] = [Self::Linearizable, Self::Sequential, Self::LastWriteWins, Self::Timestamps];
 
-    /// Returns its name in messages.
+    /// Returns the service's name in messages.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Linearizable => "lin-kv",
@@ -49,7 +49,7 @@ impl Service {
         }
     }
 
-    /// Returns the one with this name.
+    /// Returns the service with this name.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|own| own.name() == name)
     }

@@ -1,7 +1,7 @@
 //! The data of one key-value service.
 //!
-//! In Maelstrom's `seq-kv`, a `write` or `cas` that changes nothing may use an old state. Here it uses the newest, and repeated reads also
-//! bring a node up to date gradually. Maelstrom's `lww-kv` is two replicas; this one hides recent writes instead.
+//! In Maelstrom's `seq-kv`, a `write` or `cas` that changes nothing may use an old state. Here it uses the newest state, and repeated
+//! reads bring a node up to date gradually. Maelstrom's `lww-kv` has two replicas; our `lww-kv` hides recent writes instead.
 
 use super::{Answer, Service};
 use crate::Object;
@@ -10,7 +10,7 @@ use playground_engine::internal::read_json;
 use serde_json::Value;
 use std::collections::{BTreeMap, VecDeque};
 
-/// The most writes that a stale read misses.
+/// Maximum number of writes that a stale read misses.
 const LAG_MAX: usize = 8;
 
 /// Keys and values, as JSON. Its hash is part of a program's fingerprint.
@@ -18,9 +18,9 @@ const LAG_MAX: usize = 8;
 pub struct Store {
     /// The result of the writes that every request sees.
     stable: BTreeMap<String, String>,
-    /// The later writes, oldest first.
+    /// The writes that are not yet in `stable`, oldest first.
     recent: VecDeque<(String, String)>,
-    /// How many of those each node has seen.
+    /// How many of the `recent` writes each node has seen.
     seen: BTreeMap<NodeId, usize>,
 }
 

@@ -68,7 +68,7 @@ impl<'a> Counter<'a> {
         }
     }
 
-    /// Returns each successful operation, with its index and number.
+    /// Returns each successful operation, with its index and the delta that it added or the value that it read.
     fn successes(&self) -> impl Iterator<Item = (u32, &'a Operation, i128)> {
         let successes = indexed(self.recording).filter(|(_, operation)| is_ok(operation));
         successes

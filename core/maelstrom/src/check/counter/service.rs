@@ -10,14 +10,14 @@ use playground_workload::Object;
 use playground_workload::rules::counter::Sums;
 use std::collections::BTreeMap;
 
-/// Explains a final read that returned `count`, if the services' messages do.
+/// Explains why a final read returned the wrong `count`, if the messages to and from the services show a cause.
 pub(super) fn cause(recording: &Recording, read: &Operation, count: i128, allowed: &Sums) -> Option<Cause> {
     let keys = replay(recording, end_us(read));
     stale_read(recording, &keys, read.node, |lag| allowed.contains(count + lag))
         .or_else(|| lost_update(recording, &keys, count))
 }
 
-/// The keys, by their service and JSON.
+/// The state of each key, indexed by the service and the key's JSON.
 type Keys<'a> = BTreeMap<(EndpointId, &'a str), Key>;
 
 #[derive(Default)]
@@ -26,13 +26,13 @@ struct Key {
     stored: Option<Access>,
     /// Each node's last read, unless it has written since.
     reads: BTreeMap<EndpointId, KeyRead>,
-    /// The first read whose node then overwrote a greater value; that value; and the write.
+    /// The first lost update: a node's read, the greater value that was stored next, and the node's write over that value.
     overwrite: Option<[Access; 3]>,
 }
 
 struct KeyRead {
     returned: Access,
-    /// What the key held at that time.
+    /// The value that the key really held at the time of the read.
     stored: Option<Access>,
 }
 
@@ -108,7 +108,7 @@ impl Key {
     }
 }
 
-/// Finds a node's last reads that were stale, if together they lag by what its count lacks.
+/// Blames a wrong count on the node's stale reads from a service, if the amounts that they missed add up to the error.
 fn stale_read(
     recording: &Recording,
     keys: &Keys<'_>,

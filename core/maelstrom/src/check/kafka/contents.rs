@@ -42,7 +42,7 @@ fn check_senders(history: &History, key: &str, log: &Log, cases: &mut Cases) {
     }
 }
 
-/// An offset has one message, and a message one offset.
+/// Checks that each offset has only one message, and each message only one offset.
 fn check_offsets(history: &History, key: &str, log: &Log, cases: &mut Cases) {
     let mut require_one = |sightings: &[Sighting], anomaly, summary| {
         if let [first, second, ..] = sightings {
@@ -63,7 +63,7 @@ fn check_offsets(history: &History, key: &str, log: &Log, cases: &mut Cases) {
 }
 
 /// Some poll must return each acknowledged message. It is lost if a poll went past it, and otherwise unseen.
-/// `failure` tells of a final poll that failed, or is empty.
+/// `failure` describes a final poll that failed, or is empty.
 fn check_acknowledged(history: &History, key: &str, log: &Log, failure: &str, cases: &mut Cases) {
     let mut polled: Vec<_> = log.polled.values().collect();
     polled.sort_by_key(|sighting| sighting.offset);
@@ -96,7 +96,7 @@ fn check_acknowledged(history: &History, key: &str, log: &Log, failure: &str, ca
     }
 }
 
-/// Returns a sentence to append if a sighting's node crashed between it and `until_us`, and otherwise an empty text.
+/// Returns a sentence about a crash of the sighting's node between the sighting and `until_us`, or an empty text.
 fn crash_after(history: &History, sighting: &Sighting, until_us: u64) -> String {
     let index = sighting.operation;
     let crash = history.recording.faults.iter().find(|fault| {

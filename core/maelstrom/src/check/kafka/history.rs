@@ -17,15 +17,15 @@ pub(super) struct History<'a> {
 
 /// What an operation did. A message is its JSON text.
 pub(super) enum Action {
-    /// It sent a message, which has an offset if it was acknowledged.
+    /// The client sent a message, which has an offset if it was acknowledged.
     Send { key: String, message: String, offset: Option<i64> },
-    /// It received these messages of each key.
+    /// The client received these messages of each key.
     Poll(BTreeMap<String, Vec<Sighting>>),
-    /// It polled, but the result is missing, as in the final polls of a store's `history.edn`.
+    /// The client polled, but the result is missing, as in the final polls of a store's `history.edn`.
     UnrecordedPoll,
-    /// It polled without success.
+    /// The client polled without success.
     FailedPoll,
-    /// It chose the keys that its process polls from now on.
+    /// The client chose the keys that it polls from now on.
     Assign(Vec<String>),
     /// A client's crash, or an `assign` that failed.
     Nothing,

@@ -107,7 +107,7 @@ struct Cases<'a> {
 }
 
 impl Cases<'_> {
-    /// Adds a case, which these operations show.
+    /// Counts one occurrence of an anomaly. `operations` are the indices of the operations that show it.
     fn add(&mut self, anomaly: Anomaly, operations: &[u32], sentence: String) {
         let case = Finding::new(anomaly.id(), 0, sentence, evidence(self.recording, operations));
         let time_us = |finding: &Finding| finding.evidence.as_ref().map(|evidence| evidence.time_us);

@@ -35,13 +35,13 @@ pub(super) fn check(history: &History, cases: &mut Cases) {
 /// Where one client is in one log.
 #[derive(Default)]
 struct Position<'a> {
-    /// The last message that it sent.
+    /// The last message that the client sent.
     sent: Option<Sighting>,
-    /// The last message that it polled.
+    /// The last message that the client polled.
     polled: Option<&'a Sighting>,
-    /// Whether a poll since then returned an empty list for the key.
+    /// Whether a poll after `polled` returned an empty list for the key.
     has_empty_poll: bool,
-    /// Whether a poll since then failed.
+    /// Whether a poll after `polled` failed.
     has_failed_poll: bool,
 }
 
@@ -71,7 +71,7 @@ impl<'a> Position<'a> {
         }
     }
 
-    /// A polled message must be the one after the last.
+    /// Checks that `next` directly follows the last message that the client polled.
     fn check_next(&self, history: &History, key: &str, next: &Sighting, cases: &mut Cases) {
         let Some(last) = self.polled else { return };
         let mut operations = vec![last.operation, next.operation];
@@ -94,7 +94,7 @@ impl<'a> Position<'a> {
     }
 }
 
-/// Returns the first known message between two, of which `last` has the lower offset.
+/// Returns the first known message whose offset is above that of `last` and below that of `next`.
 fn first_between<'a>(log: &'a Log, last: &Sighting, next: &Sighting) -> Option<&'a Sighting> {
     log.by_offset.range(last.offset + 1..next.offset).next()?.1.first()
 }

@@ -34,25 +34,25 @@ pub(super) struct Check {
 /// The history of one element.
 #[derive(Clone, Default)]
 struct Trace {
-    /// When each request that may have added it began.
+    /// The start time of each request that may have added the element.
     added_us: Vec<u64>,
-    /// The end and index of the first operation that acknowledged or returned it.
+    /// The end time and index of the first operation that acknowledged or returned the element.
     known: Option<(u64, u32)>,
-    /// When the last read that holds it began.
+    /// The start time of the last read that contains the element.
     last_present_us: Option<u64>,
-    /// When the last read that lacks it began.
+    /// The start time of the last read that lacks the element.
     last_absent_us: Option<u64>,
-    /// That read.
+    /// The index of the last read that lacks the element.
     last_absent: Option<u32>,
-    /// The final reads that lack it, from the last to the first.
+    /// The indices of the final reads that lack the element, from the last to the first.
     final_misses: Vec<u32>,
 }
 
-/// The values that reads hold wrongly in one way.
+/// The wrong values of one kind, invented or duplicated, that reads have returned.
 #[derive(Default)]
 struct Cases {
     values: BTreeSet<Json>,
-    /// The earliest such read, and its first such value.
+    /// The index of the earliest read with a wrong value, and that read's first wrong value.
     example: Option<(u32, Json)>,
 }
 
@@ -185,7 +185,7 @@ impl SlicedCheck for Check {
 }
 
 impl Trace {
-    /// Returns how often it may have been added when a read ended.
+    /// Returns how often the element may have been added by the end of `read`.
     fn times_added(&self, read: &Operation) -> usize {
         self.added_us.partition_point(|added_us| *added_us < end_us(read))
     }
@@ -196,7 +196,7 @@ impl Trace {
         }
     }
 
-    /// Returns its latency as Jepsen's `set-full` defines it, in whole milliseconds, if the last read holds it.
+    /// Returns the element's latency as Jepsen's `set-full` defines it, in whole milliseconds; `None` if the last read lacks the element.
     fn stable_latency(&self, value: i64) -> Option<StableLatency> {
         let (start_us, witness) = self.known?;
         let operations = self.last_absent.map(|read| [witness, read]);

@@ -2,7 +2,7 @@ use super::*;
 use crate::check::Verdict;
 use expect_test::expect;
 
-/// Returns a run of 3e whose value is known at 1 s, and still missing at 4 s. No operation begins during the gap.
+/// Returns a run of challenge 3e in which a value is acknowledged at 1 s, and still missing at 4 s. No operation begins in `gap_ms`.
 fn slow(gap_ms: std::ops::Range<u64>) -> Run {
     let mut run = Run::new(Workload::Broadcast, 25);
     run.0.setup.challenge = Some("3e".into());

@@ -104,7 +104,7 @@ fn the_first_partition_splits_the_cluster() {
             other => panic!("{other:?} is no partition"),
         }
     });
-    // One node from four, or two from three. The ring would cut five.
+    // Four links cut one node off from four, and six cut two nodes off from three. The ring would cut five links.
     assert_eq!(BTreeSet::from_iter(cut_links), BTreeSet::from([4, 6]));
 }
 

@@ -1,4 +1,4 @@
-//! Warnings of mistakes that pass here, or that a verdict does not explain.
+//! Tests the warnings about mistakes that fail only in Maelstrom, or that a verdict does not explain.
 
 use super::cluster::{Handler, Node, options, run};
 use crate::check::check;

@@ -1,7 +1,7 @@
 //! The workloads that programs also have: echo, ids, sets, counters and `lin-kv`. Each operation is one request.
 //!
 //! Maelstrom needs two clients of `lin-kv` for each node and key; any number works here. Maelstrom makes one final read for each client;
-//! here every node gets one, which is repeated if it fails.
+//! here every node gets a final read, which is repeated if it fails.
 
 use super::{Final, Generator, Invocation, Step};
 use crate::harness::Options;
@@ -14,7 +14,7 @@ const OPERATIONS_PER_KEY: i64 = 64;
 
 pub(super) struct Basic {
     workload: Workload,
-    /// The elements of a set so far, or the operations of `lin-kv`.
+    /// The number of elements that were added to the set so far or, for `lin-kv`, the number of operations.
     count: i64,
     /// How many keys of `lin-kv` are in use at a time.
     key_count: u32,

@@ -37,17 +37,17 @@ pub(super) struct Kafka {
     highest: Offsets,
     /// The highest acknowledged offsets, until a poll reaches them.
     unseen: Offsets,
-    /// The highest offsets that a client has asked to commit.
+    /// For each key, the highest offset that any client has asked to commit.
     committed: Offsets,
-    /// The first key whose listed offset was beyond those, and that offset.
+    /// The first key and offset that a node listed as committed, although no client had committed that far.
     uncommitted_listing: Option<(String, i64)>,
 }
 
 #[derive(Clone, Default)]
 struct Client {
-    /// Its keys, and where its next poll begins.
+    /// For each key that is assigned to the client, the offset at which the next poll begins.
     positions: Offsets,
-    /// The value of the poll that it is committing, and that poll's highest offsets.
+    /// The result of the poll that the client is committing, and that poll's highest offsets.
     uncommitted: (Json, Offsets),
     final_step: FinalStep,
 }
@@ -55,7 +55,7 @@ struct Client {
 /// What a client does next in the final polls.
 #[derive(Clone, Copy, Default, PartialEq)]
 enum FinalStep {
-    /// It becomes a new process, which may poll old messages again.
+    /// The client becomes a new process, which may poll old messages again.
     #[default]
     Crash,
     Assign,
@@ -211,7 +211,7 @@ impl Client {
         Invocation { function: "poll", input: json!([["poll"]]), step }
     }
 
-    /// Assigns it these logs from their beginning, without asking a node.
+    /// Assigns these logs to the client from their beginning, without asking a node.
     fn rewind(&mut self, logs: &Offsets) -> Invocation {
         self.positions = logs.keys().map(|key| (key.clone(), 0)).collect();
         let input: Value = logs.keys().map(String::as_str).collect();

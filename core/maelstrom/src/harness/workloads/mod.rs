@@ -34,7 +34,7 @@ pub(super) trait Generator {
     /// Forgets a client's state, when a new process replaces it after an unknown outcome.
     fn on_new_process(&mut self, _client: usize) {}
 
-    /// Returns a sentence about a wrong reply that the history does not show.
+    /// Returns a warning about a wrong reply that the checker cannot see, because the history does not record that reply.
     fn warning(&self) -> Option<String> {
         None
     }
@@ -53,25 +53,25 @@ pub(super) trait Generator {
 /// The beginning of an operation.
 pub(super) struct Invocation {
     pub(super) function: &'static str,
-    /// Its value in the history.
+    /// The operation's input, as the history records it.
     pub(super) input: Value,
     pub(super) step: Step,
 }
 
 /// What an operation does next.
 pub(super) enum Step {
-    /// It sends this body, which has no `msg_id` yet.
+    /// The client sends this body, which has no `msg_id` yet.
     Request(Value),
-    /// It succeeds, with this value in the history.
+    /// The operation succeeds, with this value in the history.
     Ok(Json),
-    /// Its outcome is unknown at once, so a new process replaces the client.
+    /// The operation ends at once with an unknown outcome, so a new process replaces the client.
     Crash,
 }
 
 /// What a client does next after the recovery.
 pub(super) enum Final {
     Invoke(Invocation),
-    /// It is asked again after this many microseconds.
+    /// The client waits this many microseconds before [`Generator::invoke_final`] is called again.
     Wait(u64),
     Done,
 }

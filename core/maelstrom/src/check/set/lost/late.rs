@@ -6,14 +6,14 @@ use playground_recording::follow::{delivered_us, is_between_servers};
 use playground_recording::{Delivery, text};
 
 impl<'a> Case<'a> {
-    /// Returns the server messages that were sent after the read.
+    /// Returns the server messages that were sent after the final read ended.
     pub(super) fn later_traffic(&self) -> impl Iterator<Item = Indexed<'a>> {
         (0..)
             .zip(&self.recording.messages)
             .filter(|(_, own)| own.sent_us > end_us(self.read) && is_between_servers(self.recording, own))
     }
 
-    /// Returns whether a message after the read may hold the value.
+    /// Returns whether a message that was sent after the final read may contain the lost value.
     pub(super) fn may_be_sent_later(&self) -> bool {
         self.later_traffic().any(|(index, own)| {
             own.is_truncated
@@ -22,7 +22,7 @@ impl<'a> Case<'a> {
         })
     }
 
-    /// The value was sent to the node after the read. `earlier` are the messages that carried it there before.
+    /// Explains the loss if the value was sent to the node after its final read. `earlier` are the previous attempts to send it there.
     pub(super) fn sent_late(&self, earlier: &[Indexed<'a>]) -> Option<Explanation> {
         let late @ (_, message) =
             self.later_traffic().find(|(index, own)| own.to == self.read.node && self.is_carrier(*index))?;
@@ -37,7 +37,8 @@ impl<'a> Case<'a> {
         Some(self.shown_by(format!("{name}'s {}; {cause}", self.lacks()), &[earlier, &[late]].concat()))
     }
 
-    /// Returns whether the value was on its way to a new node, or had rested not much longer than before an earlier hop.
+    /// Returns whether the value may still have been spreading at the final read: it was on its way to a new node, or the time since
+    /// its last hop was less than 1.5 times a gap between two earlier hops.
     pub(super) fn may_be_spreading(&self) -> bool {
         let Self { recording, trail, read, .. } = *self;
         if !trail.has_known_fields || trail.has_value(read.node, read.invoked_us) {
@@ -52,9 +53,9 @@ impl<'a> Case<'a> {
         });
         let mut arrivals_us = Vec::from_iter(receipts_us.chain([self.add.invoked_us]));
         arrivals_us.sort_unstable();
-        let rest_us = read.invoked_us.saturating_sub(arrivals_us.last().copied().unwrap_or(0));
+        let idle_us = read.invoked_us.saturating_sub(arrivals_us.last().copied().unwrap_or(0));
         let is_slow_hop = |hop: &[u64]| {
-            rest_us < (hop[1] - hop[0]) * 3 / 2
+            idle_us < (hop[1] - hop[0]) * 3 / 2
                 && !recording.faults.iter().any(|fault| fault.is_active(hop[0]))
         };
         is_under_way || arrivals_us.windows(2).any(is_slow_hop)

@@ -1,7 +1,7 @@
 //! Explains why a node's final read lacks a value.
 //!
-//! Each clause is an observation. That something was *not* sent or received is said only if all messages can be read, and none of
-//! them may hold the value in another field. If a later message could contradict it, it is said only of the time until the read.
+//! An explanation states only what was observed. It says that the value was *not* sent or received only if all messages are readable,
+//! and none may hold the value in another field. If a later message may hold the value, the claim covers only the time until the read.
 
 mod late;
 
@@ -13,7 +13,7 @@ use playground_recording::{
 };
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most messages in the evidence.
+/// Maximum number of messages in the evidence.
 const EVIDENCE_MESSAGES_MAX: usize = 20;
 
 /// Explains one of the final reads that lack a value. `witness` is the first operation that acknowledged or returned it.
@@ -65,7 +65,7 @@ struct Case<'a> {
     read: &'a Operation,
 }
 
-/// What happened to the value, and where that shows.
+/// What happened to the lost value, with the time and the messages that show it.
 struct Explanation {
     text: String,
     time_us: u64,
@@ -92,7 +92,7 @@ impl<'a> Case<'a> {
         }
     }
 
-    /// The node has had the value.
+    /// Explains the loss if the node had the value earlier, and then forgot it.
     fn forgotten(&self) -> Option<Explanation> {
         let mut sightings = self.sightings();
         sightings.retain(|sighting| sighting.time_us < end_us(self.read));
@@ -123,7 +123,7 @@ impl<'a> Case<'a> {
         })
     }
 
-    /// Returns the moments at which the node had the value, the most telling first. Each text is a predicate.
+    /// Returns the moments at which the node had the value, best evidence first. Each text continues a sentence after the node's name.
     fn sightings(&self) -> Vec<Explanation> {
         let operations =
             self.trail.operations.iter().rev().map(|index| &self.recording.operations[*index as usize]);
@@ -158,7 +158,7 @@ impl<'a> Case<'a> {
         replies.chain(receipts).chain(request).collect()
     }
 
-    /// No message at all has left the value's first node, or none has reached this node. That holds for any encoding.
+    /// Explains the loss if no message at all got out of the value's first node, or into the reading node. This needs no message bodies.
     fn isolated(&self) -> Option<Explanation> {
         let sides = [
             (
@@ -191,7 +191,7 @@ impl<'a> Case<'a> {
         })
     }
 
-    /// The value can be followed, and no carrier has reached the node.
+    /// Explains the loss when the messages that carry the value are known, and none of them has reached the node.
     fn undelivered(&self) -> Explanation {
         let name = self.name();
         let direct = Vec::from_iter(self.carriers().filter(|(_, own)| own.to == self.read.node));
@@ -216,7 +216,7 @@ impl<'a> Case<'a> {
         }
     }
 
-    /// Nobody has sent the value to the node.
+    /// Explains the loss when nobody has sent the value to the node.
     fn unsent(&self) -> Explanation {
         let Self { recording, trail, .. } = *self;
         let has_value = |id: &EndpointId| trail.has_value(*id, end_us(self.read));
