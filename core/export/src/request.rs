@@ -106,7 +106,7 @@ impl Format {
         }
     }
 
-    /// Returns whether it holds pictures.
+    /// Returns whether the format is an image format rather than a text format.
     pub const fn is_picture(self) -> bool {
         !matches!(self, Self::Mermaid | Self::Shiviz)
     }

@@ -32,7 +32,7 @@ pub(crate) struct Trace {
     pub steps: Vec<Step>,
     /// The messages that are in flight at any time, ordered by id.
     pub messages: Vec<Message>,
-    /// The same range as the engine gives it, without messages that were never sent and downtimes that have no lane.
+    /// The engine's excerpt of the exported steps, without messages that were never sent and downtimes that have no lane.
     pub excerpt: RunExcerpt,
     /// The messages that Byzantine nodes forged.
     pub forged: BTreeSet<MessageId>,
@@ -45,7 +45,7 @@ pub(crate) struct Step {
     pub number: u64,
     pub at: Time,
     pub event: Event,
-    /// The node at which it happens. `None` for a loss and for a change of the network.
+    /// The node at which the step happens. `None` for a loss and for a change of the network.
     pub node: Option<NodeId>,
     /// The event in a sentence.
     pub title: String,
@@ -53,7 +53,7 @@ pub(crate) struct Step {
     pub message: Option<usize>,
     /// What the node does, if the step is a key event or begins or ends an operation.
     pub outcome: Option<String>,
-    /// Whether it is a turning point, such as an election or a decision.
+    /// Whether the step is a turning point, such as an election or a decision.
     pub is_key: bool,
     /// A sentence for each property that first fails in it.
     pub violations: Vec<String>,
@@ -90,7 +90,7 @@ pub(crate) struct Message {
     pub kind: &'static MessageKind,
     pub from: NodeId,
     pub to: NodeId,
-    /// Its content in one line, and whether it is forged, a duplicate, or held at the end. May be empty.
+    /// The message's content in one line, and whether it is forged, a duplicate, or held at the end. May be empty.
     pub details: String,
     /// The step that sent it or, for a duplicate, its original. 0 for the start of the run.
     pub sent_step: u64,
@@ -101,7 +101,7 @@ pub(crate) struct Message {
 }
 
 impl Message {
-    /// Returns its kind and its details: `prepare (view 0)`.
+    /// Returns the message's kind and its details: `prepare (view 0)`.
     pub(crate) fn describe(&self) -> String {
         if self.details.is_empty() {
             self.kind.name.into()

@@ -12,9 +12,9 @@ const COVER_COST: usize = 1_000;
 /// An arrow: a straight line, or a quadratic curve.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Arrow {
-    /// Its start.
+    /// The arrow's start.
     pub from: Point,
-    /// Its tip.
+    /// The arrow's tip.
     pub to: Point,
     /// The control point, if it is curved.
     control: Option<Point>,

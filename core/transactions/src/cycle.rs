@@ -12,13 +12,13 @@ pub struct Cycle {
 /// A transaction of a cycle, and why it precedes the next.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CycleStep {
-    /// Its index among the history's operations.
+    /// The transaction's index among the history's operations.
     pub operation: u32,
-    /// Its name in sentences, such as `T1`.
+    /// The transaction's name in sentences, such as `T1`.
     pub name: String,
-    /// Its reads and writes in words, such as `append 3 to key 9`.
+    /// The transaction's reads and writes in words, such as `append 3 to key 9`.
     pub micro_operations: Vec<String>,
-    /// The kind of its edge to the next transaction.
+    /// The kind of the transaction's edge to the next transaction.
     pub dependency: Dependency,
     /// The indices of the micro-operations that cause the edge, here and in the next transaction.
     pub cause: Option<(usize, usize)>,

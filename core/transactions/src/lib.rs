@@ -4,8 +4,8 @@
 //! each other's versions. Kingsbury and Alvaro (*Elle*, 2020) infer those dependencies from what clients saw, provided that no value is
 //! written to a key twice.
 //!
-//! `transaction` reads the history, `infer` builds the `graph`, `search` finds its cycles, `orders` tries the orders of writes that
-//! remain, and `words` tells the results. An anomaly rules out every model that forbids it,
+//! `parse` reads the history, `infer` builds the dependency `graph`, `search` finds its cycles, `orders` tries the orders of
+//! writes that remain possible, and `words` describes the results. An anomaly rules out every model that forbids it,
 //! whatever the unobserved order of writes and the outcomes of unanswered transactions.
 
 mod checker;

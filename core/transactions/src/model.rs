@@ -57,7 +57,7 @@ impl Model {
         Self::StrictSerializable,
     ];
 
-    /// Returns its name in options, such as `read-committed`.
+    /// Returns the model's name in options, such as `read-committed`.
     pub fn name(self) -> &'static str {
         self.definition().0
     }

@@ -65,7 +65,7 @@ pub struct Anomaly {
     pub count: usize,
     /// The example in words, which calls its transactions `T1`, `T2` and so on.
     pub sentence: String,
-    /// Those transactions, in that order.
+    /// The transactions that the anomaly's sentence names, in the order T1, T2 and so on.
     pub transactions: Vec<Participant>,
     /// The example's cycle, if it is one.
     pub cycle: Option<Cycle>,
@@ -76,14 +76,14 @@ pub struct Anomaly {
 /// A transaction of an example.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Participant {
-    /// Its index among the history's operations.
+    /// The transaction's index among the history's operations.
     pub operation: u32,
-    /// Its name in the sentence.
+    /// The transaction's name in the sentence.
     pub name: String,
     /// The operation's source: in a file, the line of the invocation.
     pub line: u64,
-    /// The name of its client.
+    /// The name of the transaction's client.
     pub process: String,
-    /// Its reads and writes in words, and its outcome unless it committed.
+    /// The transaction's reads and writes in words, and its outcome unless it committed.
     pub text: String,
 }

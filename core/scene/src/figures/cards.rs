@@ -19,7 +19,7 @@ struct Sizes {
     text: Font,
     gap: f64,
     divider: f64,
-    /// It keeps a card from growing with every item.
+    /// Minimum height of a card, in pixels, so that the card does not grow with every item.
     height_min: f64,
 }
 

@@ -8,15 +8,15 @@ use crate::{Anchor, Color, Font, Shape, Subject};
 use playground_engine::id::NodeId;
 use playground_recording::FaultKind;
 
-/// Of more single cuts than this, only those of one node are drawn.
+/// Maximum number of single cut links that are all drawn. With more cuts, only the cuts of one node are drawn.
 const CUTS_MAX: usize = 12;
 
 /// The links that are cut at a moment.
 pub(super) struct Cuts {
     pub sides: Sides,
-    /// The cuts that no fence shows, as in overlapping majorities, and whether each is one-way.
+    /// The cuts that no partition line shows, as in overlapping majorities, and whether each cut is one-way.
     pub single: Vec<(NodeId, NodeId, bool)>,
-    /// The node to which those are limited, if they are too many: the selected one, or the one of the current step.
+    /// The only node whose cuts are drawn, if there are too many cuts: the selected node, or the node of the current step.
     pub limited_to: Option<NodeId>,
 }
 
@@ -69,7 +69,7 @@ pub(super) fn draw_network(
     Shape::group(shapes)
 }
 
-/// Shows a partition of a grid or a tree, where no one fence would do: each node has its side's letter, and each cut link a mark.
+/// Draws a partition of a grid or a tree, which no single line can show: each node gets its side's letter, and each cut link a mark.
 fn draw_sides(moment: &Moment<'_>, cluster: &Cluster, sides: &Sides) -> Vec<Shape> {
     let mut shapes = vec![];
     for (node, (side, spot)) in sides.of.iter().flatten().zip(&cluster.places.spots).enumerate() {

@@ -17,7 +17,7 @@ pub(super) const FLIGHTS_MAX: usize = 100;
 const LABELS_MAX: usize = 6;
 /// The number of steps for which a message stays after it has ended.
 const RECENT_STEPS: usize = 10;
-/// The fractions of its way between which a message flies.
+/// The fractions of a message's path at which its animation starts and ends.
 const FLIGHT: (f64, f64) = (0.15, 0.85);
 /// An area that cuts no arrow.
 pub(super) const UNBOUNDED: Rect = Rect { x: f64::MIN / 2.0, y: 0.0, w: f64::MAX, h: 0.0 };

@@ -9,7 +9,7 @@ use playground_engine::view::{MarkKind, Relation};
 /// An event at its position.
 #[derive(Debug, Clone)]
 pub struct Event {
-    /// Its centre.
+    /// The event's centre.
     pub at: Point,
     /// How it is drawn.
     pub sign: Sign,

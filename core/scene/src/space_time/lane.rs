@@ -18,9 +18,9 @@ const NOTE_HEIGHT: f64 = 16.0;
 /// The line of a node, or of a group of nodes.
 #[derive(Debug, Clone, Default)]
 pub struct Lane {
-    /// Its y.
+    /// The y coordinate of the lane.
     pub y: f64,
-    /// Its name, role and fault.
+    /// The node's name, role and fault.
     pub row: Row,
     /// The node that a click on its name selects.
     pub node: Option<NodeId>,
@@ -96,9 +96,9 @@ impl Lane {
 /// An interval: a bar on one lane, a band across all, or a heading over them.
 #[derive(Debug, Clone)]
 pub struct Span {
-    /// Its area, before it is cut at the diagram's edges.
+    /// The span's area, before it is cut at the diagram's edges.
     pub area: Rect,
-    /// What it stands for.
+    /// What the span stands for.
     pub kind: SpanKind,
 }
 

@@ -18,23 +18,23 @@ pub(super) const DUPLICATE: &str = "M-2-2v-3h7v7h-3M-5-2h7v7h-7Z";
 /// A message at its position.
 #[derive(Debug, Clone)]
 pub struct Message {
-    /// Its course, before it is cut at the diagram's edges.
+    /// The arrow's course, before it is cut at the diagram's edges.
     pub arrow: Arrow,
     /// What has become of it.
     pub end: End,
-    /// Its colour.
+    /// The arrow's colour.
     pub color: Color,
-    /// The dashes of its shaft.
+    /// The dashes of the arrow's shaft.
     pub dashes: &'static [f64],
-    /// The width of its shaft.
+    /// The width of the arrow's shaft.
     pub width: f64,
-    /// Whether its head is hollow.
+    /// Whether the message is a reply, which is drawn with a hollow arrowhead.
     pub is_reply: bool,
     /// Whether a Byzantine node sent it in place of the correct one. Its second half then zigzags.
     pub is_forged: bool,
-    /// Whether it was held on its way.
+    /// Whether the message was held on its way.
     pub was_held: bool,
-    /// Whether it is a copy of another.
+    /// Whether the message is a duplicate of another message.
     pub is_duplicate: bool,
     /// The text beside it.
     pub label: Label,
@@ -168,7 +168,7 @@ pub(super) fn dashes(rank: usize) -> &'static [f64] {
     DASHES[rank % DASHES.len()]
 }
 
-/// Returns the share of its way to the receiver that is drawn of a message between two lanes that has not arrived.
+/// Returns the fraction of the arrow from lane `from` to lane `to` that is drawn for a message that has not arrived.
 pub(crate) fn short_share(from: usize, to: usize) -> f64 {
     1.0 - SHORT_BY / from.abs_diff(to).max(1) as f64
 }

@@ -201,7 +201,7 @@ fn is_between(from: &[NodeId], to: &[NodeId], (a, b): &(NodeId, NodeId)) -> bool
     from.contains(a) && to.contains(b) || from.contains(b) && to.contains(a)
 }
 
-/// Draws the fence that the stroke would make, and the number of links that it would cut.
+/// Draws the line along which the user's stroke would cut the network, and the number of links that it would cut.
 pub fn draw_cut_preview(stroke: &Stroke, frame: &Frame, geometry: &Geometry) -> Shape {
     let (sides, pairs) = stroke.effect(frame, geometry);
     let label: String = match pairs.len() {
@@ -216,7 +216,7 @@ pub fn draw_cut_preview(stroke: &Stroke, frame: &Frame, geometry: &Geometry) -> 
         let ends = [geometry.spots[a.index()].center, geometry.spots[b.index()].center];
         parts.push(Shape::line(ends[0], ends[1]).stroke(Color::Edge, 2.0).dashes(&[4.0, 4.0]));
     }
-    // A partition's fence extends to the edges of the stage.
+    // A partition line extends to the edges of the stage.
     let line = if sides.is_some() { stroke.extended(geometry.w + geometry.h) } else { stroke.points.clone() };
     parts.extend(fence(Shape::path(PathData::polyline(&line).0)));
     parts.push(Shape::text(Point::new(x, y), Anchor::Start, FONT.bold(), &label).halo());

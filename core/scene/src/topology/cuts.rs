@@ -1,4 +1,4 @@
-//! Draws network cuts. Each fence, and each mark of a single cut link, is a button that heals its cut.
+//! Draws network cuts. Each partition line, and each mark of a single cut link, is a button that heals its cut.
 
 use super::FONT;
 use super::layout::fences::{CutMark, Fences, PartitionLine};
@@ -126,7 +126,7 @@ pub(super) fn draw_cuts(fences: &Fences, frame: &Frame) -> Shape {
     decoration("fences", parts)
 }
 
-/// Draws a tab stop for each fence. It is invisible until focused, and ignores the pointer.
+/// Draws a keyboard tab stop for each partition line. A tab stop is invisible until focused, and ignores the pointer.
 pub(super) fn draw_cut_stops(fences: &Fences, frame: &Frame) -> Shape {
     let stops = fences.lines.iter().map(|fence| {
         let line = Shape::path(fence.path())

@@ -141,7 +141,7 @@ fn qualified(label: &str, flight: &FlightFrame) -> String {
 /// A message among many, or a bundle of them.
 #[derive(Debug, Clone, Copy)]
 pub struct Dot {
-    /// Where it is at each time.
+    /// Where the dot is at each time.
     pub route: Route,
     /// The kind of the messages.
     pub kind: u8,
@@ -150,7 +150,7 @@ pub struct Dot {
 }
 
 impl Dot {
-    /// Returns its path around the origin. It depends only on the kind, and on whether this is a bundle.
+    /// Returns the dot's path around the origin. It depends only on the kind, and on whether this is a bundle.
     pub fn shape(&self, meta: &Meta) -> Shape {
         const DOT: &str = "M-5 0A5 5 0 1 0 5 0A5 5 0 1 0 -5 0Z";
         Shape::path(if self.count > 1 { BUNDLE } else { DOT }).fill(kind_color(meta, self.kind))

@@ -10,9 +10,9 @@ use playground_engine::view::{FlightFrame, Frame, MarkKind, NodeCard, NodeFrame,
 /// How a node is filled.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Fill {
-    /// Its role is the word for [`MarkKind::Decided`]: it has the value.
+    /// The node has the spreading value. Its role is the protocol's word for [`MarkKind::Decided`].
     Reached,
-    /// Its role is the word for [`MarkKind::Lost`]: it has the value, but no longer passes it on.
+    /// The node has the spreading value, but no longer passes it on. Its role is the protocol's word for [`MarkKind::Lost`].
     Spent,
     /// The node holds a value, which is shown in this colour.
     Value(Color),

@@ -21,7 +21,7 @@ const ROW_HEIGHT: f64 = 24.0;
 pub struct Entry {
     /// The symbol; `None` for a note.
     pub symbol: Option<Picture>,
-    /// Its meaning in a few words.
+    /// The symbol's meaning in a few words.
     pub label: String,
     /// What the page says about it on request.
     pub explanation: Option<&'static str>,

@@ -18,11 +18,11 @@ pub struct Route {
     /// The message's path from the sender to the receiver.
     pub lane: Arrow,
     sent_us: f64,
-    /// When it arrives or is lost, in microseconds.
+    /// When the message arrives or is lost, in microseconds.
     end_us: f64,
     /// The fraction of the path that it would cover by then; less than 1 if it is lost on the way.
     covers: f64,
-    /// The fraction of the path at which it is held or a fence stops it.
+    /// The fraction of the path at which the message is held, or stopped by a network cut.
     pub stop: f64,
     /// The fraction of the path that the message can travel before a network cut blocks it.
     pub(super) open: f64,
@@ -111,7 +111,7 @@ fn is_near(earlier: &FlightFrame, flight: &FlightFrame, length: f64) -> bool {
 fn route(flight: &FlightFrame, lane: Arrow, fences: &Fences, queues: &mut Vec<(NodeId, NodeId)>) -> Route {
     let (from, to) = (flight.from, flight.to);
     let (sent_us, arrives_us) = (flight.sent_at.us() as f64, flight.arrives_at.us() as f64);
-    // A message that was sent before the cut also stops at the fence, and waits there until it is lost.
+    // A message that was sent before the link was cut also stops at the cut, and waits there until it is lost.
     let open = fences.open_fraction(from, to, &lane);
     let mut stop = open;
     let (mut end_us, mut covers) = (arrives_us, 1.0);

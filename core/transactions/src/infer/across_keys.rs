@@ -13,7 +13,7 @@ type ByKey<T> = Vec<(Access, T)>;
 /// Who read from whom, by transaction.
 #[derive(Default)]
 pub(crate) struct ReadsFrom {
-    /// Its final writes, each with its reads by others.
+    /// For each transaction, its final writes, each with the reads of that write by other transactions.
     writes: BTreeMap<u32, ByKey<Vec<Access>>>,
     /// One of its reads of each key, with the writer.
     reads: BTreeMap<u32, ByKey<(Access, u32)>>,

@@ -37,9 +37,9 @@ pub(crate) struct Key<'a> {
 struct Read<'a> {
     at: Access,
     value: &'a Value,
-    /// Whether it is its transaction's first access to the key.
+    /// Whether the read is its transaction's first access to the key.
     is_first: bool,
-    /// Whether its transaction writes the key afterwards.
+    /// Whether the read's transaction writes the key afterwards.
     is_before_write: bool,
 }
 
@@ -47,7 +47,7 @@ struct Write<'a> {
     at: Access,
     value: &'a Value,
     outcome: Outcome,
-    /// Whether it is its transaction's last write to the key.
+    /// Whether the write is its transaction's last write to the key.
     is_final: bool,
 }
 

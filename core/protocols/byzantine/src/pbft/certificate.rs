@@ -16,7 +16,7 @@ use std::sync::Arc;
 pub struct Beginning {
     /// min-s: the latest stable checkpoint in the view-changes.
     pub stable: Seq,
-    /// Its digest and proof.
+    /// The digest of the checkpoint at `stable`, and the signed checkpoint messages that prove it.
     pub(super) proof: Option<(Digest, Arc<[Signed<Checkpoint>]>)>,
     /// For each sequence number from min-s + 1 to max-s, what is proposed there.
     pub chosen: Vec<Chosen>,
@@ -52,9 +52,9 @@ impl Beginning {
 /// The checks of a view-change: each is false where it has that flaw.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Flaws {
-    /// Its stable checkpoint is proved.
+    /// Whether the view-change proves its stable checkpoint.
     pub checkpoint: bool,
-    /// Its certificates are valid.
+    /// Whether the view-change's certificates are valid.
     pub certificates: bool,
 }
 

@@ -54,7 +54,7 @@ impl Pbft {
         self.collect(ctx, r, seq);
     }
 
-    /// Makes its own checkpoint stable once a quorum has the same.
+    /// Makes the replica's checkpoint at `seq` stable once a quorum has reported the same digest.
     fn collect(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica, seq: Seq) {
         let Some((_, machine)) = r.disk.snapshots.iter().find(|(at, _)| *at == seq).copied() else { return };
         let digest = super::machine::digest_of_state(&machine);

@@ -135,7 +135,7 @@ pub(super) fn request_phrase(request: Option<&Signed<Request>>) -> Phrase {
     or(request.map(|request| (request.signer(), "’s ", request.call)), "null")
 }
 
-/// Those who signed.
+/// Returns a phrase that lists the signers `ids`.
 pub(super) fn signers(ids: impl Iterator<Item = NodeId>) -> Phrase {
     few(ids.map(|id| id.phrase()))
 }

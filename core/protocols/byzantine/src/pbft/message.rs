@@ -139,11 +139,11 @@ pub struct NewView {
 /// How far a replica is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Status {
-    /// Its view.
+    /// The sender's view.
     pub view: View,
-    /// Whether it is active in it, rather than waiting for its new-view.
+    /// Whether the sender is active in its view, rather than waiting for the new-view message.
     pub is_active: bool,
-    /// Its stable checkpoint.
+    /// The sender's stable checkpoint.
     pub stable: Seq,
     /// The last request it executed.
     pub executed: Seq,
@@ -195,7 +195,7 @@ impl PreparedCert {
         self.proposal.pre_prepare.view
     }
 
-    /// Its sequence number.
+    /// Returns the certificate's sequence number.
     pub fn seq(&self) -> Seq {
         self.proposal.pre_prepare.seq
     }

@@ -17,7 +17,7 @@ impl Pbft {
         self.needed(phase) + self.quorum_due() - self.quorum()
     }
 
-    /// The same cluster by the paper, as far as certificates go; `None` if it goes by the paper anyway.
+    /// Returns this configuration with the paper's rules for certificates restored; `None` if it already follows those rules.
     fn paper(&self) -> Option<Self> {
         let is_lax = self.quorum() < self.quorum_due() || self.ignores_digests || self.believes_signatures;
         is_lax.then(|| Self {

@@ -27,7 +27,7 @@ impl Pbft {
         }
     }
 
-    /// How long it waits: twice as long for each view change in a row after the first (§4.5.2), up to a bound.
+    /// Returns the view-change timeout, which doubles with each consecutive view change after the first (§4.5.2), up to a bound.
     pub(super) fn patience_us(&self, r: &Replica) -> u64 {
         let doublings = r.view_changes_in_a_row.saturating_sub(1).min(DOUBLINGS_MAX);
         self.view_change_timeout_us << doublings

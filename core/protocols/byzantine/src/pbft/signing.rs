@@ -29,7 +29,7 @@ impl Digest {
         Self(Sha256::digest(bytes).into())
     }
 
-    /// Its first four hexadecimal digits; 0 stands for [`Digest::NULL`] alone.
+    /// Returns the digest's first four hexadecimal digits; 0 stands for [`Digest::NULL`] alone.
     pub fn short(self) -> u16 {
         let digits = u16::from_be_bytes([self.0[0], self.0[1]]);
         if self == Self::NULL { 0 } else { digits.max(1) }
@@ -97,7 +97,7 @@ impl Keys {
 
 /// A message that can be signed: it writes itself down in bytes, in one way only.
 pub trait Wire {
-    /// Appends its bytes, beginning with a byte that no other kind begins with.
+    /// Appends the message's bytes, beginning with a byte that no other kind begins with.
     fn put(&self, bytes: &mut Vec<u8>);
 }
 

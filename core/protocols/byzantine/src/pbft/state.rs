@@ -102,19 +102,19 @@ pub enum Disk {
 /// The state that a replica must not forget: everything it signed may stand in somebody's certificate.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct ReplicaDisk {
-    /// Its view.
+    /// The replica's view.
     pub view: View,
-    /// Its view-change for that view, while it waits for the new-view.
+    /// The replica's view-change message for `view`, while the replica waits for the new-view message.
     pub moving: Option<Signed<ViewChange>>,
     /// The new-view that began its view; `None` in view 0 and while it waits for one.
     pub new_view: Option<Signed<NewView>>,
-    /// Its last stable checkpoint.
+    /// The replica's last stable checkpoint.
     pub stable: Stable,
     /// The log above the stable checkpoint, by sequence number.
     pub slots: Vec<Arc<Slot>>,
     /// Checkpoint messages above the stable checkpoint, one for each replica and sequence number.
     pub checkpoints: Vec<Signed<Checkpoint>>,
-    /// Its own states at checkpoints that are not stable yet.
+    /// The replica's own states at checkpoints that are not stable yet.
     pub snapshots: Vec<(Seq, Machine)>,
     /// The last request it executed. Below the stable checkpoint only while it lacks that state.
     pub executed: Seq,
@@ -127,7 +127,7 @@ pub struct ReplicaDisk {
 /// A stable checkpoint (§4.3).
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct Stable {
-    /// Its sequence number: the low watermark h.
+    /// The checkpoint's sequence number: the low watermark h.
     pub seq: Seq,
     /// The state's digest.
     pub digest: Digest,
@@ -172,7 +172,7 @@ pub struct Slot {
     pub prepared: Option<PreparedCert>,
     /// The proof that a request is committed here.
     pub committed: Option<CommittedCert>,
-    /// Whether it was executed.
+    /// Whether the slot's request was executed.
     pub is_executed: bool,
 }
 
@@ -224,11 +224,11 @@ pub enum Awaited {
 pub struct Replica {
     /// The part that is on disk.
     pub disk: ReplicaDisk,
-    /// Requests it knows of and has not executed, the latest of each client.
+    /// The latest request of each client that the replica knows of and has not executed.
     pub waiting: Vec<Signed<Request>>,
     /// View changes for its view or later ones, the latest of each replica.
     pub view_changes: Vec<Signed<ViewChange>>,
-    /// The thing that its view-change timer waits for, in a view it takes part in.
+    /// The thing that the replica's view-change timer waits for, in a view it takes part in.
     pub awaited: Option<Awaited>,
     /// View changes since it last executed a request: its patience doubles with each but the first.
     pub view_changes_in_a_row: u8,
@@ -237,7 +237,7 @@ pub struct Replica {
 }
 
 impl ReplicaDisk {
-    /// Whether it takes part in its view.
+    /// Returns whether the replica takes part in its view.
     pub fn is_active(&self) -> bool {
         self.moving.is_none()
     }
@@ -279,7 +279,7 @@ impl ReplicaDisk {
         taken.map_or(0, |slot| slot.seq).max(self.executed).max(self.stable.seq) + 1
     }
 
-    /// Whether it lacks the state of its stable checkpoint.
+    /// Returns whether the replica lacks the state of its stable checkpoint.
     pub fn lacks_state(&self) -> bool {
         self.executed < self.stable.seq
     }
@@ -298,7 +298,7 @@ impl Replica {
         }
     }
 
-    /// Whether it knows of a request that it has not executed (§4.4: whether it waits).
+    /// Returns whether the replica knows of a request that it has not executed (§4.4: whether it waits).
     pub fn has_work(&self) -> bool {
         let view = self.disk.view;
         let open = |slot: &Arc<Slot>| slot.seq > self.disk.executed && slot.proposal_in(view).is_some();
@@ -318,11 +318,11 @@ impl Replica {
 /// Why a prepare or commit does not count towards a certificate for a view, sequence number and digest, if it does not.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Mismatch {
-    /// It is of another view.
+    /// The vote is of another view.
     View,
-    /// It is for another digest.
+    /// The vote is for another digest.
     Digest,
-    /// It comes from the primary, whose pre-prepare is its vote.
+    /// The vote comes from the primary, whose pre-prepare is its vote.
     Primary,
 }
 

@@ -16,7 +16,7 @@ pub(super) static TOUR: Tour = Tour {
 
 /// The first primary, which becomes Byzantine.
 const FAULTY: NodeId = NodeId(0);
-/// Its behaviour, counted from 1: it sends a different order to every second node.
+/// The number, counted from 1, of the Byzantine behaviour that sends a different order to every second node.
 const EQUIVOCATES: u8 = 2;
 /// The number of requests before the lie. It is even, because equivocation swaps an odd sequence number with the next.
 const HONEST_REQUESTS: usize = 2;

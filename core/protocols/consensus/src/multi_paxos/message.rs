@@ -133,7 +133,7 @@ pub enum Command {
 }
 
 impl Command {
-    /// Whether it is this command of this client.
+    /// Returns whether this is the command of client `whose` with sequence number `number`.
     pub fn is(&self, whose: NodeId, number: u32) -> bool {
         matches!(self, Self::Client { client, sequence, .. } if (*client, *sequence) == (whose, number))
     }

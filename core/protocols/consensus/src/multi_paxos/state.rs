@@ -248,11 +248,11 @@ impl Role {
 /// Phase 1, for all slots at once (Lamport 2001 §3).
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Candidate {
-    /// Its ballot.
+    /// The candidate's ballot.
     pub ballot: Ballot,
     /// The servers that have promised, itself included.
     pub promises: ServerSet,
-    /// Of what the promises tell: in each slot, by rising slot, the command of the highest ballot.
+    /// For each slot, in ascending order, the vote with the highest ballot that the promises reported.
     pub adopted: Vec<Vote>,
     /// Every slot up to this one is chosen, as the promises tell.
     pub chosen: Slot,
@@ -278,17 +278,17 @@ impl Candidate {
 /// Phase 2, slot by slot.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Leader {
-    /// Its ballot.
+    /// The leader's ballot.
     pub ballot: Ballot,
     /// Commands found in phase 1 and not proposed yet, by rising slot: they are bound to their slots.
     pub adopted: VecDeque<Vote>,
     /// The first slot it has proposed nothing in.
     pub next_slot: Slot,
-    /// Slots it has proposed something in, from the first one not chosen on, without gaps.
+    /// Slots the leader has proposed something in, from the first one not chosen on, without gaps.
     pub open: VecDeque<Open>,
     /// Clients' commands that wait for a slot.
     pub waiting: VecDeque<Command>,
-    /// The majority that it has just reached: in a slot, or else of promises.
+    /// The majority that the leader has just reached: in a slot, or else of promises.
     pub reached: Shown<Option<(Option<Slot>, ServerSet)>>,
 }
 

@@ -146,7 +146,7 @@ impl MultiPaxos {
         }
     }
 
-    /// Of the other servers that run, the one that knows most to be chosen.
+    /// Returns the running server, other than `but`, that knows the most slots to be chosen.
     fn furthest<'a>(&self, nodes: &'a Nodes<Self>, but: NodeId) -> Option<&'a Server> {
         self.peers(but).filter_map(|id| server_of(nodes, id)).max_by_key(|server| server.chosen)
     }

@@ -30,13 +30,13 @@ struct Attempt {
     promises: BTreeMap<usize, Option<Proposal>>,
     /// The acceptors that refused the prepare request, each with the ballot that it had promised.
     refused_prepare: BTreeMap<usize, Ballot>,
-    /// The same for the accept request.
+    /// The acceptors that refused the accept request, each with the ballot that it had promised.
     refused_accept: BTreeMap<usize, Ballot>,
     /// The acceptors that accepted its proposal after they had promised a higher ballot.
     broke_promise: Vec<usize>,
-    /// Its proposal and the acceptors that have accepted it. Only a twin or a lost disk makes more than one.
+    /// The ballot's proposal and the acceptors that have accepted it. Only a twin or a lost disk makes more than one.
     proposals: Vec<(Proposal, RoleSet)>,
-    /// Whether it began within the known steps, so that all its promises are known.
+    /// Whether the ballot began within the known steps, so that all its promises are known.
     has_known_start: bool,
 }
 

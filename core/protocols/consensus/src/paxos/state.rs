@@ -100,11 +100,11 @@ pub struct Proposer {
     pub heard: u32,
     /// The proposal asked for that it has not answered yet.
     pub wish: Option<Wish>,
-    /// Its latest ballot.
+    /// The proposer's latest ballot.
     pub phase: Phase,
     /// How often in a row its ballots came to nothing.
     pub failures: u8,
-    /// The value that it knows to be chosen.
+    /// The value that the proposer knows to be chosen.
     pub chosen: Option<Word>,
 }
 
@@ -182,7 +182,7 @@ impl Phase {
 pub struct Learner {
     /// The highest-numbered proposal each acceptor is known to have accepted.
     pub votes: Vec<Option<Proposal>>,
-    /// The value that it has learned.
+    /// The value that the learner has learned.
     pub learned: Option<Word>,
     /// Position of the proposer it asks next.
     pub next: u8,

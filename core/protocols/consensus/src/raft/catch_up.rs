@@ -19,13 +19,13 @@ const ROUND_TIMEOUTS_MAX: u64 = 10;
 /// A server that catches up.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct CatchUp {
-    /// Which.
+    /// The server that is catching up.
     pub server: NodeId,
     /// The round, from 1.
     pub round: u8,
     /// The last index of the log when the round began.
     pub target: Index,
-    /// When it began, on the leader's own clock.
+    /// When the round began, on the leader's own clock.
     pub began_us: u64,
 }
 

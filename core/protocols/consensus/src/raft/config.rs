@@ -16,7 +16,7 @@ pub struct Config {
 }
 
 impl Config {
-    /// Whether it is C_old,new (§6).
+    /// Returns whether the configuration is C_old,new (§6).
     pub const fn is_joint(self) -> bool {
         !self.old.is_empty()
     }

@@ -35,24 +35,24 @@ impl Hash for ServerDisk {
 pub enum VoteVerdict {
     /// Vote for it.
     Grant,
-    /// Its term is over.
+    /// The candidate's term is over.
     StaleTerm,
-    /// The vote of its term was given to another.
+    /// The server has already voted for this other candidate in the term.
     VotedFor(NodeId),
-    /// Its log is less up-to-date.
+    /// The candidate's log is less up-to-date.
     OutdatedLog,
 }
 
 /// Whether a log has the entry that new ones are to follow (§5.3, the consistency check).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Consistency {
-    /// It has.
+    /// The log has an entry with the expected index and term.
     Matches,
-    /// It ends before.
+    /// The log ends before the expected index.
     TooShort,
-    /// It has one of another term there.
+    /// The log's entry at the expected index has a different term.
     Conflict {
-        /// That term.
+        /// The term of the conflicting entry.
         term: Term,
     },
 }
@@ -105,7 +105,7 @@ impl ServerDisk {
         found.unwrap_or_else(kept)
     }
 
-    /// Whether it voted for another in a term, and does not know.
+    /// Returns whether the server voted for someone other than `candidate` in `term`, and has forgotten that vote.
     pub fn has_forgotten(&self, term: Term, candidate: NodeId) -> bool {
         term == self.current_term
             && self.voted_for.is_none()

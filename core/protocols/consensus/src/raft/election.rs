@@ -20,7 +20,7 @@ type JointCount = Rule<2, (usize, usize, Term, usize, usize)>;
 /// The rules for counted votes: of a majority and of fewer; of a majority of either half, and of fewer.
 static VOTES: ([&Count; 2], [&JointCount; 2]) =
     ([&rules::ELECTED, &rules::COUNT_VOTE], [&rules::ELECTED_JOINT, &rules::COUNT_VOTE_JOINT]);
-/// The same of pre-votes.
+/// The rules for counted pre-votes, in the same order as [`VOTES`].
 static PRE_VOTES: ([&Count; 2], [&JointCount; 2]) = (
     [&rules::PRE_ELECTED, &rules::COUNT_PRE_VOTE],
     [&rules::PRE_ELECTED_JOINT, &rules::COUNT_PRE_VOTE_JOINT],
@@ -268,7 +268,7 @@ impl Raft {
         ctx.send(from, Msg::PreVoteReply(reply));
     }
 
-    /// Why it would vote for a candidate or would not, the guards of a pre-vote said with what Figure 2 asks for.
+    /// Records why the server grants or refuses a pre-vote, in terms of the conditions of Figure 2.
     fn tell_pre_vote(
         &self,
         ctx: &mut Ctx<'_, Self>,

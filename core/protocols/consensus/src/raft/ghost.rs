@@ -72,19 +72,19 @@ pub(super) enum Standing {
 /// The changes of a step.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct News {
-    /// Whether it changed anything a property is about. If not, the rest is not kept up to date.
+    /// Whether the step changed anything that a property depends on. If not, the other fields are not kept up to date.
     pub(super) any: bool,
     /// The node that acted.
     pub(super) actor: NodeId,
-    /// The actor before it.
+    /// The state of the acting node before the step.
     pub(super) before: Seen,
     /// Whether the actor became leader.
     pub(super) elected: bool,
-    /// The change of its log.
+    /// The change of the acting node's log.
     pub(super) log: LogChange,
-    /// Entries it applied: the first and the last index. Empty if the first is above the last.
+    /// Entries the acting node applied: the first and the last index. Empty if the first is above the last.
     pub(super) applied: (Index, Index),
-    /// Whether it committed what nobody had committed before.
+    /// Whether the acting node committed what nobody had committed before.
     pub(super) committed: bool,
 }
 
@@ -93,7 +93,7 @@ pub(super) struct News {
 pub(super) enum LogChange {
     #[default]
     Same,
-    /// It has new entries, the first at this index.
+    /// The log has new entries, the first at this index.
     Appended(Index),
     /// Entries are gone, and perhaps others came.
     Rewritten,

@@ -192,9 +192,9 @@ impl Raft {
 /// A change that was asked for.
 #[derive(Debug, Clone, Copy)]
 struct Change {
-    /// The configuration that it leads to; `None` if it makes no sense.
+    /// The configuration that the change leads to; `None` if it makes no sense.
     wanted: Option<Config>,
-    /// The server that it is about.
+    /// The server that the change is about.
     server: NodeId,
     /// How that one server changes, as a position in [`HOW`]; `None` if all may, by joint consensus.
     how: Option<u64>,

@@ -85,12 +85,12 @@ pub struct InstallSnapshot {
     pub snapshot: Arc<Snapshot>,
     /// Where the chunk begins: a number of pieces.
     pub offset: u8,
-    /// Where it ends.
+    /// Where the chunk ends, as a number of pieces.
     pub end: u8,
 }
 
 impl InstallSnapshot {
-    /// Whether it is the last chunk.
+    /// Returns whether this message carries the snapshot's last chunk.
     pub const fn is_done(&self) -> bool {
         self.end as usize >= PIECES
     }
@@ -227,7 +227,7 @@ impl From<Command> for Value {
 }
 
 impl Command {
-    /// Whether it is this command of this client.
+    /// Returns whether this is the command of client `whose` with sequence number `number`.
     pub fn is(&self, whose: NodeId, number: u32) -> bool {
         matches!(self, Self::Client { client, sequence, .. } if (*client, *sequence) == (whose, number))
     }

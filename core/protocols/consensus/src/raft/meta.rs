@@ -123,7 +123,7 @@ words! {
         Log = "through the log",
         /// From the leader's state, after a round of heartbeats has shown that it still leads (thesis §6.4).
         Index = "ReadIndex",
-        /// The same from the state of whichever server is asked, once it has applied as much as the leader then says.
+        /// From the state of whichever server is asked, once that server has applied the log up to the leader's read index.
         Anywhere = "ReadIndex at any server",
     }
 }

@@ -34,7 +34,7 @@ pub(super) struct StaleRead {
 }
 
 impl StaleRead {
-    /// Describes it, with `verb` after the client's name.
+    /// Describes the stale read, with `verb` after the client's name.
     pub(super) fn describe(self, raft: &Raft, verb: &str) -> String {
         let name = KEYS.get(usize::from(self.key)).copied().unwrap_or("?");
         let (value, fresh, since) = (value_text(self.value), value_text(self.fresh), self.since);

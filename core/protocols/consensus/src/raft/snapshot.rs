@@ -28,7 +28,7 @@ const WRITE_US: u64 = 2 * MS;
 /// A snapshot: it stands for the entries that a server has discarded (Figure 12).
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Snapshot {
-    /// It replaces all entries up to and including this index.
+    /// The snapshot replaces all entries up to and including this index.
     pub last_included_index: Index,
     /// Term of that entry.
     pub last_included_term: Term,
@@ -45,20 +45,20 @@ pub struct Snapshot {
 /// A snapshot that is coming in, chunk by chunk. In memory: a crash begins it anew.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Partial {
-    /// Index of the last entry it covers.
+    /// Index of the last entry the snapshot covers.
     pub last_included_index: Index,
-    /// Its term.
+    /// The term of the last entry that the snapshot covers.
     pub last_included_term: Term,
-    /// How many of its pieces are here.
+    /// How many of the snapshot's pieces are here.
     pub pieces: u8,
-    /// Those pieces.
+    /// The pieces of the state machine that have arrived.
     pub machine: Machine,
 }
 
 /// How far a leader has come with sending its snapshot to a follower.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Sending {
-    /// When it began or last got further, on the leader's own clock.
+    /// When the transfer began or last got further, on the leader's own clock.
     pub got_on_us: u64,
     /// The most pieces that the follower ever had of it. One that restarts begins anew, which is not further.
     pub most: u8,

@@ -142,22 +142,22 @@ pub struct Server {
     pub config_index: Index,
     /// A snapshot that is coming in.
     pub partial: Option<Box<Partial>>,
-    /// Reads it answers as a follower once it has applied enough (thesis §6.4): one for each client at most.
+    /// Reads the server answers as a follower once it has applied enough (thesis §6.4): one for each client at most.
     pub reads: Vec<ReadAsked>,
 }
 
 impl Server {
-    /// Whether it asks whether it could win (thesis §9.6).
+    /// Returns whether the server is collecting pre-votes (thesis §9.6).
     pub const fn is_asking(&self) -> bool {
         matches!(self.role, Role::PreCandidate(_))
     }
 
-    /// Whether it has committed an entry of its term (§5.4.2).
+    /// Returns whether the server has committed an entry of its term (§5.4.2).
     pub fn has_committed_own(&self) -> bool {
         self.disk.term_at(self.commit_index) == Some(self.disk.current_term)
     }
 
-    /// Whether it leads its term.
+    /// Returns whether the server leads its term.
     pub const fn leads(&self) -> bool {
         matches!(self.role, Role::Leader(_))
     }
@@ -205,12 +205,12 @@ pub struct Votes {
     pub granted: ServerSet,
     /// Against.
     pub refused: ServerSet,
-    /// Whether it stands because the leader told it to (thesis §3.10).
+    /// Whether the candidate stands because the leader told it to (thesis §3.10).
     pub is_handed_over: bool,
 }
 
 impl Votes {
-    /// Its own.
+    /// Returns a tally that holds only the candidate's own vote.
     pub fn own(me: NodeId, is_handed_over: bool) -> Self {
         Self { granted: ServerSet::only(me), refused: ServerSet::default(), is_handed_over }
     }
@@ -236,14 +236,14 @@ pub struct Leader {
     pub transfer: Option<NodeId>,
     /// The server that is to catch up before it votes (thesis §4.2.1).
     pub catching_up: Option<Box<CatchUp>>,
-    /// Reads it is asked for, and the rounds of heartbeats that confirm that it leads (thesis §6.4).
+    /// Reads the leader is asked for, and the rounds of heartbeats that confirm that it leads (thesis §6.4).
     pub reads: ReadState,
     /// Heartbeats since it last committed at which it had entries to commit. It is only told of: no part of the fingerprint.
     pub beats_waited: u8,
 }
 
 impl Leader {
-    /// Whether it knows of no other server that has an entry of its log.
+    /// Returns whether the leader knows of no other server that has an entry of its log.
     pub(super) fn has_nobody(&self, me: NodeId) -> bool {
         (0..).zip(&self.progress).all(|(at, progress)| at == me.0 || progress.match_index == 0)
     }

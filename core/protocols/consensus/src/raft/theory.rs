@@ -49,7 +49,7 @@ pub(super) fn commit_latency(setting: &Setting<'_>) -> Option<Milli> {
         .then(|| delays.times(if members(setting) > 1 { 2 } else { 0 }))
 }
 
-/// The same with the request and its answer.
+/// Returns the latency that a client sees: the commit latency, plus the delays of the request and its answer.
 pub(super) fn command_latency(setting: &Setting<'_>) -> Option<Milli> {
     let delays = Delays::of(setting)?.within(4, setting, "request-timeout-ms")?;
     has_closed_load(setting).then_some(Milli(commit_latency(setting)?.0 + delays.times(2).0))
@@ -104,7 +104,7 @@ struct Election {
     l: u128,
     /// The probability that the votes split (§9.2).
     split: u128,
-    /// The same probability as a fraction of 1. It can be less than one part of [`ONE`].
+    /// The probability of a split vote, from 0 to 1. It can be less than one part of [`ONE`].
     exact_split: f64,
 }
 

@@ -159,7 +159,7 @@ impl Raft {
         }
     }
 
-    /// Of the other servers that run, the one that knows most to be committed.
+    /// Returns the running server, other than `but`, with the highest commit index.
     fn furthest_commit<'a>(&self, nodes: &'a Nodes<Self>, but: NodeId) -> Option<&'a Server> {
         self.peers(but).filter_map(|id| server_of(nodes, id)).max_by_key(|server| server.commit_index)
     }

@@ -8,7 +8,7 @@ use playground_engine::toolkit::role_set::RoleSet;
 pub(super) const BEGIN: u8 = 0;
 
 impl Plays<Coordinator> for TwoPhaseCommit {
-    /// The number of its last transaction, and whether that is committed and not yet confirmed by all.
+    /// The number of the coordinator's last transaction, and whether that is committed and not yet confirmed by all.
     type Disk = (u32, bool);
 
     fn on_start(&self, ctx: &mut Ctx<'_, Self>, (transaction, is_committed): (u32, bool)) -> Coordinator {

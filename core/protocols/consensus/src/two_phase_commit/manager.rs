@@ -4,7 +4,7 @@ use super::{COORDINATOR, Manager, Msg, Record, Standing, Timer, TwoPhaseCommit, 
 use playground_engine::prelude::*;
 
 impl Plays<Manager> for TwoPhaseCommit {
-    /// Its last transaction, and how that stands.
+    /// The manager's last transaction and its state.
     type Disk = Record;
 
     /// A manager starts with what is on its disk. If it is in doubt, it asks.
@@ -88,7 +88,7 @@ impl Plays<Manager> for TwoPhaseCommit {
         }
     }
 
-    /// It has heard nothing for long. In two phases it can only ask; in three it may decide.
+    /// Handles a timeout. In two-phase commit the manager can only ask for the outcome; in three-phase commit it may decide.
     fn on_timer(&self, ctx: &mut Ctx<'_, Self>, m: &mut Manager, timer: Timer) {
         let number = m.record.transaction;
         match m.record.standing {

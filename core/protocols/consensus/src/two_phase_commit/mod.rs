@@ -72,9 +72,9 @@ const DECIDER: Role = Role::server("t");
 const MANAGER: Role = Role::server("r").in_band(1);
 
 parts! { TwoPhaseCommit: Part, Disk;
-    /// It decides.
+    /// The coordinator, which decides whether a transaction commits.
     Coordinator(Coordinator) = DECIDER;
-    /// It votes.
+    /// A resource manager, which votes on each transaction.
     Manager(Manager) = MANAGER;
 }
 
@@ -83,7 +83,7 @@ parts! { TwoPhaseCommit: Part, Disk;
 pub struct Coordinator {
     /// Number of the last transaction, from 1; 0 before the first.
     pub transaction: u32,
-    /// How far it is.
+    /// The phase of the current transaction.
     pub stage: Phase,
     /// The operation that asked for it.
     pub operation: Option<OperationId>,
@@ -92,7 +92,7 @@ pub struct Coordinator {
 /// How far the coordinator is with a transaction.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /// It is over, or there was none.
+    /// No transaction is in progress.
     Over,
     /// Phase 1: votes come in.
     Voting {
@@ -114,9 +114,9 @@ pub enum Phase {
 /// A resource manager. All of it is on disk but what it will vote next.
 #[derive(Debug, Clone, Copy, Default, Hash)]
 pub struct Manager {
-    /// Its last transaction, and how that stands.
+    /// The manager's last transaction and its state.
     pub record: Record,
-    /// Whether it votes no the next time.
+    /// Whether the manager votes no the next time.
     pub refuses: bool,
 }
 
@@ -132,12 +132,12 @@ pub struct Record {
 /// How a transaction stands at a manager.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub enum Standing {
-    /// It has had none.
+    /// The manager has not had a transaction yet.
     #[default]
     None,
-    /// It voted yes: it is in doubt.
+    /// The manager voted yes: it is in doubt.
     Prepared,
-    /// It knows that all voted yes: the third phase.
+    /// The manager knows that all voted yes: the third phase.
     AllReady,
     /// Committed.
     Committed,

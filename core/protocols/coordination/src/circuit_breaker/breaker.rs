@@ -14,7 +14,7 @@ pub enum Phase {
         running: u32,
         /// Calls that succeeded.
         successes: u32,
-        /// Of those, calls that began before the breaker was half-open: none, unless the twin that counts them is on.
+        /// The number of successful calls that began before the breaker was half-open. Only the broken twin counts such calls.
         late: u32,
     },
 }
@@ -30,7 +30,7 @@ pub struct Limits {
     pub successes: u32,
     /// How many trial calls may be under way.
     pub trials: u32,
-    /// Whether it forgets what lies before the window.
+    /// Whether the breaker forgets what lies before the window.
     pub forgets: bool,
     /// Whether a call counts that began in another phase.
     pub counts_late: bool,
@@ -39,18 +39,18 @@ pub struct Limits {
 /// The change of a breaker when a call has ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Change {
-    /// It opens.
+    /// The breaker opens.
     Opens {
         /// Failures among the calls of the window.
         failures: u32,
     },
     /// A trial call failed, so it opens again.
     OpensAgain,
-    /// It closes.
+    /// The breaker closes.
     Closes {
         /// Calls that succeeded meanwhile.
         successes: u32,
-        /// Of those, calls that began earlier.
+        /// The number of successful calls that began before the breaker was half-open.
         late: u32,
     },
 }
@@ -58,11 +58,11 @@ pub enum Change {
 /// A breaker.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct Breaker {
-    /// Its phase.
+    /// The breaker's phase.
     pub phase: Phase,
     /// Changes of phase so far. A call counts only while this is as it was when the call began.
     pub term: u32,
-    /// Of the last 64 calls in this phase those that failed, as bits: the newest is the lowest.
+    /// A bit for each of the last 64 calls in this phase, set if the call failed. The lowest bit is the newest call.
     pub failed: u64,
 }
 

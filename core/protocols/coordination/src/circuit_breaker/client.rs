@@ -22,19 +22,19 @@ pub(super) const BUDGET_PER_CENT: u64 = 10;
 pub struct Client {
     /// Calls so far. On disk.
     pub calls: u32,
-    /// Those under way.
+    /// The calls in progress.
     pub open: Vec<Call>,
     /// Calls answered.
     pub answered: u32,
     /// Calls that failed without being sent.
     pub spared: u32,
-    /// Whether it goes by its breaker.
+    /// Whether the client uses its circuit breaker.
     pub has_breaker: bool,
-    /// Its breaker.
+    /// The client's breaker.
     pub breaker: Breaker,
-    /// Whether it tries again only what its budget pays for.
+    /// Whether the retry budget limits the client's retries.
     pub has_budget: bool,
-    /// Its budget.
+    /// The client's retry budget.
     pub budget: Budget,
     /// Whether a call has failed since the last answer, so that the next failure is no news.
     pub is_troubled: bool,
@@ -57,9 +57,9 @@ impl Hash for Retries {
 /// A call under way.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Call {
-    /// Its number.
+    /// The call's number.
     pub number: u32,
-    /// How often it was tried.
+    /// How often the call was tried.
     pub attempt: u32,
     /// The breaker's term when it passed.
     pub term: u32,

@@ -117,7 +117,7 @@ impl CircuitBreaker {
 }
 
 impl Busy for CircuitBreaker {
-    /// Its marks are of breakers.
+    /// This protocol's marks show changes of breakers, not retry storms.
     const MARKS_STORMS: bool = false;
 
     fn server(state: &Part) -> Option<&BusyServer> {

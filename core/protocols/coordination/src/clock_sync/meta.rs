@@ -109,9 +109,9 @@ words! {
     pub enum Manner {
         /// A small error is slewed away, and a large one is stepped over at once.
         ByDistance = "slew-or-step",
-        /// It runs faster or slower until it is right.
+        /// The clock runs faster or slower until it is right.
         Slew = "slew",
-        /// It is set at once.
+        /// The clock is set at once.
         Step = "step",
     }
 }

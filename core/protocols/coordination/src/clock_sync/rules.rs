@@ -12,7 +12,7 @@ words! {
 }
 
 words! {
-    /// The same of a clock that is read.
+    /// Whether a clock that a node has read is ahead or behind.
     pub enum Side { Ahead = "ahead", Behind = "behind" }
 }
 

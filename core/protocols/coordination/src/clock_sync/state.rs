@@ -73,7 +73,7 @@ pub struct Reading {
     pub node: NodeId,
     /// Offset and delay.
     pub sample: Sample,
-    /// Whether it counted.
+    /// Whether the reading counted.
     pub counts: bool,
 }
 
@@ -87,18 +87,18 @@ impl Reading {
 /// A correction of the own clock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Correction {
-    /// By how much.
+    /// The amount of the correction.
     pub by: Offset,
-    /// Whether it was set at once.
+    /// Whether the clock was set at once.
     pub is_step: bool,
 }
 
 /// Effects of one step on the node that took it.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct StepEffects {
-    /// It began a round.
+    /// Whether the node began a round.
     pub begins: bool,
-    /// It ended one.
+    /// Whether the node ended a round.
     pub ends: bool,
     /// By how much the clock moved at once, in microseconds.
     pub moved_us: i64,

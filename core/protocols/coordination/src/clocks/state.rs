@@ -51,9 +51,9 @@ pub const KEPT_BACK_MAX: usize = 32;
 /// A process.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Process {
-    /// Its clocks, and what it has read. All of it is on disk, or an event after a crash would be as old as one before.
+    /// The process's clocks, and what it has read. All of it is on disk, or an event after a crash would be as old as one before.
     pub disk: Disk,
-    /// Its last events, the newest last.
+    /// The process's last events, the newest last.
     pub events: Vec<Event>,
     /// Posts that came before what they answer.
     pub kept_back: Vec<Post>,
@@ -77,9 +77,9 @@ pub struct Disk {
 /// An event.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Event {
-    /// Its number in its process, from 1.
+    /// The event's number in its process, from 1.
     pub number: u32,
-    /// Its kind.
+    /// The event's kind.
     pub did: Did,
     /// The event that sent what it heard.
     pub cause: Option<(NodeId, u32)>,
@@ -98,7 +98,7 @@ pub struct Event {
 /// A post that waits.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Post {
-    /// Its author.
+    /// The post's author.
     pub from: NodeId,
     /// Posts that its sender had seen, this one included.
     pub seen: VectorClock,

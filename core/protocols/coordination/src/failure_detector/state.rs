@@ -9,7 +9,7 @@ use playground_engine::value::{Phrase, Say, Value};
 use playground_engine::words;
 
 words! {
-    /// Those who order something: the keys.
+    /// The keys, which are the names of customers who place orders.
     pub enum Key { Ada = "ada", Grace = "grace", Jim = "jim" }
 }
 
@@ -53,7 +53,7 @@ impl From<Version> for Value {
 /// The entry of a key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Entry {
-    /// How new it is.
+    /// The entry's version.
     pub version: Version,
     /// The value.
     pub value: Word,
@@ -123,7 +123,7 @@ pub struct Node {
     pub data: Data,
     /// Heartbeats sent in this life.
     pub beats: u64,
-    /// When it last looked at the others.
+    /// When the node last looked at the others.
     pub looked_at: LocalTime,
     /// The others.
     pub peers: Vec<Peer>,
@@ -146,23 +146,23 @@ pub struct Peer {
     pub arrivals: Arrivals,
     /// For the timeout: how long it may be silent. Microseconds.
     pub timeout_us: u64,
-    /// The timeout with which it was last suspected wrongly; 0 if it never was. Microseconds.
+    /// The timeout with which the peer was last suspected wrongly; 0 if it never was. Microseconds.
     pub too_short_us: u64,
     /// Which detectors suspect it, by [`Detector`].
     pub suspected: [bool; 2],
-    /// It is back, and has not shown yet that it has all data.
+    /// The peer is back, and has not shown yet that it has all data.
     pub returns: bool,
-    /// It was sent data since the last heartbeat that this node sent.
+    /// The peer was sent data since the last heartbeat that this node sent.
     pub was_told: bool,
 }
 
 impl Peer {
-    /// How long it had been silent at some time, in microseconds.
+    /// Returns how long the peer had been silent at some time, in microseconds.
     pub const fn silence_us(&self, at: LocalTime) -> u64 {
         at.0.saturating_sub(self.heard.0)
     }
 
-    /// Whether one of the two suspects it.
+    /// Returns whether the detector `by` suspects the peer.
     pub const fn is_suspected(&self, by: Detector) -> bool {
         self.suspected[by as usize]
     }

@@ -21,9 +21,9 @@ enum Belief {
     Candidate,
     Follows(NodeId),
     Leads,
-    /// It acts as leader without the lease, or beside a leader with a higher number.
+    /// The node acts as leader without the lease, or beside a leader with a higher number.
     LeadsWrongly,
-    /// It was paused as leader, and its lease has since expired by its own clock.
+    /// The node was paused as leader, and its lease has since expired by its own clock.
     Lapsed,
 }
 

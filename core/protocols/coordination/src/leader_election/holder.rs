@@ -100,7 +100,7 @@ impl LeaderElection {
         ctx.set_timer(Timer::Ask, renew_us, renew_us);
     }
 
-    /// Its clock may have changed its speed since the timer was set, or the user fired it.
+    /// Handles a stop timer that fired early, because the node's clock changed speed or the user fired the timer.
     pub(super) fn on_stop(&self, ctx: &mut Ctx<'_, Self>, s: &Node) {
         let Some(lease) = s.lease.filter(|_| s.part == Part::Leads) else { return };
         let left_us = lease.until.0.saturating_sub(s.now.0).max(LEFT_MIN_US);
@@ -145,13 +145,13 @@ impl LeaderElection {
     }
 }
 
-/// It leads from now on.
+/// Makes the node the leader.
 pub(super) fn lead(ctx: &mut Ctx<'_, LeaderElection>, s: &mut Node) {
     (s.part, s.leader, s.since) = (Part::Leads, Some(ctx.me()), s.now);
     ctx.mark(MarkKind::Elected);
 }
 
-/// It leads no longer.
+/// Ends the node's leadership, and gives it the role `part`.
 pub(super) fn stop(ctx: &mut Ctx<'_, LeaderElection>, s: &mut Node, part: Part) {
     (s.part, s.leader) = (part, None);
     ctx.mark(MarkKind::Lost);

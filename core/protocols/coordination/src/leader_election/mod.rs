@@ -88,9 +88,9 @@ const NODE: Role = Role::server("n");
 const STORE: Role = Role::server("s").in_band(1);
 
 parts! { LeaderElection: State, Disk;
-    /// It can lead.
+    /// A node that can become the leader.
     Node(Node) = NODE;
-    /// It gives the lease.
+    /// The store that grants the lease.
     Store(Store) = STORE;
 }
 
@@ -102,7 +102,7 @@ impl LeaderElection {
 }
 
 impl Plays<Node> for LeaderElection {
-    /// Its claims so far, so that none comes twice, and its number, which never changes.
+    /// The node's claims so far, so that none comes twice, and its number, which never changes.
     type Disk = (u32, u32);
 
     fn on_start(&self, ctx: &mut Ctx<'_, Self>, (claim, number): (u32, u32)) -> Node {

@@ -27,7 +27,7 @@ pub(super) fn leading(nodes: &Nodes) -> impl Iterator<Item = (NodeId, &Node)> {
     })
 }
 
-/// Those of them that would act so: not a paused one whose own clock says that its lease is over.
+/// Returns the nodes that would act as leader. This excludes a paused leader whose lease has expired by its own clock.
 pub(super) fn acting<'a>(protocol: &'a LeaderElection, nodes: &'a Nodes) -> impl Iterator<Item = NodeId> {
     let moment = Moment::last(protocol, nodes);
     let is_over =

@@ -24,29 +24,29 @@ timers! { Timer;
 /// The role that a node believes it has.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub enum Part {
-    /// It does not lead.
+    /// The node does not lead.
     #[default]
     Follows,
-    /// It does not know who leads, and takes part in finding out.
+    /// The node does not know who leads, and takes part in finding out.
     Stands,
-    /// It leads.
+    /// The node leads.
     Leads,
 }
 
 /// A node.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Node {
-    /// The time that its own clock showed in its last step.
+    /// The time that the node's own clock showed in its last step.
     pub now: LocalTime,
-    /// Its number: the largest leads, in bully and ring.
+    /// The node's number: the largest leads, in bully and ring.
     pub number: u32,
     /// Under which number it claims the lease: another one after each crash, and each time that it gave the lease back.
     pub claim: u32,
-    /// The role that it believes it has.
+    /// The role that the node believes it has.
     pub part: Part,
-    /// The node that it takes for the leader.
+    /// The node that this node believes to be the leader.
     pub leader: Option<NodeId>,
-    /// When it began to lead, by its own clock.
+    /// When the node began to lead, by its own clock.
     pub since: LocalTime,
     /// The last lease that it got. It is forgotten once the store says that it is another's.
     pub lease: Option<Lease>,
@@ -64,9 +64,9 @@ impl Node {
 /// A lease as its holder knows it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Lease {
-    /// When it asked, by its own clock.
+    /// When the node asked for the lease, by its own clock.
     pub asked: LocalTime,
-    /// When it stops leading, by its own clock.
+    /// When the node stops leading, by its own clock.
     pub until: LocalTime,
     /// When the lease is over by the store's clock. The holder makes no use of it; properties do.
     pub given_until: LocalTime,
@@ -75,7 +75,7 @@ pub struct Lease {
 /// The store.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Store {
-    /// The time that its own clock showed in its last step.
+    /// The time that the store's own clock showed in its last step.
     pub now: LocalTime,
     /// The lease, if somebody has it.
     pub lease: Option<Given>,
@@ -86,10 +86,10 @@ pub struct Store {
 /// A lease as the store knows it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Given {
-    /// Its owner is a node,
+    /// The node that holds the lease.
     pub node: NodeId,
-    /// and one of its claims.
+    /// The number of the node's claim for which the lease was granted.
     pub claim: u32,
-    /// When it is over, by the store's clock.
+    /// When the lease is over, by the store's clock.
     pub until: LocalTime,
 }

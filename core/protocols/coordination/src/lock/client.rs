@@ -193,7 +193,7 @@ impl Lock {
         }
     }
 
-    /// It finds out that it holds a lock no longer.
+    /// Handles a client's discovery that it no longer holds `lock`.
     pub(super) fn lose(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, lock: Item) {
         ctx.mark(MarkKind::Lost);
         ctx.cancel_timer(Timer::Extend(lock));
@@ -201,7 +201,7 @@ impl Lock {
         self.be_free(ctx, c, lock);
     }
 
-    /// It neither has a lock any more nor wants it.
+    /// Records that the client neither holds nor wants `lock`, and schedules its next job.
     fn be_free(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, lock: Item) {
         c.holds[lock as usize] = Hold::Free;
         ctx.pace(Timer::Job, self.job_us);

@@ -34,7 +34,7 @@ struct Grant {
     owner: Owner,
     /// The number of earlier grants to this owner.
     repeat: u32,
-    /// Its token; 0 with several services.
+    /// The grant's token; 0 with several services.
     token: u32,
 }
 
@@ -73,9 +73,9 @@ pub(super) struct Events {
 pub(super) struct ShortLease {
     pub(super) lock: Item,
     pub(super) client: NodeId,
-    /// How long it ran, in true time.
+    /// How long the lease ran, in true time.
     pub(super) ran: Duration,
-    /// When it was to end, by the service's clock.
+    /// When the lease was to end, by the service's clock.
     pub(super) until: LocalTime,
 }
 

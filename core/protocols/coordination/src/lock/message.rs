@@ -37,7 +37,7 @@ words! {
         Taken = "somebody else has it",
         /// Waiting would close a circle of clients that wait for each other.
         Deadlock = "deadlock",
-        /// Its owner is another by now, or nobody.
+        /// The lock now has another owner, or no owner.
         NotOwner = "not yours",
     }
 }

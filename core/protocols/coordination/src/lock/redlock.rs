@@ -29,7 +29,7 @@ impl Lock {
         refused.count() + self.majority() > self.services
     }
 
-    /// It did not get enough services in time: it gives back what it has, and tries again later as another owner.
+    /// Releases `lock` at every service after too few services granted it in time. The client retries later as a new owner.
     pub(super) fn give_up(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, lock: Item) {
         let Hold::Asking { owner, wish, .. } = c.holds[lock as usize] else { return };
         self.services().for_each(|id| ctx.send(id, Msg::Release { lock, owner }));

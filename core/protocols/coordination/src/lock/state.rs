@@ -23,7 +23,7 @@ pub const CLIENTS_MAX: usize = 8;
 pub struct Owner {
     /// The client.
     pub client: NodeId,
-    /// Its request, counted from 1 over the client's whole life.
+    /// The client's request, counted from 1 over the client's whole life.
     pub request: u32,
 }
 
@@ -67,14 +67,14 @@ pub struct Client {
 /// How a client believes to stand with a lock.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub enum Hold {
-    /// It neither has it nor wants it.
+    /// The client neither holds nor wants the lock.
     #[default]
     Free,
-    /// It has asked for it.
+    /// The client has asked for the lock.
     Asking {
         /// As whom.
         owner: Owner,
-        /// When it asked first, by its own clock.
+        /// When the client asked first, by its own clock.
         asked: LocalTime,
         /// Services that gave it.
         given: RoleSet,
@@ -83,24 +83,24 @@ pub enum Hold {
         /// The operation that asked for it; none if it is for a job of the client's own.
         wish: Option<OperationId>,
     },
-    /// It has it, as far as it knows.
+    /// The client believes that it holds the lock.
     Held {
         /// As whom.
         owner: Owner,
         /// The token that goes with each write.
         token: u32,
-        /// When its lease is over, by its own clock.
+        /// When the client's lease is over, by its own clock.
         until: LocalTime,
-        /// How many times it locked it: it must release it as often.
+        /// The number of times that the client has acquired the lock, and so must release it.
         depth: u8,
         /// Services that extended the lease since `extended`.
         given: RoleSet,
         /// Services that said that it is not theirs to extend.
         refused: RoleSet,
-        /// When it asked for that, by its own clock.
+        /// When the client last asked to extend the lease, by its own clock.
         extended: LocalTime,
     },
-    /// It has given it back, and not every service has heard.
+    /// The client has released the lock, and not every service has confirmed the release.
     Releasing {
         /// As whom.
         owner: Owner,
@@ -131,7 +131,7 @@ pub struct PendingWrite {
 /// A lock at a service.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct Lease {
-    /// Its owner.
+    /// The lease's owner.
     pub owner: Option<Owner>,
     /// The token of the last grant; 0 before the first.
     pub token: u32,
@@ -147,7 +147,7 @@ pub enum Ended {
     /// None has ended yet, or its time was over.
     #[default]
     InTime,
-    /// Its owner released it.
+    /// The lease's owner released it.
     ByOwner,
     /// Somebody else did.
     ByOther {

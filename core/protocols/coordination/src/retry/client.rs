@@ -89,7 +89,7 @@ impl Plays<Client> for Retry {
 }
 
 impl Retry {
-    /// How long it waits between attempts (Brooker 2015).
+    /// Returns the policy for how long a client waits between attempts (Brooker 2015).
     pub(super) const fn backoff(&self) -> Backoff {
         let cap_us = if self.is_unlimited { FOR_EVER_US } else { self.cap_us };
         Backoff { base_us: self.base_us, cap_us, jitter: self.jitter }

@@ -79,7 +79,7 @@ const CLIENT: Role = Role::client("c");
 parts! { Retry: Part, Disk;
     /// Orders tickets.
     Client(Client) = CLIENT;
-    /// Sells them.
+    /// The server, which sells tickets.
     Server(Server) = SELLER;
 }
 

@@ -32,15 +32,15 @@ impl From<ServerTimer> for Timer {
 pub struct Client {
     /// Orders so far. The number of an order is its key.
     pub orders: u32,
-    /// Those that have not ended.
+    /// The orders in progress.
     pub open: Vec<Order>,
-    /// Tickets it got.
+    /// The number of tickets that the client has received.
     pub tickets: u32,
-    /// Orders it gave up.
+    /// The number of orders that the client has given up.
     pub given_up: u32,
-    /// Whether it sends nothing again that its budget does not pay for.
+    /// Whether the retry budget limits the client's retries.
     pub has_budget: bool,
-    /// Its budget.
+    /// The client's retry budget.
     pub budget: Budget,
     /// How it went lately, to be told once and not again for each order.
     pub mood: Mood,
@@ -48,24 +48,24 @@ pub struct Client {
     pub last_ticket: Shown<Option<u32>>,
 }
 
-/// How it went lately.
+/// How a client's recent orders have fared.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Mood {
     /// The last answer came in time.
     #[default]
     Fine,
-    /// It has had to ask again since.
+    /// The client has had to retry since its last answer.
     AsksAgain,
-    /// It has given up an order since.
+    /// The client has given up an order since its last answer.
     GaveUp,
 }
 
 /// An order that has not ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Order {
-    /// Its number, which is its key.
+    /// The order's number, which is its key.
     pub number: u32,
-    /// How often it was sent.
+    /// How often the order was sent.
     pub attempt: u32,
     /// Whether an answer to the last attempt is awaited; if not, the next attempt is.
     pub is_sent: bool,
@@ -78,7 +78,7 @@ pub struct Order {
 /// The server.
 #[derive(Debug, Clone, Hash)]
 pub struct Server {
-    /// Its line, and how it is.
+    /// The server's queue and condition.
     pub busy: BusyServer,
     /// The keys of all orders that took effect.
     pub keys: Keys,

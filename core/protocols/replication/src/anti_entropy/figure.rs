@@ -22,7 +22,7 @@ struct Comparison<'a> {
     hashes: usize,
     /// Each key that was sent, with its receiver; no transfer if the message was lost, or the receiver has not kept the entry.
     keys: Vec<(NodeId, Key, Option<Transfer>)>,
-    /// Whether it has ended, and one of its replicas has changed since.
+    /// Whether the comparison has ended, and one of its replicas has changed since.
     is_outdated: bool,
 }
 

@@ -56,7 +56,7 @@ impl From<Version> for Value {
 /// The entry of a key: a value or a tombstone, with its version.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Entry {
-    /// How new it is.
+    /// The entry's version.
     pub version: Version,
     /// The value; `None` is a tombstone.
     pub value: Option<Word>,
@@ -99,7 +99,7 @@ impl Store {
         keys.filter_map(|key| Some(Pair(*key, self.get(*key)?))).collect()
     }
 
-    /// Its hash tree.
+    /// Returns the store's hash tree.
     pub fn tree(&self) -> Tree {
         let digest = |range: usize| {
             let mut bytes = vec![];
@@ -119,9 +119,9 @@ impl Store {
 /// A replica.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Replica {
-    /// Its store.
+    /// The replica's store.
     pub store: Store,
-    /// Its present comparison, or the last one that it began.
+    /// The replica's present comparison, or the last one that it began.
     pub walk: Option<Walk>,
     /// The last write that it acknowledged, for anomaly detectors.
     pub last_write: Shown<LastWrite<Pair>>,
@@ -132,7 +132,7 @@ pub struct Replica {
 pub struct Walk {
     /// With whom.
     pub peer: NodeId,
-    /// Its number, so that late answers to an older one are known.
+    /// The comparison's number, which identifies late answers to an older comparison.
     pub number: u32,
     /// Places of the tree that have no answer yet.
     pub open: Vec<u8>,

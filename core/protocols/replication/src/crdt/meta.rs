@@ -141,7 +141,7 @@ params! {
 words! {
     /// The way in which replicas send their updates.
     pub enum Way {
-        /// Its whole state.
+        /// The replica's whole state.
         States = "whole copies",
         /// Small states that hold only the changes.
         Deltas = "deltas",

@@ -67,7 +67,7 @@ pub use properties::check_laws;
 /// A replica: all of it is on disk.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct Replica {
-    /// Its copy.
+    /// The replica's copy of the data.
     pub data: Option<Data>,
     /// The updates that are in it, counted by replica.
     pub updates: VectorClock,

@@ -39,7 +39,7 @@ words! {
 }
 
 impl Interest {
-    /// Whether it does not matter if others knew.
+    /// Returns whether a node loses interest in a rumour regardless of whether its peers already knew the rumour.
     pub const fn is_blind(self) -> bool {
         matches!(self, Self::BlindCounter | Self::BlindCoin)
     }
@@ -57,20 +57,20 @@ pub struct Known {
     pub version: u32,
     /// The news.
     pub news: Option<News>,
-    /// Whether it is still interested in telling others: for rumours.
+    /// Whether the node still spreads this rumour.
     pub is_hot: bool,
-    /// How often it was told that somebody knows already; where feedback does not count, how often it has told it.
+    /// How often a peer replied that it already knew the rumour; without feedback, how often the node has sent the rumour.
     pub rebuffs: u8,
 }
 
 /// A node.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Node {
-    /// Its knowledge of each topic: on disk.
+    /// The node's knowledge of each topic: on disk.
     pub known: [Known; 3],
-    /// The versions that it says it has.
+    /// The versions that the node says it has.
     pub claims: [u32; 3],
-    /// How often it heard what it knew.
+    /// How often the node heard what it knew.
     pub in_vain: InVain,
 }
 
@@ -102,7 +102,7 @@ pub struct Item {
 }
 
 impl Item {
-    /// Its number among the marks of a run: the version, apart for each topic.
+    /// Returns the item's number among the marks of a run: the version, apart for each topic.
     pub fn number(self) -> u64 {
         u64::from(self.version) + ((self.topic as u64) << 32)
     }

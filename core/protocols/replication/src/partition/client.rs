@@ -12,7 +12,7 @@ use playground_engine::protocol::{Operation, Outcome, Plays};
 pub(super) const WISHES_MAX: usize = 12;
 
 impl Plays<Client> for Partition {
-    /// The writes that it asked for.
+    /// The writes that the client asked for.
     type Disk = Vec<Wish>;
 
     fn on_start(&self, _: Cx<'_, '_>, wishes: Vec<Wish>) -> Client {

@@ -118,11 +118,11 @@ words! {
     pub enum Policy {
         /// Only its own: each side of a partition carries on.
         EverySide = "every-side",
-        /// That of more than half of the servers.
+        /// A leader needs the votes of more than half of the servers.
         Majority = "majority",
-        /// The same with one voter more, so that half of the servers can be enough.
+        /// A leader needs a majority of the servers plus one witness, so half of the servers can be enough.
         Witness = "witness",
-        /// That of the storage, which obeys the leader that came last.
+        /// The storage decides: it obeys only the newest leader.
         Fencing = "fencing",
     }
 }

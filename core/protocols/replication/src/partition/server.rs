@@ -14,7 +14,7 @@ use playground_engine::trace::MarkKind;
 impl Plays<Box<Server>> for Partition {
     type Disk = ServerDisk;
 
-    /// It takes all others to be there until it has waited for them. Only on the very first start there is nobody to wait for.
+    /// Starts a server, which assumes that its peers are reachable until they time out. The very first start skips that wait.
     fn on_start(&self, ctx: Cx<'_, '_>, disk: ServerDisk) -> Box<Server> {
         ctx.set_timer(Timer::Beat, 0, 0);
         let all = self.members();
@@ -51,7 +51,7 @@ impl Plays<Box<Server>> for Partition {
 }
 
 impl Partition {
-    /// Its side are those it hears, if they hear it as well: a link that is cut one way only is of no use.
+    /// Handles the heartbeat timer. A server's side consists of the servers that it hears and that also hear it.
     fn on_beat(&self, ctx: Cx<'_, '_>, s: &mut Server) {
         let me = ctx.me();
         let mut hears = ServerSet::only(me);

@@ -37,7 +37,7 @@ impl From<Epoch> for Value {
 pub struct ServerDisk {
     /// The newest epoch that it has voted in or followed: it obeys no older one.
     pub epoch: Epoch,
-    /// Its copy of the writes.
+    /// The server's copy of the writes.
     pub writes: Writes,
     /// The last request of each client, so that one that comes twice is handled once.
     pub seen: [u64; CLIENTS_MAX],
@@ -50,17 +50,17 @@ pub struct Server {
     pub disk: ServerDisk,
     /// The last heartbeat of each server, by number; in its own place the one it sent itself.
     pub peers: Vec<Peer>,
-    /// Those it hears and that hear it, itself among them.
+    /// The servers that this server hears and that hear it, including itself.
     pub side: ServerSet,
-    /// Whether it leads, or wants to.
+    /// Whether the server leads, or wants to.
     pub office: Office,
     /// Heartbeats until it may ask for votes, if nobody leads.
     pub patience: u64,
-    /// Whether its last wish to lead was turned down.
+    /// Whether the server's last wish to lead was turned down.
     pub is_turned_down: bool,
-    /// The write that it began in the step just taken: properties look at it.
+    /// The write that the server began in the step just taken: properties look at it.
     pub begun: Option<Dot>,
-    /// Those that it accepted in that step.
+    /// The writes that the server accepted in the step just taken.
     pub accepted: Vec<Dot>,
 }
 
@@ -69,31 +69,31 @@ pub struct Server {
 pub struct Peer {
     /// Own heartbeats since.
     pub missed: u64,
-    /// The servers that it hears.
+    /// The servers that the peer hears.
     pub hears: ServerSet,
-    /// The servers that it hears and that hear it.
+    /// The servers that the peer hears and that hear it.
     pub side: ServerSet,
-    /// Its newest epoch.
+    /// The peer's newest epoch.
     pub epoch: Epoch,
-    /// Whether it hears the leader of that epoch, or is it.
+    /// Whether the peer is the leader of `epoch` or hears that leader.
     pub is_led: bool,
 }
 
 /// How a server stands to leading.
 #[derive(Debug, Clone, Hash)]
 pub enum Office {
-    /// It does not lead.
+    /// The server does not lead.
     None,
-    /// It asks for votes.
+    /// The server asks for votes.
     Asks {
         /// The servers that voted for it.
         yes: ServerSet,
         /// The newest version that a voter told of.
         newest: (Epoch, u32),
     },
-    /// It leads.
+    /// The server leads.
     Leads {
-        /// The copy that it writes to, if only the storage keeps anything.
+        /// The copy that the leader writes to, if only the storage keeps anything.
         draft: Writes,
         /// Writes that not enough have stored yet.
         pending: Vec<Pending>,
@@ -116,7 +116,7 @@ pub struct Pending {
 }
 
 impl Server {
-    /// Whether it leads, as far as it knows.
+    /// Returns whether the server leads, as far as it knows.
     pub const fn leads(&self) -> bool {
         matches!(self.office, Office::Leads { .. })
     }
@@ -128,7 +128,7 @@ impl Server {
         writes.find(|write| write.dot == dot).map(|write| write.dish)
     }
 
-    /// The leader that it follows: itself, or the leader of its newest epoch while they hear each other.
+    /// Returns the leader that the server follows: itself, or the leader of its newest epoch while they hear each other.
     pub fn leader(&self, me: NodeId) -> Option<NodeId> {
         let by = self.disk.epoch.by;
         let Peer { epoch, is_led, .. } = self.peers[by.index()];
@@ -150,11 +150,11 @@ impl Server {
 /// A client.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Client {
-    /// Its wishes, the last one last. On disk.
+    /// The writes that the client has asked for, oldest first. Stored on disk.
     pub wishes: Vec<Wish>,
-    /// The request that it waits for.
+    /// The request that the client waits for.
     pub open: Option<u64>,
-    /// How often it heard nothing, and went to the next server.
+    /// How often the client heard nothing, and went to the next server.
     pub moves: usize,
 }
 
@@ -165,7 +165,7 @@ pub struct Wish {
     pub operation: OperationId,
     /// What.
     pub dish: Dish,
-    /// The answer that it got.
+    /// The answer that the client got.
     pub answer: Answer,
 }
 
@@ -174,8 +174,8 @@ pub struct Wish {
 pub enum Answer {
     /// Nothing yet: it may have been accepted or not.
     None,
-    /// It was accepted, as this write.
+    /// The request was accepted, as this write.
     Accepted(Dot),
-    /// It will never be.
+    /// The request will never be accepted.
     Refused,
 }

@@ -89,14 +89,14 @@ const MONITOR: Role = Role::server("m").in_band(1);
 parts! { PrimaryBackup: Node, Disk;
     /// The primary or a backup.
     Server(Server) = SERVER;
-    /// It says who is the primary.
+    /// The monitor, which chooses the primary.
     Monitor(Monitor) = MONITOR;
-    /// It asks for commands.
+    /// A client, which sends commands.
     Client(Client) = CLIENT;
 }
 
 impl Node {
-    /// The server that it is, if it is one.
+    /// Returns the node's server state, or `None` if the node is not a server.
     const fn server(&self) -> Option<&Server> {
         if let Self::Server(server) = self { Some(server) } else { None }
     }

@@ -45,7 +45,7 @@ impl Plays<Monitor> for PrimaryBackup {
         }
     }
 
-    /// It is time to look whom it has heard.
+    /// Runs the monitor's periodic check of which servers it has heard from.
     fn on_timer(&self, ctx: &mut Ctx<'_, Self>, m: &mut Monitor, _: Timer) {
         let view = m.book.in_force;
         let is_changing = m.change.is_some();

@@ -37,7 +37,7 @@ struct Key {
 struct Write {
     began: u64,
     acknowledged: Option<u64>,
-    /// The value that it leaves; `None` while that is unknown, as for an unanswered add.
+    /// The value that the write leaves; `None` while that is unknown, as for an unanswered add.
     value: Option<u32>,
 }
 

@@ -9,7 +9,7 @@ use playground_engine::toolkit::servers::ServerSet;
 /// A view: who is the primary, and who has all that was said ok to.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct View {
-    /// Its number, from 1; 0 before the first.
+    /// The view's number, from 1; 0 before the first.
     pub number: u32,
     /// The primary.
     pub primary: NodeId,
@@ -37,7 +37,7 @@ pub struct Server {
     pub store: Store,
     /// Number of the latest view in force that it has heard of, and who is the primary there.
     pub known: (u32, Option<NodeId>),
-    /// Whether it takes commands: its view is in force, and it is the primary.
+    /// Whether the server takes commands: its view is in force, and it is the primary.
     pub leads: bool,
     /// At a primary: how many updates each server has. `None` where it does not know.
     pub has: Vec<Option<u64>>,
@@ -50,7 +50,7 @@ pub struct Server {
 /// A server's disk.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Store {
-    /// It takes nothing of a view before this one.
+    /// The number of the oldest view from which the server still accepts messages.
     pub promised: u32,
     /// The view whose primary gave it its log, or that of which it is the primary.
     pub view: View,
@@ -94,7 +94,7 @@ pub struct Book {
 pub struct Change {
     /// The servers that were asked how much they have.
     pub asked: ServerSet,
-    /// Their answers, in the order in which they came.
+    /// The servers' answers, in order of arrival.
     pub reports: Vec<Report>,
     /// The next view, once there is a primary for it.
     pub chosen: Option<View>,

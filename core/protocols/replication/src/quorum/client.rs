@@ -280,7 +280,7 @@ impl Quorum {
         }
     }
 
-    /// Tells those who answered with something older what is newer (2007 §5).
+    /// Performs read repair: sends the newest versions to the replicas that answered with older versions (2007 §5).
     fn repair(&self, ctx: &mut Ctx<'_, Self>, done: &mut Round) {
         let newest = newest(&done.answers);
         let is_old = |(id, held): &&mut (NodeId, Held)| self.is_home(*id) && !held.covers(&newest);

@@ -39,11 +39,11 @@ timers! { Timer;
 /// How new a value is.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Version {
-    /// When it was written, by the clock of whoever wrote it.
+    /// When the version was written, by the clock of whoever wrote it.
     At(LocalTime, NodeId),
     /// One more than the highest that its writer found.
     Count(u32, NodeId),
-    /// The writes that its writer knew, and this one.
+    /// The writes that the version's writer knew, and this one.
     Vector(VectorClock),
     /// One of the others, by a writer that was turned to this W. The W only decides how a reader explains a late answer.
     Turned(Box<Self>, u8),
@@ -63,12 +63,12 @@ impl Hash for Version {
 }
 
 impl Version {
-    /// Returns it without its writer's W.
+    /// Returns the version without its writer's W.
     pub(super) const fn plain(&self) -> &Self {
         if let Self::Turned(version, _) = self { version } else { self }
     }
 
-    /// Whether it is that one, or newer.
+    /// Returns whether this version equals `other` or is newer.
     pub fn covers(&self, other: &Self) -> bool {
         match (self.plain(), other.plain()) {
             (Self::At(time, by), Self::At(other, other_by)) => (time, by) >= (other, other_by),
@@ -80,7 +80,7 @@ impl Version {
         }
     }
 
-    /// Its count, if it has one.
+    /// Returns the version's counter, or 0 for a kind of version that has no counter.
     pub const fn count(&self) -> u32 {
         if let Self::Count(count, _) = self.plain() { *count } else { 0 }
     }
@@ -102,12 +102,12 @@ impl Say for Version {
 pub struct Held(pub Vec<(u32, Version)>);
 
 impl Held {
-    /// Whether it has everything that the other has, or something newer.
+    /// Returns whether this copy has every version of `other`, or a newer version.
     pub fn covers(&self, other: &Self) -> bool {
         other.0.iter().all(|(_, version)| self.has(version))
     }
 
-    /// Whether it has this version or a newer one.
+    /// Returns whether the copy has this version or a newer one.
     pub(super) fn has(&self, version: &Version) -> bool {
         self.0.iter().any(|(_, own)| own.covers(version))
     }
@@ -135,17 +135,17 @@ impl Held {
         if self.0.is_empty() { vec![0] } else { self.0.iter().map(answered).collect() }
     }
 
-    /// Whether it holds tombstones and nothing else.
+    /// Returns whether the copy holds tombstones and nothing else.
     pub(super) fn is_deleted(&self) -> bool {
         self.0.first().is_some_and(|(value, _)| *value == TOMBSTONE)
     }
 
-    /// Whether it holds a tombstone, perhaps beside a value.
+    /// Returns whether the copy holds a tombstone, perhaps beside a value.
     pub(super) fn has_tombstone(&self) -> bool {
         self.0.last().is_some_and(|(value, _)| *value == TOMBSTONE)
     }
 
-    /// Returns its tombstones.
+    /// Returns the copy's tombstones.
     pub(super) fn tombstones(&self) -> Self {
         Self(self.0.iter().filter(|(value, _)| *value == TOMBSTONE).cloned().collect())
     }
@@ -186,7 +186,7 @@ impl Say for Held {
 /// A replica, or a stand-in. All of it is on disk.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct Replica {
-    /// Its store.
+    /// The replica's store.
     pub held: Held,
     /// The replicas that a stand-in keeps it for.
     pub owes: ServerSet,
@@ -209,7 +209,7 @@ pub type Wish = (OperationId, Call);
 /// A client. It coordinates its reads and writes itself.
 #[derive(Debug, Clone, Hash)]
 pub struct Client {
-    /// Its disk.
+    /// The client's disk.
     pub memory: Memory,
     /// R: replicas that must answer a question.
     pub r: u8,
@@ -226,9 +226,9 @@ pub struct Client {
 /// A question to the replicas, or something that they are to store.
 #[derive(Debug, Clone, Hash)]
 pub struct Round {
-    /// Its purpose.
+    /// The round's purpose.
     pub wish: Wish,
-    /// Its number.
+    /// The round's number.
     pub number: u32,
     /// Whether something is to be stored.
     pub stores: bool,

@@ -13,7 +13,7 @@ pub(super) struct Piece {
     pub(super) from: Time,
     pub(super) to: Time,
     pub(super) scale: TimeScale,
-    /// Whether it is drawn shorter than the scale of the other pieces demands.
+    /// Whether the piece of the axis is drawn shorter than the scale of the other pieces demands.
     pub(super) is_shortened: bool,
 }
 

@@ -42,7 +42,7 @@ impl<'a> Column<'a> {
         (is_low_enough && is_short && column.width() <= 1.3 * room + LEADER_WIDTH + MARGIN).then_some(column)
     }
 
-    /// Returns its width, in pixels.
+    /// Returns the column's width, in pixels.
     pub(super) fn width(&self) -> f64 {
         let rows = self.names.iter().flat_map(|(_, rows)| rows);
         LEADER_WIDTH + MARGIN + rows.map(|row| self.font.width(row)).fold(0.0, f64::max)

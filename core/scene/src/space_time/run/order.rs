@@ -24,13 +24,13 @@ pub enum Stamps {
 /// Something that happened at a node.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Event {
-    /// Its step; 0 if the node sent messages when it started.
+    /// The event's step; 0 if the node sent messages when it started.
     pub step: u64,
     /// Index of the node.
     pub row: usize,
-    /// Its mark.
+    /// The event's mark.
     pub mark: Option<MarkKind>,
-    /// Its logical time. Empty for a fault, in which the node does nothing, and if no stamps are wanted.
+    /// The event's logical time. Empty for a fault, in which the node does nothing, and if no stamps are wanted.
     pub stamp: String,
 }
 

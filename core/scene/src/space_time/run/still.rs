@@ -58,9 +58,9 @@ pub struct Note {
     pub step: u64,
     /// The sentence.
     pub text: String,
-    /// Whether it is a turning point.
+    /// Whether the note's step is a turning point.
     pub is_key: bool,
-    /// Whether it tells of a violation.
+    /// Whether the note tells of a violation.
     pub is_harmful: bool,
 }
 

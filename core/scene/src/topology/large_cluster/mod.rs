@@ -43,7 +43,7 @@ pub struct Cluster<'a> {
     pub meta: &'a Meta,
     /// The frame.
     pub frame: &'a Frame,
-    /// The positions of its nodes.
+    /// The positions of the cluster's nodes.
     pub positions: &'a Positions,
     /// The nodes that a finding concerns.
     pub marked: &'a [NodeId],

@@ -1,4 +1,4 @@
-//! Checks over many cuts that grounds show only real partitions, that every cut is marked, and that no message passes one.
+//! Checks over many cuts that shaded areas show only real partitions, that every cut is marked, and that no message passes a cut.
 
 use super::fences::Fences;
 use super::geometry::Geometry;

@@ -84,7 +84,7 @@ impl Sides {
         self.of.get(id.index()).copied().flatten()
     }
 
-    /// Returns whether two nodes are on different sides, and so have a fence between them.
+    /// Returns whether two nodes are on different sides of a partition.
     pub(crate) fn parts(&self, a: NodeId, b: NodeId) -> bool {
         matches!((self.side(a), self.side(b)), (Some(a), Some(b)) if a != b)
     }

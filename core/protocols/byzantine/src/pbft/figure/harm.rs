@@ -11,7 +11,7 @@ pub(super) struct Harm {
     pub(super) sentence: String,
     /// The sequence number at which it happened; `None` if it happened at a client.
     pub(super) seq: Option<Seq>,
-    /// The nodes at which it happened.
+    /// The nodes at which the harm happened.
     pub(super) witnesses: Vec<NodeId>,
 }
 

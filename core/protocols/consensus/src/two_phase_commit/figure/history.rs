@@ -13,15 +13,15 @@ use playground_engine::view::StepSubject;
 /// What the coordinator has decided.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Decision {
-    /// It is collecting votes.
+    /// The coordinator is collecting votes.
     Voting,
-    /// It has sent the pre-commit of three-phase commit.
+    /// The coordinator has sent the pre-commit of three-phase commit.
     PreCommit,
     Commit,
     Abort,
-    /// It crashed without a commit record, and presumes abort once it is back.
+    /// The coordinator crashed without a commit record, and presumes abort once it is back.
     NoRecord,
-    /// It decided to commit, and lost that decision in a crash.
+    /// The coordinator decided to commit, and lost that decision in a crash.
     Forgotten,
 }
 
@@ -29,27 +29,27 @@ pub(super) enum Decision {
 #[derive(Clone, Copy)]
 pub(super) struct Vote {
     pub is_yes: bool,
-    /// Whether it arrived after the coordinator had stopped counting.
+    /// Whether the vote arrived after the coordinator had stopped counting.
     pub is_late: bool,
 }
 
 /// A participant's part in the transaction.
 pub(super) struct Participant {
     pub id: NodeId,
-    /// Its current record, which may be of an earlier transaction; or its outcome, if it has gone on to a later one.
+    /// The participant's current record, which may be of an earlier transaction; or its outcome, if it has gone on to a later one.
     pub record: Record,
-    /// Its log records of this transaction, oldest first.
+    /// The participant's log records of this transaction, oldest first.
     pub log: Vec<Standing>,
     pub vote: Option<Vote>,
-    /// How long it has been in doubt within the known steps, in microseconds.
+    /// How long the participant has been in doubt within the known steps, in microseconds.
     pub in_doubt_us: u64,
-    /// Whether it was in doubt before these steps too.
+    /// Whether the participant was in doubt before these steps too.
     pub was_in_doubt_before: bool,
 }
 
 /// A transaction.
 pub(super) struct Transaction {
-    /// Its number; 0 before the first.
+    /// The transaction's number; 0 before the first.
     pub number: u32,
     pub decision: Decision,
     pub participants: Vec<Participant>,

@@ -26,11 +26,11 @@ const AXIS_MIN_US: u64 = 60 * MS;
 /// What a client believes about a lock.
 #[derive(Clone, Copy, PartialEq)]
 enum Belief {
-    /// It has asked for the lock, which this other client may hold.
+    /// The client has asked for the lock, which this other client may hold.
     Waits(Option<NodeId>),
-    /// It holds the lock with this token.
+    /// The client holds the lock with this token.
     Holds(u32),
-    /// It believes that it holds the lock, and does not.
+    /// The client believes that it holds the lock, and does not.
     Stale,
 }
 

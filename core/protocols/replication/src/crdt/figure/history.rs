@@ -29,7 +29,7 @@ pub(super) struct LastChange<'a> {
     pub(super) from: Option<NodeId>,
     /// The operations in that message.
     received: &'a [Told],
-    /// The writes that it dropped, although no other write that the replica has was made with knowledge of them.
+    /// The writes that the change dropped, although no other write that the replica has was made with knowledge of them.
     pub(super) lost: Vec<RegisterWrite<'a>>,
 }
 
@@ -64,7 +64,7 @@ impl LastChange<'_> {
         (self.before.updates.get(told.by) + 1..=self.after.updates.get(told.by)).contains(&told.number())
     }
 
-    /// Returns the operations that it took from the hold-back queue.
+    /// Returns the operations that the change took from the hold-back queue.
     pub(super) fn released(&self) -> Vec<&Told> {
         self.before.bits.early.iter().filter(|told| self.has_applied(told)).collect()
     }

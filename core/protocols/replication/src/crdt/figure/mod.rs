@@ -24,7 +24,7 @@ const ITEMS_MAX: usize = 8;
 /// A replica as the figure shows it.
 struct Snapshot<'a> {
     id: NodeId,
-    /// Its state; empty if its disk was wiped.
+    /// The replica's state; empty if its disk was wiped.
     data: Data,
     updates: &'a VectorClock,
     last: Option<LastChange<'a>>,

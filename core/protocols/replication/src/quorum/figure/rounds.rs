@@ -12,21 +12,21 @@ use playground_engine::view::StepSubject;
 pub(super) struct PastRound {
     pub(super) client: NodeId,
     pub(super) operation: OperationId,
-    /// Its number among the client's rounds.
+    /// The round's number among the client's rounds.
     pub(super) number: u32,
     /// Whether the operation is a read. In ABD, reads and writes each have a query round and a store round.
     pub(super) is_of_read: bool,
     pub(super) stores: bool,
-    /// What it stores, or the newest versions among its replies.
+    /// What the round stores, or the newest versions among its replies.
     pub(super) held: Held,
     pub(super) replies: Vec<(NodeId, Held)>,
     /// The client's W or R.
     pub(super) needed: u8,
-    /// The step at which it began; 0 if that is before the known steps.
+    /// The step at which the round began; 0 if that is before the known steps.
     pub(super) began: u64,
     /// The last step at which it began or counted a reply.
     pub(super) active: u64,
-    /// Whether it had its quorum at that step.
+    /// Whether the round had its quorum at that step.
     pub(super) is_complete: bool,
     /// Whether the operation returned at that step.
     pub(super) has_returned: bool,
@@ -67,7 +67,7 @@ impl PastRound {
         StepSubject::new("client", self.client).and("operation", self.operation)
     }
 
-    /// Returns whether it is a query with an R that its client no longer uses, and so would contradict the formula.
+    /// Returns whether the round is a query with an R that its client no longer uses, and so would contradict the formula.
     pub(super) fn is_outdated(&self, past: &Past<'_, Quorum>) -> bool {
         !self.stores && client_in(past.nodes.cell(self.client)).is_some_and(|client| client.r != self.needed)
     }
@@ -76,12 +76,12 @@ impl PastRound {
         self.replies.iter().any(|(from, _)| *from == node)
     }
 
-    /// Returns whether it was complete before the other began. A client may begin a round in the step that ends its last.
+    /// Returns whether the round was complete before the other began. A client may begin a round in the step that ends its last.
     pub(super) fn precedes(&self, other: &Self) -> bool {
         self.is_complete && self.active <= other.began
     }
 
-    /// Returns whether it is the store round of a write or a delete, and not a write-back.
+    /// Returns whether this is the store round of a write or a delete, and not a write-back.
     pub(super) const fn is_write(&self) -> bool {
         self.stores && !self.is_of_read
     }
