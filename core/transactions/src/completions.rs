@@ -1,7 +1,7 @@
 //! Reads a file that has only the completions of transactions, as in the examples of Elle.
 
 use crate::Order;
-use crate::transaction::has_steps;
+use crate::parse::has_steps;
 use playground_engine::history::{EventOrder, Format, History, Value};
 use playground_engine::internal::read_records;
 

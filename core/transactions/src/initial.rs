@@ -1,19 +1,12 @@
 //! The values that the keys held before the history began.
 
 use crate::Workload;
-use crate::transaction::Transaction;
+use crate::transaction::{Initial, Transaction};
 use crate::words::abridged;
 use playground_engine::history::{Value, read_value};
 use playground_engine::internal::read_json;
 use playground_engine::linearizability::Misfit;
 use std::collections::{HashMap, HashSet};
-
-/// The initial values that the user has given.
-pub(crate) struct Initial {
-    by_key: HashMap<Value, Value>,
-    /// The initial value of every key that is not in `by_key`.
-    default: Value,
-}
 
 impl Initial {
     /// Reads JSON or EDN: a map from keys to values, or one value for every key.

@@ -18,6 +18,7 @@ mod initial;
 mod kind;
 mod model;
 mod orders;
+mod parse;
 mod report;
 mod search;
 #[cfg(test)]
@@ -30,6 +31,6 @@ pub use completions::Completions;
 pub use cycle::{Cycle, CycleStep, Dependency};
 pub use kind::{Kind, Order, Shape};
 pub use model::Model;
+pub use parse::{is_transactional, skipped_operations};
 pub use report::{Anomaly, Participant, Report, Verdict, Workload};
-pub use transaction::{is_transactional, skipped_operations};
 pub use words::TOLD_STEPS_MAX;
