@@ -116,11 +116,11 @@ pub(super) const META: Meta = Meta {
 words! {
     /// Policies for a partition: the votes that a leader needs.
     pub enum Policy {
-        /// Only its own: each side of a partition carries on.
+        /// A leader needs only its own vote: each side of a partition carries on.
         EverySide = "every-side",
         /// A leader needs the votes of more than half of the servers.
         Majority = "majority",
-        /// A leader needs a majority of the servers plus one witness, so half of the servers can be enough.
+        /// A leader needs a majority, and a witness also votes, so half of the servers can be enough.
         Witness = "witness",
         /// The storage decides: it obeys only the newest leader.
         Fencing = "fencing",
