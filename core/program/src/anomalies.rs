@@ -25,7 +25,7 @@ impl Detected {
     }
 }
 
-/// Describes the anomaly with an index, if a step shows it. A function that fails is reported in its place, so that it is noticed.
+/// Describes the anomaly at `index`, if `step` shows that anomaly. If the program's detector fails, returns the error's text.
 pub(crate) fn occurrence(step: &Observation<'_, Interpreted>, index: usize) -> Option<String> {
     let Interpreted { program, roster, .. } = step.protocol;
     let (definition, clients) = (program.definition, &step.ghost.clients);

@@ -36,7 +36,7 @@ const DETECTORS: [Detector<Interpreted>; 7] = [
 
 fn clock_change(step: &Observation<'_, Interpreted>) -> Option<String> {
     match step.command? {
-        // Every run of a test ends with these.
+        // Every run of a test ends with these commands, which reset the clock's rate.
         Command::ClockDrift { ppm: 0, .. } | Command::ClockSpeed { percent: 100, .. } => None,
         Command::ClockJump { node, .. }
         | Command::ClockDrift { node, .. }

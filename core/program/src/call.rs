@@ -25,7 +25,7 @@ const CACHE_BYTES_MAX: usize = 16 << 20;
 pub(crate) const DATA_BYTES_MAX: usize = 64 << 10;
 /// The [missing input](Handled::missing_input) of a handler that reads its clock.
 pub(crate) const CLOCK: u32 = 0;
-/// The missing input of a handler that uses a [hidden id](crate::call_ids).
+/// The value of [`Handled::missing_input`] when a handler uses a [hidden id](crate::call_ids).
 pub(crate) const CALL_IDS: u32 = u32::MAX;
 /// Longer new values are left out of a step's sentence.
 const SUMMARY_BYTES_MAX: usize = 80;
@@ -125,18 +125,18 @@ pub(crate) struct Handled {
     /// The runtime's input, with which the call can be repeated.
     #[serde(skip)]
     pub(crate) input: String,
-    /// What it must know before it can finish: [`CLOCK`], [`CALL_IDS`], or the number of options of a random choice.
+    /// The input that the handler needs to finish: [`CLOCK`], [`CALL_IDS`], or the number of options of a random choice.
     pub(crate) missing_input: Option<u32>,
     /// The receiver, the type and the JSON of each message. The JSON may have a [placeholder](crate::call_ids).
     pub(crate) sent: Vec<(String, String, String)>,
     pub(crate) timers: Vec<TimerRequest>,
-    /// The number of its uses of `node.call`.
+    /// Number of times that the handler has used `node.call`.
     pub(crate) call_count: u64,
-    /// The JSON of its timer's key, or of the call that has timed out.
+    /// The JSON of the key of the timer that has fired, or of the call that has timed out.
     pub(crate) given: Option<String>,
-    /// The JSON of the context of the call that its message answers.
+    /// The JSON of the context of the call that the received message answers.
     pub(crate) context: Option<String>,
-    /// Whether it has not run, because its message answers a call that has ended.
+    /// Whether the handler was skipped, because the message answers a call that has ended.
     pub(crate) is_late_reply: bool,
     pub(crate) logs: Vec<String>,
     /// The text, section and weight of each call of `node.why`.

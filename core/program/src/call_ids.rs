@@ -1,14 +1,14 @@
 //! Keeps the ids of calls out of a handler's input and output. `runtime/ids.js` has the other side.
 //!
-//! Each `node.call` has a new id, such as `n1#17`. If handlers saw those ids, no two heartbeats would have the same input, and the cache
-//! would answer none. So a handler first runs with the ids of its message hidden, and writes placeholders. Only a handler that uses
-//! a hidden id runs again with the real message.
+//! Each `node.call` has a new id, such as `n1#17`. If handlers saw those ids, no two heartbeats would have the same input, and the
+//! cache would never hit. So a handler first runs with the ids of its message hidden, and writes placeholders. Only a handler that
+//! uses a hidden id runs again with the real message.
 
 use serde::Deserialize;
 use serde_json::value::RawValue;
 use std::borrow::Cow;
 
-/// A placeholder is this text, and then the number of the handler's call, or 0 for the id of the received message.
+/// The prefix of a placeholder. The number of the handler's call follows, or 0 for the id of the received message.
 const PLACEHOLDER: &str = "\u{fdd0}#";
 
 /// The ids of calls in a message, as slices of its JSON, without their quotes.
@@ -38,7 +38,7 @@ impl<'a> MessageIds<'a> {
         }
     }
 
-    /// Returns the JSON from which these ids were read with each id emptied, and the names of their fields.
+    /// Returns `json` with each id emptied, and the names of the emptied fields. The ids must be slices of `json`.
     pub(crate) fn hide(self, json: &'a str) -> (Cow<'a, str>, Vec<&'static str>) {
         let mut ids = [("msg_id", self.msg_id), ("in_reply_to", self.in_reply_to)];
         // Removing the later id first leaves the earlier one in its place.
@@ -67,7 +67,7 @@ pub(crate) struct Placeholders<'a> {
 }
 
 impl Placeholders<'_> {
-    /// Returns a text with the id in the place of its placeholder, if it has one.
+    /// Returns `text` with its placeholder, if any, replaced by the real id.
     pub(crate) fn fill<'t>(&self, text: &'t str) -> Cow<'t, str> {
         let Some((before, rest)) = text.split_once(PLACEHOLDER) else { return text.into() };
         let after = rest.trim_start_matches(|letter: char| letter.is_ascii_digit());

@@ -1,4 +1,4 @@
-//! Describes a program's steps to a search, which continues its runs from those that have done something new.
+//! Describes a program's steps to a search, which continues the runs that have done something new.
 
 use crate::call::{DATA_BYTES_MAX, call};
 use crate::pending::PENDING_BYTES_MAX;
@@ -8,7 +8,7 @@ use playground_engine::fingerprint::Fingerprint;
 use playground_engine::internal::ProgramCoverage;
 use playground_engine::prelude::*;
 
-/// Describes the last handler of a node that is up.
+/// Returns the coverage of the last handler that `actor` has run; `None` if the node is down or has run no handler.
 pub(crate) fn of(
     program: &'static Program,
     nodes: &Nodes<Interpreted>,

@@ -24,7 +24,7 @@ pub(crate) struct Handler {
     /// `on`, `timers`, `timeouts`, or empty for `start`.
     pub(crate) group: &'static str,
     pub(crate) name: &'static str,
-    /// What its timer is called.
+    /// The display name of the handler's timer.
     pub(crate) label: &'static str,
     pub(crate) line: u32,
     /// The rule that names it. Its id is the handler's path, such as `on.ping`.

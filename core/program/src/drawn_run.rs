@@ -12,7 +12,7 @@ use playground_engine::view::Status;
 use serde_json::Value as Json;
 use std::sync::Arc;
 
-/// Calls the function at a path of the definition with the nodes and the run. Unless it `sees_past`, it gets no steps, messages or crashes.
+/// Calls the program's function at `path` with the nodes and the run. The run has steps, messages and crashes only if `sees_past`.
 pub(crate) fn query(
     protocol: &Interpreted,
     past: &Past<'_, Interpreted>,
@@ -38,7 +38,7 @@ pub(crate) fn query(
     call::query(protocol.program, path, &ghost.what_pictures_see(protocol, past.nodes), &run)
 }
 
-/// Returns the step's node, its earlier state, and the message or request that it has handled; `null` if no handler has run.
+/// Returns the current step as JSON: the node, its earlier state, and the handled message or request; `null` if no handler has run.
 fn current(protocol: &Interpreted, past: &Past<'_, Interpreted>) -> String {
     let json = past.steps.last().filter(|step| !step.rules.is_empty()).and_then(|step| {
         let change = step.change.as_ref().filter(|own| protocol.service(own.node).is_none())?;

@@ -11,7 +11,7 @@ use crate::trace::Lines;
 use playground_engine::id::NodeId;
 use std::sync::Arc;
 
-/// What a handler is called for.
+/// The event that a handler is called for.
 #[derive(Clone, Copy)]
 pub(crate) enum Trigger<'a> {
     Start,
@@ -29,9 +29,9 @@ impl<'a> Trigger<'a> {
 
 /// The result of a handler in one step.
 pub(crate) struct Evaluation<'a> {
-    /// The part that all steps with the same input share.
+    /// The handler's output, which all steps with the same input share.
     pub(crate) handled: Arc<Handled>,
-    /// The ids to fill into its messages.
+    /// The ids that replace the placeholders in the sent messages.
     pub(crate) placeholders: Placeholders<'a>,
     /// The node's keyed timers and open calls afterwards.
     pub(crate) pending: Pending,
@@ -42,9 +42,9 @@ pub(crate) struct Evaluation<'a> {
 #[derive(Clone, Copy)]
 pub(crate) struct TimerChange {
     pub(crate) timer: Timer,
-    /// The range of the delay; `None` to clear the timer.
+    /// Minimum and maximum delay, in microseconds; `None` to clear the timer.
     pub(crate) delay_us: Option<(u64, u64)>,
-    /// The index of its cause in [`Handled::timers`]; `None` if a reply has ended a call.
+    /// Index in [`Handled::timers`] of the request for this change; `None` if a reply has ended a call.
     pub(crate) request: Option<usize>,
 }
 

@@ -19,8 +19,8 @@ use std::sync::Arc;
 /// What the checks read.
 #[derive(Debug, Clone, Default, Hash)]
 pub(crate) struct Ghost {
-    /// The JSON that the properties have seen last. They are called again only when that changes.
-    /// The JSON lacks the spans, which change only with the calls. `clients` hashes the spans, so the model checker keeps orders apart.
+    /// The JSON that the properties have seen last. The properties are called again only when this JSON changes. The JSON lacks the
+    /// spans, which change only with the calls. `clients` hashes the spans, so the model checker keeps orders apart.
     seen: Arc<str>,
     /// The results of the “always” and then the “sometimes” properties.
     results: Arc<Vec<Evaluated>>,
@@ -30,7 +30,7 @@ pub(crate) struct Ghost {
     error: Option<ProgramError>,
     /// What is wrong with the first “eventually” property that did not hold although the run had settled.
     pub(crate) unmet: Option<String>,
-    /// That property's index among all.
+    /// Index of the unmet property among all properties.
     pub(crate) unmet_index: Shown<Option<usize>>,
     pub(crate) clients: Clients,
 }
@@ -82,7 +82,7 @@ impl Ghost {
         nodes.up().find_map(|(_, state)| state.error.as_ref()).or(self.error.as_ref())
     }
 
-    /// Returns the JSON of the memory with which a property is called next.
+    /// Returns the JSON of the memory with which the property at `index` is called next.
     pub(crate) fn memory(&self, index: usize) -> &str {
         self.results.get(index).map_or("{}", |own| &own.memory)
     }
@@ -101,7 +101,7 @@ impl Ghost {
         self.with_spans(definition, &self.to_json(protocol, nodes, definition.spec_state.as_deref()))
     }
 
-    /// Returns the same without the spans, and with all fields, even those that no spec declares.
+    /// Like [`Self::what_properties_see`], but without the spans, and including the fields that no spec declares.
     pub(crate) fn what_pictures_see(&self, protocol: &Interpreted, nodes: &Nodes<Interpreted>) -> String {
         self.to_json(protocol, nodes, None)
     }

@@ -32,7 +32,7 @@ impl Interpreted {
         if state.error.is_none() {
             let me = ctx.me();
             if self.program.definition.is_timed {
-                // The model checker has no times to give to properties. Once a clock has been read, it proves nothing.
+                // The model checker has no times to give to properties. Once a clock has been read, the model checker proves nothing.
                 ctx.clock();
             }
             let mut answer = |missing_input| {
@@ -72,7 +72,7 @@ impl Interpreted {
         }
     }
 
-    /// Records a handler's reasons. A step that would have gone differently without the faulty variants does not follow its source.
+    /// Records a handler's reasons. If a faulty variant has changed the step's effects, the reasons are attributed to that variant.
     fn give_reasons(&self, ctx: &mut Ctx<'_, Self>, state: &State, handled: &Handled) {
         let is_faulty =
             self.correct_setup.as_ref().filter(|_| !handled.reasons.is_empty()).is_some_and(|setup| {

@@ -7,7 +7,7 @@ pub const MEMORY_BYTES_MAX: usize = 64 << 20;
 /// How often QuickJS may ask whether to stop one call. It asks after every 10,000 jumps and function calls.
 pub const POLLS_MAX: u32 = 100;
 
-/// A script whose value is a function. Called with [`math`], that returns the function behind an [`Interpreter`].
+/// A script that evaluates to a factory. Called with [`math`], the factory returns the function behind an [`Interpreter`].
 ///
 /// The page and the npm package get the same text with their interpreter, from `xtask/src/bundle.rs`.
 pub const RUNTIME: &str = concat!(

@@ -6,7 +6,7 @@ use playground_engine::prelude::Verdict;
 use playground_transactions::{Anomaly, Checker, Model, Options};
 use serde_json::Value as Json;
 
-/// The most transactions, and the most steps of one.
+/// Maximum number of transactions, and of steps in one transaction.
 const ITEMS_MAX: usize = 10_000;
 
 struct Transaction {
@@ -14,7 +14,7 @@ struct Transaction {
     /// The steps as they were requested, without the results of reads.
     request: Value,
     steps: Value,
-    /// Whether it has committed; `None` if that is unknown.
+    /// Whether the transaction has committed; `None` if that is unknown.
     has_committed: Option<bool>,
     start: f64,
     end: f64,
@@ -69,7 +69,7 @@ fn transaction(own: &Reader<'_>) -> Result<Transaction, String> {
     })
 }
 
-/// Returns a history with an operation for each transaction, which must be sorted by their starts. Equal times count as overlapping.
+/// Returns a history with an operation for each transaction. `transactions` must be sorted by start. Equal times count as overlapping.
 fn history(transactions: &[Transaction]) -> History {
     let mut history = History::default();
     let mut unended = Vec::from_iter(transactions.iter().enumerate());
@@ -93,7 +93,7 @@ fn history(transactions: &[Transaction]) -> History {
 
 fn describe(anomaly: &Anomaly, transactions: &[Transaction]) -> String {
     let mut indices = Vec::from_iter(anomaly.transactions.iter().map(|own| own.operation as usize));
-    // A cycle is told from its earliest transaction on.
+    // The description of a cycle starts at its earliest transaction.
     let first = (0..indices.len()).min_by_key(|position| indices[*position]);
     indices.rotate_left(first.unwrap_or(0));
     let mut names = Vec::from_iter(indices.iter().map(|index| transactions[*index].name.as_str()));
@@ -104,7 +104,7 @@ fn describe(anomaly: &Anomaly, transactions: &[Transaction]) -> String {
     format!("the history has {} ({}): {}", anomaly.kind.meaning(), anomaly.kind, names.join(separator))
 }
 
-/// Converts a step of a transaction, or a part of one.
+/// Converts the JSON of a transaction's step, or of a part of a step, to a value of a history.
 pub(crate) fn history_value(json: &Json) -> Value {
     match json {
         Json::Array(items) => Value::list(items.iter().map(history_value)),

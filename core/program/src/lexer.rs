@@ -1,6 +1,6 @@
 //! Splits JavaScript into tokens, far enough to find its strings and calls. The interpreter has already checked the syntax.
 
-/// Brackets that are nested deeper are read as signs.
+/// Maximum nesting depth of brackets. Deeper brackets are read as [`Token::Sign`].
 const DEPTH_MAX: usize = 40;
 
 #[derive(PartialEq, Eq)]
@@ -14,7 +14,7 @@ pub(crate) enum Token<'s> {
     Sign(char),
 }
 
-/// Consumes the tokens up to a closing bracket, or at depth 0 all.
+/// Consumes and returns the tokens up to the next closing bracket. At depth 0, consumes all of `rest`.
 pub(crate) fn read<'s>(rest: &mut &'s str, depth: usize) -> Vec<Token<'s>> {
     let is_in_word = |letter: char| letter.is_alphanumeric() || "_$".contains(letter);
     let mut tokens = vec![];
@@ -88,7 +88,7 @@ fn read_template<'s>(rest: &mut &'s str, depth: usize) -> Token<'s> {
     }
 }
 
-/// Consumes a text up to its closing quote, or in a template literal up to `${`. Also returns whether it is closed.
+/// Consumes a string up to its closing quote, or a template literal up to `${`. Returns the content, and whether the string has ended.
 fn read_text(rest: &mut &str, quote: char) -> (String, bool) {
     let mut text = String::new();
     while let Some(letter) = take(rest).filter(|own| *own != quote && (*own != '\n' || quote == '`')) {

@@ -22,9 +22,9 @@ const MESSAGES: Measure = Measure {
 
 /// The measures of a program.
 pub(crate) struct Measures {
-    /// Its own, whose values come from [`complete`], and then [`MESSAGES`].
+    /// The program's own measures, whose values come from [`complete`], and then [`MESSAGES`].
     pub(crate) all: &'static [Measure],
-    /// The ids of those whose theory allows for links that lose messages.
+    /// The ids of the measures whose theory allows for links that lose messages.
     allowing_loss: Vec<&'static str>,
 }
 

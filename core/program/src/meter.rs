@@ -22,7 +22,7 @@ thread_local! {
 
 struct CutOff;
 
-/// Shows one thread's work to another.
+/// Lets a supervising thread read how much work another thread has done, and stop that thread.
 #[derive(Default)]
 pub struct Gauge {
     work: AtomicU64,
@@ -31,17 +31,17 @@ pub struct Gauge {
 }
 
 impl Gauge {
-    /// Makes this the gauge of the current thread, unless that has one.
+    /// Installs this gauge for the current thread, unless the thread already has a gauge.
     pub fn attach(self: Arc<Self>) {
         GAUGE.with(|own| _ = own.set(self));
     }
 
-    /// Cuts the thread off when it next enters the interpreter.
+    /// Makes the measured thread unwind when it next enters the interpreter.
     pub fn abandon(&self) {
         self.is_abandoned.store(true, Relaxed);
     }
 
-    /// Returns the thread's work, without that of a call that has not returned.
+    /// Returns the measured thread's work so far, excluding a call that is still running.
     pub fn work(&self) -> u64 {
         self.work.load(Relaxed)
     }

@@ -1,11 +1,11 @@
 //! Mechanical mutants of a program: each changes one operator, drops one condition or statement, or makes one field volatile.
 //!
-//! This reads only brackets and signs. A mutant that is no valid program does not load, and the caller leaves it out.
+//! This module reads only brackets and punctuation. A mutant that is not a valid program does not load, and the caller leaves it out.
 
 use crate::lexer::masked;
 use std::ops::Range;
 
-/// The replacements of each operator and word. Where one begins with another, the longer comes first.
+/// The replacements of each operator and word. An operator comes before any operator that is its prefix.
 const REPLACEMENTS: [(&str, &[&str]); 26] = [
     ("===", &["!=="]),
     ("!==", &["==="]),
@@ -40,9 +40,9 @@ const KEPT_STATEMENTS: [&str; 6] = ["const", "let", "var", "export", "if", "else
 /// One edit of a source.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Mutant {
-    /// The bytes that it replaces.
+    /// The byte range of the source to replace.
     pub range: Range<usize>,
-    /// What takes their place.
+    /// The text that replaces `range`.
     pub replacement: &'static str,
 }
 
@@ -80,12 +80,12 @@ impl Mutant {
         [&source[..self.range.start], self.replacement, &source[self.range.end..]].concat()
     }
 
-    /// Returns the line at which it begins, from 1.
+    /// Returns the number of the line on which the edit begins, counted from 1.
     pub fn line(&self, source: &str) -> u32 {
         source[..self.range.start].matches('\n').count() as u32 + 1
     }
 
-    /// Says what it does, in one line.
+    /// Returns a one-line description of the edit.
     pub fn describe(&self, source: &str) -> String {
         let one_line = |text: &str| Vec::from_iter(text.split_whitespace()).join(" ");
         let (Range { start, end }, old) = (self.range.clone(), one_line(&source[self.range.clone()]));
@@ -95,7 +95,7 @@ impl Mutant {
                 new => format!("“{old}” becomes “{new}”"),
             };
         }
-        // A line may have the same sign several times.
+        // A line may have the same operator several times, so the description includes the text around the operator.
         let is_gap = |letter: char| letter.is_whitespace() || "([{,;".contains(letter);
         let before =
             source[..start].trim_end().rfind(is_gap).map_or(0, |at| at + 1).max(start.saturating_sub(40));
@@ -113,7 +113,7 @@ impl Mutant {
 struct Code(String);
 
 impl Code {
-    /// Returns whether a sign or a whole word stands at a position.
+    /// Returns whether `text` occurs at byte `at`. A word must match as a whole word.
     fn has(&self, at: usize, text: &str) -> bool {
         let is_letter = |letter: char| letter.is_alphanumeric() || "_$.".contains(letter);
         self.0.get(at..).and_then(|rest| rest.strip_prefix(text)).is_some_and(|after| {
@@ -122,7 +122,7 @@ impl Code {
         })
     }
 
-    /// Returns the first of some positions that is outside the brackets among them, and is an unmatched bracket or is accepted.
+    /// Returns the first of `positions` that is an unmatched bracket or satisfies `is_end`. Skips the content of nested brackets.
     fn scan(
         &self,
         positions: impl IntoIterator<Item = usize>,
@@ -150,14 +150,14 @@ impl Code {
         self.scan((0..from).rev(), b")]}", is_end)
     }
 
-    /// Returns the content of the bracket that follows a word at a position.
+    /// Returns the byte range inside the brackets, if `word` occurs at byte `at` and `bracket` follows.
     fn inside_after(&self, at: usize, word: &str, bracket: char) -> Option<Range<usize>> {
         let after = self.0.get(at + word.len()..).filter(|_| self.has(at, word))?;
         let start = self.0.len() - after.trim_start_matches([' ', ':']).strip_prefix(bracket)?.len();
         Some(start..self.scan_forward(start, |_| false)?)
     }
 
-    /// Returns each item of a list of strings, with its comma.
+    /// Returns the byte range of each item of a list of strings, with its comma.
     fn items(&self, list: Range<usize>) -> Vec<Range<usize>> {
         let mut end = list.start;
         let items = self.0[list].split_inclusive(',').filter_map(|item| {
@@ -167,14 +167,15 @@ impl Code {
         items.collect()
     }
 
-    /// Returns the right operand of the `&&` or `||` at a position, and the left one if it is the first. Each includes the operator.
+    /// Returns the range of the right operand of the `&&` or `||` at byte `at`, and of the left operand if that operand begins the
+    /// expression. Each range includes the operator.
     fn operands(&self, at: usize) -> Vec<Range<usize>> {
         let is_logical = |at| self.has(at, "&&") || self.has(at, "||");
         let is_end = |at| {
             is_logical(at)
                 || [",", ";", ": ", " ? ", "= ", "=>", "return"].iter().any(|own| self.has(at, own))
         };
-        // The last sign of a comparison is no assignment.
+        // The `=` that ends a comparison operator is not an assignment.
         let is_end =
             |at: usize| is_end(at) && !(self.has(at, "=") && self.0[..at].ends_with(['=', '!', '<', '>']));
         let left = self.scan_back(at, is_end).filter(|start| !is_logical(*start)).map(|start| {
@@ -185,7 +186,7 @@ impl Code {
         left.into_iter().chain(self.scan_forward(at + 2, is_end).map(|end| at..end)).collect()
     }
 
-    /// Returns the statement that ends with the semicolon at a position, without that.
+    /// Returns the range of the statement before the semicolon at byte `at`, if a mutant may drop that statement.
     fn statement(&self, at: usize) -> Option<Range<usize>> {
         let ends_block =
             |at: usize| self.has(at, "}") && self.0[at + 1..].trim_start().starts_with(char::is_alphabetic);

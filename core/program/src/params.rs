@@ -9,7 +9,7 @@ use playground_engine::protocol::Twin;
 use serde_json::Value as Json;
 
 const WORDS_MAX: usize = 1_000;
-/// The greatest number in a node's name.
+/// Maximum number in a node's name.
 const NUMBER_MAX: u64 = 999;
 
 /// Returns `n`, the number of nodes with the last prefix, and then the program's own parameters; and the twins.

@@ -6,15 +6,15 @@ use serde_json::Value as Json;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-/// The most keyed timers and open calls of a node.
+/// Maximum number of keyed timers and open calls of a node.
 const ENTRIES_MAX: usize = 1_000;
-/// Maximum size of their data, as JSON.
+/// Maximum size of the JSON of a node's keyed timers and open calls, in bytes.
 pub(crate) const PENDING_BYTES_MAX: usize = 1 << 20;
 
 /// A node's keyed timers and open calls. The simulator knows each as a timer with a slot number.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Pending {
-    /// The entry of each slot, from slot 1. The last is never `None`.
+    /// The entry of each slot, from slot 1. The last element is never `None`.
     entries: Vec<Option<Arc<Entry>>>,
     /// The number of the node's calls so far.
     pub(crate) call_count: u64,
@@ -23,7 +23,7 @@ pub(crate) struct Pending {
 /// A keyed timer or an open call.
 #[derive(Debug)]
 pub(crate) struct Entry {
-    /// The path of its timer's handler, such as `timers.retry` or `timeouts.append`.
+    /// The path of the timer's handler, such as `timers.retry` or `timeouts.append`.
     pub(crate) path: &'static str,
     /// The JSON of the timer's key, or the call's id.
     id: String,
@@ -33,18 +33,18 @@ pub(crate) struct Entry {
     pub(crate) context: Option<String>,
 }
 
-/// One use of `node.setTimer`, `node.clearTimer` or `node.call`. Its texts are those of an [`Entry`].
+/// One use of `node.setTimer`, `node.clearTimer` or `node.call`. The string fields have the same meaning as in [`Entry`].
 #[derive(Debug, Default, PartialEq, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub(crate) struct TimerRequest {
     pub(crate) path: String,
-    /// The range of the delay; `None` to clear the timer.
+    /// Minimum and maximum delay, in microseconds; `None` to clear the timer.
     pub(crate) delay_us: Option<(u64, u64)>,
-    /// `None` sets the timer without a key, or clears all timers of the handler.
+    /// See [`Entry::id`]. `None` sets the timer without a key, or clears all timers of the handler.
     id: Option<String>,
     values: String,
     context: Option<String>,
-    /// Whether `node.clearTimer` has got a key that is no object.
+    /// Whether `node.clearTimer` was called with a key that is not an object.
     has_wrong_key: bool,
 }
 
@@ -54,12 +54,12 @@ impl Pending {
         Self { entries: vec![], call_count: self.call_count }
     }
 
-    /// Returns the size of the entries' data, as JSON.
+    /// Returns the size of the entries' JSON, in bytes.
     pub(crate) fn bytes(&self) -> usize {
         self.entries.iter().flatten().map(|entry| entry.id.len() + entry.values.len()).sum()
     }
 
-    /// Returns the slot of the open call with an id.
+    /// Returns the slot of the open call with this id.
     pub(crate) fn slot_of_call(&self, id: &str) -> Option<u16> {
         self.slots(|entry| entry.id == id).next()
     }
@@ -98,7 +98,7 @@ impl Pending {
         }
     }
 
-    /// Stores an entry in the place of one with the same path and id, or else in the first free slot. Returns that slot.
+    /// Replaces the entry with the same path and id, or else stores `entry` in the first free slot. Returns the slot.
     fn insert(&mut self, entry: Entry) -> Result<u16, String> {
         let same = self.slots(|other| other.id == entry.id && other.path == entry.path).next();
         let free = || self.entries.iter().position(Option::is_none).unwrap_or(self.entries.len());

@@ -28,16 +28,16 @@ pub struct Program {
     pub(crate) interpreter: Interpreter,
     pub(crate) start: Option<Handler>,
     pub(crate) on: &'static [Handler],
-    /// Those of `timers`, and then those of `timeouts`.
+    /// The handlers in `timers`, followed by the handlers in `timeouts`.
     pub(crate) timers: &'static [Handler],
     pub(crate) values: &'static [ValueSpec],
     pub(crate) words: ProgramWords,
-    /// The checks for each list of skipped properties that a run has had.
+    /// Cache of the checks, by the list of skipped properties.
     checks: Mutex<Vec<(Vec<&'static str>, &'static Checks)>>,
 }
 
 impl Program {
-    /// Evaluates a source and checks its declarations. `entry` is the one to copy.
+    /// Evaluates a source and checks its declarations. `entry` is the template for the program's entry.
     pub(crate) fn load(
         interpreter: Interpreter,
         mut entry: Entry,
@@ -91,7 +91,7 @@ impl Program {
         (definition as &dyn Any).downcast_ref::<OnceLock<Self>>()?.get()
     }
 
-    /// Returns its checks, without the properties that have some names.
+    /// Returns the program's checks, without the properties named in `skipped`.
     pub(crate) fn checks_without(&self, skipped: Vec<&'static str>) -> &'static Checks {
         let mut known = self.checks.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some((_, checks)) = known.iter().find(|(own, _)| *own == skipped) {
@@ -102,7 +102,7 @@ impl Program {
         checks
     }
 
-    /// Returns the JSON of the `questions` that it declares. Only the service checks their content.
+    /// Returns the JSON of the `questions` that the program declares. Only the service checks their content.
     pub fn questions(&self) -> Option<&'static str> {
         self.definition.questions.as_deref()
     }
@@ -150,7 +150,7 @@ impl Program {
         }
     }
 
-    /// Returns the parameter that a test sets, so that the ids of requests reveal no order; `None` if it has no such parameter.
+    /// Returns the parameter that a test sets, so that the ids of requests reveal no order; `None` if the program has no such parameter.
     pub fn test_param(&self) -> Option<(String, u64)> {
         self.definition.params.iter().find(|spec| MessageIds::is_param(spec)).map(|spec| (spec.id.into(), 1))
     }

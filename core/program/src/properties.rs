@@ -43,7 +43,7 @@ pub(crate) struct Checks {
 }
 
 impl Checks {
-    /// Creates the checks, without the properties and assumptions that have some names.
+    /// Creates the checks, without the properties and assumptions named in `skipped`.
     pub(crate) fn new(definition: &'static Definition, skipped: &[&str]) -> Self {
         let properties = properties(definition, skipped);
         let mut assumptions = Vec::<Assumption<Interpreted>>::new();

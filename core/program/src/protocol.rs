@@ -39,14 +39,14 @@ pub(crate) struct Interpreted {
     pub(crate) roster: Arc<[Member]>,
     /// The JSON of the runtime's `Setup`.
     pub(crate) setup: Arc<str>,
-    /// The same without faulty variants, if any is on.
+    /// Like `setup`, with all faulty variants off; `None` if no faulty variant is on.
     pub(crate) correct_setup: Option<Arc<str>>,
     /// Whether its links keep order.
     pub(crate) is_fifo: bool,
-    /// The checks that apply with its parameters.
+    /// The checks that apply with the run's parameters.
     pub(crate) checks: &'static Checks,
     pub(crate) ids: MessageIds,
-    /// Notes the calls of handlers, while the run is being traced.
+    /// Records the calls of handlers, while the run is being traced.
     pub(crate) recorder: Recorder,
 }
 

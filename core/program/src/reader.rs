@@ -109,7 +109,7 @@ impl<'a> Reader<'a> {
             .ok_or_else(|| self.needs(&format!("a whole number from {min} to {max}")))
     }
 
-    /// Returns the colour with this number, if it is given.
+    /// Reads a number from 0 to 4 as a colour; `None` if the value is missing.
     pub(crate) fn tone(&self) -> Result<Option<Tone>, String> {
         const TONES: [Tone; 5] = [Tone::A, Tone::B, Tone::C, Tone::D, Tone::E];
         self.is_given().then(|| Ok(TONES[self.number(0, 4, None)? as usize])).transpose()

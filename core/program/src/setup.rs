@@ -58,7 +58,7 @@ impl Interpreted {
     }
 }
 
-/// Returns a program's nodes, of which the last group has `last_count`.
+/// Returns a program's nodes. The last group has `last_count` nodes.
 pub(crate) fn members(definition: &Definition, last_count: u64) -> Vec<Member> {
     let mut members = vec![];
     for (index, (prefix, count)) in definition.nodes.iter().enumerate() {

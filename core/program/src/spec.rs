@@ -10,7 +10,7 @@ pub fn split(source: &str) -> (&str, &str) {
     source.split_at(source.find(MARKER).unwrap_or(source.len()))
 }
 
-/// Returns the module of each of some [marked] specs.
+/// Splits a text of [marked] specs, and returns the module of each spec.
 pub fn modules(specs: &str) -> impl Iterator<Item = &str> {
     specs.split(MARKER).skip(1)
 }

@@ -22,7 +22,7 @@ pub(crate) struct State {
     /// The requests and replies of its last handler, for the ghost.
     pub(crate) client_events: Vec<ClientEvent>,
     pub(crate) pending: Pending,
-    /// The result of its last handler, for searches.
+    /// The result of the node's last handler, for searches.
     pub(crate) handled: Shown<Option<Arc<Handled>>>,
 }
 
@@ -42,7 +42,7 @@ impl Message for Msg {
 pub(crate) struct Timer {
     /// An index among the handlers of the program's timers.
     pub(crate) handler: u8,
-    /// Its position among the [`Pending`] entries, from 1; 0 for a timer without a key.
+    /// The timer's position among the [`Pending`] entries, from 1; 0 for a timer without a key.
     pub(crate) slot: u16,
 }
 

@@ -23,7 +23,7 @@ const LABELS_MAX: usize = 10_000;
 /// The longest list or object that a message's summary spells out.
 const NESTED_CHARS_MAX: usize = 16;
 
-/// Declares each field for conditions. They see a long text cut, as it is displayed, and so must not prove anything about it.
+/// Declares each field for conditions. Conditions see a long text truncated, as displayed, so no proof may depend on a field.
 pub(crate) fn values(definition: &'static Definition) -> &'static [ValueSpec] {
     leaked(definition.state.iter().map(|(name, _)| {
         ValueSpec::fact(name, "{number}|{node}|true|false|null|{text}").reads(Reads::History)
@@ -87,7 +87,7 @@ pub(crate) fn summary(json: &str, roster: &[Member]) -> String {
     data::parse(json).map_or_else(|| one_line(json), |body| summary_without(&body, &["type"], roster))
 }
 
-/// Like [`summary`], without the fields that have these names.
+/// Like [`summary`], without the fields named in `omitted`.
 pub(crate) fn summary_without(body: &Json, omitted: &[&str], roster: &[Member]) -> String {
     let fields = body.as_object().into_iter().flatten();
     let parts = fields.filter(|(name, _)| !omitted.contains(&name.as_str())).filter_map(|(name, value)| {

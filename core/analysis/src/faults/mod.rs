@@ -55,11 +55,11 @@ pub(super) enum Draw<'a> {
     Delay,
     /// A delay by a power of two from 16 ms to 4 s.
     LongDelay,
-    /// A duplicate, whose original is delayed as by [`Draw::LongDelay`]. So much can happen between the two.
+    /// Duplicates a message and delays the original as [`Draw::LongDelay`] does, so that much can happen between the two deliveries.
     LateCopy,
-    /// The link from the node to one other takes a power of two from 32 ms to 1 s.
+    /// Sets the latency of the link from the node to one other node to a power of two from 32 ms to 1 s.
     SlowLink,
-    /// The link from the node to one other loses all messages.
+    /// The link from the node to one other node loses all messages.
     LossyLink,
     /// Any operation at any node, with arguments from their whole range.
     AnyOperation,
@@ -73,7 +73,7 @@ pub(super) struct Generator<'a> {
     /// The targets of the next draw.
     node: Option<NodeId>,
     message: Option<MessageId>,
-    /// One in this many arguments is small.
+    /// One in this many arguments of operations gets a small value.
     small_value_period: u32,
 }
 
@@ -82,7 +82,7 @@ impl<'a> Generator<'a> {
         Self { meta, frame, random, node: None, message: None, small_value_period: 2 }
     }
 
-    /// Makes most arguments differ, if their range allows that.
+    /// Makes small values rare, so that most arguments differ if their range is wide enough.
     pub(super) const fn with_few_small_values(self) -> Self {
         Self { small_value_period: 8, ..self }
     }

@@ -10,7 +10,7 @@ use playground_engine::view::Status;
 const SMALL_VALUE_MAX: u64 = 3;
 
 impl Generator<'_> {
-    /// Returns an operation with arguments from their whole range, at a given node or else at any.
+    /// Returns a request for `operation`, with arguments from their whole range. Uses `node` if suitable, or else a random node.
     pub(crate) fn request(&mut self, operation: u8, node: Option<NodeId>) -> Option<Command> {
         let spec = self.meta.operations.get(usize::from(operation))?;
         let able = nodes_where(self.frame, &|node| node.kind == spec.on);

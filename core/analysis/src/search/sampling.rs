@@ -217,7 +217,7 @@ impl Sampling {
         self.take(results.into_iter().map(|(_, played)| played))
     }
 
-    /// Takes the results of the round's next runs, up to the first that has reached the goal.
+    /// Records the results of the round's next runs, until a run has reached the goal. Returns the number of results used, and that run.
     fn take(&mut self, results: impl IntoIterator<Item = Played>) -> (u32, Option<Recipe>) {
         let mut count = 0;
         for played in results {

@@ -214,7 +214,7 @@ impl Shortener {
         }
     }
 
-    /// Plays `candidate`, whose first `unchanged` actions are those of the best run. Returns whether it reaches the outcome.
+    /// Plays `candidate`, whose first `unchanged` actions are those of the best run. Returns whether the candidate reaches the outcome.
     fn attempt(&mut self, candidate: &[TimedAction], unchanged: usize) -> bool {
         self.progress.attempts += 1;
         let (kept, rest) = candidate.split_at(self.shared.min(unchanged));

@@ -5,7 +5,7 @@
 
 /// Number of decimal places for a number that is neither near 0 nor just below 1.
 pub const DECIMALS: i32 = 3;
-/// The significant digits of a small number.
+/// Number of significant digits that a small number keeps.
 const SIGNIFICANT_DIGITS: i32 = 4;
 
 /// Moves the decimal point to the right. Unlike a multiplication, this keeps the digits: 1.005 becomes 1005, not 1004.99….
@@ -39,7 +39,7 @@ pub fn text(number: f64) -> String {
     }
 }
 
-/// Rounds a share and writes it in per cent, without the sign: `33.3`, `0.02428`.
+/// Rounds a share and writes it in per cent, without the % sign: `33.3`, `0.02428`.
 pub fn percent(share: f64) -> String {
     text(shift(round(share, DECIMALS), 2))
 }

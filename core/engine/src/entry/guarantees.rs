@@ -17,7 +17,7 @@ const MODES_MAX: usize = 64;
 pub struct Guarantee {
     /// The property's id.
     pub id: &'static str,
-    /// The modes that guarantee the property, such as `mode fifo or lamport`; `None` if all do.
+    /// The modes that guarantee the property, such as `mode fifo or lamport`; `None` if all modes do.
     pub modes: Option<String>,
     /// One case for each group of modes that share a text and assumptions.
     pub cases: Vec<GuaranteeCase>,
@@ -26,7 +26,7 @@ pub struct Guarantee {
 /// What a property says and assumes in some modes.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct GuaranteeCase {
-    /// The modes; `None` for all.
+    /// The modes of this case, such as `mode fifo or lamport`; `None` for all modes.
     pub modes: Option<String>,
     /// The property's text in these modes.
     pub text: &'static str,
@@ -129,7 +129,7 @@ fn guarantee(id: &'static str, starts: &[Start]) -> Guarantee {
     Guarantee { id, modes: label(&holding), cases: cases.collect() }
 }
 
-/// Names some modes: `mode reliable, fifo or lamport`.
+/// Returns a list of modes in words: `mode reliable, fifo or lamport`.
 fn describe(modes: &[&Mode]) -> String {
     let names = modes.iter().enumerate().map(|(index, mode)| match mode[..] {
         [(spec, value)] if index > 0 => spec.show(value),

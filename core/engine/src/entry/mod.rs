@@ -20,11 +20,11 @@ use crate::spec::param::Twin;
 use crate::view::{GaugeView, Measures};
 use std::sync::OnceLock;
 
-/// Returns the entry of the protocol with a slug.
+/// A function that looks up a protocol's entry by its slug.
 #[doc(hidden)]
 pub type Find<'a> = &'a (dyn Fn(&str) -> Result<&'static Entry, OpenError> + Sync);
 
-/// How the released lookups, which take no catalogue, find a program. No front end sets it.
+/// The function with which the released lookups, which take no catalogue, find a program. No front end sets this function.
 #[doc(hidden)]
 pub static RELEASED_FIND_PROGRAM: OnceLock<Find<'static>> = OnceLock::new();
 
@@ -55,7 +55,7 @@ pub struct Entry {
 
 /// Opens a recipe at step 0.
 type Begin = fn(&Recipe, RunTimeDefinition) -> Result<Timeline, OpenError>;
-/// Starts a search from a run's current step.
+/// A function that starts a search from a run's current step.
 type Explore = fn(&Timeline, Bounds) -> Result<Box<dyn Exploration>, OpenError>;
 
 impl Entry {
@@ -206,7 +206,7 @@ pub fn find_among(entries: &'static [Entry], slug: &str) -> Result<&'static Entr
     }
 }
 
-/// Returns the error for a slug that a lookup does not have.
+/// Returns the error for a slug that a lookup has not found.
 #[doc(hidden)]
 pub fn unknown_protocol(slug: &str) -> OpenError {
     if ProgramSource::find(slug).is_some() {
@@ -233,7 +233,7 @@ macro_rules! entries {
             )*
         }
 
-        /// The entry of each protocol, without its model checker. The page's module uses these, because only its worker searches.
+        /// The entry of each protocol, without its model checker. The page's module uses these entries, because only its worker searches.
         pub mod entries_without_checker {
             $(
                 /// Returns the entry of this protocol.

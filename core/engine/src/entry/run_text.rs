@@ -22,7 +22,7 @@ pub struct RunText {
 }
 
 impl RunText {
-    /// Parses a run text whose protocol `find` has. `begins` replaces the seed and parameters of its header.
+    /// Parses a run text, and looks up its protocol with `find`. `begins` replaces the seed and parameters of the text's header.
     pub fn parse(find: Find<'_>, text: &str, begins: Option<Recipe>) -> Result<Self, ScriptError> {
         let text = cleaned(text)?;
         let mut lines = lines_of(&text);
@@ -104,7 +104,7 @@ impl RunText {
     }
 }
 
-/// Plays a run text whose protocol `find` has, and returns it annotated with the effects of each line.
+/// Plays a run text, and returns the text annotated with the effects of each line. `find` looks up the protocol.
 pub fn annotate(find: Find<'_>, text: &str) -> Result<String, ScriptError> {
     let script = RunText::parse(find, text, None)?;
     let mut session = script.open()?;

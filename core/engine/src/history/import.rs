@@ -112,7 +112,7 @@ pub fn read_edn_forms(
     }
 }
 
-/// Calls `visit` with each record of a file that [`import()`] would take for a map of events, and the line on which it begins.
+/// Calls `visit` with each record of a file that [`import()`] would take for a map of events, and the line on which the record begins.
 ///
 /// # Errors
 /// Fails at the first record that is malformed, or for which `visit` returns `false`, and at the events of a log.
@@ -192,7 +192,7 @@ fn history(
     if history.operations().is_empty() { Err(no_operations(format, notes)) } else { Ok(history) }
 }
 
-/// A function like [`record()`].
+/// A function that reads one record and returns its events, as [`record()`] does.
 type ReadRecord<'a> = dyn FnMut(&mut Scanner<'_>, Format, &mut Notes) -> Result<Vec<Event>, Unreadable> + 'a;
 
 /// Returns the events of a text in the order in which they are written.

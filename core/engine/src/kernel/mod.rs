@@ -179,7 +179,7 @@ impl Kernel {
         self.network.is_ordered(from, to)
     }
 
-    /// Returns the link on which this step has delivered a message before an earlier one.
+    /// Returns the link on which this step has delivered a message before an earlier message.
     pub(crate) fn overtaken_link(&self) -> Option<(NodeId, NodeId)> {
         let record = self.log().record.as_ref()?;
         let trace::Trigger::Delivered { message, from, .. } = record.trigger else { return None };

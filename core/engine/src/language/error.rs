@@ -7,11 +7,11 @@ use super::{ConditionErrorKind, ScriptError};
 pub(crate) struct ParseError {
     pub(super) kind: ConditionErrorKind,
     pub(super) place: Place,
-    /// A sentence without its full stop, and without the suggestions.
+    /// The message: a sentence without its full stop, and without the suggestions.
     pub(super) text: String,
     /// The words that a suggestion replaces; empty for the whole condition.
     pub(super) typed: String,
-    /// The best one comes first.
+    /// The suggested replacements for `typed`, best first.
     pub(super) suggestions: Vec<Suggestion>,
 }
 
@@ -19,7 +19,7 @@ pub(crate) struct ParseError {
 #[derive(Debug, Clone)]
 pub(super) struct Suggestion {
     pub(super) meant: String,
-    /// The user's words that it drops or weakens.
+    /// The user's words that the suggestion drops or weakens.
     pub(super) left_out: Vec<String>,
 }
 
@@ -32,7 +32,7 @@ impl ParseError {
         Self { kind, ..self }
     }
 
-    /// Returns whether the words have several readings. The parser must not go on to try one of them.
+    /// Returns whether the words have several interpretations. The parser must not go on to try one of them.
     pub(super) fn is_ambiguous(&self) -> bool {
         self.kind == ConditionErrorKind::Ambiguous
     }

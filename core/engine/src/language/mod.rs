@@ -71,7 +71,7 @@ pub struct ScriptError {
 }
 
 impl ScriptError {
-    /// Returns the words that the error's text suggests, if it does. For a condition, [`Predicate::read`] returns suggestions as data.
+    /// Returns the words that the error's text suggests, if any. For a condition, [`Predicate::read`] returns suggestions as data.
     pub fn suggestion(&self) -> Option<&str> {
         Some(self.text.rsplit_once(" (did you mean “")?.1.rsplit_once("”?")?.0)
     }

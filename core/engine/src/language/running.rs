@@ -71,7 +71,7 @@ impl Player<'_> {
         Ok(())
     }
 
-    /// Adds a note if a line has waited from step `since` for a condition that rests on an action which the run never shows.
+    /// Adds a note if a line has waited from step `since` for a condition that depends on an action which the run never shows.
     pub(crate) fn note_vacuity(&mut self, line: &super::Line, since: u64) {
         /// The run goes on by itself for this many steps, in which the action may follow.
         const LATER_STEPS: u64 = 500;
@@ -85,7 +85,8 @@ impl Player<'_> {
         });
     }
 
-    /// Waits for a condition. What a search would refuse in it gets a note, if it has an exact reading that comes true.
+    /// Runs until a condition holds. A condition that a search would refuse only gets a warning, if it has an exact meaning and comes
+    /// true.
     pub(super) fn wait(&mut self, until: &Until) -> Done {
         until.check_anomalies(self.session)?;
         let (since, was_sound) = (self.session.present(), until.check(self.session).is_ok());
@@ -106,7 +107,7 @@ impl Player<'_> {
         Ok(())
     }
 
-    /// Fails because a condition cannot be used.
+    /// Records that a condition cannot be used, and returns `error`.
     pub(super) fn refuse(&mut self, error: ParseError) -> Done {
         self.doubts.refusal = Some(error.clone().into());
         Err(error)

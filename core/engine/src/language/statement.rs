@@ -93,7 +93,7 @@ pub(crate) enum Statement {
     Steps(u64),
     StepTo(u64),
     Until(Until),
-    /// An `until` without an exact reading. It fails only when it is played, so that a lesson can show the run up to it.
+    /// An `until` without an exact meaning. The line fails only when played, so that a lesson can show the run up to that line.
     Inexact(ParseError),
     /// Delivers messages, oldest first, until none is in flight.
     Settle,

@@ -312,7 +312,7 @@ impl<'a> Words<'a> {
         self.place().error(format!("wanted {what}, not {found}"))
     }
 
-    /// Like [`Self::wanted`], as a full sentence for those who type a question.
+    /// Like [`Self::wanted`], as a full sentence for users who type a question.
     pub(super) fn missing(&self, what: &str) -> ParseError {
         self.place().error(if self.is_at_end() {
             format!("the condition must go on with {what}")

@@ -15,6 +15,6 @@ pub struct Declarations<P: Protocol> {
     pub assumptions: &'static [Assumption<P>],
     /// The detectors of anomalies.
     pub anomalies: &'static [Anomaly<P>],
-    /// The words of a program's source, which have no constant.
+    /// The words found in a program's source. `Protocol` has no constant for these words.
     pub program: ProgramWords,
 }

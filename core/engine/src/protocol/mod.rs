@@ -105,7 +105,7 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     /// is expected, so the search for counterexamples does not report it.
     const ALGORITHM_ASSUMPTIONS: &'static [&'static str] = &[];
     /// The ids of the assumptions that only the user's settings or operations can violate, although the violation shows at a later
-    /// step. An example is R + W > N. A search does not avoid runs that violate them.
+    /// step. An example is R + W > N. A search does not avoid runs that violate these assumptions.
     const SETTING_ASSUMPTIONS: &'static [&'static str] = &[];
     /// Detectors of the anomalies that can happen in this protocol, under any parameters and faults.
     const ANOMALIES: &'static [Anomaly<Self>] = &[];
@@ -122,7 +122,7 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     const UNUSED_MARKS: &'static [MarkKind] = &[];
     /// Nouns for the nodes whose names have a prefix, whatever their role: `("participant", "r")`. Conditions can use them.
     const NOUNS: &'static [(&'static str, &'static str)] = &[];
-    /// What conditions on actions need to know besides the sentences of the rules.
+    /// Facts that conditions on actions need, and that the sentences of the rules do not state.
     const ACTIONS: &'static [ActionSpec] = &[];
     /// A sentence for the answer to a condition that combines several roles, values or actions, if that is easily misread.
     const CONDITION_CAVEAT: Option<&'static str> = None;
@@ -183,7 +183,7 @@ pub trait Protocol: Clone + Send + Sync + 'static {
         true
     }
 
-    /// Describes a node's last handler, if the protocol is a program.
+    /// Returns the coverage of a node's last handler, if the protocol is a program.
     #[doc(hidden)]
     fn program_coverage(&self, _: &Nodes<Self>, _: NodeId) -> Option<ProgramCoverage> {
         None
@@ -332,8 +332,8 @@ pub trait Protocol: Clone + Send + Sync + 'static {
         None
     }
 
-    /// Returns the request, round or operation that the current step's sentence is about ([`Past::reason`]). Figures and
-    /// annotations read it from [`Past::subject`], and show it or say which other one they show.
+    /// Returns the request, round or operation that the current step's sentence is about ([`Past::reason`]). Figures and annotations
+    /// read the subject from [`Past::subject`], and either show that subject or say which other subject they show.
     fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
         let _ = past;
         StepSubject::default()
@@ -345,8 +345,8 @@ pub trait Protocol: Clone + Send + Sync + 'static {
         let _ = (past, annotations);
     }
 
-    /// Returns a message's name and value in about 16 letters, for pictures: `vote yes`, `write 25`. With `None`, they show the name
-    /// of its kind.
+    /// Returns a message's name and value in about 16 characters, for pictures: `vote yes`, `write 25`. With `None`, pictures show
+    /// the name of the message's kind.
     fn message_label(&self, msg: &Self::Msg, roster: &[Member]) -> Option<String> {
         let _ = (msg, roster);
         None
@@ -358,8 +358,8 @@ pub trait Protocol: Clone + Send + Sync + 'static {
         Vec::new()
     }
 
-    /// Returns how many of the last steps [`Protocol::figures`] needs. Each is replayed, and keeps a copy of one node's state.
-    /// A cluster that is annotated gets at least the current step.
+    /// Returns how many of the last steps [`Protocol::figures`] needs. Each step is replayed, and keeps a copy of one node's state. A
+    /// cluster that is annotated gets at least the current step.
     fn figure_steps(&self) -> u64 {
         0
     }

@@ -85,13 +85,13 @@ pub struct PastStep<P: Protocol> {
     pub command: Option<Command>,
     /// The message that it delivered.
     pub delivered: Option<MessageId>,
-    /// The sender, receiver and content of the message that it delivered or lost, however long ago that was sent.
+    /// The sender, receiver and content of the message that the step delivered or lost, however long ago the message was sent.
     pub message: Option<(NodeId, NodeId, Arc<P::Msg>)>,
     /// The node whose state it may have changed.
     pub change: Option<StateChange<P>>,
     /// The ids of the rules that fired, in order.
     pub rules: Vec<&'static str>,
-    /// The same rules with their values.
+    /// The rules that fired in the step, with their values.
     pub reasons: Vec<Why>,
     /// Its marks.
     pub marks: Vec<MarkKind>,

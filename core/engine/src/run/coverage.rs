@@ -1,10 +1,10 @@
-//! What a search learns about a program's step. A protocol in Rust tells the same by its rules.
+//! The coverage of a program's step, which guides a search. For a protocol in Rust, the search uses the fired rules instead.
 
-/// The last step of a program's node.
+/// The coverage of the last step of a program's node.
 pub struct ProgramCoverage {
-    /// Hash of what its handler has done, without the values: the fields that it has changed, and the types that it has sent.
+    /// Hash of the handler's effects, without their values: the names of the changed fields, and the types of the sent messages.
     pub effects: u64,
-    /// Hash of the number of nodes that agree with this one in each field.
+    /// Hash of the number of nodes that agree with this node in each field.
     pub agreement: u64,
     /// The size of the node's state, in bytes.
     pub state_bytes: usize,

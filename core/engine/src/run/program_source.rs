@@ -1,8 +1,8 @@
 //! The sources of users' programs, for their links.
 //!
-//! A recipe names a program by a hash of its source, and its link carries the source. The released `Recipe` has no field for it, and
-//! `Recipe::to_link` takes no argument. So sources are interned in one table for the process. That is safe because a slug can only
-//! ever mean one text. Sources are never freed.
+//! A recipe names a program by a hash of its source, and its link carries the source. The released `Recipe` has no field for the
+//! source, and `Recipe::to_link` takes no argument. So sources are interned in one table for the process. That is safe because a slug
+//! can only ever mean one text. Sources are never freed.
 
 use crate::base::protocol_names::PROGRAM_PREFIX;
 use miniz_oxide::deflate::compress_to_vec;
@@ -29,7 +29,7 @@ impl ProgramSource {
         (text.len() <= SOURCE_BYTES_MAX).then(|| Self::new(text).register())
     }
 
-    /// Returns the source of a built-in program. It has a stable slug, and no link carries it.
+    /// Returns the source of a built-in program. The program has a stable slug, and no link carries its source.
     pub fn built_in(slug: &str, text: &str) -> Self {
         Self { slug: slug.into(), ..Self::new(text) }
     }

@@ -157,7 +157,7 @@ impl dyn Session + '_ {
         self.timeline_mut().figures()
     }
 
-    /// Returns the same figures, and what the topology and the phase strip say. `frame` must be that of the current step.
+    /// Returns the current step's figures, and the annotations of the topology and the phase strip. `frame` must be the current frame.
     pub fn illustrate(&mut self, frame: &Frame) -> (Vec<Figure>, Annotations) {
         self.timeline_mut().illustrate(frame)
     }

@@ -1,4 +1,4 @@
-//! What conditions on actions need to know besides the sentences of a protocol's rules.
+//! Facts that conditions on actions need, and that the sentences of a protocol's rules do not state.
 
 /// The id of the rule under which a program's own sentences are recorded.
 pub const SENTENCE_RULE: &str = "why";
@@ -7,16 +7,16 @@ pub const SENTENCE_RULE: &str = "why";
 #[derive(Debug, Clone, Copy)]
 #[non_exhaustive]
 pub enum ActionSpec {
-    /// A verb phrase that is true of some rules, although their sentences use other words.
+    /// A verb phrase that describes some rules, although their sentences use other words.
     Implied {
         /// A template, as in a rule: `votes for {me}`.
         phrase: &'static str,
         /// The ids of the rules.
         rules: &'static [&'static str],
     },
-    /// The same for rules that advance many entries of a log at once, and name only the last.
+    /// Like `Implied`, for rules that advance many entries of a log at once, and name only the last entry.
     Advances {
-        /// A template in which `{}` is the index of any of those entries.
+        /// A template in which `{}` is the index of any advanced entry.
         phrase: &'static str,
         /// The ids of the rules.
         rules: &'static [&'static str],
@@ -29,7 +29,7 @@ pub enum ActionSpec {
         from: &'static str,
         /// The first letters of the receivers' names.
         to: &'static str,
-        /// The names of the kinds.
+        /// The names of the kinds of message.
         kinds: &'static [&'static str],
     },
     /// One kind of message is a special case of another.
@@ -41,15 +41,15 @@ pub enum ActionSpec {
     },
 }
 
-/// What a program's source says about its sentences and fields. It is empty for any other protocol.
+/// The sentences, words and identifiers found in a program's source. Empty for a protocol in Rust.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct ProgramWords {
-    /// The texts that it passes to `node.why`, with `…` for each computed part.
+    /// The texts that the program passes to `node.why`, with `…` for each computed part.
     pub sentences: &'static [String],
-    /// Its strings of one word, which a computed part may contain.
+    /// The program's one-word strings, which a computed part of a sentence may contain.
     pub words: &'static [String],
-    /// Those of them that it compares a value with. Many of the others only describe the program.
+    /// The subset of `words` that the program compares a value with. Many other words only describe the program.
     pub compared: &'static [String],
-    /// Its identifiers, among which are the keys of its objects.
+    /// The program's identifiers, including the keys of its objects.
     pub identifiers: &'static [String],
 }

@@ -1,9 +1,9 @@
-//! The words that the pictures of Raft and Multi-Paxos have for clients and registers.
+//! Labels for clients and registers, shared by the pictures of Raft and Multi-Paxos.
 
 use crate::toolkit::client::{Answered, Client, ClientReply, ReplyOutcome};
 use crate::toolkit::registers::{Answer, Call, KEYS, Machine, value_text};
 
-/// The most letters of a card's value.
+/// Maximum length of the value on a node's card, in characters.
 const LETTERS_MAX: usize = 16;
 
 /// Returns the label of a request: `write x ← 3`.

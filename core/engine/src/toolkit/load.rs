@@ -173,7 +173,7 @@ fn success_share(run: &Evidence<'_>) -> Option<f64> {
     Exact::ratio(passed(run, MilestoneKind::Decided), passed(run, MilestoneKind::Proposed))
 }
 
-/// The exact functions of [`MEASURES`].
+/// The functions that compute [`MEASURES`] without rounding to thousandths.
 pub const EXACT_MEASURES: &[Exact] = &[Exact::Value("success-share", success_share)];
 
 /// The measures of load. Clients must record each request as a proposed milestone, and its answer as a decided one.

@@ -1,4 +1,4 @@
-//! What the figures and annotations of several systems share.
+//! Functions that the figures and annotations of several systems share.
 
 use crate::protocol::prelude::*;
 use crate::protocol::{Past, PastStep};
@@ -7,7 +7,7 @@ use crate::view::NodeCard;
 
 pub use crate::base::sort::CompactSort;
 
-/// The most letters in a line of a card, or in the label of a message.
+/// Maximum number of characters in a line of a card, or in the label of a message.
 const LETTERS_MAX: usize = 18;
 
 /// Returns the node that a value names.
@@ -23,7 +23,7 @@ pub fn value_in<P: Protocol>(step: &PastStep<P>, name: &str) -> Option<Value> {
     step.reasons.iter().find_map(|why| why.value(name))
 }
 
-/// Returns a text if a card or a message has room for it.
+/// Returns `text` if it fits in a line of a card or in a message's label.
 pub fn fitting(text: String) -> Option<String> {
     (text.chars().count() <= LETTERS_MAX).then_some(text)
 }
@@ -45,7 +45,7 @@ pub fn server_card(server: &BusyServer) -> NodeCard {
     card
 }
 
-/// Returns the label of a message to or from such a server. `request` is the system's word for a request.
+/// Returns the label of a message to or from a [`BusyServer`]. `request` is the system's word for a request.
 pub fn request_label(msg: Msg, request: &str) -> String {
     match msg {
         Msg::Request { number, attempt: 1 } => format!("{request} {number}"),

@@ -9,9 +9,9 @@ use crate::base::id::{MessageId, NodeId};
 pub struct Annotations {
     /// What the step is about.
     pub subject: StepSubject,
-    /// The phases of the subject, which the title names; `None` if it has none.
+    /// The phases of the subject, which the title names; `None` if the subject has no phases.
     pub phases: Option<PhaseTrack>,
-    /// How the servers are placed. It must be the same at every step of a run.
+    /// How the servers are placed. The arrangement must be the same at every step of a run.
     pub arrangement: Arrangement,
     /// The links that are part of the architecture, such as those from each server of a chain to its successor.
     pub links: Vec<(NodeId, NodeId)>,
@@ -26,10 +26,10 @@ pub struct Annotations {
 }
 
 impl Annotations {
-    /// The most nodes that get cards.
+    /// Maximum number of nodes in a cluster whose nodes get cards.
     pub const NODES_MAX: usize = 200;
 
-    /// Returns what follows from the frame alone. A protocol starts from this.
+    /// Returns the default annotations, which follow from `frame` alone. A protocol then edits these defaults.
     pub fn of(frame: &Frame) -> Self {
         let nodes = if frame.nodes.len() <= Self::NODES_MAX { &frame.nodes[..] } else { &[] };
         Self {
@@ -65,19 +65,20 @@ pub enum Arrangement {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct NodeCard {
-    /// Its role, in about 12 letters: `leader`, `tail`.
+    /// The node's role, in about 12 characters: `leader`, `tail`.
     pub role: String,
-    /// Whether it leads, which gives it a crown, or is trying to.
+    /// Whether the node leads or is trying to lead. A leader is drawn with a crown.
     pub rank: Rank,
-    /// Its term, view or ballot.
+    /// The node's term, view or ballot.
     pub epoch: Option<Epoch>,
-    /// Its most important value, with a word that names it, in about 16 letters: `x = 25`, `read 20`. May be empty.
+    /// The node's most important value, with a word that names it, in about 16 characters: `x = 25`, `read 20`. May be empty.
     pub value: String,
-    /// The colour that the system's figure gives that value, if any. It tints the card.
+    /// The colour of `value` in the system's figure, if any. The card is tinted with this colour.
     pub tone: Option<Tone>,
-    /// What it is collecting: one counter, or two for a joint majority. A full counter is shown only in the step that filled it.
+    /// The answers that the node is collecting: one counter, or two for a joint majority. A full counter is shown only in the step
+    /// that filled it.
     pub counters: Vec<Counter>,
-    /// Whether it lies.
+    /// Whether the node is Byzantine.
     pub is_byzantine: bool,
 }
 
@@ -114,11 +115,11 @@ impl NodeCard {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Epoch {
-    /// Its name and number: `term 4`.
+    /// The epoch's name and number: `term 4`.
     pub text: String,
-    /// Its colour in the system's figure, if it has one.
+    /// The epoch's colour in the system's figure, if any.
     pub tone: Option<Tone>,
-    /// Whether a later one has replaced it. A leader of such an epoch is drawn as an old leader.
+    /// Whether a later epoch has replaced this epoch. A leader of a replaced epoch is drawn as an old leader.
     pub is_old: bool,
 }
 
@@ -135,15 +136,15 @@ impl Epoch {
 pub struct Counter {
     /// What is counted, as a plural of about 9 letters: `commits`.
     pub what: String,
-    /// How many there are.
+    /// The current count.
     pub count: usize,
-    /// How many are needed.
+    /// The threshold that `count` must reach.
     pub needed: usize,
     /// The nodes that are counted. May be empty.
     pub voters: Vec<NodeId>,
     /// The colour of the messages that are counted, if they have one.
     pub tone: Option<Tone>,
-    /// What they are counted for. The topology names it where it differs from the step's subject.
+    /// The request, round or operation that the count belongs to. The topology names this subject if the step has another subject.
     pub subject: StepSubject,
 }
 
@@ -193,7 +194,7 @@ pub struct StepMessage {
     pub to: NodeId,
     /// Index into the protocol's message kinds.
     pub kind: u8,
-    /// Its name, and its value if that is short: `write 25`.
+    /// The message's name, and its value if that is short: `write 25`.
     pub label: String,
     /// Whether a Byzantine sender substituted it for the correct message.
     pub is_forged: bool,

@@ -52,7 +52,7 @@ pub struct ExcerptMessage {
     pub to: NodeId,
     /// Its content in one line. May be empty.
     pub summary: String,
-    /// Its name, and its value if that is short: `write 25`.
+    /// The message's name, and its value if that is short: `write 25`.
     pub label: String,
     /// The step that sent it; for a duplicate the step that sent the original, if that is in the excerpt. 0 for the start.
     pub sent_step: u64,

@@ -28,9 +28,9 @@ impl Findings {
         self.anomalies.iter().filter(|anomaly| anomaly.kind.is_harmful())
     }
 
-    /// Returns the latest harmless anomaly that is present in `frame`, which must be that of the same step.
+    /// Returns the latest harmless anomaly that is present in `frame`, which must be the frame of the findings' step.
     ///
-    /// There is none after a failure or harm, beside which it would reassure.
+    /// Returns `None` after a failure or a harmful anomaly, where such a note would be falsely reassuring.
     pub fn note(&self, frame: &Frame) -> Option<&AnomalyView> {
         if self.harms().next().is_some() || self.properties.iter().any(|property| property.failure.is_some())
         {
@@ -132,7 +132,7 @@ pub struct AnomalyView {
     pub first: Occurrence,
     /// Its most recent occurrence, which may be the first.
     pub latest: Occurrence,
-    /// Whether its detector reports it at the current step.
+    /// Whether the anomaly's detector reports an occurrence at the current step.
     pub is_detected_now: bool,
 }
 

@@ -177,16 +177,16 @@ pub struct TimerFrame {
 pub struct NodeView {
     /// The paper's word for its role: `leader`, `follower`, `candidate`, `client`.
     pub role: &'static str,
-    /// Whether it leads.
+    /// Whether the node leads.
     pub rank: Rank,
     /// The node's most important value: `term 3`. `None` for clients.
     pub headline: Option<Fact>,
-    /// The answers it is collecting, if any.
+    /// The answers that the node is collecting, if any.
     pub quorum: Option<QuorumView>,
     /// What the node wrongly believes about itself, such as being leader or holding the lock; `None` if nothing.
     pub belief: Option<Belief>,
-    /// The rest of its state, in reading order. A frame always has the logs, and the others when
-    /// the node is inspected ([`Lens::panels`]).
+    /// The rest of the node's state, in reading order. A frame always has the logs, and the other panels when the node is inspected
+    /// ([`Lens::panels`]).
     pub panels: Vec<Panel>,
 }
 
@@ -239,9 +239,9 @@ impl NodeView {
 pub enum Rank {
     /// It leads.
     Leads,
-    /// It is trying to lead, or between two roles.
+    /// The node is trying to lead, or is between two roles.
     Tries,
-    /// Neither.
+    /// The node neither leads nor is trying to lead.
     Plain,
 }
 

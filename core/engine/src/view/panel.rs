@@ -216,11 +216,11 @@ pub struct LogFlag {
 impl LogFlag {
     /// The flag at the last committed entry.
     pub const COMMIT: &'static str = "commit";
-    /// The same in the words of Paxos.
+    /// The flag at the last chosen entry: Paxos's term for [`Self::COMMIT`].
     pub const CHOSEN: &'static str = "chosen";
     /// The flag at the last request that PBFT has executed.
     pub const EXECUTED: &'static str = "executed";
-    /// The flag at the last entry of a snapshot. It is the only one that a log may lack at first.
+    /// The flag at the last entry of a snapshot. It is the only flag that a log may lack at first.
     pub const SNAPSHOT: &'static str = "snapshot";
 }
 

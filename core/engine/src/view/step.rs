@@ -51,8 +51,9 @@ impl StepView {
 
 /// Returns the reason that a step's sentence states.
 ///
-/// A rule that fired in spite of a failed guard comes first, then the weightiest, then one with guards. Among equals it is the
-/// first, which caused the others. Among those that mark the step it is the last: a leader steps down, and so an entry is lost.
+/// A rule that fired in spite of a failed guard comes first, then the rule with the greatest weight, then a rule with guards. A tie
+/// goes to the first rule, which caused the others. Among rules that mark the step, a tie goes to the last rule: a leader steps down,
+/// and so an entry is lost.
 #[doc(hidden)]
 pub fn main_reason(step: &StepView) -> Option<&WhyView> {
     let rank = |(index, why): &(isize, &WhyView)| {

@@ -30,7 +30,7 @@ impl StepSubject {
         &self.parts
     }
 
-    /// Returns whether it has no values.
+    /// Returns whether the subject has no values.
     pub fn is_empty(&self) -> bool {
         self.parts.is_empty()
     }
@@ -45,7 +45,7 @@ impl StepSubject {
         self.value(label)?.natural()
     }
 
-    /// Returns the values for which `other` has the same label and another value. It is empty if the two agree.
+    /// Returns the values for which `other` has the same label and another value. The result is empty if the two subjects agree.
     #[must_use]
     pub fn differences(&self, other: &Self) -> Self {
         let differs =

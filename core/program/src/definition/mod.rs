@@ -42,7 +42,7 @@ pub(crate) struct Definition {
     pub(crate) nodes: Entries<u64>,
     /// The numbers of the last group's nodes, if they are not 1, 2, 3 and so on.
     pub(crate) numbers: Vec<u64>,
-    /// The prefix of the nodes that get the requests, if not all do.
+    /// The name prefix of the nodes that receive requests; `None` if all nodes do.
     pub(crate) clients: Option<String>,
     /// `n`, and then its own.
     pub(crate) params: &'static [ParamSpec],
@@ -59,9 +59,9 @@ pub(crate) struct Definition {
     pub(crate) eventually: Entries<u32>,
     /// The properties and assumptions that apply only with some values of parameters.
     only: Vec<(&'static str, params::Requirement)>,
-    /// Whether its properties see times.
+    /// Whether the program's properties see times.
     pub(crate) is_timed: bool,
-    /// Whether they see the calls of a built-in workload.
+    /// Whether the program's properties see the calls of a built-in workload.
     pub(crate) sees_calls: bool,
     /// Under specs, the fields that they declare. Their properties see no others.
     pub(crate) spec_state: Option<Entries<String>>,
@@ -82,7 +82,7 @@ pub(crate) struct Definition {
     pub(crate) measures: measures::Measures,
     pub(crate) has_figure: bool,
     pub(crate) anomalies: Vec<Detected>,
-    /// A list, as JSON.
+    /// The program's list of `questions`, as JSON.
     pub(crate) questions: Option<String>,
 }
 
@@ -102,9 +102,9 @@ pub(crate) struct Show {
     #[serde(default)]
     pub(crate) steps: u64,
     pub(crate) arrangement: Option<ArrangementKind>,
-    /// Whether it is a function, if it is given.
+    /// Whether `show.label` is a function; `None` if the key is missing.
     pub(crate) label: Option<bool>,
-    /// Likewise.
+    /// Whether `show.topology` is a function; `None` if the key is missing.
     pub(crate) topology: Option<bool>,
 }
 
@@ -172,7 +172,7 @@ impl Definition {
         Ok(definition)
     }
 
-    /// Returns the names of the properties that do not apply with some parameters.
+    /// Returns the names of the properties that do not apply with `params`.
     pub(crate) fn skipped_properties(&self, params: &Params) -> Vec<&'static str> {
         self.only.iter().filter(|(_, wanted)| !wanted.is_met(params)).map(|(name, _)| *name).collect()
     }
@@ -187,7 +187,7 @@ impl Definition {
         self.show.headline.as_ref().or(self.state.iter().map(|(name, _)| name).find(|name| *name != "role"))
     }
 
-    /// Returns the headline, if the node with this name shows it.
+    /// Returns the name of the headline field, if `node` shows a headline.
     pub(crate) fn headline_at(&self, node: &str) -> Option<&String> {
         let prefix = node.trim_end_matches(char::is_numeric);
         self.headline().filter(|_| self.show.headline_of.as_deref().is_none_or(|own| own == prefix))

@@ -9,7 +9,7 @@ use playground_engine::toolkit::timeline::Timeline;
 use playground_engine::view::figure::grid::{GridCell, Look};
 use playground_engine::view::figure::intervals::{Band, Bar, BarKind, Intervals, Mark, Row};
 
-/// The latest time, in milliseconds.
+/// Maximum time in a figure, in milliseconds.
 const TIME_MS_MAX: f64 = 1e12;
 
 pub(super) fn read(

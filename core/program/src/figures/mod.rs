@@ -47,7 +47,7 @@ impl FigureKind {
     }
 }
 
-/// Returns a program's figure, or one that says what is wrong with its pictures; `None` if it has no fields.
+/// Returns a program's figure, or a figure that reports an error in its drawing code. `None` without a `figure` and without fields.
 pub(crate) fn draw(protocol: &Interpreted, past: &Past<'_, Interpreted>) -> Option<Figure> {
     let definition = protocol.program.definition;
     if let Err(error) = topology::check(protocol, past) {

@@ -1,6 +1,6 @@
-//! Finds in a program's source what conditions can say about it, so that a mistyped one is refused before any run.
+//! Finds in a program's source the words that conditions can use, so that a mistyped condition is refused before any run.
 //!
-//! The templates that are found here decide which words are accepted. A run's own sentences decide whether they are true.
+//! The templates that are found here decide which words are accepted. A run's own sentences decide whether those words are true.
 
 use crate::error::one_line;
 use crate::lexer;
@@ -9,9 +9,9 @@ use playground_engine::internal::ProgramWords;
 
 /// Stands for a part of a text that is computed.
 const COMPUTED: &str = "…";
-/// The most texts that are kept for one expression.
+/// Maximum number of texts that are kept for one expression.
 const ALTERNATIVES_MAX: usize = 16;
-/// The most sentences of a program, and the most variables that hold parts of them.
+/// Maximum number of sentences of a program, and of variables that hold parts of sentences.
 const SENTENCES_MAX: usize = 256;
 
 #[derive(Default)]
@@ -19,14 +19,14 @@ struct Scan<'s> {
     sentences: Vec<String>,
     /// The texts of several words that are passed to other functions, returned or assigned.
     other_texts: Vec<String>,
-    /// The variables so far that hold such a text.
+    /// The variables seen so far that may hold part of a sentence, each with its possible texts.
     variables: Vec<(&'s str, Vec<String>)>,
     words: Vec<String>,
     compared: Vec<String>,
     identifiers: Vec<String>,
 }
 
-/// Returns the words of a source, which are leaked.
+/// Returns the sentences, words and identifiers in `source`. The lists are leaked.
 pub(crate) fn words_of(mut source: &str) -> ProgramWords {
     let mut scan = Scan::default();
     scan.visit(&lexer::read(&mut source, 0), false);
@@ -90,7 +90,7 @@ impl<'s> Scan<'s> {
     /// Returns the texts that an expression can give: those of each branch of `?:`, and of each side of `??` and `||`.
     fn texts(&self, tokens: &[Token<'_>]) -> Vec<String> {
         let (mut all, mut start, mut at) = (vec![], 0, 0);
-        // The number of texts before the current branch, which may turn out to be a test.
+        // The number of texts before the current branch, which may turn out to be the condition of a `?:`.
         let mut certain = 0;
         while at <= tokens.len() {
             match &tokens[at..] {
@@ -132,7 +132,7 @@ impl<'s> Scan<'s> {
     }
 }
 
-/// Returns the tokens of the first expression. Without a semicolon, it ends where a word follows a value.
+/// Returns the tokens of the first expression. Without a semicolon, the expression ends where a word follows a value.
 fn expression<'t, 's>(tokens: &'t [Token<'s>]) -> &'t [Token<'s>] {
     const TOKENS_MAX: usize = 100;
     let is_end =

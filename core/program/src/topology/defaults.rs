@@ -1,4 +1,4 @@
-//! The cards and labels of a program that says nothing about them.
+//! The default node cards and message labels of a program.
 
 use super::{fits, shortened};
 use crate::figures::{field, text};
@@ -9,7 +9,7 @@ use playground_engine::protocol::Past;
 use playground_engine::view::NodeCard;
 use serde_json::Value as Json;
 
-/// Sets the role and the headline, as far as a crash has left them.
+/// Sets the role and the headline on a node's card. A crashed node shows only the fields that have survived the crash.
 pub(super) fn complete_card(
     protocol: &Interpreted,
     past: &Past<'_, Interpreted>,
@@ -50,8 +50,8 @@ pub(super) fn label(kind: &str, json: &str) -> String {
     with_value.filter(|own| fits(own)).unwrap_or_else(|| shortened(kind))
 }
 
-/// Returns the field that stands for a message, and whether it is the only one. Among several it is `value`, also inside another field;
-/// else the only flag; else the only number that is no `id`.
+/// Returns the name and value of the field that best summarises a message, and whether the message has no other field. Prefers
+/// `value` (also nested in another field), then the only boolean, then the only number that is not an `id`.
 fn main_field(body: &Json) -> Option<(&str, &Json, bool)> {
     let fields =
         Vec::from_iter(body.as_object()?.iter().filter(|(name, _)| !ENVELOPE.contains(&name.as_str())));

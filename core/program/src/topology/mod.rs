@@ -1,4 +1,4 @@
-//! What the topology says about a program's nodes and messages: the [`defaults`], and over them what its `show` returns.
+//! The cards and labels of a program's topology: the [`defaults`], overridden by the results of the program's `show`.
 
 mod defaults;
 mod own;
@@ -13,7 +13,7 @@ use playground_engine::protocol::Past;
 use playground_engine::view::{Annotations, Arrangement, StepSubject};
 use serde::Deserialize;
 
-/// The most characters in a line of a card, and in a message's label.
+/// Maximum number of characters in a line of a card, and in a message's label.
 const LINE_CHARS_MAX: usize = 20;
 
 /// The values of `show.arrangement`.

@@ -11,9 +11,9 @@ use playground_engine::protocol::Past;
 use playground_engine::view::{Annotations, Counter, Epoch, NodeCard, StepSubject};
 
 const LINKS_MAX: usize = 400;
-/// The greatest number of a counter.
+/// Maximum value of a counter.
 const COUNT_MAX: u64 = 999;
-/// The most values of a subject.
+/// Maximum number of values in a step's subject.
 const SUBJECT_PARTS_MAX: usize = 3;
 
 /// Returns the program's label for a message, if it gives one.
@@ -26,7 +26,7 @@ pub(super) fn label(protocol: &Interpreted, msg: &Msg) -> Result<Option<String>,
     Ok(line(&Reader::new(&json, "show.label"))?.filter(|text| !text.is_empty()))
 }
 
-/// Returns `defaults` with what the program says about the current step. Cards that `defaults` lacks are only checked.
+/// Returns `defaults`, overridden by `show.topology` for the current step. A card that `defaults` lacks is validated, but not added.
 pub(super) fn topology(
     protocol: &Interpreted,
     past: &Past<'_, Interpreted>,

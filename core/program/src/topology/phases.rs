@@ -5,9 +5,9 @@ use crate::reader::Reader;
 use playground_engine::view::PhaseTrack;
 use std::sync::Mutex;
 
-/// The most phases in a strip.
+/// Maximum number of phases in a strip.
 const PHASES_MAX: usize = 6;
-/// The most different lists of names, which are leaked.
+/// Maximum number of distinct lists of phase names. Each list is leaked.
 const LISTS_MAX: usize = 1_000;
 
 /// Reads `{ title, names, current }`, which may be missing.

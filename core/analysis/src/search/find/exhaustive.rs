@@ -158,7 +158,7 @@ impl Exhaustive {
         let is_possible = self.session.timeline_mut().follow_without_time(std::slice::from_ref(own)).is_ok();
         self.has_skipped_paths |= !is_possible;
         let holds = is_possible.then(|| evaluator.observe(&*self.session));
-        // The model checker keeps one path to each state, and another path may keep to the assumptions.
+        // The model checker keeps one path to each state, and another path may satisfy the assumptions.
         self.has_skipped_paths |= evaluator.is_excluded();
         holds
     }

@@ -58,7 +58,7 @@ pub struct FindProgress {
 pub enum FindPhase {
     /// It plays random runs.
     Sampling,
-    /// It runs the model checker, or checks that a verdict is not vacuous.
+    /// The search runs the model checker, or checks that a verdict is not vacuous.
     Checking,
     /// It shortens a run that it has found.
     Shortening,
@@ -73,7 +73,7 @@ pub struct Finder {
     options: FindOptions,
     /// Whether the search leaves out operations that change a setting.
     skips_settings: bool,
-    /// The texts of the assumptions that the search keeps to.
+    /// The texts of the assumptions that the search's faults must not violate.
     assumptions: Vec<&'static str>,
     /// The run up to the step at which the search begins.
     start: Recipe,
@@ -85,14 +85,14 @@ pub struct Finder {
     exhaustive: Option<Exhaustive>,
     /// Once the model checker has ended: whether it has a proof, or why not.
     proof: Option<Result<(), NoProof>>,
-    /// The most timeouts for which it has a proof so far.
+    /// Largest number of timeouts for which the model checker has a proof so far.
     proved_timers: Option<u8>,
-    /// The states of its searches with fewer timeouts than the current one.
+    /// Number of states that the model checker has visited in earlier passes, which allowed fewer timeouts.
     earlier_states: u64,
     claim: Option<Claim>,
-    /// The number of runs that were discarded, because they rest on a part without a witness.
+    /// Number of runs that were discarded because they depend on a negated part of the condition that was never seen true.
     vacuous_runs: u32,
-    /// The parts without a witness for which the last claim was discarded.
+    /// The parts of the condition that were never seen true, and so caused the last claim to be discarded.
     unseen: Vec<Predicate>,
     shortener: Option<Shortener>,
     /// The signatures of the answers so far.
@@ -319,7 +319,7 @@ impl Finder {
         self.exhaustive.as_ref().is_some_and(|own| own.known_gap().is_none())
     }
 
-    /// Returns the assumptions that the search keeps to. Each text completes “It assumes that …”.
+    /// Returns the assumptions that the search's faults must not violate. Each text completes “It assumes that …”.
     pub fn assumptions(&self) -> &[&'static str] {
         &self.assumptions
     }

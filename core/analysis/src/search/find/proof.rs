@@ -1,18 +1,17 @@
-//! The bounds of a proof, and how a small one is extended to more timeouts.
+//! The bounds of a proof, and how a small proof is extended to more timeouts.
 
 use super::exhaustive::Exhaustive;
 use super::{FaultKind, FindQuery, Finder, NoProof};
 
 /// A proof with at most this many states is tried again with one more timeout.
 const SMALL_PROOF_STATES: u64 = 2_000;
-/// The most states of such an attempt.
+/// Maximum number of states in an attempt to extend a proof by one timeout.
 const DEEPER_STATES_MAX: u64 = 20_000;
-/// The most timeouts that are added to those of the query.
+/// Maximum number of timeouts that are added to the query's bound.
 const MORE_TIMERS_MAX: u8 = 4;
 
 impl Finder {
-    /// Takes the model checker's result, and perhaps starts it again with one more timeout. If that gives no proof, the last
-    /// one stands.
+    /// Records the model checker's result, and may restart the checker with one more timeout. If that pass fails, the last proof stands.
     pub(super) fn end_check(&mut self, proof: Result<(), NoProof>) {
         if proof.is_err() {
             self.proof = Some(self.proved_timers.map_or(proof, |_| Ok(())));

@@ -1,23 +1,23 @@
-//! Holds a verdict back until the parts of the condition that it rests on have been seen true.
+//! Withholds a verdict until each part of the condition that the verdict depends on has a *witness*: a run in which the part is true.
 
 use super::witnesses::Witnesses;
 use super::{Cluster, FindVerdict, Finder, NoProof};
 use playground_engine::recipe::Recipe;
 use playground_engine::script::Predicate;
 
-/// A search ends after this many runs that rest on an unseen part.
+/// A search ends after this many runs that depend on a part of the condition that was never seen true.
 const VACUOUS_RUNS_MAX: u32 = 64;
 
 /// A verdict that waits for witnesses.
 pub(super) enum Claim {
-    /// This run of the cluster with this index reaches the condition, but rests on a negated part.
+    /// A run that reaches the condition but depends on a negated part without a witness, and the index of the run's cluster.
     Run(Recipe, usize),
-    /// No run reaches it.
+    /// No run reaches the condition.
     Proof(Box<Witnesses>),
 }
 
 impl Finder {
-    /// Starts to shorten a run that reaches the condition, unless it needs a witness first.
+    /// Starts to shorten a run that reaches the condition, unless a negated part of the condition needs a witness first.
     pub(super) fn claim_run(&mut self, run: Recipe, cluster: usize) {
         self.clusters[cluster].negated.look_at(&run);
         let Cluster { predicate, negated, .. } = &self.clusters[cluster];
@@ -77,8 +77,8 @@ impl Finder {
         }
     }
 
-    /// Returns the readings of the parts that [`NoProof::UnseenNegation`] or [`NoProof::UnseenPart`] is about; none for any other
-    /// verdict.
+    /// Returns the parts of the condition that caused [`NoProof::UnseenNegation`] or [`NoProof::UnseenPart`], in canonical words.
+    /// Empty for any other verdict.
     pub fn unseen_parts(&self) -> Vec<String> {
         match self.verdict {
             Some(FindVerdict::NotFound(NoProof::UnseenNegation | NoProof::UnseenPart)) => {

@@ -57,10 +57,10 @@ pub enum NoProof {
     Errors,
     /// Like `History`, for a program, whose fields count as that.
     ProgramFields,
-    /// Runs reach the condition, but only because it negates a part that was true in no run. See
+    /// Runs reach the condition, but only because the condition negates a part that was true in no run. See
     /// [`Finder::unseen_parts`](super::Finder::unseen_parts).
     UnseenNegation,
-    /// No state within the bounds has the condition, but one of the parts that it joins was true in no run even alone.
+    /// No state within the bounds satisfies the condition, but one operand of an `and` was true in no run, even alone.
     UnseenPart,
 }
 

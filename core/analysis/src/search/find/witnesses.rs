@@ -1,7 +1,7 @@
 //! Looks for runs in which parts of a condition are true. A verdict must not rest on a part that has no such witness.
 //!
-//! These runs only show that the words of a part can be true. So they have at least the default faults and operations, whatever
-//! the question allows. Every shard plays the same ones, on one thread.
+//! These runs only show that the words of a part can be true. So they have at least the default faults and operations, whatever the
+//! question allows. Every shard plays the same runs, on one thread.
 
 use super::{FaultKind, FindOptions, FindQuery};
 use crate::search::sampling::Sampling;
@@ -10,11 +10,11 @@ use playground_engine::recipe::Recipe;
 use playground_engine::script::Predicate;
 use playground_engine::session::Session;
 
-/// The fewest and the most runs without a new witness after which the other parts count as unseen.
+/// Minimum and maximum number of runs without a new witness before the search for witnesses gives up.
 const RUNS: (u32, u32) = (128, 2_000);
 
-/// Returns the readings of a condition's negated parts that are true neither in `run`, nor in some random continuations of its
-/// step `since`. The condition may then hold only because their words match nothing.
+/// Returns, in canonical words, the negated parts of `predicate` that are true neither in `run` nor in random continuations from step
+/// `since`. The condition may then hold only because the words of those parts match nothing.
 ///
 /// # Errors
 /// The run cannot be opened.
@@ -38,13 +38,13 @@ pub fn unseen_negations(
     Ok(witnesses.unseen().iter().map(Predicate::reading).collect())
 }
 
-/// The search for the witnesses of some parts.
+/// A search for runs in which given parts of a condition are true.
 pub(super) struct Witnesses {
     entry: Entry,
     start: Recipe,
     query: FindQuery,
     unseen: Vec<Predicate>,
-    /// The random runs that look for any of those; `None` before the first.
+    /// The random runs that look for any part in `unseen`; `None` until such a run is needed.
     sampling: Option<Sampling>,
     /// The number of runs since the last new witness.
     runs: u32,
@@ -69,7 +69,7 @@ impl Witnesses {
         &self.unseen
     }
 
-    /// Takes a continuation of the start as the witness of the parts that are true in it, also before the start.
+    /// Removes from `unseen` the parts that are true at any step of `run`, which must continue `start`.
     pub(super) fn look_at(&mut self, run: &Recipe) {
         let (count, since) = (self.unseen.len(), self.start.length);
         if count == 0 {

@@ -20,7 +20,7 @@ pub(crate) struct Spent {
 /// A step of an earlier run.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Checkpoint {
-    /// The seed of that run's recipe.
+    /// The seed in the recipe of the run to continue.
     pub(crate) seed: u64,
     /// The commands of that run after the start of the search, also those after `step`.
     pub(super) commands: Arc<[(u64, Command)]>,

@@ -1,8 +1,8 @@
 //! Reduces a step to a *feature*: a pair of hashes that says roughly what happened in which kind of state, for any protocol.
 //!
-//! They cover the rules that fired, the results of their guards, the kinds of message in flight, and each server's status, role, and rank among the servers
-//! by its headline, the length of its log and the log's first flag. Names and absolute numbers are left out, so that a feature is
-//! new only if the run has done something different.
+//! The hashes cover the rules that fired, the results of their guards, the kinds of message in flight, and each server's status,
+//! role, and rank among the servers by its headline, the length of its log and the log's first flag. Names and absolute numbers are
+//! left out, so that a feature is new only if the run has done something different.
 //!
 //! A program's rules are only its handlers. So its features also cover what a handler has changed and sent, which nodes agree in
 //! each field, and the lines that have run.
@@ -49,7 +49,7 @@ impl Coverage {
         Self { servers: described.map(|id| (*id, summary(timeline, *id))).collect(), traced: BTreeSet::new() }
     }
 
-    /// Returns the features of the current step; none if it is routine.
+    /// Returns the features of the current step; empty if the step is routine.
     pub(super) fn features(&mut self, timeline: &Timeline, is_command: bool) -> Vec<Feature> {
         let Some(actor) = timeline.actor().filter(|_| is_command || !is_routine(timeline)) else {
             return vec![];

@@ -1,4 +1,4 @@
-//! Keeps a test's faults within what a program declares, so that a right program passes.
+//! Keeps a test's faults within what a program declares, so that a correct program passes.
 
 use crate::search::FaultKind;
 use playground_engine::action::{Command, CutFate};
@@ -7,7 +7,7 @@ use playground_engine::session::Session;
 use playground_engine::timeline::Timeline;
 use playground_engine::view::MemberKind;
 
-/// Returns as much of a command as these kinds of fault allow.
+/// Restricts `command` to the faults that `kinds` allows. Returns `None` if nothing of the command is allowed.
 ///
 /// Only servers crash, pause or have wrong clocks, and a node always reaches itself. As in Maelstrom, both sides of a partition still reach the services.
 pub(super) fn confined(
@@ -32,7 +32,7 @@ pub(super) fn confined(
             }
             !from.is_empty() && !to.is_empty()
         }
-        // If delays are not declared, only a copy may be late: that of this message, or else the latest.
+        // If delays are not declared, only a copy may be late: this message's copy, or else the latest copy.
         Command::Delay { message, .. } | Command::Deliver(message) if !kinds.contains(&FaultKind::Delay) => {
             *message = copies
                 .iter()

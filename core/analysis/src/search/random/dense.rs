@@ -15,9 +15,9 @@ use playground_engine::session::Session;
 use playground_engine::time::MS;
 use playground_engine::view::{Lens, MarkKind};
 
-/// The most steps of the run.
+/// Maximum number of steps in a dense run.
 const STEPS_MAX: u64 = 1_000;
-/// The most requests of the run.
+/// Maximum number of requests in a dense run.
 const REQUESTS_MAX: u64 = 13;
 /// A system has started up once this many steps have brought nothing new.
 const WARM_STEPS: u64 = 12;
@@ -26,11 +26,11 @@ const MESSAGE_CHANCES: [u16; 4] = [200, 400, 600, 750];
 const NODE_CHANCES: [u16; 4] = [20, 50, 100, 200];
 /// Added to the chance of a message fault, in a run whose faults hit only some kinds of message.
 const CHOSEN_KIND_CHANCE: u16 = 200;
-/// The chance of a request right after a reply or an election.
+/// The chance of a request right after a reply or an election, in thousandths.
 const PROMPT_REQUEST_CHANCE: u16 = 500;
-/// The chances that a delayed message arrives right after its receiver has restarted, has broadcast, or has taken another notable step.
+/// The chances, in thousandths, that a delayed message arrives right after its receiver's restart, broadcast or other notable step.
 const RELEASE_CHANCES: [u16; 3] = [600, 400, 100];
-/// The run has this many notable steps, times a small power of two.
+/// Minimum number of notable steps in a dense run. Each run multiplies this number by a small power of two.
 const NOTABLE_STEPS_MIN: u64 = 32;
 /// Messages that take longer than this are late.
 const USUAL_LATENCY_US: u64 = 25 * MS;
@@ -40,26 +40,26 @@ type Flight = (MessageId, (NodeId, NodeId, u8));
 
 /// The choices of one dense run.
 struct Dense {
-    /// Each kind of fault that it uses, with its chance.
+    /// Each kind of fault that the run uses, with its chance in thousandths.
     chances: Vec<(FaultKind, u16)>,
-    /// The most earlier faults that are repaired before a fault at a node.
+    /// Maximum number of earlier faults that are repaired before a fault at a node.
     repairs: u32,
     requests_left: u8,
     /// The chance of a request while only timers and late messages are pending, in thousandths.
     quiet_permille: u16,
     /// The share of reads among the later requests, in thousandths.
     read_permille: u16,
-    /// A bit for each kind of message that its faults hit, if they hit only some. The same phase then fails again and again.
+    /// A bit for each kind of message that faults hit; `None` for all kinds. With few kinds, the same phase fails again and again.
     hit_kinds: Option<u32>,
-    /// The last message that has had its chance of a fault.
+    /// The last message that has been considered for a fault.
     last_message: MessageId,
-    /// The messages that it has delayed.
+    /// The messages that the run has delayed.
     delayed: Vec<MessageId>,
 }
 
 impl Dense {
-    /// Returns the chance of a fault after a step that has sent some messages of a kind. A broadcast begins a phase, so it is the
-    /// best moment.
+    /// Returns the chance of `fault`, in thousandths, after a step that has sent `sent` messages of `kind`. A broadcast begins a
+    /// phase, so a broadcast is the best moment for a fault.
     fn chance(&self, (fault, chance): (FaultKind, u16), sent: usize, kind: u8, is_notable: bool) -> u16 {
         let is_broadcast = sent > 1 && is_notable;
         match (hits_messages(fault), self.hit_kinds) {
@@ -178,7 +178,7 @@ impl RandomRun<'_> {
         self.apply(request) || self.disturb(dense)
     }
 
-    /// Gives each kind of fault its chance at the node that has just acted.
+    /// Randomly injects faults at the node that has just acted, or into the messages that the node has just sent.
     fn disturb(&mut self, dense: &mut Dense) -> bool {
         let Some(actor) = self.timeline.actor() else { return false };
         let flights = self.timeline.messages_in_flight();
@@ -221,7 +221,7 @@ impl RandomRun<'_> {
         commands.into_iter().any(|command| self.apply(command))
     }
 
-    /// Returns faults for some of the messages of one step. Each number of them is equally likely.
+    /// Returns faults for a random non-empty subset of `sent`. Each size of the subset is equally likely.
     fn message_faults(&mut self, kind: FaultKind, mut sent: Vec<MessageId>) -> Vec<Command> {
         for _ in 0..self.random.below(sent.len() as u32) {
             sent.remove(self.random.below(sent.len() as u32) as usize);
@@ -239,7 +239,8 @@ impl RandomRun<'_> {
         faults.collect()
     }
 
-    /// Returns a fault at a node, perhaps after repairs. Some mistakes need two kinds at once, such as a partition and a slow clock.
+    /// Returns the commands for a fault at `node`, perhaps after repairs. May add a second kind of fault, because some mistakes need
+    /// two kinds at once, such as a partition and a slow clock.
     fn node_faults(&mut self, dense: &Dense, kind: FaultKind, node: NodeId) -> Vec<Command> {
         let frame = self.timeline.frame(&Lens::BARE);
         let mut generator = Generator::new(self.timeline.meta(), &frame, &mut self.random);

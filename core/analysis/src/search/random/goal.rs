@@ -25,7 +25,7 @@ impl Goal {
         }
     }
 
-    /// Observes a step that has been taken otherwise, and returns whether it reaches the goal.
+    /// Observes a step that was not taken by [`Goal::step`]. Returns whether the goal is reached.
     pub(super) fn observe(&mut self, timeline: &Timeline) -> bool {
         if let Self::Condition(evaluator) = self {
             evaluator.observe(timeline);

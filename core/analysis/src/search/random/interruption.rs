@@ -1,7 +1,7 @@
-//! A stress run for quorums: two updates compete, and one of them reaches only a minority from some phase on. Then a third node asks a
-//! majority with that minority, and one without.
+//! A stress run for quorums: two updates compete, and one of them reaches only a minority from some phase on. Then a third node asks
+//! a majority with that minority, and a majority without it.
 //!
-//! A dense run can do the same, but seldom does all of it.
+//! A dense run can do the same, but seldom does all of these things in one run.
 
 use super::{OPERATION_DRAWS, RandomRun};
 use crate::search::FaultKind;
@@ -12,10 +12,10 @@ use playground_engine::session::Session;
 use playground_engine::time::MS;
 use playground_engine::view::Frame;
 
-/// The time for a request's phases, and the most steps in it.
+/// Time allowed for all phases of one request, in microseconds.
 const REQUEST_US: u64 = 140 * MS;
 const STEPS_MAX: u64 = 200;
-/// With more copies, a dialogue in which each message causes another would flood the network.
+/// Maximum number of duplicates per request. More would flood the network if each message causes another message.
 const COPIES_MAX: usize = 12;
 
 impl RandomRun<'_> {
@@ -69,7 +69,7 @@ impl RandomRun<'_> {
         false
     }
 
-    /// Lets a request's time pass. If duplication is declared, the messages to a node arrive twice.
+    /// Runs for up to [`REQUEST_US`]. If duplication is declared, the messages to `node` arrive twice.
     fn run_with_copies_to(&mut self, node: NodeId) -> bool {
         let mut copies_left = if self.plan.kinds.contains(&FaultKind::Copy) { COPIES_MAX } else { 0 };
         let end = self.timeline.now().after(REQUEST_US);

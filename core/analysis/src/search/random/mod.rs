@@ -1,4 +1,5 @@
-//! The random runs that searches and tests share. One continues a run until it reaches a [`Goal`], or has used up its actions.
+//! The random runs that searches and tests share. A random run continues a given run until it reaches a [`Goal`], or has used up its
+//! actions.
 
 mod corpus;
 mod coverage;
@@ -67,26 +68,26 @@ pub(crate) struct Plan {
 /// How a run chooses its actions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Style {
-    /// It spreads its budget over the run, with random waits in between.
+    /// The run spreads its budget over the run, with random waits in between.
     Sparse,
-    /// See [`dense`]. It has no budget.
+    /// See [`dense`]. The run has no budget.
     Dense,
-    /// See [`race`]. It needs one delay and three operations.
+    /// See [`race`]. The run needs one delay and three operations.
     Race,
-    /// See [`stress`]. It has no budget either.
+    /// See [`stress`]. The run has no budget.
     Stress(Stress),
 }
 
 /// The ways in which a run may inject its kinds of fault.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) enum Mix {
-    /// Those of [`Swarm::plain`].
+    /// The faults of [`Swarm::plain`].
     Plain,
-    /// A few of its own, each at one node, cut or message.
+    /// A few randomly chosen faults, each of which affects one node, cut or message.
     Bounded,
-    /// It may also fire timers early, and make links slow or lossy.
+    /// Like `Bounded`, but the run may also fire timers early, and make links slow or lossy.
     Wider,
-    /// The same, within what a program [declares](declared), and with ordinary requests.
+    /// Like `Wider`, but without early timers, limited to the faults that a program [declares](declared), and with ordinary requests.
     Test,
 }
 
@@ -173,7 +174,7 @@ fn follow(timeline: &mut Timeline, goal: &mut Goal, checkpoint: &Checkpoint) {
     }
 }
 
-/// Each method that takes steps returns whether the goal is reached or out of reach after one of them, and stops there.
+/// A random run in progress. Each method that takes steps stops and returns `true` as soon as the goal is reached or out of reach.
 struct RandomRun<'a> {
     timeline: &'a mut Timeline,
     start: &'a Start,
@@ -192,7 +193,7 @@ struct RandomRun<'a> {
     novelties: Vec<Novelty>,
     /// The node that the last fault has hit. Many failures need several actions at one node.
     victim: Option<NodeId>,
-    /// Each message that the run has duplicated, with its copy, if it may not delay other messages.
+    /// Each message that the run has duplicated, with its copy, if the run may not delay other messages.
     copies: Vec<(MessageId, MessageId)>,
 }
 
@@ -307,7 +308,7 @@ impl RandomRun<'_> {
         false
     }
 
-    /// Lets some time pass, even if nothing happens in it. Ends sooner at a limit of steps, or if `stops` says so.
+    /// Advances time by `duration_us`, even if nothing happens. Ends early after `steps_max` steps, or when `stops` returns `true`.
     fn pass(&mut self, duration_us: u64, steps_max: u64, stops: impl Fn(&Self) -> bool) -> bool {
         let end = self.timeline.now().after(duration_us);
         let is_over = |run: &Self| run.timeline.next_at().is_none_or(|next| next > end);
@@ -319,7 +320,7 @@ impl RandomRun<'_> {
     }
 
     fn note_feature(&mut self, is_command: bool) {
-        // To continue a stress run, all of it would have to be played again.
+        // A stress run stays out of the corpus, because each continuation would have to replay the whole run.
         if matches!(self.plan.style, Style::Stress(_)) {
             self.notable_steps += u64::from(!is_routine(self.timeline));
             return;
@@ -349,7 +350,7 @@ impl RandomRun<'_> {
         if is_fault && is_spent || self.timeline.command(command).is_err() {
             return false;
         }
-        // Such a fault would waste the run.
+        // A fault that puts the goal out of reach would waste the run.
         if is_fault && self.goal.is_out_of_reach(self.timeline) {
             self.timeline.rewind(self.timeline.present() - 1);
             return false;
@@ -416,7 +417,7 @@ impl RandomRun<'_> {
     }
 }
 
-/// Returns a request with the default value of its key, if it has one.
+/// Returns `request` with its `key` argument, if any, set to the default value.
 fn with_default_key(timeline: &Timeline, mut request: Command) -> Command {
     if let Command::Operate { operation, args, .. } = &mut request {
         let specs = timeline.meta().operations[usize::from(*operation)].args;

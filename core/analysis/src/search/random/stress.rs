@@ -14,48 +14,48 @@ use playground_engine::time::{MS, S};
 use playground_engine::view::{Frame, Lens, MarkKind, MemberKind, Status};
 use serde::{Deserialize, Serialize};
 
-/// A count with two digits.
+/// A small count that has two digits, and so sorts differently as text.
 pub(super) const FEW: u16 = 13;
-/// A partition of an ordinary run can last this long, in seconds.
+/// Maximum duration of a partition in an ordinary run, in seconds.
 const ORDINARY_SECONDS: u16 = 4;
-/// An outage ends sooner after this many steps, or this many that are not routine.
+/// An outage ends early at either of these limits: on all steps, and on the steps that are not routine.
 const OUTAGE_STEPS_MAX: u64 = 12_000;
 const OUTAGE_NOTABLE_STEPS_MAX: u64 = 3_500;
-/// The most steps of any other wait.
+/// Maximum number of steps in a wait other than an outage.
 pub(super) const WAIT_STEPS_MAX: u64 = 1_000;
 /// A series of requests ends when its node's state has this size, which is far below a program's limit.
 const STATE_BYTES_MAX: usize = 24 << 10;
 
-/// A kind of stress run. Its requests go to one node and have one key, unless it says otherwise.
+/// A kind of stress run. Its requests go to one node and have one key, unless the variant says otherwise.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Stress {
-    /// This many updates in one instant: without a fault, with another node cut off, or over slow and lossy links.
+    /// `count` updates in one instant: without a fault, with another node cut off, or over slow and lossy links.
     Burst { count: u16, fault: Option<FaultKind> },
-    /// This many requests one after the other: updates, and in between reads at any node.
+    /// `count` requests one after the other: updates, and in between reads at any node.
     Series { count: u16 },
-    /// Such a series, and then many restarts with more and more updates between them.
+    /// A series of `count` requests, and then many restarts with more and more updates between them.
     Restarts { count: u16 },
-    /// Every node gets an update three times. Before the last, a clock is set back to the time of the first.
+    /// Every node gets an update three times. Before the last round, a clock is set back to the time of the first round.
     ClockSetBack,
-    /// One fault that lasts long. Every node gets an update before it, and an update and a read during it. A partition also sets
-    /// its server's clock back, if clocks may be wrong.
+    /// One fault that lasts long. Every node gets an update before the fault, and an update and a read during the fault. A partition
+    /// also sets its server's clock back, if clocks may be wrong.
     Outage { kind: FaultKind, seconds: u16 },
-    /// See [`interruption`](super::interruption). Ties between nodes are often broken by name, so it is played in both orders.
+    /// See [`interruption`](super::interruption). Ties between nodes are often broken by name, so both orders of the servers are played.
     Interruption { is_late: bool, is_reversed: bool },
-    /// A minority misses this many updates: see [`uneven`](super::uneven).
+    /// A minority misses `count` updates: see [`uneven`](super::uneven).
     MissedUpdates { kind: FaultKind, count: u16 },
-    /// A minority misses this many retries of one update, or as many as fit into this time.
+    /// A minority misses `count` retries of one update, or as many as fit into `seconds`.
     MissedRetries { count: u16, seconds: u16 },
 }
 
 impl Stress {
-    /// The usual number of requests in a burst or a series.
+    /// Default number of requests in a burst or a series.
     pub(crate) const REQUESTS: u16 = 120;
-    /// The usual duration of the longest fault, in seconds.
+    /// Default duration of the longest fault, in seconds.
     pub(crate) const OUTAGE_SECONDS: u16 = 120;
 
-    /// Returns each large or long run that some kinds of fault allow, the most telling first. A count or a duration of 0 leaves
-    /// those out that need it.
+    /// Returns the large or long runs that `kinds` allows, the most revealing first. If `count` or `seconds` is 0, omits the runs
+    /// that need that value.
     pub(crate) fn all(kinds: &[FaultKind], count: u16, seconds: u16) -> Vec<Self> {
         use FaultKind::*;
         let declared = |some: &'static [FaultKind]| some.iter().copied().filter(|kind| kinds.contains(kind));
@@ -79,7 +79,7 @@ impl Stress {
         all.into_iter().flatten().filter(|_| kinds.contains(&FaultKind::Cut))
     }
 
-    /// Returns the runs in which a minority falls behind by a count with two digits, and by `lag`.
+    /// Returns the runs in which a minority falls behind by [`FEW`] and by `lag` updates or retries.
     pub(crate) fn uneven(kinds: &[FaultKind], lag: u16, seconds: u16) -> Vec<Self> {
         use FaultKind::*;
         let kind = [Cut, Crash, Pause].into_iter().find(|kind| kinds.contains(kind));
@@ -92,7 +92,7 @@ impl Stress {
         runs.flatten().collect()
     }
 
-    /// Draws one, which is usually small.
+    /// Returns a random stress run, which is usually small.
     pub(crate) fn draw(
         random: &mut Stream,
         kinds: &[FaultKind],
@@ -121,7 +121,7 @@ impl RandomRun<'_> {
             let leader = nodes.iter().find(|node| is_leading(&frame.nodes[node.index()]));
             leader.or(nodes.get(any.checked_rem(nodes.len())?)).copied()
         };
-        // They are the same node, unless clients take the requests.
+        // `node` and `server` are the same node, unless clients take the requests.
         let (Some(node), Some(server)) = (choose(&up), choose(&servers)) else { return false };
         match stress {
             Stress::Burst { count, fault } => self.burst(&frame, node, count, fault),
@@ -251,7 +251,7 @@ impl RandomRun<'_> {
         !self.is_large(node) && self.ask(frame, OperationKind::Write, Some(node))
     }
 
-    /// Makes a request of a kind, at a given node or else at any.
+    /// Makes a request of this kind at `node`, or at a random node if `node` is `None`.
     pub(super) fn ask(&mut self, frame: &Frame, kind: OperationKind, node: Option<NodeId>) -> bool {
         self.draw_request(frame, kind, node).is_some_and(|request| self.apply(request))
     }
@@ -269,7 +269,7 @@ impl RandomRun<'_> {
         request.map(|request| with_default_key(self.timeline, request))
     }
 
-    /// Runs until a client gets a reply, but not for long. Some time passes even if it has that already.
+    /// Runs until a client gets a reply, for at most 200 ms. Then runs for 5 ms, even if no request was open.
     pub(super) fn await_reply(&mut self) -> bool {
         let is_open = self.timeline.operations().last().is_some_and(|last| last.returned.is_none());
         is_open && self.pass(200 * MS, WAIT_STEPS_MAX, |run| run.timeline.is_marked(MarkKind::Operation))

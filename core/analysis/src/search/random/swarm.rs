@@ -34,7 +34,7 @@ const fn draws(kind: FaultKind) -> &'static [(u32, Draw<'static>)] {
     }
 }
 
-/// Returns the ways to inject some kinds of fault that a mix allows.
+/// Returns the ways to inject faults of these kinds that `mix` allows, each with its weight.
 pub(super) fn allowed_draws(kinds: &[FaultKind], mix: Mix) -> Vec<(u32, Draw<'static>)> {
     let is_allowed = |(_, draw): &(u32, Draw<'_>)| match draw {
         Draw::Reboot => mix != Mix::Plain,
@@ -111,8 +111,8 @@ fn plain_operations(operations: &[u8], meta: &Meta) -> Vec<u8> {
     [OperationKind::Write, OperationKind::Read].into_iter().filter_map(first).collect()
 }
 
-/// Returns a command that makes all links as bad as some kinds of fault allow: with a widely varying latency, which reorders every
-/// message, with losses, and with duplicates.
+/// Returns a command that makes all links as bad as `kinds` allows: with a widely varying latency, which reorders every message, with
+/// losses, and with duplicates.
 pub(super) fn bad_links(random: &mut Stream, kinds: &[FaultKind]) -> Option<Command> {
     let mut profile = LinkProfile::default();
     if kinds.contains(&FaultKind::Delay) {

@@ -13,24 +13,24 @@ use playground_engine::session::Session;
 use playground_engine::time::{MS, S};
 use playground_engine::view::{Frame, MarkKind};
 
-/// The updates or retries in which the minority still takes part. A count of 0 or 1 sorts first even as text.
+/// Number of updates or retries in which the minority still takes part. A count of 0 or 1 sorts first even as text.
 const SHARED_COUNT: u16 = 3;
-/// One in this many updates overlaps with a further one, so that the servers of the majority differ too.
+/// One in this many updates overlaps with another update, so that the servers of the majority differ too.
 const OVERLAP_PERIOD: u16 = 6;
-/// The time between two overlapping updates, which is less than a round trip.
+/// Time between two overlapping updates, in microseconds: less than a round trip.
 const OVERLAP_US: u64 = 12 * MS;
-/// The time for an election or a retry.
+/// Time allowed for an election or a retry, in microseconds.
 const RECOVERY_US: u64 = 1_500 * MS;
-/// The time to catch up on one update, which is more than a round trip.
+/// Time allowed to catch up on one update, in microseconds: more than a round trip.
 const CATCH_UP_US: u64 = 50 * MS;
-/// The most steps between two retries.
+/// Maximum number of steps between two retries.
 const RETRY_STEPS_MAX: u64 = 60;
 
 /// The two sides of a partition, with the minority first.
 type Sides<'a> = (&'a [NodeId], &'a [NodeId]);
 
 impl RandomRun<'_> {
-    /// Lets the last servers miss `count` updates at `node` through a fault of a kind. Then the first servers get that fault.
+    /// Lets the last servers miss `count` updates at `node` through a fault of this kind. Then the first servers get that fault.
     pub(super) fn missed_updates(
         &mut self,
         frame: &Frame,
@@ -95,7 +95,7 @@ impl RandomRun<'_> {
             || self.ask_each(frame, ahead.1)
     }
 
-    /// Runs until `count` steps have sent a message over a link, but not for longer than a duration.
+    /// Runs until `count` steps have sent a message over `link`, for at most `duration_us`.
     fn await_retries(&mut self, link: (NodeId, NodeId), count: u16, duration_us: u64) -> bool {
         let end = self.timeline.now().after(duration_us);
         let is_over = |run: &Self| run.timeline.next_at().is_none_or(|next| next > end);
@@ -138,7 +138,7 @@ impl RandomRun<'_> {
     }
 }
 
-/// Returns the partitions that cut off the first and the last servers: the largest minority, or one of two.
+/// Returns two partitions, which cut off the first and the last servers. Each cuts off the largest minority, or one of two servers.
 fn minorities(servers: &[NodeId]) -> Option<(Sides<'_>, Sides<'_>)> {
     let size = servers.len().checked_sub(2)?.div_ceil(2).max(1);
     let (others, last) = servers.split_at(servers.len() - size);

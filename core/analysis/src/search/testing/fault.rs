@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 /// A kind of fault.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Fault {
-    /// Links between servers are cut, also those of the clients if they take the requests.
+    /// Links between servers are cut. If clients take the requests, the clients' links can be cut too.
     Partition,
     /// Messages are delayed.
     Delay,

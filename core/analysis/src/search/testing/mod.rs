@@ -1,8 +1,8 @@
 //! The runs of a program's test. Each is one of the random runs of a search, followed by repairs, a wait, and a
 //! final read and update at every node.
 //!
-//! Which kind of run a test plays at which position does not depend on its seed. So a mistake that needs a large count or a long
-//! fault is found under every seed.
+//! Which kind of run a test plays at which position does not depend on the test's seed. So a mistake that needs a large count or a
+//! long fault is found under every seed.
 
 mod fault;
 mod phases;
@@ -20,19 +20,19 @@ use serde::{Deserialize, Serialize};
 use std::ops::ControlFlow;
 use std::sync::Arc;
 
-/// The usual number of requests in a burst.
+/// Default number of requests in a burst.
 pub const BURST_REQUESTS: u16 = Stress::REQUESTS;
-/// The usual duration of the longest fault, in seconds.
+/// Default duration of the longest fault, in seconds.
 pub const OUTAGE_SECONDS: u16 = Stress::OUTAGE_SECONDS;
-/// The usual number of updates or retries that a minority misses.
+/// Default number of updates or retries that a minority misses.
 pub const LAG: u16 = 100;
 /// The most steps of one run.
 const STEPS_MAX: u64 = 100_000;
-/// The most faults and requests of an ordinary run. The first runs get fewer, so that a simple mistake gives a short run.
+/// Maximum number of faults and requests of an ordinary run. The first runs get fewer, so that a simple mistake gives a short run.
 const BUDGET_MAX: Spent = Spent { faults: 12, operations: 16 };
-/// The hardest stress runs come after at most this many ordinary ones.
+/// The hardest stress runs come after at most this many ordinary runs.
 const RUNS_BEFORE_STRESS: u64 = 24;
-/// After them, one in this many runs is a random stress run.
+/// After the hardest stress runs, one in this many runs is a random stress run.
 const STRESS_PERIOD: u64 = 16;
 
 /// What the runs of a test are made of.
@@ -42,23 +42,23 @@ pub struct Settings {
     pub faults: Vec<Fault>,
     /// How long the servers may take to catch up or to reply once there is no fault.
     pub settle_us: u64,
-    /// The number of servers that are crashed for good after the repairs, in every second run.
+    /// The number of servers that are crashed permanently after the repairs, in every second run.
     pub tolerates: u32,
     /// Whether a run waits again after its last requests, even if they have been answered.
     pub ends_settled: bool,
-    /// Requests a second, for a steady load in the place of random actions.
+    /// Requests per second of a steady load that replaces the random actions; `None` for random actions.
     pub rate: Option<u32>,
-    /// The most requests in a burst or a series.
+    /// Maximum number of requests in a burst or a series.
     pub burst: u16,
-    /// The most updates or retries that a minority misses.
+    /// Maximum number of updates or retries that a minority misses.
     pub lag: u16,
     /// The duration of the longest fault, in seconds.
     pub outage_seconds: u16,
-    /// If only the first runs begin with a script, their number. They are all ordinary runs.
+    /// Number of initial runs that begin with a script, if the later runs do not. The scripted runs are all ordinary runs.
     pub scripted_runs: u64,
 }
 
-/// Plans the runs of one test, from what the earlier ones have reached.
+/// Plans the runs of one test, from what the earlier runs have reached.
 pub struct Planner {
     settings: Settings,
     kinds: Arc<[FaultKind]>,
@@ -70,7 +70,7 @@ pub struct Planner {
 /// A run that any worker can play.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct PlannedTest {
-    /// Its position in the test, from 0.
+    /// The run's position in the test, from 0.
     pub index: u64,
     plan: Plan,
 }
@@ -78,14 +78,14 @@ pub struct PlannedTest {
 /// How a run went.
 #[derive(Default)]
 pub struct PlayedTest {
-    /// Whether it has reached the limit of steps.
+    /// Whether the run has reached the limit of steps.
     pub is_endless: bool,
-    /// What later runs can continue from.
+    /// The points of this run from which later runs can continue.
     pub discoveries: Discoveries,
 }
 
 impl Planner {
-    /// Prepares a number of runs, each with the next seed.
+    /// Creates a planner for `runs` runs, with consecutive seeds from `seed`.
     pub fn new(settings: Settings, seed: u64, runs: u64) -> Self {
         let kinds = settings.faults.iter().map(|fault| fault.kind()).collect();
         Self { settings, kinds, seed, runs, corpus: Corpus::default() }
@@ -96,11 +96,11 @@ impl Planner {
         &self.settings
     }
 
-    /// Plans the run at a position.
+    /// Plans the run at position `index` of the test.
     pub fn plan(&self, index: u64) -> PlannedTest {
         let number = self.seed.wrapping_add(index);
         let random = &mut Stream::new(number, 0x7e57_0001);
-        // The position among the runs that may be other than ordinary.
+        // The position among the runs that may be stress runs or continuations.
         let position =
             index.checked_sub(self.settings.scripted_runs).filter(|_| self.settings.rate.is_none());
         let stress = position.and_then(|position| self.stress(position, random));
@@ -117,7 +117,7 @@ impl Planner {
         PlannedTest { index, plan }
     }
 
-    /// Lets the runs that are planned from now on continue one that has been played.
+    /// Adds a played run's discoveries to the corpus, so that runs planned later can continue that run.
     pub fn add(&mut self, discoveries: &Discoveries) {
         self.corpus.add(discoveries);
     }
@@ -140,22 +140,22 @@ impl Planner {
 }
 
 impl PlannedTest {
-    /// Returns the seed of its recipe.
+    /// Returns the seed of the run's recipe.
     pub fn seed(&self) -> u64 {
         self.plan.parent.as_ref().map_or(self.plan.number, |parent| parent.seed)
     }
 
-    /// Returns whether it repeats the beginning of an earlier run, with that run's script.
+    /// Returns whether the run repeats the beginning of an earlier run, with that run's script.
     pub const fn is_continuation(&self) -> bool {
         self.plan.parent.is_some()
     }
 
-    /// Returns whether it makes counts large or a fault long.
+    /// Returns whether this is a stress run, which makes counts large or a fault long.
     pub const fn is_stress(&self) -> bool {
         matches!(self.plan.style, Style::Stress(_))
     }
 
-    /// Plays it on a session with its [seed](Self::seed), until a property fails or the run ends.
+    /// Plays the run until it ends or a property fails. `session` must have the run's [seed](Self::seed).
     pub fn play(&self, session: &mut dyn Session, settings: &Settings) -> PlayedTest {
         let random = &mut Stream::new(self.plan.number, 0x7e57_0000);
         let mut discoveries = Discoveries::default();

@@ -12,10 +12,10 @@ use std::ops::ControlFlow;
 
 /// How long a steady load lasts.
 const LOAD_SECONDS: u64 = 2;
-/// The number of requests after servers have crashed for good.
+/// The number of requests after servers have crashed permanently.
 const LATE_REQUESTS: u32 = 4;
 
-/// Makes requests at a steady rate.
+/// Makes `rate` requests per second for [`LOAD_SECONDS`].
 pub(super) fn apply_load(session: &mut dyn Session, rate: u64, random: &mut Stream) -> ControlFlow<Ran> {
     let start = session.now();
     for index in 0..rate * LOAD_SECONDS {
@@ -27,8 +27,8 @@ pub(super) fn apply_load(session: &mut dyn Session, rate: u64, random: &mut Stre
     ControlFlow::Continue(())
 }
 
-/// Ends the run at a position: repairs all faults, waits, and makes a read at every node. Some runs first crash as many servers for
-/// good as the program tolerates, and some end with an update at every node.
+/// Ends run number `index`: repairs all faults, waits, and makes a read at every node. Some runs first permanently crash as many
+/// servers as the program tolerates, and some end with an update at every node.
 pub(super) fn settle_and_ask(
     session: &mut dyn Session,
     settings: &Settings,
@@ -41,7 +41,7 @@ pub(super) fn settle_and_ask(
     let ends_with_updates = index % 4 < 2 || !has_reads || settings.rate.is_some();
     heal(session, true);
     (0..crashes).try_for_each(|_| crash_a_server(session, random));
-    // The others must not need the crashed servers for an update either.
+    // The remaining servers must not need the crashed servers for an update either.
     if crashes > 0 && settings.rate.is_none() {
         for _ in 0..LATE_REQUESTS {
             ask_anything(session, random);

@@ -1,4 +1,4 @@
-//! Plays a script with other nodes and values, so that a program cannot pass it by their order.
+//! Plays a script with permuted nodes and values, so that a program cannot pass by relying on their order.
 
 use playground_engine::id::NodeId;
 use playground_engine::internal::{Stream, play_renamed};
@@ -9,7 +9,7 @@ use playground_engine::view::MemberKind;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// Greater values keep their names.
+/// Largest value that is renamed.
 const VALUE_MAX: u64 = 999;
 /// Among up to this many values, a shuffle makes each value 0 often enough.
 const FEW_VALUES: u64 = 8;
@@ -19,16 +19,16 @@ const UNCHANGED_PERIOD: u64 = 8;
 /// What a script's author has declared interchangeable.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Renamable {
-    /// Whether all servers are.
+    /// Whether all servers are interchangeable.
     pub all_nodes: bool,
-    /// The names of some nodes that are.
+    /// The names of the interchangeable nodes.
     pub nodes: Vec<String>,
-    /// Whether the values of each argument of requests are.
+    /// Whether the values of each argument of requests are interchangeable.
     pub values: bool,
 }
 
-/// The names in one run. They depend only on its position in the test: the first run has those of the script, and the second
-/// reverses their order.
+/// The permutation of nodes and values in one run, which depends only on the run's position in the test. The first run keeps the
+/// script's names, and the second run reverses their order.
 pub struct Renaming {
     index: u64,
     /// The node for each name of the roster.
@@ -37,7 +37,7 @@ pub struct Renaming {
 }
 
 impl Renaming {
-    /// Returns that of the run at a position.
+    /// Returns the renaming for the run at position `index` of the test.
     pub fn new(session: &dyn Session, renamable: &Renamable, index: u64) -> Self {
         let members = session.timeline().members();
         let is_renamed = |at: &usize| {
@@ -71,7 +71,8 @@ impl Renaming {
         play_renamed(session, script, &self.name_owners, &value_of)
     }
 
-    /// Returns the value that becomes 0, which a program may take for no value. The numbers that end the script's lines take turns.
+    /// Returns the value that becomes 0, which a program may mistake for a missing value. The numbers that end the script's lines
+    /// take turns.
     fn renamed_to_zero(&self, script: &str) -> Option<usize> {
         let values = BTreeSet::from_iter(
             script.lines().filter_map(|line| line.split_whitespace().last()?.parse().ok()),
@@ -81,7 +82,7 @@ impl Renaming {
         values.into_iter().nth(turn)
     }
 
-    /// Replaces the script's names of nodes in a text by those of the run.
+    /// Replaces each node name in `text` by the name that the node has in this run.
     pub fn apply(&self, session: &dyn Session, text: &str) -> String {
         let (members, is_gap) = (session.timeline().members(), |letter: char| !letter.is_alphanumeric());
         let pieces = text.split_inclusive(is_gap).flat_map(|piece| {
@@ -93,7 +94,7 @@ impl Renaming {
     }
 }
 
-/// Returns the numbers below `count`, in the order of the run at a position.
+/// Returns the permutation of `0..count` for the run at position `index` of the test.
 fn permutation(count: usize, index: u64) -> Vec<usize> {
     let mut order = Vec::from_iter(0..count);
     if index == 1 {

@@ -130,7 +130,7 @@ impl<P: Protocol> Model for Typed<P> {
     }
 
     fn call_renamed(&mut self, call: Call<'_>, names: &Renaming, parts: &Parts) -> ReturnedShares {
-        // Only self-checks call this. The condition keeps the code out of other builds.
+        // Only self-checks call this method. The condition keeps the code out of other builds.
         if HAS_SELF_CHECKS { self.run_renamed_handler(call, names, parts) } else { unreachable!() }
     }
 

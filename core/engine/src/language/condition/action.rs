@@ -1,7 +1,8 @@
 //! What a node does in one step: `n2 votes for n1`, `the leader sends a snapshot`, `a heartbeat to n3 is lost`.
 //!
-//! The phrases are those of a protocol's rules, its situations and its kinds of message, or of a program's sentences. A phrase
-//! covers every rule whose summary or explanation has it, and those of which the protocol declares it (`ActionSpec`).
+//! The phrases are those of a protocol's rules, its situations and its kinds of message, or of a program's sentences. A phrase covers
+//! every rule whose summary or explanation contains the phrase, and the rules for which the protocol declares the phrase
+//! (`ActionSpec`).
 
 use super::change::{Change, ChangeKind};
 use super::grammar::{Grammar, Parsed};
@@ -34,7 +35,7 @@ const VAGUE_VERBS: &str = "send receive keep start take give let tell ask find h
 pub(super) enum Action {
     /// A rule fires that passes a situation's test.
     Situation(fn(&Why) -> bool),
-    /// A rule fires of which the typed words are true.
+    /// A rule fires that matches the words of the condition.
     Rules(Rules),
     /// A program explains the step with these words.
     Says(Sentence),
@@ -42,15 +43,15 @@ pub(super) enum Action {
     Message { event: MessageEvent, kind: Option<u8>, alias: Option<Alias>, peer: Subject },
 }
 
-/// The rules of which some words are true.
+/// The rules that match a verb phrase of a condition.
 #[derive(Debug, Clone)]
 pub(super) struct Rules {
     /// The typed words, with the verb as the rules have it: `commits` for `committing`.
     pub(super) text: String,
-    /// The test of the situation that has these words.
+    /// The test of the situation that `text` names, if any.
     situation: Option<fn(&Why) -> bool>,
     matches: Vec<Match>,
-    /// If they name a log entry, whether it had reached its stage at each node after the previous step.
+    /// If `text` names a log entry: for each node, whether the entry had reached the named stage after the previous step.
     reached: Vec<bool>,
 }
 
@@ -62,7 +63,7 @@ pub(super) enum MessageEvent {
 }
 
 impl Action {
-    /// Returns the node that has done this in the resolver's step. It must be called at every step.
+    /// Returns the node that has performed this action in the resolver's step. Call this method at every step.
     pub(super) fn actor(&mut self, resolver: &Resolver<'_>) -> Option<NodeId> {
         let log = resolver.world.log();
         let actor = log.record.and_then(|record| record.node.or_else(|| resolver.world.actor()));
@@ -96,7 +97,7 @@ impl Action {
         actor.filter(|_| is_done)
     }
 
-    /// Returns the values that it names.
+    /// Returns the values that the action names.
     pub(super) fn literals(&self) -> Vec<&Literal> {
         match self {
             Self::Rules(rules) => {
@@ -119,7 +120,7 @@ impl Action {
 }
 
 impl Rules {
-    /// Takes note of a step, and returns whether one of the rules has fired in it.
+    /// Observes a step, and returns whether one of the rules has fired in that step.
     fn observe(&mut self, resolver: &Resolver<'_>, actor: Option<NodeId>) -> bool {
         let before = std::mem::take(&mut self.reached);
         if let Some((index, stage)) = self.matches.iter().find_map(|own| own.entry) {
@@ -192,7 +193,7 @@ pub(super) fn replaces_state(grammar: Grammar<'_>, subject: &Subject, words: &mu
             .is_some()
 }
 
-/// Returns a rule's own words for a phrase that the protocol declares of it: `acquires lock` for `gets the lock`.
+/// Returns a rule's own words for a phrase that the protocol declares for that rule: `acquires lock` for `gets the lock`.
 fn declared_wording<'l>(cast: &Cast, lexicon: &'l Lexicon, text: &str) -> Option<&'l str> {
     let (typed, phrases) = (plain_words(text)?, || lexicon.rule_phrases.iter());
     let found = phrases()
@@ -226,7 +227,7 @@ fn of_situation<'c>(
     })
 }
 
-/// Finds the situation with these words, and the rules with a verb phrase that begins with them.
+/// Finds the situation that `text` names, and the rules with a verb phrase that begins with `text`.
 fn of_rules(cast: &Cast, lexicon: &Lexicon, subject: &Subject, text: &str) -> Option<(Action, String)> {
     let (typed, named) = (plain_words(text)?, of_situation(cast, lexicon, subject, text));
     let (mut matches, mut listed, mut is_complete) = (vec![], vec![], false);
@@ -272,7 +273,7 @@ fn of_program(cast: &Cast, lexicon: &Lexicon, text: &str) -> Option<(Action, Str
 }
 
 impl Subject {
-    /// Returns the nodes that it may mean at some step.
+    /// Returns the nodes that the subject may mean at some step.
     pub(super) fn candidates<'c>(&self, cast: &'c Cast) -> Vec<&'c Member> {
         let may_be = |at: usize, member: &Member| {
             self.selector.items.iter().any(|item| match item {

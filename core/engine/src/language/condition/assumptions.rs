@@ -1,4 +1,4 @@
-//! Confines a condition to the runs whose faults keep to the system's assumptions.
+//! Confines a condition to the runs whose faults respect the system's assumptions.
 //!
 //! The condition itself carries this limit, so random runs, the model checker's replays and shortening all obey it.
 
@@ -11,7 +11,7 @@ use crate::run::session::Session;
 use crate::run::timeline::Timeline;
 use crate::view::{AssumptionView, MarkKind, PropertyView};
 
-/// The assumptions that a run must keep to.
+/// The assumptions that a run must not violate.
 #[derive(Debug, Clone)]
 pub(super) enum Kept {
     /// The assumptions of all properties, since nothing declares which assumptions a situation or an anomaly depends on.
@@ -21,7 +21,7 @@ pub(super) enum Kept {
 }
 
 impl Kept {
-    /// Returns whether a run in which the condition holds has kept to the assumptions since a step.
+    /// Returns whether a run in which the condition holds has respected the assumptions since step `since`.
     pub(super) fn admits(&self, timeline: &Timeline, since: u64) -> bool {
         let lost = timeline.guarantees_lost_to_faults(since);
         lost.is_empty()
@@ -29,7 +29,7 @@ impl Kept {
                 if ids.iter().any(|id| !lost.contains(id) && timeline.failure_step(id).is_some()))
     }
 
-    /// Returns whether no continuation of a run is admitted.
+    /// Returns whether faults since step `since` have violated the assumptions, so that [`Kept::admits`] accepts no continuation.
     pub(super) fn rules_out(&self, timeline: &Timeline, since: u64) -> bool {
         let lost = timeline.guarantees_lost_to_faults(since);
         match self {
@@ -53,7 +53,7 @@ impl Predicate {
         self
     }
 
-    /// Returns the texts of the assumptions that the condition confines the continuations of a session's run to.
+    /// Returns the texts of the assumptions that a continuation of the session's run must not violate for the condition to hold.
     #[doc(hidden)]
     pub fn kept_assumptions(&self, session: &dyn Session) -> Vec<&'static str> {
         let properties = self.relevant_properties(session);

@@ -9,7 +9,7 @@ use std::fmt;
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ConditionError {
-    /// Why it is refused.
+    /// Why the condition is refused.
     pub kind: ConditionErrorKind,
     /// The line, from 1.
     pub line: u32,
@@ -17,7 +17,7 @@ pub struct ConditionError {
     pub column: u32,
     /// The reason: a sentence without its full stop, and without the suggestions.
     pub text: String,
-    /// What may have been meant. The best one comes first.
+    /// The conditions that the user may have meant, best first.
     pub suggestions: Vec<Correction>,
 }
 
@@ -27,7 +27,7 @@ pub struct ConditionError {
 pub enum ConditionErrorKind {
     /// The words are not a sentence of the language.
     NotUnderstood,
-    /// Some words have several readings. Each is a suggestion.
+    /// Some words have several interpretations. The error has a suggestion for each interpretation.
     Ambiguous,
     /// The system has no such node, role, label or message.
     UnknownName,
@@ -39,13 +39,13 @@ pub enum ConditionErrorKind {
     Invalid,
 }
 
-/// A condition that is offered in place of a refused one.
+/// A condition that is offered in place of a refused condition.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Correction {
     /// A whole, valid condition.
     pub condition: String,
-    /// The user's words that it drops or weakens. Show them with it.
+    /// The user's words that `condition` drops or weakens. Show these words with the correction.
     pub left_out: Vec<String>,
 }
 

@@ -26,9 +26,9 @@ pub struct Evaluator {
     /// Whether roles, and the values that the condition names, change only when their own node acts.
     has_local_roles: bool,
     has_local_values: bool,
-    /// The assumptions that the run must keep to, if any.
+    /// The assumptions that the run must not violate, if any.
     kept: Option<Kept>,
-    /// Whether the condition was true at the last step, but outside those assumptions.
+    /// Whether the condition was true at the last step, but the run had violated an assumption in `kept`.
     is_excluded: bool,
 }
 
@@ -78,7 +78,7 @@ impl Evaluator {
         this
     }
 
-    /// Confines the condition to some assumptions. The session is at the last step that was observed.
+    /// Makes the condition hold only while the run respects `kept`. `session` must be at the last observed step.
     pub(super) fn keeping(mut self, kept: Option<Kept>, session: &dyn Session) -> Self {
         self.kept = kept;
         self.record(session.timeline(), self.holds());

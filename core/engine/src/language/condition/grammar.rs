@@ -53,7 +53,7 @@ pub(super) struct Grammar<'a> {
     pub(super) is_released_line: bool,
     /// Whether this is the definition of a situation.
     pub(super) is_definition: bool,
-    /// Receives the first leaf without an exact reading, whose error backtracking would lose.
+    /// Stores the first error about an ambiguous word or a value without an order. Backtracking would otherwise lose that error.
     inexact: Option<&'a OnceCell<ParseError>>,
 }
 

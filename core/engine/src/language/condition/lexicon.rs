@@ -22,7 +22,7 @@ const PLACEHOLDER: &str = "placeholder0";
 pub(super) struct Lexicon {
     pub(super) names: Vec<(Vec<String>, Named)>,
     pub(super) labels: Vec<(Vec<String>, &'static str)>,
-    /// What can be offered after a subject.
+    /// The verb phrases that can be suggested after a subject.
     pub(super) verb_phrases: Vec<VerbPhrase>,
     pub(super) rule_phrases: Vec<RulePhrase>,
     /// The clauses of a program's sentences.
@@ -43,7 +43,7 @@ pub(super) struct VerbPhrase {
     pub(super) text: String,
 }
 
-/// A verb phrase that is true of a rule: `votes for {candidate}`.
+/// A verb phrase that describes a rule: `votes for {candidate}`.
 pub(super) struct RulePhrase {
     pub(super) rule: &'static Wording,
     pub(super) origin: Origin,
@@ -55,7 +55,7 @@ pub(super) struct RulePhrase {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Origin {
     Summary,
-    /// The rule's full sentence. It adds steps to an action, but makes no new one.
+    /// The rule's full sentence. Such a phrase lets an action match more steps, but defines no new action.
     Explanation,
     /// An [`ActionSpec`].
     Declaration,
@@ -109,7 +109,7 @@ impl Lexicon {
 }
 
 impl RulePhrase {
-    /// Returns the phrases of a rule. What a node has, or has done earlier, is no action.
+    /// Returns the phrases of a rule. What a node has, or has done earlier, is not an action.
     fn all_of(cast: &Cast, rule: &'static Wording) -> Vec<Self> {
         let is_action = |own: &&str| {
             !["has ", "already ", "still ", "and ", "{"].iter().any(|start| own.starts_with(start))
@@ -189,7 +189,7 @@ impl RulePhrase {
     }
 }
 
-/// Returns a predicate from its start, and from each later verb on: `times out, so it retries` also gives `retries`.
+/// Returns `predicate`, and each suffix that begins at a later verb: `times out, so it retries` also gives `retries`.
 pub(super) fn clauses(predicate: &str) -> Vec<&str> {
     let mut all = vec![predicate];
     for (at, _) in predicate.match_indices(' ') {

@@ -23,7 +23,7 @@ pub(super) struct Literal {
 pub(super) enum Quantity {
     Number(i128),
     Time(i128),
-    /// A finite number that thousandths cannot hold, as it is.
+    /// A finite number that cannot be stored exactly in thousandths.
     Real(f64),
 }
 

@@ -37,7 +37,7 @@ fn is_at_stage(log: &LogView, index: u64, done: &str) -> bool {
     done == log.done && log.last_index >= index && cell.is_none_or(|cell| cell.state == CellState::Committed)
 }
 
-/// Returns whether a word is the name of a flag, apart from its ending: `committed` for `commit`.
+/// Returns whether `done` is the name `flag`, apart from its ending: `committed` for `commit`.
 fn is_stage_of(flag: &str, done: &str) -> bool {
     done == flag || uninflected(done) == flag
 }

@@ -5,7 +5,7 @@ use super::atom::Atom;
 use super::order::Timing;
 
 impl Condition {
-    /// Returns a sentence for each part that needs one.
+    /// Returns a sentence of explanation for each part of the condition that needs explaining.
     pub(super) fn meanings(&self) -> Vec<String> {
         let (mut meanings, mut parts) = (vec![], vec![self]);
         while let Some(part) = parts.pop() {

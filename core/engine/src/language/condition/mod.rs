@@ -68,7 +68,7 @@ use temporal::{Lasting, Repetition, Sequence, TimeLimit};
 pub(crate) struct Until {
     pub(super) place: Place,
     condition: Condition,
-    /// Sentences on words that the user may have meant otherwise.
+    /// Notes for the user about words that may have been interpreted differently than intended.
     remarks: Vec<String>,
 }
 

@@ -25,7 +25,7 @@ pub struct Predicate {
     pub(super) terms: Terms,
     /// See [`Protocol::CONDITION_CAVEAT`](crate::protocol::Protocol::CONDITION_CAVEAT).
     caveat: Option<&'static str>,
-    /// The assumptions outside which the condition does not hold, if it is confined to any.
+    /// The assumptions that a run must not violate for the condition to hold; `None` if there is no such restriction.
     pub(super) kept: Option<Kept>,
 }
 
@@ -77,7 +77,7 @@ impl Predicate {
         &self.until.condition
     }
 
-    /// Returns another condition about the same run, which the model checker proves nothing about.
+    /// Returns a copy of this predicate with another condition. The model checker proves nothing about the copy.
     pub(super) fn with_condition(&self, condition: Condition) -> Self {
         let mut other = self.clone();
         (other.until.condition, other.dependence) = (condition, Dependence::History);
@@ -85,8 +85,8 @@ impl Predicate {
         other
     }
 
-    /// Returns the condition as it was understood, in canonical words and with explicit grouping: `n1 is crashed` for
-    /// `n1 is down`. It is meant for people, and need not parse.
+    /// Returns the condition as it was understood, in canonical words and with explicit grouping: `n1 is crashed` for `n1 is down`.
+    /// The text is meant for people, and need not parse.
     pub fn reading(&self) -> String {
         self.terms.reading(self.condition())
     }
@@ -150,7 +150,7 @@ impl Predicate {
         .concat()
     }
 
-    /// Returns the protocol's warning about combined conditions, if this is one.
+    /// Returns the protocol's warning about combined conditions, if this condition has several parts.
     #[doc(hidden)]
     pub fn caveat(&self) -> Option<&str> {
         self.caveat.filter(|_| self.until.condition.leaves() > 1)

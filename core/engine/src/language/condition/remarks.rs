@@ -1,4 +1,4 @@
-//! Tells the user about accepted words that were not read as they may have been meant.
+//! Notes for the user about accepted words that may have been interpreted differently than intended.
 
 use super::atom::Atom;
 use super::comparison::Operand;
@@ -14,12 +14,12 @@ const SKIPPED: [(&str, &str); 4] = [
     ("finally", "this need not stay true"),
 ];
 
-/// Returns a sentence for each such word of `text`, which has been parsed as `condition`.
+/// Returns a note for each possibly misunderstood word of `text`, which has been parsed as `condition`.
 pub(super) fn about(cast: &Cast, text: &str, condition: &Condition) -> Vec<String> {
     let has = |text: &str, word: &str| {
         text.split(|letter: char| !letter.is_alphanumeric()).any(|own| own.eq_ignore_ascii_case(word))
     };
-    // The system's own phrases mean all their words.
+    // No word is skipped in a phrase that the system itself declares.
     let uses = |part: &Condition, word: &str| match part {
         Condition::Explained(own) => own
             .situation
@@ -45,7 +45,7 @@ pub(super) fn about(cast: &Cast, text: &str, condition: &Condition) -> Vec<Strin
     remarks
 }
 
-/// Returns whether this compares a time with a bare number other than 0.
+/// Returns whether `condition` compares a time with a bare number other than 0.
 fn lacks_unit(condition: &Condition) -> bool {
     let Condition::Atom(Atom::Value(own)) = condition else { return false };
     let Operand::Literals(bounds) = &own.operand else { return false };

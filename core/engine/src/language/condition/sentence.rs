@@ -1,14 +1,14 @@
 //! A program's sentences as actions: `n1 confirms n2 as failed`.
 //!
-//! A program has no rules with typed values, but builds each sentence as a text. Typed words are accepted if they begin a clause of
-//! a template in its source. They are then compared with the sentences of each step, whichever code has built those.
+//! A program has no rules with typed values, but builds each sentence as a text. Typed words are accepted if they begin a clause of a
+//! template in its source. The words are then compared with the sentences of each step, whichever code has built the sentences.
 
 use super::lexicon::{PREPOSITIONS, clauses};
 use super::literal::{Literal, Quantity};
 use super::stems::{BE, HAVE, significant_words, stem};
 use crate::language::selector::Cast;
 
-/// The stems that a condition cannot leave out.
+/// The stems of negations, which a condition cannot leave out.
 const NEGATIONS: [&str; 5] = ["no", "not", "noth", "never", "nobody"];
 /// Words that continue a condition, and so are never taken for a value.
 const CONNECTIVES: [&str; 9] = ["and", "or", "but", "then", "before", "after", "while", "again", "twice"];
@@ -33,7 +33,7 @@ pub(super) struct Template(Vec<Token>);
 pub(super) struct Sentence {
     /// The words as they were typed.
     pub(super) text: String,
-    /// Those that an operation may take as arguments.
+    /// The typed words that an operation may take as arguments.
     pub(super) values: Vec<Literal>,
     typed: Vec<Token>,
     /// The words of the templates with the same verb. Any other word of a sentence is computed, and may be left out.
@@ -45,7 +45,7 @@ impl Template {
         Self(tokens(clause))
     }
 
-    /// Returns whether the clause can begin with some words. A computed part takes any number of values.
+    /// Returns whether the clause can begin with `typed`. A computed part takes any number of values.
     fn admits(&self, typed: &[Token], is_value: &dyn Fn(&Token) -> bool) -> bool {
         let ends = follow(typed, &|start, index, next| {
             for (at, own) in self.0.iter().enumerate().skip(start) {
@@ -63,7 +63,7 @@ impl Template {
 }
 
 impl Sentence {
-    /// Parses what follows the subject, if a template can begin with it.
+    /// Parses `text`, the words after the subject. Returns `None` unless a template can begin with those words.
     pub(super) fn read(cast: &Cast, templates: &[Template], text: &str) -> Option<Self> {
         // Tokens would lose these symbols, and the unit of `for 2 s`.
         let is_plain = !text.contains(['(', ')', '<', '>', '!']) && text.split(' ').all(|word| word != "s");
@@ -111,7 +111,7 @@ impl Sentence {
         let is_computed = |token: &Token| !self.fixed.contains(token) && !token.is_among(&NEGATIONS);
         let ends = follow(&self.typed, &|start, index, next| {
             let wanted = &self.typed[index];
-            // In `tells g2 attack, g3 retreat`, a value belongs to the one before it. In `keys 3, 7`, each does.
+            // In `tells g2 attack, g3 retreat`, a value belongs to the preceding value. In `keys 3, 7`, each value belongs to `keys`.
             let is_attached = index > 0 && is_computed(&self.typed[index - 1]) && is_computed(wanted);
             for (at, own) in said.iter().enumerate().skip(start) {
                 next.extend((own == wanted || *wanted == Token::Any && is_computed(own)).then_some(at + 1));
@@ -142,13 +142,13 @@ impl Token {
         matches!(self, Self::Word(own) if words.iter().any(|word| word == own || stem(word) == *own))
     }
 
-    /// Returns whether it is a word with a number attached, as `T1` is in the template `T…`.
+    /// Returns whether this token is `word` with a number attached, as `T1` is in the template `T…`.
     fn is_numbered(&self, word: &Self) -> bool {
         matches!((self, word), (Self::Name(name), Self::Word(prefix))
             if name.trim_end_matches(|own: char| own.is_ascii_digit()) == prefix)
     }
 
-    /// Returns whether both can be items of one list.
+    /// Returns whether both tokens can be items of one list.
     const fn is_like(&self, other: &Self) -> bool {
         matches!((self, other), (Self::Name(_), Self::Name(_)) | (Self::Number(_), Self::Number(_)))
     }

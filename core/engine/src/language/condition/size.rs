@@ -1,4 +1,4 @@
-//! Comparisons by size. Only typed numbers, times and ballots have one: lists, names and text do not, whatever digits they display.
+//! Comparisons by size. Only typed numbers, times and ballots have a size: lists, names and text do not, whatever digits they display.
 
 use super::ConditionErrorKind;
 use super::grammar::Parsed;
@@ -50,7 +50,7 @@ impl Size {
         }
     }
 
-    /// Returns the size of the first value in a phrase that has one: the ballot of `apple in 2.p1`.
+    /// Returns the first size found among the values of a phrase: the ballot of `apple in 2.p1`.
     fn first(phrase: &Phrase) -> Option<Self> {
         if let Phrase::Parts(parts) = phrase
             && !phrase.is_number()
@@ -65,9 +65,9 @@ impl Size {
 /// The texts, besides `null`, that a program's field may hold until it has a number.
 #[derive(Clone, Copy)]
 pub(super) enum Placeholders {
-    /// Those without a letter or a digit, such as `?` and the empty text.
+    /// Texts without a letter or a digit, such as `?` and the empty text.
     Signs,
-    /// Those without a digit, such as `none`.
+    /// Texts without a digit, such as `none`.
     Words,
 }
 
@@ -86,7 +86,7 @@ impl Placeholders {
 }
 
 impl Label {
-    /// Orders a value of this label and one of the label `other`; `None` unless both have a size in the same unit.
+    /// Compares `value` of this label with `other_value` of the label `other`; `None` unless both have a size in the same unit.
     pub(super) fn compare(&self, value: &Phrase, other: &Self, other_value: &Phrase) -> Option<Ordering> {
         let (one, other) = (self.size(value)?, other.size(other_value)?);
         let tie_break =
@@ -95,7 +95,7 @@ impl Label {
             .then(|| one.quantity.compare(other.quantity).then(tie_break))
     }
 
-    /// Orders a value of this label and a bound. For a time, a bound without a unit is in milliseconds.
+    /// Compares a value of this label with a bound. For a time, a bound without a unit is in milliseconds.
     pub(super) fn compare_with_bound(&self, value: &Phrase, bound: &Literal) -> Option<Ordering> {
         let (own, bound) = (self.size(value)?.quantity, bound.quantity?);
         (own.is_time() || !bound.is_time()).then(|| own.compare(bound))
@@ -109,7 +109,7 @@ impl Label {
         Err(self.no_order(place, &self.forms()))
     }
 
-    /// Refuses to order this label and one that has no order, or another unit.
+    /// Returns an error if `other` has no order, or if only one of the two labels is a time.
     pub(super) fn require_order_with(&self, other: &Self, place: Place) -> Parsed<()> {
         other.require_order(place)?;
         if self.is_time() == other.is_time() {
@@ -120,8 +120,8 @@ impl Label {
         Err(place.error(text).of_kind(ConditionErrorKind::NoOrder))
     }
 
-    /// Refuses a label that can hold anything, as a program's field can, if the nodes hold only values without a size in it.
-    /// A placeholder may become a number.
+    /// Returns an error if the label can hold any text, as a program's field can, and no node's current value has a size. Values
+    /// among `placeholders` cause no error, because they may become numbers.
     pub(super) fn require_order_now(
         &self,
         resolver: &Resolver<'_>,

@@ -111,7 +111,7 @@ impl State {
         }
     }
 
-    /// Returns a program's role, which comes before a built-in state.
+    /// Returns the program's role that `word` names, if any. Such a role takes precedence over a built-in state.
     fn own(cast: &Cast, word: &str) -> Option<Self> {
         cast.meta.own_role(word).map(|role| Self::Role(role.to_ascii_lowercase(), None))
     }
@@ -210,17 +210,17 @@ impl States {
         })
     }
 
-    /// Returns whether a state is about the length of a log.
+    /// Returns whether any of the states is about the length of a log.
     pub(super) fn needs_log(&self) -> bool {
         self.0.iter().any(|state| matches!(state, State::HasEntries(_) | State::IsBehind(_)))
     }
 
-    /// Returns whether a state is about a client's operation.
+    /// Returns whether any of the states is about a client's operation.
     pub(super) fn needs_operation(&self) -> bool {
         self.has_answered() || self.0.contains(&State::Waiting)
     }
 
-    /// Returns whether a state is that of a leader.
+    /// Returns whether any of the states is the role of leader.
     pub(super) fn needs_leader(&self) -> bool {
         self.0
             .iter()

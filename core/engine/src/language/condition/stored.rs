@@ -1,33 +1,34 @@
 //! Conditions in run texts and lessons, which must keep opening although a search would refuse them.
 //!
-//! A part that is never true has an exact reading, so it is used with a warning. An ambiguous word and the size of a list have none.
+//! A part that is never true has a well-defined meaning, so it is used with a warning. An ambiguous word and the size of a list have
+//! no such meaning.
 
 use super::size::Placeholders;
 use super::{Condition, ConditionErrorKind, Predicate, Until};
 use crate::language::{Aliases, ParseError, ScriptError};
 use crate::run::session::Session;
 
-/// What a search would refuse in the conditions of a stored text.
+/// The problems in a stored text's conditions for which a search would refuse those conditions.
 #[doc(hidden)]
 #[derive(Debug, Default)]
 pub struct Doubts {
-    /// The reasons against conditions that were used all the same.
+    /// The problems of conditions that were used anyway.
     pub warnings: Vec<ScriptError>,
-    /// Why a condition could not be used. No line after it was played.
+    /// Why a condition could not be used. No line after that condition was played.
     pub refusal: Option<ScriptError>,
 }
 
 impl ParseError {
-    /// Returns whether the words are a condition, but have no exact reading.
+    /// Returns whether the condition is grammatical but has no exact meaning: a word is ambiguous, or a compared value has no order.
     pub(in crate::language) const fn is_inexact(&self) -> bool {
         matches!(self.kind, ConditionErrorKind::NoOrder | ConditionErrorKind::Ambiguous)
     }
 }
 
 impl Predicate {
-    /// Like [`Predicate::parse_with`], for a stored text. Returns `None`, with a refusal, if there is no exact reading.
+    /// Like [`Predicate::parse_with`], for a stored text. Returns `None`, with a refusal, if the text has no exact meaning.
     ///
-    /// A goal decides marks, so a part of it that is never true must be a mere alternative, as `B` is in `A or B`.
+    /// A goal decides marks, so a part of a goal that is never true must be a mere alternative, as `B` is in `A or B`.
     #[doc(hidden)]
     pub fn parse_stored(
         session: &dyn Session,

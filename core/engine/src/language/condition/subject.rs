@@ -210,7 +210,7 @@ impl Subject {
     /// Splits `a follower` into one subject for each node: that node, while it is a follower.
     pub(super) fn alternatives(&self, cast: &Cast) -> Option<Vec<Self>> {
         let nodes = (0..cast.members.len()).map(NodeId::at);
-        // What only another kind of node does must not pass for a witness: see `vacuity.rs`.
+        // An action of a node that the subject cannot select must not count as a witness: see `vacuity.rs`.
         let can_select = |node: &NodeId| {
             self.selector.items.iter().any(|item| match item {
                 SelectorItem::Node(own) => own == node,
@@ -230,7 +230,7 @@ impl Subject {
         Self { selector: Selector::everybody(self.selector.place), ..self.clone() }
     }
 
-    /// Returns whether the nodes are given by their names, as those of a noun are.
+    /// Returns whether the subject is a fixed list of nodes, given by their names or by a noun.
     pub(super) fn is_list_of_nodes(&self) -> bool {
         self.selector.but.is_empty()
             && self.selector.items.iter().all(|item| matches!(item, SelectorItem::Node(_)))
@@ -304,7 +304,7 @@ impl Subject {
     }
 }
 
-/// Parses a selector. A program's role comes before a built-in word such as `servers`.
+/// Parses a selector. A program's role takes precedence over a built-in word such as `servers`.
 fn read_selector(cast: &Cast, words: &mut Words<'_>) -> Parsed<Selector> {
     let place = words.place();
     let own = words.attempt(|words| {

@@ -1,5 +1,5 @@
-//! Suggests a valid condition for words that are none. A suggestion is never used without the user's consent, since it may ask less
-//! than the words did. It names each word that it leaves out.
+//! Suggests a valid condition for an invalid text. A suggestion is never used without the user's consent, since it may ask less than
+//! the words did. A suggestion names each word that it leaves out.
 
 use super::grammar::Grammar;
 use super::lexicon::{Lexicon, Named};
@@ -12,7 +12,7 @@ use crate::language::words::{Words, is_among};
 
 /// A longer text gets no suggestion.
 const WORDS_MAX: usize = 24;
-/// The most suggestions for one text.
+/// Maximum number of suggestions for one text.
 const SUGGESTIONS_MAX: usize = 3;
 /// The least similarity of a suggestion, in percent.
 const SIMILARITY_MIN: usize = 50;
@@ -25,8 +25,7 @@ const NEGATIONS: [&str; 7] = ["no", "not", "never", "nothing", "nobody", "cannot
 /// Stands for “for ever”, which no run can show.
 const LONG: &str = "for 5 s";
 
-/// Returns the valid conditions that are like a text. Those that leave out nothing come first, and then those that keep
-/// its qualifiers.
+/// Returns the valid conditions that resemble `text`. Conditions that omit no word come first, then those that keep the qualifiers.
 pub(super) fn nearest(grammar: Grammar<'_>, lexicon: &Lexicon, text: &str) -> Vec<Suggestion> {
     let words: Vec<&str> = text.split_whitespace().collect();
     if words.len() > WORDS_MAX {

@@ -29,7 +29,7 @@ impl Until {
         Ok(Self { place, remarks: remarks::about(cast, &typed, &condition), condition })
     }
 
-    /// Parses a text that is no question, with a prepared lexicon. An error gets no suggestion, so many texts can be tried quickly.
+    /// Parses a text that is not a question, with a prepared lexicon. An error gets no suggestion, so many texts can be tried quickly.
     pub(super) fn of_statement(cast: &Cast, lexicon: &Lexicon, text: &str) -> Parsed<Self> {
         let exact = Grammar::new(cast, false);
         let by_stems = |error: ParseError| {
@@ -89,7 +89,7 @@ fn read_condition(exact: Grammar<'_>, words: &mut Words<'_>, place: Place) -> Pa
     let is_vague = error.kind == ConditionErrorKind::NotUnderstood
         || error.kind == ConditionErrorKind::UnknownName && !is_node;
     let error = suggestion::with_left_out(error, &text);
-    // One name in place of several words, as `leader` for `leader forever`, is the last resort.
+    // Suggesting one name in place of several words, as `leader` for `leader forever`, is the last resort.
     let is_shortening = |own: &Suggestion| error.typed.contains(' ') && !own.left_out.is_empty();
     if is_vague && error.suggestions.iter().all(is_shortening) {
         let suggestions = suggestion::nearest(grammar, &lexicon, &text);

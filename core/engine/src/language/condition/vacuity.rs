@@ -1,7 +1,7 @@
-//! Finds the parts of a condition whose never being true would decide a verdict (Beer and others 2001).
+//! Finds the parts of a condition that would make a verdict vacuous if they were never true (Beer and others 2001).
 //!
-//! If the words of `B` match nothing that a system does, every run with `A` has `A without B`, and `A and B` is impossible.
-//! Neither answers what was asked.
+//! If the words of `B` match nothing that a system does, every run with `A` has `A without B`, and `A and B` is impossible. Neither
+//! verdict answers what was asked.
 
 use super::atom::Atom;
 use super::change::Change;
@@ -23,7 +23,7 @@ impl Predicate {
         self.distinct(parts)
     }
 
-    /// Returns the parts that the condition wants to be true together with another.
+    /// Returns the parts that the condition requires to be true together with another part.
     #[doc(hidden)]
     pub fn joined_parts(&self) -> Vec<Self> {
         let mut parts = vec![];
@@ -31,8 +31,8 @@ impl Predicate {
         self.distinct(parts)
     }
 
-    /// Returns the condition with some of its [negated parts](Self::negated_parts) always true. A run that still reaches it does
-    /// not rest on them.
+    /// Returns the condition with `parts`, some of its [negated parts](Self::negated_parts), replaced by true. A run that still
+    /// reaches the result does not depend on those parts.
     #[doc(hidden)]
     #[must_use]
     pub fn assuming(&self, parts: &[Self]) -> Self {
@@ -44,7 +44,7 @@ impl Predicate {
         other
     }
 
-    /// Returns the condition that one of some parts is true; `None` if there is no part.
+    /// Returns the disjunction of `parts`; `None` if `parts` is empty.
     #[doc(hidden)]
     pub fn any_of(parts: &[Self]) -> Option<Self> {
         let any = Condition::Any(parts.iter().map(|part| part.condition().clone()).collect());
@@ -60,7 +60,7 @@ impl Predicate {
         self.first_step(&mut replay, since, last).is_some()
     }
 
-    /// Makes one part of all that have one canonical form, as the parser's copies for each node have.
+    /// Merges the parts that have the same canonical words, such as the copies that the parser makes for each node.
     fn distinct(&self, parts: Vec<Condition>) -> Vec<Self> {
         let mut groups: Vec<(String, Vec<Condition>)> = vec![];
         for part in parts {
@@ -78,8 +78,7 @@ impl Condition {
     const ALWAYS: Self = Self::All(vec![]);
     const NEVER: Self = Self::Any(vec![]);
 
-    /// Passes each negated part to `is_assumed`, and makes it always true if that says so. A situation is one leaf, because its
-    /// words are the protocol's own.
+    /// Replaces by true each negated part that `is_assumed` accepts. A situation counts as one leaf, because the protocol defines it.
     fn assume_negated(&mut self, is_negated: bool, is_assumed: &mut dyn FnMut(&Self) -> bool) {
         let parts = match self {
             Self::Not(inner) => return inner.assume_negated(!is_negated, is_assumed),
@@ -114,7 +113,7 @@ impl Condition {
         }
     }
 
-    /// Returns what a leaf with a negation of its own denies: `some node is leader` for `there is no leader`.
+    /// Returns the positive form of a leaf that contains a negation: `some node is leader` for `there is no leader`.
     fn denied(&self) -> Option<Self> {
         let mut leaf = self.clone();
         let subject = match &mut leaf {

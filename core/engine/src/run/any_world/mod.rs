@@ -66,7 +66,7 @@ pub(crate) trait AnyWorld: Send + Sync {
     fn has_disk_copy(&self, node: NodeId) -> bool;
     /// Returns the summary of the message in a slot; empty if there is none.
     fn message_summary(&self, slot: u32) -> String;
-    /// Returns the label of the message in a slot; empty if there is none.
+    /// Returns the label of the message in a slot; empty if the slot has no message.
     fn message_label(&self, slot: u32) -> String;
     fn phases(&self) -> Vec<PhaseTrack>;
     /// Returns the panels about the whole run.
@@ -187,7 +187,7 @@ pub(crate) struct AssumptionSpec {
     pub(crate) properties: &'static [&'static str],
     /// Whether the assumption matters under the run's parameters.
     pub(crate) is_needed: bool,
-    /// Whether only the user's settings or operations can violate it.
+    /// Whether only the user's settings or operations can violate the assumption.
     pub(crate) is_of_settings: bool,
 }
 
@@ -206,9 +206,9 @@ pub(crate) trait FigureRecorder: Send {
     fn record(&mut self, world: &dyn AnyWorld, command: Option<&Command>);
     /// Forgets the steps up to and including `step`.
     fn forget_until(&mut self, step: u64);
-    /// Returns the figures of `world`, from the recorded steps after step `since` and up to the world's own.
+    /// Returns the figures of `world`, from the recorded steps after step `since` and up to the world's current step.
     ///
-    /// `reason` is the index of the rule that the last step's sentence states. With `annotations`, it completes those too.
+    /// `reason` is the index of the rule that the last step's sentence states. Also completes `annotations`, if given.
     fn figures(
         &self,
         world: &dyn AnyWorld,

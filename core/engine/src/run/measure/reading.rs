@@ -11,7 +11,7 @@ pub struct Reading {
     pub view: MeasureView,
     /// The measured value; `None` while there is nothing to measure.
     pub value: Option<f64>,
-    /// The value of the formula; `None` if it does not apply.
+    /// The value of the formula; `None` if the formula does not apply.
     pub theory: Option<f64>,
 }
 

@@ -7,7 +7,7 @@ use crate::run::session::Session as _;
 use crate::view::figure::Figure;
 use crate::view::{Annotations, Frame, StepView, main_reason};
 
-/// A recording that is at most this many steps behind is continued, which is faster than a new one from a snapshot.
+/// A recording that is at most this many steps behind is continued, which is faster than recording anew from a snapshot.
 const CATCH_UP_STEPS_MAX: u64 = 32;
 
 /// Consecutive recorded steps of one branch.
@@ -28,7 +28,7 @@ impl Timeline {
         self.draw(last.as_ref(), None)
     }
 
-    /// Returns the figures and the annotations of `frame`, which is that of the current step.
+    /// Returns the figures and the annotations of `frame`, which must be the current step's frame.
     pub(crate) fn illustrate(&mut self, frame: &Frame) -> (Vec<Figure>, Annotations) {
         let mut annotations = Annotations::of(frame);
         let command =

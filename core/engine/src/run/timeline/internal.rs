@@ -38,7 +38,7 @@ impl Timeline {
         self.any_world().kernel().keeps_order(from, to)
     }
 
-    /// Returns the FIFO link on which the current step has delivered a message before an earlier one.
+    /// Returns the FIFO link on which the current step has delivered a message before an earlier message.
     pub fn reordered_link(&self) -> Option<(NodeId, NodeId)> {
         self.any_world().kernel().overtaken_link().filter(|(from, to)| self.keeps_order(*from, *to))
     }
@@ -68,7 +68,7 @@ impl Timeline {
         self.any_world().node_fingerprint(node)
     }
 
-    /// Describes a node's last handler, if the protocol is a program.
+    /// Returns the coverage of a node's last handler, if the protocol is a program.
     pub fn program_coverage(&self, node: NodeId) -> Option<ProgramCoverage> {
         self.any_world().program_coverage(node)
     }

@@ -8,7 +8,7 @@ use crate::run::measure::{Asked, Disturbances, Evidence, Exact, Measure, Reading
 use crate::spec::operation::OperationKind;
 use crate::view::{Lens, MeasureView, Measures, NodeFrame, Rank};
 
-/// The exact functions of the common measures.
+/// The functions that compute common measures without rounding to thousandths.
 const COMMON_EXACT: &[Exact] = &[Exact::Value("availability", |run| run.exact_availability())];
 
 impl Timeline {

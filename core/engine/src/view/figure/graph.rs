@@ -14,7 +14,7 @@ pub struct Graph {
     pub edges: Vec<Edge>,
     /// What the looks and tones of nodes mean.
     pub legend: Vec<GridCell>,
-    /// What those of arrows mean.
+    /// What the looks and tones of arrows mean.
     pub edge_legend: Vec<GridCell>,
 }
 
@@ -32,24 +32,24 @@ pub struct Table {
 /// A node of a [`Graph`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Node {
-    /// Its look and texts.
+    /// The node's look and texts.
     pub cell: GridCell,
-    /// A few words beside it: `tip of m1`. May be empty.
+    /// A few words beside the node: `tip of m1`. May be empty.
     pub tag: String,
-    /// The index of its column. On a circle, one of the [`POSITIONS`](super::ring::POSITIONS).
+    /// The index of the node's column. On a circle, one of the [`POSITIONS`](super::ring::POSITIONS).
     pub column: u32,
-    /// The index of its row. On a circle, 0.
+    /// The index of the node's row. On a circle, 0.
     pub row: u32,
 }
 
 /// An arrow between two different nodes.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Edge {
-    /// The index of the node that it leaves.
+    /// The index of the node that the arrow leaves.
     pub from: usize,
-    /// The index of the node that it points to.
+    /// The index of the node that the arrow points to.
     pub to: usize,
-    /// Its look and label.
+    /// The arrow's look and label.
     pub cell: GridCell,
 }
 

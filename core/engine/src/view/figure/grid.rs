@@ -49,7 +49,7 @@ pub struct Heading {
     pub label: String,
     /// Smaller text under it: `promised 2, leader`. May be empty.
     pub note: String,
-    /// Whether the step is about its row or column, which a grid then shades and does not leave out.
+    /// Whether the current step is about this heading's row or column. A grid shades that row or column, and never omits it.
     pub is_subject: bool,
 }
 

@@ -23,7 +23,7 @@ pub struct Intervals {
     pub rows: Vec<Row>,
     /// Requests to the last row, oldest first.
     pub requests: Vec<Request>,
-    /// The periods of conflict, marked across all rows. They are drawn as harm if a bar is [`BarKind::Wrong`].
+    /// The periods of conflict, marked across all rows. They are drawn in the colour of a violation if a bar is [`BarKind::Wrong`].
     pub bands: Vec<Band>,
     /// What the kinds of bars mean here: at most five entries of a few words.
     pub legend: Vec<(BarKind, &'static str)>,
@@ -47,7 +47,7 @@ pub struct Row {
     pub events: Vec<Time>,
     /// What these events are, in the plural: `renewals`.
     pub events_name: &'static str,
-    /// Whether the current step is about it.
+    /// Whether the current step is about this row.
     pub is_subject: bool,
     /// Single moments, each with a label.
     pub marks: Vec<Mark>,
@@ -56,11 +56,11 @@ pub struct Row {
 /// A moment in a row, such as a timestamp.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Mark {
-    /// Its time.
+    /// The time of the mark.
     pub at: Time,
-    /// Its look and label.
+    /// The mark's look and label.
     pub cell: GridCell,
-    /// Whether a line through all rows lets readers compare it with other times.
+    /// Whether a line through all rows lets readers compare the mark with other times.
     pub has_guide: bool,
 }
 
@@ -80,7 +80,7 @@ pub struct Bar {
     pub short_label: String,
     /// Why it ended, if that matters: `expired`.
     pub ending: Option<&'static str>,
-    /// A cell whose look and tone replace those of its kind.
+    /// A cell whose look and tone replace the defaults of the bar's kind.
     pub style: Option<GridCell>,
 }
 

@@ -27,7 +27,7 @@ pub struct LogRow {
     pub leads: bool,
     /// Whether the current step has changed the row.
     pub is_changed: bool,
-    /// The entries, each with its index. A snapshot spans several. [`Logs::LOOKS`] says what their looks mean.
+    /// The entries, each with its index. A snapshot spans several indices. [`Logs::LOOKS`] says what the entries' looks mean.
     pub entries: Vec<(u64, GridCell)>,
     /// The index of the last entry of the whole log.
     pub last_index: u64,
@@ -48,7 +48,7 @@ impl Logs {
         (Look::Harm, "violation"),
     ];
 
-    /// Returns the last `count` of some indices, or earlier ones around `focus` if it is not among those.
+    /// Returns the last `count` of `indices`. If `focus` is before that window, returns a window around `focus` instead.
     pub fn window(indices: Range<u64>, focus: Option<u64>, count: u64) -> Range<u64> {
         let latest = indices.end.saturating_sub(count);
         let earlier = focus.filter(|focus| *focus < latest).map(|focus| focus.saturating_sub(count / 3));

@@ -33,7 +33,7 @@ pub struct Figure {
     pub conclusion: String,
     /// Whether that sentence reports harm, such as a stale read.
     pub is_harmful: bool,
-    /// The request, round or operation that it draws or highlights. Empty if it shows the whole system alike.
+    /// The request, round or operation that the figure draws or highlights. Empty if the figure is about the whole system.
     pub subject: StepSubject,
 }
 
@@ -87,7 +87,7 @@ pub enum FigureBody {
     Sequence(sequence::Sequence),
     /// Sets of nodes that may overlap.
     Sets(sets::Sets),
-    /// The same, with arrows to some nodes, or nodes that have lost data.
+    /// Like `Sets`, with arrows to some nodes, or nodes that have lost data.
     MarkedSets(sets::MarkedSets),
     /// Cells in labelled rows and columns.
     Grid(grid::Grid),

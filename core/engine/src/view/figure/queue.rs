@@ -30,7 +30,7 @@ pub struct QueuedRequest {
     pub is_retry: bool,
     /// Whether its sender no longer waits for the answer.
     pub is_abandoned: bool,
-    /// Whether it is an attempt of [`Queue::subject`].
+    /// Whether this request is an attempt of [`Queue::subject`].
     pub is_subject: bool,
 }
 
@@ -75,7 +75,7 @@ impl Queue {
         [self.requests.len() - retries, retries, abandoned]
     }
 
-    /// Returns how often the subject is in the queue, if there is one: `order 7 of c3: 2 queued`.
+    /// Returns a note on how often the subject is queued: `order 7 of c3: 2 queued`. `None` without a subject.
     pub fn subject_note(&self) -> Option<String> {
         let count = self.requests.iter().filter(|request| request.is_subject).count();
         (!self.subject.is_empty()).then(|| format!("{}: {count} queued", self.subject))

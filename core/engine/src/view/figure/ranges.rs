@@ -19,13 +19,13 @@ pub struct Ranges {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Estimate {
-    /// Where it comes from: `s1`, `sample 2`.
+    /// The source of the estimate: `s1`, `sample 2`.
     pub name: String,
     /// The lower bound, the value and the upper bound.
     pub values: [i64; 3],
     /// What it stands for.
     pub kind: BarKind,
-    /// What became of it, in a word: `outvoted`.
+    /// What became of the estimate, in a word: `outvoted`.
     pub note: String,
 }
 

@@ -35,7 +35,7 @@ pub struct SizeRule {
 pub struct Element {
     /// Its name: `n1`.
     pub name: String,
-    /// What it holds: `25`. Several values stand on a line each.
+    /// The value that the element holds: `25`. Several values are drawn on separate lines.
     pub value: String,
     /// A detail of the value, left out where there is no room: `version 3`. May be empty.
     pub detail: String,
@@ -123,13 +123,13 @@ impl Sets {
     }
 }
 
-/// Two sets, with what happens to their nodes outside them.
+/// Two sets of nodes, with arrows for the values that are sent to nodes, and marks on the nodes that have lost data.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct MarkedSets {
     /// The sets.
     pub sets: Sets,
-    /// The values that are sent to nodes. Those with the same label share it.
+    /// The values that are sent to nodes. A label that several transfers have is drawn once.
     pub transfers: Vec<SetTransfer>,
     /// The indices of the elements that have lost data. Their statuses must say so.
     pub harmed: Vec<usize>,
@@ -143,15 +143,15 @@ pub struct SetTransfer {
     pub label: String,
     /// The colour of the message.
     pub tone: Tone,
-    /// The sender's index in [`Sets::elements`], if it is among them.
+    /// The sender's index in [`Sets::elements`], if the sender is an element.
     pub from: Option<usize>,
     /// The receiver's index.
     pub to: usize,
-    /// How far it has come.
+    /// Whether the value is in flight, delivered or lost.
     pub delivery: Delivery,
 }
 
-/// How far a transfer has come.
+/// The delivery status of a transfer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Delivery {
@@ -159,12 +159,12 @@ pub enum Delivery {
     InFlight,
     /// It has arrived.
     Delivered,
-    /// It will not arrive.
+    /// The value will not arrive.
     Lost,
 }
 
 impl Delivery {
-    /// Returns it in words.
+    /// Returns the status in words.
     pub const fn words(self) -> &'static str {
         match self {
             Self::InFlight => "on its way",

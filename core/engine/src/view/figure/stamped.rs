@@ -27,7 +27,7 @@ pub struct Stamped {
     pub formulas: Vec<(String, String)>,
     /// A cut through the rows, as the number of each row's events that lie before it. Empty for none.
     pub cut: Vec<usize>,
-    /// The indices of the rows that the cut has not reached. It is not drawn towards them.
+    /// The indices of the rows that the cut has not reached. The cut's line is not drawn towards these rows.
     pub uncut_rows: Vec<usize>,
 }
 
@@ -45,7 +45,8 @@ pub struct StampedEvent {
     pub relation: Option<Relation>,
     /// Whether something went wrong in it.
     pub is_harmful: bool,
-    /// Whether it defines the cut. It is filled, and if it is its row's first event that is not before the cut, that passes through it.
+    /// Whether the event defines the cut. Such an event is drawn filled. The cut passes through the event if all earlier events of
+    /// the row, but not the event itself, are before the cut.
     pub is_on_cut: bool,
 }
 

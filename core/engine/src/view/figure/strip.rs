@@ -11,7 +11,7 @@ use super::grid::GridCell;
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct LogStrip {
-    /// The number that the figure above is about. Where not all entries have room for their text, those around it keep theirs.
+    /// The number of the entry that the figure above is about. If space is short, the entries around this entry keep their text.
     pub focus: Option<u64>,
     /// The rows, from the top.
     pub rows: Vec<StripRow>,
@@ -21,11 +21,11 @@ pub struct LogStrip {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct StripRow {
-    /// The name: `n1`.
+    /// The row's name: `n1`.
     pub name: String,
-    /// The low watermark h and the high watermark H of a log. It holds the numbers above h, up to H.
+    /// The low watermark h and the high watermark H of a log. The log holds the numbers above h, up to H.
     pub watermarks: Option<(u64, u64)>,
-    /// What has replaced the entries up to the low watermark.
+    /// The cell that is drawn in place of the entries up to the low watermark.
     pub discarded: Option<GridCell>,
     /// The entries with their numbers, in rising order. An entry's note names its look, and moves to the legend if it has no room.
     pub entries: Vec<(u64, GridCell)>,

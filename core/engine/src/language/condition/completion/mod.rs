@@ -1,7 +1,7 @@
 //! Offers the words that can follow the beginning of a condition.
 //!
-//! Sentence `pattern`s propose the next words, and an ending for them. A proposal is offered only if the parser accepts that whole
-//! text. So the patterns need not repeat the grammar's rules, and no offer is a dead end.
+//! Sentence `pattern`s propose the next words, and an ending for the sentence. A proposal is offered only if the parser accepts that
+//! whole text. So the patterns need not repeat the grammar's rules, and no offer is a dead end.
 
 mod pattern;
 mod sentences;
@@ -16,17 +16,17 @@ use crate::run::session::Session;
 use pattern::{Pattern, Proposal, Typed};
 use serde::{Deserialize, Serialize};
 
-/// A longer text is not completed.
+/// Maximum number of words in a text that is completed.
 const WORDS_MAX: usize = 30;
-/// The most completions of one text.
+/// Maximum number of completions of one text.
 const OFFERED_MAX: usize = 150;
-/// The most words in a connective or a suffix, as in `for 100 ms`.
+/// Maximum number of words in a connective or a suffix, as in `for 100 ms`.
 const CONTINUATION_WORDS_MAX: usize = 3;
 /// The words after which another part of a condition begins.
 const CONNECTIVES: [&str; 10] =
     ["and", "or", "then", "before", "after", "while", "without", "but", "when", "not"];
 
-/// A way to go on.
+/// A suggested continuation of a partly typed condition.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Completion {
     /// The typed text with the next words, and a space.
@@ -49,7 +49,7 @@ pub struct Completer {
 }
 
 impl Completer {
-    /// Collects what can be said about a session's system. A program's nested fields are those that exist at the current step.
+    /// Collects the vocabulary of a session's system. A program's nested fields are those that exist at the current step.
     pub fn new(session: &dyn Session, aliases: &Aliases) -> Self {
         let cast = aliases.cast(session);
         let lexicon = Lexicon::new(&cast);
@@ -58,7 +58,7 @@ impl Completer {
         Self { names: sentences::names(&cast, session), cast, lexicon, sentences }
     }
 
-    /// Returns the ways to go on from a text. `session` is any run with the same system and parameters.
+    /// Returns the completions of `text`. `session` is any run with the same system and parameters.
     pub fn complete(&self, session: &dyn Session, text: &str) -> Vec<Completion> {
         let words: Vec<&str> = text.split_whitespace().collect();
         if words.len() > WORDS_MAX {

@@ -1,4 +1,4 @@
-//! Sentences with choices, and the words that they propose after a typed beginning.
+//! Sentence patterns with alternative phrases, which propose the next words of a partly typed condition.
 
 use std::rc::Rc;
 
@@ -12,7 +12,7 @@ pub(super) fn slot(phrases: &[&str]) -> Slot {
 /// A sentence with one phrase from each slot.
 pub(super) struct Pattern(pub(super) Vec<Slot>);
 
-/// The last words of a text.
+/// The last words that the user has typed, which are matched against a pattern.
 #[derive(Clone, Copy)]
 pub(super) struct Typed<'a> {
     pub(super) words: &'a [&'a str],
@@ -22,7 +22,7 @@ pub(super) struct Typed<'a> {
 
 /// Words that may come next.
 pub(super) struct Proposal {
-    /// The number of typed words at the end that they replace.
+    /// The number of typed words at the end that the proposal replaces.
     pub(super) replaced: usize,
     pub(super) words: String,
     /// Further words that would finish the sentence.
@@ -31,7 +31,7 @@ pub(super) struct Proposal {
 }
 
 impl Pattern {
-    /// Returns the phrases that can finish or follow the typed words, if those begin this sentence.
+    /// Returns the phrases that can finish or follow the typed words, if the typed words begin this sentence.
     pub(super) fn propose(&self, typed: Typed<'_>) -> Vec<Proposal> {
         propose(&self.0, typed)
     }
@@ -65,7 +65,7 @@ impl Typed<'_> {
         Self { words: &self.words[count..], ..self }
     }
 
-    /// Returns whether nothing is typed, or only the first letters of a word.
+    /// Returns whether nothing is typed, or only the first letters of `word`.
     fn begins(self, word: &str) -> bool {
         match self.words {
             [] => true,

@@ -5,11 +5,11 @@ use crate::language::condition::lexicon::Lexicon;
 use crate::language::selector::Cast;
 use crate::run::session::Session;
 
-/// The most nodes that are offered by name.
+/// Maximum number of nodes that are offered by name.
 pub(super) const NODES_MAX: usize = 20;
 pub(super) const NUMBERS: [&str; 4] = ["1", "2", "3", "0"];
 pub(super) const TIMES: [&str; 3] = ["100 ms", "1 s", "5 s"];
-/// A state of every system.
+/// A condition that is valid in every system.
 const QUIET: &str = "nothing is in flight";
 
 /// A whole condition with its synonyms.
@@ -19,7 +19,7 @@ pub(super) struct Name {
 }
 
 impl Name {
-    /// Proposes the first spelling that has all typed words in their order, unless one is typed in full.
+    /// Proposes the first spelling that has all typed words in their order, unless a spelling is typed in full.
     pub(super) fn propose(&self, typed: Typed<'_>) -> Option<Proposal> {
         let text = typed.words.join(" ");
         let fits = |name: &&String| {
@@ -82,7 +82,7 @@ pub(super) fn about_nodes(cast: &Cast, lexicon: &Lexicon) -> Vec<Pattern> {
     all
 }
 
-/// Returns what can follow a whole condition.
+/// Returns the patterns that can follow a whole condition.
 pub(super) fn continuations() -> [Pattern; 3] {
     [
         Pattern(vec![slot(&["and", "or", "then", "before", "while"]), slot(&[QUIET])]),
@@ -99,7 +99,7 @@ fn subjects(cast: &Cast) -> Slot {
     let mut all =
         slot(&[&["somebody"][..], &node_names(cast), &["the leader", "a server"]].concat()).to_vec();
     all.extend(cast.called.iter().cloned());
-    // A role such as “in doubt” or “waiting” is no noun.
+    // A role such as “in doubt” or “waiting” is not a noun.
     let is_noun = |role: &&str| !role.contains(' ') && !role.ends_with("ed") && !role.ends_with("ing");
     let nouns = cast
         .vocabulary
@@ -115,7 +115,7 @@ fn subjects(cast: &Cast) -> Slot {
     all.into()
 }
 
-/// Returns the words that operations take, and these strings of a program.
+/// Returns the words that operations take as arguments, followed by `strings`.
 pub(super) fn known_words<'a>(cast: &'a Cast, strings: &'a [String]) -> Vec<&'a str> {
     let args = cast.meta.operations.iter().flat_map(|spec| spec.args);
     let mut words: Vec<&str> = args.flat_map(|arg| arg.words).copied().collect();
@@ -123,7 +123,7 @@ pub(super) fn known_words<'a>(cast: &'a Cast, strings: &'a [String]) -> Vec<&'a 
     words
 }
 
-/// Returns what is offered for a value in a sentence, whose type is not declared.
+/// Returns the phrases to offer where a sentence has a value of unknown type.
 fn any_value(cast: &Cast) -> Slot {
     let words = known_words(cast, cast.vocabulary.program.compared);
     slot(&[&["something", "somebody"][..], &node_names(cast), &NUMBERS, &words].concat())

@@ -1,4 +1,4 @@
-//! The readings of a condition's leaves.
+//! Writes the leaves of a condition in canonical words.
 
 use super::Writer;
 use crate::base::duration::time_text;
@@ -54,7 +54,7 @@ impl Writer<'_> {
         }
     }
 
-    /// Returns the reading of the step at which a state becomes true.
+    /// Returns the canonical words for the step at which a state becomes true.
     pub(super) fn onset(&mut self, state: &Condition) -> String {
         match state {
             Condition::Atom(Atom::State { subject, states, .. }) => self.state(subject, BECOMES, states),
@@ -134,7 +134,7 @@ impl Writer<'_> {
     fn action(&mut self, subject: &Subject, action: &Action) -> String {
         let actor = self.actor(subject);
         match action {
-            // This stands only inside a situation, which is written by its name.
+            // This action occurs only inside a situation, which is written by its name.
             Action::Situation(_) => actor + " acts",
             Action::Rules(own) => format!("{actor} {}", own.text),
             Action::Says(own) => format!("{actor} {}", own.text),

@@ -15,7 +15,7 @@ use crate::run::meta::Meta;
 use crate::run::vocabulary::SituationSpec;
 use std::sync::Arc;
 
-/// The names behind the indices in a condition.
+/// The names to which the indices in a parsed condition refer.
 #[derive(Debug, Clone)]
 pub(super) struct Terms {
     meta: &'static Meta,
@@ -29,7 +29,7 @@ impl Terms {
         Self { meta: cast.meta, members: Arc::clone(&cast.members), situations }
     }
 
-    /// Returns the reading of a condition.
+    /// Returns `condition` in canonical words.
     pub(super) fn reading(&self, condition: &Condition) -> String {
         Writer { terms: self, followed: None }.condition(condition).words
     }
@@ -37,14 +37,14 @@ impl Terms {
 
 struct Writer<'a> {
     terms: &'a Terms,
-    /// The node to which the last narrowed subject was narrowed.
+    /// The node of the last subject that was restricted to one node. A further subject with that node is written as “the same node”.
     followed: Option<NodeId>,
 }
 
 #[derive(PartialEq)]
 struct Text {
     words: String,
-    /// Whether it needs parentheses inside another text.
+    /// Whether the text joins several parts, and so needs parentheses inside another text.
     is_joined: bool,
 }
 
@@ -100,7 +100,7 @@ impl Writer<'_> {
         format!("{} {connective} {}", self.part(first), self.part(second))
     }
 
-    /// Joins some parts. The copies that the parser makes of one part for each node are written once.
+    /// Joins `parts` with `connective`. The copies that the parser makes of one part for each node are written once.
     fn list(&mut self, parts: &[Condition], connective: &str) -> Text {
         let (mut texts, followed) = (Vec::new(), self.followed);
         for part in parts {

@@ -1,4 +1,4 @@
-//! The readings of subjects and selectors.
+//! Writes subjects and selectors in canonical words.
 
 use super::Writer;
 use crate::base::member::MemberKind;
@@ -10,7 +10,7 @@ use crate::language::selector::{Pick, Selector, SelectorItem};
 const LISTED_MAX: usize = 5;
 
 impl Writer<'_> {
-    /// Returns a subject, and whether it is a plural.
+    /// Returns the words for `subject`, and whether they are plural.
     pub(super) fn subject(&mut self, subject: &Subject) -> (String, bool) {
         let (text, is_plural) = self.counted(&subject.selector, subject.count);
         if subject.only.is_none() || std::mem::replace(&mut self.followed, subject.only) != subject.only {
@@ -21,7 +21,7 @@ impl Writer<'_> {
         (if is_anybody { "the same node".into() } else { format!("the same node, {text},") }, false)
     }
 
-    /// Returns a subject that takes a verb in the singular.
+    /// Returns the words for `subject`, in a form that takes a singular verb.
     pub(super) fn actor(&mut self, subject: &Subject) -> String {
         match self.subject(subject) {
             (text, true) => format!("each of {text}"),
@@ -31,7 +31,7 @@ impl Writer<'_> {
 
     fn counted(&self, selector: &Selector, count: Count) -> (String, bool) {
         let nodes = self.selector(selector);
-        // A role is written as it was typed, which has the right number.
+        // A role is written as it was typed, so it is already singular or plural as needed.
         let noun = match &selector.items[..] {
             _ if !selector.but.is_empty() => None,
             [SelectorItem::All(kind) | SelectorItem::OfKind(kind, Pick::Every)] => {
