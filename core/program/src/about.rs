@@ -7,7 +7,7 @@ use playground_engine::param::ParamSpec;
 use playground_engine::protocol::Source;
 use playground_engine::scenario::Scenario;
 
-/// The most sources, simplifications and keywords, each.
+/// Maximum length of each of the lists of sources, simplifications and keywords.
 const TEXTS_MAX: usize = 32;
 
 /// The texts that a built-in protocol declares under the same names.
@@ -82,13 +82,13 @@ fn conditions(all: &Reader<'_>) -> Result<Vec<(String, &'static str)>, String> {
 fn source(own: &Reader<'_>) -> Result<Source, String> {
     own.allow(&["title", "url"])?;
     let url = own.field("url").prose_or("")?;
-    // The page makes it a link.
+    // The page makes the URL a link.
     own.field("url")
         .require(url.is_empty() || url.starts_with("https://"), "an address that begins with https://")?;
     Ok(Source { title: own.field("title").prose_or(url)?, url })
 }
 
-/// Reads a scenario: a run text, or an object with one.
+/// Reads a scenario: a run text, or an object that contains a run text.
 pub(crate) fn scenario(
     id: &'static str,
     own: &Reader<'static>,

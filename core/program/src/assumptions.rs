@@ -1,4 +1,4 @@
-//! What a program's properties depend on. Once a run violates that, they are “not guaranteed”.
+//! The assumptions of a program's properties. Once a run violates an assumption, the dependent properties are “not guaranteed”.
 
 use crate::call::query;
 use crate::error::one_line;
@@ -52,7 +52,7 @@ fn loss(step: &Observation<'_, Interpreted>) -> Option<String> {
 /// An entry of `assumes`.
 pub(crate) struct Assumed {
     pub(crate) text: &'static str,
-    /// The ids of the properties that depend on it; empty for all.
+    /// The ids of the properties that depend on the assumption; empty for all.
     pub(crate) properties: &'static [&'static str],
     never: Vec<Detector<Interpreted>>,
     has_function: bool,
@@ -70,7 +70,7 @@ impl Assumed {
     }
 }
 
-/// Describes how a step violates the assumption with an index. One that cannot be checked counts as violated.
+/// Describes how a step violates the assumption at `index`. An assumption that cannot be checked counts as violated.
 pub(crate) fn violation(step: &Observation<'_, Interpreted>, index: usize) -> Option<String> {
     let program = step.protocol.program;
     let Assumed { text, never, has_function, .. } = &program.definition.assumes[index];

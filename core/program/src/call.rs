@@ -21,7 +21,7 @@ use std::sync::Arc;
 
 /// The cache is emptied when its inputs and outputs reach this size.
 const CACHE_BYTES_MAX: usize = 16 << 20;
-/// The largest state of a node, and the largest message, as JSON.
+/// Maximum size of the JSON of a node's state or of a message, in bytes.
 pub(crate) const DATA_BYTES_MAX: usize = 64 << 10;
 /// The [missing input](Handled::missing_input) of a handler that reads its clock.
 pub(crate) const CLOCK: u32 = 0;
@@ -33,7 +33,7 @@ const SUMMARY_BYTES_MAX: usize = 80;
 pub(crate) const CLIENT: &str = "client";
 
 thread_local! {
-    /// The slug of the program that the interpreter has.
+    /// The slug of the program that is loaded in this thread's interpreter.
     static CURRENT: Cell<Option<&'static str>> = const { Cell::new(None) };
     static CACHE: RefCell<Cache> = RefCell::default();
 }
@@ -78,7 +78,7 @@ fn send(
     })
 }
 
-/// Returns what `read` makes of a program's output for an input. It must depend on nothing else.
+/// Calls the program with `input`, and parses the output with `read`. The result is cached, so `read` must be a pure function.
 pub(crate) fn call<T: Any + Send + Sync>(
     program: &'static Program,
     input: String,
@@ -101,7 +101,7 @@ pub(crate) fn call<T: Any + Send + Sync>(
     Ok(result?.downcast().expect("an input is always read as the same type"))
 }
 
-/// Calls the function at a path of the definition as a property is called, with the object `more` added to its run.
+/// Calls the program's function at `path` with the arguments of a property. The keys of the object `more` are added to the run.
 pub(crate) fn query(
     program: &'static Program,
     path: &[&str],
@@ -141,10 +141,10 @@ pub(crate) struct Handled {
     pub(crate) logs: Vec<String>,
     /// The text, section and weight of each call of `node.why`.
     whys: Vec<(String, String, String)>,
-    /// Those as rules, each with the rest of its sentence.
+    /// The entries of `whys` as rules, each with the rest of its sentence.
     #[serde(skip)]
     pub(crate) reasons: Vec<(&'static Wording, Arc<str>)>,
-    /// Its exception. It then has no effect but its logs.
+    /// The exception that the handler has thrown, if any. Such a handler has no effect except its logs.
     pub(crate) thrown: Option<Exception>,
     /// The new state: a line of JSON for each field.
     #[serde(skip)]
@@ -158,7 +158,7 @@ pub(crate) struct Handled {
     /// The details of the step, as predicates of sentences.
     #[serde(skip)]
     pub(crate) reports: Vec<Arc<str>>,
-    /// Whether it has changed no field, logged nothing, and told no client anything, like most heartbeats.
+    /// Whether the handler has changed no field, logged nothing, and told no client anything, like most heartbeats.
     #[serde(skip)]
     pub(crate) is_routine: bool,
 }
@@ -229,7 +229,7 @@ impl Handled {
     }
 }
 
-/// Returns a new value as one short line. A long one begins shortly before its first difference from the old one.
+/// Returns a new value as one short line. A long value begins shortly before its first difference from `old`.
 fn from_difference(old: &str, new: &str) -> String {
     let (old, new) = (&*readable(old), &*readable(new));
     let same_chars = old.chars().zip(new.chars()).take_while(|(old, new)| old == new).count();

@@ -16,7 +16,7 @@ use std::sync::{Mutex, PoisonError};
 /// The id of the rule for each detail of a step: its message, a logged line, a long value, or a reply to a client.
 pub const REPORT_RULE: &str = "report";
 
-/// The most different sections that reasons cite, which are leaked.
+/// Maximum number of distinct sections that reasons cite. The rule for each section is leaked.
 const REASONS_MAX: usize = 1_000;
 
 /// One of a program's handlers.
@@ -27,9 +27,9 @@ pub(crate) struct Handler {
     /// The display name of the handler's timer.
     pub(crate) label: &'static str,
     pub(crate) line: u32,
-    /// The rule that names it. Its id is the handler's path, such as `on.ping`.
+    /// The rule that names the handler. The rule's id is the handler's path, such as `on.ping`.
     pub(crate) runs: Wording,
-    /// The same for a step that playback may pass over.
+    /// Like `runs`, for a routine step, which playback may skip.
     pub(crate) runs_routinely: Wording,
     /// The rule with the id [`REPORT_RULE`].
     pub(crate) reports: Wording,
@@ -95,7 +95,7 @@ pub(crate) fn meta(slug: &'static str, definition: &'static Definition) -> Meta 
     }
 }
 
-/// Returns the program's scenarios, or else one without faults that makes each request of the workload.
+/// Returns the program's scenarios, or else a scenario without faults that makes each request of the workload.
 pub(crate) fn scenarios(definition: &'static Definition) -> &'static [Scenario] {
     if !definition.scenarios.is_empty() {
         return &definition.scenarios;

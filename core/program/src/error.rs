@@ -5,7 +5,7 @@ use crate::spec;
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
-/// Longer texts from a program are cut, in characters.
+/// Maximum length of a text from a program, in characters. Longer texts are truncated.
 const TEXT_CHARS_MAX: usize = 300;
 /// What QuickJS calls the program's source in a stack trace.
 const SOURCE_NAME: &str = "<input>:";
@@ -24,12 +24,12 @@ impl ProgramError {
         Self { line: None, text: text.into() }
     }
 
-    /// Names the function in which it happened. That function's line stands in for an unknown one.
+    /// Adds the name of the function in which the error happened. The function's `line` is used if the error has no line.
     pub(crate) fn within(self, name: &str, line: Option<u32>) -> Self {
         Self { line: self.line.or(line), text: format!("{name} fails: {}", self.text) }
     }
 
-    /// Explains an exception of the program with a source.
+    /// Converts an exception to an error. `source` is the text of the program that has thrown the exception.
     pub(crate) fn thrown(Exception { message, stack }: Exception, source: &str) -> Self {
         let position = stack.split_once(SOURCE_NAME).map(|(_, rest)| rest);
         let line = position

@@ -16,7 +16,7 @@ use serde_json::Value as Json;
 use std::borrow::Cow;
 use std::sync::Arc;
 
-/// What the checks read.
+/// The state that is kept beside the nodes for the checks: the results of properties, and the clients' calls.
 #[derive(Debug, Clone, Default, Hash)]
 pub(crate) struct Ghost {
     /// The JSON that the properties have seen last. The properties are called again only when this JSON changes. The JSON lacks the
@@ -39,7 +39,7 @@ pub(crate) struct Ghost {
 #[derive(Debug, Clone, Hash)]
 struct Evaluated {
     verdict: Verdict,
-    /// The JSON of its memory afterwards.
+    /// The JSON of the property's memory after the call.
     memory: String,
 }
 
@@ -77,7 +77,7 @@ impl Ghost {
         }
     }
 
-    /// Returns the error that has stopped a node, or else that of a property.
+    /// Returns the error that has stopped a node, or else a property's error.
     pub(crate) fn error<'a>(&'a self, nodes: &'a Nodes<Interpreted>) -> Option<&'a ProgramError> {
         nodes.up().find_map(|(_, state)| state.error.as_ref()).or(self.error.as_ref())
     }
@@ -186,7 +186,7 @@ fn observed_step<'a>(
     }
 }
 
-/// Calls a property for each memory, from the one with index `first`. Also returns the first error: such a property does not hold.
+/// Calls one property for each memory, starting at index `first`. Also returns the first error. A property that throws does not hold.
 fn evaluate(
     program: &'static Program,
     first: usize,
@@ -200,7 +200,7 @@ fn evaluate(
     if let Ok(results) = check(first, memories) {
         return (results, None);
     }
-    // An error ends the whole call, so each property now gets one of its own.
+    // An error ends the whole call, so each property now gets a call of its own.
     let mut first_error = None;
     let results = (first..).zip(memories).map(|(index, memory)| match check(index, &[memory]) {
         Ok(results) => results[0].clone(),

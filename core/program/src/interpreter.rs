@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-/// The most memory of an interpreter.
+/// Maximum memory of an interpreter, in bytes.
 pub const MEMORY_BYTES_MAX: usize = 64 << 20;
 /// How often QuickJS may ask whether to stop one call. It asks after every 10,000 jumps and function calls.
 pub const POLLS_MAX: u32 = 100;
@@ -30,8 +30,8 @@ pub const RUNTIME: &str = concat!(
 
 /// Passes a text to the runtime, and returns its answer.
 ///
-/// Behind it is an instance of QuickJS for each thread, which has evaluated [`RUNTIME`] and has no access to its host but [`math`]. A
-/// call fails if it throws, or exceeds [`POLLS_MAX`] or [`MEMORY_BYTES_MAX`]. The instance may then forget its program.
+/// Behind this function is an instance of QuickJS for each thread, which has evaluated [`RUNTIME`] and has no access to its host but
+/// [`math`]. A call fails if it throws, or exceeds [`POLLS_MAX`] or [`MEMORY_BYTES_MAX`]. The instance may then forget its program.
 pub type Interpreter = fn(&str) -> Result<String, CallError>;
 
 /// Why a call has no result.
@@ -74,13 +74,13 @@ impl fmt::Display for HostFault {
 /// An error that a call has thrown.
 #[derive(Debug, Clone, serde::Deserialize)]
 pub struct Exception {
-    /// Its `message`.
+    /// The JavaScript error's `message`.
     pub message: String,
-    /// Its `stack`.
+    /// The JavaScript error's `stack`.
     pub stack: String,
 }
 
-/// Computes the function of JavaScript's `Math` with a name, with the same result on every target.
+/// Computes JavaScript's `Math[name]`, with the same result on every target.
 pub fn math(name: &str, x: f64, y: f64) -> f64 {
     match name {
         "acos" => libm::acos(x),

@@ -93,7 +93,7 @@ pub(crate) fn complete(
     }
 }
 
-/// Returns what a measure knows of the run beyond what a property does.
+/// Returns, as JSON, the facts about the run that measures get and properties do not.
 fn run_json(protocol: &Interpreted, evidence: &Evidence<'_>, lossy_links: Option<&[Json]>) -> String {
     let kinds = protocol.program.entry.meta.messages.iter();
     let sent = Json::from_iter(kinds.zip(evidence.sent).map(|(kind, count)| (kind.name, *count)));

@@ -1,4 +1,4 @@
-//! Counts the work of a thread's calls into programs, and cuts a run off between two of them.
+//! Counts the work of a thread's calls into programs, and cuts a run off between two calls.
 //!
 //! A cut-off unwinds the stack. So no call returns an error for it, which would be cached and blamed on the program. WebAssembly
 //! cannot unwind: the page ends its worker instead.
@@ -65,8 +65,8 @@ pub fn set_interpreting(is_interpreting: bool) {
     });
 }
 
-/// Runs an action, or returns `None` if it is cut off. Its sessions must then be dropped. `should_stop` gets the thread's work so
-/// far, before each call into a program.
+/// Runs an action, or returns `None` if it is cut off. The action's sessions must then be dropped. `should_stop` gets the thread's
+/// work so far, before each call into a program.
 pub fn watch<T>(should_stop: impl Fn(u64) -> bool + 'static, action: impl FnOnce() -> T) -> Option<T> {
     let outer = SHOULD_STOP.replace(Some(Box::new(should_stop)));
     let result = catch_unwind(AssertUnwindSafe(action));
@@ -82,7 +82,7 @@ pub fn add(work: u64) {
     WORK.set(WORK.get().saturating_add(work));
 }
 
-/// Counts a call, and unwinds to [`watch`] if that says to stop.
+/// Counts a call, and unwinds to [`watch`] if its `should_stop` returns `true`.
 pub(crate) fn begin_call(input: &str) {
     add(CALL_WORK + BYTE_WORK * input.len() as u64);
     if SHOULD_STOP.with_borrow(|test| test.as_ref().is_some_and(|should_stop| should_stop(WORK.get()))) {

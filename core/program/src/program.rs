@@ -21,7 +21,7 @@ use std::sync::{Mutex, OnceLock, PoisonError};
 
 /// A program that has been loaded. It stays for the life of the process.
 pub struct Program {
-    /// The program as a system. Its slug is a hash of the source, by which every lookup of a protocol finds it.
+    /// The program as a system. The slug is a hash of the source, by which every lookup of a protocol finds the program.
     pub entry: Entry,
     pub(crate) definition: &'static Definition,
     pub(crate) source: &'static ProgramSource,
@@ -113,12 +113,12 @@ impl Program {
         handlers.find(|handler| handler.runs.id == rule).map(|handler| handler.line)
     }
 
-    /// Returns the line at which it declares its scenarios.
+    /// Returns the line at which the program declares its scenarios.
     pub fn line_of_scenarios(&self) -> Option<u32> {
         crate::definition::line_of_key(&self.source.text, "scenarios")
     }
 
-    /// Returns the error that has stopped a node, or that a property throws, at the current step of one of its runs.
+    /// Returns the error that has stopped a node, or that a property throws, at the current step of `session`.
     pub fn error(&self, session: &dyn Session) -> Option<ProgramError> {
         let world = session.timeline().world::<Interpreted>()?;
         world.ghost().error(world.nodes()).cloned()
@@ -135,7 +135,7 @@ impl Program {
         crate::ghost::has_calls(self.definition)
     }
 
-    /// Returns how it is to be tested.
+    /// Returns the settings for testing the program.
     pub fn test_settings(&self) -> Settings {
         let Definition { faults, settle_ms, tolerates, eventually, .. } = self.definition;
         Settings {
@@ -155,7 +155,7 @@ impl Program {
         self.definition.params.iter().find(|spec| MessageIds::is_param(spec)).map(|spec| (spec.id.into(), 1))
     }
 
-    /// Returns whether it has a workload or a property.
+    /// Returns whether the program has a workload or a property.
     pub fn has_requirements(&self) -> bool {
         let Definition { workload, always, sometimes, eventually, .. } = self.definition;
         workload.is_some() || [always, sometimes, eventually].iter().any(|own| !own.is_empty())
@@ -168,7 +168,7 @@ impl Program {
         names(&self.definition.sometimes).into_iter().filter(|name| !skipped.contains(name)).collect()
     }
 
-    /// Returns whether the “sometimes” property with a name holds at the current step of one of its runs.
+    /// Returns whether the “sometimes” property `name` holds at the current step of `session`.
     pub fn holds(&self, name: &str, session: &dyn Session) -> bool {
         let index = self.definition.sometimes.iter().position(|(own, _)| own == name);
         let world = session.timeline().world::<Interpreted>();

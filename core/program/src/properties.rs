@@ -20,7 +20,7 @@ const VALID_REPLIES: &str = "valid-replies";
 pub(crate) const LIVENESS: &str = "liveness";
 pub(crate) const LATENCY: &str = "latency";
 pub(crate) const BUILT_IN_IDS: [&str; 4] = [NO_ERRORS, VALID_REPLIES, LIVENESS, LATENCY];
-/// The most properties of each kind.
+/// Maximum number of properties of each kind.
 pub(crate) const PROPERTIES_MAX: usize = 12;
 
 /// The engine calls a check without its index, so each index has a function of its own.
@@ -134,7 +134,7 @@ fn properties(definition: &'static Definition, skipped: &[&str]) -> &'static [Pr
     properties.leak()
 }
 
-/// Returns the assumptions of `assumes` and `fifo`. By default, the properties with these ids depend on them.
+/// Returns the assumptions of `assumes` and `fifo`. By default, the properties with these ids depend on each assumption.
 fn declared_assumptions(
     definition: &Definition,
     ids: &'static [&'static str],
@@ -150,7 +150,7 @@ fn declared_assumptions(
     own.chain((definition.has_fifo && !skipped.contains(&FIFO_LINKS)).then_some(fifo)).collect()
 }
 
-/// Returns the id of the property with a name.
+/// Returns the id of the property with this name.
 pub(crate) fn id_of(name: &str) -> String {
     let words = name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
     Vec::from_iter(words).join("-").to_lowercase()

@@ -41,7 +41,7 @@ pub(crate) struct Interpreted {
     pub(crate) setup: Arc<str>,
     /// Like `setup`, with all faulty variants off; `None` if no faulty variant is on.
     pub(crate) correct_setup: Option<Arc<str>>,
-    /// Whether its links keep order.
+    /// Whether the run's links keep order.
     pub(crate) is_fifo: bool,
     /// The checks that apply with the run's parameters.
     pub(crate) checks: &'static Checks,
@@ -51,7 +51,7 @@ pub(crate) struct Interpreted {
 }
 
 impl Interpreted {
-    /// Returns the service that a member is, if it is one.
+    /// Returns the service with this id; `None` for a node of the program.
     pub(crate) fn service(&self, id: NodeId) -> Option<Service> {
         let services = &self.program.definition.services;
         (id.index() + services.len()).checked_sub(self.roster.len()).map(|index| services[index])
@@ -79,7 +79,7 @@ impl Interpreted {
 }
 
 impl Protocol for Interpreted {
-    /// Each program's entry has its own in the place of this one.
+    /// A placeholder: each program's entry has its own `Meta`.
     const META: Meta = Meta::new("program", "Program");
     const SEES_CLOCKS: bool = true;
     const SEES_RECOVERY: bool = true;
@@ -166,7 +166,7 @@ impl Protocol for Interpreted {
 
     fn on_start(&self, ctx: &mut Ctx<'_, Self>, disk: Option<State>) -> State {
         let mut state = self.restored(disk);
-        // A crash has cleared the timer for this.
+        // A crash has cleared the timer at which the store would converge.
         state.store.converge();
         if let (Some(handler), None) = (&self.program.start, self.service(ctx.me())) {
             self.run(ctx, &mut state, handler, Trigger::Start);

@@ -5,7 +5,7 @@ use playground_engine::protocol::Tone;
 use playground_engine::script::did_you_mean;
 use serde_json::Value as Json;
 
-/// A value with its path. A missing one is `null`.
+/// A value with its path. A missing value is `null`.
 pub(crate) struct Reader<'a> {
     pub(crate) json: &'a Json,
     path: String,
@@ -32,7 +32,7 @@ impl<'a> Reader<'a> {
         Self::new(&self.json[key], format!("{}.{key}", self.path))
     }
 
-    /// Checks that it is missing, or an object without other keys than these.
+    /// Checks that the value is missing, or is an object whose keys are all in `keys`.
     pub(crate) fn allow(&self, keys: &[&str]) -> Result<(), String> {
         self.require(self.json.is_object() || !self.is_given(), "an object")?;
         let mut given = self.json.as_object().into_iter().flat_map(|own| own.keys());
@@ -77,7 +77,7 @@ impl<'a> Reader<'a> {
         self.json.as_str().ok_or_else(|| self.needs("a string"))
     }
 
-    /// Returns a string or a number as one short line, which is empty if it is missing.
+    /// Returns a string or a number as one short line, which is empty if the value is missing.
     pub(crate) fn text(&self) -> Result<String, String> {
         match self.json {
             Json::Null => Ok(String::new()),
@@ -101,7 +101,7 @@ impl<'a> Reader<'a> {
             .ok_or_else(|| self.needs("true or false"))
     }
 
-    /// Returns a whole number within bounds. Without a default, it must be given.
+    /// Returns a whole number within bounds. Without a default, the number must be given.
     pub(crate) fn number(&self, min: u64, max: u64, default: Option<u64>) -> Result<u64, String> {
         let number = if self.is_given() { self.json.as_u64() } else { default };
         number
@@ -115,7 +115,7 @@ impl<'a> Reader<'a> {
         self.is_given().then(|| Ok(TONES[self.number(0, 4, None)? as usize])).transpose()
     }
 
-    /// Returns its index among some words.
+    /// Returns the index of the value in `words`, or an error if the value is not among `words`.
     pub(crate) fn choice(&self, words: &[&str]) -> Result<usize, String> {
         words
             .iter()

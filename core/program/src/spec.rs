@@ -1,7 +1,7 @@
-//! Specs: what a lab requires of a program, whatever that declares itself.
+//! Specs: what a lab requires of a program, whatever the program itself declares.
 //!
-//! A spec is a module with a program's keys, but without handlers. Specs are appended to the source, each after a marker. So a
-//! link carries them, and every tool judges a run by them. `runtime/load.js` evaluates each apart from the program.
+//! A spec is a module with a program's keys, but without handlers. Specs are appended to the source, each after a marker. So a link
+//! carries the specs, and every tool judges a run by them. `runtime/load.js` evaluates each spec apart from the program.
 
 const MARKER: &str = "\n//# spec\n";
 
@@ -20,7 +20,7 @@ pub fn marked(module: &str) -> String {
     [MARKER, module.trim_end()].concat()
 }
 
-/// Returns a source with some [marked] specs in the place of its own.
+/// Returns `source` with its specs replaced by the [marked] `specs`.
 pub fn apply(source: &str, specs: &str) -> String {
     let source = source.trim_end().replace("\r\n", "\n").replace('\r', "\n") + "\n";
     [split(&source).0.trim_end(), specs].concat()

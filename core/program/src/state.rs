@@ -10,7 +10,7 @@ use playground_engine::toolkit::shown::Shown;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-/// The state of a node or a service. A disk holds one too, in which only the durable parts differ from the initial state.
+/// The state of a node or a service. A disk holds a `State` too, in which only the durable parts differ from the initial state.
 #[derive(Debug, Clone, Default, Hash)]
 pub(crate) struct State {
     /// A line of JSON for each of the program's fields.
@@ -19,7 +19,7 @@ pub(crate) struct State {
     pub(crate) store: Store,
     /// The error that has stopped the node.
     pub(crate) error: Option<ProgramError>,
-    /// The requests and replies of its last handler, for the ghost.
+    /// The requests and replies of the node's last handler, for the ghost.
     pub(crate) client_events: Vec<ClientEvent>,
     pub(crate) pending: Pending,
     /// The result of the node's last handler, for searches.

@@ -18,9 +18,9 @@ pub(crate) const PLAIN_ROLE: &str = "running";
 pub(crate) const SERVICE_ROLE: &str = "service";
 /// The fields of a message that only route it.
 pub(crate) const ENVELOPE: [&str; 4] = ["type", "src", "msg_id", "in_reply_to"];
-/// The most different names of messages' fields that become labels, which are leaked.
+/// Maximum number of distinct field names of messages that become labels. Each label is leaked.
 const LABELS_MAX: usize = 10_000;
-/// The longest list or object that a message's summary spells out.
+/// Maximum length of a list or object that a message's summary shows in full, in characters.
 const NESTED_CHARS_MAX: usize = 16;
 
 /// Declares each field for conditions. Conditions see a long text truncated, as displayed, so no proof may depend on a field.
@@ -114,7 +114,7 @@ pub(crate) fn label(name: &str) -> Option<&'static str> {
     labels.get(&*name).copied()
 }
 
-/// Keeps the type of numbers and nodes, so that conditions can compare them.
+/// Converts JSON to a phrase. Numbers and nodes keep their types, so that conditions can compare them.
 pub(crate) fn phrase(value: &Json, roster: &[Member]) -> Phrase {
     match value {
         Json::Number(number) => match (number.as_i64(), number.as_f64()) {

@@ -12,7 +12,7 @@ use playground_engine::session::Session;
 
 /// A request to execute one command of the script.
 pub(super) struct Request {
-    /// When it is submitted, in microseconds.
+    /// When the request is submitted, in microseconds.
     pub(super) at_us: u64,
     /// Index of the receiving node among those that accept commands.
     pub(super) receiver: u64,

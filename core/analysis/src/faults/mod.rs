@@ -14,7 +14,7 @@ use playground_engine::view::{DiskState, Frame, Lens, MemberKind, NodeFrame, Ran
 /// What to draw. A variant without a description is the command of that name, aimed at the generator's node or message.
 #[derive(Clone, Copy)]
 pub(super) enum Draw<'a> {
-    /// One of these, with a probability in proportion to its weight.
+    /// One of these draws, with a probability in proportion to its weight.
     OneOf(&'a [(u32, Draw<'a>)]),
     /// Aims a draw at one of these nodes.
     AtNode(&'a [NodeId], &'a Draw<'a>),
@@ -45,7 +45,7 @@ pub(super) enum Draw<'a> {
     Isolate,
     /// A partition into any two sides. It may cut one direction only, or hold messages.
     Split,
-    /// A cut between the node and one other. It may hold messages.
+    /// A cut between the node and one other node. The cut may hold messages.
     CutLink,
     HealAll,
     Drop,
@@ -171,7 +171,7 @@ impl<'a> Generator<'a> {
         Some(vec![command])
     }
 
-    /// Aims later draws at one of some nodes. Half the time it is a preferred one, if there is one.
+    /// Aims later draws at one of the given nodes. Half the time, chooses among the preferred nodes, if there are any.
     pub(super) fn aim_at_node(
         &mut self,
         nodes: &[NodeId],
@@ -189,7 +189,7 @@ impl<'a> Generator<'a> {
         self.message
     }
 
-    /// Aims later draws at a message that was sent after a step, or else at any.
+    /// Aims later draws at a message that was sent after `step`, or else at any message.
     pub(super) fn aim_at_message_sent_after(&mut self, step: u64) {
         let recent: Vec<MessageId> =
             self.frame.flights.iter().filter(|own| own.sent_step > step).map(|own| own.id).collect();
@@ -215,7 +215,7 @@ impl<'a> Generator<'a> {
         Some(Command::Link { from: Some(self.node?), to: Some(self.other_node()?), profile })
     }
 
-    /// Returns an index of a slice, or 0 if it is empty.
+    /// Returns a random index of `items`, or 0 if `items` is empty.
     fn index<T>(&mut self, items: &[T]) -> usize {
         self.random.below(items.len() as u32) as usize
     }

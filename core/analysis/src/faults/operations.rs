@@ -1,4 +1,4 @@
-//! Random operations. One goes to a leader at least half the time, since other nodes refuse most operations.
+//! Random operations. An operation goes to a leader at least half the time, since other nodes refuse most operations.
 
 use super::{Generator, has_custom_requests, is_leading, nodes_where};
 use playground_engine::action::Command;
@@ -30,8 +30,8 @@ impl Generator<'_> {
         Some(Command::Operate { node, operation, args: args.collect() })
     }
 
-    /// Returns one of some operations, after `earlier` others. An argument may take one of the `named` values.
-    /// It goes to the `favourite` node, or through it, where that is possible.
+    /// Returns a random request for one of the given operations, after `earlier` other requests. An argument may take one of the
+    /// `named` values. The request goes to the `favourite` node, or through that node, where that is possible.
     ///
     /// Anomalies need a write and later reads of the same key. So the first operation is usually a write, a key usually has its
     /// default, and each write has its own value.
@@ -75,7 +75,7 @@ impl Generator<'_> {
         Some(Command::Operate { node, operation, args: args.collect() })
     }
 
-    /// If an argument names a node, returns its values that name an existing one. No node is asked to hand over to itself.
+    /// If an argument names a node, returns the values that name an existing node. No node is asked to hand over to itself.
     fn members_for(&self, arg: &ArgSpec, asked: NodeId) -> Option<Vec<u64>> {
         let others = self.frame.nodes.iter().filter(|node| arg.id != TO || node.id != asked);
         arg.naming(&others.map(|node| node.name.as_str()).collect::<Vec<_>>())

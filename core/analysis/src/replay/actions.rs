@@ -12,10 +12,10 @@ use playground_engine::view::Lens;
 /// A command that can be repeated in another run.
 #[derive(Debug, Clone)]
 pub(crate) struct TimedAction {
-    /// The step that it follows in the run that it was taken from.
+    /// The step that the command follows in the original run.
     pub(crate) step: u64,
     pub(crate) at: Time,
-    /// The number of events at that same time that came before it.
+    /// Number of events that came before the command at the same simulated time.
     pub(super) events_before: u64,
     pub(crate) command: Command,
     pub(super) target: Target,
@@ -40,7 +40,7 @@ pub(super) enum Target {
 /// The sender, the receiver and the kind of a message.
 type MessageSort = (NodeId, NodeId, u8);
 
-/// Returns the actions of a session's run from step `from` to its current step. Waiting is no action.
+/// Returns the actions of a session's run from step `from` to its current step. Waiting is not an action.
 pub(crate) fn actions_of(session: &mut dyn Session, from: u64) -> Vec<TimedAction> {
     let (end, commands) = (session.present(), session.recipe_here().commands);
     session.seek(from);

@@ -41,9 +41,9 @@ pub struct ByTime {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Ties {
-    /// After all of them, unless it directly followed another command. This suits a design that has other events.
+    /// After all of those events, unless the command directly followed another command. This suits a design that has other events.
     After,
-    /// After as many as in the original, so that a run which could be the same is the same.
+    /// After as many events as in the original, so that a run which could be the same is the same.
     Kept,
 }
 
@@ -90,7 +90,7 @@ pub fn by_time(
     Some(by_time_on(&mut *original, session, ties, steps_max)).filter(|own| own.session.present() < steps_max)
 }
 
-/// Like [`by_time`], on a new session, which may be of another version of a program. It stops at step `steps_max`.
+/// Like [`by_time`], on a new session, which may be of another version of a program. Stops at step `steps_max`.
 #[doc(hidden)]
 pub fn by_time_on(
     original: &mut dyn Session,

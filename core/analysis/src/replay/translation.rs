@@ -14,7 +14,7 @@ pub(super) struct Translation<'a> {
 
 /// The part of a command that the other run does not have.
 pub(super) enum Missing {
-    /// Its kind of operation or message.
+    /// The command's kind of operation or message.
     Kind,
     Node(NodeId),
 }

@@ -1,6 +1,6 @@
-//! Questions about runs: find one that reaches a condition, shorten it, and measure when its outcome became likely.
+//! Questions about runs: find a run that reaches a condition, shorten it, and measure when its outcome became likely.
 //!
-//! A condition is one of the run language, as after `until`, and every answer is an ordinary run. All work is done in small
+//! A condition is written in the run language, as after `until`, and every answer is an ordinary run. All work is done in small
 //! units, so that a caller can show progress and cancel. `docs/searching.md` describes the methods and their limits.
 //!
 //! ```

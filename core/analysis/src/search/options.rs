@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 /// The default of [`Widening::runs`].
 const WIDER_RUNS: u32 = 30_000;
 
-/// The options of a search. By default it keeps to its query, and uses no operation that changes a setting.
+/// The options of a search. By default a search stays within its query, and uses no operation that changes a setting.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct FindOptions {
@@ -37,8 +37,8 @@ pub struct Widening {
     pub faults: bool,
     /// Whether the budget of operations grows.
     pub operations: bool,
-    /// Whether disk faults are added, if the condition is that a property is broken. A fault that violates the property's
-    /// assumptions does not break it, so the answer cannot mislead.
+    /// Whether disk faults are added, if the condition is that a property is broken. A fault that violates the property's assumptions
+    /// does not count as breaking the property, so the answer cannot mislead.
     pub disks: bool,
     /// Whether half of the runs have a smaller cluster, if the search begins at step 0 with the default size.
     pub cluster: bool,

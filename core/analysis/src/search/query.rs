@@ -19,7 +19,7 @@ pub struct FindQuery {
     pub runs: u32,
     /// Maximum length of a random run, in steps.
     pub steps: u64,
-    /// Maximum number of states for the model checker; 0 turns it off.
+    /// Maximum number of states for the model checker; 0 turns the model checker off.
     pub states: u64,
 }
 
@@ -86,7 +86,7 @@ impl FaultKind {
         Self::Byzantine,
     ];
 
-    /// Returns its word, as in the run language.
+    /// Returns the word for this kind of fault in the run language.
     pub const fn id(self) -> &'static str {
         match self {
             Self::Crash => "crash",

@@ -18,7 +18,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 /// The number of runs in a round.
 pub(super) const ROUND_RUNS: u32 = 64;
-/// Budgets that may grow do so by one with each round, up to this many times.
+/// Maximum growth of a budget beyond the query's bound. A budget that may grow does so by one in each round.
 const GROWTH_MAX: u32 = 8;
 /// If both budgets may grow, one in this many runs beyond the query's bounds is a stress run, and three in four are dense.
 const STRESS_PERIOD: u32 = 32;
@@ -35,11 +35,11 @@ pub(super) struct Sampling {
     timelines: Vec<Timeline>,
     /// The kinds of fault that the system has, of those in the query.
     kinds: Arc<[FaultKind]>,
-    /// The same for runs beyond the query's bounds, which may add disk faults.
+    /// Like `kinds`, for runs beyond the query's bounds, which may add disk faults.
     wider_kinds: Arc<[FaultKind]>,
     /// The runs of the current round that have not been played.
     planned: VecDeque<Plan>,
-    /// The results that other workers have sent for the first of those, by the run's number.
+    /// The results that other workers have sent for the first runs of `planned`, by the run's number.
     received: BTreeMap<u64, Played>,
     /// The runs of the round that have been played, and have not reached the goal.
     missed: Vec<Played>,
@@ -87,8 +87,8 @@ impl Sampling {
         !self.planned.is_empty()
     }
 
-    /// Plans the next round: at most `count` runs, from the one with index `first` among this shard's. `is_wider` allows early
-    /// timeouts, bad links, and the disk faults that widening adds.
+    /// Plans the next round: at most `count` runs, from index `first` of this shard's runs. `is_wider` allows early timeouts, bad
+    /// links, and the disk faults that widening adds.
     pub(super) fn plan(
         &mut self,
         (first, count): (u32, u32),

@@ -26,13 +26,13 @@ const ATTEMPTS_MAX: u32 = 2_000;
 pub struct Shortened {
     /// The run. Its last step has the outcome.
     pub recipe: Recipe,
-    /// The outcome that it keeps.
+    /// The outcome that the run keeps.
     pub outcome: Outcome,
     /// The numbers of actions and attempts.
     pub progress: ShortenProgress,
 }
 
-/// How far a [`Shortener`] has come. Waiting is no action.
+/// How far a [`Shortener`] has come. Waiting is not an action.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ShortenProgress {
@@ -48,8 +48,8 @@ pub struct ShortenProgress {
 
 /// Shortens a run, one attempt at a time.
 ///
-/// It removes halves, quarters and so on of the actions, and then single ones until none can go. The others keep their
-/// simulated times.
+/// The shortener removes halves, quarters and so on of the actions, and then single actions until no action can be removed. The
+/// remaining actions keep their simulated times.
 pub struct Shortener {
     session: Box<dyn Session>,
     outcome: Outcome,
@@ -75,7 +75,7 @@ enum Pass {
 }
 
 impl Shortener {
-    /// Starts to shorten a run. Without an outcome, it keeps [the worst thing](Outcome::worst_of) in the run.
+    /// Starts to shorten a run. Without an outcome, the shortener keeps [the most severe finding](Outcome::worst_of) in the run.
     ///
     /// # Errors
     /// The run cannot be opened or is too long, the condition is invalid, or the run does not have the outcome.
@@ -110,7 +110,7 @@ impl Shortener {
         let findings = session.findings();
         let verdict = findings.property(property)?;
         let step = session.seek(verdict.failure.as_ref()?.step);
-        // A shorter run may violate an assumption only if this one does.
+        // A shorter run may violate an assumption only if the original run does.
         let ending = if verdict.violated_assumption().is_some() { "has failed" } else { "is broken" };
         let outcome = Outcome::ever(&format!("{property} {ending}"));
         let predicate = Predicate::parse(&*session, &outcome.condition).ok()?;

@@ -11,7 +11,7 @@ use playground_transactions::Model;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
-/// The most fields of a request.
+/// Maximum number of fields of a request.
 const ARGUMENTS_MAX: usize = 4;
 
 /// The keys of the default export.
@@ -32,7 +32,7 @@ impl Keys<'_> {
         value.map_err(|_| self.error(key, &format!("“{key}” needs {wanted}")))
     }
 
-    /// Reads the value of a key, which is leaked.
+    /// Reads the value of a key. The result is leaked.
     pub(super) fn read<T>(
         &mut self,
         key: &'static str,
@@ -113,7 +113,7 @@ impl Keys<'_> {
     }
 }
 
-/// Returns the first line that begins with a key, or else the first that has it.
+/// Returns the number of the first line that begins with `key`, or else of the first line that contains `key`.
 pub(crate) fn line_of_key(source: &str, key: &str) -> Option<u32> {
     let source = spec::split(source).0;
     let declares =

@@ -22,14 +22,14 @@ use playground_engine::scenario::Scenario;
 use playground_engine::script::did_you_mean;
 use serde::Deserialize;
 
-/// The most nodes with one prefix.
+/// Maximum number of nodes with one prefix.
 pub(crate) const NODES_MAX: u64 = 32;
 /// The largest value of a numeric parameter.
 pub(crate) const PARAM_MAX: u64 = 1_000_000;
-/// The most fields, timers, parameters, roles and scenarios, each.
+/// Maximum number of fields, of timers, of parameters, of roles and of scenarios.
 const NAMES_MAX: usize = 32;
 const NAME_CHARS_MAX: usize = 40;
-/// The most steps that a program's own figure can see.
+/// Maximum number of steps that a program's own figure can see.
 const FIGURE_STEPS_MAX: u64 = 400;
 const SHOW_NEEDS: &str = "the names of fields under headline, log or commit; fields, logs or timeline under figure; ring, line or hub under arrangement; functions under label and topology; and a number under steps";
 
@@ -44,7 +44,7 @@ pub(crate) struct Definition {
     pub(crate) numbers: Vec<u64>,
     /// The name prefix of the nodes that receive requests; `None` if all nodes do.
     pub(crate) clients: Option<String>,
-    /// `n`, and then its own.
+    /// The parameter `n`, followed by the program's own parameters.
     pub(crate) params: &'static [ParamSpec],
     pub(crate) twins: &'static [Twin],
     /// The initial value of each field, as JSON.
@@ -63,7 +63,7 @@ pub(crate) struct Definition {
     pub(crate) is_timed: bool,
     /// Whether the program's properties see the calls of a built-in workload.
     pub(crate) sees_calls: bool,
-    /// Under specs, the fields that they declare. Their properties see no others.
+    /// The fields that the specs declare; `None` without specs. The specs' properties see no other fields.
     pub(crate) spec_state: Option<Entries<String>>,
     pub(crate) workload: Option<Workload>,
     pub(crate) services: Vec<Service>,
@@ -76,7 +76,7 @@ pub(crate) struct Definition {
     pub(crate) show: Show,
     pub(crate) scenarios: Vec<Scenario>,
     pub(crate) about: About,
-    /// Whether its links keep order, at least under some parameters.
+    /// Whether the program's links keep order, at least under some parameters.
     pub(crate) has_fifo: bool,
     pub(crate) assumes: Vec<Assumed>,
     pub(crate) measures: measures::Measures,
@@ -86,7 +86,7 @@ pub(crate) struct Definition {
     pub(crate) questions: Option<String>,
 }
 
-/// What is drawn.
+/// The program's `show` key, which configures its pictures.
 #[derive(Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Show {
@@ -98,7 +98,7 @@ pub(crate) struct Show {
     pub(crate) commit: Option<String>,
     #[serde(default)]
     pub(crate) figure: FigureKind,
-    /// How many of the last steps its own figure sees.
+    /// How many of the last steps the program's own figure sees.
     #[serde(default)]
     pub(crate) steps: u64,
     pub(crate) arrangement: Option<ArrangementKind>,
@@ -182,7 +182,7 @@ impl Definition {
         names(&self.state).iter().position(|own| *own == name)
     }
 
-    /// Returns the field that is drawn inside a node: by default the first but `role`.
+    /// Returns the field that is drawn inside a node: by default the first field other than `role`.
     pub(crate) fn headline(&self) -> Option<&String> {
         self.show.headline.as_ref().or(self.state.iter().map(|(name, _)| name).find(|name| *name != "role"))
     }

@@ -8,7 +8,7 @@ use playground_engine::view::figure::grid::{Grid, GridCell, Heading, Layout, Loo
 use playground_engine::view::figure::{Figure, FigureBody};
 use serde_json::Value as Json;
 
-/// The most columns.
+/// Maximum number of columns, each of which shows one log index.
 const ENTRIES_MAX: usize = 16;
 
 pub(super) fn draw(protocol: &Interpreted, past: &Past<'_, Interpreted>, nodes: &[NodeId]) -> Figure {
@@ -35,7 +35,7 @@ pub(super) fn draw(protocol: &Interpreted, past: &Past<'_, Interpreted>, nodes: 
     Figure::new("The log of each node", FigureBody::Grid(grid))
 }
 
-/// Returns an entry's cell. An entry with a term is drawn as that, as in the Raft paper.
+/// Returns an entry's cell. An entry with a term is drawn as its term, as in the Raft paper.
 fn cell(entry: &Json, is_committed: bool) -> GridCell {
     let label = entry.get("term").map_or_else(|| text(entry), |term| format!("term {}", text(term)));
     GridCell::new(if is_committed { Look::Solid } else { Look::Outline }, label)

@@ -1,4 +1,4 @@
-//! The figures that a program can name, which are made from the nodes' fields alone, and its own.
+//! A program's figures: the built-in kinds, which are made from the nodes' fields alone, and the program's own `figure`.
 
 mod fields;
 mod graph;
@@ -20,9 +20,9 @@ use playground_engine::view::figure::{Figure, FigureBody};
 use serde::Deserialize;
 use serde_json::Value as Json;
 
-/// The most nodes in a figure.
+/// Maximum number of nodes in a figure.
 const NODES_MAX: usize = 9;
-/// Longer values are cut, in characters. The inspector has them whole.
+/// Maximum length of a drawn value, in characters. The inspector shows longer values in full.
 const VALUE_CHARS_MAX: usize = 40;
 
 type NodeState = Cell<State, Option<State>>;
@@ -37,7 +37,7 @@ pub(crate) enum FigureKind {
 }
 
 impl FigureKind {
-    /// Returns how many of the last steps it shows.
+    /// Returns how many of the last steps this kind of figure shows.
     pub(crate) const fn steps(self) -> u64 {
         match self {
             Self::Fields => 1,
@@ -91,7 +91,7 @@ pub(crate) fn field(protocol: &Interpreted, node: &NodeState, name: &str) -> Opt
     Some(crate::data::parse(json).unwrap_or_else(|| json.into()))
 }
 
-/// Returns a node's role, or why it takes no steps. It may be empty.
+/// Returns a node's role, or why the node takes no steps. The text may be empty.
 fn status(protocol: &Interpreted, past: &Past<'_, Interpreted>, id: NodeId) -> String {
     let Some(state) = past.nodes.state(id) else { return "crashed".into() };
     let role = protocol.program.definition.role(&Vec::from_iter(state.fields.lines())).ok().flatten();

@@ -14,11 +14,11 @@ use playground_engine::view::figure::ring::{POSITIONS, Ring};
 use playground_engine::view::figure::stamped::{Arrival, Stamped, StampedEvent, StampedMessage};
 use playground_engine::view::figure::{Figure, FigureBody};
 
-/// The most rows, columns, and entries of a legend.
+/// Maximum number of rows, columns, and entries of a legend.
 pub(super) const ROWS_MAX: usize = 32;
-/// The most trees, and children of one node.
+/// Maximum number of trees, and children of one node.
 const BRANCHES_MAX: usize = 12;
-/// The most arcs, items, events and messages.
+/// Maximum number of arcs, items, events and messages.
 pub(super) const PARTS_MAX: usize = 400;
 
 pub(super) fn draw(protocol: &Interpreted, past: &Past<'_, Interpreted>) -> Result<Figure, String> {

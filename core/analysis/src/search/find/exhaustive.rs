@@ -1,6 +1,6 @@
 //! Tests a condition on everything that the model checker reaches.
 //!
-//! A condition on the nodes alone is tested on the checker's states. Any other reads a run, so each transition is replayed.
+//! A condition on the nodes alone is tested on the checker's states. Any other condition reads a run, so each transition is replayed.
 
 use super::{FaultKind, FindOptions, FindQuery, NoProof};
 use playground_engine::action::Command;
@@ -12,7 +12,7 @@ use playground_engine::script::{Evaluator, Predicate};
 use playground_engine::session::Session;
 use playground_engine::view::{Lens, Status};
 
-/// The most states that one call expands.
+/// Maximum number of states that one call expands.
 const SLICE_STATES: u32 = 64;
 
 /// The result of [`Exhaustive::advance`].
@@ -29,7 +29,7 @@ pub(super) struct Exhaustive {
     /// The run up to the checker's first state, and that state's step.
     session: Box<dyn Session>,
     from: u64,
-    /// The condition at that step.
+    /// The condition's evaluator at the step of the checker's first state.
     evaluator: Evaluator,
     /// Whether every transition that is listed is expected to reach the condition.
     is_selective: bool,

@@ -30,7 +30,7 @@ use signature::signature;
 use vacuity::Claim;
 use witnesses::Witnesses;
 
-/// The parameter that holds the size of a cluster, and its value in a smaller one.
+/// The parameter that holds the size of a cluster, and its value in a smaller cluster.
 const SMALL_CLUSTER: (&str, u64) = ("n", 3);
 /// Maximum of [`FindQuery::states`], which caps the memory of a search.
 pub const STATES_MAX: u64 = 5_000_000;
@@ -41,28 +41,28 @@ const STEPS_MAX: u64 = 100_000;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct FindProgress {
-    /// What it does now.
+    /// What the search is doing now.
     pub phase: FindPhase,
     /// The number of random runs played.
     pub runs: u32,
     /// The number of states that the model checker has found.
     pub states: u64,
-    /// The most random runs that the search will play: those of the query, and those beyond its bounds once they have begun.
+    /// Maximum number of random runs: the query's runs, plus the runs beyond the query's bounds once those runs have begun.
     pub runs_max: u32,
-    /// The most states that the model checker will find.
+    /// Maximum number of states that the model checker will find.
     pub states_max: u64,
 }
 
 /// What a [`Finder`] is doing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum FindPhase {
-    /// It plays random runs.
+    /// The search plays random runs.
     Sampling,
     /// The search runs the model checker, or checks that a verdict is not vacuous.
     Checking,
-    /// It shortens a run that it has found.
+    /// The search shortens a run that it has found.
     Shortening,
-    /// It has its verdict.
+    /// The search has its verdict.
     Done,
 }
 
@@ -77,7 +77,7 @@ pub struct Finder {
     assumptions: Vec<&'static str>,
     /// The run up to the step at which the search begins.
     start: Recipe,
-    /// The cluster of the question, and perhaps a smaller one.
+    /// The cluster of the question, and perhaps a smaller cluster.
     clusters: Vec<Cluster>,
     runs: u32,
     /// The number of rounds of random runs that were begun.
@@ -255,7 +255,7 @@ impl Finder {
         own.saturating_add(wider.map_or(0, |wider| self.share_of(wider.runs)))
     }
 
-    /// Returns the cluster that has a round under way, and begins one if none has. The wider search takes the clusters in turn.
+    /// Returns the cluster that has a round under way, and begins a round if necessary. The wider search takes the clusters in turn.
     fn busy_cluster(&mut self) -> usize {
         self.clusters.iter().position(|own| own.sampling.is_busy()).unwrap_or_else(|| {
             let is_wider = self.runs >= self.share_of(self.query.runs);
@@ -277,7 +277,7 @@ impl Finder {
         self.shortener = Some(Shortener::resume(self.open(recipe), self.start.length, outcome, predicate));
     }
 
-    /// Makes a run the verdict, unless it is like an earlier one.
+    /// Makes a run the verdict, unless the run resembles an earlier answer.
     fn answer(&mut self, recipe: &Recipe) {
         let signature = signature(&mut *self.open(recipe), self.start.length);
         if !self.answers.contains(&signature) {
@@ -286,7 +286,7 @@ impl Finder {
         }
     }
 
-    /// After a run was found, resumes the search for one that differs from all earlier answers in more than names and timing.
+    /// After a run was found, resumes the search for a run that differs from all earlier answers in more than names and timing.
     pub fn find_another(&mut self) {
         self.verdict.take_if(|verdict| matches!(verdict, FindVerdict::Found(_)));
     }
@@ -341,7 +341,7 @@ impl Finder {
     }
 }
 
-/// Returns a start with a smaller cluster, if it is at step 0 and has the default size.
+/// Returns `start` with a smaller cluster, if `start` is at step 0 and has the default size.
 fn smaller(entry: &Entry, start: &Recipe) -> Option<Recipe> {
     let (id, size) = SMALL_CLUSTER;
     let spec = entry.meta.params.iter().find(|spec| spec.id == id)?;

@@ -20,14 +20,14 @@ pub struct PlayedRun {
 }
 
 impl Finder {
-    /// Returns the random runs that [`Finder::advance`] would play next; none if it has other work first. Once their results
-    /// are [added](Finder::add), it uses those instead, and gives the same answer.
+    /// Returns the random runs that [`Finder::advance`] would play next; empty if the finder has other work first. Once their results
+    /// are [added](Finder::add), the finder uses those results instead of playing the runs, and gives the same answer.
     pub fn next_runs(&mut self) -> Vec<PlannedRun> {
         if self.progress().phase != FindPhase::Sampling || self.runs >= self.runs_max() {
             return vec![];
         }
         let cluster = self.busy_cluster();
-        // The runs after one that reaches the condition are wasted. This keeps them fewer than those before it.
+        // The runs after a run that reaches the condition are wasted. This limit keeps them from outnumbering the useful runs.
         let plans = self.clusters[cluster].sampling.unplayed().take(self.runs as usize + 1);
         plans.map(|plan| PlannedRun { cluster, plan: plan.clone() }).collect()
     }

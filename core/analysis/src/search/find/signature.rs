@@ -8,8 +8,8 @@ use playground_engine::session::Session;
 use playground_engine::view::{Lens, MarkKind};
 use std::mem::discriminant;
 
-/// Returns a hash of a session's run from step `from` to its current step: the kinds of its actions with the roles of their
-/// nodes, in any order, and the number of elections. No name goes into it, so renaming nodes cannot change it.
+/// Returns a hash of a session's run from step `from` to its current step: the kinds of its actions with the roles of their nodes, in
+/// any order, and the number of elections. No name goes into the hash, so renaming nodes cannot change it.
 pub(super) fn signature(session: &mut dyn Session, from: u64) -> u64 {
     let end = session.present();
     let elections = session
@@ -19,7 +19,7 @@ pub(super) fn signature(session: &mut dyn Session, from: u64) -> u64 {
     let elections = elections.count();
     let mut actions = vec![];
     for action in actions_of(session, from) {
-        // These only decide the timing.
+        // These commands only decide the timing.
         if !matches!(action.command, Command::Answer { .. } | Command::Deliver(_) | Command::Manual(_)) {
             session.seek(action.step);
             actions.push(describe(session, &action.command));

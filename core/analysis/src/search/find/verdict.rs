@@ -55,7 +55,7 @@ pub enum NoProof {
     Properties,
     /// A program has an error in some of the runs.
     Errors,
-    /// Like `History`, for a program, whose fields count as that.
+    /// Like `History`, for a condition on a program's fields, which are declared as depending on the history.
     ProgramFields,
     /// Runs reach the condition, but only because the condition negates a part that was true in no run. See
     /// [`Finder::unseen_parts`](super::Finder::unseen_parts).
@@ -126,9 +126,9 @@ pub struct Found {
     pub recipe: Recipe,
     /// The number of faults that the search added, without early timers.
     pub faults: u32,
-    /// The number of timers that it fired before they were due.
+    /// The number of timers that the search fired before they were due.
     pub early_timers: u32,
-    /// The number of operations that it added.
+    /// The number of operations that the search added.
     pub operations: u32,
     /// A sentence that names the violated assumption, if the search has let a message overtake another on a FIFO link.
     pub reordering: Option<String>,

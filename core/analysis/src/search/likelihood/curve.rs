@@ -13,13 +13,13 @@ pub struct Point {
     pub step: u64,
     /// The number of continuations.
     pub samples: u32,
-    /// The number of those that have the outcome.
+    /// The number of continuations that have the outcome.
     pub bad: u32,
-    /// The number of those that reached the step limit first. They count as not bad.
+    /// The number of continuations that reached the step limit first. They count as not bad.
     pub undecided: u32,
     /// The least seed whose continuation has the outcome.
     pub bad_seed: Option<u64>,
-    /// The least seed whose continuation ends without it.
+    /// The least seed whose continuation ends without the outcome.
     pub good_seed: Option<u64>,
     /// Whether the run itself has the outcome at this step. Then every continuation has it, and none is played.
     #[serde(default)]
@@ -32,7 +32,8 @@ impl Point {
         f64::from(self.bad) / f64::from(self.samples.max(1))
     }
 
-    /// Returns the approximate 95 % confidence interval of the share. That of an [exact](Point::is_exact) point is the share itself.
+    /// Returns the approximate 95 % confidence interval of the share. The interval of an [exact](Point::is_exact) point is the share
+    /// itself.
     pub fn interval(&self) -> (f64, f64) {
         if self.is_exact { (self.share(), self.share()) } else { self.score_interval() }
     }
@@ -66,13 +67,13 @@ impl Point {
 pub struct Jump {
     /// The point before the rise.
     pub before: Point,
-    /// The point after it. If it is the next step, that step caused the rise.
+    /// The point after the rise. If this point is one step after `before`, that step caused the rise.
     pub after: Point,
 }
 
 impl Jump {
-    /// Returns the step and the seed of a continuation that has the outcome. If there is one from before the rise, it is that,
-    /// so that it differs from [`Jump::good`] only by its seed.
+    /// Returns the step and the seed of a continuation that has the outcome. Prefers a continuation from before the rise, which
+    /// differs from [`Jump::good`] only by its seed.
     pub fn bad(&self) -> Option<(u64, u64)> {
         [self.before, self.after].iter().find_map(|point| Some((point.step, point.bad_seed?)))
     }

@@ -10,15 +10,15 @@ pub const SAMPLES_MAX: u32 = 1_000_000;
 
 /// The first round divides the run into this many equal parts.
 const PARTS: u64 = 12;
-/// It also samples the steps after this many of the run's actions.
+/// The first round also samples the steps after this many of the run's actions.
 const ACTION_POINTS_MAX: usize = 8;
-/// A new point gets the budget divided by this.
+/// A new point gets the budget divided by this number.
 const POINT_SHARE: u32 = 80;
 /// The least number of continuations for a new point, if the budget allows.
 const POINT_SAMPLES_MIN: u32 = 10;
 /// A later round splits this many gaps.
 const SPLITS_MAX: usize = 3;
-/// A gap is split if the share changes by more than this across it.
+/// A gap is split if the share changes by more than this amount across the gap.
 const CHANGE_MIN: f64 = 0.2;
 /// Maximum size of a batch, which keeps the time between two results short.
 const BATCH_SAMPLES_MAX: u32 = 25;
@@ -39,7 +39,7 @@ impl Estimator {
     /// Plans a curve of `samples` continuations.
     ///
     /// # Errors
-    /// That is more than [`SAMPLES_MAX`].
+    /// `samples` exceeds [`SAMPLES_MAX`].
     pub fn new(sampler: &Sampler, samples: u32) -> Result<Self, SearchError> {
         at_most(samples.into(), SAMPLES_MAX.into(), "continuations")?;
         let last = sampler.experiment().step;

@@ -1,7 +1,8 @@
 //! Measures when a run's bad outcome became likely: rewinds it to many steps, and continues each under other seeds.
 //!
-//! A [`Sampler`] plays continuations, and an [`Estimator`] decides which. They are separate so that several workers can each
-//! have a sampler. The estimator plans a round only when the last one is complete, so the curve does not depend on the workers.
+//! A [`Sampler`] plays continuations, and an [`Estimator`] decides which continuations to play. They are separate so that several
+//! workers can each have a sampler. The estimator plans a round only when the last round is complete, so the curve does not depend on
+//! the workers.
 //!
 //! ```
 //! use playground_core::registry;

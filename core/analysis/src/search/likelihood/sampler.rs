@@ -23,11 +23,11 @@ const PILOT_SAMPLES: u32 = 16;
 /// What a continuation does with the actions that the run took after the step that it starts from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LaterActions {
-    /// It repeats them at their simulated times, where they are still possible. Only chance differs.
+    /// Repeats all actions at their simulated times, where they are still possible. Only chance differs.
     All,
-    /// It repeats operations and repairs, but no faults.
+    /// Repeats operations and repairs, but no faults.
     NoFaults,
-    /// It repeats none. Faults that are in effect stay.
+    /// Repeats no action. Faults that are in effect stay.
     None,
 }
 
@@ -45,7 +45,7 @@ impl LaterActions {
 
     fn repeats(self, command: &Command) -> bool {
         match (self, command) {
-            // It would make all continuations alike again.
+            // Repeating an `Answer` command would make all continuations alike again.
             (_, Command::Answer { .. }) | (Self::None, _) => false,
             (Self::All, _) => true,
             (Self::NoFaults, Command::Deliver(_) | Command::Manual(_)) => false,
@@ -61,7 +61,7 @@ impl LaterActions {
 pub struct Experiment {
     /// What makes a continuation bad.
     pub outcome: Outcome,
-    /// The step at which the run has the outcome. It is the last one to be sampled.
+    /// The step at which the run has the outcome. No later step is sampled.
     pub step: u64,
     /// What continuations do with the run's later actions.
     pub later: LaterActions,
@@ -72,9 +72,9 @@ pub struct Experiment {
 /// Some continuations from one step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Batch {
-    /// The step.
+    /// The step from which the continuations start.
     pub step: u64,
-    /// The seed of the first. The others have the following ones.
+    /// The seed of the first continuation. The other continuations have consecutive seeds.
     pub first_seed: u64,
     /// The number of continuations.
     pub samples: u32,
@@ -183,7 +183,7 @@ impl Sampler {
         Tally(point)
     }
 
-    /// Returns one continuation as an ordinary run. A bad one ends at the step that has the outcome.
+    /// Returns one continuation as an ordinary run. A bad continuation ends at the step that has the outcome.
     pub fn continuation(&mut self, step: u64, seed: u64) -> Recipe {
         self.play(step, seed);
         self.session.recipe_here()

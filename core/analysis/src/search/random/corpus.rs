@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The most checkpoints that are kept for one combination of rules. Beyond it, the older half is dropped.
+/// Maximum number of checkpoints that are kept for one combination of rules. Beyond this limit, the older half is dropped.
 const GROUP_MAX: usize = 256;
 
 /// What a run has used of its budgets.
@@ -71,7 +71,7 @@ impl Corpus {
         }
     }
 
-    /// Picks a checkpoint. Of two in a group, it takes the one with more faults left.
+    /// Picks a random checkpoint: draws two checkpoints from one group, and prefers the checkpoint with more faults left.
     pub(crate) fn pick(&self, random: &mut Stream) -> Option<Checkpoint> {
         let group = self.groups.values().nth(random.below(self.groups.len() as u32) as usize)?;
         let two = [(); 2].map(|()| &group[random.below(group.len() as u32) as usize]);

@@ -14,7 +14,7 @@ use playground_engine::view::{MemberKind, Panel, Status, Weight};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// With more servers, only the one that acted is described.
+/// Maximum number of servers that a feature describes. In a larger cluster, only the server that acted is described.
 const SERVERS_MAX: usize = 9;
 
 /// What happened in a step, and in which kind of state.
@@ -32,7 +32,7 @@ struct Summary {
     numbers: [i64; 3],
 }
 
-/// Follows one run.
+/// Computes the features of the steps of one run.
 pub(super) struct Coverage {
     /// The servers that are described, each as it was after its last notable step.
     servers: Vec<(NodeId, Summary)>,

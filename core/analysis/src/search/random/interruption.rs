@@ -14,6 +14,7 @@ use playground_engine::view::Frame;
 
 /// Time allowed for all phases of one request, in microseconds.
 const REQUEST_US: u64 = 140 * MS;
+/// Maximum number of steps for one request.
 const STEPS_MAX: u64 = 200;
 /// Maximum number of duplicates per request. More would flood the network if each message causes another message.
 const COPIES_MAX: usize = 12;

@@ -35,7 +35,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use swarm::{Swarm, bad_links};
 
-/// The most steps that a run waits for something notable before an action.
+/// Maximum number of steps that a run waits for something notable before an action.
 const WAIT_STEPS_MAX: u64 = 200;
 /// An operation is drawn this many times, and the first that would have an effect is taken.
 const OPERATION_DRAWS: usize = 4;
@@ -185,7 +185,7 @@ struct RandomRun<'a> {
     swarm: Swarm,
     spent: Spent,
     coverage: Coverage,
-    /// The features of this run so far, and the last step that added one.
+    /// The features of this run so far, and the last step that added a feature.
     features: BTreeSet<Feature>,
     last_new_step: u64,
     /// The number of steps that had a feature.
@@ -241,7 +241,7 @@ impl RandomRun<'_> {
     }
 
     /// Returns the run's actions in order. A run from the start usually spends its whole budget, because shortening removes what is
-    /// not needed. One from a checkpoint adds a few actions.
+    /// not needed. A run from a checkpoint adds a few actions.
     fn actions(&mut self) -> Vec<Action> {
         let (budget, is_continued) = (self.plan.budget, self.plan.parent.is_some());
         let mut count = |left: u8| match u32::from(left) {

@@ -18,8 +18,9 @@ use serde::{Deserialize, Serialize};
 pub(super) const FEW: u16 = 13;
 /// Maximum duration of a partition in an ordinary run, in seconds.
 const ORDINARY_SECONDS: u16 = 4;
-/// An outage ends early at either of these limits: on all steps, and on the steps that are not routine.
+/// Maximum number of steps in an outage, which ends early at this limit.
 const OUTAGE_STEPS_MAX: u64 = 12_000;
+/// Maximum number of steps in an outage that are not routine.
 const OUTAGE_NOTABLE_STEPS_MAX: u64 = 3_500;
 /// Maximum number of steps in a wait other than an outage.
 pub(super) const WAIT_STEPS_MAX: u64 = 1_000;

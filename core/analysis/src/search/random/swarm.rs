@@ -49,11 +49,11 @@ pub(super) fn allowed_draws(kinds: &[FaultKind], mix: Mix) -> Vec<(u32, Draw<'st
 /// The choices of one run.
 pub(super) struct Swarm {
     pub(super) faults: Vec<(u32, Draw<'static>)>,
-    /// Indices of operations. One that stands twice is twice as likely.
+    /// Indices of operations. An index that occurs twice is twice as likely.
     pub(super) operations: Vec<u8>,
     /// The run waits at most 2 to this power steps between two actions.
     pub(super) tempo: u32,
-    /// It stops waiting after this many steps that have brought no new feature.
+    /// The run stops waiting after this many steps that have brought no new feature.
     pub(super) patience: u64,
     /// Whether all requests of a test's run have the same key.
     pub(super) has_one_key: bool,

@@ -46,7 +46,7 @@ impl Fault {
         }
     }
 
-    /// Returns the kind with a name, or else a clause that lists the names.
+    /// Returns the kind with this name. The error is a clause that lists the valid names.
     pub fn named(name: &str) -> Result<Self, String> {
         let found = Self::ALL.iter().find(|(_, own)| *own == name).map(|(fault, _)| *fault);
         found.ok_or_else(|| {

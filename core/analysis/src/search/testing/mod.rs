@@ -26,7 +26,7 @@ pub const BURST_REQUESTS: u16 = Stress::REQUESTS;
 pub const OUTAGE_SECONDS: u16 = Stress::OUTAGE_SECONDS;
 /// Default number of updates or retries that a minority misses.
 pub const LAG: u16 = 100;
-/// The most steps of one run.
+/// Maximum number of steps of one run.
 const STEPS_MAX: u64 = 100_000;
 /// Maximum number of faults and requests of an ordinary run. The first runs get fewer, so that a simple mistake gives a short run.
 const BUDGET_MAX: Spent = Spent { faults: 12, operations: 16 };
@@ -35,12 +35,12 @@ const RUNS_BEFORE_STRESS: u64 = 24;
 /// After the hardest stress runs, one in this many runs is a random stress run.
 const STRESS_PERIOD: u64 = 16;
 
-/// What the runs of a test are made of.
+/// The faults, load and limits of a test's runs.
 #[derive(Debug, Clone, Default)]
 pub struct Settings {
     /// The kinds of fault.
     pub faults: Vec<Fault>,
-    /// How long the servers may take to catch up or to reply once there is no fault.
+    /// How long the servers may take to catch up or to reply once there is no fault, in microseconds.
     pub settle_us: u64,
     /// The number of servers that are crashed permanently after the repairs, in every second run.
     pub tolerates: u32,
@@ -75,7 +75,7 @@ pub struct PlannedTest {
     plan: Plan,
 }
 
-/// How a run went.
+/// The result of one run of a test.
 #[derive(Default)]
 pub struct PlayedTest {
     /// Whether the run has reached the limit of steps.

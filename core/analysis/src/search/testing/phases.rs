@@ -81,7 +81,7 @@ fn ask_anything(session: &mut dyn Session, random: &mut Stream) {
     commands.into_iter().flatten().for_each(|command| _ = session.command(command));
 }
 
-/// Crashes a server, preferably a leader, unless it is the last one.
+/// Crashes a server, preferably a leader, unless it is the last running server.
 fn crash_a_server(session: &mut dyn Session, random: &mut Stream) -> Option<()> {
     let frame = session.frame(&Lens::BARE);
     let up = nodes_where(&frame, &|node| node.kind == MemberKind::Server && node.status == Status::Up);
