@@ -169,9 +169,9 @@ pub enum Ways {
 /// What happens to a message on a cut link.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum CutFate {
-    /// It is lost, as in a network that drops packets.
+    /// The message is lost, as in a network that drops packets.
     Lose,
-    /// It waits and arrives after healing, as on a connection that retransmits.
+    /// The message waits and arrives after healing, as on a connection that retransmits.
     Hold,
 }
 

@@ -5,7 +5,7 @@ use super::id::OperationId;
 /// An invocation of one of a protocol's operations.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Operation {
-    /// Its id in this run.
+    /// The operation's id in this run.
     pub id: OperationId,
     /// Index in [`Meta::operations`](crate::protocol::Meta::operations).
     pub operation: u8,
@@ -16,8 +16,8 @@ pub struct Operation {
 /// How an operation ended.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Outcome {
-    /// It took effect and returned these values.
+    /// The operation took effect and returned these values.
     Ok(Vec<u64>),
-    /// It did not take effect and never will.
+    /// The operation did not take effect and never will.
     Fail,
 }

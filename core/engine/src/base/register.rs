@@ -38,7 +38,7 @@ pub enum Call {
     Cas {
         /// Index in [`KEYS`].
         key: u8,
-        /// The value it must hold.
+        /// The value the register must hold.
         expected: u32,
         /// The new value.
         value: u32,

@@ -24,7 +24,7 @@ pub struct Question {
 
 /// The transitions that an [`Enumeration`] lists.
 pub enum Wanted {
-    /// All, also those to a state that is already known.
+    /// All transitions, including transitions to a state that is already known.
     All,
     /// One to each state in which a condition holds. It must read nothing but the nodes and the ghost.
     ToStatesWhere(Box<Evaluator>),

@@ -9,7 +9,7 @@ use crate::base::operation::Operation;
 use crate::run::any_world::AnyWorld;
 use crate::spec::operation::{ArgSpec, OperationKind, OperationSpec, TO};
 
-/// The most combinations of arguments that are tried for one operation.
+/// Maximum number of combinations of arguments that are tried for one operation.
 const COMBINATIONS_MAX: usize = 32;
 /// The ids of the arguments that hold a written value.
 const WRITTEN: [&str; 2] = ["value", "word"];

@@ -37,13 +37,13 @@ impl Event {
 #[derive(Debug, Clone)]
 pub(super) struct Outcome {
     pub(super) local: LocalId,
-    /// The messages that it sends, in order.
+    /// The messages that the handler sends, in order.
     pub(super) sent: Box<[EnvelopeId]>,
     /// Sum of the shares of the sent messages.
     pub(super) sent_share: u64,
-    /// Whether it changes nothing and sends nothing.
+    /// Whether the handler changes nothing and sends nothing.
     pub(super) is_idle: bool,
-    /// Answers to its choices.
+    /// Answers to the handler's choices.
     pub(super) answers: Box<[u32]>,
 }
 

@@ -31,13 +31,13 @@ pub static RELEASED_FIND_PROGRAM: OnceLock<Find<'static>> = OnceLock::new();
 /// One protocol of the catalogue, with its type erased.
 #[derive(Clone, Copy)]
 pub struct Entry {
-    /// Its description.
+    /// The protocol's description.
     pub meta: &'static Meta,
-    /// Its scenarios. The first is the default.
+    /// The protocol's scenarios. The first is the default.
     pub scenarios: &'static [Scenario],
     /// The ids of the introductory scenarios and of those about membership: see [`Protocol::GROUPS`].
     pub named: [&'static [&'static str]; 2],
-    /// Its guided tour, if it has one.
+    /// The protocol's guided tour, if it has one.
     pub tour: Option<&'static Tour>,
     /// The released name of `tour`.
     #[deprecated(note = "use `tour`")]

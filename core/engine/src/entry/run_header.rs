@@ -8,7 +8,7 @@ use crate::language::{ParseError, Place, ScriptError, Source, Words, cleaned, is
 use crate::run::recipe::Recipe;
 use crate::spec::param::{ParamKind, ParamSpec, Params};
 
-/// The most words in the name or the value of a parameter.
+/// Maximum number of words in the name or the value of a parameter.
 const PHRASE_WORDS_MAX: usize = 8;
 /// Common and released names of protocols besides their slug and title, normalized by [`folded`].
 const PROTOCOL_SYNONYMS: [(&str, &str); 7] = [

@@ -20,7 +20,7 @@ struct Open {
     at: usize,
     f: &'static str,
     input: Value,
-    /// The answer, once it took effect.
+    /// The answer, once the operation took effect.
     answer: Option<Value>,
 }
 

@@ -121,14 +121,14 @@ pub struct Operation {
 /// The outcome of an operation. Event indices count all invocations and returns of the history, from 0.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum End {
-    /// It took effect.
+    /// The operation took effect.
     Ok {
         /// The returned value.
         value: Value,
         /// The event index of the return.
         at: u32,
     },
-    /// It did not take effect and never will.
+    /// The operation did not take effect and never will.
     Fail {
         /// The reported error, or nil.
         error: Value,

@@ -16,7 +16,7 @@ pub(crate) struct Line {
     /// When to play the line; `None` for immediately.
     pub(super) moment: Option<Moment>,
     pub(crate) statement: Statement,
-    /// Whether its output is the resulting logs, rather than the effect of each message.
+    /// Whether the line's output is the resulting logs, rather than the effect of each message.
     pub(crate) is_quiet: bool,
 }
 

@@ -20,7 +20,7 @@ impl Place {
 #[derive(Debug, Clone, Copy)]
 struct Word<'a> {
     text: &'a str,
-    /// Start of its byte range `from..to` in the line, including quotes.
+    /// Start of the word's byte range `from..to` in the line, including quotes.
     from: usize,
     to: usize,
     is_quoted: bool,

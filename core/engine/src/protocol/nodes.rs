@@ -21,9 +21,9 @@ pub enum Cell<S, D> {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum DiskLoss {
-    /// It was replaced by an empty disk.
+    /// The disk was replaced by an empty disk.
     Wiped,
-    /// It was replaced by an earlier copy.
+    /// The disk was replaced by an earlier copy.
     Restored,
     /// The node crashed while the disk was confirming writes without storing them.
     Forgotten,

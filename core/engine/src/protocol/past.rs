@@ -18,7 +18,7 @@ type NodeState<P> = Cell<<P as Protocol>::State, <P as Protocol>::Durable>;
 pub struct Past<'a, P: Protocol> {
     /// The current step.
     pub step: u64,
-    /// Its simulated time.
+    /// The step's simulated time.
     pub now: Time,
     /// The nodes at the current step.
     pub nodes: &'a Nodes<P>,
@@ -77,13 +77,13 @@ impl<P: Protocol> Past<'_, P> {
 /// One step of a run.
 #[non_exhaustive]
 pub struct PastStep<P: Protocol> {
-    /// Its number, from 1.
+    /// The step's number, from 1.
     pub step: u64,
-    /// Its simulated time.
+    /// The step's simulated time.
     pub at: Time,
     /// The user's command, if the step is one.
     pub command: Option<Command>,
-    /// The message that it delivered.
+    /// The message that the step delivered.
     pub delivered: Option<MessageId>,
     /// The sender, receiver and content of the message that the step delivered or lost, however long ago the message was sent.
     pub message: Option<(NodeId, NodeId, Arc<P::Msg>)>,
@@ -93,7 +93,7 @@ pub struct PastStep<P: Protocol> {
     pub rules: Vec<&'static str>,
     /// The rules that fired in the step, with their values.
     pub reasons: Vec<Why>,
-    /// Its marks.
+    /// The step's marks.
     pub marks: Vec<MarkKind>,
     /// How far each node's clock is ahead of true time after the step, in microseconds. Empty unless [`Protocol::SEES_CLOCKS`].
     pub clock_errors_us: Vec<i64>,
@@ -104,9 +104,9 @@ pub struct PastStep<P: Protocol> {
 pub struct StateChange<P: Protocol> {
     /// The node.
     pub node: NodeId,
-    /// Its state before the step.
+    /// The node's state before the step.
     pub before: Arc<NodeState<P>>,
-    /// Its state after the step.
+    /// The node's state after the step.
     pub after: Arc<NodeState<P>>,
 }
 
@@ -114,7 +114,7 @@ pub struct StateChange<P: Protocol> {
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct PastMessage<M> {
-    /// Its number.
+    /// The message's number.
     pub id: MessageId,
     /// The sender.
     pub from: NodeId,
@@ -124,23 +124,23 @@ pub struct PastMessage<M> {
     pub msg: Arc<M>,
     /// Whether a Byzantine node sent it in place of the correct message.
     pub is_forged: bool,
-    /// Whether it is a duplicate of an earlier message, made by the network or the user.
+    /// Whether the message is a duplicate of an earlier message, made by the network or the user.
     pub is_duplicate: bool,
     /// The step that sent it; 0 for the start.
     pub sent_step: u64,
-    /// When it was sent.
+    /// When the message was sent.
     pub sent_at: Time,
-    /// How it has ended; `None` while it is in flight.
+    /// How the message has ended; `None` while it is in flight.
     pub end: Option<MessageEnd>,
 }
 
 impl<M> PastMessage<M> {
-    /// Returns whether it has reached its receiver.
+    /// Returns whether the message has reached its receiver.
     pub fn is_delivered(&self) -> bool {
         self.end.is_some_and(|end| !end.is_lost)
     }
 
-    /// Returns whether it was lost.
+    /// Returns whether the message was lost.
     pub fn is_lost(&self) -> bool {
         self.end.is_some_and(|end| end.is_lost)
     }
@@ -154,6 +154,6 @@ pub struct MessageEnd {
     pub step: u64,
     /// When.
     pub at: Time,
-    /// Whether it was lost.
+    /// Whether the message was lost.
     pub is_lost: bool,
 }

@@ -23,7 +23,7 @@ pub struct Goal<P: Protocol> {
     pub id: &'static str,
     /// In prose: `Once faults have ended, a leader is elected and all logs become equal.`
     pub text: &'static str,
-    /// How long it may take after everything has healed, in microseconds of simulated time.
+    /// How long the goal may take after everything has healed, in microseconds of simulated time.
     pub within_us: u64,
     /// Returns whether the cluster has reached the goal.
     pub is_reached: fn(&P, &Nodes<P>) -> bool,
@@ -36,7 +36,7 @@ pub struct Gauge<P: Protocol> {
     pub id: &'static str,
     /// Display name: `Updates behind the primary`.
     pub title: &'static str,
-    /// Its unit.
+    /// The gauge's unit.
     pub unit: Unit,
     /// Returns the value at a node, or `None` if that node has none. Report a cluster-wide value at the first node only.
     pub value: fn(&P, &Nodes<P>, NodeId) -> Option<Milli>,

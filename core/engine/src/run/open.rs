@@ -24,7 +24,7 @@ pub enum OpenError {
     Param(crate::spec::param::ParamError),
     /// A command is refused at its step.
     Command {
-        /// Its position in the recipe's commands, counted from 1.
+        /// The command's position in the recipe's commands, counted from 1.
         position: usize,
         /// The step after which it was given.
         step: u64,

@@ -269,9 +269,9 @@ pub enum Ran {
 pub struct BranchView {
     /// Index of the branch that it was forked from; `None` for the first.
     pub parent: Option<usize>,
-    /// The last step it shares with its parent.
+    /// The last step the branch shares with its parent.
     pub forked_at: u64,
-    /// The furthest step it was run to.
+    /// The furthest step the branch was run to.
     pub head: u64,
     /// A description of the command that forked it: `crash n2`.
     pub title: String,

@@ -16,7 +16,7 @@ pub struct Slider {
     pub title: &'static str,
     /// One sentence on what the slider changes.
     pub help: &'static str,
-    /// The unit of its values: `ms`.
+    /// The unit of the slider's values: `ms`.
     pub unit: &'static str,
     /// The minimum and maximum value.
     pub range: (u64, u64),

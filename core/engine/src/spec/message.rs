@@ -253,8 +253,8 @@ pub struct MessageKind {
     pub name: &'static str,
     /// One to four letters: `AE`.
     pub code: &'static str,
-    /// Its colour. A request and its reply share one.
+    /// The kind's colour. A request and its reply share one.
     pub tone: Tone,
-    /// Whether it is a reply. Replies are drawn hollow, requests filled.
+    /// Whether the message is a reply. Replies are drawn hollow, requests filled.
     pub reply: bool,
 }

@@ -12,9 +12,9 @@ pub struct OperationSpec {
     pub title: &'static str,
     /// The kind of member that accepts it.
     pub on: MemberKind,
-    /// Its kind. Measures count only reads and writes; random search invokes all kinds.
+    /// The operation's kind. Measures count only reads and writes; random search invokes all kinds.
     pub kind: OperationKind,
-    /// Its arguments. Add new ones only at the end: arguments missing from a link take their defaults.
+    /// The operation's arguments. Add new ones only at the end: arguments missing from a link take their defaults.
     pub args: &'static [ArgSpec],
 }
 

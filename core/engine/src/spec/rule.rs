@@ -14,15 +14,15 @@ pub use crate::view::Weight;
 pub struct Wording {
     /// Stable name: `grant-vote`.
     pub id: &'static str,
-    /// Its importance in the narration.
+    /// The rule's importance in the narration.
     pub weight: Weight,
-    /// The names of its values.
+    /// The names of the rule's values.
     pub values: &'static [&'static str],
     /// A one-clause summary in everyday words: `{me} votes for {candidate}`.
     pub thought: &'static str,
     /// The full explanation, in the source's terms: `{me} grants its vote to {candidate} in term {term}`.
     pub says: &'static str,
-    /// Its guards.
+    /// The rule's guards.
     pub guards: &'static [Guard],
     /// The citation: `Raft §5.4.1`.
     pub section: &'static str,
@@ -31,9 +31,9 @@ pub struct Wording {
 /// A condition of a rule, with a template for each outcome.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Guard {
-    /// When it holds: `term {term} ≥ {own}`.
+    /// The text for a guard that holds: `term {term} ≥ {own}`.
     pub holds: &'static str,
-    /// When it fails: `term {term} < {own}`.
+    /// The text for a guard that fails: `term {term} < {own}`.
     pub fails: &'static str,
 }
 
@@ -81,7 +81,7 @@ pub struct Guard {
 /// ```
 #[derive(Debug, Clone, Copy)]
 pub struct Rule<const GUARDS: usize, V> {
-    /// Its text.
+    /// The rule's text.
     pub words: Wording,
     values: PhantomData<fn(V)>,
 }

@@ -15,7 +15,7 @@ const TEXT: &str = "{text}";
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ValueSpec {
-    /// Its label, or the heading of its column.
+    /// The value's label, or the heading of its column.
     pub label: &'static str,
     /// For a column, the forms of a row's first cell.
     pub rows: Option<&'static str>,

@@ -130,7 +130,7 @@ impl Job {
 pub struct BusyServer {
     /// The server's health.
     pub trouble: Trouble,
-    /// Whether it drops requests that have waited too long.
+    /// Whether the server drops requests that have waited too long.
     pub sheds: bool,
     /// The request queue. The first request is in service.
     pub line: VecDeque<Job>,

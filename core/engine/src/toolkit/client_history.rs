@@ -40,7 +40,7 @@ impl Hash for ClientHistory {
 pub struct ClientSeen {
     /// The serial number and call of its outstanding command.
     pub waits: Option<(u32, Call)>,
-    /// The last answer it received.
+    /// The last answer the client received.
     pub answer: Option<Answer>,
 }
 

@@ -6,9 +6,9 @@ use crate::base::value::{Phrase, Say, or};
 // Defined here because only this crate may implement `Say` for an `Option`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Proposal<B, V> {
-    /// Its ballot.
+    /// The proposal's ballot.
     pub ballot: B,
-    /// Its value.
+    /// The proposal's value.
     pub value: V,
 }
 

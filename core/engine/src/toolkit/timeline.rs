@@ -10,11 +10,11 @@ use crate::view::figure::intervals::{Bar, BarKind};
 
 /// One node at one time.
 pub struct NodeAt<'a, P: Protocol> {
-    /// Its state, or its disk while it is crashed.
+    /// The node's state, or its disk while it is crashed.
     pub cell: &'a Cell<P::State, P::Durable>,
-    /// Whether it is running, paused or crashed.
+    /// Whether the node is running, paused or crashed.
     pub status: Status,
-    /// Its clock. This is true time unless the protocol sets [`Protocol::SEES_CLOCKS`].
+    /// The node's clock. This is true time unless the protocol sets [`Protocol::SEES_CLOCKS`].
     pub clock: LocalTime,
     /// A bit for each node whose link to this one is cut.
     cut_senders: u64,
@@ -70,14 +70,14 @@ impl<'a, P: Protocol> Snapshot<'a, P> {
 pub struct Period<'t, 'a, P: Protocol, V> {
     /// The value.
     pub value: V,
-    /// When it began.
+    /// When the period began.
     pub from: Time,
     /// The first snapshot after it; `None` if it still lasts.
     pub end: Option<&'t Snapshot<'a, P>>,
 }
 
 impl<P: Protocol, V> Period<'_, '_, P, V> {
-    /// Returns when it ended, if it has.
+    /// Returns when the period ended, if it has.
     pub fn to(&self) -> Option<Time> {
         self.end.map(|end| end.at)
     }

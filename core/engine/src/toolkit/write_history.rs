@@ -26,7 +26,7 @@ pub struct KeyStep<K, V> {
     pub name: K,
     /// What the replica holds after the step.
     pub held: Option<Versioned<V>>,
-    /// The write that it acknowledged in the step.
+    /// The write that the node acknowledged in the step.
     pub written: Option<Versioned<V>>,
     /// Whether a write that a higher version has replaced can never return. Only a twin makes this false.
     pub is_monotonic: bool,
@@ -62,7 +62,7 @@ struct Write<V> {
     holders: u16,
     /// Whether a replica other than its writer has ever held it.
     is_replicated: bool,
-    /// Whether it can no longer be lost: a later write replaced it, or its loss has been reported.
+    /// Whether the write can no longer be lost: a later write replaced it, or its loss has been reported.
     is_settled: bool,
 }
 

@@ -198,6 +198,6 @@ pub struct StepMessage {
     pub label: String,
     /// Whether a Byzantine sender substituted it for the correct message.
     pub is_forged: bool,
-    /// Whether it was lost.
+    /// Whether the message was lost.
     pub is_lost: bool,
 }

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 pub struct Axis {
     /// `round`, `age of the last heartbeat`.
     pub label: &'static str,
-    /// Its unit.
+    /// The axis's unit.
     pub unit: Unit,
 }
 
@@ -53,11 +53,11 @@ pub struct SeriesView {
 /// One curve.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Curve {
-    /// Its label.
+    /// The curve's label.
     pub label: String,
     /// Whether the curve is theoretical rather than measured. A theoretical curve is dashed.
     pub is_theory: bool,
-    /// Its points from left to right, joined by straight lines.
+    /// The curve's points from left to right, joined by straight lines.
     pub points: Vec<(i64, i64)>,
 }
 
@@ -79,22 +79,22 @@ pub struct SpansView {
 /// One row of intervals.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SpanRow {
-    /// Its label.
+    /// The row's label.
     pub label: String,
-    /// Its intervals, from left to right.
+    /// The row's intervals, from left to right.
     pub spans: Vec<Stretch>,
 }
 
 /// One interval.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Stretch {
-    /// Where it begins.
+    /// Where the interval begins.
     pub from: i64,
-    /// Where it ends; no less than `from`.
+    /// Where the interval ends; no less than `from`.
     pub to: i64,
-    /// The text in it; may be empty.
+    /// The text in the interval; may be empty.
     pub text: String,
-    /// Its highlighting.
+    /// The interval's highlighting.
     pub tint: Tint,
 }
 
@@ -161,7 +161,7 @@ pub struct Thing {
     pub text: String,
     /// A longer description.
     pub detail: String,
-    /// Its highlighting.
+    /// The item's highlighting.
     pub tint: Tint,
 }
 

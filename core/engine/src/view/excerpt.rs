@@ -26,15 +26,15 @@ pub struct RunExcerpt {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ExcerptStep {
-    /// Its number.
+    /// The step's number.
     pub step: u64,
-    /// Its simulated time.
+    /// The step's simulated time.
     pub at: Time,
     /// The node at which it happened, if any.
     pub node: Option<NodeId>,
-    /// Its kind.
+    /// The step's kind.
     pub kind: StepKind,
-    /// Its most important mark, if it has one.
+    /// The step's most important mark, if it has one.
     pub mark: Option<MarkKind>,
 }
 
@@ -42,7 +42,7 @@ pub struct ExcerptStep {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ExcerptMessage {
-    /// Its id.
+    /// The message's id.
     pub id: MessageId,
     /// Index into the protocol's message kinds.
     pub kind: u8,
@@ -50,17 +50,17 @@ pub struct ExcerptMessage {
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// Its content in one line. May be empty.
+    /// The message's content in one line. May be empty.
     pub summary: String,
     /// The message's name, and its value if that is short: `write 25`.
     pub label: String,
     /// The step that sent it; for a duplicate the step that sent the original, if that is in the excerpt. 0 for the start.
     pub sent_step: u64,
-    /// Whether it is a duplicate of another message.
+    /// Whether the message is a duplicate of another message.
     pub is_duplicate: bool,
-    /// Whether it was held at some step: in manual mode, at a cut link, at a paused receiver or by its sender's disk.
+    /// Whether the message was held at some step: in manual mode, at a cut link, at a paused receiver or by its sender's disk.
     pub was_held: bool,
-    /// Its outcome by the last step of the excerpt.
+    /// The message's outcome by the last step of the excerpt.
     pub end: StrokeEnd,
 }
 

@@ -49,11 +49,11 @@ impl Findings {
 /// The verdict on a property.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Standing {
-    /// Its assumptions are met, and it has held at every step.
+    /// The property's assumptions are met, and it has held at every step.
     Holds,
     /// The run has violated one of its assumptions. It may or may not have failed since.
     NotGuaranteed,
-    /// It failed while its assumptions were met: the run is a counterexample.
+    /// The property failed while its assumptions were met: the run is a counterexample.
     Broken,
 }
 
@@ -76,7 +76,7 @@ pub struct PropertyView {
     pub id: &'static str,
     /// The property in prose.
     pub text: &'static str,
-    /// The assumptions that it depends on, violated or not.
+    /// The assumptions that the property depends on, violated or not.
     pub assumptions: Vec<AssumptionView>,
     /// The first step at which its check failed.
     pub failure: Option<Occurrence>,
@@ -124,13 +124,13 @@ pub struct AssumptionView {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct AnomalyView {
-    /// Its kind.
+    /// The anomaly's kind.
     pub kind: AnomalyKind,
     /// Which guarantee the system gives or does not give here.
     pub note: &'static str,
-    /// Its first occurrence.
+    /// The anomaly's first occurrence.
     pub first: Occurrence,
-    /// Its most recent occurrence, which may be the first.
+    /// The anomaly's most recent occurrence, which may be the first.
     pub latest: Occurrence,
     /// Whether the anomaly's detector reports an occurrence at the current step.
     pub is_detected_now: bool,

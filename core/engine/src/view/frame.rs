@@ -87,29 +87,29 @@ impl Default for Lens {
 /// One node in a frame.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NodeFrame {
-    /// Its id.
+    /// The node's id.
     pub id: NodeId,
-    /// Its name: `n1` for a server, `c1` for a client.
+    /// The node's name: `n1` for a server, `c1` for a client.
     pub name: String,
     /// Server or client.
     pub kind: MemberKind,
-    /// Its layout group: servers of different bands are drawn apart.
+    /// The node's layout group: servers of different bands are drawn apart.
     pub band: u8,
     /// Up, paused or crashed.
     pub status: Status,
-    /// Its Byzantine behaviour, if it has one.
+    /// The node's Byzantine behaviour, if it has one.
     pub behaviour: Option<&'static str>,
     /// The number of messages queued for it while it is paused.
     pub waiting: usize,
-    /// Its running timers, in the order that `Command::Fire` indexes them.
+    /// The node's running timers, in the order that `Command::Fire` indexes them.
     pub timers: Vec<TimerFrame>,
-    /// Its own clock minus true time, in microseconds.
+    /// The node's own clock minus true time, in microseconds.
     pub clock_error_us: i64,
-    /// Its clock's drift, in parts per million: positive if it runs fast, negative if slow.
+    /// The node's clock's drift, in parts per million: positive if it runs fast, negative if slow.
     pub clock_drift_ppm: i32,
-    /// The condition of its disk.
+    /// The condition of the node's disk.
     pub disk: DiskState,
-    /// Its state, as the protocol shows it.
+    /// The node's state, as the protocol shows it.
     pub view: NodeView,
     /// All members of the cluster, for formatting node ids in its state.
     pub roster: Arc<[Member]>,
@@ -141,12 +141,12 @@ pub enum Status {
 /// The condition of a disk.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub enum DiskState {
-    /// It stores every write.
+    /// The disk stores every write.
     #[default]
     Works,
-    /// It completes no writes.
+    /// The disk completes no writes.
     Hangs,
-    /// It confirms writes, but loses them in a crash.
+    /// The disk confirms writes, but loses them in a crash.
     Forgets,
 }
 
@@ -164,11 +164,11 @@ impl DiskState {
 /// A running timer.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TimerFrame {
-    /// Its purpose: `election timeout`.
+    /// The timer's purpose: `election timeout`.
     pub label: &'static str,
-    /// When it was set.
+    /// When the timer was set.
     pub set_at: Time,
-    /// When it fires: [`Time::NEVER`] or later while the node's clock is stopped.
+    /// When the timer fires: [`Time::NEVER`] or later while the node's clock is stopped.
     pub due: Time,
 }
 
@@ -237,7 +237,7 @@ impl NodeView {
 /// Whether a node leads.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Rank {
-    /// It leads.
+    /// The node leads.
     Leads,
     /// The node is trying to lead, or is between two roles.
     Tries,

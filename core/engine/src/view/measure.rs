@@ -19,7 +19,7 @@ pub struct MeasureView {
     pub id: &'static str,
     /// Display name.
     pub title: &'static str,
-    /// Its unit.
+    /// The measure's unit.
     pub unit: Unit,
     /// One sentence that defines what is measured.
     pub text: &'static str,
@@ -36,8 +36,8 @@ pub struct MeasureView {
 pub struct GaugeView {
     /// Display name: `Updates behind the primary`.
     pub title: &'static str,
-    /// Its unit.
+    /// The gauge's unit.
     pub unit: Unit,
-    /// Its curves. The x coordinate is time, in thousandths of a microsecond.
+    /// The gauge's curves. The x coordinate is time, in thousandths of a microsecond.
     pub curves: Vec<Curve>,
 }

@@ -17,9 +17,9 @@ pub struct FlightFrame {
     pub kind: u8,
     /// A one-line summary: `term 3, entries 4–5`. Empty if more than 1,000 messages are in flight.
     pub summary: String,
-    /// When it was sent.
+    /// When the message was sent.
     pub sent_at: Time,
-    /// When it arrives, or would arrive if it were not lost. A front end computes its position from this.
+    /// When the message arrives, or would arrive if it were not lost. A front end computes its position from this.
     pub arrives_at: Time,
     /// What will happen to it.
     pub fate: FlightFate,
@@ -34,7 +34,7 @@ pub struct FlightFrame {
 /// What will happen to a message in flight, unless its link is cut or healed first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum FlightFate {
-    /// It will arrive.
+    /// The message will arrive.
     Arrives,
     /// The network will lose it.
     Dies {
@@ -44,13 +44,13 @@ pub enum FlightFate {
         /// was cut is lost at its arrival time.
         at_cut: bool,
     },
-    /// It waits for the user to deliver it, in manual mode.
+    /// The message waits for the user to deliver it, in manual mode.
     HeldByHand,
-    /// It is held at a cut link, or will be.
+    /// The message is held at a cut link, or will be.
     HeldAtCut,
-    /// It is queued at a paused receiver.
+    /// The message is queued at a paused receiver.
     HeldAtDoor,
-    /// It has not left its sender, whose disk has not completed an earlier write.
+    /// The message has not left its sender, whose disk has not completed an earlier write.
     HeldAtDisk,
 }
 
@@ -65,15 +65,15 @@ pub struct MessageView {
     pub to: NodeId,
     /// Index into the protocol's message kinds.
     pub kind: u8,
-    /// Its fields, named as in the paper.
+    /// The message's fields, named as in the paper.
     pub fields: Vec<Fact>,
-    /// When it was sent.
+    /// When the message was sent.
     pub sent_at: Time,
     /// The step that sent it.
     pub sent_step: u64,
-    /// Why it was sent.
+    /// Why the message was sent.
     pub why: Option<WhyView>,
-    /// Its outcome so far.
+    /// The message's outcome so far.
     pub end: StrokeEnd,
 }
 
@@ -101,11 +101,11 @@ pub struct Stroke {
     pub from: NodeId,
     /// Receiver.
     pub to: NodeId,
-    /// When it was sent.
+    /// When the message was sent.
     pub sent_at: Time,
     /// The step that sent it.
     pub sent_step: u64,
-    /// Its outcome so far.
+    /// The message's outcome so far.
     pub end: StrokeEnd,
 }
 
@@ -138,11 +138,11 @@ pub enum StrokeEnd {
 /// How a message was lost.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Loss {
-    /// The network dropped it at random.
+    /// The network dropped the message at random.
     Chance,
-    /// Its link was cut.
+    /// The message's link was cut.
     Cut,
-    /// Its receiver was down.
+    /// The message's receiver was down.
     Down,
     /// A user command dropped it.
     Hand,

@@ -7,9 +7,9 @@ use crate::base::value::{Phrase, Say};
 /// Whether state survives a crash.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Kept {
-    /// On disk: it survives a crash.
+    /// On disk: the value survives a crash.
     Durable,
-    /// In memory: it is lost in a crash.
+    /// In memory: the value is lost in a crash.
     Volatile,
 }
 
@@ -18,7 +18,7 @@ pub enum Kept {
 pub struct Fact {
     /// The name of the value: `votedFor`.
     pub label: &'static str,
-    /// Its value.
+    /// The fact's value.
     pub value: Phrase,
 }
 
@@ -227,13 +227,13 @@ impl LogFlag {
 /// One entry of a log.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LogCell {
-    /// Its index, from 1.
+    /// The entry's index, from 1.
     pub index: u64,
-    /// Its term or ballot. Meaningless for a gap.
+    /// The entry's term or ballot. Meaningless for a gap.
     pub term: u64,
-    /// Its content: `x ← 3`, `no-op`.
+    /// The entry's content: `x ← 3`, `no-op`.
     pub text: String,
-    /// Its commit status.
+    /// The entry's commit status.
     pub state: CellState,
 }
 
@@ -283,7 +283,7 @@ pub enum CellState {
 /// Answers being collected by one node.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct QuorumView {
-    /// Its purpose: `votes for term 3`, `entry 7 replicated`.
+    /// The quorum's purpose: `votes for term 3`, `entry 7 replicated`.
     pub purpose: String,
     /// Durable or volatile.
     pub kept: Kept,
@@ -357,7 +357,7 @@ impl QuorumView {
 pub struct Notch {
     /// The voter.
     pub node: NodeId,
-    /// Its answer.
+    /// The node's answer.
     pub answer: Answer,
 }
 

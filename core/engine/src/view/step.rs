@@ -19,7 +19,7 @@ pub struct PhaseTrack {
 /// One step as an event list shows it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StepView {
-    /// Its number, from 1: the state after it is the state at this step.
+    /// The step's number, from 1. “The state at this step” means the state after the step.
     pub step: u64,
     /// The simulated time of the step.
     pub at: Time,
@@ -35,7 +35,7 @@ pub struct StepView {
     pub cause: Option<u64>,
     /// The message delivered or lost.
     pub message: Option<MessageId>,
-    /// Messages it sent.
+    /// Messages the step sent.
     pub sent: Vec<MessageId>,
     /// The step's marks.
     pub marks: Vec<MarkKind>,
@@ -113,7 +113,7 @@ pub struct WhyView {
 pub struct GuardView {
     /// `term 3 ≥ 2`.
     pub text: String,
-    /// Whether it held.
+    /// Whether the guard held.
     pub holds: bool,
 }
 
@@ -124,7 +124,7 @@ pub struct VerdictView {
     pub id: &'static str,
     /// The property in prose.
     pub text: &'static str,
-    /// Whether it held at every step so far.
+    /// Whether the property held at every step so far.
     pub holds: bool,
     /// The first step that broke it on this branch, even if it lies ahead of the frame.
     pub broken_at: Option<u64>,
@@ -139,9 +139,9 @@ pub struct GoalView {
     pub id: &'static str,
     /// The goal in prose.
     pub text: &'static str,
-    /// How long it may take after everything has healed, in microseconds.
+    /// How long the goal may take after everything has healed, in microseconds.
     pub within_us: u64,
-    /// Whether it is reached at this step.
+    /// Whether the goal is reached at this step.
     pub reached: bool,
 }
 
@@ -154,7 +154,7 @@ pub struct OperationView {
     pub node: NodeId,
     /// The operation with its arguments: `put x 3`.
     pub call: String,
-    /// When it was invoked.
+    /// When the operation was invoked.
     pub invoked_at: Time,
     /// The step that invoked it.
     pub invoked_step: u64,

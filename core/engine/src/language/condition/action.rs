@@ -26,7 +26,7 @@ use crate::language::words::Words;
 use crate::run::vocabulary::{SituationKind, SituationSpec};
 use crate::spec::action::SENTENCE_RULE;
 
-/// The most phrases that an action's meaning lists.
+/// Maximum number of phrases that an action's meaning lists.
 const LISTED_MAX: usize = 4;
 /// Verbs that say too little without an object.
 const VAGUE_VERBS: &str = "send receive keep start take give let tell ask find hear hold bring use";

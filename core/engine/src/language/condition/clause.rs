@@ -22,11 +22,11 @@ enum Adjective {
     Now(&'static str),
     /// This one was true of it earlier.
     Earlier(&'static str),
-    /// It has led, and another node has led since. It does not lead anew.
+    /// The node has led, and another node has led since. It does not lead anew.
     Former,
-    /// The same, and it has not stepped down.
+    /// Like `Former`, and the node has not stepped down.
     Stale,
-    /// It leads after another node has.
+    /// The node leads after another node has.
     New,
 }
 

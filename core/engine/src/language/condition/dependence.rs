@@ -94,7 +94,7 @@ impl Atom {
                 });
                 of_values.fold(known, Dependence::max)
             }
-            // These may depend on what the ghost and the nodes leave out of their hashes.
+            // These conditions may depend on what the ghost and the nodes leave out of their hashes.
             Self::Clocks(_) | Self::Event(_) | Self::Goal(_) | Self::Entry { .. } | Self::Settled => {
                 Dependence::History
             }

@@ -16,7 +16,7 @@ use std::cell::OnceCell;
 
 /// A longer condition can use only `and`. This bounds the parser's recursion and backtracking.
 pub(super) const WORDS_MAX: usize = 200;
-/// The most places at which one leaf is tried to end.
+/// Maximum number of positions that the parser tries as the end of one leaf.
 const ENDS_MAX: usize = 8;
 
 pub(super) const THEN: [&str; 9] = [

@@ -15,7 +15,7 @@ use crate::spec::operation::OperationKind;
 use crate::view::{Lens, LogView, OperationView};
 use std::collections::BTreeSet;
 
-/// The most nodes that are described.
+/// Maximum number of nodes that are described.
 const NODES_MAX: usize = 8;
 
 impl Until {

@@ -85,16 +85,16 @@ pub(super) struct States(pub(super) Vec<State>);
 pub(super) enum State {
     Status(Status),
     Answered,
-    /// Its last operation has no answer yet.
+    /// The node's last operation has no answer yet.
     Waiting,
-    /// Its links to and from all other servers are cut.
+    /// The node's links to and from all other servers are cut.
     Isolated,
-    /// It has working links with no majority of the servers, counting itself.
+    /// The node has working links with no majority of the servers, counting itself.
     InMinority,
     Byzantine,
-    /// Its log has at least this many entries.
+    /// The node's log has at least this many entries.
     HasEntries(u64),
-    /// Its log is shorter than another by at least this many entries.
+    /// The node's log is shorter than another by at least this many entries.
     IsBehind(u64),
     /// A role as it was written, and its singular if it may be a plural.
     Role(String, Option<String>),

@@ -22,9 +22,9 @@ use crate::view::{NodeView, Panel};
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
 
-/// The most words in a label.
+/// Maximum number of words in a label.
 const LABEL_WORDS_MAX: usize = 10;
-/// The most labels or forms that an error lists.
+/// Maximum number of labels or forms that an error lists.
 const LISTED_MAX: usize = 8;
 
 /// Verbs of change, each with the direction that it means.
@@ -40,13 +40,13 @@ const CHANGES: [(&[&str], Option<Ordering>); 3] = [
 /// A labelled value, of whichever node.
 #[derive(Debug, Clone)]
 pub(super) struct Label {
-    /// As it is declared, or else as it was written.
+    /// The label as the protocol declares it, or else as the user wrote it.
     pub(super) text: String,
     /// For a column, the first cell of the row.
     pub(super) row: Option<Literal>,
     /// The path into a program's field, which `text` includes.
     keys: Vec<String>,
-    /// Its declarations; empty if the protocol declares no values.
+    /// The label's declarations; empty if the protocol declares no values.
     pub(super) specs: Vec<ValueSpec>,
     /// Whether a declaration spells out both the label and the row, so that neither is mistyped.
     pub(super) is_known: bool,

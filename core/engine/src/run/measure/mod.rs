@@ -128,7 +128,7 @@ pub struct Asked {
     pub node: NodeId,
     /// Index into `Meta::operations`.
     pub operation: u8,
-    /// Whether it is read-only.
+    /// Whether the operation is read-only.
     pub reads: bool,
     /// The time of invocation.
     pub at: Time,

@@ -16,7 +16,7 @@ pub(crate) struct Answers {
 }
 
 impl Answers {
-    /// Returns them at a timeline's current step.
+    /// Returns the answers at a timeline's current step.
     pub(crate) fn of(timeline: &Timeline) -> Self {
         let world = timeline.any_world();
         let mut answers = Self { last: vec![None; world.roster().len()], pending: BTreeSet::new() };

@@ -13,7 +13,7 @@ pub struct Graft {
     pub forked_at: u64,
     /// A description of the command that forked it.
     pub title: String,
-    /// Its whole recipe, from step 0.
+    /// The branch's whole recipe, from step 0.
     pub recipe: Recipe,
 }
 

@@ -18,7 +18,7 @@ pub struct ParamSpec {
     pub title: &'static str,
     /// One sentence that describes its effect.
     pub help: &'static str,
-    /// Its type, allowed values and default.
+    /// The parameter's type, allowed values and default.
     pub kind: ParamKind,
     /// The section of the form that shows it.
     pub group: ParamGroup,

@@ -16,9 +16,9 @@ const VALUES_MIN: u64 = 4_096;
 pub struct Request {
     /// Index of the client among the clients.
     pub client: usize,
-    /// Its serial number.
+    /// The request's serial number.
     pub sequence: u32,
-    /// What it does.
+    /// What the request does.
     pub call: Call,
 }
 

@@ -15,9 +15,9 @@ pub struct Cards {
 /// One replica or side.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Card {
-    /// Its name: `r1`.
+    /// The card's name: `r1`.
     pub title: String,
-    /// Its condition in a few words: `lacks 1 update`. May be empty.
+    /// The card's condition in a few words: `lacks 1 update`. May be empty.
     pub badge: String,
     /// The main fact, drawn large: `{bread, tea}`.
     pub headline: String,
@@ -25,7 +25,7 @@ pub struct Card {
     pub mood: Mood,
     /// A short sentence under the headline. May be empty.
     pub note: String,
-    /// Its content.
+    /// The card's content.
     pub rows: Vec<Row>,
     /// What stands between the previous card and this one.
     pub divider: Divider,
@@ -68,36 +68,36 @@ pub struct Row {
 /// An element, a cell of a vector, a node or a write.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Item {
-    /// Its value or name.
+    /// The item's value or name.
     pub text: String,
-    /// Its metadata, such as a tag or a timestamp. May be empty.
+    /// The item's metadata, such as a tag or a timestamp. May be empty.
     pub detail: String,
     /// A word or two that explain its look: `from r2`, `lost`. May be empty.
     pub remark: String,
-    /// How it stands out.
+    /// How the item stands out.
     pub look: Look,
 }
 
 /// How an item stands out.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Look {
-    /// It does not.
+    /// The item does not stand out.
     Plain,
-    /// It has a special role, such as the leader.
+    /// The item has a special role, such as the leader.
     Strong,
     /// The card's owner has just changed it.
     Changed,
-    /// It has just arrived from elsewhere.
+    /// The item has just arrived from elsewhere.
     Arrived,
-    /// It has succeeded.
+    /// The item has succeeded.
     Good,
-    /// It was refused, or is in conflict.
+    /// The item was refused, or is in conflict.
     Limited,
-    /// It is undecided, inactive, or stands for omitted items.
+    /// The item is undecided, inactive, or stands for omitted items.
     Faint,
-    /// It is gone, without harm.
+    /// The item is gone, without harm.
     Removed,
-    /// It is gone, and that is harm.
+    /// The item is gone, and its loss is harmful.
     Lost,
 }
 

@@ -16,7 +16,7 @@ pub struct Forest {
 pub struct Tree {
     /// The root.
     pub root: GridCell,
-    /// Its children, each with its own.
+    /// The root's children, each with its own children.
     pub branches: Vec<(GridCell, Vec<GridCell>)>,
 }
 

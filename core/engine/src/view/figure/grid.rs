@@ -47,7 +47,7 @@ pub enum Layout {
 pub struct Heading {
     /// A short name: `n1`.
     pub label: String,
-    /// Smaller text under it: `promised 2, leader`. May be empty.
+    /// Smaller text under the label: `promised 2, leader`. May be empty.
     pub note: String,
     /// Whether the current step is about this heading's row or column. A grid shades that row or column, and never omits it.
     pub is_subject: bool,
@@ -68,15 +68,15 @@ impl Heading {
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 #[non_exhaustive]
 pub struct Row {
-    /// Its heading.
+    /// The row's heading.
     pub heading: Heading,
-    /// Its cells, each with the index of its first column. They must not overlap.
+    /// The row's cells, each with the index of its first column. They must not overlap.
     pub cells: Vec<(usize, GridCell)>,
     /// What the row adds up to, drawn after the last column if there is room.
     pub result: Option<GridCell>,
     /// Whether a rule separates it from the row above.
     pub starts_group: bool,
-    /// Whether it lies on a band that makes it stand out.
+    /// Whether the row lies on a band that makes it stand out.
     pub is_highlighted: bool,
 }
 
@@ -97,15 +97,15 @@ impl Row {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct GridCell {
-    /// How it is drawn.
+    /// How the cell is drawn.
     pub look: Look,
     /// The tone of the message kind that it stands for; `None` for a neutral cell.
     pub tone: Option<Tone>,
     /// A word or a value.
     pub text: String,
-    /// Smaller text under it. May be empty.
+    /// Smaller text under the cell's main text. May be empty.
     pub note: String,
-    /// How many columns it covers.
+    /// How many columns the cell covers.
     pub span: usize,
 }
 
@@ -115,7 +115,7 @@ impl GridCell {
         Self { look, tone: None, text: text.into(), note: String::new(), span: 1 }
     }
 
-    /// Gives it the tone of a message kind.
+    /// Gives the cell the tone of a message kind.
     #[must_use]
     pub fn toned(self, tone: Tone) -> Self {
         Self { tone: Some(tone), ..self }
@@ -127,7 +127,7 @@ impl GridCell {
         Self { note: note.into(), ..self }
     }
 
-    /// Makes it cover several columns.
+    /// Makes the cell cover several columns.
     #[must_use]
     pub fn spanning(self, span: usize) -> Self {
         Self { span, ..self }
@@ -165,7 +165,7 @@ pub enum Look {
 pub struct Marker {
     /// How many columns are to its left.
     pub after: usize,
-    /// What it marks. May be empty, which keeps its room free and draws nothing.
+    /// What the marker marks. May be empty, which keeps its room free and draws nothing.
     pub label: String,
 }
 

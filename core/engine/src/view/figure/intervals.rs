@@ -39,7 +39,7 @@ pub struct Row {
     pub name: String,
     /// What the row shows, in a word or two: `believes`.
     pub topic: String,
-    /// Its intervals, oldest first.
+    /// The row's intervals, oldest first.
     pub bars: Vec<Bar>,
     /// Intervals that hold at the same time as the bars, such as a pause. They are drawn in a thin track under them.
     pub conditions: Vec<Bar>,
@@ -68,17 +68,17 @@ pub struct Mark {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Bar {
-    /// Its start.
+    /// The bar's start.
     pub from: Time,
-    /// Its end; `None` if it still lasts.
+    /// The bar's end; `None` if it still lasts.
     pub to: Option<Time>,
-    /// What it stands for.
+    /// What the bar stands for.
     pub kind: BarKind,
-    /// Its text: `c1, token 1`.
+    /// The bar's text: `c1, token 1`.
     pub label: String,
     /// The text for a bar that is too short for the label: `c1`. May be empty.
     pub short_label: String,
-    /// Why it ended, if that matters: `expired`.
+    /// Why the bar ended, if that matters: `expired`.
     pub ending: Option<&'static str>,
     /// A cell whose look and tone replace the defaults of the bar's kind.
     pub style: Option<GridCell>,
@@ -115,13 +115,13 @@ pub enum BarKind {
 pub struct Request {
     /// The index of the sender's row.
     pub row: usize,
-    /// When it was sent.
+    /// When the request was sent.
     pub sent: Time,
-    /// When it arrived or was lost; the current time while it is in flight.
+    /// When the request arrived or was lost; the current time while it is in flight.
     pub ended: Time,
-    /// What became of it.
+    /// What became of the request.
     pub fate: Fate,
-    /// Its content: `dog, token 2`.
+    /// The request's content: `dog, token 2`.
     pub label: String,
     /// The content in fewer letters: `token 2`.
     pub short_label: String,
@@ -131,24 +131,24 @@ pub struct Request {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Fate {
-    /// It has not arrived yet.
+    /// The request has not arrived yet.
     InFlight,
-    /// It never arrived.
+    /// The request never arrived.
     Lost,
-    /// It took effect.
+    /// The request took effect.
     Accepted,
-    /// It was turned down.
+    /// The request was turned down.
     Rejected,
-    /// It took effect, although it should have been turned down.
+    /// The request took effect, although it should have been turned down.
     WronglyAccepted,
 }
 
 /// A period of conflict.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Band {
-    /// Its start.
+    /// The period's start.
     pub from: Time,
-    /// Its end; `None` if it still lasts.
+    /// The period's end; `None` if it still lasts.
     pub to: Option<Time>,
     /// What is wrong: `two leaders`.
     pub label: String,

@@ -44,11 +44,11 @@ pub struct Plot {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Line {
-    /// Its name, of one to three words.
+    /// The line's name, of one to three words.
     pub label: String,
-    /// Its points from left to right, joined by straight lines. Two points with the same x make a jump.
+    /// The line's points from left to right, joined by straight lines. Two points with the same x make a jump.
     pub points: Vec<(i64, i64)>,
-    /// What it stands for.
+    /// What the line stands for.
     pub kind: LineKind,
 }
 
@@ -70,9 +70,9 @@ pub enum LineKind {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Band {
-    /// Its name; may be empty.
+    /// The band's name; may be empty.
     pub label: String,
-    /// Its points from left to right, each as x, the lower y and the upper y.
+    /// The band's points from left to right, each as x, the lower y and the upper y.
     pub points: Vec<(i64, i64, i64)>,
 }
 
@@ -80,11 +80,11 @@ pub struct Band {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Period {
-    /// What holds during it.
+    /// What holds during the period.
     pub label: String,
-    /// Where it begins.
+    /// Where the period begins.
     pub from: i64,
-    /// Where it ends.
+    /// Where the period ends.
     pub to: i64,
 }
 

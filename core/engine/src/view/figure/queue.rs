@@ -24,11 +24,11 @@ pub struct Queue {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct QueuedRequest {
-    /// The name of its sender.
+    /// The name of the request's sender.
     pub client: String,
-    /// Whether it is a second or later attempt.
+    /// Whether the request is a second or later attempt.
     pub is_retry: bool,
-    /// Whether its sender no longer waits for the answer.
+    /// Whether the request's sender no longer waits for the answer.
     pub is_abandoned: bool,
     /// Whether this request is an attempt of [`Queue::subject`].
     pub is_subject: bool,
@@ -40,13 +40,13 @@ impl QueuedRequest {
         Self { client: client.into(), is_retry: false, is_abandoned: false, is_subject: false }
     }
 
-    /// Sets whether it is a retry.
+    /// Sets whether the request is a retry.
     #[must_use]
     pub fn retried(self, is_retry: bool) -> Self {
         Self { is_retry, ..self }
     }
 
-    /// Sets whether it is abandoned.
+    /// Sets whether the request is abandoned.
     #[must_use]
     pub fn abandoned(self, is_abandoned: bool) -> Self {
         Self { is_abandoned, ..self }

@@ -23,7 +23,7 @@ pub struct Estimate {
     pub name: String,
     /// The lower bound, the value and the upper bound.
     pub values: [i64; 3],
-    /// What it stands for.
+    /// What the estimate stands for.
     pub kind: BarKind,
     /// What became of the estimate, in a word: `outvoted`.
     pub note: String,

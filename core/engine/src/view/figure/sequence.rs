@@ -33,24 +33,24 @@ pub struct Row {
     pub name: String,
     /// The role, in one short word: `backup`.
     pub role: &'static str,
-    /// Whether it is marked as the leader.
+    /// Whether the row is marked as the leader.
     pub is_leader: bool,
-    /// Whether it stands for several nodes. An arrow from or to it stands for at least one message.
+    /// Whether the row stands for several nodes. An arrow from or to it stands for at least one message.
     pub is_group: bool,
     /// What is wrong with it.
     pub fault: Option<Fault>,
-    /// How far it has got, shown at the end of the row if there is room.
+    /// How far the row's node has got, shown at the end of the row if there is room.
     pub outcome: Option<Outcome>,
 }
 
 /// What is wrong with a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Fault {
-    /// It takes no steps for now.
+    /// The node takes no steps for now.
     Paused,
-    /// It is down.
+    /// The node is down.
     Crashed,
-    /// It deviates from the protocol, or has done so.
+    /// The node deviates from the protocol, or has done so.
     Byzantine,
 }
 
@@ -70,9 +70,9 @@ impl Fault {
 pub struct Outcome {
     /// One word: `executed`.
     pub state: &'static str,
-    /// Its object, in about ten characters: `x ← 5`. May be empty.
+    /// The outcome's object, in about ten characters: `x ← 5`. May be empty.
     pub detail: String,
-    /// Whether it is part of a violation.
+    /// Whether the outcome is part of a violation.
     pub is_harmful: bool,
 }
 
@@ -92,7 +92,7 @@ pub struct Stage {
 pub struct Band {
     /// The name. It may be broken after a hyphen.
     pub label: &'static str,
-    /// The kind of its messages, as an index into the protocol's list. It selects the colour.
+    /// The kind of the band's messages, as an index into the protocol's list. It selects the colour.
     pub kind: u8,
     /// How many matching messages complete the phase at a node, if they are counted.
     pub threshold: Option<Threshold>,
@@ -107,12 +107,12 @@ pub struct Band {
 pub struct Threshold {
     /// The number.
     pub needed: usize,
-    /// Where it comes from: `2f + 1`.
+    /// Where the threshold comes from: `2f + 1`.
     pub formula: Option<&'static str>,
 }
 
 impl Threshold {
-    /// Returns it as a label: `2f + 1 = 3`, or `needs 3`.
+    /// Returns the threshold as a label: `2f + 1 = 3`, or `needs 3`.
     pub fn label(self) -> String {
         match self.formula {
             Some(formula) => format!("{formula} = {}", self.needed),
@@ -130,22 +130,22 @@ pub struct Arrow {
     pub to: usize,
     /// What has become of it.
     pub fate: Fate,
-    /// What it is about, as an index into [`Sequence::values`].
+    /// What the arrow is about, as an index into [`Sequence::values`].
     pub value: Option<usize>,
     /// Whether a Byzantine node sent it in place of the correct message.
     pub is_forged: bool,
-    /// Whether it was delivered or lost in the current step.
+    /// Whether the message was delivered or lost in the current step.
     pub is_current: bool,
 }
 
 /// What has become of a message, from worst to best.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Fate {
-    /// It will never arrive.
+    /// The message will never arrive.
     Lost,
-    /// It is on its way.
+    /// The message is on its way.
     InFlight,
-    /// It has arrived.
+    /// The message has arrived.
     Delivered,
 }
 
@@ -154,7 +154,7 @@ pub enum Fate {
 pub enum Tally {
     /// This many matching messages, up to the band's threshold.
     Count(usize),
-    /// It has accepted this value, an index into [`Sequence::values`].
+    /// The node has accepted this value, an index into [`Sequence::values`].
     Accepted(usize),
     /// In a group, some nodes have completed the phase.
     Share {
@@ -170,7 +170,7 @@ pub enum Tally {
 pub struct Content {
     /// One or two characters that stand for it in the picture: `A`.
     pub mark: String,
-    /// Its explanation in the legend. A small figure shows only the part before the first comma.
+    /// The value's explanation in the legend. A small figure shows only the part before the first comma.
     pub meaning: String,
 }
 

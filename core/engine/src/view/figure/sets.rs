@@ -24,7 +24,7 @@ pub struct SizeRule {
     pub formula: String,
     /// In numbers: `2 + 2 > 3`.
     pub numbers: String,
-    /// What follows from it: `overlap is guaranteed`.
+    /// What follows from the rule: `overlap is guaranteed`.
     pub meaning: String,
     /// Where the numbers come from, if that is not obvious. May be empty.
     pub remark: String,
@@ -33,26 +33,26 @@ pub struct SizeRule {
 /// A node that may belong to the sets.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Element {
-    /// Its name: `n1`.
+    /// The node's name: `n1`.
     pub name: String,
     /// The value that the element holds: `25`. Several values are drawn on separate lines.
     pub value: String,
     /// A detail of the value, left out where there is no room: `version 3`. May be empty.
     pub detail: String,
-    /// Its condition in a word or two: `crashed`, `out of date`. May be empty.
+    /// The node's condition in a word or two: `crashed`, `out of date`. May be empty.
     pub status: String,
-    /// Whether it lacks something that another node holds.
+    /// Whether the node lacks something that another node holds.
     pub is_behind: bool,
-    /// Whether it is crashed.
+    /// Whether the node is crashed.
     pub is_down: bool,
 }
 
 /// A set of nodes that grows towards a required size.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Set {
-    /// Its name: `Write quorum`.
+    /// The set's name: `Write quorum`.
     pub name: String,
-    /// What it is collected for: `c1 writes 25`.
+    /// What the set is collected for: `c1 writes 25`.
     pub purpose: String,
     /// The colour, usually that of the messages that collect it.
     pub tone: Tone,
@@ -71,9 +71,9 @@ pub struct Set {
 pub struct SetMember {
     /// The node's index in [`Sets::elements`].
     pub element: usize,
-    /// What it contributed: `replied 20`.
+    /// What the member contributed: `replied 20`.
     pub note: String,
-    /// The same in two or three characters, for narrow columns: `20`.
+    /// A version of `note` in two or three characters, for narrow columns: `20`.
     pub short_note: String,
 }
 
@@ -155,9 +155,9 @@ pub struct SetTransfer {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Delivery {
-    /// It is on its way.
+    /// The value is on its way.
     InFlight,
-    /// It has arrived.
+    /// The value has arrived.
     Delivered,
     /// The value will not arrive.
     Lost,

@@ -35,13 +35,13 @@ pub struct Stamped {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct StampedEvent {
-    /// Index of its row.
+    /// Index of the event's row.
     pub row: usize,
-    /// The text in its circle, of up to three characters: `4`, `T1`.
+    /// The text in the event's circle, of up to three characters: `4`, `T1`.
     pub badge: String,
     /// The lines of text beside it: `[2,1,0]`.
     pub stamp: Vec<String>,
-    /// How it is causally related to the current event, which is [`Relation::Equal`]. `None` if that is not shown.
+    /// How the event is causally related to the current event, which is [`Relation::Equal`]. `None` if that is not shown.
     pub relation: Option<Relation>,
     /// Whether something went wrong in it.
     pub is_harmful: bool,
@@ -65,13 +65,13 @@ pub struct StampedMessage {
     pub sent: usize,
     /// Index of the receiver's row.
     pub to: usize,
-    /// How it ended.
+    /// How the message ended.
     pub arrival: Arrival,
     /// Index into the protocol's message kinds.
     pub kind: u8,
     /// A few words for its arrow. May be empty.
     pub label: String,
-    /// Whether its arrow is thin, so that the others stand out.
+    /// Whether the message's arrow is thin, so that the others stand out.
     pub is_minor: bool,
 }
 
@@ -85,11 +85,11 @@ impl StampedMessage {
 /// How a [`StampedMessage`] ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Arrival {
-    /// It has not ended yet.
+    /// The message has not ended yet.
     InFlight,
-    /// It was received in the event with this index.
+    /// The message was received in the event with this index.
     Received(usize),
-    /// It was lost.
+    /// The message was lost.
     Lost,
 }
 

@@ -18,7 +18,7 @@ pub struct States {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct State {
-    /// Its name.
+    /// The state's name.
     pub name: String,
     /// What a node does in it, in a few words.
     pub meaning: String,
@@ -30,9 +30,9 @@ pub struct State {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct StateMember {
-    /// Its name.
+    /// The member's name.
     pub name: String,
-    /// Its progress towards the next transition, in two words; may be empty.
+    /// The member's progress towards the next transition, in two words; may be empty.
     pub detail: String,
 }
 
@@ -54,7 +54,7 @@ pub struct Transition {
     pub from: usize,
     /// The index of the state that it enters.
     pub to: usize,
-    /// When it is taken, in a few words.
+    /// When the transition is taken, in a few words.
     pub condition: String,
 }
 

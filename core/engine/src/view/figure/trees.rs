@@ -17,7 +17,7 @@ pub struct Trees {
 /// The same position in both trees.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TreeNode {
-    /// Its label in each tree, of about four characters.
+    /// The node's label in each tree, of about four characters.
     pub labels: [String; 2],
     /// Whether the trees differ here now, whether or not the comparison has found that.
     pub differs: bool,
@@ -30,13 +30,13 @@ pub struct TreeNode {
 pub enum Visit {
     /// Nothing.
     NotVisited,
-    /// It waits for an answer about this node.
+    /// The comparison waits for an answer about this node.
     Frontier,
-    /// It found a difference, and followed it.
+    /// The comparison found a difference, and followed it.
     Followed,
-    /// It found the node equal, and went no further.
+    /// The comparison found the node equal, and went no further.
     Matched,
-    /// It did not need to look, because an ancestor is equal.
+    /// The comparison did not need to look, because an ancestor is equal.
     Skipped,
 }
 
@@ -45,7 +45,7 @@ pub enum Visit {
 pub struct LeafEntry {
     /// The key.
     pub key: String,
-    /// Its value in each tree, or `None` where the tree lacks the key.
+    /// The key's value in each tree, or `None` where the tree lacks the key.
     pub values: [Option<String>; 2],
     /// Whether the two entries differ.
     pub differs: bool,
@@ -58,9 +58,9 @@ pub struct LeafEntry {
 /// The progress of an entry that was sent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Transfer {
-    /// It is on its way.
+    /// The transfer is on its way.
     InFlight,
-    /// It has arrived.
+    /// The transfer has arrived.
     Delivered,
 }
 
