@@ -19,7 +19,7 @@ pub(super) enum Claim {
 impl Finder {
     /// Starts to shorten a run that reaches the condition, unless a negated part of the condition needs a witness first.
     pub(super) fn claim_run(&mut self, run: Recipe, cluster: usize) {
-        self.clusters[cluster].negated.look_at(&run);
+        self.clusters[cluster].negated.observe_run(&run);
         let Cluster { predicate, negated, .. } = &self.clusters[cluster];
         let predicate = predicate.assuming(negated.unseen());
         if negated.unseen().is_empty() || predicate.holds(&*self.open(&run), self.start.length) {
@@ -39,7 +39,7 @@ impl Finder {
             Some(Ok(())) => {
                 let parts = self.clusters[0].predicate.joined_parts();
                 let mut witnesses = Witnesses::new(&self.entry, self.start.clone(), parts, &self.query);
-                witnesses.look_at(&self.start);
+                witnesses.observe_run(&self.start);
                 return self.examine(Claim::Proof(Box::new(witnesses)));
             }
         };

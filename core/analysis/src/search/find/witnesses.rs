@@ -33,7 +33,7 @@ pub fn unseen_negations(
     session.seek(since);
     let query = FindQuery { runs: 0, ..FindQuery::new("") };
     let mut witnesses = Witnesses::new(entry, session.recipe_here(), parts, &query);
-    witnesses.look_at(run);
+    witnesses.observe_run(run);
     while witnesses.advance() {}
     Ok(witnesses.unseen().iter().map(Predicate::reading).collect())
 }
@@ -70,7 +70,7 @@ impl Witnesses {
     }
 
     /// Removes from `unseen` the parts that are true at any step of `run`, which must continue `start`.
-    pub(super) fn look_at(&mut self, run: &Recipe) {
+    pub(super) fn observe_run(&mut self, run: &Recipe) {
         let (count, since) = (self.unseen.len(), self.start.length);
         if count == 0 {
             return;
@@ -99,7 +99,7 @@ impl Witnesses {
         let (runs, reached) = sampling.play_one();
         (self.sampling, self.runs) = (Some(sampling), self.runs + runs);
         if let Some(run) = reached {
-            self.look_at(&run);
+            self.observe_run(&run);
         }
         true
     }
