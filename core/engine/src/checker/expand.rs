@@ -1,12 +1,12 @@
 //! Enumerates, hashes and checks the successors of a state. Shared data is only read, so states can be expanded in parallel.
 
 use super::bounds::{Bounds, NetworkKind};
+use super::keys::Keys;
 use super::model::{GhostRef, Violation, Workspace};
 use super::network;
-use super::parts::{EnvelopeId, GhostId, LocalId};
+use super::parts::{EnvelopeId, GhostId, LocalId, Seen};
 use super::state::{Spent, State, ghost_share, local_share};
 use super::successor::{Expansion, Successor};
-use super::symmetry::Keys;
 use super::table::{Event, Table};
 use super::trail::Act;
 use crate::base::id::NodeId;
@@ -19,7 +19,7 @@ pub(super) struct Known {
     pub(super) table: Table,
     /// Whether the protocol's ghost holds any data.
     pub(super) has_ghost: bool,
-    pub(super) seen: super::search::Seen,
+    pub(super) seen: Seen,
     /// For each directed link, whether it is cut. Nothing is sent into or delivered from a cut link.
     pub(super) cuts: Vec<bool>,
     pub(super) has_cuts: bool,
@@ -36,7 +36,7 @@ pub(super) struct Known {
 pub(super) struct Scratch {
     workspace: Box<Workspace>,
     /// Keys of the successors that this worker has already produced in its batch, to skip duplicates. `None` outside a batch.
-    produced: Option<super::search::Seen>,
+    produced: Option<Seen>,
     keys: Keys,
     /// Every transition of the last expansion with its outcome, also to states already seen. `None` unless they are wanted.
     pub(super) transitions: Option<Vec<(Act, u32)>>,
@@ -65,7 +65,7 @@ impl Scratch {
 
     /// Creates buffers for a worker that expands a batch of states before the search merges the results.
     pub(super) fn of_worker(known: &Known) -> Self {
-        Self { produced: Some(super::search::Seen::default()), ..Self::new(known) }
+        Self { produced: Some(Seen::default()), ..Self::new(known) }
     }
 }
 

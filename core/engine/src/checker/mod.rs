@@ -11,6 +11,7 @@ mod expand;
 mod explorer;
 mod follow;
 mod frontier;
+mod keys;
 mod model;
 mod network;
 mod operations;

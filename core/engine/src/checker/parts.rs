@@ -3,7 +3,7 @@
 
 use super::symmetry::Renamed;
 use crate::base::id::NodeId;
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::hash::{BuildHasherDefault, Hasher};
 
 /// A cheap hasher for keys that are fingerprints or small integers.
@@ -26,6 +26,9 @@ impl Hasher for Mixed {
 }
 
 pub(super) type Keyed<V> = HashMap<u64, V, BuildHasherDefault<Mixed>>;
+
+/// Fingerprints of the states found.
+pub(super) type Seen = HashSet<u64, BuildHasherDefault<Mixed>>;
 
 /// Id of an interned local state.
 pub(super) type LocalId = u32;

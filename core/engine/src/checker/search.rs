@@ -3,24 +3,19 @@
 use super::bounds::{Bounds, NetworkKind, Order};
 use super::expand::{Known, Scratch};
 use super::frontier::Frontier;
+use super::keys::Keys;
 use super::model::{GhostRef, Violation};
 use super::network;
-use super::parts::{EnvelopeId, LocalId, Mixed};
+use super::parts::{EnvelopeId, LocalId, Seen};
 use super::report::{Counterexample, Ending, Progress};
 use super::state::{Spent, State};
 use super::successor::{Expansion, Successor};
-use super::symmetry::Keys;
 use super::table::Table;
 use super::trail::{Act, Move, MoveKind, Step};
 use crate::base::id::NodeId;
 use crate::base::operation::Operation;
 use crate::run::any_world::AnyWorld;
 use crate::view::{DiskState, Status};
-use std::collections::HashSet;
-use std::hash::BuildHasherDefault;
-
-/// Fingerprints of the states found.
-pub(super) type Seen = HashSet<u64, BuildHasherDefault<Mixed>>;
 
 /// A unit of work that may run in parallel with others, on any thread.
 pub type Job<'a> = Box<dyn FnOnce() + Send + 'a>;

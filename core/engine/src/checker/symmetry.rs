@@ -4,11 +4,9 @@
 //! fingerprint that any such renaming gives it. Fingerprints are sums of shares, so each part's share is stored for every
 //! renaming, and a successor's sums are updated only for the few parts that a transition changes.
 
-use super::bounds::NetworkKind;
-use super::expand::Known;
 use super::network;
 use super::parts::{EnvelopeId, GhostId, LocalId};
-use super::state::{Spent, State, ghost_share, share_of_local};
+use super::state::{ghost_share, share_of_local};
 use crate::base::id::NodeId;
 use crate::kernel::Kernel;
 use crate::protocol::Renaming;
@@ -63,7 +61,7 @@ pub(super) struct Renamed {
 }
 
 /// Returns the hash of a part after a renaming.
-type RenamedHash<'a> = &'a dyn Fn(&Renaming) -> u64;
+pub(super) type RenamedHash<'a> = &'a dyn Fn(&Renaming) -> u64;
 
 impl Renamed {
     /// Collects the renamings within `groups` that preserve the fixed parts of a world: cut links, paused nodes, clocks and
@@ -107,7 +105,7 @@ impl Renamed {
         nth(&self.envelopes, id, self.count())
     }
 
-    fn ghost(&self, id: GhostId) -> &[u64] {
+    pub(super) fn ghost(&self, id: GhostId) -> &[u64] {
         nth(&self.ghosts, id, self.count())
     }
 
@@ -156,91 +154,4 @@ fn keeps(kernel: &Kernel, byzantine: &[NodeId], names: &Renaming) -> bool {
     let is_cut = |from, to| kernel.cut(from, to).is_some();
     all().all(|node| of_node(node) == of_node(names.of(node)))
         && all().all(|from| all().all(|to| is_cut(from, to) == is_cut(names.of(from), names.of(to))))
-}
-
-/// The hashes of a state and of one successor under each renaming.
-#[derive(Default)]
-pub(super) struct Keys {
-    /// The state's sums. They include the network only for a multiset, where they can be updated message by message.
-    state: Vec<u64>,
-    /// The successor's sums.
-    next: Vec<u64>,
-}
-
-impl Keys {
-    /// Returns a state's key in the set of seen states.
-    pub(super) fn key_of(state: &State, known: &Known) -> u64 {
-        let mut keys = Self::default();
-        keys.begin(state, known);
-        keys.begin_successor();
-        if known.bounds.network != NetworkKind::Multiset {
-            keys.add_network(&state.net, known);
-        }
-        keys.least(state.spent)
-    }
-
-    /// Computes the sums of a state.
-    pub(super) fn begin(&mut self, state: &State, known: &Known) {
-        let renamed = &known.table.parts.renamed;
-        self.next.clear();
-        self.next.resize(renamed.count(), 0);
-        state.locals.iter().for_each(|id| self.add(renamed.local(*id)));
-        self.add(renamed.ghost(state.ghost));
-        if known.bounds.network == NetworkKind::Multiset {
-            state.net.iter().for_each(|id| self.add(renamed.envelope(*id)));
-        }
-        std::mem::swap(&mut self.state, &mut self.next);
-    }
-
-    /// Resets the successor's sums to those of the state.
-    pub(super) fn begin_successor(&mut self) {
-        self.next.clone_from(&self.state);
-    }
-
-    pub(super) fn add(&mut self, shares: &[u64]) {
-        self.next.iter_mut().zip(shares).for_each(|(sum, share)| *sum = sum.wrapping_add(*share));
-    }
-
-    pub(super) fn subtract(&mut self, shares: &[u64]) {
-        self.next.iter_mut().zip(shares).for_each(|(sum, share)| *sum = sum.wrapping_sub(*share));
-    }
-
-    pub(super) fn exchange(&mut self, before: &[u64], after: &[u64]) {
-        self.subtract(before);
-        self.add(after);
-    }
-
-    /// Replaces the ghost's shares. `after` is the new ghost's id; if it has none yet, `hash` computes its shares.
-    pub(super) fn exchange_ghost(
-        &mut self,
-        renamed: &Renamed,
-        before: GhostId,
-        after: Option<GhostId>,
-        hash: RenamedHash<'_>,
-    ) {
-        if let Some(after) = after {
-            return self.exchange(renamed.ghost(before), renamed.ghost(after));
-        }
-        self.subtract(renamed.ghost(before));
-        for (sum, names) in self.next.iter_mut().zip(&renamed.renamings) {
-            *sum = sum.wrapping_add(ghost_share(hash(names)));
-        }
-    }
-
-    /// Adds a whole network.
-    pub(super) fn add_network(&mut self, net: &[EnvelopeId], known: &Known) {
-        let (kind, parts) = (known.bounds.network, &known.table.parts);
-        if kind != NetworkKind::Fifo {
-            return net.iter().for_each(|id| self.add(parts.renamed.envelope(*id)));
-        }
-        for (at, sum) in self.next.iter_mut().enumerate() {
-            let hash = network::hash_by(net, kind, parts, |id| parts.renamed.envelope(id)[at]);
-            *sum = sum.wrapping_add(hash);
-        }
-    }
-
-    /// Returns the least sum plus the share of the budgets, which no renaming changes.
-    pub(super) fn least(&self, spent: Spent) -> u64 {
-        self.next.iter().copied().min().unwrap_or(0).wrapping_add(spent.share())
-    }
 }

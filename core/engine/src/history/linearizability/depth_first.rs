@@ -5,8 +5,9 @@
 //! backtracks earlier, so it only narrows the blame to a range of returns. That range is then bisected by searching prefixes of
 //! the history, each of which is an easier problem than the whole.
 
+use super::item::Item;
 use super::machine::Memo;
-use super::objects::{Item, Object};
+use super::objects::Object;
 use super::search::{Found, Furthest, Search};
 
 /// Checks one object with depth-first searches.

@@ -19,6 +19,7 @@ mod depth_first;
 mod frontier;
 mod guarantees;
 mod hint;
+mod item;
 mod live;
 mod machine;
 mod model;

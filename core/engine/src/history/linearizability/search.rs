@@ -18,8 +18,8 @@
 
 mod lookahead;
 
+use super::item::Item;
 use super::machine::{INITIAL, Memo};
-use super::objects::Item;
 use super::seen::Seen;
 use lookahead::out_of_turn;
 use std::collections::BTreeMap;

@@ -6,9 +6,10 @@
 //! backwards. Unlike linearizability it must be checked for all objects at once: two keys can each be consistent while their
 //! combination is not.
 
+use super::item::Item;
 use super::machine::{INITIAL, Memo};
 use super::model::{Misfit, Spec};
-use super::objects::{Item, objects_of, one_of};
+use super::objects::{objects_of, one_of};
 use super::search::CONFIGURATION_BYTES_MAX;
 use super::seen::Seen;
 use super::{Placed, Stuck, Verdict};

@@ -1,9 +1,9 @@
 //! A register's operations as the breadth-first search needs them: numbered values, and returns in order.
 
 use crate::history::Value;
+use crate::history::linearizability::item::Item;
 use crate::history::linearizability::machine::Numbers;
 use crate::history::linearizability::models::{Register, RegisterCall};
-use crate::history::linearizability::objects::Item;
 use std::collections::BTreeMap;
 use std::ops::Range;
 

@@ -1,7 +1,7 @@
 //! Lookahead that detects dead ends early.
 
 use super::{HEAD, Kind, Search};
-use crate::history::linearizability::objects::{Item, NEVER, Turn};
+use crate::history::linearizability::item::{Item, NEVER, Turn};
 
 /// Maximum number of events scanned for the next read to return.
 const LOOKAHEAD_EVENTS_MAX: usize = 256;
