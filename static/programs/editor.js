@@ -9,8 +9,6 @@ import { StateEffect, StateField, Transaction } from "@codemirror/state";
 import { Decoration, EditorView, highlightSpecialChars, keymap } from "@codemirror/view";
 import { breakpointField, breakpoints, linesOf } from "./breakpoints.js";
 import { completeProgram } from "./completion.js";
-import { Debugger } from "./debugger/debugger.js";
-import { createSplitters } from "./splitters.js";
 import { theme } from "./theme.js";
 
 /** The marks of the current step's handler, and of the lines that have run in it. */
@@ -65,14 +63,9 @@ const extensions = [
   EditorView.contentAttributes.of({ "aria-label": "Source of the program", tabindex: "0" }),
 ];
 
-/** An editor. Lines count from 1, and one out of range stands for the nearest. */
+/** An editor. Lines count from 1, and a number out of range stands for the nearest line. */
 export class Editor {
   #view;
-  #parent;
-  /** The lines that `markRun` has last got. */
-  #marked = "";
-  /** Called when a breakpoint has been set, removed or moved. */
-  onBreakpoints = () => {};
 
   /**
    * @param {HTMLElement} parent The editor fills its shadow root. Only there does CodeMirror add styles in a way that the
@@ -80,52 +73,23 @@ export class Editor {
    * @param {string} text
    * @param {(text: string) => void} onChange Called after each edit by the user.
    * @param {() => void} onTest Called for Ctrl-Enter, or Command-Enter on a Mac.
+   * @param {(lines: Uint32Array) => void} onBreakpoints Called with all breakpoints when one has been set, removed or moved.
    */
-  constructor(parent, text, onChange, onTest) {
+  constructor(parent, text, onChange, onTest, onBreakpoints) {
     const root = parent.shadowRoot ?? parent.attachShadow({ mode: "open" });
     const test = () => {
       onTest();
       return true;
     };
     const listener = EditorView.updateListener.of(({ transactions, state, startState }) => {
-      if (state.field(breakpointField) !== startState.field(breakpointField)) this.onBreakpoints();
+      const markers = state.field(breakpointField);
+      if (markers !== startState.field(breakpointField)) onBreakpoints(Uint32Array.from(linesOf(markers, state)));
       if (transactions.some((own) => own.docChanged && !own.annotation(Transaction.remote))) onChange(state.doc.toString());
     });
     const callbacks = [keymap.of([{ key: "Mod-Enter", run: test }]), listener];
     this.#view = new EditorView({ doc: text, root, parent: root, extensions: [callbacks, extensions] });
-    this.#parent = parent;
-    // The element's own children follow the text, and keep the page's styles.
-    root.append(document.createElement("slot"));
-    parent.append(...createSplitters(parent));
     // Outside the shadow root, the page's shortcuts cannot tell that a key was typed into a text.
     for (const type of ["keydown", "keyup"]) this.#view.dom.addEventListener(type, (event) => event.stopPropagation());
-  }
-
-  /**
-   * Creates the debugger that works with this editor.
-   *
-   * @param {HTMLElement} parent
-   * @param {(step: number) => void} onSeek
-   * @param {(hasAny: boolean) => void} onBreakpoints
-   */
-  attachDebugger(parent, onSeek, onBreakpoints) {
-    return new Debugger(this, parent, onSeek, onBreakpoints);
-  }
-
-  /**
-   * Shows an element under the text, in the place of an earlier one.
-   *
-   * @param {HTMLElement} footer
-   */
-  setFooter(footer) {
-    this.#parent.querySelector(":scope > :not(.editor-splitter)")?.remove();
-    this.#parent.prepend(footer);
-  }
-
-  /** Returns the lines that have a breakpoint. */
-  breakpoints() {
-    const { state } = this.#view;
-    return linesOf(state.field(breakpointField), state);
   }
 
   /**
@@ -165,16 +129,14 @@ export class Editor {
   }
 
   /**
-   * Highlights the lines that have run, and one that the user has asked for unless that is 0. Scrolls to that line, or else to as many
-   * of the first lines as fit, unless the editor has the focus.
+   * Highlights the lines that have run, and the target line. Scrolls to the target. Without a target, scrolls to the lines that have
+   * run, unless the editor has the focus.
    *
-   * @param {number[]} lines
-   * @param {number} target
+   * @param {Uint32Array} ran A view of the page's WebAssembly memory, which is valid only during this call.
+   * @param {number} target The line that the user has asked for, or 0.
    */
-  markRun(lines, target) {
-    const marked = `${lines} ${target}`;
-    if (marked === this.#marked) return;
-    this.#marked = marked;
+  markRun(ran, target) {
+    const lines = [...ran];
     const marks = [...lines.map((line) => RAN.range(this.#line(line).from)), ...(target ? [TARGET.range(this.#line(target).from)] : [])];
     this.#view.dispatch({ effects: runMarks.replace.of(Decoration.set(marks, true)) });
     if (target || !this.#view.root.activeElement) this.#reveal(target ? [target] : lines);

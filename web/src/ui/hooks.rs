@@ -1,6 +1,6 @@
 //! General-purpose hooks.
 
-use super::dom;
+use super::{dom, focus};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use std::cell::RefCell;
@@ -34,6 +34,19 @@ where
             on_change(value);
         }
     });
+}
+
+/// Returns the reference for a container that takes the focus if a render removes the focused element inside it.
+#[hook]
+pub fn use_focus_fallback() -> NodeRef {
+    let node = use_node_ref();
+    let focused = node.cast::<Element>().filter(|own| own.contains(focus::active_element().as_deref()));
+    use_effect(move || {
+        if let Some(container) = focused.filter(|_| focus::active_element().is_none()) {
+            focus::focus_in_place(&container);
+        }
+    });
+    node
 }
 
 /// Calls `on_change` whenever a media query starts or stops matching. Only the first render's callback is used.

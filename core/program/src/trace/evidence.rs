@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 
 /// What shows a failure. Any of its lists may be empty.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
 pub struct Evidence {
     /// The step at which the property fails.
     pub step: u64,
@@ -19,7 +18,6 @@ pub struct Evidence {
     /// The fields that the failure is about, node by node.
     pub fields: Vec<FieldValue>,
     /// The remaining fields of the node that fails or waits. The debugger shows that node's state anyway.
-    #[serde(skip)]
     pub other_fields: Vec<FieldValue>,
     /// If something has not happened in time: a sentence without a full stop for each timer that is running.
     pub timers: Vec<String>,
@@ -42,7 +40,6 @@ pub struct Row {
 
 /// An interval of steps.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
 pub struct Span {
     /// Its first step.
     pub from: u64,
@@ -73,7 +70,6 @@ pub struct FieldValue {
 
 /// A step that helps to explain a failure.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
 pub struct Event {
     /// Its number.
     pub step: u64,
@@ -90,11 +86,10 @@ impl Evidence {
             self.rows.iter().flat_map(|row| row.spans.iter().map(move |span| (&row.name, span))),
         );
         spans.compact_sort_by_key(|(_, span)| (!span.is_call, if span.is_call { span.from } else { 0 }));
-        let spans = spans.into_iter().map(|(name, Span { from, to, text, is_call, .. })| match to {
-            Some(to) if to == from => format!("{name}, step {from}: {text}"),
-            Some(to) => format!("{name}, steps {from} to {to}: {text}"),
-            None if *from == 0 => format!("{name}: {text}"),
-            None => format!("{name}, since step {from}: {text}{}", if *is_call { " (open)" } else { "" }),
+        let spans = spans.into_iter().map(|(name, span)| match span.to {
+            None if span.from == 0 => format!("{name}: {}", span.text),
+            None if span.is_call => format!("{name}, {}: {} (open)", span.describe_steps(), span.text),
+            _ => format!("{name}, {}: {}", span.describe_steps(), span.text),
         });
         let list = |fields: &[FieldValue]| Vec::from_iter(fields.iter().map(FieldValue::describe)).join("; ");
         let nodes = self.fields.chunk_by(|one, other| one.node == other.node);
@@ -108,14 +103,23 @@ impl Evidence {
     }
 }
 
+impl Span {
+    /// Returns the interval in words, such as “steps 3 to 7”.
+    pub fn describe_steps(&self) -> String {
+        match self.to {
+            Some(to) if to == self.from => format!("step {to}"),
+            Some(to) => format!("steps {} to {to}", self.from),
+            None => format!("since step {}", self.from),
+        }
+    }
+}
+
 impl FieldValue {
     fn describe(&self) -> String {
         let Self { field, value, origin, .. } = self;
-        let origin = match origin {
-            Origin { step, line: Some(line), .. } => format!(" (step {step}, line {line})"),
-            Origin { step: 0, .. } => String::new(),
-            Origin { step, .. } => format!(" (step {step})"),
-        };
-        format!("{field} = {value}{origin}")
+        match origin {
+            Origin { step: 0, line: None, .. } => format!("{field} = {value}"),
+            _ => format!("{field} = {value} ({origin})"),
+        }
     }
 }

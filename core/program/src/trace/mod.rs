@@ -22,13 +22,13 @@ use crate::Catalogue;
 use player::Played;
 use playground_engine::recipe::Recipe;
 use serde::{Deserialize, Serialize};
+use std::fmt;
 
 /// The most steps of one trace.
 pub const STEPS_MAX: u64 = 2_000;
 
 /// Consecutive steps of a program's run.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
 pub struct Trace {
     /// The names of the nodes, without the services.
     pub nodes: Vec<String>,
@@ -42,7 +42,6 @@ pub struct Trace {
 
 /// One step at one node.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
 pub struct TracedStep {
     /// Its number.
     pub step: u64,
@@ -74,6 +73,13 @@ pub struct TracedStep {
     pub is_relevant: bool,
 }
 
+impl TracedStep {
+    /// Returns this step and its node, with a line.
+    pub fn origin(&self, line: Option<u32>) -> Origin {
+        Origin { step: self.step, node: self.node, line }
+    }
+}
+
 /// A step, and the line in it that had an effect.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Origin {
@@ -85,9 +91,22 @@ pub struct Origin {
     pub line: Option<u32>,
 }
 
+impl Origin {
+    /// Returns a step without a node or a line.
+    pub fn at(step: u64) -> Self {
+        Self { step, node: None, line: None }
+    }
+}
+
+impl fmt::Display for Origin {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "step {}", self.step)?;
+        self.line.map_or(Ok(()), |line| write!(f, ", line {line}"))
+    }
+}
+
 /// A new value of a field.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
 pub struct Change {
     /// The field's index.
     pub field: usize,
@@ -101,7 +120,6 @@ pub struct Change {
 
 /// A message that a step sent.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
 pub struct Sent {
     /// The receiver's name.
     pub to: String,
@@ -154,12 +172,21 @@ impl Trace {
         Ok(trace)
     }
 
+    /// Returns the evidence if the run has failed by a step.
+    pub fn evidence_by(&self, step: u64) -> Option<&Evidence> {
+        self.evidence.as_ref().filter(|evidence| evidence.step <= step)
+    }
+
+    /// Returns a node's steps up to `step`, latest first.
+    pub fn steps_back_from(&self, node: usize, step: u64) -> impl Iterator<Item = &TracedStep> {
+        self.steps.iter().rev().filter(move |own| own.step <= step && own.node == Some(node))
+    }
+
     /// Returns the last change of a node's field up to a step.
     pub fn last_change(&self, node: usize, field: usize, step: u64) -> Option<(Origin, &Change)> {
-        let mut steps = self.steps.iter().rev().filter(|own| own.step <= step && own.node == Some(node));
-        steps.find_map(|own| {
+        self.steps_back_from(node, step).find_map(|own| {
             let change = own.changes.iter().find(|change| change.field == field)?;
-            Some((Origin { step: own.step, node: own.node, line: change.line }, change))
+            Some((own.origin(change.line), change))
         })
     }
 }

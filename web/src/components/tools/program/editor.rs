@@ -1,48 +1,16 @@
-//! The text editor. `static/programs/editor.js` has the other side.
+//! The text editor, with the marks of the draft's mistake and of the current step.
 
-use super::debugger::use_debugger;
+use super::code_mirror::{Editor, create_editor};
+use super::debugger::BreakpointBar;
+use super::splitter::{Dimension, Splitter};
 use super::state::{ProgramState, use_program};
 use crate::components::draft::DraftAction;
-use crate::state::{LayoutAction, use_dispatcher, use_layout};
+use crate::state::{LayoutAction, use_dispatcher, use_layout, use_run};
 use crate::ui::{Button, dom};
 use crate::worker::jobs::program::Mistake;
 use gloo_timers::callback::Timeout;
-use std::cell::OnceCell;
-use std::rc::Rc;
 use wasm_bindgen::prelude::*;
-use web_sys::Element;
 use yew::prelude::*;
-
-// Lines count from 1, and 0 is none.
-#[wasm_bindgen]
-extern "C" {
-    #[derive(Clone, PartialEq)]
-    pub(super) type Editor;
-
-    #[wasm_bindgen(catch, js_namespace = playgroundLoader, js_name = createEditor)]
-    async fn create_editor(
-        parent: &Element,
-        text: &str,
-        on_change: JsValue,
-        on_test: JsValue,
-    ) -> Result<JsValue, JsValue>;
-
-    #[wasm_bindgen(method, js_name = setText)]
-    fn set_text(this: &Editor, text: &str);
-
-    #[wasm_bindgen(method, js_name = setError)]
-    fn set_error(this: &Editor, line: u32, message: &str);
-
-    #[wasm_bindgen(method, js_name = markLine)]
-    fn mark_line(this: &Editor, line: u32);
-
-    #[wasm_bindgen(method, js_name = goToLine)]
-    fn go_to_line(this: &Editor, line: u32);
-}
-
-/// Holds the editor and its element once they have loaded. They outlast the panel, and so do the cursor and the undo history.
-#[derive(Clone, Default, PartialEq)]
-pub(super) struct EditorSlot(Rc<OnceCell<(Editor, Element)>>);
 
 #[derive(Properties, PartialEq)]
 pub(super) struct CodeEditorProps {
@@ -57,6 +25,10 @@ pub(super) struct CodeEditorProps {
 #[component]
 pub(super) fn CodeEditor(CodeEditorProps { mistake, marked_line, shows_run }: &CodeEditorProps) -> Html {
     let (state, layout, dispatcher) = (use_program(), use_layout(), use_dispatcher());
+    let step = use_run().frame.step;
+    let run_lines =
+        if state.is_current && *shows_run { state.debugger.marked_lines(step) } else { (vec![], None) };
+    let has_breakpoints = state.debugger.has_breakpoints;
     let failure = use_state(|| None::<String>);
     let (editor, element) = state.editor.0.get().cloned().unzip();
     let (text, set_failure) = (state.draft.text.clone(), failure.setter());
@@ -74,7 +46,7 @@ pub(super) fn CodeEditor(CodeEditorProps { mistake, marked_line, shows_run }: &C
         _ => editor.set_error(0, ""),
     });
     use_editor(&editor, *marked_line, |editor, line| editor.mark_line(line.unwrap_or(0)));
-    use_debugger(editor.clone(), *shows_run);
+    use_editor(&editor, run_lines, |editor, (lines, target)| editor.mark_run(lines, target.unwrap_or(0)));
     use_effect_with(editor.zip(layout.wanted_line), move |wanted| {
         // Deferred, so that a panel that is opening does not take the focus back.
         let timer = wanted.clone().map(|(editor, line)| {
@@ -88,7 +60,14 @@ pub(super) fn CodeEditor(CodeEditorProps { mistake, marked_line, shows_run }: &C
     html! {
         <div class="program-source">
             if let Some(element) = element {
-                { Html::VRef(element.into()) }
+                <div class="editor-frame">
+                    { Html::VRef(element.into()) }
+                    if has_breakpoints {
+                        <BreakpointBar />
+                    }
+                    <Splitter dimension={Dimension::Width} />
+                    <Splitter dimension={Dimension::Height} />
+                </div>
             } else if let Some(reason) = (*failure).clone() {
                 <p role="alert">{ reason }</p>
                 <Button label="Try again" onclick={move |_| failure.set(None)} />
@@ -99,7 +78,7 @@ pub(super) fn CodeEditor(CodeEditorProps { mistake, marked_line, shows_run }: &C
     }
 }
 
-/// Passes a value to the editor once that has loaded, and again whenever it changes.
+/// Passes a value to the editor once the editor has loaded, and again whenever the value changes.
 #[hook]
 fn use_editor<T: PartialEq + 'static>(editor: &Option<Editor>, value: T, pass: fn(&Editor, &T)) {
     use_effect_with((editor.clone(), value), move |(editor, value)| {
@@ -107,13 +86,21 @@ fn use_editor<T: PartialEq + 'static>(editor: &Option<Editor>, value: T, pass: f
     });
 }
 
-async fn load(ProgramState { draft, editor, on_change, on_test, .. }: ProgramState) -> Result<(), JsValue> {
+async fn load(state: ProgramState) -> Result<(), JsValue> {
+    let ProgramState { draft, editor, debugger, on_change, on_test, .. } = state;
     let element = dom::document().create_element("div")?;
     element.set_id("program-editor");
     let on_change = Closure::<dyn Fn(String)>::new(move |text| on_change.emit(DraftAction::Edit(text)));
     let on_test = Closure::<dyn Fn()>::new(move || on_test.emit(()));
-    let created =
-        create_editor(&element, &draft.text, on_change.into_js_value(), on_test.into_js_value()).await?;
+    let on_breakpoints = Closure::<dyn Fn(Vec<u32>)>::new(move |lines| debugger.set_breakpoints.set(lines));
+    let created = create_editor(
+        &element,
+        &draft.text,
+        on_change.into_js_value(),
+        on_test.into_js_value(),
+        on_breakpoints.into_js_value(),
+    )
+    .await?;
     _ = editor.0.set((created.unchecked_into(), element));
     Ok(())
 }

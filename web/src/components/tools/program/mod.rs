@@ -1,15 +1,19 @@
 //! The editor of programs, with the *Test* button and what the current step has logged.
 
+mod code_mirror;
 mod debugger;
+mod debugger_state;
 mod editor;
 mod files;
 mod output;
 mod reference;
+mod splitter;
 mod stage_tests;
 mod stages;
 mod state;
 
-pub use debugger::{DebuggerPicture, has_debugger};
+pub use debugger::DebuggerPicture;
+pub use debugger_state::has_debugger;
 pub use files::add_stored_sources;
 pub(super) use files::on_save;
 pub use state::ProgramProvider;

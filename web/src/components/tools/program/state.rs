@@ -5,7 +5,8 @@
 //!
 //! A link's source replaces no stored draft until it is edited.
 
-use super::editor::EditorSlot;
+use super::code_mirror::EditorSlot;
+use super::debugger_state::{DebuggerState, use_debugger};
 use super::files::{WITH_SPECS_KEY, draft_kind, title_of};
 use super::stage_tests::{StageTests, use_stage_tests};
 use crate::components::draft::{Draft, DraftAction, use_draft};
@@ -17,7 +18,6 @@ use crate::state::{
     LayoutAction, MainPicture, RunAction, RunState, TaskHandle, Tool, use_dispatcher, use_drafts, use_layout,
     use_run, use_task,
 };
-use crate::ui::dom;
 use crate::ui::hooks::{use_change, use_latest};
 use crate::ui::storage::Storage;
 use crate::worker::jobs::program::{Edit, Mistake};
@@ -29,7 +29,6 @@ use playground_service::check::Request;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
-use web_sys::Element;
 use yew::prelude::*;
 
 /// How long typing must pause before the run is played again.
@@ -54,8 +53,7 @@ pub(super) struct ProgramState {
     pub(super) play: TaskHandle<PlayProgram>,
     pub(super) test: TaskHandle<TestProgram>,
     pub(super) editor: EditorSlot,
-    /// The element into which the debugger draws.
-    pub(super) debugger: Element,
+    pub(super) debugger: DebuggerState,
     pub(super) on_change: Callback<DraftAction>,
     pub(super) on_test: Callback<()>,
 }
@@ -197,8 +195,8 @@ pub fn ProgramProvider(ProgramProviderProps { lab, next_lab, children }: &Progra
     let on_test =
         use_memo((), |()| stages.as_ref().map_or(on_test, |stages| stages.on_test.reform(|()| None)));
     let editor = (*use_memo((), |()| EditorSlot::default())).clone();
-    let debugger =
-        use_memo((), |()| dom::document().create_element("section").expect("that is a valid name"));
+    let is_open = is_tool_open || lab.is_some();
+    let debugger = use_debugger(stages.clone(), is_open, is_current);
     let state = ProgramState {
         draft: (*draft).clone(),
         source,
@@ -209,11 +207,11 @@ pub fn ProgramProvider(ProgramProviderProps { lab, next_lab, children }: &Progra
         play,
         test,
         editor,
-        debugger: (*debugger).clone(),
+        debugger,
         on_change,
         on_test: (*on_test).clone(),
     };
-    use_replay(state.clone(), draft.dispatcher(), base, is_tool_open || lab.is_some());
+    use_replay(state.clone(), draft.dispatcher(), base, is_open);
     html! { <ContextProvider<ProgramState> context={state}>{ children.clone() }</ContextProvider<ProgramState>> }
 }
 

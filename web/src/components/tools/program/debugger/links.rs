@@ -1,0 +1,14 @@
+//! Buttons that go to a step, a node and a line.
+
+use playground_program::trace::Origin;
+use yew::prelude::*;
+
+/// Returns the click handler that goes to `target`.
+pub(super) fn on_go(target: Origin, go_to: &Callback<Origin>) -> Callback<MouseEvent> {
+    go_to.reform(move |_| target)
+}
+
+/// Renders an underlined label that goes to `target`.
+pub(super) fn link(label: String, target: Origin, go_to: &Callback<Origin>) -> Html {
+    html! { <button type="button" class="name" onclick={on_go(target, go_to)}>{ label }</button> }
+}

@@ -1,0 +1,189 @@
+//! What the debugger's picture and the editor share: the open run's trace, the breakpoints, and the place that the user has gone to.
+
+use super::stage_tests::StageTests;
+use crate::state::{
+    Layout, RunAction, RunState, SidePanel, TaskHandle, Tool, use_dispatcher, use_layout, use_run,
+    use_task_for,
+};
+use crate::ui::hooks::{use_change, use_latest};
+use crate::worker::jobs::TraceRun;
+use playground_engine::recipe::Recipe;
+use playground_program::trace::{Origin, STEPS_MAX, Trace, TracedStep};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// A trace reaches up to twice this many steps beyond the run's end, so that stepping on seldom needs a new trace.
+const AHEAD_STEPS: u64 = 50;
+/// Replaces [`AHEAD_STEPS`] while there are breakpoints. The traced part of a long run also moves by this many steps.
+const FAR_AHEAD_STEPS: u64 = 500;
+
+/// The debugger's state, as of one render.
+#[derive(Clone, PartialEq)]
+pub(super) struct DebuggerState {
+    pub(super) task: TaskHandle<TraceRun>,
+    /// The trace of the open run; `None` until it has arrived, and while the run or the editor is hidden.
+    pub(super) trace: Option<Rc<Trace>>,
+    /// The node and the line that the user has asked for in the current step.
+    pub(super) target: Option<Origin>,
+    /// Pauses the run, and goes to a step, a node and a line.
+    pub(super) go_to: Callback<Origin>,
+    pub(super) has_breakpoints: bool,
+    /// Takes the lines that have a breakpoint.
+    pub(super) set_breakpoints: UseStateSetter<Vec<u32>>,
+    /// The steps that reach a breakpoint; `None` without a trace of the editor's text.
+    pub(super) stops: Option<Rc<[Origin]>>,
+    pub(super) filter: ListFilter,
+    pub(super) set_filter: UseStateSetter<ListFilter>,
+}
+
+impl DebuggerState {
+    /// Returns a step of the trace. The trace's first step has an entry for each node, of which the target selects one.
+    pub(super) fn traced_step(&self, step: u64) -> Option<&TracedStep> {
+        let mut entries = self.trace.as_ref()?.steps.iter().filter(|entry| entry.step == step);
+        let targeted = self.target.and_then(|target| entries.clone().find(|entry| entry.node == target.node));
+        targeted.or_else(|| entries.next())
+    }
+
+    /// Returns the lines that a step has run, and the line to point at: the target's line, or the line that explains a lost field.
+    pub(super) fn marked_lines(&self, step: u64) -> (Vec<u32>, Option<u32>) {
+        let traced = self.traced_step(step);
+        let lines = traced.map(|traced| traced.lines.clone()).unwrap_or_default();
+        let line_of_loss = || traced?.changes.iter().find(|change| change.is_lost)?.line;
+        (lines, self.target.and_then(|target| target.line).or_else(line_of_loss))
+    }
+}
+
+/// What the debugger's list shows.
+#[derive(Clone, Default, PartialEq)]
+pub(super) struct ListFilter {
+    /// Whether the list has log lines instead of steps.
+    pub(super) is_console: bool,
+    /// The name of the only node to list. If no node has this name, all nodes are listed.
+    pub(super) node: String,
+}
+
+/// Returns whether the debugger can be shown: the run is a program's, and the editor is open.
+pub fn has_debugger(run: &RunState, layout: &Layout) -> bool {
+    let is_lab_editor = run.shown_lab().is_some()
+        && matches!(layout.panel, SidePanel::Run | SidePanel::Events | SidePanel::Setup);
+    run.program().is_some() && (layout.shows(Tool::Program) || is_lab_editor)
+}
+
+/// Has a worker trace the open run while that run and the editor are on screen.
+///
+/// `is_open` says whether the caller's draft is the one being edited, and `is_current` whether the open run is that draft's.
+#[hook]
+pub(super) fn use_debugger(stages: Option<StageTests>, is_open: bool, is_current: bool) -> DebuggerState {
+    let run = use_run();
+    let layout = use_layout();
+    let breakpoints = use_state_eq(Vec::new);
+    let target = use_state_eq(|| None);
+    let filter = use_state_eq(ListFilter::default);
+    let has_breakpoints = !breakpoints.is_empty();
+
+    let is_shown = is_open && has_debugger(&run, &layout) && (stages.is_none() || layout.shows_lab_run);
+    // This length does not grow as the run plays, so one trace serves many steps.
+    let length = run.recipe.commands.last().map_or(0, |(step, _)| step + 1);
+    let recipe = is_shown.then(|| Recipe { length, ..(*run.recipe).clone() });
+    let request = recipe.as_ref().filter(|_| !run.playing || has_breakpoints).map(|recipe| {
+        let until = last_traced_step(run.frame.step, run.frame.head, has_breakpoints);
+        (recipe.clone(), until, stages.and_then(|stages| stages.failed_at(recipe)))
+    });
+    let task = use_task_for::<TraceRun, _, _>(run.id, request, Clone::clone);
+    let own_task = task.clone();
+    use_change(is_open, move |_| own_task.end_idle_worker());
+    let report = task.result().filter(|report| Some(&report.0) == recipe.as_ref());
+    let trace = use_memo(report, |report| report.as_ref().map(|report| Rc::new(report.1.clone())));
+
+    let trace_of_draft = (*trace).clone().filter(|_| is_current);
+    let stops = use_memo((trace_of_draft, breakpoints.to_vec()), |(trace, breakpoints)| {
+        trace.as_ref().map(|trace| stops_of(&trace.steps, breakpoints))
+    });
+    let go_to = use_go_to(target.setter());
+    use_pause_at((*stops).clone(), go_to.clone());
+    DebuggerState {
+        task,
+        trace: (*trace).clone(),
+        target: target.filter(|target| target.step == run.frame.step),
+        go_to,
+        has_breakpoints,
+        set_breakpoints: breakpoints.setter(),
+        stops: (*stops).clone(),
+        filter: (*filter).clone(),
+        set_filter: filter.setter(),
+    }
+}
+
+/// Returns [`DebuggerState::go_to`]. The callback never changes, so it causes no render of the components that take it.
+#[hook]
+fn use_go_to(set_target: UseStateSetter<Option<Origin>>) -> Callback<Origin> {
+    let run = use_run();
+    let dispatcher = use_dispatcher();
+    let paused_at = use_latest((!run.playing).then_some(run.frame.step));
+    use_callback((), move |target: Origin, ()| {
+        set_target.set(Some(target));
+        if *paused_at.borrow() != Some(target.step) {
+            dispatcher.send(RunAction::Seek(target.step));
+        }
+    })
+}
+
+/// Goes to the first stop that playback has passed. Playback may take several steps between two renders.
+#[hook]
+fn use_pause_at(stops: Option<Rc<[Origin]>>, go_to: Callback<Origin>) {
+    let run = use_run();
+    let checked_step = use_mut_ref(|| 0);
+    let was_playing = use_mut_ref(|| false);
+    use_effect_with((run.frame.step, run.playing), move |&(step, is_playing)| {
+        let has_played = was_playing.replace(is_playing) || is_playing;
+        let next = stops.and_then(|stops| next_stop(&stops, *checked_step.borrow()));
+        checked_step.replace(step);
+        if let Some(stop) = next.filter(|stop| has_played && stop.step <= step) {
+            checked_step.replace(stop.step);
+            go_to.emit(stop);
+        }
+    });
+}
+
+/// Returns the first stop after a step.
+pub(super) fn next_stop(stops: &[Origin], step: u64) -> Option<Origin> {
+    stops.iter().copied().find(|stop| stop.step > step)
+}
+
+/// Returns the steps that run a line with a breakpoint, each with the first such line. A handler's first line stands for the handler.
+fn stops_of(steps: &[TracedStep], breakpoints: &[u32]) -> Rc<[Origin]> {
+    let stops = steps.iter().filter_map(|step| {
+        let mut lines = step.handler.iter().map(|(_, line)| line).chain(&step.lines);
+        lines.find(|line| breakpoints.contains(line)).map(|line| step.origin(Some(*line)))
+    });
+    stops.collect()
+}
+
+/// Returns the step up to which a run is traced: a little beyond its end, unless the current step would then be left out.
+fn last_traced_step(step: u64, head: u64, has_breakpoints: bool) -> u64 {
+    let beyond = |step: u64, ahead: u64| (step / ahead + 2) * ahead;
+    let end = beyond(head, if has_breakpoints { FAR_AHEAD_STEPS } else { AHEAD_STEPS });
+    end.min(beyond(step, FAR_AHEAD_STEPS).max(STEPS_MAX))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_trace_has_the_current_step_and_a_short_run_whole() {
+        let cases =
+            [(0, 32, false), (0, 32, true), (10, 9_000, false), (5_100, 9_000, false), (9_000, 9_000, false)];
+        let ends = cases.map(|(step, head, has_breakpoints)| last_traced_step(step, head, has_breakpoints));
+        assert_eq!(ends, [100, 1_000, 2_000, 6_000, 9_100]);
+    }
+
+    #[test]
+    fn a_step_stops_once_at_the_first_breakpoint_that_it_reaches() {
+        let handler = Some(("start".into(), 3));
+        let steps = [TracedStep { handler, lines: vec![9, 4], ..TracedStep::default() }];
+        assert_eq!(*stops_of(&steps, &[4, 9]), [steps[0].origin(Some(9))]);
+        assert_eq!(*stops_of(&steps, &[3, 9]), [steps[0].origin(Some(3))]);
+        assert_eq!(*stops_of(&steps, &[5]), []);
+    }
+}
