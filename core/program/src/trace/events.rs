@@ -10,9 +10,9 @@ use playground_engine::view::{StepKind, StepView};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most steps of one node that are listed as leading to a failure.
+/// Maximum number of steps of one node that are listed as leading to a failure.
 const LAST_STEPS_MAX: usize = 6;
-/// The most steps that are listed for the sender of the message that shows a failure.
+/// Maximum number of steps that are listed for the sender of the message that shows a failure.
 const SENDER_STEPS_MAX: usize = 3;
 /// A step's description gives a field's value if its JSON has at most this many bytes.
 const SHORT_BYTES_MAX: usize = 32;
@@ -79,7 +79,7 @@ pub(super) fn additions(
     events
 }
 
-/// Returns the steps that an unanswered request has led to, and that have themselves led to none by the step `until`. The last step
+/// Returns the steps that an unanswered request has led to, and that have themselves led to no step by the step `until`. The last step
 /// at the request's own node is always among them.
 pub(super) fn last_effects(
     played: &Played,

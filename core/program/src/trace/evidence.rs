@@ -1,23 +1,24 @@
-//! What shows a failure: the calls that conflict, the nodes that had a lost value, or the fields that a property read.
+//! The evidence of a failure: the calls that conflict, the nodes that had a lost value, or the fields that a property read.
 
 use super::Origin;
 use playground_engine::internal::CompactSort;
 use serde::{Deserialize, Serialize};
 
-/// What shows a failure. Any of its lists may be empty.
+/// The facts that explain a failure. Any of the lists may be empty.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Evidence {
     /// The step at which the property fails.
     pub step: u64,
     /// The index of the node whose request is unanswered, if one is.
     pub waiting_node: Option<usize>,
-    /// What it shows, as a heading.
+    /// The heading, such as “What the property read”.
     pub title: String,
     /// The rows of a time line.
     pub rows: Vec<Row>,
     /// The fields that the failure is about, node by node.
     pub fields: Vec<FieldValue>,
-    /// The remaining fields of the node that fails or waits. The debugger shows that node's state anyway.
+    /// The remaining fields of the node that fails or waits. Only [`Evidence::lines`] lists them, because the debugger shows that
+    /// node's whole state.
     pub other_fields: Vec<FieldValue>,
     /// If something has not happened in time: a sentence without a full stop for each timer that is running.
     pub timers: Vec<String>,
@@ -32,7 +33,7 @@ pub struct Evidence {
 /// A row of a time line.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Row {
-    /// Whose row it is.
+    /// The label at the start of the row.
     pub name: String,
     /// Its intervals, in order and without overlap.
     pub spans: Vec<Span>,
@@ -45,13 +46,13 @@ pub struct Span {
     pub from: u64,
     /// Its last step; `None` if it has not ended by the failure.
     pub to: Option<u64>,
-    /// What holds during it.
+    /// The call or the state, in words.
     pub text: String,
-    /// Whether it is a client's call. Otherwise it is a node's state, which begins at `from`.
+    /// Whether the span is a client's call. Otherwise the span is a node's state, which begins at `from`.
     pub is_call: bool,
-    /// Whether it is a state in which the node has the missing value.
+    /// Whether the span is a state in which the node has the missing value.
     pub has_value: bool,
-    /// Whether the failure is about it.
+    /// Whether the failure is about this span.
     pub is_wrong: bool,
 }
 
@@ -60,18 +61,18 @@ pub struct Span {
 pub struct FieldValue {
     /// The name of its node.
     pub node: String,
-    /// Its name.
+    /// The field's name.
     pub field: String,
     /// The field's value at the failure. A long value is cut down to the parts that the failure is about.
     pub value: String,
-    /// Its last change.
+    /// The field's last change.
     pub origin: Origin,
 }
 
 /// A step that helps to explain a failure.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Event {
-    /// Its number.
+    /// The step's number.
     pub step: u64,
     /// Whether the step only leads up to the failure, as a fault or an earlier step of the failing node does.
     pub is_background: bool,

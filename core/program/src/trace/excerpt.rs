@@ -10,11 +10,11 @@ use std::collections::BTreeSet;
 
 /// A value of up to this many characters is shown whole.
 const WHOLE_CHARS_MAX: usize = 90;
-/// The most characters of an excerpt.
+/// Maximum length of an excerpt, in characters.
 const CHARS_MAX: usize = 360;
-/// A number that selects more items than this singles none out.
+/// A number that matches more items than this is ignored.
 const MATCHES_MAX: usize = 3;
-/// An object with up to this many fields keeps them all. A larger one is a table.
+/// An object with up to this many fields keeps them all. A larger object is shortened like a list.
 const RECORD_FIELDS_MAX: usize = 8;
 
 /// The numbers in a sentence, each with the word before it.

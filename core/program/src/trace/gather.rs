@@ -15,7 +15,7 @@ use std::sync::Arc;
 const ITEMS_MAX: usize = 8;
 /// Maximum number of events besides faults. Background events are dropped first, and then the earliest events.
 const EVENTS_MAX: usize = 10;
-/// The most nodes whose state or timers are listed if the failure names none.
+/// Maximum number of nodes whose state or timers are listed if the failure names no node.
 const NODES_MAX: usize = 5;
 
 pub(super) fn evidence(played: &mut Played, trace: &Trace, failure: &Failure) -> Evidence {
@@ -137,7 +137,7 @@ impl Gatherer<'_> {
         }
     }
 
-    /// Adds where an unanswered call got no further, and its node's timers. Without a call, adds the timers of all nodes.
+    /// Adds the last steps that an unanswered call led to, and its node's timers. Without a call, adds the timers of all nodes.
     fn add_waiting(&mut self, call: Option<&Arc<Call>>) {
         let Some((node, (request, _))) = call.and_then(|call| Some((call.node, self.steps_of(call)?))) else {
             // If a value has not spread, its messages say more than the timers do.
@@ -160,7 +160,7 @@ impl Gatherer<'_> {
         self.add_other_fields(node);
     }
 
-    /// Adds the steps just before the failure, and the state of the node that takes the last.
+    /// Adds the steps just before the failure, and the state of the node that takes the last step.
     fn add_last_steps(&mut self) {
         self.evidence.events.extend(events::leading_to(self.played, self.evidence.step, &self.focus));
         if let Some(node) = self.played.view(self.evidence.step).and_then(|view| view.node) {
@@ -222,7 +222,7 @@ impl Gatherer<'_> {
         Some((operation.invoked_step, operation.returned.as_ref().map(|(_, step, _)| *step)))
     }
 
-    /// Adds calls, each with its index and its description. Those of one node share a row unless they overlap.
+    /// Adds calls, each with its index and its description. The calls of one node share a row unless they overlap.
     fn add_calls(&mut self, mut calls: Vec<(usize, String)>, blamed: Option<usize>) {
         if calls.len() > ITEMS_MAX {
             self.evidence.is_partial = true;

@@ -15,7 +15,7 @@ use playground_engine::internal::CompactSort;
 use playground_engine::view::{ExcerptMessage, StepKind, StepView};
 use serde_json::Value as Json;
 
-/// The most nodes that get a row, and the most intervals in one. The latest are kept.
+/// Maximum number of rows, and of intervals in a row. The latest intervals are kept.
 const ROWS_MAX: usize = 6;
 const SPANS_MAX: usize = 5;
 
@@ -121,7 +121,7 @@ fn spans(results: &Results, missing: Option<u64>, is_reader: bool) -> Vec<Span> 
     spans.skip(results.len().saturating_sub(SPANS_MAX)).collect()
 }
 
-/// Adds the steps at which a node lost a value, and those at which a message with it did not bring it to the reader.
+/// Adds the steps at which a node lost a value, and the steps at which a message failed to bring the value to the reader.
 fn add_stops(evidence: &mut Evidence, played: &Played, results: &[Results], reader: NodeId, value: u64) {
     let has = |node: NodeId, step| {
         let mut own = results.get(node.index()).into_iter().flatten().rev();
@@ -156,7 +156,7 @@ fn add_stops(evidence: &mut Evidence, played: &Played, results: &[Results], read
     if results[reader.index()].len() == 1 && arrivals.iter().all(|(to, _)| *to != reader) {
         evidence.explanation += &format!(" No message with the number {value} reaches {name}.");
     }
-    // A message is often repeated, so the first and the last to the reader stand for all, or else those to any node.
+    // A message is often repeated, so only the first and the last message to the reader are listed, or else to any node.
     for mut all in [arrivals, losses] {
         if all.iter().any(|(to, _)| *to == reader) {
             all.retain(|(to, _)| *to == reader);

@@ -1,7 +1,7 @@
 //! The data of the debugger: for each step of a run, the lines that ran and the fields that changed, and the evidence of a failure.
 //!
-//! A test pays nothing for this. [`Trace::of`] plays the run again, and repeats each call of a handler in a copy of the program that
-//! reports its lines. `runtime/trace.js` has the other side.
+//! A test records none of this data. [`Trace::of`] plays the run again, and repeats each call of a handler in a copy of the program that
+//! reports its lines. `runtime/trace.js` records those lines.
 
 mod copies;
 mod events;
@@ -24,7 +24,7 @@ use playground_engine::recipe::Recipe;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// The most steps of one trace.
+/// Maximum number of steps in a trace.
 pub const STEPS_MAX: u64 = 2_000;
 
 /// Consecutive steps of a program's run.
@@ -34,16 +34,16 @@ pub struct Trace {
     pub nodes: Vec<String>,
     /// The name of each field, and whether it is durable.
     pub fields: Vec<(String, bool)>,
-    /// The steps. The first number has one for each node, which lists all of its fields as changed.
+    /// The steps. The first step has an entry for each node, which lists all of that node's fields as changed.
     pub steps: Vec<TracedStep>,
-    /// What shows the run's first failure, if that is among these steps.
+    /// The evidence of the run's first failure, if the failure is among these steps.
     pub evidence: Option<Evidence>,
 }
 
 /// One step at one node.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TracedStep {
-    /// Its number.
+    /// The step's number.
     pub step: u64,
     /// The index of its node; `None` for a step of the network or of a service.
     pub node: Option<usize>,
@@ -61,15 +61,15 @@ pub struct TracedStep {
     pub lines: Vec<u32>,
     /// The fields that changed.
     pub changes: Vec<Change>,
-    /// The messages and replies that it sent.
+    /// The messages and replies that the handler sent.
     pub sent: Vec<Sent>,
-    /// What it did to timers, such as `clears timers.retry`, each once and with its line.
+    /// What the handler did to timers, such as `clears timers.retry`, each once and with its line.
     pub timer_changes: Vec<(String, Option<u32>)>,
     /// The names of the node's timers that are running afterwards.
     pub timers: Vec<String>,
-    /// The lines that it logged.
+    /// The lines that the handler logged.
     pub logs: Vec<String>,
-    /// Whether it can have affected the failure. It is `true` in a run without one.
+    /// Whether the step can have affected the failure. Always `true` in a run that does not fail.
     pub is_relevant: bool,
 }
 
@@ -112,9 +112,9 @@ pub struct Change {
     pub field: usize,
     /// The value, as it is displayed.
     pub value: String,
-    /// The line that changed it last in the step. If it was lost, the line that declares the durable fields, or else the state.
+    /// The step's last line that changed the field. For a lost value, the line that declares `durable`, or else `state`.
     pub line: Option<u32>,
-    /// Whether a crash has reset it.
+    /// Whether a crash has reset the field.
     pub is_lost: bool,
 }
 
@@ -125,16 +125,16 @@ pub struct Sent {
     pub to: String,
     /// The message, as it is displayed.
     pub text: String,
-    /// The line that sent it.
+    /// The line that sent the message.
     pub line: Option<u32>,
-    /// The step at which it arrived or was lost.
+    /// The step at which the message arrived or was lost.
     pub end: Option<u64>,
-    /// Whether it was lost.
+    /// Whether the message was lost.
     pub is_lost: bool,
 }
 
 impl Trace {
-    /// Traces a run up to the step `until`, which may lie beyond its recipe. Of a longer run it has the last [`STEPS_MAX`] steps.
+    /// Traces a run up to the step `until`, which may lie beyond its recipe. The trace keeps only the last [`STEPS_MAX`] steps.
     ///
     /// # Errors
     /// The run cannot be opened, or is not that of a program. The error is a clause.

@@ -22,7 +22,7 @@ use playground_engine::world::World;
 use serde_json::Value as Json;
 use std::sync::Arc;
 
-/// Longer values are cut, in characters.
+/// Maximum length of a displayed value, in characters.
 const VALUE_CHARS_MAX: usize = 2_000;
 /// After this many calls that could not be traced, no more are tried: each costs a new interpreter.
 const UNTRACED_CALLS_MAX: usize = 3;
@@ -33,7 +33,7 @@ pub(super) struct Played {
     pub(super) session: Box<dyn Session>,
     /// The first step that has records.
     pub(super) since: u64,
-    /// One for each node at `since`, and then one for each step.
+    /// A record for each node at the step `since`, and then a record for each later step.
     pub(super) records: Vec<Record>,
     /// The steps after `since`.
     pub(super) views: Vec<StepView>,
@@ -283,7 +283,7 @@ impl Played {
         &self.protocol.program.timers[usize::from(change.timer.handler)]
     }
 
-    /// Returns the fields that differ between two states. If the first is empty, all do.
+    /// Returns the fields that differ between two states. If the earlier state is empty, returns all fields.
     fn changes(&self, record: &Record, before: &str, after: &str) -> Vec<Change> {
         let Program { definition, source, .. } = self.protocol.program;
         let (names, mut old) = (names(&definition.state), before.lines());

@@ -9,7 +9,7 @@ use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-/// The calls of one run. It notes none until it is switched on.
+/// Collects the handler calls of one run, but only within [`Recorder::during`].
 #[derive(Clone, Default)]
 pub(crate) struct Recorder(Arc<Mutex<Option<Vec<HandlerCall>>>>);
 
@@ -70,7 +70,7 @@ impl HandlerCall {
     }
 }
 
-/// The runtime's `Trace`. A line is 0 if it is unknown.
+/// The lines of one handler call, as `runtime/trace.js` reports them. A line is 0 if it is unknown.
 #[derive(Default, Deserialize)]
 pub(crate) struct Lines {
     pub(super) lines: Vec<u32>,
@@ -85,7 +85,7 @@ impl Lines {
         self.timers.get(request?).copied().filter(|line| *line > 0)
     }
 
-    /// Repeats a handler's call with its lines. Returns `None` if it then exceeds a limit or has another result, as a handler that reads its own
+    /// Repeats a handler's call with its lines. Returns `None` if the call then exceeds a limit or has another result, as a handler that reads its own
     /// source would.
     pub(crate) fn of(program: &'static Program, handled: &Handled) -> Option<Arc<Self>> {
         let read = |output: &str| {

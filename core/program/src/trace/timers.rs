@@ -4,10 +4,10 @@ use super::player::Played;
 use playground_engine::prelude::*;
 use playground_engine::view::{Status, TimerFrame};
 
-/// The most timers that are listed for a node. Those that are due first are kept.
+/// Maximum number of timers that are listed for a node. The timers that are due first are kept.
 const TIMERS_MAX: usize = 3;
 
-/// Returns a sentence without a full stop for each timer that runs at a node at the session's step, or one that says that none does.
+/// Returns a sentence without a full stop for each timer that runs at a node at the session's step, or a sentence that no timer runs.
 pub(super) fn describe(played: &Played, node: NodeId) -> Vec<String> {
     let Some(frame) = played.session.node(node, &Lens::BARE).filter(|frame| frame.status == Status::Up)
     else {

@@ -45,7 +45,7 @@ pub(super) fn draft_kind(lab: Option<&LabState>) -> DraftKind {
     })
 }
 
-/// Makes the stored drafts known, for a link that has no room for its source.
+/// Registers the stored drafts as sources, so that a link that names its source only by a hash can open.
 pub fn add_stored_sources() {
     let drafts = [Drafts::stored(&PROGRAMS.text_key), Storage::Local.get(&PROGRAMS.text_key)];
     for text in drafts.iter().flatten().chain(&Storage::Session.get(WITH_SPECS_KEY)) {
@@ -79,7 +79,7 @@ pub(super) fn FileButtons() -> Html {
         let (on_change, dispatcher) = (state.on_change.clone(), dispatcher.clone());
         move |read: Result<String, String>| match read {
             Ok(text) => {
-                // A link without room for its source may name this one, with its specs.
+                // A link without room for its source may name this file's source, with its specs.
                 let with_specs = ProgramSource::add(&text)
                     .map(|own| spec::split(&own.text))
                     .filter(|(_, specs)| !specs.is_empty());
@@ -118,7 +118,7 @@ pub(super) fn FileButtons() -> Html {
     }
 }
 
-/// Returns the length of an earlier text, and a line that no other with its title has.
+/// Returns the length of an earlier text, and a line that no other draft with the same title has.
 fn describe(text: &str, draft: &Draft) -> String {
     let all = draft.earlier.iter().map(String::as_str).chain([&*draft.text]);
     let namesakes = Vec::from_iter(all.filter(|own| *own != text && title_of(own) == title_of(text)));

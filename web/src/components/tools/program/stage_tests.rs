@@ -21,7 +21,7 @@ pub(super) struct StageTests {
     pub(super) selected: UseStateHandle<usize>,
     /// The index of the stage whose hints were last asked for, and how many.
     pub(super) hints_asked: UseStateHandle<(usize, usize)>,
-    /// Tests the stage with an index, or all.
+    /// Tests the stage with an index, or all stages for `None`.
     pub(super) on_test: Callback<Option<usize>>,
     results: Rc<[Option<SavedResult>]>,
     /// The runs with which those results fail.
@@ -36,7 +36,7 @@ impl StageTests {
         self.results[index].as_ref()
     }
 
-    /// Returns whether that is of another text, of another version of the stage, or of older tests.
+    /// Returns whether a stage's latest result is of another text, of another version of the stage, or of older tests.
     pub(super) fn is_outdated(&self, index: usize) -> bool {
         self.result(index).is_some_and(|result| {
             result.fingerprint != self.fingerprints[index] || result.tests_version < TESTS_VERSION
@@ -131,7 +131,7 @@ fn use_first_failure(
     });
 }
 
-/// Returns the latest result of each stage. Each is stored as it arrives, so a cancelled test keeps those that it has.
+/// Returns the latest result of each stage. Each result is stored as it arrives, so a cancelled test keeps its finished stages.
 #[hook]
 fn use_results(state: Option<LabState>, task: &TaskHandle<TestLab>) -> Rc<[Option<SavedResult>]> {
     let results = use_state(|| {

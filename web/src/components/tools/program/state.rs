@@ -1,7 +1,7 @@
 //! Keeps the draft and the open run in step, and tests the draft.
 //!
 //! An edit replays the run. A run of another program, from a link or the browser's history, puts its source into the editor.
-//! In a lab it does not: the run is replayed with the student's draft. A run's specs stay out of the editor, and apply to each edit.
+//! In a lab, such a run is instead replayed with the student's draft. A run's specs stay out of the editor, and apply to each edit.
 //!
 //! A link's source replaces no stored draft until it is edited.
 
@@ -44,7 +44,7 @@ pub(super) struct ProgramState {
     pub(super) source: Rc<String>,
     /// The tests of the lab, if the draft is a lab's.
     pub(super) stages: Option<StageTests>,
-    /// The button that leads on from a solved lab.
+    /// The button that opens the next lab once this lab is solved.
     pub(super) next_lab: Option<Html>,
     /// Whether the open run is the draft's.
     pub(super) is_current: bool,
@@ -58,20 +58,20 @@ pub(super) struct ProgramState {
     pub(super) on_test: Callback<()>,
 }
 
-/// What the draft is an edit of.
+/// The program and the run from which the draft was derived.
 #[derive(Default)]
 struct EditBase {
     lab: Option<LabState>,
-    /// The slug of its last version that was open.
+    /// The slug of the draft's last version that was open.
     slug: String,
-    /// Whether it has been replaced since. If its title has changed too, the open run means nothing to it.
+    /// Whether the whole draft has been replaced since then. If its title has changed too, the open run is not replayed.
     is_replaced: bool,
     /// The last replay, and the run that it repeats. An action that one version leaves out thus comes back in the next.
     replay: Option<(Recipe, Option<Recipe>)>,
 }
 
 impl EditBase {
-    /// Returns whether the open run goes on with the draft.
+    /// Returns whether the open run is to be replayed with the draft.
     fn continues(&self, run: &RunState, draft: &str) -> bool {
         let slug = run.entry.meta.slug;
         match &self.lab {
@@ -121,7 +121,7 @@ impl EditBase {
     }
 }
 
-/// Returns the slug of a draft. A built-in program that is open keeps its own until it is edited.
+/// Returns the slug of a draft. A built-in program that is open keeps its own slug until it is edited.
 fn slug_of(draft: &str, open: &str) -> String {
     let is_unchanged = PROGRAMS.source(open).is_some_and(|source| source.text == draft.trim_end());
     if is_unchanged { open.into() } else { ProgramSource::slug_of(draft) }
@@ -144,7 +144,7 @@ pub struct ProgramProviderProps {
     /// The lab whose draft is edited. It must not change.
     #[prop_or_default]
     pub lab: Option<LabState>,
-    /// The button that leads on from it.
+    /// The button that opens the next lab once this lab is solved.
     #[prop_or_default]
     pub next_lab: Option<Html>,
     /// The content.
@@ -270,7 +270,7 @@ fn use_test(
     slug: Rc<String>,
 ) -> Callback<()> {
     let (run, dispatcher) = (use_run(), use_dispatcher());
-    // A test sets this parameter itself, so opening its failure must not outdate it.
+    // A test sets this parameter itself, so opening its failure must not clear the test's result.
     let test_param = playground_program::Program::of(run.entry).and_then(|program| program.test_param());
     let params = run.recipe.params.iter().filter(|param| Some(*param) != test_param.as_ref()).cloned();
     let start =
