@@ -17,7 +17,7 @@ const PROFILE: &str = "--profile=ci";
 /// Only the linters see this engine, which takes minutes to compile. The smoke test of a release runs it.
 const WASMTIME: &str = "--features=quorum-cli/wasmtime";
 /// The options of all native tests but the quick ones.
-const FULL_TEST: [&str; 2] = [PROFILE, "--features=playground-core-tests/self-checks"];
+pub(crate) const FULL_TEST: [&str; 2] = [PROFILE, "--features=playground-core-tests/self-checks"];
 /// Selects every package whose tests run natively.
 const NATIVE_PACKAGES: [&str; 3] = ["--workspace", "--exclude", PAGE_TESTS];
 /// The package whose tests run as wasm, in Chromium.
@@ -80,7 +80,7 @@ pub(crate) fn javascript(_: &Toolbox, log: &Log) -> Result<Outcome> {
 }
 
 /// Returns a command that runs native tests.
-fn native_test(options: &[&str]) -> Command {
+pub(crate) fn native_test(options: &[&str]) -> Command {
     let mut command = cargo();
     command
         .args(["test", "--locked", "--no-fail-fast"])

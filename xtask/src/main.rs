@@ -20,6 +20,7 @@
 //! | [`notices`] | collect the licences of third-party code |
 //! | [`post_build`] | Trunk's hook: joins the style sheets, and adds hashes |
 //! | [`checks`], [`check_steps`] | the order of the steps of `test`, and what each runs |
+//! | [`generate`] | rewrite the generated files and the snapshots of the catalogue |
 //! | [`imports`] | check that the core's wasm imports nothing |
 //! | [`test_output`], [`report`] | count test results, and print the summary |
 //! | [`command`] | run programs |
@@ -32,6 +33,7 @@ mod checks;
 mod command;
 mod download;
 mod function_order;
+mod generate;
 mod hash;
 mod imports;
 mod install;
@@ -81,6 +83,9 @@ Installs the tools, and serves, builds, packages and tests Quorum Playground. Se
   cargo xtask install      install quorum with the site inside
       --root DIR           into DIR/bin (default: ~/.cargo)
   cargo xtask size         print the compressed sizes of dist/ and check them against tests/budget.toml
+  cargo xtask generate [PART]
+                           rewrite the generated files and the snapshots of the catalogue: the parts protocols, programs,
+                           catalogue, lessons and docs, or one of them
   cargo xtask test [PART]  run the parts lint, native and browser, or one of them
       --fast               only formatting and the core's quick tests
       --sequential         one step at a time, instead of two
@@ -111,6 +116,8 @@ enum Task {
     Publish(publish::Options),
     ReleaseChecks(release_checks::Options),
     Size,
+    /// With the name of the only part to generate.
+    Generate(Option<String>),
     Test(checks::Options),
     BenchPage,
     /// Trunk's hook: see `Trunk.toml`.
@@ -156,6 +163,7 @@ fn perform(task: Task) -> Result<ExitCode> {
         Task::Publish(options) => publish::run(&options)?,
         Task::ReleaseChecks(options) => return Ok(exit_code(release_checks::run_all(options))),
         Task::Size => size::print(&site::dist())?,
+        Task::Generate(part) => generate::write(part.as_deref())?,
         Task::Test(options) => return Ok(exit_code(checks::run(options))),
         Task::BenchPage => site::bench_page()?,
         Task::PostBuild => post_build::run()?,
@@ -171,7 +179,7 @@ fn parse(mut arguments: lexopt::Parser) -> Result<Task, lexopt::Error> {
     let mut task = match arguments.next()? {
         None => {
             return Err(
-                "which command? serve, build, package, install, size, test, release-checks, publish, bench-page or setup".into()
+                "which command? serve, build, package, install, size, generate, test, release-checks, publish, bench-page or setup".into()
             );
         }
         Some(Long("help") | Short('h')) => return Ok(Task::Help),
@@ -185,6 +193,7 @@ fn parse(mut arguments: lexopt::Parser) -> Result<Task, lexopt::Error> {
             Some("publish") => Task::Publish(publish::Options::default()),
             Some("release-checks") => Task::ReleaseChecks(release_checks::Options::default()),
             Some("size") => Task::Size,
+            Some("generate") => Task::Generate(None),
             Some("test") => Task::Test(checks::Options::default()),
             Some("bench-page") => Task::BenchPage,
             Some("post-build") => Task::PostBuild,
@@ -228,6 +237,11 @@ fn parse(mut arguments: lexopt::Parser) -> Result<Task, lexopt::Error> {
             (Value(tag), Task::Publish(options)) if options.tag.is_empty() => options.tag = tag.string()?,
             (Value(path), Task::Publish(publish::Options { folder: folder @ None, .. })) => {
                 *folder = Some(path.into())
+            }
+            (Value(name), Task::Generate(part @ None))
+                if generate::PARTS.iter().any(|own| name == own.name) =>
+            {
+                *part = Some(name.string()?);
             }
             (Long("dry-run"), Task::Publish(options)) => options.is_dry_run = true,
             (Value(name), Task::Test(checks::Options { part: part @ None, .. })) => {
@@ -277,6 +291,7 @@ mod tests {
             site::ServeOptions { port: 9000.try_into().ok(), is_release: true, ..Default::default() };
         assert_eq!(parsed("serve --port 9000 --release"), Ok(Task::Serve(options)));
         assert_eq!(parsed("install --root opt"), Ok(Task::Install(Some("opt".into()))));
+        assert_eq!(parsed("generate docs"), Ok(Task::Generate(Some("docs".into()))));
         assert_eq!(parsed("serve --help"), Ok(Task::Help));
         let protocols = site::Protocols::Only(vec!["raft".into(), "multi-paxos".into()]);
         assert_eq!(parsed("build --protocols raft,multi-paxos"), Ok(Task::Build(protocols.clone())));

@@ -10,11 +10,14 @@ use std::thread;
 use anyhow::{Context, Result, bail};
 
 use crate::command::{WASM_TARGET, cargo, program, root, run, target_folder};
+use crate::generate::program_path;
 use crate::install::try_prebuilt;
 use crate::tools::{MDBOOK_VERSION, Tool, Toolbox};
 
 /// The crate with the programs of the page and the worker.
 pub(crate) const PACKAGE: &str = "playground-site";
+/// The environment variable from which that crate takes the built-in programs to list. Without the variable, it lists all.
+const PROGRAMS_VARIABLE: &str = "PLAYGROUND_PROGRAMS";
 
 /// The tools of a release build that is measured. Any other does without wasm-opt if that cannot be had.
 pub(crate) const RELEASE_TOOLS: [Tool; 4] = [Tool::WasmTarget, Tool::Trunk, Tool::WasmBindgen, Tool::WasmOpt];
@@ -37,7 +40,7 @@ pub(crate) struct ServeOptions {
     pub(crate) protocols: Protocols,
 }
 
-/// The protocols of a site. Each is a cargo feature of [`PACKAGE`], named by its slug.
+/// The protocols of a site. Each slug names a cargo feature of [`PACKAGE`], or a built-in program.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Protocols {
     #[default]
@@ -46,12 +49,13 @@ pub(crate) enum Protocols {
 }
 
 impl Protocols {
-    /// Returns the arguments that select these protocols, for cargo and for Trunk.
-    fn arguments(&self) -> Vec<String> {
-        match self {
-            Self::All => vec![],
-            Self::Only(slugs) => vec!["--no-default-features".into(), "--features".into(), slugs.join(",")],
-        }
+    /// Makes a command of cargo or Trunk build only these protocols.
+    fn select<'c>(&self, command: &'c mut Command) -> &'c mut Command {
+        let Self::Only(slugs) = self else { return command.env_remove(PROGRAMS_VARIABLE) };
+        let (programs, features): (Vec<_>, Vec<_>) =
+            slugs.iter().map(String::as_str).partition(|slug| program_path(slug).is_file());
+        command.args(["--no-default-features", "--features", &features.join(",")]);
+        command.env(PROGRAMS_VARIABLE, programs.join(","))
     }
 }
 
@@ -101,7 +105,7 @@ fn gather_while_compiling(profile: &str, protocols: &Protocols) -> Result<Toolbo
     Toolbox::gather_all(&[Tool::WasmTarget])?;
     let mut compile = cargo();
     compile.args(["build", "--package", PACKAGE, "--target", WASM_TARGET, "--profile", profile]);
-    compile.arg("--bins").args(protocols.arguments());
+    protocols.select(compile.arg("--bins"));
     thread::scope(|scope| {
         // Trunk reports a failure again, and `serve` must go on after one.
         scope.spawn(|| compile.status());
@@ -145,7 +149,7 @@ pub(crate) fn bench_page() -> Result<()> {
 
 fn trunk(toolbox: &Toolbox, action: &str, output: &Path, protocols: &Protocols) -> Command {
     let mut command = program("trunk");
-    toolbox.equip(command.arg(action).arg("--dist").arg(output).args(protocols.arguments()));
+    toolbox.equip(protocols.select(command.arg(action).arg("--dist").arg(output)));
     command
 }
 
@@ -163,4 +167,20 @@ fn exec(command: &mut Command) -> Result<()> {
 
 fn is_free(port: u16) -> bool {
     TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_protocol_is_selected_by_its_feature_and_a_program_by_the_variable() {
+        let mut command = Command::new("cargo");
+        "raft,swim,paxos,chord".parse::<Protocols>().unwrap().select(&mut command);
+        assert_eq!(Vec::from_iter(command.get_args()), ["--no-default-features", "--features", "raft,paxos"]);
+        assert_eq!(
+            Vec::from_iter(command.get_envs()),
+            [(PROGRAMS_VARIABLE.as_ref(), Some("swim,chord".as_ref()))]
+        );
+    }
 }

@@ -1,7 +1,7 @@
 //! Plays the run that follows each item under "What to try" in a protocol's `about.md`. The run's `until` lines and recorded
 //! `>` lines check the outcome that the item describes.
 //!
-//! To update the `>` lines, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all experiments`.
+//! To update the `>` lines, run `cargo xtask generate protocols`.
 
 use crate::support::entries;
 use expect_test::expect_file;

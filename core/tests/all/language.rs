@@ -1,7 +1,7 @@
 //! Tests of the run language: the examples in its manual produce their recorded output, any run can be written as text, and
 //! invalid text gets an error with its position.
 //!
-//! To update the examples' output, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all language`.
+//! To update the examples' output, run `cargo xtask generate docs`.
 
 use crate::support::{Chance, random_command};
 use expect_test::expect_file;

@@ -6,7 +6,7 @@
 //!   ignored guard is not marked “the node acts anyway”.
 //!
 //! Each protocol's rule texts are also compared with its `testdata/rules_table.txt`. To update those files, run
-//! `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all reasons`.
+//! `cargo xtask generate protocols`.
 
 use expect_test::expect_file;
 use playground_core::registry::{Entry, catalogue};

@@ -3,7 +3,7 @@
 //! A file may hold several runs, each starting with a `protocol` line. Files named `*_table.txt` are not scripts: other tests
 //! read them.
 //!
-//! To update the output, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all scripts`, and review the diff.
+//! To update the output, run `cargo xtask generate protocols`, and review the diff.
 
 use crate::support::protocol_folders;
 use expect_test::expect_file;

@@ -1,6 +1,6 @@
 //! Checks that the registry's thumbnails, in `src/registry/thumbnails.rs`, match the start of each protocol's first run.
 //!
-//! To regenerate them, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all thumbnails`.
+//! To regenerate them, run `cargo xtask generate protocols`.
 
 use crate::tours::tell;
 use expect_test::expect_file;

@@ -1,7 +1,7 @@
 //! Tests of the guided tours: each produces its recorded text, and reaches its end under other seeds and after unexpected
 //! user commands.
 //!
-//! To update the recorded texts, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all tour`.
+//! To update the recorded texts, run `cargo xtask generate protocols`.
 
 use crate::support::LoopBound;
 use crate::support::{Chance, random_command};

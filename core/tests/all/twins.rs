@@ -1,5 +1,5 @@
 //! Every twin has a scenario that shows what it breaks. The tables in `twins/` record which searches find it too, and the same
-//! searches find nothing with the rule in place. `UPDATE_EXPECT=1` rewrites the tables: a `–` that is new means a weaker search.
+//! searches find nothing with the rule in place. `cargo xtask generate` rewrites the tables: a `–` that is new means a weaker search.
 
 use crate::support::all_systems;
 use expect_test::expect_file;

@@ -2,7 +2,7 @@
 //! optimisation level. The test runs natively and as wasm.
 //!
 //! A changed fingerprint can mean that existing links now open different runs. If the change is intended, run
-//! `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test portable golden`, and give the reason in the commit.
+//! `cargo xtask generate protocols`, and give the reason in the commit.
 
 use playground_core::registry::{Entry, catalogue};
 use playground_core::view::Lens;

@@ -6,7 +6,7 @@ use crate::markdown::{Markdown, escape};
 use crate::page::root;
 
 const INTRODUCTION: &str = "\
-<!-- Generated from core/program/program.d.ts. To update: UPDATE_EXPECT=1 cargo test -p playground-docs-tests program_api -->
+<!-- Generated from core/program/program.d.ts. To update: cargo xtask generate docs -->
 
 # Program API
 

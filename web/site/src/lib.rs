@@ -1,4 +1,4 @@
-//! The systems that a build of the site includes: one for each cargo feature that is on.
+//! The systems that a build of the site includes: a protocol for each cargo feature that is on, and the built-in programs.
 //!
 //! No other crate of the page depends on a protocol, so an edit to a handler recompiles only its own crate and this one.
 
@@ -43,36 +43,17 @@ included! {
     "ping-pong" => playground_coordination::ping_pong,
 }
 
-/// Lists those of these cargo features that are on.
-macro_rules! enabled {
-    ($($feature:literal,)*) => {
-        &[$(#[cfg(feature = $feature)] $feature),*]
-    };
+/// Returns whether the site lists a built-in program. `cargo xtask build --protocols` sets the variable.
+fn lists_program(slug: &str) -> bool {
+    option_env!("PLAYGROUND_PROGRAMS").is_none_or(|slugs| slugs.split(',').any(|own| own == slug))
 }
-
-const PROGRAMS: &[&str] = enabled![
-    "snapshot",
-    "byzantine-generals",
-    "hash-ring",
-    "chain",
-    "swim",
-    "transactions",
-    "spanner",
-    "nakamoto",
-    "two-generals",
-    "broadcast",
-    "mapreduce",
-    "chord",
-    "gfs",
-    "cache-leases",
-];
 
 /// Installs entries that play runs and refuse searches, so that the page's module links no model checker.
 pub fn install_for_page() {
-    protocols::install(without_checkers(), PROGRAMS);
+    protocols::install(without_checkers(), lists_program);
 }
 
 /// Installs the entries with their model checkers.
 pub fn install_for_worker() {
-    protocols::install(with_checkers(), PROGRAMS);
+    protocols::install(with_checkers(), lists_program);
 }

@@ -53,7 +53,7 @@ impl Listing {
     }
 
     fn list(descriptions: &'static Json) -> Vec<Self> {
-        let programs = PROGRAM_NAMES.iter().filter(|(slug, _)| super::included().programs.contains(slug));
+        let programs = PROGRAM_NAMES.iter().filter(|(slug, _)| (super::included().lists_program)(slug));
         let programs = programs.map(|&(slug, title)| Self::of_program(slug, title, &descriptions[slug]));
         super::all().iter().map(Self::of).chain(programs).collect()
     }

@@ -19,21 +19,20 @@ pub static PROGRAMS: Programs = Programs::new();
 
 struct Included {
     entries: Vec<Entry>,
-    /// The slugs of the built-in programs.
-    programs: &'static [&'static str],
+    /// Returns whether the indexes list the built-in program with a slug.
+    lists_program: fn(&str) -> bool,
 }
 
-/// Sets the protocols, and the slugs of the built-in programs to list. An entry point calls it first; later calls do nothing.
-pub fn install(entries: Vec<Entry>, programs: &'static [&'static str]) {
-    INCLUDED.get_or_init(|| Included { entries, programs });
+/// Sets the protocols, and which built-in programs to list. An entry point calls it first; later calls do nothing.
+pub fn install(entries: Vec<Entry>, lists_program: fn(&str) -> bool) {
+    INCLUDED.get_or_init(|| Included { entries, lists_program });
 }
 
 fn included() -> &'static Included {
     #[cfg(test)]
     INCLUDED.get_or_init(|| Included {
         entries: playground_core::registry::catalogue().into(),
-        programs: Vec::from_iter(playground_engine::internal::PROGRAM_NAMES.iter().map(|(slug, _)| *slug))
-            .leak(),
+        lists_program: |_| true,
     });
     INCLUDED.get().expect("the entry point has installed the protocols")
 }

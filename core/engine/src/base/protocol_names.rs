@@ -24,22 +24,7 @@ pub const PROTOCOL_NAMES: &[(&str, &str)] = &[
 ];
 
 /// The same for the systems that are written as programs. They need a front end's interpreter.
-pub const PROGRAM_NAMES: &[(&str, &str)] = &[
-    ("snapshot", "Chandy–Lamport snapshots"),
-    ("byzantine-generals", "Byzantine generals"),
-    ("hash-ring", "Consistent hashing"),
-    ("chain", "Chain replication"),
-    ("swim", "SWIM"),
-    ("transactions", "Concurrency control"),
-    ("spanner", "Spanner"),
-    ("nakamoto", "Nakamoto consensus"),
-    ("two-generals", "Two generals"),
-    ("broadcast", "Ordered broadcast"),
-    ("mapreduce", "MapReduce"),
-    ("chord", "Chord"),
-    ("gfs", "Google File System"),
-    ("cache-leases", "Cache leases"),
-];
+pub const PROGRAM_NAMES: &[(&str, &str)] = &include!("program_names.in");
 
 pub(crate) fn names() -> impl Iterator<Item = (&'static str, &'static str)> {
     PROTOCOL_NAMES.iter().chain(PROGRAM_NAMES).copied()

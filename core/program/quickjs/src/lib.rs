@@ -23,30 +23,8 @@ const BUILT_IN_UNITS_MAX: u64 = 100_000_000;
 /// QuickJS's error for a failed allocation, whether the program's limit or the machine has refused it.
 const OUT_OF_MEMORY: &str = "out of memory";
 
-/// Pairs each slug with the source in `systems/`.
-macro_rules! with_sources {
-    ($($slug:literal,)*) => {
-        &[$(($slug, include_str!(concat!("../../systems/", $slug, ".js")))),*]
-    };
-}
-
-/// The slug and the source of each built-in program.
-const SYSTEMS: &[(&str, &str)] = with_sources![
-    "snapshot",
-    "byzantine-generals",
-    "hash-ring",
-    "chain",
-    "swim",
-    "transactions",
-    "spanner",
-    "nakamoto",
-    "two-generals",
-    "broadcast",
-    "mapreduce",
-    "chord",
-    "gfs",
-    "cache-leases",
-];
+/// The slug and the source of each built-in program, from `build.rs`.
+const SYSTEMS: &[(&str, &str)] = &include!(concat!(env!("OUT_DIR"), "/systems.rs"));
 
 struct QuickJs {
     /// It must be dropped before its context.

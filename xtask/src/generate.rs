@@ -1,0 +1,166 @@
+//! `cargo xtask generate`: rewrites the generated files, and the snapshots that cover the catalogue.
+//!
+//! The names of the built-in programs come first, because the engine is compiled with them. Every other file is written by the test
+//! that checks it. No such test reads what another writes, so one run is enough.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::PathBuf;
+
+use anyhow::{Context, Result};
+
+use crate::check_steps::{FULL_TEST, native_test};
+use crate::command::{root, run};
+
+const SYSTEMS: &str = "core/program/systems";
+/// The engine has a list of its own, because its package cannot include files from outside its folder.
+const NAMES: &str = "core/engine/src/base/program_names.in";
+
+/// Tests that write files if `UPDATE_EXPECT` is set.
+pub(crate) struct Part {
+    /// The name on the command line.
+    pub(crate) name: &'static str,
+    /// The options of `cargo test` that select the test programs.
+    targets: &'static [&'static str],
+    /// The names of the test functions.
+    tests: &'static [&'static str],
+}
+
+pub(crate) const PARTS: [Part; 5] = [
+    Part {
+        name: "protocols",
+        targets: &["--test=all", "--test=portable", "--test=learner"],
+        tests: &[
+            "every_script_is_played_as_it_is_written",
+            "rules_read_as_they_are_written_down",
+            "everything_to_try_has_a_run_with_the_recorded_outcome",
+            "each_tour_reads_as_it_is_written_down",
+            "the_catalogue_shows_each_first_run",
+            "random_faults_find_these_twins",
+            "the_model_checker_finds_these_twins",
+            "the_model_checker_has_seen_every_state_of_a_random_run_within_its_bounds",
+            "every_situation_has_names_that_agree_and_comes_true_somewhere",
+            "a_label_or_value_that_cannot_exist_is_refused_at_once",
+            "questions_parse_or_get_these_suggestions",
+            "unseen_questions_parse_or_get_these_suggestions",
+            "scenarios_end_in_the_same_state_everywhere",
+            "each_phase_has_a_stop_with_its_sentence",
+        ],
+    },
+    Part {
+        name: "programs",
+        targets: &["--test=all", "--test=programs"],
+        tests: &[
+            "the_page_lists_each_as_its_source_describes_it",
+            "scenarios_end_in_the_recorded_state",
+            "scenarios_end_with_their_recorded_figures_and_verdicts",
+        ],
+    },
+    Part {
+        name: "catalogue",
+        targets: &["--test=all", "--test=programs", "--test=pictures", "--test=learner"],
+        tests: &[
+            "every_twin_has_a_scenario_that_breaks_nothing_with_the_rule_in_place",
+            "every_question_gets_the_answer_that_its_reason_explains",
+            "the_catalogue_shows_each_system_by_its_current_figure",
+            "every_operation_of_every_system_gets_useful_arguments",
+        ],
+    },
+    Part {
+        name: "lessons",
+        targets: &["--test=learner"],
+        tests: &[
+            "each_lesson_matches_its_listing_handout_and_prechecked_file_and_its_tasks_say_what_is_missing",
+        ],
+    },
+    Part {
+        name: "docs",
+        targets: &["--lib", "--test=all"],
+        tests: &[
+            "the_pages_of_the_systems_match_the_catalogue",
+            "the_page_of_the_api_matches_the_type_declarations",
+            "the_page_of_options_matches_the_help",
+            "the_documentation_plays_as_it_is_written",
+        ],
+    },
+];
+
+/// Rewrites the files of the part with this name, or of all parts.
+pub(crate) fn write(only: Option<&str>) -> Result<()> {
+    let stored = fs::read_to_string(root().join(NAMES))?;
+    let current = program_names(&stored)?;
+    // Writing the same text again would recompile the engine.
+    if current != stored {
+        fs::write(root().join(NAMES), current)?;
+    }
+    let parts = PARTS.iter().filter(|part| only.is_none_or(|name| name == part.name));
+    let mut command = native_test(&FULL_TEST);
+    command.args(BTreeSet::from_iter(parts.clone().flat_map(|part| part.targets)));
+    run(command.arg("--").args(parts.flat_map(|part| part.tests)).env("UPDATE_EXPECT", "1"))?;
+    println!("The files are up to date. Read `git diff`: every changed line must follow from your change.");
+    Ok(())
+}
+
+/// Returns where the source of a built-in program is.
+pub(crate) fn program_path(slug: &str) -> PathBuf {
+    root().join(SYSTEMS).join(format!("{slug}.js"))
+}
+
+/// Returns the current text of [`NAMES`]. Programs keep their order in the `stored` text, and new programs go last.
+fn program_names(stored: &str) -> Result<String> {
+    let mut slugs = vec![];
+    for file in fs::read_dir(root().join(SYSTEMS))? {
+        slugs.extend(file?.file_name().to_string_lossy().strip_suffix(".js").map(String::from));
+    }
+    slugs.sort();
+    slugs.sort_by_key(|slug| stored.find(&format!("({slug:?},")).unwrap_or(usize::MAX));
+    let mut text = format!(
+        "// Generated from {SYSTEMS}/ by `cargo xtask generate`, which keeps the order of these lines.\n[\n"
+    );
+    for slug in slugs {
+        let source = fs::read_to_string(program_path(&slug))?;
+        let title = title_of(&source).with_context(|| {
+            format!("{SYSTEMS}/{slug}.js: wanted a line `title: \"…\",` in `export default`, indented by two spaces")
+        })?;
+        text += &format!("    ({slug:?}, {title:?}),\n");
+    }
+    Ok(text + "]\n")
+}
+
+/// Reads a program's title without running the program. A test of the core compares the result with the loaded program's title.
+fn title_of(source: &str) -> Option<&str> {
+    let (_, exported) = source.split_once("export default")?;
+    exported.lines().find_map(|line| line.strip_prefix("  title: \"")?.strip_suffix("\","))
+}
+
+#[cfg(test)]
+mod tests {
+    use walkdir::WalkDir;
+
+    use super::*;
+
+    #[test]
+    fn the_engine_names_every_program_of_the_folder() {
+        let stored = fs::read_to_string(root().join(NAMES)).unwrap();
+        assert_eq!(program_names(&stored).unwrap(), stored, "run `cargo xtask generate`");
+    }
+
+    #[test]
+    fn listed_programs_stay_first_and_a_removed_program_is_dropped() {
+        let names = program_names(r#"("swim", "Old"), ("removed", "Removed"), ("chord", "Chord")"#).unwrap();
+        let first = Vec::from_iter(names.lines().skip(2).take(2).map(str::trim));
+        assert_eq!(first, [r#"("swim", "SWIM"),"#, r#"("chord", "Chord"),"#]);
+    }
+
+    /// `cargo test` ignores a name that no test has.
+    #[test]
+    fn every_listed_test_exists() {
+        let files =
+            ["cli", "core", "tests/docs"].into_iter().flat_map(|name| WalkDir::new(root().join(name)));
+        let sources = files.flatten().filter(|file| file.path().extension() == Some("rs".as_ref()));
+        let code = String::from_iter(sources.map(|file| fs::read_to_string(file.path()).unwrap()));
+        for test in PARTS.iter().flat_map(|part| part.tests) {
+            assert!(code.contains(&format!("fn {test}(")), "there is no test {test}");
+        }
+    }
+}
