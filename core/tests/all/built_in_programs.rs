@@ -73,5 +73,6 @@ fn a_link_names_the_slug_and_a_copy_of_the_source_is_another_program() {
 #[test]
 fn a_misspelt_name_gets_a_suggestion() {
     let error = Script::parse("protocol hash-rign").err().unwrap().to_string();
-    assert!(error.ends_with("gfs, cache-leases (did you mean “hash-ring”?)"), "{error}");
+    let slugs = Vec::from_iter(PROGRAM_NAMES.iter().map(|(slug, _)| *slug)).join(", ");
+    assert!(error.ends_with(&format!("{slugs} (did you mean “hash-ring”?)")), "{error}");
 }

@@ -1,16 +1,15 @@
 //! The catalogue, and the page as a returning visitor sees it.
 
-use crate::figures::KEY_STEPS;
+use crate::figures::key_steps;
 use crate::steps::{at_step, axe, from_header, ready, step, until_gone};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
-/// The systems, and the example for protocol authors.
-const CARDS: usize = KEY_STEPS.len() + 1;
-
 fn opened(page: &Page) -> Result<()> {
+    // The systems, and the example for protocol authors.
+    let cards = key_steps().len() + 1;
     from_header(page, "Systems")?;
-    page.wait_until(&format!("return document.querySelectorAll('.card .thumbnail').length === {CARDS}"))
+    page.wait_until(&format!("return document.querySelectorAll('.card .thumbnail').length === {cards}"))
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Share → Export, and printing.
 
-use crate::figures::{KEY_STEPS, open};
+use crate::figures::{key_steps, open};
 use crate::npm_package::node;
 use crate::same_verdicts::cli::quorum;
 use crate::steps::{axe, click_text, from_header, place, press_until, ready, until_gone};
@@ -190,7 +190,7 @@ fn every_system_exports_valid_texts_and_readable_figures_and_a_print_takes_one_p
         ready(page)?;
         print_pictures_with_their_sentences(page)?;
         load_mermaid(page)?;
-        KEY_STEPS.into_iter().try_for_each(|(slug, step)| check_exports(page, slug, step).context(slug))
+        key_steps().into_iter().try_for_each(|(slug, step)| check_exports(page, slug, step).context(slug))
     });
 }
 
@@ -198,7 +198,7 @@ fn print_pictures_with_their_sentences(page: &Page) -> Result<()> {
     // The caption may follow on a second page.
     page.eval("document.querySelector('.side').style.setProperty('display', 'none', 'important')")?;
     for (slug, step) in
-        KEY_STEPS.into_iter().filter(|(slug, _)| ["raft", "pbft", "quorum", "retry"].contains(slug))
+        key_steps().into_iter().filter(|(slug, _)| ["raft", "pbft", "quorum", "retry"].contains(slug))
     {
         open(page, slug, step)?;
         for orientation in ["portrait", "landscape"] {

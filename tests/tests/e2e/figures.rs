@@ -4,8 +4,8 @@ use crate::steps::{at_step, axe, focus, open_run, step};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
-/// The key step of each system's first scenario.
-pub(crate) const KEY_STEPS: [(&str, u64); 32] = [
+/// The key step of a system's first scenario. A built-in program need not be listed.
+const KEY_STEPS: &[(&str, u64)] = &[
     ("raft", 174),
     ("paxos", 26),
     ("multi-paxos", 46),
@@ -39,6 +39,19 @@ pub(crate) const KEY_STEPS: [(&str, u64); 32] = [
     ("gfs", 60),
     ("cache-leases", 12),
 ];
+
+/// Returns every system with its key step. The default for a built-in program is the end of its first scenario.
+pub(crate) fn key_steps() -> Vec<(&'static str, u64)> {
+    let mut steps = KEY_STEPS.to_vec();
+    // Each line is `SLUG/SCENARIO STEPS FINGERPRINT`.
+    for line in include_str!("../../../core/tests/all/built_in_programs.txt").lines() {
+        let (slug, rest) = line.split_once('/').unwrap();
+        if steps.iter().all(|(listed, _)| *listed != slug) {
+            steps.push((slug, rest.split(' ').nth(1).unwrap().parse().unwrap()));
+        }
+    }
+    steps
+}
 
 /// Opens a system at a step, and waits until its picture is drawn in the site's typeface.
 pub(crate) fn open(page: &Page, slug: &str, step: u64) -> Result<()> {

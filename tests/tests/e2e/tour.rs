@@ -1,5 +1,6 @@
 //! The tour of a first visit.
 
+use crate::figures::key_steps;
 use crate::steps::{axe, click_text, focus, from_header, place, press_until, says, until_gone};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
@@ -79,7 +80,10 @@ fn cut_and_heal_the_network(page: &Page) -> Result<()> {
 fn a_tour_is_skipped_through_reloaded_and_started_over() {
     Visit::wide().new().manual_clock().run("tour-next", "", |page| {
         hears(page, "Five computers must keep the same list")?;
-        assert_eq!(page.text(".brand")?, "Quorum Playground\n32 systems and a course");
+        assert_eq!(
+            page.text(".brand")?,
+            format!("Quorum Playground\n{} systems and a course", key_steps().len())
+        );
         skip_to_the_first_turn(page)?;
         crash_the_leader_and_reload(page)?;
         start_over_and_undo(page)

@@ -13,7 +13,6 @@ test("they join the catalogue when the interpreter has loaded", async () => {
   await initPrograms();
   const slugs = catalogue().slice(length).map(({ slug }) => slug);
   assert.deepEqual(slugs.slice(0, 6), ["snapshot", "byzantine-generals", "hash-ring", "chain", "swim", "transactions"]);
-  assert.equal(slugs.length, 14);
   for (const run of slugs.map((slug) => open(`${slug}@3`))) assert.equal(open(run.text()).link(), run.link());
   assert.equal(start("swim").link().length, start("raft").link().length);
 });

@@ -3,7 +3,7 @@
 mod paint;
 
 use crate::element::{IDLE_PAGE, event, host_folder, open_host};
-use crate::figures::{KEY_STEPS, open};
+use crate::figures::{key_steps, open};
 use crate::lesson_editor::choose_file;
 use crate::modules::a_module_is_tested_or_the_page_says_why_not;
 use crate::steps::{TOGGLE, at_step, click_text, open_run, press_until, says, step};
@@ -65,7 +65,7 @@ fn all_systems_are_painted(visit: Visit, name: &str) {
     visit.run(name, "#gossip/thousand", |page| {
         painted(page, &[&[Part::of(".stage-svg .large-cluster-dots[d^=M]")]])?;
         let mut faults = Vec::new();
-        for (slug, key_step) in KEY_STEPS {
+        for (slug, key_step) in key_steps() {
             if let Err(error) = check_system(page, name, slug, key_step) {
                 faults.push(format!("{slug}: {error:#}"));
             }

@@ -1,7 +1,7 @@
 //! Every system at its key step. Its texts must not overlap either, and on a desktop it must pass axe.
 
 use super::{Screen, flaws};
-use crate::figures::{KEY_STEPS, open};
+use crate::figures::{key_steps, open};
 use crate::steps::{axe, open_run, settle};
 use anyhow::{Context, Result, ensure};
 use playground_tests::Page;
@@ -57,7 +57,7 @@ fn all_systems_are_whole_on_a_phone() {
 fn check_systems(screen: Screen) {
     screen.check("systems", |page| {
         let mut found = Vec::new();
-        for (slug, step) in KEY_STEPS {
+        for (slug, step) in key_steps() {
             open(page, slug, step)?;
             let mut own = check_with_least_room(page, screen).context(slug)?;
             own.extend(flaws_with_and_without_a_selection(page)?);
