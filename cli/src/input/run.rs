@@ -4,7 +4,7 @@ use super::file::read_text;
 use super::program;
 use crate::error::{Result, error};
 use crate::output::Console;
-use crate::protocols::{catalogue, parse_script};
+use crate::protocols::catalogue;
 use playground_core::registry::{Entry, Opened};
 use playground_core::script::{Aliases, STEPS_MAX, TEXT_BYTES_MAX};
 use playground_service::address::{Address, Target, find_protocol};
@@ -73,7 +73,8 @@ impl Run {
     /// Returns the names that a run text gives with `call`. A text that cannot be played has none.
     pub(crate) fn aliases(&self) -> Aliases {
         let Self::Text { text, .. } = self else { return Aliases::default() };
-        let script = parse_script(text).ok().filter(|_| text.to_ascii_lowercase().contains("call"));
+        let script =
+            catalogue().parse_script(text).ok().filter(|_| text.to_ascii_lowercase().contains("call"));
         script
             .and_then(|script| script.play_with_aliases(STEPS_MAX).ok())
             .map(|(_, aliases)| aliases)
@@ -104,8 +105,9 @@ impl Run {
                 Ok(opened)
             }
             Self::Text { text, name } => {
-                let played = parse_script(text).and_then(|script| script.play_with_notes(&mut |_| ()));
-                let (opened, notes) = played.map_err(|error| error!("{name}, {error}"))?;
+                let played =
+                    catalogue().parse_script(text).and_then(|script| script.play_with_notes(&mut |_| ()));
+                let (opened, notes, _) = played.map_err(|error| error!("{name}, {error}"))?;
                 notes.iter().for_each(|note| console.note(format!("{name}, {note}")));
                 Ok(opened)
             }

@@ -3,7 +3,7 @@
 use super::run::Run;
 use crate::error::{Error, Result, error};
 use crate::output::Console;
-use crate::protocols::{catalogue, parse_script};
+use crate::protocols::catalogue;
 use playground_core::param::Params;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, Opened};
@@ -28,7 +28,7 @@ impl Setup {
         let entry = match &run {
             Run::Address(address) => address.entry(catalogue())?,
             Run::Text { text, name } => {
-                let script = parse_script(text).map_err(|error| error!("{name}, {error}"))?;
+                let script = catalogue().parse_script(text).map_err(|error| error!("{name}, {error}"))?;
                 catalogue().find(&script.begins().protocol)?
             }
         };

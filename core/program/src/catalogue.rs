@@ -9,7 +9,8 @@ use crate::program::Program;
 use crate::protocol::Interpreted;
 use playground_engine::entry::{Entry, OpenError, unknown_protocol};
 pub use playground_engine::internal::{PROGRAM_NAMES, is_built_in_program};
-use playground_engine::internal::{ProgramSource, SOURCE_BYTES_MAX};
+use playground_engine::internal::{ProgramSource, RunText, SOURCE_BYTES_MAX};
+use playground_engine::script::ScriptError;
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
 /// Finds protocols by their slugs.
@@ -53,6 +54,14 @@ impl Catalogue {
         };
         let why = |error| OpenError::Unexplorable { why: format!("its program cannot be loaded: {error}") };
         Ok(&programs.load(source).map_err(why)?.entry)
+    }
+
+    /// Parses a run text, whose protocol may be a program.
+    ///
+    /// # Errors
+    /// Returns the first error, with its line and column.
+    pub fn parse_script(self, text: &str) -> Result<RunText, ScriptError> {
+        RunText::parse(&|slug| self.find(slug), text, None)
     }
 
     /// Returns the program with a slug, if its source is known and valid.

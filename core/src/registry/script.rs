@@ -23,12 +23,7 @@ impl Script {
     /// # Errors
     /// See [`Script::parse`].
     pub fn parse_among(entries: &'static [Entry], text: &str) -> Result<Self, ScriptError> {
-        Self::parse_with(&|slug| find_among(entries, slug), text)
-    }
-
-    #[doc(hidden)]
-    pub fn parse_with(find: Find<'_>, text: &str) -> Result<Self, ScriptError> {
-        RunText::parse(find, text, None).map(Self)
+        RunText::parse(&|slug| find_among(entries, slug), text, None).map(Self)
     }
 
     /// Parses a run text with the seed and parameters of `begins` in place of its own. Names refer to the nodes of that run.
@@ -81,8 +76,7 @@ impl Script {
     /// # Errors
     /// See [`Script::play`].
     pub fn play_with_aliases(&self, steps_max: u64) -> Result<(Opened, Aliases), ScriptError> {
-        let (opened, aliases, doubts) = self.play_stored(steps_max)?;
-        doubts.refusal.map_or(Ok((opened, aliases)), Err)
+        self.0.play_with_aliases(steps_max)
     }
 
     /// Like [`Script::play_with_aliases`], but stops without an error before a condition that cannot be used.

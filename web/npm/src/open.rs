@@ -2,7 +2,7 @@
 
 use crate::arguments::{self, checked, wanted, whole_within};
 use crate::error::{Error, Result};
-use crate::protocols::{catalogue, parse_script};
+use crate::protocols::catalogue;
 use crate::run::Run;
 use playground_core::param::Params;
 use playground_core::recipe::Recipe;
@@ -30,7 +30,7 @@ pub fn open(#[wasm_bindgen(unchecked_param_type = "string")] source: &JsValue) -
     if !trimmed.is_empty() && !trimmed.contains(char::is_whitespace) {
         return Run::new(Address::parse(trimmed)?.open(catalogue())?.session, Aliases::default());
     }
-    let (opened, aliases) = parse_script(&source)?.play_with_aliases(STEPS_MAX)?;
+    let (opened, aliases) = catalogue().parse_script(&source)?.play_with_aliases(STEPS_MAX)?;
     Run::new(opened.session, aliases)
 }
 

@@ -5,7 +5,7 @@ use crate::error::{Error, Result, error};
 use crate::input::run::Run;
 use crate::input::setup::Setup;
 use crate::output::Console;
-use crate::protocols::{catalogue, parse_script};
+use crate::protocols::catalogue;
 use crate::work::Monitor;
 use playground_core::fingerprint::Fingerprint;
 use playground_service::sweep::{Plan, Report, Source};
@@ -21,7 +21,7 @@ pub(super) fn source(setup: &Setup, console: &mut Console<'_>) -> Result<(Params
     let (params, source, hash) = match &setup.run {
         None => (vec![], Source::idle(), 0),
         Some(Run::Text { text, name }) => {
-            let script = parse_script(text).map_err(|error| error!("{name}, {error}"))?;
+            let script = catalogue().parse_script(text).map_err(|error| error!("{name}, {error}"))?;
             // Copies of a text on different machines may differ in line ends and byte order marks.
             let lines: Vec<&str> = text.trim_start_matches('\u{feff}').lines().collect();
             let source = Source::text(catalogue(), text.clone(), name.clone());

@@ -3,7 +3,7 @@
 use crate::error::{Result, error};
 use crate::input::file::{Encoding, read_text};
 use crate::output::Console;
-use crate::protocols::{catalogue, parse_script};
+use crate::protocols::catalogue;
 use playground_core::script::{ScriptError, TEXT_BYTES_MAX, protocol_of, tell_with};
 use playground_service::edit::with_protocol;
 use std::path::{Path, PathBuf};
@@ -51,7 +51,9 @@ impl Recording {
 
     /// Checks all that can be checked without playing.
     pub(super) fn parse(&self) -> Result<()> {
-        self.map_runs(parse_script).map(drop).map_err(|error| error!("{}, {error}", self.path.display()))
+        self.map_runs(|run| catalogue().parse_script(run))
+            .map(drop)
+            .map_err(|error| error!("{}, {error}", self.path.display()))
     }
 
     /// Plays every run, and returns the file with fresh `>` lines.

@@ -93,6 +93,12 @@ impl RunText {
         Ok((Opened { session, opens_at }, aliases, doubts))
     }
 
+    /// Like [`Self::play_stored`], but a condition that cannot be used is an error.
+    pub fn play_with_aliases(&self, steps_max: u64) -> Result<(Opened, Aliases), ScriptError> {
+        let (opened, aliases, doubts) = self.play_stored(steps_max)?;
+        doubts.refusal.map_or(Ok((opened, aliases)), Err)
+    }
+
     /// Returns the initial recipe: the protocol, parameters and seed.
     pub fn begins(&self) -> &Recipe {
         &self.begins
