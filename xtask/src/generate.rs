@@ -1,9 +1,8 @@
 //! `cargo xtask generate`: rewrites the generated files, and the snapshots that cover the catalogue.
 //!
 //! The names of the built-in programs come first, because the engine is compiled with them. Every other file is written by the test
-//! that checks it. No such test reads what another writes, so one run is enough.
+//! that checks it.
 
-use std::collections::BTreeSet;
 use std::fs;
 use std::path::PathBuf;
 
@@ -26,6 +25,7 @@ pub(crate) struct Part {
     tests: &'static [&'static str],
 }
 
+/// The parts in their order. The docs come last, because their generator is compiled with the catalogue's thumbnails.
 pub(crate) const PARTS: [Part; 5] = [
     Part {
         name: "protocols",
@@ -45,6 +45,7 @@ pub(crate) const PARTS: [Part; 5] = [
             "unseen_questions_parse_or_get_these_suggestions",
             "scenarios_end_in_the_same_state_everywhere",
             "each_phase_has_a_stop_with_its_sentence",
+            "every_operation_of_every_system_gets_useful_arguments",
         ],
     },
     Part {
@@ -58,12 +59,11 @@ pub(crate) const PARTS: [Part; 5] = [
     },
     Part {
         name: "catalogue",
-        targets: &["--test=all", "--test=programs", "--test=pictures", "--test=learner"],
+        targets: &["--test=all", "--test=programs", "--test=pictures"],
         tests: &[
             "every_twin_has_a_scenario_that_breaks_nothing_with_the_rule_in_place",
             "every_question_gets_the_answer_that_its_reason_explains",
             "the_catalogue_shows_each_system_by_its_current_figure",
-            "every_operation_of_every_system_gets_useful_arguments",
         ],
     },
     Part {
@@ -93,10 +93,9 @@ pub(crate) fn write(only: Option<&str>) -> Result<()> {
     if current != stored {
         fs::write(root().join(NAMES), current)?;
     }
-    let parts = PARTS.iter().filter(|part| only.is_none_or(|name| name == part.name));
-    let mut command = native_test(&FULL_TEST);
-    command.args(BTreeSet::from_iter(parts.clone().flat_map(|part| part.targets)));
-    run(command.arg("--").args(parts.flat_map(|part| part.tests)).env("UPDATE_EXPECT", "1"))?;
+    for part in PARTS.iter().filter(|part| only.is_none_or(|name| name == part.name)) {
+        run(native_test(&FULL_TEST).args(part.targets).arg("--").args(part.tests).env("UPDATE_EXPECT", "1"))?;
+    }
     println!("The files are up to date. Read `git diff`: every changed line must follow from your change.");
     Ok(())
 }
