@@ -117,6 +117,7 @@ impl Protocol for Interpreted {
             situations: checks.situations,
             assumptions: checks.assumptions,
             anomalies: checks.anomalies,
+            has_leader: view::has_leader(entry.meta.roles),
             program: *words,
         }
     }

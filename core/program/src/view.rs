@@ -16,12 +16,21 @@ use std::sync::Mutex;
 /// The role of each node of a program without roles.
 pub(crate) const PLAIN_ROLE: &str = "running";
 pub(crate) const SERVICE_ROLE: &str = "service";
+/// The roles that give a node the rank of a leader.
+const LEADING_ROLES: [&str; 3] = ["leader", "primary", "coordinator"];
 /// The fields of a message that only route it.
 pub(crate) const ENVELOPE: [&str; 4] = ["type", "src", "msg_id", "in_reply_to"];
 /// Maximum number of distinct field names of messages that become labels. Each label is leaked.
 const LABELS_MAX: usize = 10_000;
 /// Maximum length of a list or object that a message's summary shows in full, in characters.
 const NESTED_CHARS_MAX: usize = 16;
+
+/// Returns whether a condition can speak of the leader of a program with these roles.
+pub(crate) fn has_leader(roles: &[&str]) -> bool {
+    roles
+        .iter()
+        .any(|role| *role == "leaders" || LEADING_ROLES.iter().any(|own| own.eq_ignore_ascii_case(role)))
+}
 
 /// Declares each field for conditions. Conditions see a long text truncated, as displayed, so no proof may depend on a field.
 pub(crate) fn values(definition: &'static Definition) -> &'static [ValueSpec] {
@@ -53,7 +62,7 @@ pub(crate) fn node(protocol: &Interpreted, nodes: &Nodes<Interpreted>, id: NodeI
     let fact = |name: &'static String| Some(Fact::new(name, phrase(&value(name)?, nodes.roster())));
     let role = if is_up { definition.role(&fields).ok().flatten().unwrap_or(PLAIN_ROLE) } else { "crashed" };
     let mut view = NodeView::new(role).ranked(match role {
-        "leader" | "primary" | "coordinator" => Rank::Leads,
+        _ if LEADING_ROLES.contains(&role) => Rank::Leads,
         "candidate" => Rank::Tries,
         _ => Rank::Plain,
     });

@@ -195,7 +195,7 @@ impl Run {
     #[wasm_bindgen(js_name = checkHistory)]
     pub fn check_history(&self) -> Result<Ts<HistoryCheck>> {
         let meta = self.entry.meta;
-        if meta.objects.is_none() && !meta.is_program() {
+        if Input::own_spec(meta).is_none() {
             return Err(Error::new(format!(
                 "{} has no model of its own: pass run.history() and a model to checkHistory",
                 meta.slug

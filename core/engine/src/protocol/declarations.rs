@@ -15,6 +15,8 @@ pub struct Declarations<P: Protocol> {
     pub assumptions: &'static [Assumption<P>],
     /// The detectors of anomalies.
     pub anomalies: &'static [Anomaly<P>],
+    /// Whether a node can lead.
+    pub has_leader: bool,
     /// The words found in a program's source. `Protocol` has no constant for these words.
     pub program: ProgramWords,
 }

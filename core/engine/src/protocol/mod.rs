@@ -213,6 +213,7 @@ pub trait Protocol: Clone + Send + Sync + 'static {
             situations: Self::SITUATIONS,
             assumptions: Self::ASSUMPTIONS,
             anomalies: Self::ANOMALIES,
+            has_leader: Self::HAS_LEADER,
             program: ProgramWords::default(),
         }
     }

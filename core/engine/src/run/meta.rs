@@ -112,7 +112,8 @@ impl Meta {
             || self.roles.iter().any(|own| own.eq_ignore_ascii_case(role))
     }
 
-    /// Returns whether this is a program, whose names may be words of the run language.
+    /// Returns whether this is a program, built in or a user's. A program is interpreted, its fields may hold any JSON, and its names
+    /// may be words of the run language.
     #[doc(hidden)]
     pub fn is_program(&self) -> bool {
         self.slug.starts_with(PROGRAM_PREFIX) || is_built_in_program(self.slug)

@@ -126,20 +126,15 @@ impl<P: Protocol> AnyWorld for World<P> {
     }
 
     fn vocabulary(&self) -> Vocabulary {
+        let declarations = self.protocol.declarations();
         Vocabulary {
-            values: self.protocol.declarations().values,
-            situations: self
-                .protocol
-                .declarations()
-                .situations
-                .iter()
-                .map(|situation| situation.spec)
-                .collect(),
-            has_leader: P::HAS_LEADER,
+            values: declarations.values,
+            situations: declarations.situations.iter().map(|situation| situation.spec).collect(),
+            has_leader: declarations.has_leader,
             unused_marks: P::UNUSED_MARKS,
             nouns: P::NOUNS,
             actions: P::ACTIONS,
-            program: self.protocol.declarations().program,
+            program: declarations.program,
             condition_caveat: P::CONDITION_CAVEAT,
             settings: P::SETTINGS,
             role_reads: P::ROLE_READS,

@@ -3,6 +3,7 @@
 use playground_engine::entry::OpenError;
 use playground_engine::history::{self, EventOrder, Format, History, NilReads, Note, Unreadable, Value};
 use playground_engine::linearizability::{Misfit, ModelKind, Spec};
+use playground_engine::protocol::Meta;
 use playground_engine::recipe::Recipe;
 use playground_engine::session::Session;
 use playground_program::Catalogue;
@@ -84,12 +85,14 @@ impl Input {
     /// Takes the history of a run up to its current step. The model is the protocol's, or else the one that its operations suggest.
     pub fn of_session(session: &dyn Session) -> Self {
         let history = session.history();
-        let spec = match session.meta().objects {
-            Some(objects) => Spec { initial: Some(Value::Int(objects.initial)), ..Spec::new(objects.model) },
-            None if session.meta().is_program() => Spec::new(ModelKind::Kv),
-            None => inferred_spec(&history),
-        };
+        let spec = Self::own_spec(session.meta()).unwrap_or_else(|| inferred_spec(&history));
         Self { history, spec, notes: vec![] }
+    }
+
+    /// Returns a protocol's own model, if it has any. A program's history holds only operations on a key-value store.
+    pub fn own_spec(meta: &Meta) -> Option<Spec> {
+        let Some(objects) = meta.objects else { return meta.is_program().then(|| Spec::new(ModelKind::Kv)) };
+        Some(Spec { initial: Some(Value::Int(objects.initial)), ..Spec::new(objects.model) })
     }
 }
 

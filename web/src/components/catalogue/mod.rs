@@ -58,7 +58,7 @@ pub fn system_count() -> usize {
 
 /// Returns whether a protocol is a system, and not an example for protocol authors.
 pub fn is_system(listing: &Listing) -> bool {
-    listing.meta.is_program() || SECTIONS.iter().any(|(_, groups)| groups.contains(&listing.meta.group))
+    listing.meta.group != "Examples"
 }
 
 /// The content of the catalogue dialog.

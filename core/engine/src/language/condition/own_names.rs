@@ -85,7 +85,7 @@ pub(super) fn read(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Option
 pub(super) fn are_kept(cast: &Cast, typed: &str, phrase: &str) -> bool {
     let is_own = |word: &String| cast.is_own_role(word) || cast.has_field(word) || cast.has_message(word);
     let is_kept = |word: String| significant_words(phrase).any(|own| uninflected(&own) == uninflected(&word));
-    !cast.meta.is_program() || significant_words(typed).filter(is_own).all(is_kept)
+    significant_words(typed).filter(is_own).all(is_kept)
 }
 
 /// Returns whether a label is also a role. In a program, only its own roles count.

@@ -12,13 +12,10 @@ use super::transfer::wrong_route;
 use super::{Condition, ConditionErrorKind, Until};
 use crate::language::resolve::Resolver;
 use crate::language::selector::{Cast, Selector, SelectorItem};
-use crate::language::words::{is_among, quoted};
+use crate::language::words::quoted;
 use crate::language::{Aliases, ParseError};
 use crate::run::session::Session;
 use crate::view::Status;
-
-/// The roles that give a program's node the rank of a leader.
-const LEADING_ROLES: [&str; 3] = ["leader", "primary", "coordinator"];
 
 impl Until {
     /// Checks each leaf against the system's declarations, and against the logs and the types of the values that its nodes have.
@@ -133,14 +130,9 @@ impl Condition {
 /// Says so if a subject or its states need a leader or an operation, and the system has none.
 fn lacks(cast: &Cast, subject: &Subject, states: Option<&States>) -> Option<String> {
     let meta = cast.meta;
-    let has_leader = if meta.is_program() {
-        meta.roles.iter().any(|role| is_among(role, &LEADING_ROLES) || *role == "leaders")
-    } else {
-        cast.vocabulary.has_leader
-    };
     let needs_leader = subject.role().is_some_and(|role| States::one(role).needs_leader())
         || states.is_some_and(States::needs_leader);
-    if needs_leader && !has_leader {
+    if needs_leader && !cast.vocabulary.has_leader {
         return Some(format!("this system has no leader: its roles are {}", meta.roles.join(", ")));
     }
     (meta.operations.is_empty() && states.is_some_and(States::needs_operation))

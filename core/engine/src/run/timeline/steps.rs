@@ -189,9 +189,9 @@ fn reason_for_sending(
     me: NodeId,
     roster: &[crate::base::member::Member],
 ) -> Option<WhyView> {
-    let is_program = !effects.texts.is_empty();
+    let has_texts = !effects.texts.is_empty();
     let mut all = whys(effects, me, roster).into_iter();
-    if !is_program {
+    if !has_texts {
         return all.next_back();
     }
     let mut first = all.next()?;
