@@ -38,7 +38,7 @@ pub fn parse(text: &str) -> Result<Address, String> {
 pub fn names_program(text: &str) -> bool {
     parse(text).is_ok_and(|address| match address.target {
         Target::Link { recipe, .. } => {
-            protocols::is_program(&recipe.protocol) || is_built_in_program(&recipe.protocol)
+            protocols::is_user_program(&recipe.protocol) || is_built_in_program(&recipe.protocol)
         }
         Target::Named { protocol, .. } => protocol_slug(&protocol).is_some_and(is_built_in_program),
     })

@@ -64,7 +64,7 @@ pub fn find(slug: &str) -> Result<&'static Entry, OpenError> {
 }
 
 /// Returns whether a slug is that of a user's program, and not of a built-in one.
-pub fn is_program(slug: &str) -> bool {
+pub fn is_user_program(slug: &str) -> bool {
     slug.starts_with(PROGRAM_PREFIX)
 }
 
@@ -95,7 +95,7 @@ fn from_loader(name: &str) -> Option<JsValue> {
 pub fn describe(error: &OpenError) -> String {
     let OpenError::UnknownProtocol { slug } = error else { return error.to_string() };
     let included = Listing::all().iter().map(|listing| listing.meta.slug).collect::<Vec<_>>().join(", ");
-    if is_program(slug) {
+    if is_user_program(slug) {
         "it does not hold its program. Open the program's file in the editor, and then this link again".into()
     } else if is_built_in_program(slug) {
         format!("“{slug}” has not been downloaded. Open it once on the site, with a connection")

@@ -192,7 +192,7 @@ impl Layout {
             (slug == drawing::SLUG && had_sketch, SidePanel::Tool(Tool::Sketch)),
             (is_named(PanelName::Properties), SidePanel::Verdicts),
             (is_named(PanelName::Log), SidePanel::Events),
-            (protocols::is_program(slug), SidePanel::Tool(Tool::Program)),
+            (protocols::is_user_program(slug), SidePanel::Tool(Tool::Program)),
             (was_open("choice"), SidePanel::Setup),
         ];
         Self {

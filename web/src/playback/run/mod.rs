@@ -234,7 +234,7 @@ impl Run {
             steps.filter(|step| *step >= forked_at).collect()
         } else {
             // A program's run is opened from a link even if it is a scenario, or a test has found it.
-            let is_given = self.scenario.is_some() || protocols::is_program(self.entry.meta.slug);
+            let is_given = self.scenario.is_some() || protocols::is_user_program(self.entry.meta.slug);
             steps.skip(if is_given { self.initial_commands } else { 0 }).collect()
         }
     }
@@ -331,7 +331,7 @@ pub fn fits_link(recipe: &Recipe) -> bool {
 /// Returns the scenario that has a recipe's seed, parameters and commands, with its steps.
 fn find_scenario(entry: &'static Entry, recipe: &Recipe) -> Option<(&'static Scenario, StepRange)> {
     // A program's scenarios may take any time to play.
-    if protocols::is_program(entry.meta.slug) {
+    if protocols::is_user_program(entry.meta.slug) {
         return None;
     }
     let has_same_setup = |scenario: &&Scenario| {

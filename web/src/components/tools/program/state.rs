@@ -13,7 +13,7 @@ use crate::components::draft::{Draft, DraftAction, use_draft};
 use crate::navigation::fragment::{EDITOR, with_step};
 use crate::navigation::location;
 use crate::playback::lesson::lab::{LabState, specs_of};
-use crate::protocols::{PROGRAMS, is_program};
+use crate::protocols::{PROGRAMS, is_user_program};
 use crate::state::{
     LayoutAction, MainPicture, RunAction, RunState, TaskHandle, Tool, use_dispatcher, use_drafts, use_layout,
     use_run, use_task,
@@ -105,7 +105,7 @@ impl EditBase {
 
     /// Detaches the draft from a built-in program, so that the editor shows that program's own source next.
     fn forget_built_in(&mut self) {
-        if !is_program(&self.slug) {
+        if !is_user_program(&self.slug) {
             self.slug.clear();
         }
     }

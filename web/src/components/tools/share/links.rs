@@ -18,7 +18,7 @@ pub(super) fn LinkTab() -> Html {
     let help = format!(
         "It opens at step {}. The whole run{} is in the link, after “#”: nothing is stored anywhere, and no server sees it. {} characters.",
         run.frame.step,
-        if protocols::is_program(run.entry.meta.slug) {
+        if protocols::is_user_program(run.entry.meta.slug) {
             ", with the last version of the program that ran,"
         } else {
             ""

@@ -111,7 +111,7 @@ pub(super) fn RunText() -> Html {
 /// Lets `protocol program` mean the open program, as it means the given file in `quorum`.
 fn for_open_program(text: &AttrValue, slug: &str) -> AttrValue {
     let is_header = |line: &str| line.split_whitespace().take(2).eq(["protocol", "program"]);
-    let applies = protocols::is_program(slug) && text.lines().any(is_header);
+    let applies = protocols::is_user_program(slug) && text.lines().any(is_header);
     applies.then(|| with_protocol(text, slug)).flatten().map_or(text.clone(), Into::into)
 }
 

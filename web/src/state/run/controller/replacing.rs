@@ -81,7 +81,7 @@ impl Controller {
     /// Opens a scenario. A program's may take any time, so a worker plays it first.
     pub(super) fn open_scenario(&mut self, id: &str) {
         let entry = self.player.run().entry;
-        if !protocols::is_program(entry.meta.slug) {
+        if !protocols::is_user_program(entry.meta.slug) {
             return self.open(Run::scenario(entry, id));
         }
         let (dispatch, notices) = (self.outputs.run.clone(), self.outputs.notices.clone());
@@ -275,5 +275,5 @@ impl Controller {
 
 /// Returns whether a protocol is a user's program outside a lab.
 fn is_own_program(slug: &str) -> bool {
-    protocols::is_program(slug) && specs_of(slug).is_empty()
+    protocols::is_user_program(slug) && specs_of(slug).is_empty()
 }

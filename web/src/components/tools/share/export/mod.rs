@@ -43,7 +43,7 @@ fn SaveButton(SaveButtonProps { options }: &SaveButtonProps) -> Html {
     let (is_busy, progress) = (task.phase().is_busy(), task.progress().map(|progress| *progress));
     let label = if is_busy { "Cancel" } else { task.phase().start_label("Save") };
     let meta = run.entry.meta;
-    let name = if protocols::is_program(meta.slug) {
+    let name = if protocols::is_user_program(meta.slug) {
         file::file_stem(meta.title, "program")
     } else {
         meta.slug.into()
