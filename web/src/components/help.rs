@@ -151,7 +151,7 @@ pub fn Help() -> Html {
             </section>
             <h3>{ "Keyboard shortcuts" }</h3>
             <p class="fine">{ FOCUS_NOTE }</p>
-            { shortcut_table(settings.letter_keys) }
+            { shortcut_table(SHORTCUTS, settings.letter_keys) }
             <Checkbox
                 label="Use letters and digits as shortcuts"
                 checked={settings.letter_keys}
@@ -195,8 +195,9 @@ fn glossary(protocol_terms: &[Term]) -> Html {
     }
 }
 
-fn shortcut_table(letter_keys: bool) -> Html {
-    let rows = SHORTCUTS.iter().map(|&(label, description, is_letter_key)| {
+/// Renders a list such as [`SHORTCUTS`].
+pub(super) fn shortcut_table(shortcuts: &[(&str, &str, bool)], letter_keys: bool) -> Html {
+    let rows = shortcuts.iter().map(|&(label, description, is_letter_key)| {
         let is_off = is_letter_key && !letter_keys;
         html! {
             <tr class={is_off.then_some("off")}>

@@ -16,6 +16,7 @@ pub mod panic;
 pub mod rows;
 mod section;
 mod select;
+pub mod side;
 pub mod storage;
 pub mod theme;
 

@@ -86,11 +86,37 @@ pub fn spacer(rows: u64) -> Html {
     html! { <svg class="spacer" width="1" {height} aria-hidden="true" focusable="false" /> }
 }
 
-/// Returns the classes of a row that is before, at or after the current one.
-pub const fn row_class(order: Ordering) -> &'static str {
-    match order {
-        Ordering::Less => "event",
-        Ordering::Equal => "event now",
-        Ordering::Greater => "event ahead",
+/// A row of a list of events.
+pub struct EventRow {
+    /// The step to which the row leads.
+    pub step: u64,
+    /// The step's number or time.
+    pub label: String,
+    /// What happened.
+    pub text: String,
+    /// The tooltip.
+    pub tooltip: Option<String>,
+    /// Whether the step is a key event.
+    pub is_marked: bool,
+    /// Goes to the step.
+    pub onclick: Callback<MouseEvent>,
+}
+
+impl EventRow {
+    /// Renders the row as past, current or ahead.
+    pub fn render(self, current_step: u64) -> Html {
+        let class = match self.step.cmp(&current_step) {
+            Ordering::Less => "event",
+            Ordering::Equal => "event now",
+            Ordering::Greater => "event ahead",
+        };
+        html! {
+            <li key={self.step} {class}>
+                <button type="button" aria-current={(self.step == current_step).then_some("step")} title={self.tooltip} onclick={self.onclick}>
+                    <span class="number">{ self.label }</span>
+                    <span class={classes!("title", self.is_marked.then_some("is-marked"))}>{ self.text }</span>
+                </button>
+            </li>
+        }
     }
 }

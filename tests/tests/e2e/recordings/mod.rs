@@ -95,7 +95,12 @@ fn a_recording_opens_beside_a_run_and_a_lost_value_is_followed() {
         open(page, LOST)?;
         keep_both_steps_through_switching_and_a_failed_drop(page)?;
         from_header(page, "Recording")?;
-        follow_the_lost_value_to_the_partition(page)
+        follow_the_lost_value_to_the_partition(page)?;
+        page.click(".transport .unfold")?;
+        page.click(".more-controls .start")?;
+        at_step(page, 0)?;
+        page.click(".more-controls .theme")?;
+        shows(page, ".more-controls .theme", "Theme: light")
     });
 }
 
@@ -154,6 +159,11 @@ fn reach_a_value_a_body_and_standard_error_by_keyboard(page: &Page) -> Result<()
     ensure!(page.text(".notice p")?.starts_with("A recording can't be changed, forked or searched"));
     page.key("l")?;
     shows(page, ".notice p", "A recording can't be shared as a link. Send its file.")?;
+    page.key("?")?;
+    ensure!(page.text("dialog .keys")?.contains("stop following a value"));
+    axe(page)?;
+    page.key("Escape")?;
+    until_gone(page, "dialog")?;
 
     let follow = |value| {
         press_until(page, "Shift+Tab", "return document.activeElement.id === 'follow'")?;

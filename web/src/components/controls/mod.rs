@@ -14,6 +14,6 @@ pub use chooser::Chooser;
 pub use cut::{CutForm, CutFormProps};
 pub use network::NetworkForm;
 pub use params::Switches;
-pub use playback_row::{PlaybackButton, PlaybackRow};
+pub use playback_row::{PlaybackButton, PlaybackRow, ThemeButton, rewind_buttons};
 pub use scenarios::ScenarioList;
 pub use transport::{Transport, TransportProps};

@@ -2,6 +2,7 @@
 
 use super::ScenarioList;
 use super::branch::BranchSelect;
+use super::playback_row::{ThemeButton, rewind_buttons};
 use crate::playback::LARGE_CLUSTER_NODES;
 use crate::playback::speed::Speed;
 use crate::state::{
@@ -24,13 +25,10 @@ pub(super) fn MoreControls(&MoreControlsProps { is_full }: &MoreControlsProps) -
     let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
     let may_replace_run = is_full && run.shown_lesson().is_none();
     html! {
-        <div class="more-controls">
+        <>
             <SpeedSelect speed={run.speed} />
             if is_full {
-                <Button class="start" icon={Icon::Start} label="Start" description="go to step 0 (Home)"
-                    onclick={dispatcher.callback(RunAction::Seek(0))} />
-                <Button class="previous" icon={Icon::Previous} label="Previous event" description="go back to the last key event (Shift ←)"
-                    onclick={dispatcher.callback(RunAction::PreviousEvent)} />
+                { rewind_buttons(dispatcher.callback(RunAction::Seek(0)), dispatcher.callback(RunAction::PreviousEvent)) }
                 <BranchSelect />
             }
             if may_replace_run {
@@ -44,7 +42,7 @@ pub(super) fn MoreControls(&MoreControlsProps { is_full }: &MoreControlsProps) -
                 <Button class="share" icon={Icon::Share} label="Share" description="get a link to this step (l copies it)"
                     onclick={dispatcher.callback(LayoutAction::OpenDialog(DialogKind::Share))} />
             }
-        </div>
+        </>
     }
 }
 
@@ -66,9 +64,7 @@ fn ViewSettings() -> Html {
                 <Button class="placement" icon={Icon::Placement} label={placement}
                     onclick={dispatcher.callback(SettingsAction::SetPlacement(other_placement))} />
             }
-            <Button class="theme" icon={Icon::Theme} label={format!("Theme: {}", settings.theme.name())}
-                description="switch between auto, light, dark, projector and contrast"
-                onclick={dispatcher.callback(SettingsAction::NextTheme)} />
+            <ThemeButton />
         </>
     }
 }

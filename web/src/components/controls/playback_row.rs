@@ -1,7 +1,7 @@
 //! The row of playback controls, which the simulator and the viewer of recordings share.
 
-use crate::state::{Dispatcher, NoticeAction};
-use crate::ui::{Button, Icon};
+use crate::state::{Dispatcher, LayoutAction, NoticeAction, SettingsAction, use_dispatcher, use_settings};
+use crate::ui::{Button, Icon, IconImage};
 use yew::prelude::*;
 
 /// One of the buttons that move through a run.
@@ -30,8 +30,10 @@ pub struct PlaybackRow {
     pub time: Html,
     /// Further controls at its end.
     pub end: Html,
-    /// Further controls under it.
-    pub below: Html,
+    /// The controls that *More* unfolds under the row, if *More* is offered.
+    pub more: Option<Html>,
+    /// Whether the user has unfolded those controls.
+    pub is_unfolded: bool,
 }
 
 impl PlaybackRow {
@@ -65,10 +67,38 @@ impl PlaybackRow {
                         </span>
                         { self.time }
                     </div>
+                    if self.more.is_some() {
+                        <button type="button" class="quiet unfold" title="More controls" aria-label="More controls"
+                            aria-expanded={self.is_unfolded.to_string()} onclick={dispatcher.callback(LayoutAction::ToggleAllControls)}>
+                            <span class="word">{ "More" }</span>
+                            <IconImage icon={Icon::Unfold} />
+                        </button>
+                    }
                     { self.end }
                 </div>
-                { self.below }
+                if let Some(more) = self.more.filter(|_| self.is_unfolded) {
+                    <div class="more-controls">{ more }</div>
+                }
             </div>
         }
     }
+}
+
+/// Renders *Start* and *Previous event*.
+pub fn rewind_buttons(on_start: Callback<MouseEvent>, on_previous: Callback<MouseEvent>) -> Html {
+    html! {
+        <>
+            <Button class="start" icon={Icon::Start} label="Start" description="go to step 0 (Home)" onclick={on_start} />
+            <Button class="previous" icon={Icon::Previous} label="Previous event" description="go back to the last key event (Shift ←)"
+                onclick={on_previous} />
+        </>
+    }
+}
+
+/// The button that switches to the next theme.
+#[component]
+pub fn ThemeButton() -> Html {
+    let label = format!("Theme: {}", use_settings().theme.name());
+    let onclick = use_dispatcher().callback(SettingsAction::NextTheme);
+    html! { <Button class="theme" icon={Icon::Theme} {label} description="switch between auto, light, dark, projector and contrast" {onclick} /> }
 }

@@ -6,9 +6,7 @@ use crate::navigation::query::Controls;
 use crate::playback::Painter;
 use crate::playback::lesson::{LessonState, PAGE_ENDS};
 use crate::playback::summary::why_no_step;
-use crate::state::{
-    Dispatcher, LayoutAction, RunAction, RunState, use_dispatcher, use_layout, use_query, use_run,
-};
+use crate::state::{Dispatcher, RunAction, RunState, use_dispatcher, use_layout, use_query, use_run};
 use crate::ui::{Icon, IconImage};
 use playground_engine::time::{MS, Time};
 use playground_engine::view::Idle;
@@ -26,28 +24,14 @@ pub struct TransportProps {
 #[component]
 pub fn Transport(TransportProps { children }: &TransportProps) -> Html {
     let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
-    let shows_all = use_layout().shows_all_controls;
+    let is_unfolded = use_layout().shows_all_controls;
     let controls = query.controls.unwrap_or(if query.embed { Controls::Min } else { Controls::Full });
     let end = html! {
-        <>
-            if controls != Controls::None {
-                <button type="button" class="quiet unfold" title="More controls" aria-label="More controls"
-                    aria-expanded={shows_all.to_string()} onclick={dispatcher.callback(LayoutAction::ToggleAllControls)}>
-                    <span class="word">{ "More" }</span>
-                    <IconImage icon={Icon::Unfold} />
-                </button>
-            }
-            if let Some(href) = (query.embed && !query.hides_links).then(|| run.full_page_url()).flatten() {
-                <a class="quiet full" {href} target="_blank" rel="noopener" title="Continue in the full page">
-                    <IconImage icon={Icon::Full} />
-                    <span class="hidden">{ "Open full page" }</span>
-                </a>
-            }
-        </>
-    };
-    let below = html! {
-        if shows_all && controls != Controls::None {
-            <MoreControls is_full={controls == Controls::Full} />
+        if let Some(href) = (query.embed && !query.hides_links).then(|| run.full_page_url()).flatten() {
+            <a class="quiet full" {href} target="_blank" rel="noopener" title="Continue in the full page">
+                <IconImage icon={Icon::Full} />
+                <span class="hidden">{ "Open full page" }</span>
+            </a>
         }
     };
     let (play, moves) = buttons(&run, &dispatcher);
@@ -59,7 +43,9 @@ pub fn Transport(TransportProps { children }: &TransportProps) -> Html {
         head: run.frame.head,
         time: html! { <Clock painter={run.painter.clone()} /> },
         end,
-        below,
+        more: (controls != Controls::None)
+            .then(|| html! { <MoreControls is_full={controls == Controls::Full} /> }),
+        is_unfolded,
     };
     row.render(&dispatcher)
 }

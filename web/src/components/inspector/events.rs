@@ -2,7 +2,7 @@
 
 use crate::playback::summary::{sentence, start_hint};
 use crate::state::{RunAction, Scene, use_layout, use_scene};
-use crate::ui::rows::{ROWS_MAX, row_class, spacer, use_rendered_rows};
+use crate::ui::rows::{EventRow, ROWS_MAX, spacer, use_rendered_rows};
 use playground_engine::view::{StepKind, StepView};
 use std::ops::Range;
 use yew::prelude::*;
@@ -23,7 +23,7 @@ pub fn EventList() -> Html {
                 aria-label="Steps of the run" {onscroll}>
                 { spacer(start) }
                 <ol start={(first_step + start).to_string()}>
-                    { for steps.iter().map(|step| event_row(&scene, step)) }
+                    { for steps.iter().map(|step| event_row(&scene, step).render(scene.frame.step)) }
                 </ol>
                 { spacer(row_count - end) }
                 if row_count == 0 {
@@ -41,22 +41,15 @@ fn first_listed_step(head: u64) -> u64 {
     head.saturating_sub(ROWS_MAX) + 1
 }
 
-fn event_row(scene: &Scene, step: &StepView) -> Html {
-    let number = step.step;
-    let class = row_class(number.cmp(&scene.frame.step));
+fn event_row(scene: &Scene, step: &StepView) -> EventRow {
     // What a node does with an operation, such as queueing it, need not say what was asked.
     let text = if step.kind == StepKind::Operated { &step.title } else { sentence(step) };
-    html! {
-        <li key={number} {class}>
-            <button
-                type="button"
-                aria-current={(number == scene.frame.step).then_some("step")}
-                title={format!("At {}: {}", step.at, step.title.plain())}
-                onclick={scene.dispatcher.callback(RunAction::Seek(number))}
-            >
-                <span class="number">{ number }</span>
-                <span class={classes!("title", step.marks.first().map(|_| "is-marked"))}>{ text.plain() }</span>
-            </button>
-        </li>
+    EventRow {
+        step: step.step,
+        label: step.step.to_string(),
+        text: text.plain(),
+        tooltip: Some(format!("At {}: {}", step.at, step.title.plain())),
+        is_marked: !step.marks.is_empty(),
+        onclick: scene.dispatcher.callback(RunAction::Seek(step.step)),
     }
 }

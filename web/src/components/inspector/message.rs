@@ -1,8 +1,8 @@
 //! The details of a selected message.
 
 use super::buttons::cause_button;
+use super::card::DetailsCard;
 use super::panels::value;
-use super::selection::DetailsCard;
 use super::sentence::reason;
 use crate::state::Scene;
 use crate::ui::{Fact, Section};

@@ -1,6 +1,7 @@
 //! The inspector: the properties, the state of the selected thing, and the list of events.
 
 mod buttons;
+mod card;
 mod events;
 mod goals;
 mod message;
@@ -14,5 +15,5 @@ mod step;
 
 pub use events::EventList;
 pub use overview::{OverviewFacts, OverviewPanels};
-pub use properties::PropertyList;
+pub use properties::{ClosableVerdicts, PropertyList};
 pub use selection::SelectionDetails;

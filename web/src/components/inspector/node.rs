@@ -1,7 +1,7 @@
 //! The details of a selected node: its role, its volatile state, its timers and its durable state.
 
+use super::card::DetailsCard;
 use super::panels::{self, EMPTY, LogPanel, value};
-use super::selection::DetailsCard;
 use crate::state::{Scene, use_run};
 use crate::ui::{Fact, Section};
 use playground_engine::id::NodeId;

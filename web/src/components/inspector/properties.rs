@@ -3,7 +3,8 @@
 use super::buttons::seek_button;
 use super::goals::goal_row;
 use crate::components::verdict_icon::{Verdict, VerdictIcon, readable_id, summarise};
-use crate::state::{Scene, use_run, use_scene};
+use crate::state::{LayoutAction, Scene, SidePanel, use_dispatcher, use_run, use_scene};
+use crate::ui::side;
 use playground_engine::internal::{CompactSort, Guarantee, guarantees, needed_assumptions};
 use playground_engine::view::{AnomalyView, PropertyView, Standing};
 use playground_scene::words::capitalised;
@@ -47,6 +48,18 @@ pub fn PropertyList() -> Html {
                    wrong data, whether or not a property forbids it. A note does no harm by itself." }
             </p>
         </section>
+    }
+}
+
+/// The verdicts with a button that closes them, for where there are no tabs.
+#[component]
+pub fn ClosableVerdicts() -> Html {
+    let on_close = use_dispatcher().callback(LayoutAction::ShowPanel(SidePanel::Run));
+    html! {
+        <div class="inspected">
+            { side::heading("Verdicts".into(), Some(("Close the verdicts", on_close))) }
+            <PropertyList />
+        </div>
     }
 }
 

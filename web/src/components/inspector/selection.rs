@@ -1,10 +1,10 @@
 //! Shows the details of whatever is selected.
 
+use super::card::DetailsCard;
 use super::message::MessageDetails;
 use super::node::NodeDetails;
 use super::step::StepDetails;
-use crate::state::{LayoutAction, Scene, Selection, use_dispatcher, use_scene};
-use crate::ui::{Icon, IconButton};
+use crate::state::{Scene, Selection, use_scene};
 use playground_engine::id::NodeId;
 use playground_engine::view::{Lens, NodeFrame, Panel};
 use std::rc::Rc;
@@ -23,38 +23,6 @@ pub fn SelectionDetails() -> Html {
         Selection::Link(from, to) => link_details(&scene, from, to),
         Selection::Step(number) => html! { <StepDetails {scene} {number} /> },
         Selection::Nothing => nothing_selected(),
-    }
-}
-
-/// Properties of [`DetailsCard`].
-#[derive(Properties, PartialEq)]
-pub(super) struct DetailsCardProps {
-    /// The name of the selected thing.
-    pub title: AttrValue,
-    /// Smaller text beside the name, such as a node's role.
-    #[prop_or_default]
-    pub subtitle: AttrValue,
-    /// The details.
-    pub children: Html,
-}
-
-/// The details of a selected thing, under a heading with a button that clears the selection.
-#[component]
-pub(super) fn DetailsCard(DetailsCardProps { title, subtitle, children }: &DetailsCardProps) -> Html {
-    let onclick = use_dispatcher().callback(LayoutAction::Select(Selection::Nothing));
-    html! {
-        <div class="inspected">
-            <header class="heading">
-                <h2>
-                    { title }
-                    if !subtitle.is_empty() {
-                        <span class="role">{ subtitle }</span>
-                    }
-                </h2>
-                <IconButton icon={Icon::Close} title="Clear the selection" {onclick} />
-            </header>
-            { children.clone() }
-        </div>
     }
 }
 

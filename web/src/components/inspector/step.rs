@@ -1,7 +1,7 @@
 //! The details of a selected step.
 
 use super::buttons::{cause_button, seek_button};
-use super::selection::DetailsCard;
+use super::card::DetailsCard;
 use super::sentence::{linked_sentence, reason};
 use crate::state::Scene;
 use yew::prelude::*;

@@ -4,7 +4,7 @@ use super::figure::{has_overview, has_room_for_overview};
 use super::related::lessons_of_system;
 use crate::components::controls::Chooser;
 use crate::components::inspector::{
-    EventList, OverviewFacts, OverviewPanels, PropertyList, SelectionDetails,
+    ClosableVerdicts, EventList, OverviewFacts, OverviewPanels, PropertyList, SelectionDetails,
 };
 use crate::components::narration::{About, Caption, PhaseRibbon};
 use crate::components::tools::program::ProgramTool;
@@ -17,7 +17,7 @@ use crate::state::{
 };
 use crate::ui::focus::SIDE_ID;
 use crate::ui::hooks::use_change;
-use crate::ui::{Fold, Icon, IconButton, dom};
+use crate::ui::{Fold, dom, side};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -60,39 +60,17 @@ pub(super) fn Side(&SideProps { is_lab }: &SideProps) -> Html {
         SidePanel::Tool(tool) => vec![tool_panel(tool)],
     };
     let tool = if let SidePanel::Tool(tool) = panel { Some(tool.element_id()) } else { None };
-    let tabs = TABS.into_iter().filter(|(.., name)| name.is_none_or(|name| query.shows(name, true)));
-    html! {
-        if !content.is_empty() {
-            <aside ref={node} class="side" data-tool={tool} aria-label="Side panel">
-                if tool.is_none() && !query.embed && !is_lab {
-                    <nav class="tabs" aria-label="Panels">
-                        for (panel, label, _) in tabs {
-                            <button type="button" aria-pressed={(panel == layout.panel && !shows_selection).to_string()}
-                                onclick={dispatcher.callback(LayoutAction::ShowPanel(panel))}>
-                                { label }
-                            </button>
-                        }
-                    </nav>
-                }
-                <div class="side-body" id={SIDE_ID} tabindex="0">{ for content }</div>
-            </aside>
-        }
+    if content.is_empty() {
+        return Html::default();
     }
-}
-
-/// The verdicts with a button that closes them, for where there are no tabs.
-#[component]
-pub(super) fn ClosableVerdicts() -> Html {
-    let onclick = use_dispatcher().callback(LayoutAction::ShowPanel(SidePanel::Run));
-    html! {
-        <div class="inspected">
-            <header class="heading">
-                <h2>{ "Verdicts" }</h2>
-                <IconButton icon={Icon::Close} title="Close the verdicts" {onclick} />
-            </header>
-            <PropertyList />
-        </div>
-    }
+    let has_tabs = tool.is_none() && !query.embed && !is_lab;
+    let tabs =
+        TABS.into_iter().filter(|(.., name)| has_tabs && name.is_none_or(|name| query.shows(name, true)));
+    let tabs = tabs.map(|(panel, label, _)| {
+        let is_open = panel == layout.panel && !shows_selection;
+        side::tab(label, is_open, dispatcher.callback(LayoutAction::ShowPanel(panel)))
+    });
+    side::panel(node, tool, tabs.collect(), Html::from_iter(content))
 }
 
 /// Starts new content at its top. In one column, scrolls to what the user opens, and back to the picture when it is closed.

@@ -1,7 +1,7 @@
 //! The contents of a message or an operation.
 
 use super::state::{Action, Selection, ViewerHandle};
-use crate::ui::{Fact, Icon, IconButton, Section};
+use crate::ui::{Fact, Section, side};
 use playground_recording::timeline::{Item, followable_values, indented};
 use playground_recording::{Delivery, EndpointId, EndpointKind, Outcome, text};
 use yew::prelude::*;
@@ -87,14 +87,8 @@ fn operation(handle: &ViewerHandle, index: u32) -> Vec<Html> {
 
 /// Renders a panel's heading. That of a selection has a button that closes it.
 pub(super) fn heading(handle: &ViewerHandle, title: &str) -> Html {
-    html! {
-        <header class="heading">
-            <h2>{ title }</h2>
-            if handle.viewer.selection.is_some() {
-                <IconButton icon={Icon::Close} title="Close (Escape)" onclick={handle.callback(Action::Select(None))} />
-            }
-        </header>
-    }
+    let close = ("Clear the selection", handle.callback(Action::Select(None)));
+    side::heading(title.into(), handle.viewer.selection.map(|_| close))
 }
 
 pub(super) fn facts(rows: Vec<(&'static str, Html)>) -> Html {

@@ -2,7 +2,7 @@
 
 use super::details::note;
 use super::state::{Action, Tab, ViewerHandle};
-use crate::ui::rows::{ROWS_MAX, row_class, spacer, use_rendered_rows};
+use crate::ui::rows::{EventRow, ROWS_MAX, spacer, use_rendered_rows};
 use playground_recording::follow::{Trail, caveat};
 use playground_recording::timeline::{Item, operation_text};
 use playground_recording::{Recording, text};
@@ -37,7 +37,7 @@ pub(super) fn StepList(handle: &ViewerHandle) -> Html {
             <section class="events" aria-label={label}>
                 <div ref={list} class="event-list" tabindex="0" role="group" aria-label={label} {onscroll}>
                     { spacer(rows.start) }
-                    <ul>{ for steps.map(|step| row(handle, step)) }</ul>
+                    <ul>{ for steps.map(|step| row(handle, step).render(viewer.step as u64)) }</ul>
                     { spacer(count as u64 - rows.end) }
                 </div>
             </section>
@@ -68,19 +68,19 @@ fn describe(trail: &Trail, caveat: &str) -> String {
     format!("The value is in {messages} and {operations}.{uncertain} {caveat}")
 }
 
-fn row(handle: &ViewerHandle, step: usize) -> Html {
+fn row(handle: &ViewerHandle, step: usize) -> EventRow {
     let viewer = &handle.viewer;
     let event = viewer.timeline.events()[step];
     let title = match event.item {
         Item::Operation(index) if viewer.tab == Tab::Operations => operation_title(viewer.recording(), index),
         _ => viewer.sentence(event),
     };
-    html! {
-        <li key={step} class={row_class(step.cmp(&viewer.step))}>
-            <button type="button" aria-current={(step == viewer.step).then_some("step")} onclick={handle.callback(Action::Seek(step))}>
-                <span class="number">{ text::time(event.time_us) }</span>
-                <span class={classes!("title", matches!(event.item, Item::Fault(_)).then_some("is-marked"))}>{ title }</span>
-            </button>
-        </li>
+    EventRow {
+        step: step as u64,
+        label: text::time(event.time_us),
+        text: title,
+        tooltip: None,
+        is_marked: matches!(event.item, Item::Fault(_)),
+        onclick: handle.callback(Action::Seek(step)),
     }
 }

@@ -7,7 +7,7 @@
 
 mod details;
 mod files;
-mod header;
+mod help;
 mod lists;
 mod loader;
 mod log;
@@ -18,10 +18,12 @@ mod state;
 mod transport;
 mod verdict;
 
+use crate::components::site_header::SiteHeader;
 use crate::state::{
     DialogKind, LayoutAction, RecordingOpener, RunAction, use_dispatcher, use_layout, use_query, use_run,
 };
 use crate::ui::focus::{self, STAGE_ID};
+use crate::ui::hooks::use_change;
 use crate::ui::{Dialog, dom};
 use files::Source;
 use gloo_events::{EventListener, EventListenerOptions};
@@ -85,7 +87,6 @@ struct ShownProps {
 #[component]
 fn Shown(ShownProps { handle, loader, notices }: &ShownProps) -> Html {
     let (is_column, dispatcher) = (use_layout().is_narrow, use_dispatcher());
-    let header = header::header(handle.as_ref(), loader, &dispatcher, is_column);
     let run = use_run();
     use_effect_with(run.playing, move |&is_playing| {
         if is_playing {
@@ -93,13 +94,27 @@ fn Shown(ShownProps { handle, loader, notices }: &ShownProps) -> Html {
         }
     });
     let is_opening = !matches!(loader.status(), Status::Closed);
-    use_focus_return(is_opening);
+    let shows_help = use_state_eq(|| false);
+    let set_help = Callback::from(shows_help.setter());
+    // A file can be dropped while the help is open.
+    let close_help = set_help.clone();
+    use_change(is_opening, move |_| close_help.emit(false));
+    use_focus_return(is_opening || *shows_help);
+    let mut title = String::from("Recording");
+    let mut buttons = vec![("Help", set_help.reform(|_| true))];
+    if let Some(handle) = handle {
+        title = format!("Recording · {}", handle.viewer.recording().setup.workload.name());
+        buttons.insert(0, ("Open", loader.callback(|loader, _| loader.reset(Status::Choosing))));
+    }
     html! {
         <div class="layout recording" data-column={is_column.then_some("")}>
-            { header }
+            <SiteHeader {buttons}><h1>{ title }</h1></SiteHeader>
             if let Some(handle) = handle {
                 <picture::Figure ..handle.clone() />
-                <footer class="foot">{ notices.clone() }<transport::Transport ..handle.clone() /></footer>
+                <footer class="foot">
+                    { notices.clone() }
+                    <transport::Transport handle={handle.clone()} on_help={set_help.reform(|()| true)} />
+                </footer>
                 <side::Side ..handle.clone() />
                 if is_opening {
                     <Dialog title="Open a recording" on_close={loader.callback(|loader, ()| loader.reset(Status::Closed))}>
@@ -108,6 +123,9 @@ fn Shown(ShownProps { handle, loader, notices }: &ShownProps) -> Html {
                 }
             } else {
                 { opener::welcome(loader) }
+            }
+            if *shows_help {
+                <Dialog title="Help" on_close={set_help.reform(|()| false)}>{ help::help() }</Dialog>
             }
         </div>
     }
@@ -147,14 +165,14 @@ fn is_for_viewer(name: &str) -> bool {
     name.rsplit_once('.').is_none_or(|(_, ending)| matches!(ending, "wasm" | "gz" | "exe"))
 }
 
-/// When the dialog closes, focuses the list of models if a choice in it opened the dialog, and else the stage.
+/// When a dialog closes, focuses the list of models if a choice in it opened the dialog, and else the stage.
 #[hook]
-fn use_focus_return(is_opening: bool) {
+fn use_focus_return(has_dialog: bool) {
     // This is read while rendering, before the dialog takes the focus.
     let focused_list = focus::active_element().filter(|active| active.tag_name() == "SELECT");
     let origin = use_mut_ref(|| None);
-    use_effect_with(is_opening, move |&is_opening| {
-        if let Some(list) = origin.replace(focused_list).filter(|_| !is_opening) {
+    use_effect_with(has_dialog, move |&has_dialog| {
+        if let Some(list) = origin.replace(focused_list).filter(|_| !has_dialog) {
             focus::focus(&list);
         }
         if focus::active_element().is_none() {

@@ -3,9 +3,9 @@
 use super::state::{Action, Selection, Tab, ViewerHandle};
 use super::{details, lists, log, verdict};
 use crate::state::use_layout;
-use crate::ui::dom;
 use crate::ui::focus::{self, SIDE_ID, STAGE_ID};
 use crate::ui::hooks::use_change;
+use crate::ui::{dom, side};
 use playground_recording::timeline::Item;
 use std::rc::Rc;
 use web_sys::Element;
@@ -28,16 +28,11 @@ pub(super) fn Side(handle: &ViewerHandle) -> Html {
         (None, Tab::Details) => details::details(handle, viewer.event().item),
         (None, Tab::Events | Tab::Operations) => html! { <lists::StepList ..handle.clone() /> },
     };
-    html! {
-        <aside ref={node} class="side" aria-label="Side panel">
-            <nav class="tabs" aria-label="Panels">
-                for (tab, label) in TABS {
-                    { handle.choice("", label, tab == viewer.tab && viewer.selection.is_none(), Action::ShowTab(tab)) }
-                }
-            </nav>
-            <div class="side-body" id={SIDE_ID} tabindex="0">{ content }</div>
-        </aside>
-    }
+    let tabs = TABS.map(|(tab, label)| {
+        let is_open = tab == viewer.tab && viewer.selection.is_none();
+        side::tab(label, is_open, handle.callback(Action::ShowTab(tab)))
+    });
+    side::panel(node, None, tabs.into(), content)
 }
 
 /// Starts new content at its top. In one column, scrolls to what the user opens, and to the picture when a value is followed.

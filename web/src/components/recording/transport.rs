@@ -1,13 +1,13 @@
 //! Connects the playback row, its clock and the keyboard shortcuts to the viewer.
 
 use super::details::exact_time;
-use super::header::{KEYS, NO_FORK, NO_LINK};
+use super::help::{NO_FORK, NO_LINK};
 use super::state::{Action, SPEEDS, Viewer, ViewerHandle};
-use crate::components::controls::{PlaybackButton, PlaybackRow};
+use crate::components::controls::{PlaybackButton, PlaybackRow, ThemeButton, rewind_buttons};
 use crate::components::keyboard::{Shortcut, use_shortcuts};
 use crate::components::step_slider::StepSlider;
 use crate::playback::FrameClock;
-use crate::state::{NoticeAction, RunAction, Tool, use_dispatcher};
+use crate::state::{NoticeAction, RunAction, Tool, use_dispatcher, use_layout};
 use crate::ui::{Icon, Select, SelectOption, focus};
 use playground_engine::time::Time;
 use playground_engine::trace::{Mark, MarkKind};
@@ -15,8 +15,15 @@ use playground_recording::timeline::{Event, Item};
 use std::rc::Rc;
 use yew::prelude::*;
 
+#[derive(Properties, PartialEq)]
+pub(super) struct TransportProps {
+    pub handle: ViewerHandle,
+    pub on_help: Callback<()>,
+}
+
 #[component]
-pub(super) fn Transport(handle: &ViewerHandle) -> Html {
+pub(super) fn Transport(TransportProps { handle, on_help }: &TransportProps) -> Html {
+    let is_unfolded = use_layout().shows_all_controls;
     let (viewer, dispatcher) = (&handle.viewer, use_dispatcher());
     let (step, last_step) = (viewer.step, viewer.timeline.last_step());
     // The memo holds the timeline, so that no other gets its address.
@@ -36,7 +43,7 @@ pub(super) fn Transport(handle: &ViewerHandle) -> Html {
     let previous = marked_steps().rfind(|marked| *marked < step).unwrap_or(0);
     let next = marked_steps().find(|marked| *marked > step).unwrap_or(last_step);
     use_clock(handle);
-    use_keys(handle, previous, next);
+    use_keys(handle, previous, next, on_help.clone());
 
     let button = |description, action| {
         let disabled_reason = match action {
@@ -55,15 +62,10 @@ pub(super) fn Transport(handle: &ViewerHandle) -> Html {
         false if step == last_step => (Icon::Play, "Replay", "Replay (Space)"),
         false => (Icon::Play, "Play", "Play (Space)"),
     };
-    let on_speed = handle.send.reform(|value: String| {
-        focus::release_after_click();
-        Action::SetSpeed(value.parse().unwrap_or_default())
-    });
     let time = exact_time(viewer.now_us);
     let (step, head) = (step as u64, last_step as u64);
     let describe = Callback::from(move |mark: Mark| timeline.sentence(timeline.events()[mark.step as usize]));
     let on_seek = handle.send.reform(|step| Action::Seek(step as usize));
-    let options = SelectOption::numbered(SPEEDS.map(|(_, label)| label));
     let row = PlaybackRow {
         play: (icon, label, button(description, Action::TogglePlay)),
         moves: Some([
@@ -75,10 +77,26 @@ pub(super) fn Transport(handle: &ViewerHandle) -> Html {
         step,
         head,
         time: html! { <span class="when">{ time }</span> },
-        end: html! { <Select label="Speed" {options} value={viewer.speed.to_string()} on_change={on_speed} /> },
-        below: Html::default(),
+        end: Html::default(),
+        more: Some(more_controls(handle, previous)),
+        is_unfolded,
     };
     row.render(&dispatcher)
+}
+
+fn more_controls(handle: &ViewerHandle, previous_mark: usize) -> Html {
+    let options = SelectOption::numbered(SPEEDS.map(|(_, label)| label));
+    let on_change = handle.send.reform(|value: String| {
+        focus::release_after_click();
+        Action::SetSpeed(value.parse().unwrap_or_default())
+    });
+    html! {
+        <>
+            <Select label="Speed" {options} value={handle.viewer.speed.to_string()} {on_change} />
+            { rewind_buttons(handle.callback(Action::Seek(0)), handle.callback(Action::Seek(previous_mark))) }
+            <ThemeButton />
+        </>
+    }
 }
 
 /// Returns the marks of the faults, of each finding, and of all evidence of the marked one, in order.
@@ -110,7 +128,7 @@ fn use_clock(handle: &ViewerHandle) {
 
 /// Handles the page's shortcuts. Those that would change, search or link to a run say why they do not.
 #[hook]
-fn use_keys(handle: &ViewerHandle, previous_mark: usize, next_mark: usize) {
+fn use_keys(handle: &ViewerHandle, previous_mark: usize, next_mark: usize, on_help: Callback<()>) {
     let (send, dispatcher) = (handle.send.clone(), use_dispatcher());
     use_shortcuts(Callback::from(move |shortcut| match shortcut {
         Shortcut::Playback(RunAction::TogglePlay) => send.emit(Action::TogglePlay),
@@ -120,7 +138,7 @@ fn use_keys(handle: &ViewerHandle, previous_mark: usize, next_mark: usize) {
         Shortcut::Playback(RunAction::PreviousEvent) => send.emit(Action::Seek(previous_mark)),
         Shortcut::Playback(RunAction::Seek(step)) => send.emit(Action::Seek(step as usize)),
         Shortcut::CloseTopmost => send.emit(Action::CloseTopmost),
-        Shortcut::OpenHelp => dispatcher.send(NoticeAction::hint(KEYS)),
+        Shortcut::OpenHelp => on_help.emit(()),
         Shortcut::CopyLink => dispatcher.send(NoticeAction::hint(NO_LINK)),
         Shortcut::Command(_) | Shortcut::ExplainPartition | Shortcut::ToggleTool(Tool::Search) => {
             dispatcher.send(NoticeAction::hint(NO_FORK))

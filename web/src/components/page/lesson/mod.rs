@@ -13,9 +13,8 @@ pub(super) use node_row::NodeRow;
 pub(super) use task::TaskHead;
 
 use super::guide::{MainButton, OPEN_COURSE, button, previous_button};
-use super::side_panel::ClosableVerdicts;
 use crate::components::course::{BuiltInLesson, prose_html};
-use crate::components::inspector::SelectionDetails;
+use crate::components::inspector::{ClosableVerdicts, SelectionDetails};
 use crate::components::tools::find::ProtectionSearch;
 use crate::playback::lesson::{LessonState, Mode, store};
 use crate::state::{

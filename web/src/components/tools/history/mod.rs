@@ -14,7 +14,7 @@ mod transactions;
 use crate::components::manual;
 use crate::components::panel::ToolPanel;
 use crate::state::{LayoutAction, Phase, Tool, use_dispatcher, use_drafts};
-use crate::ui::{Icon, IconImage, focus};
+use crate::ui::{Icon, IconButton, focus};
 use events::EventsTab;
 use export::ExportTab;
 use import::ImportTab;
@@ -78,9 +78,7 @@ pub fn HistoryTool() -> Html {
                         </button>
                     }
                 </div>
-                <button type="button" class="quiet" aria-label="Close the history" onclick={on_close}>
-                    <IconImage icon={Icon::Close} />
-                </button>
+                <IconButton icon={Icon::Close} title="Close the history" onclick={on_close} />
             </header>
             if state.tab == Tab::Import {
                 <ImportTab state={state.clone()} {text_area} {error} send={&send} />

@@ -9,7 +9,7 @@ pub(super) use comparison::MeasuresProvider;
 use crate::components::charts::SeriesFigure;
 use crate::components::panel::ToolPanel;
 use crate::state::{LayoutAction, TaskHandle, Tool, use_dispatcher, use_run, use_task_for};
-use crate::ui::{Icon, IconImage, dom, focus};
+use crate::ui::{dom, focus, side};
 use crate::worker::jobs::Measure;
 use crate::worker::jobs::measure::Gauge;
 use crate::worker::messages::Job;
@@ -35,12 +35,7 @@ pub fn MeasuresTool() -> Html {
     let on_close = use_dispatcher().callback(LayoutAction::ToggleTool(Tool::Measures));
     html! {
         <ToolPanel id={Tool::Measures.element_id()} class="measures" label="Metrics">
-            <header class="heading">
-                <h2>{ "Metrics" }</h2>
-                <button type="button" class="quiet" aria-label="Close the metrics" onclick={on_close}>
-                    <IconImage icon={Icon::Close} />
-                </button>
-            </header>
+            { side::heading("Metrics".into(), Some(("Close the metrics", on_close))) }
             if let Some(reason) = phase.error() {
                 <p class="lost" role="alert">{ format!("The run could not be measured: {reason}.") }</p>
             }

@@ -6,7 +6,7 @@ use crate::components::tools::find::{FindTab, QuestionsTab, ShortenTab};
 use crate::components::tools::likelihood::LikelihoodTab;
 use crate::components::tools::side_by_side::CompareTab;
 use crate::state::{LayoutAction, SearchTab, Tool, use_dispatcher, use_layout};
-use crate::ui::{Icon, IconImage};
+use crate::ui::side;
 use yew::prelude::*;
 
 /// Each tab with its button's id and label.
@@ -34,12 +34,7 @@ pub fn SearchTool() -> Html {
     let on_close = dispatcher.callback(LayoutAction::ToggleTool(Tool::Search));
     html! {
         <ToolPanel id={Tool::Search.element_id()} class="explore" label="Search">
-            <header class="heading">
-                <h2>{ "Search" }</h2>
-                <button type="button" class="quiet" aria-label="Close the search" onclick={on_close}>
-                    <IconImage icon={Icon::Close} />
-                </button>
-            </header>
+            { side::heading("Search".into(), Some(("Close the search", on_close))) }
             <div class="search-tabs" role="group" aria-label="Kind of search">
                 for (tab, id, label) in TABS {
                     <button type="button" {id} class="button" aria-pressed={(open_tab == tab).to_string()}

@@ -1,0 +1,123 @@
+//! The header of the simulator and of the viewer of recordings. It leads to every main part of the site.
+
+use super::manual;
+use crate::navigation::{fragment, location};
+use crate::state::{DialogKind, Dispatcher, LayoutAction, use_dispatcher, use_layout};
+use crate::ui::{Menu, menu_item};
+use yew::prelude::*;
+
+/// Properties of [`SiteHeader`].
+#[derive(Properties, PartialEq)]
+pub(super) struct SiteHeaderProps {
+    /// The title.
+    pub children: Html,
+    /// Text under the product's name.
+    #[prop_or_default]
+    pub tagline: Option<String>,
+    /// The page's own menu items.
+    #[prop_or_default]
+    pub tools: Option<Html>,
+    /// The label and the callback of each button at the end.
+    pub buttons: Vec<(&'static str, Callback<MouseEvent>)>,
+    /// Whether the buttons are in the menu even in a wide window.
+    #[prop_or_default]
+    pub folds_buttons: bool,
+    /// Whether to show only the title and the tools, as a frame does.
+    #[prop_or_default]
+    pub is_frame: bool,
+}
+
+/// The product's name, the title and the links. In a narrow window, one menu has all links and buttons.
+#[component]
+pub(super) fn SiteHeader(props: &SiteHeaderProps) -> Html {
+    use Destination::{Course, Labs, Maelstrom, Manual, Program, Simulator, Systems};
+    let layout = use_layout();
+    let dispatcher = use_dispatcher();
+    let is_compact = layout.is_narrow || props.is_frame;
+    let other_page = if layout.dialog == Some(DialogKind::Recording) { Simulator } else { Maelstrom };
+    let links =
+        |list: &[Destination], class| Html::from_iter(list.iter().map(|own| own.control(class, &dispatcher)));
+    html! {
+        <header class="top">
+            if !props.is_frame {
+                <div class="top-left">
+                    <p class="brand"><b>{ "Quorum Playground" }</b>{ for props.tagline.clone() }</p>
+                    if !is_compact {
+                        { links(&[Systems, Course, Labs], "quiet") }
+                    }
+                </div>
+            }
+            <div class="top-title">{ props.children.clone() }</div>
+            <div class="top-right">
+                if !is_compact {
+                    { links(&[Program, other_page], if props.tools.is_some() { "quiet if-wide" } else { "quiet" }) }
+                    { links(&[Manual], "quiet") }
+                }
+                if is_compact || props.folds_buttons {
+                    <Menu id="main-menu" label={html! { "Menu" }} title="Menu">
+                        { for props.tools.clone() }
+                        if !props.is_frame {
+                            if props.tools.is_some() {
+                                <hr />
+                            }
+                            <div class="menu-columns">
+                                if is_compact {
+                                    { links(&[Systems, Course, Labs, Program, other_page, Manual], "item") }
+                                } else {
+                                    { links(&[Program, other_page], "item") }
+                                }
+                                { for props.buttons.iter().map(|(label, onclick)| menu_item(label, "", onclick.clone())) }
+                            </div>
+                        }
+                    </Menu>
+                } else {
+                    if let Some(tools) = props.tools.clone() {
+                        <Menu id="main-menu" label={html! { "Tools" }} title="Tools">{ tools }</Menu>
+                    }
+                    for (label, onclick) in &props.buttons {
+                        <button type="button" class="quiet" title={*label} {onclick}>{ *label }</button>
+                    }
+                }
+            </div>
+        </header>
+    }
+}
+
+/// A main part of the site.
+#[derive(Clone, Copy)]
+enum Destination {
+    Systems,
+    Course,
+    Labs,
+    Program,
+    Maelstrom,
+    Simulator,
+    Manual,
+}
+
+impl Destination {
+    /// Renders the button or link that leads there.
+    fn control(self, class: &'static str, dispatcher: &Dispatcher) -> Html {
+        let (label, title, dialog) = match self {
+            Self::Systems => ("Systems", "All systems: browse or search", DialogKind::Catalogue),
+            Self::Course => ("Course", "Lessons with predictions and tasks", DialogKind::Course),
+            Self::Labs if location::site_of_saved_file().is_some() => return Html::default(),
+            Self::Labs => ("Labs", "Build protocols yourself, from echo to Raft", DialogKind::Labs),
+            Self::Maelstrom => (
+                "Maelstrom",
+                "Test a Maelstrom program, and step through its recording",
+                DialogKind::Recording,
+            ),
+            Self::Simulator => {
+                let onclick = dispatcher.callback(LayoutAction::CloseDialog);
+                return html! { <button type="button" {class} title="Back to the run" {onclick}>{ "Simulator" }</button> };
+            }
+            Self::Program => {
+                let href = format!("#{}", fragment::EDITOR);
+                return html! { <a {class} {href} title="Write and test your own protocol">{ "Your program" }</a> };
+            }
+            Self::Manual => return manual::INTRODUCTION.link(class),
+        };
+        html! { <button type="button" {class} {title} onclick={dispatcher.callback(LayoutAction::OpenDialog(dialog))}>{ label }</button> }
+    }
+}
