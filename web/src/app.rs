@@ -28,8 +28,7 @@ async fn prepare() -> bool {
     }
     program::add_stored_sources();
     protocols::enable_programs().await;
-    // A saved file downloads nothing.
-    protocols::PROGRAMS.has_interpreter() || location::site_of_saved_file().is_some()
+    !location::needs_interpreter_download()
 }
 
 /// Shows the panel of `index.html` that offers to try again. The app would take the link for invalid, and open another run.

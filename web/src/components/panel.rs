@@ -51,7 +51,7 @@ pub fn WorkerFailure(WorkerFailureProps { reason, on_retry }: &WorkerFailureProp
     html! {
         <div class="worker-failure" role="alert">
             <p>{ format!("This could not be computed: {reason}. Your work is unchanged.") }</p>
-            <button type="button" class="button" onclick={on_retry.reform(|_| ())}>{ "Try again" }</button>
+            <button type="button" class="button" onclick={on_retry.reform(|_| focus::move_to_tool_panel())}>{ "Try again" }</button>
         </div>
     }
 }

@@ -1,6 +1,7 @@
 //! Reads and writes the address bar.
 
 use super::entry;
+use crate::protocols::PROGRAMS;
 use crate::ui::dom;
 use web_sys::PerformanceNavigation;
 
@@ -20,6 +21,11 @@ pub fn base_url() -> String {
 /// Returns the address of the site from which this page was saved as one HTML file; `None` on the site itself.
 pub fn site_of_saved_file() -> Option<String> {
     dom::document().query_selector("meta[name=site]").ok()??.get_attribute("content")
+}
+
+/// Returns whether the interpreter has yet to be downloaded. A saved file downloads nothing.
+pub fn needs_interpreter_download() -> bool {
+    !PROGRAMS.has_interpreter() && site_of_saved_file().is_none()
 }
 
 /// Returns the question of the current address as `?question=…&goal=…&since=…`; empty if it has none.

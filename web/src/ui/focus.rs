@@ -67,6 +67,13 @@ pub fn leave_text_field(field: &Element) {
     }
 }
 
+/// Moves the focus from a control that is about to disappear to the tool's panel around it, if there is such a panel.
+pub fn move_to_tool_panel() {
+    if let Some(panel) = active_element().and_then(|active| active.closest("[data-tool-panel]").ok()?) {
+        focus_in_place(&panel);
+    }
+}
+
 /// Returns whether a button has a visible focus, which means that it was reached by keyboard.
 pub fn is_on_button() -> bool {
     active_element().is_some_and(|active| active.matches("button:focus-visible").unwrap_or(false))

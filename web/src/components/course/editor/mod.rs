@@ -9,8 +9,7 @@ mod snapshot;
 mod source;
 
 use crate::components::draft::{DraftAction, use_draft};
-use crate::components::panel::{ToolPanel, WorkerFailure};
-use crate::state::TaskHandle;
+use crate::components::panel::{ToolPanel, worker_failure};
 use check::{Check, use_check};
 use files::FileBar;
 use insert::InsertBar;
@@ -54,8 +53,8 @@ pub fn LessonEditor() -> Html {
                 <InsertBar area={&area} on_edit={&on_edit} />
                 <Source area={&area} text={draft.text.clone()} diagnostics={check.diagnostics.clone()} on_edit={&on_edit} />
                 { diagnostic_list(&check.diagnostics, &on_go_to) }
-                if let Some(reason) = task.phase().error() {
-                    <WorkerFailure {reason} on_retry={task.callback::<()>(TaskHandle::retry)} />
+                if task.phase().has_failed() {
+                    { worker_failure(&task) }
                 } else {
                     { status(&check, check.markdown.as_ref() == Some(&draft.text), task.progress().map(|own| *own)) }
                 }

@@ -19,7 +19,9 @@ pub(super) fn find_answer(task: &TaskHandle<Find>, run: &RunState, dispatcher: &
             <div>{ task_status(task, task.progress().map(|progress| Activity::of_search(&progress))) }</div>
             <div class="find-answers" aria-live="polite">
                 if let (Some(request), Some(report)) = (task.request(), task.report()) {
-                    { tested(&request, &report, run) }
+                    if !task.phase().has_failed() {
+                        { tested(&request, &report, run) }
+                    }
                     { verdicts(task, &report, dispatcher) }
                     { meanings(&report.meanings) }
                 } else if task.phase() == Phase::Cancelled {

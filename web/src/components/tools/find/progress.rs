@@ -1,7 +1,7 @@
 //! The progress of a task, and the ways in which it can end without an answer.
 
 use crate::components::manual;
-use crate::components::panel::WorkerFailure;
+use crate::components::panel::worker_failure;
 use crate::state::{Phase, TaskHandle};
 use crate::worker::messages::Job;
 use playground_analysis::search::{FindPhase, FindProgress};
@@ -34,7 +34,24 @@ impl Activity {
 
 /// Renders a running task's activity and Cancel button, or why it was refused or has failed. Otherwise renders nothing.
 pub(super) fn task_status<J: Job>(task: &TaskHandle<J>, activity: Option<Activity>) -> Html {
-    status(task.phase(), activity, task.callback(TaskHandle::cancel), task.callback(TaskHandle::retry))
+    let Activity { title, counts, bar } =
+        activity.unwrap_or(Activity { title: "Starting", counts: String::new(), bar: None });
+    match task.phase() {
+        Phase::Running | Phase::Paused => html! {
+            <div class="under-way find-progress">
+                <p><b role="status">{ title }</b><span class="fine">{ counts }</span></p>
+                <button type="button" class="button" onclick={task.callback::<MouseEvent>(TaskHandle::cancel)}>{ "Cancel" }</button>
+                if let Some((value, max)) = bar {
+                    <progress key="known" aria-label={title} max={max.max(1).to_string()} value={value.min(max).to_string()} />
+                } else {
+                    <progress key="unknown" aria-label={title} />
+                }
+            </div>
+        },
+        Phase::Refused(reason) => refusal(&reason),
+        Phase::Failed(_) => worker_failure(task),
+        Phase::Idle | Phase::Cancelled | Phase::Finished => Html::default(),
+    }
 }
 
 /// Renders why a task was refused.
@@ -50,30 +67,4 @@ pub(super) fn refusal(reason: &str) -> Html {
 /// Describes the work of a search: `Random runs: 2,000. States: 41,210.`
 pub(super) fn effort(progress: &FindProgress) -> String {
     format!("Random runs: {}. States: {}.", grouped(progress.runs.into()), grouped(progress.states))
-}
-
-fn status(
-    phase: Phase,
-    activity: Option<Activity>,
-    on_cancel: Callback<MouseEvent>,
-    on_retry: Callback<()>,
-) -> Html {
-    let Activity { title, counts, bar } =
-        activity.unwrap_or(Activity { title: "Starting", counts: String::new(), bar: None });
-    match phase {
-        Phase::Running | Phase::Paused => html! {
-            <div class="under-way find-progress">
-                <p><b role="status">{ title }</b><span class="fine">{ counts }</span></p>
-                <button type="button" class="button" onclick={on_cancel}>{ "Cancel" }</button>
-                if let Some((value, max)) = bar {
-                    <progress key="known" aria-label={title} max={max.max(1).to_string()} value={value.min(max).to_string()} />
-                } else {
-                    <progress key="unknown" aria-label={title} />
-                }
-            </div>
-        },
-        Phase::Refused(reason) => refusal(&reason),
-        Phase::Failed(reason) => html! { <WorkerFailure {reason} {on_retry} /> },
-        Phase::Idle | Phase::Cancelled | Phase::Finished => Html::default(),
-    }
 }

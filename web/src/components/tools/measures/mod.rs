@@ -7,8 +7,8 @@ mod tables;
 pub(super) use comparison::MeasuresProvider;
 
 use crate::components::charts::SeriesFigure;
-use crate::components::panel::ToolPanel;
-use crate::state::{LayoutAction, TaskHandle, Tool, use_dispatcher, use_run, use_task_for};
+use crate::components::panel::{ToolPanel, worker_failure};
+use crate::state::{LayoutAction, Phase, TaskHandle, Tool, use_dispatcher, use_run, use_task_for};
 use crate::ui::{dom, focus, side};
 use crate::worker::jobs::Measure;
 use crate::worker::jobs::measure::Gauge;
@@ -36,12 +36,10 @@ pub fn MeasuresTool() -> Html {
     html! {
         <ToolPanel id={Tool::Measures.element_id()} class="measures" label="Metrics">
             { side::heading("Metrics".into(), Some(("Close the metrics", on_close))) }
-            if let Some(reason) = phase.error() {
+            if let Phase::Refused(reason) = &phase {
                 <p class="lost" role="alert">{ format!("The run could not be measured: {reason}.") }</p>
             }
-            if phase.has_failed() {
-                <button type="button" class="button" onclick={task.callback::<MouseEvent>(TaskHandle::retry)}>{ "Try again" }</button>
-            }
+            { worker_failure(&task) }
             if let Some(measured) = &measured {
                 <p class="fine">{ format!("Measured from the start of this run to step {}.", measured.step) }</p>
                 if !measured.rows.is_empty() {

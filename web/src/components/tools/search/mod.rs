@@ -143,6 +143,9 @@ fn use_start(
         }
     });
     dispatcher.reform(move |_| {
+        if focus::is_on_button() {
+            focus::move_to_tool_panel();
+        }
         is_starting.set(true);
         RunAction::Pause
     })

@@ -132,7 +132,7 @@ impl Controller {
     /// Carries out the action that has waited for the interpreter, or offers it again. Returns whether the page must render.
     pub(super) fn apply_deferred(&mut self) -> bool {
         let Some(action) = self.deferred.take() else { return false };
-        if PROGRAMS.has_interpreter() || location::site_of_saved_file().is_some() {
+        if !location::needs_interpreter_download() {
             return self.apply(action);
         }
         self.notify(Notice::failure(protocols::download_failure(), action));

@@ -1,7 +1,7 @@
 //! Shows what an export will hold.
 
-use crate::components::panel::WorkerFailure;
-use crate::state::{Phase, TaskHandle, use_run, use_task_for};
+use crate::components::panel::worker_failure;
+use crate::state::{Phase, use_run, use_task_for};
 use crate::worker::jobs::Export;
 use js_sys::encode_uri_component;
 use playground_export::{Format, Options, Request};
@@ -40,9 +40,7 @@ pub(super) fn Preview(PreviewProps { options }: &PreviewProps) -> Html {
     let content = match (refusal, task.phase()) {
         (Some(error), _) => alert(&error.to_string()),
         (_, Phase::Refused(reason)) => alert(&reason),
-        (_, Phase::Failed(reason)) => {
-            html! { <WorkerFailure {reason} on_retry={task.callback::<()>(TaskHandle::retry)} /> }
-        }
+        (_, Phase::Failed(_)) => worker_failure(&task),
         _ => (*drawn).clone(),
     };
     html! {
