@@ -96,7 +96,6 @@ fn a_recording_opens_beside_a_run_and_a_lost_value_is_followed() {
         keep_both_steps_through_switching_and_a_failed_drop(page)?;
         from_header(page, "Recording")?;
         follow_the_lost_value_to_the_partition(page)?;
-        page.click(".transport .unfold")?;
         page.click(".more-controls .start")?;
         at_step(page, 0)?;
         page.click(".more-controls .theme")?;
