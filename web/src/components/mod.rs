@@ -7,6 +7,7 @@ pub mod commands;
 pub mod controls;
 pub mod course;
 pub mod cycle;
+mod destination;
 mod draft;
 pub mod figures;
 pub mod help;

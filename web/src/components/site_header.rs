@@ -1,8 +1,7 @@
 //! The header of the simulator and of the viewer of recordings. It leads to every main part of the site.
 
-use super::manual;
-use crate::navigation::{fragment, location};
-use crate::state::{DialogKind, Dispatcher, LayoutAction, use_dispatcher, use_layout};
+use super::destination::Destination;
+use crate::state::{DialogKind, use_dispatcher, use_layout};
 use crate::ui::{Menu, menu_item};
 use yew::prelude::*;
 
@@ -80,44 +79,5 @@ pub(super) fn SiteHeader(props: &SiteHeaderProps) -> Html {
                 }
             </div>
         </header>
-    }
-}
-
-/// A main part of the site.
-#[derive(Clone, Copy)]
-enum Destination {
-    Systems,
-    Course,
-    Labs,
-    Program,
-    Maelstrom,
-    Simulator,
-    Manual,
-}
-
-impl Destination {
-    /// Renders the button or link that leads there.
-    fn control(self, class: &'static str, dispatcher: &Dispatcher) -> Html {
-        let (label, title, dialog) = match self {
-            Self::Systems => ("Systems", "All systems: browse or search", DialogKind::Catalogue),
-            Self::Course => ("Course", "Lessons with predictions and tasks", DialogKind::Course),
-            Self::Labs if location::site_of_saved_file().is_some() => return Html::default(),
-            Self::Labs => ("Labs", "Build protocols yourself, from echo to Raft", DialogKind::Labs),
-            Self::Maelstrom => (
-                "Maelstrom",
-                "Test a Maelstrom program, and step through its recording",
-                DialogKind::Recording,
-            ),
-            Self::Simulator => {
-                let onclick = dispatcher.callback(LayoutAction::CloseDialog);
-                return html! { <button type="button" {class} title="Back to the run" {onclick}>{ "Simulator" }</button> };
-            }
-            Self::Program => {
-                let href = format!("#{}", fragment::EDITOR);
-                return html! { <a {class} {href} title="Write and test your own protocol">{ "Your program" }</a> };
-            }
-            Self::Manual => return manual::INTRODUCTION.link(class),
-        };
-        html! { <button type="button" {class} {title} onclick={dispatcher.callback(LayoutAction::OpenDialog(dialog))}>{ label }</button> }
     }
 }

@@ -98,7 +98,8 @@ pub fn rewind_buttons(on_start: Callback<MouseEvent>, on_previous: Callback<Mous
 /// The button that switches to the next theme.
 #[component]
 pub fn ThemeButton() -> Html {
-    let label = format!("Theme: {}", use_settings().theme.name());
+    let theme = use_settings().theme;
+    let label = format!("Theme: {}", theme.name());
     let onclick = use_dispatcher().callback(SettingsAction::NextTheme);
     html! { <Button class="theme" icon={Icon::Theme} {label} description="switch between auto, light, dark, projector and contrast" {onclick} /> }
 }

@@ -1,0 +1,50 @@
+//! The main parts of the site, to which every header leads.
+
+use super::manual;
+use crate::navigation::{fragment, location};
+use crate::state::{DialogKind, Dispatcher, LayoutAction};
+use yew::prelude::*;
+
+/// A main part of the site.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Destination {
+    Systems,
+    Course,
+    Labs,
+    Program,
+    Maelstrom,
+    /// The way back from the viewer of recordings.
+    Simulator,
+    Manual,
+}
+
+impl Destination {
+    /// The parts to which the simulator leads.
+    pub(super) const ALL: [Self; 6] =
+        [Self::Systems, Self::Course, Self::Labs, Self::Program, Self::Maelstrom, Self::Manual];
+
+    /// Renders the button or link that leads there.
+    pub(super) fn control(self, class: &'static str, dispatcher: &Dispatcher) -> Html {
+        let (label, title, dialog) = match self {
+            Self::Systems => ("Systems", "All systems: browse or search", DialogKind::Catalogue),
+            Self::Course => ("Course", "Lessons with predictions and tasks", DialogKind::Course),
+            Self::Labs if location::site_of_saved_file().is_some() => return Html::default(),
+            Self::Labs => ("Labs", "Build protocols yourself, from echo to Raft", DialogKind::Labs),
+            Self::Maelstrom => (
+                "Maelstrom",
+                "Test a Maelstrom program, and step through its recording",
+                DialogKind::Recording,
+            ),
+            Self::Simulator => {
+                let onclick = dispatcher.callback(LayoutAction::CloseDialog);
+                return html! { <button type="button" {class} title="Back to the run" {onclick}>{ "Simulator" }</button> };
+            }
+            Self::Program => {
+                let href = format!("#{}", fragment::EDITOR);
+                return html! { <a {class} {href} title="Write and test your own protocol">{ "Your program" }</a> };
+            }
+            Self::Manual => return manual::INTRODUCTION.link(class),
+        };
+        html! { <button type="button" {class} {title} onclick={dispatcher.callback(LayoutAction::OpenDialog(dialog))}>{ label }</button> }
+    }
+}
