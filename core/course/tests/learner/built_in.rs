@@ -1,6 +1,6 @@
 //! The built-in course. Each lesson is played once, and all checks use that result.
 //!
-//! `UPDATE_EXPECT=1 cargo test -p playground-course --test learner prechecked` writes `missing.txt`, and the files in
+//! `cargo xtask generate lessons` writes `missing.txt`, and the files in
 //! `static/prechecked/`, with which the page opens a built-in lesson without its worker.
 
 use crate::handout::{as_students_see_it, handout_playing_as};
@@ -126,5 +126,5 @@ fn check_prechecked_file(lesson_file: &str, prechecked: &Prechecked) {
         fs::write(&file, &bytes).unwrap();
     }
     let is_current = fs::read(&file).is_ok_and(|stored| stored == bytes);
-    assert!(is_current, "{} is out of date: run this test with UPDATE_EXPECT=1", file.display());
+    assert!(is_current, "{} is out of date: run `cargo xtask generate lessons`", file.display());
 }

@@ -1,6 +1,6 @@
 //! Checks that the catalogue's pictures, in `static/catalogue/thumbnails.svg`, are the systems' current figures.
 //!
-//! To regenerate them, run `UPDATE_EXPECT=1 cargo test -p playground-scene --test pictures thumbnails`.
+//! To regenerate them, run `cargo xtask generate catalogue`.
 
 use expect_test::expect_file;
 use playground_core::registry::{Entry, catalogue};
