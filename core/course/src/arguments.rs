@@ -6,7 +6,6 @@
 use crate::values::{self, Labelled};
 use playground_engine::action::Command;
 use playground_engine::id::NodeId;
-use playground_engine::internal::CompactSort;
 use playground_engine::protocol::{AT, ArgSpec, Member, OperationSpec, TO};
 use playground_engine::session::{Forecast, Session};
 use playground_engine::view::{Lens, MemberKind, NodeFrame, Rank, Status};
@@ -76,9 +75,7 @@ impl Draft<'_> {
             (_, "expected") => {
                 let key = self.key(index);
                 let mut servers: Vec<_> = self.servers().collect();
-                servers.compact_sort_by_key(|server| {
-                    (server.status != Status::Up, server.view.rank != Rank::Leads)
-                });
+                servers.sort_by_key(|server| (server.status != Status::Up, server.view.rank != Rank::Leads));
                 servers.iter().find_map(|server| arg.read(&values::find(server, "value", key.as_deref())?))
             }
             ("turn", "server") => {

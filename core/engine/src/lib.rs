@@ -103,7 +103,6 @@ pub mod internal {
     };
     pub use crate::base::random::Stream;
     pub use crate::base::self_check::HAS_SELF_CHECKS;
-    pub use crate::base::sort::CompactSort;
     pub use crate::checker::{Enumeration, ExtraOperations, Question, Transitions, Wanted};
     pub use crate::entry::guarantees::{Guarantee, GuaranteeCase, guarantees, needed_assumptions};
     pub use crate::entry::run_text::{RunText, annotate};

@@ -5,7 +5,6 @@ use crate::definition::Definition;
 use crate::description::leaked;
 use crate::error::one_line;
 use crate::protocol::Interpreted;
-use playground_engine::internal::CompactSort;
 use playground_engine::prelude::*;
 use playground_engine::value::Phrase;
 use playground_engine::view::{CellState, LogCell, LogView};
@@ -145,7 +144,7 @@ pub(crate) fn phrase(value: &Json, roster: &[Member]) -> Phrase {
         Json::Object(fields) => {
             // Simple values come first, since the end may be cut off.
             let mut fields = Vec::from_iter(fields);
-            fields.compact_sort_by_key(|(_, value)| value.is_array() || value.is_object());
+            fields.sort_by_key(|(_, value)| value.is_array() || value.is_object());
             let fields = fields.iter().map(|(name, value)| (one_line(name), ": ", phrase(value, roster)));
             ("{", Vec::from_iter(fields), "}").phrase()
         }

@@ -9,7 +9,6 @@ use super::prose::{Prose, Tag};
 use super::run::LessonRun;
 use super::variant::Variant;
 use super::{Checked, Lesson, Next, Page, StudentId, Task, lab};
-use playground_engine::internal::CompactSort;
 use playground_engine::recipe::Recipe;
 use playground_program::Catalogue;
 
@@ -93,7 +92,7 @@ pub(super) fn compile(
     compiler.end_page(Next::End);
     let Compiler { pages, mut diagnostics, vacuous_goals, .. } = compiler;
     diagnostics.extend_from_slice(&vacuous_goals);
-    diagnostics.compact_sort_by_key(|diagnostic| (diagnostic.line, diagnostic.column));
+    diagnostics.sort_by_key(|diagnostic| (diagnostic.line, diagnostic.column));
     let is_sound = diagnostics.iter().all(|diagnostic| diagnostic.severity == Severity::Warning);
     let lesson = title.ok().filter(|_| is_sound).map(|title| {
         let lesson = Lesson { title, language, student: None, unplayed: None, vacuous_goals, pages, lab };

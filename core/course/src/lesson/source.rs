@@ -16,7 +16,6 @@ pub(super) use scan::{has_comment, lines};
 use super::diagnostic::Position;
 use super::fence::BlockKind;
 use front_matter::FrontMatter;
-use playground_engine::internal::CompactSort;
 use pulldown_cmark::{CodeBlockKind, Event, OffsetIter, Options, Parser, Tag};
 use scan::{Edit, OPTIONS};
 
@@ -76,7 +75,7 @@ impl Source {
 
     /// Edits the text. Of two edits that overlap, only the first is made.
     fn apply(&mut self, mut edits: Vec<Edit>) {
-        edits.compact_sort_by_key(|(range, _)| range.start);
+        edits.sort_by_key(|(range, _)| range.start);
         edits.push((self.text.len()..self.text.len(), ""));
         let (mut text, mut origins, mut done) = (String::new(), vec![], 0);
         for (range, replacement) in edits {

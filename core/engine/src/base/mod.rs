@@ -18,7 +18,6 @@ pub(crate) mod renamed_labels;
 pub(crate) mod self_check;
 pub(crate) mod sentence;
 pub mod shown;
-pub(crate) mod sort;
 pub(crate) mod suggest;
 pub mod time;
 pub mod value;

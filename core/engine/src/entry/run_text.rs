@@ -2,7 +2,6 @@
 
 use super::run_header::Header;
 use super::{Entry, Find};
-use crate::base::sort::CompactSort;
 use crate::language::{
     Aliases, Cast, Doubts, Line, Note, Place, Player, ScriptError, Shown, Statement, Watch, cleaned,
     is_output, lines_of, read, write_recipe, write_timed_commands,
@@ -75,7 +74,7 @@ impl RunText {
                 line: line.place.line,
                 text: "“show” prints only under “replay --tell”".into(),
             });
-            notes.compact_sort_by_key(|note| note.line);
+            notes.sort_by_key(|note| note.line);
         }
         let aliases = player.aliases;
         session.seek(opens_at);

@@ -5,8 +5,6 @@ use crate::protocol::{Past, PastStep};
 use crate::toolkit::busy_server::{BusyServer, Defence, Msg, Trouble};
 use crate::view::NodeCard;
 
-pub use crate::base::sort::CompactSort;
-
 /// Maximum number of characters in a line of a card, or in the label of a message.
 const LETTERS_MAX: usize = 18;
 

@@ -3,7 +3,6 @@
 
 use super::{Event, Relation, SpaceTime, SpaceTimeEvent, Stroke, StrokeEnd};
 use crate::base::id::NodeId;
-use crate::base::sort::CompactSort;
 
 /// The causal past and future of one event.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -53,13 +52,13 @@ impl Cone {
         bounds[node] = (step, step);
         // A cause has a lower step number than its effect, so one backward pass finds all causes and one forward pass all
         // effects.
-        deliveries.compact_sort_by_key(|&(received_at, ..)| received_at);
+        deliveries.sort_by_key(|&(received_at, ..)| received_at);
         for &(received_at, to, sent_at, from) in deliveries.iter().rev() {
             if received_at <= bounds[to].0 {
                 bounds[from].0 = bounds[from].0.max(sent_at);
             }
         }
-        deliveries.compact_sort_by_key(|&(_, _, sent_at, _)| sent_at);
+        deliveries.sort_by_key(|&(_, _, sent_at, _)| sent_at);
         for &(received_at, to, sent_at, from) in &deliveries {
             if sent_at >= bounds[from].1 {
                 bounds[to].1 = bounds[to].1.min(received_at);

@@ -6,7 +6,6 @@ use crate::error::one_line;
 use crate::protocol::Interpreted;
 use crate::reader::Reader;
 use crate::topology::read_subject;
-use playground_engine::internal::CompactSort;
 use playground_engine::protocol::{Meta, Past};
 use playground_engine::view::figure::forest::{Forest, Tree};
 use playground_engine::view::figure::grid::{Grid, GridCell, Heading, Layout, Look, Row};
@@ -98,7 +97,7 @@ pub(super) fn position(own: &Reader<'_>) -> Result<u32, String> {
 /// Reads cells with positions on a ring, and sorts them.
 fn around(all: &Reader<'_>) -> Result<Vec<(u32, GridCell)>, String> {
     let mut cells = all.list(PARTS_MAX, |own| Ok((position(&own.field("at"))?, cell_with(own, &["at"])?)))?;
-    cells.compact_sort_by_key(|(at, _)| *at);
+    cells.sort_by_key(|(at, _)| *at);
     Ok(cells)
 }
 

@@ -1,7 +1,6 @@
 //! The evidence of a failure: the calls that conflict, the nodes that had a lost value, or the fields that a property read.
 
 use super::Origin;
-use playground_engine::internal::CompactSort;
 use serde::{Deserialize, Serialize};
 
 /// The facts that explain a failure. Any of the lists may be empty.
@@ -86,7 +85,7 @@ impl Evidence {
         let mut spans = Vec::from_iter(
             self.rows.iter().flat_map(|row| row.spans.iter().map(move |span| (&row.name, span))),
         );
-        spans.compact_sort_by_key(|(_, span)| (!span.is_call, if span.is_call { span.from } else { 0 }));
+        spans.sort_by_key(|(_, span)| (!span.is_call, if span.is_call { span.from } else { 0 }));
         let spans = spans.into_iter().map(|(name, span)| match span.to {
             None if span.from == 0 => format!("{name}: {}", span.text),
             None if span.is_call => format!("{name}, {}: {} (open)", span.describe_steps(), span.text),

@@ -11,7 +11,6 @@ use crate::state::State;
 use crate::view::ENVELOPE;
 use crate::workload::{Call, Workload};
 use playground_engine::id::NodeId;
-use playground_engine::internal::CompactSort;
 use playground_engine::view::{ExcerptMessage, StepKind, StepView};
 use serde_json::Value as Json;
 
@@ -46,7 +45,7 @@ pub(super) fn add(
     }
     // The reader comes first, and then the nodes whose result has changed most.
     let mut nodes = Vec::from_iter(played.node_ids());
-    nodes.compact_sort_by_key(|node| (*node != read.node, usize::MAX - results[node.index()].len()));
+    nodes.sort_by_key(|node| (*node != read.node, usize::MAX - results[node.index()].len()));
     nodes.truncate(ROWS_MAX);
     nodes.sort();
     let rows = nodes.iter().map(|node| Row {

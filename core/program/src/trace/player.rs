@@ -13,7 +13,6 @@ use crate::protocol::Interpreted;
 use crate::state::State;
 use crate::view::phrase;
 use playground_engine::action::Command;
-use playground_engine::internal::CompactSort;
 use playground_engine::prelude::*;
 use playground_engine::recipe::Recipe;
 use playground_engine::session::Session;
@@ -246,7 +245,7 @@ impl Played {
     /// Notes how each message has ended. A step's messages to one node have their ids in the order of sending.
     fn add_ends(&self, steps: &mut [TracedStep]) {
         let mut originals = Vec::from_iter(self.messages.iter().filter(|own| !own.is_duplicate));
-        originals.compact_sort_by_key(|own| own.sent_step);
+        originals.sort_by_key(|own| own.sent_step);
         for step in steps {
             let later = &originals[originals.partition_point(|own| own.sent_step < step.step)..];
             let of_step = later.iter().take_while(|own| own.sent_step == step.step);

@@ -15,7 +15,6 @@ use crate::state::{RunAction, Scene, Selection, TourAction, use_run, use_scene};
 use crate::ui::Menu;
 use more::MoreActions;
 use playground_engine::action::Command;
-use playground_engine::internal::CompactSort;
 use playground_engine::view::MemberKind;
 use yew::prelude::*;
 
@@ -93,7 +92,7 @@ fn split_quick(
     let is_own = |offer: &OfferedCommand| matches!(offer.command, Command::Operate { node: performer, .. } if performer == node.id);
     let common: Vec<_> = operations.take(if offers.iter().any(is_own) { 2 } else { 1 }).collect();
     let mut ranked = offers.clone();
-    ranked.compact_sort_by_key(|offer| match offer.command {
+    ranked.sort_by_key(|offer| match offer.command {
         Command::Restart(_) | Command::Resume(_) | Command::Heal { .. } => 0,
         Command::Crash(_) if node.kind == MemberKind::Server => 0,
         _ if common.contains(&offer) => 1,

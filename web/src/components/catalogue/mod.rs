@@ -13,7 +13,6 @@ use crate::state::{DialogKind, LayoutAction, RunAction, use_dispatcher, use_draf
 use crate::ui::storage::Storage;
 use crate::ui::{Icon, IconImage};
 use descriptions::{Download, use_descriptions};
-use playground_engine::internal::CompactSort;
 use playground_engine::scenario::Scenario;
 use playground_service::address::TOUR_NAME;
 use search::Query;
@@ -183,7 +182,7 @@ fn shown_keywords(listing: &Listing, query: Option<&Query>) -> Vec<&'static str>
     let title = listing.meta.title.to_lowercase();
     let mut keywords = listing.keywords.to_vec();
     keywords.retain(|keyword| !title.contains(&keyword.to_lowercase()));
-    keywords.compact_sort_by_key(|keyword| !query.is_some_and(|query| query.matches(keyword)));
+    keywords.sort_by_key(|keyword| !query.is_some_and(|query| query.matches(keyword)));
     keywords.truncate(KEYWORDS_MAX);
     keywords
 }

@@ -4,7 +4,6 @@
 
 use crate::components::course::BuiltInLesson;
 use crate::protocols::Listing;
-use playground_engine::internal::CompactSort;
 use playground_engine::scenario::Scenario;
 use std::cmp::Reverse;
 
@@ -177,7 +176,7 @@ impl Text {
 /// Returns the items with a score above 0, highest first. Equal scores keep their order.
 fn ranked<T>(scored: impl Iterator<Item = (u32, T)>) -> Vec<T> {
     let mut found: Vec<_> = scored.filter(|(score, _)| *score > 0).collect();
-    found.compact_sort_by_key(|(score, _)| Reverse(*score));
+    found.sort_by_key(|(score, _)| Reverse(*score));
     found.into_iter().map(|(_, item)| item).collect()
 }
 

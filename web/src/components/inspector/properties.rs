@@ -5,7 +5,7 @@ use super::goals::goal_row;
 use crate::components::verdict_icon::{Verdict, VerdictIcon, readable_id, summarise};
 use crate::state::{LayoutAction, Scene, SidePanel, use_dispatcher, use_run, use_scene};
 use crate::ui::side;
-use playground_engine::internal::{CompactSort, Guarantee, guarantees, needed_assumptions};
+use playground_engine::internal::{Guarantee, guarantees, needed_assumptions};
 use playground_engine::view::{AnomalyView, PropertyView, Standing};
 use playground_scene::words::capitalised;
 use std::cmp::Reverse;
@@ -24,7 +24,7 @@ pub fn PropertyList() -> Html {
         return html! { <p class="fine">{ "This system has no properties to check." }</p> };
     }
     let mut properties: Vec<&PropertyView> = findings.properties.iter().collect();
-    properties.compact_sort_by_key(|property| Reverse((property.standing(), property.failure.is_some())));
+    properties.sort_by_key(|property| Reverse((property.standing(), property.failure.is_some())));
     let (failed, others): (Vec<_>, Vec<_>) =
         properties.into_iter().partition(|property| property.failure.is_some());
     let goals = scene.session.borrow().goals();

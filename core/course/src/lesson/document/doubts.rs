@@ -8,7 +8,6 @@ use crate::lesson::fields::Fields;
 use crate::lesson::source::{
     Source, has_comment, has_lab, is_plain_container, is_suspect_label, key_and_value, lines, words,
 };
-use playground_engine::internal::CompactSort;
 use playground_engine::script::did_you_mean;
 use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
 use std::collections::BTreeSet;
@@ -35,7 +34,7 @@ pub(super) fn find(source: &Source, blocks: &[Block]) -> Vec<Diagnostic> {
     let in_lab = lab_doubts::find(source);
     finder.doubts.retain(|(offset, _)| in_lab.iter().all(|(own, _)| own != offset));
     finder.doubts.extend(in_lab);
-    finder.doubts.compact_sort_by_key(|(offset, _)| *offset);
+    finder.doubts.sort_by_key(|(offset, _)| *offset);
     let in_text =
         finder.doubts.into_iter().take(WARNINGS_MAX).map(|(offset, why)| (source.position(offset), why));
     let mut doubts: Vec<_> =
@@ -55,7 +54,7 @@ pub(super) fn find(source: &Source, blocks: &[Block]) -> Vec<Diagnostic> {
     );
     doubts.extend(blocks.iter().filter(|block| !block.kind.is_code()).filter_map(in_block));
     doubts.extend(blocks.iter().filter_map(|block| lab_doubts::in_code(block, blocks)));
-    doubts.compact_sort_by_key(|doubt| (doubt.line, doubt.column));
+    doubts.sort_by_key(|doubt| (doubt.line, doubt.column));
     doubts.truncate(WARNINGS_MAX);
     doubts
 }

@@ -5,7 +5,6 @@ use super::grammar::Grammar;
 use super::lexicon::{Lexicon, Named};
 use super::stems::{BE, HAVE, significant_words, stem, stems};
 use super::subject::{self, Subject};
-use crate::base::sort::CompactSort;
 use crate::base::suggest::{edits, folded};
 use crate::language::error::{ParseError, Suggestion};
 use crate::language::words::{Words, is_among};
@@ -66,7 +65,7 @@ pub(super) fn nearest(grammar: Grammar<'_>, lexicon: &Lexicon, text: &str) -> Ve
         })
         .filter(|(score, _)| *score >= SIMILARITY_MIN)
         .collect();
-    ranked.compact_sort_by_key(|(score, own)| {
+    ranked.sort_by_key(|(score, own)| {
         (!own.left_out.is_empty(), loses_qualifier(&words, &own.meant), std::cmp::Reverse(*score))
     });
     let mut best: Vec<Suggestion> = vec![];

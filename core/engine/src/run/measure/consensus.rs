@@ -15,7 +15,6 @@
 
 use super::{Evidence, Measure, Milli, Setting, Theory, Unit, percentile};
 use crate::base::link::Shape;
-use crate::base::sort::CompactSort;
 use crate::base::time::MS;
 use crate::kernel::trace::{Milestone, MilestoneKind};
 use crate::spec::load::Load;
@@ -123,7 +122,7 @@ impl Evidence<'_> {
     fn consensus_times(&self) -> Vec<u64> {
         let mut milestones: Vec<&Milestone> = self.milestones.iter().collect();
         // The sort is stable: milestones of one number stay in the order of the run.
-        milestones.compact_sort_by_key(|milestone| milestone.number);
+        milestones.sort_by_key(|milestone| milestone.number);
         let took = |milestones: &[&Milestone]| {
             let decided = milestones.iter().find(|milestone| milestone.kind == MilestoneKind::Decided)?;
             let first = milestones.iter().find(|milestone| milestone.what == decided.what)?;

@@ -4,7 +4,6 @@
 
 use super::Timeline;
 use crate::base::action::Command;
-use crate::base::sort::CompactSort;
 use crate::run::any_world::AnyWorld;
 use crate::view::{AnomalyKind, AnomalyView, AssumptionView, Findings, Occurrence, PropertyView};
 
@@ -168,7 +167,7 @@ impl Timeline {
             Some(AnomalyView { kind, note, first, latest, is_detected_now })
         };
         let mut views: Vec<AnomalyView> = recorded.filter_map(view).collect();
-        views.compact_sort_by_key(|view| view.first.step);
+        views.sort_by_key(|view| view.first.step);
         views
     }
 }

@@ -6,7 +6,6 @@ use super::{FailureDetector, rules};
 use playground_engine::prelude::*;
 use playground_engine::protocol::Past;
 use playground_engine::toolkit::phi::Phi;
-use playground_engine::toolkit::pictures::CompactSort;
 use playground_engine::toolkit::pictures::{as_node, violation};
 use playground_engine::toolkit::timeline::{self, Timeline, names, rounded};
 use playground_engine::view::figure::intervals::{Bar, BarKind, Intervals, Row};
@@ -81,7 +80,7 @@ impl<'a> Chart<'_, 'a> {
     fn shown_peers(&self) -> Vec<NodeId> {
         let current = self.timeline.current();
         let mut peers: Vec<NodeId> = self.others().collect();
-        peers.compact_sort_by_key(|id| {
+        peers.sort_by_key(|id| {
             (!self.is_subject(*id), self.suspected(*id) == [false; 2], current.node(*id).status == Status::Up)
         });
         peers.truncate(PEERS_MAX);
@@ -131,7 +130,7 @@ impl<'a> Chart<'_, 'a> {
                 false => period.bar(BarKind::Fact, "suspected"),
             });
             let mut bars: Vec<Bar> = self.deadline(id, by).into_iter().chain(suspicions).collect();
-            bars.compact_sort_by_key(|bar| bar.from);
+            bars.sort_by_key(|bar| bar.from);
             Row::new(&name, Detector::WORDS[by as usize], bars)
         });
         [heartbeats, timeout, phi]

@@ -9,7 +9,6 @@ use playground_engine::measure::{Milli, Unit};
 use playground_engine::protocol::{Gauge, Nodes};
 use playground_engine::time::Time;
 use playground_engine::toolkit::phi::Phi;
-use playground_engine::toolkit::pictures::CompactSort;
 use playground_engine::value::{Phrase, Say};
 use playground_engine::view::{Axis, Curve, Fact, Kept, Lens, NodeView, Panel, SeriesView};
 
@@ -79,7 +78,7 @@ impl FailureDetector {
         }
         // Suspects first, and otherwise in order, so that a curve stays where it is.
         let mut drawn: Vec<&Peer> = node.peers.iter().collect();
-        drawn.compact_sort_by_key(|peer| !suspects(peer));
+        drawn.sort_by_key(|peer| !suspects(peer));
         let curves = drawn.into_iter().take(CURVES_MAX).map(|peer| self.curve(nodes, node, peer));
         if is_calm {
             view = view.with(Panel::facts("Verdict", Kept::Volatile, [Fact::new("suspects", suspected)]));

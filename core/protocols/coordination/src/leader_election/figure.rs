@@ -5,7 +5,6 @@ use super::state::{Given, Node, Part};
 use super::{Disk, State};
 use playground_engine::prelude::*;
 use playground_engine::protocol::Past;
-use playground_engine::toolkit::pictures::CompactSort;
 use playground_engine::toolkit::timeline::{self, Timeline, names};
 use playground_engine::view::figure::intervals::{Band, Bar, BarKind, Intervals, Row};
 use playground_engine::view::figure::{Figure, FigureBody};
@@ -226,7 +225,7 @@ impl Chart<'_, '_> {
         let (crashes, conditions): (Vec<Bar>, Vec<Bar>) =
             faults.into_iter().partition(|bar| bar.kind == BarKind::Crashed);
         let mut bars: Vec<Bar> = bars.chain(crashes).chain(self.time_left(id)).collect();
-        bars.compact_sort_by_key(|bar| bar.from);
+        bars.sort_by_key(|bar| bar.from);
         let mut row = Row::new(self.past.name(id), self.topic(id), bars).with_conditions(conditions);
         row.is_subject = self.past.subject.value("node") == Some(id.into());
         row

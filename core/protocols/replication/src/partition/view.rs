@@ -7,7 +7,6 @@ use super::writes::{Dish, Write, Writes};
 use super::{Disk, Part, Partition, Policy};
 use playground_engine::id::{NodeId, OperationId};
 use playground_engine::protocol::{Cell, Nodes};
-use playground_engine::toolkit::pictures::CompactSort;
 use playground_engine::trace::{Mark, MarkKind};
 use playground_engine::value::Say;
 use playground_engine::view::{self, Fact, Kept, Lead, NodeView, Notch, Panel, QuorumView, Rank, Threshold};
@@ -51,7 +50,7 @@ impl Partition {
                 rows.push(((wish.operation, wish.answer), row));
             }
         }
-        rows.compact_sort_by_key(|((operation, _), _)| *operation);
+        rows.sort_by_key(|((operation, _), _)| *operation);
         rows
     }
 

@@ -1,7 +1,6 @@
 //! The time axis: linear, except that a few long stretches without any change may be drawn shorter.
 
 use crate::time_scale::TimeScale;
-use playground_engine::internal::CompactSort;
 use playground_engine::time::Time;
 use playground_engine::view::figure::intervals::Intervals;
 
@@ -71,7 +70,7 @@ fn change_times(figure: &Intervals) -> Vec<Time> {
 fn breaks(times: &[Time]) -> (Vec<(Time, Time)>, u64) {
     let length = |gap: &(Time, Time)| gap.1.since(gap.0);
     let mut gaps: Vec<(Time, Time)> = times.windows(2).map(|pair| (pair[0], pair[1])).collect();
-    gaps.compact_sort_by_key(|gap| std::cmp::Reverse(length(gap)));
+    gaps.sort_by_key(|gap| std::cmp::Reverse(length(gap)));
     let rest_us = |count: usize| gaps[count..].iter().map(length).sum::<u64>();
     let most = BREAKS_MAX.min(gaps.len().saturating_sub(2));
     let Some(count) = (1..=most).rfind(|count| length(&gaps[count - 1]) / 2 > rest_us(*count)) else {

@@ -10,7 +10,6 @@ use crate::geometry::{Point, Rect};
 use crate::path::{PathData, px};
 use crate::{Anchor, BoxStyle, Color, Font, Picture, Shape, flow};
 use layout::{Layout, TIP, TOP, Taken};
-use playground_engine::internal::CompactSort;
 use playground_engine::time::Time;
 use playground_engine::view::figure::intervals::{Bar, BarKind, Fate, Intervals, Request, Row};
 
@@ -281,7 +280,7 @@ fn arrow(request: &Request, layout: &Layout) -> Shape {
 fn captions(figure: &Intervals, layout: &Layout) -> Shape {
     let mut taken = Taken::default();
     let mut requests: Vec<&Request> = figure.requests.iter().collect();
-    requests.compact_sort_by_key(|request| std::cmp::Reverse(request.ended));
+    requests.sort_by_key(|request| std::cmp::Reverse(request.ended));
     let captions = requests.into_iter().filter_map(|request| {
         let (mark, fate) = (layout.axis.x(request.ended), request.fate.words());
         let label = if layout.font == Font::SMALL { &request.short_label } else { &request.label };

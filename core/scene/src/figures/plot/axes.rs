@@ -4,7 +4,6 @@ use crate::geometry::{Point, Rect, clamp_or_low};
 use crate::scale::Scale;
 use crate::ticks::{self, HORIZONTAL_SPACING, Tick, VERTICAL_SPACING};
 use crate::{Anchor, Color, Font, Shape};
-use playground_engine::internal::CompactSort;
 use playground_engine::view::figure::plot::Plot;
 
 /// The length of a tick mark, in pixels.
@@ -120,7 +119,7 @@ impl Axes {
     pub(super) fn draw_annotations(&self, plot: &Plot) -> Shape {
         let periods = plot.periods.iter().map(|period| (&period.label, period.from.midpoint(period.to)));
         let mut names = Vec::from_iter(periods.chain(plot.events.iter().map(|(label, at)| (label, *at))));
-        names.compact_sort_by_key(|(_, at)| *at);
+        names.sort_by_key(|(_, at)| *at);
         let (area, font, mut free_from) = (self.area, self.font, [f64::MIN; 2]);
         Shape::group(names.into_iter().filter_map(|(name, at)| {
             let half = font.width(name) / 2.0;

@@ -4,7 +4,6 @@ use super::SAMPLE_WIDTH;
 use super::axes::Axes;
 use crate::geometry::Point;
 use crate::{Anchor, Font, Shape};
-use playground_engine::internal::CompactSort;
 
 /// The width of the piece of line that leads to a name, with its margins, in pixels.
 const LEADER_WIDTH: f64 = SAMPLE_WIDTH + 10.0;
@@ -35,7 +34,7 @@ impl<'a> Column<'a> {
     pub(super) fn fit(names: &'a [Name<'a>], width: f64, height: f64, font: Font) -> Option<Self> {
         let room = width * WIDTH_SHARE_MAX;
         let mut names: Vec<_> = names.iter().map(|name| (name, font.wrap(name.text, room))).collect();
-        names.compact_sort_by_key(|(name, _)| std::cmp::Reverse(name.value));
+        names.sort_by_key(|(name, _)| std::cmp::Reverse(name.value));
         let column = Self { names, font };
         let is_low_enough = column.heights().iter().sum::<f64>() <= height - 3.0 * font.size;
         let is_short = column.names.iter().all(|(_, rows)| rows.len() <= ROWS_MAX);

@@ -9,7 +9,6 @@ use crate::space_time::legend::sample;
 use crate::space_time::{Diagram, End, Label, Message, Sign, Span, SpanKind};
 use crate::{Anchor, Color, Font, Picture, Shape, flow};
 use playground_engine::id::{MessageId, NodeId};
-use playground_engine::internal::CompactSort;
 use playground_engine::protocol::Meta;
 use playground_engine::view::{MarkKind, RunExcerpt};
 use std::collections::{BTreeMap, BTreeSet};
@@ -87,7 +86,7 @@ pub fn still(still: &Still<'_>, up_to: u64) -> Picture {
         }
         let own = annotations.notes.iter().filter(|note| grid.shows(note.step, Some(note.step)));
         let mut own: Vec<_> = own.cloned().chain(short_phases(&grid)).collect();
-        own.compact_sort_by_key(|note| note.step);
+        own.sort_by_key(|note| note.step);
         flow::column([diagram.picture(width), notes(&own, width, number_width, up_to)], 6.0, Anchor::Start)
     });
 

@@ -8,7 +8,6 @@ use crate::pbft::signing::{Digest, Signed};
 use crate::pbft::state::View;
 use playground_engine::id::NodeId;
 use playground_engine::protocol::PastMessage;
-use playground_engine::toolkit::pictures::CompactSort;
 use playground_engine::view::figure::sequence::{Arrow, Fate};
 use std::collections::BTreeMap;
 
@@ -34,7 +33,7 @@ impl Builder<'_> {
         if round.is_partly_inferred() {
             self.add_inferred(part, &mut arrows);
         }
-        arrows.compact_sort_by_key(|arrow| (arrow.from, arrow.is_forged, arrow.value, arrow.fate, arrow.to));
+        arrows.sort_by_key(|arrow| (arrow.from, arrow.is_forged, arrow.value, arrow.fate, arrow.to));
         arrows
     }
 

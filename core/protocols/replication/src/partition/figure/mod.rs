@@ -11,7 +11,6 @@ use super::state::{Answer, Client, Wish};
 use super::{Disk, Part, Partition, Policy};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Cell, Past};
-use playground_engine::toolkit::pictures::CompactSort;
 use playground_engine::toolkit::servers::ServerSet;
 use playground_engine::view::Status;
 use playground_engine::view::figure::cards::{Card, Cards, Divider, Item, Look, Mood, Row};
@@ -165,7 +164,7 @@ fn writes(cluster: &Cluster<'_>, shown: &Cuts) -> Vec<PlacedWrite> {
         .into_iter()
         .flat_map(|(id, wishes)| wishes.iter().map(move |wish| (id, wish)))
         .collect();
-    wishes.compact_sort_by_key(|(_, wish)| wish.operation);
+    wishes.sort_by_key(|(_, wish)| wish.operation);
     let place = |(client, wish): (NodeId, &Wish)| {
         let own_side = server_of(cluster, shown, client);
         let reply = past.messages.iter().rfind(|message| {

@@ -12,7 +12,6 @@ use copies::Forgotten;
 use pair::{Harm, Pair};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Past, Tone};
-use playground_engine::toolkit::pictures::CompactSort;
 use playground_engine::value::Say;
 use playground_engine::view::Status;
 use playground_engine::view::figure::Figure;
@@ -55,7 +54,7 @@ fn members(round: Option<&PastRound>) -> Vec<SetMember> {
         SetMember { element: from.index(), note, short_note }
     };
     let mut members: Vec<_> = round.replies.iter().map(member).collect();
-    members.compact_sort_by_key(|member| member.element);
+    members.sort_by_key(|member| member.element);
     members
 }
 
