@@ -3,27 +3,8 @@
 use crate::call::query;
 use crate::error::one_line;
 use crate::protocol::Interpreted;
-use crate::reader::Reader;
 use playground_engine::protocol::Observation;
-use playground_engine::view::AnomalyKind;
 use serde_json::Value as Json;
-
-/// An entry of `anomalies`.
-pub(crate) struct Detected {
-    pub(crate) kind: AnomalyKind,
-    pub(crate) note: &'static str,
-}
-
-impl Detected {
-    pub(crate) fn read(id: &'static str, own: &Reader<'_>) -> Result<Self, String> {
-        own.allow(&["note", "detect"])?;
-        own.require(own.field("detect").is_given(), "a function “detect”")?;
-        let ids = Vec::from_iter(AnomalyKind::ALL.iter().map(|kind| kind.id()));
-        let index = ids.iter().position(|known| *known == id);
-        let index = index.ok_or_else(|| own.needs(&format!("one of the names {}", ids.join(", "))))?;
-        Ok(Self { kind: AnomalyKind::ALL[index], note: own.field("note").prose_or("")? })
-    }
-}
 
 /// Describes the anomaly at `index`, if `step` shows that anomaly. If the program's detector fails, returns the error's text.
 pub(crate) fn occurrence(step: &Observation<'_, Interpreted>, index: usize) -> Option<String> {

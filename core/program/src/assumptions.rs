@@ -1,18 +1,15 @@
 //! The assumptions of a program's properties. Once a run violates an assumption, the dependent properties are “not guaranteed”.
 
 use crate::call::query;
+use crate::definition::checks::{Assumed, FAULTS};
 use crate::error::one_line;
-use crate::properties::id_of;
 use crate::protocol::Interpreted;
-use crate::reader::Reader;
 use playground_engine::action::Command;
 use playground_engine::protocol::{Detector, Observation};
 use serde_json::Value as Json;
 
-const FAULTS: [&str; 7] =
-    ["crash", "loss", "duplication", "clock", "drift", "loss from a running node", "early timer"];
 /// The detector of each of [`FAULTS`].
-const DETECTORS: [Detector<Interpreted>; 7] = [
+const DETECTORS: [Detector<Interpreted>; FAULTS.len()] = [
     |step| {
         if let Some(Command::Crash(node)) = step.command { Some(step.say((*node, " crashed"))) } else { None }
     },
@@ -49,32 +46,11 @@ fn loss(step: &Observation<'_, Interpreted>) -> Option<String> {
     step.lost_message().map(|(from, to)| step.say(("a message from ", from, " to ", to, " was lost")))
 }
 
-/// An entry of `assumes`.
-pub(crate) struct Assumed {
-    pub(crate) text: &'static str,
-    /// The ids of the properties that depend on the assumption; empty for all.
-    pub(crate) properties: &'static [&'static str],
-    never: Vec<Detector<Interpreted>>,
-    has_function: bool,
-}
-
-impl Assumed {
-    pub(crate) fn read(text: &'static str, own: &Reader<'_>) -> Result<Self, String> {
-        own.allow(&["never", "holds", "properties"])?;
-        own.require(one_line(text) == text, "a line of words as its name")?;
-        let never = own.field("never").list(FAULTS.len(), |fault| Ok(DETECTORS[fault.choice(&FAULTS)?]))?;
-        let has_function = own.field("holds").is_given();
-        own.require(has_function || !never.is_empty(), "“never” or “holds”")?;
-        let properties = own.field("properties").list(32, |name| Ok(&*id_of(name.string()?).leak()))?;
-        Ok(Self { text, properties: properties.leak(), never, has_function })
-    }
-}
-
 /// Describes how a step violates the assumption at `index`. An assumption that cannot be checked counts as violated.
 pub(crate) fn violation(step: &Observation<'_, Interpreted>, index: usize) -> Option<String> {
     let program = step.protocol.program;
     let Assumed { text, never, has_function, .. } = &program.definition.assumes[index];
-    let fault = never.iter().find_map(|detect| detect(step));
+    let fault = never.iter().find_map(|fault| DETECTORS[*fault](step));
     if fault.is_some() || !has_function {
         return fault;
     }

@@ -2,10 +2,10 @@
 //!
 //! The engine's released types borrow for `'static`, so these values are leaked: a few kilobytes for each different source.
 
-use crate::about::About;
-use crate::definition::{Definition, names};
-use crate::view::{PLAIN_ROLE, SERVICE_ROLE};
-use crate::{services, setup};
+use crate::definition::about::About;
+use crate::definition::{Definition, PLAIN_ROLE, SERVICE_ROLE, members, names};
+use crate::reader::leaked;
+use crate::services;
 use playground_engine::internal::SENTENCE_RULE;
 use playground_engine::protocol::{MessageKind, Meta, OperationSpec, Tone};
 use playground_engine::rule::{Weight, Wording};
@@ -66,10 +66,6 @@ pub(crate) fn reason(section: &str, weight: Weight) -> &'static Wording {
     known.get(index).copied().unwrap_or(&UNCITED)
 }
 
-pub(crate) fn leaked<T>(items: impl IntoIterator<Item = T>) -> &'static [T] {
-    Vec::from_iter(items).leak()
-}
-
 pub(crate) fn meta(slug: &'static str, definition: &'static Definition) -> Meta {
     let roles = definition.roles.iter().map(String::as_str);
     let other_roles = [
@@ -100,7 +96,7 @@ pub(crate) fn scenarios(definition: &'static Definition) -> &'static [Scenario] 
     if !definition.scenarios.is_empty() {
         return &definition.scenarios;
     }
-    let members = setup::members(definition, definition.params[0].default_value());
+    let members = members(definition, definition.params[0].default_value());
     let node = &members.iter().find(|member| member.kind == MemberKind::Client).unwrap_or(&members[0]).name;
     let operations = definition.workload.iter().flat_map(|workload| workload.operations());
     let requests = String::from_iter(operations.map(|own| format!("{node} {}\nrun 200 ms\n", own.id)));

@@ -6,8 +6,8 @@ use crate::description::Handler;
 use crate::error::ProgramError;
 use crate::pending::Pending;
 use crate::protocol::Interpreted;
+use crate::recorder::Lines;
 use crate::state::{State, Timer};
-use crate::trace::Lines;
 use playground_engine::id::NodeId;
 use std::sync::Arc;
 

@@ -7,7 +7,6 @@
 //! `Function` constructor. Its `structuredClone` takes only plain data. A program cannot catch an exceeded limit, and each error that
 //! it does catch costs 1,000 units of built-in work.
 
-mod about;
 mod anomalies;
 mod assumptions;
 mod call;
@@ -17,6 +16,7 @@ mod coverage;
 mod data;
 mod definition;
 mod description;
+mod display;
 mod drawn_run;
 mod error;
 mod evaluation;
@@ -29,12 +29,12 @@ mod lexer;
 mod measures;
 pub mod meter;
 pub mod mutants;
-mod params;
 mod pending;
 mod program;
 mod properties;
 mod protocol;
 mod reader;
+mod recorder;
 mod sentences;
 mod services;
 mod setup;
@@ -46,11 +46,11 @@ mod view;
 mod workload;
 
 pub use catalogue::{Catalogue, Programs};
+pub use definition::checks::{NO_ERRORS, SMALL_HISTORY};
 pub use description::REPORT_RULE;
 pub use error::ProgramError;
 pub use playground_engine::internal::{PROGRAM_PREFIX, ProgramSource, SOURCE_BYTES_MAX};
 pub use program::Program;
-pub use properties::{NO_ERRORS, SMALL_HISTORY};
 pub use workload::WORKLOADS;
 
 /// Programs to start from, each with a line on what it shows. None may solve a lab.

@@ -1,57 +1,13 @@
-//! A program's measures, with their theory.
+//! Computes a program's measures and their theory.
 
 use crate::call::query;
+use crate::display::label;
 use crate::protocol::Interpreted;
-use crate::reader::Reader;
-use crate::view::label;
 use playground_engine::action::Command;
 use playground_engine::id::NodeId;
 use playground_engine::kernel::LinkProfile;
-use playground_engine::measure::{Disturbances, Evidence, Measure, Milli, Reading, Theory, Unit, digits};
+use playground_engine::measure::{Disturbances, Evidence, Milli, Reading, Unit, digits};
 use serde_json::{Value as Json, json};
-
-/// The measure that every program has.
-const MESSAGES: Measure = Measure {
-    id: "messages",
-    title: "Messages",
-    unit: Unit::Count,
-    text: "All messages that were sent to other nodes.",
-    value: |run| Milli::ratio(run.sent_all(), 1),
-    theory: None,
-};
-
-/// The measures of a program.
-pub(crate) struct Measures {
-    /// The program's own measures, whose values come from [`complete`], and then [`MESSAGES`].
-    pub(crate) all: &'static [Measure],
-    /// The ids of the measures whose theory allows for links that lose messages.
-    allowing_loss: Vec<&'static str>,
-}
-
-pub(crate) fn read(all: &Reader<'static>) -> Result<Measures, String> {
-    let (mut measures, mut allowing_loss) = (vec![], vec![]);
-    for (id, own) in all.entries() {
-        own.allow(&["title", "help", "unit", "value", "formula", "theory", "allowsLoss"])?;
-        own.field("value").require(own.field("value").is_given(), "a function")?;
-        let formula = own.field("formula").prose_or("")?;
-        own.require(
-            formula.is_empty() != own.field("theory").is_given(),
-            "both “formula” and “theory”, or neither",
-        )?;
-        allowing_loss.extend(own.field("allowsLoss").flag()?.then_some(id));
-        measures.push(Measure {
-            id,
-            title: own.field("title").prose_or(id)?,
-            unit: [Unit::Count, Unit::Share, Unit::Micros]
-                [own.field("unit").choice_or_first(&["count", "share", "ms"])?],
-            text: own.field("help").prose_or("")?,
-            value: |_| None,
-            theory: (!formula.is_empty()).then_some(Theory { formula, value: |_| None }),
-        });
-    }
-    measures.push(MESSAGES);
-    Ok(Measures { all: measures.leak(), allowing_loss })
-}
 
 /// Calls the functions of the program's own measures. An error takes the place of the measure's definition.
 pub(crate) fn complete(

@@ -1,11 +1,12 @@
 //! A loaded program: its declarations, and its entry as a system.
 
 use crate::definition::{Definition, names};
-use crate::description::{self, Handler, leaked};
+use crate::description::{self, Handler};
 use crate::error::ProgramError;
 use crate::interpreter::Interpreter;
 use crate::properties::Checks;
 use crate::protocol::Interpreted;
+use crate::reader::leaked;
 use crate::workload::MessageIds;
 use playground_analysis::search::testing::{BURST_REQUESTS, LAG, OUTAGE_SECONDS, Settings};
 use playground_engine::entry::Entry;

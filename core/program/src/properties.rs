@@ -2,26 +2,16 @@
 
 use crate::anomalies::occurrence;
 use crate::assumptions::{reordering, violation};
+use crate::definition::checks::{
+    FIFO_LINKS, LATENCY, LIVENESS, NO_ERRORS, PROPERTIES_MAX, SMALL_HISTORY, VALID_REPLIES, id_of,
+};
 use crate::definition::{Definition, line_of_key};
-use crate::description::leaked;
 use crate::error::{ProgramError, one_line};
 use crate::ghost::Ghost;
 use crate::protocol::Interpreted;
+use crate::reader::leaked;
 use playground_engine::prelude::*;
 use playground_engine::protocol::{Anomaly, Check, Detector, StateTest};
-
-/// The id of the property that no handler or property throws or exceeds a limit.
-pub const NO_ERRORS: &str = "no-errors";
-/// The id of the assumption that the checker of replies does not give up.
-pub const SMALL_HISTORY: &str = "small-history";
-/// The text of the assumption that `fifo` adds.
-pub(crate) const FIFO_LINKS: &str = "each link delivers in order";
-const VALID_REPLIES: &str = "valid-replies";
-pub(crate) const LIVENESS: &str = "liveness";
-pub(crate) const LATENCY: &str = "latency";
-pub(crate) const BUILT_IN_IDS: [&str; 4] = [NO_ERRORS, VALID_REPLIES, LIVENESS, LATENCY];
-/// Maximum number of properties of each kind.
-pub(crate) const PROPERTIES_MAX: usize = 12;
 
 /// The engine calls a check without its index, so each index has a function of its own.
 macro_rules! by_index {
@@ -148,12 +138,6 @@ fn declared_assumptions(
     });
     let fifo = Assumption { id: "fifo-links", text: FIFO_LINKS, properties: ids, violated: reordering };
     own.chain((definition.has_fifo && !skipped.contains(&FIFO_LINKS)).then_some(fifo)).collect()
-}
-
-/// Returns the id of the property with this name.
-pub(crate) fn id_of(name: &str) -> String {
-    let words = name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
-    Vec::from_iter(words).join("-").to_lowercase()
 }
 
 fn no_errors(_: &Interpreted, ghost: &Ghost, nodes: &Nodes<Interpreted>, _: NodeId) -> Verdict {

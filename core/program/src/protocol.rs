@@ -2,18 +2,20 @@
 
 use crate::call::{CLIENT, CLOCK};
 use crate::coverage;
+use crate::definition::checks::{LATENCY, LIVENESS};
 use crate::description::wording;
+use crate::display;
 use crate::error::ProgramError;
 use crate::evaluation::Trigger;
 use crate::figures;
 use crate::ghost::Ghost;
 use crate::measures;
 use crate::program::Program;
-use crate::properties::{Checks, LATENCY, LIVENESS};
+use crate::properties::Checks;
+use crate::recorder::Recorder;
 use crate::services::{self, CONVERGE_US, Service};
 use crate::state::{Msg, State, Timer};
 use crate::topology;
-use crate::trace::Recorder;
 use crate::view;
 use crate::workload::{ClientEvent, MessageIds, Workload};
 use playground_engine::entry::OpenError;
@@ -268,11 +270,11 @@ impl Protocol for Interpreted {
     }
 
     fn summary(&self, msg: &Msg, roster: &[Member]) -> String {
-        view::summary(&msg.json, roster)
+        display::summary(&msg.json, roster)
     }
 
     fn fields(&self, msg: &Msg) -> Vec<Fact> {
-        view::message(&msg.json, &self.roster)
+        display::message(&msg.json, &self.roster)
     }
 
     fn timer_label(&self, timer: Timer) -> &'static str {

@@ -128,3 +128,8 @@ impl<'a> Reader<'a> {
         if self.is_given() { self.choice(words) } else { Ok(0) }
     }
 }
+
+/// Collects items into a slice that lives as long as the process, as the engine's declarations must.
+pub(crate) fn leaked<T>(items: impl IntoIterator<Item = T>) -> &'static [T] {
+    Vec::from_iter(items).leak()
+}

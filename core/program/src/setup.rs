@@ -1,12 +1,12 @@
 //! Combines a program with the parameters of a run.
 
 use crate::call::call;
-use crate::definition::Definition;
+use crate::definition::checks::FIFO_LINKS;
+use crate::definition::members;
 use crate::error::ProgramError;
 use crate::program::Program;
-use crate::properties::FIFO_LINKS;
 use crate::protocol::Interpreted;
-use crate::trace::Recorder;
+use crate::recorder::Recorder;
 use crate::workload::MessageIds;
 use playground_engine::param::ParamKind;
 use playground_engine::prelude::*;
@@ -56,23 +56,4 @@ impl Interpreted {
             recorder: Recorder::default(),
         })
     }
-}
-
-/// Returns a program's nodes. The last group has `last_count` nodes.
-pub(crate) fn members(definition: &Definition, last_count: u64) -> Vec<Member> {
-    let mut members = vec![];
-    for (index, (prefix, count)) in definition.nodes.iter().enumerate() {
-        let is_last = index + 1 == definition.nodes.len();
-        let mut numbers = Vec::from_iter(1..=if is_last { last_count } else { *count });
-        if is_last && !definition.numbers.is_empty() {
-            numbers = definition.numbers[..numbers.len()].to_vec();
-            numbers.sort_unstable();
-        }
-        let is_client = definition.clients.as_ref() == Some(prefix);
-        members.extend(numbers.into_iter().map(|number| match format!("{prefix}{number}") {
-            name if is_client => Member::client(name),
-            name => Member::server(name),
-        }));
-    }
-    members
 }

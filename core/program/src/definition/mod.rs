@@ -1,27 +1,32 @@
 //! A program's default export, read and validated. `program.d.ts` describes its keys.
 
+pub(crate) mod about;
+pub(crate) mod checks;
 mod keys;
+mod measures;
+mod params;
+pub(crate) mod show;
 
 pub(crate) use keys::line_of_key;
 
-use crate::about::{self, About};
-use crate::anomalies::Detected;
-use crate::assumptions::Assumed;
 use crate::error::{ProgramError, one_line};
-use crate::figures::FigureKind;
-use crate::properties::{BUILT_IN_IDS, PROPERTIES_MAX, id_of};
 use crate::services::Service;
-use crate::topology::ArrangementKind;
+use crate::spec;
 use crate::workload::Workload;
-use crate::{measures, params, spec};
+use about::About;
+use checks::{Assumed, BUILT_IN_IDS, Detected, PROPERTIES_MAX, id_of};
 use keys::Keys;
 use playground_analysis::search::testing::Fault;
 use playground_engine::param::{ParamSpec, Params};
+use playground_engine::prelude::Member;
 use playground_engine::protocol::Twin;
 use playground_engine::scenario::Scenario;
 use playground_engine::script::did_you_mean;
-use serde::Deserialize;
+use show::{FigureKind, Show};
 
+/// The role of each node of a program without roles.
+pub(crate) const PLAIN_ROLE: &str = "running";
+pub(crate) const SERVICE_ROLE: &str = "service";
 /// Maximum number of nodes with one prefix.
 pub(crate) const NODES_MAX: u64 = 32;
 /// The largest value of a numeric parameter.
@@ -84,28 +89,6 @@ pub(crate) struct Definition {
     pub(crate) anomalies: Vec<Detected>,
     /// The program's list of `questions`, as JSON.
     pub(crate) questions: Option<String>,
-}
-
-/// The program's `show` key, which configures its pictures.
-#[derive(Default, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct Show {
-    pub(crate) headline: Option<String>,
-    /// The prefix of the nodes that show the headline; by default all do.
-    #[serde(rename = "headlineOf")]
-    pub(crate) headline_of: Option<String>,
-    pub(crate) log: Option<String>,
-    pub(crate) commit: Option<String>,
-    #[serde(default)]
-    pub(crate) figure: FigureKind,
-    /// How many of the last steps the program's own figure sees.
-    #[serde(default)]
-    pub(crate) steps: u64,
-    pub(crate) arrangement: Option<ArrangementKind>,
-    /// Whether `show.label` is a function; `None` if the key is missing.
-    pub(crate) label: Option<bool>,
-    /// Whether `show.topology` is a function; `None` if the key is missing.
-    pub(crate) topology: Option<bool>,
 }
 
 impl Definition {
@@ -322,4 +305,23 @@ impl Definition {
 
 pub(crate) fn names<T>(entries: &Entries<T>) -> Vec<&str> {
     entries.iter().map(|(name, _)| name.as_str()).collect()
+}
+
+/// Returns a program's nodes. The last group has `last_count` nodes.
+pub(crate) fn members(definition: &Definition, last_count: u64) -> Vec<Member> {
+    let mut members = vec![];
+    for (index, (prefix, count)) in definition.nodes.iter().enumerate() {
+        let is_last = index + 1 == definition.nodes.len();
+        let mut numbers = Vec::from_iter(1..=if is_last { last_count } else { *count });
+        if is_last && !definition.numbers.is_empty() {
+            numbers = definition.numbers[..numbers.len()].to_vec();
+            numbers.sort_unstable();
+        }
+        let is_client = definition.clients.as_ref() == Some(prefix);
+        members.extend(numbers.into_iter().map(|number| match format!("{prefix}{number}") {
+            name if is_client => Member::client(name),
+            name => Member::server(name),
+        }));
+    }
+    members
 }

@@ -7,17 +7,17 @@ mod logs;
 mod own;
 mod timeline;
 
+use crate::definition::show::FigureKind;
+use crate::display::phrase;
 use crate::error::one_line;
 use crate::protocol::Interpreted;
 use crate::state::State;
 use crate::topology;
-use crate::view::phrase;
 use playground_engine::prelude::*;
 use playground_engine::protocol::Past;
 use playground_engine::view::Status;
 use playground_engine::view::figure::forest::Forest;
 use playground_engine::view::figure::{Figure, FigureBody};
-use serde::Deserialize;
 use serde_json::Value as Json;
 
 /// Maximum number of nodes in a figure.
@@ -26,26 +26,6 @@ const NODES_MAX: usize = 9;
 const VALUE_CHARS_MAX: usize = 40;
 
 type NodeState = Cell<State, Option<State>>;
-
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub(crate) enum FigureKind {
-    #[default]
-    Fields,
-    Logs,
-    Timeline,
-}
-
-impl FigureKind {
-    /// Returns how many of the last steps this kind of figure shows.
-    pub(crate) const fn steps(self) -> u64 {
-        match self {
-            Self::Fields => 1,
-            Self::Logs => 0,
-            Self::Timeline => 400,
-        }
-    }
-}
 
 /// Returns a program's figure, or a figure that reports an error in its drawing code. `None` without a `figure` and without fields.
 pub(crate) fn draw(protocol: &Interpreted, past: &Past<'_, Interpreted>) -> Option<Figure> {

@@ -1,9 +1,9 @@
 //! The default node cards and message labels of a program.
 
 use super::{fits, shortened};
+use crate::display::ENVELOPE;
 use crate::figures::{field, text};
 use crate::protocol::Interpreted;
-use crate::view::ENVELOPE;
 use playground_engine::prelude::*;
 use playground_engine::protocol::Past;
 use playground_engine::view::NodeCard;

@@ -6,24 +6,15 @@ mod phases;
 
 pub(crate) use own::read_subject;
 
+use crate::definition::show::ArrangementKind;
 use crate::protocol::Interpreted;
 use crate::state::Msg;
 use playground_engine::prelude::*;
 use playground_engine::protocol::Past;
 use playground_engine::view::{Annotations, Arrangement, StepSubject};
-use serde::Deserialize;
 
 /// Maximum number of characters in a line of a card, and in a message's label.
 const LINE_CHARS_MAX: usize = 20;
-
-/// The values of `show.arrangement`.
-#[derive(Debug, Clone, Copy, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub(crate) enum ArrangementKind {
-    Ring,
-    Line,
-    Hub,
-}
 
 pub(crate) fn subject(protocol: &Interpreted, past: &Past<'_, Interpreted>) -> StepSubject {
     own::topology(protocol, past, &Annotations::default()).unwrap_or_default().subject

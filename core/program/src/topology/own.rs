@@ -5,7 +5,7 @@ use crate::call::call_for_json;
 use crate::protocol::Interpreted;
 use crate::reader::Reader;
 use crate::state::Msg;
-use crate::{drawn_run, view};
+use crate::{display, drawn_run};
 use playground_engine::prelude::*;
 use playground_engine::protocol::Past;
 use playground_engine::view::{Annotations, Counter, Epoch, NodeCard, StepSubject};
@@ -71,7 +71,7 @@ pub(crate) fn read_subject(protocol: &Interpreted, own: &Reader<'_>) -> Result<S
         let node = part.choice(&names(protocol)).ok().map(|index| Value::Node(NodeId::at(index)));
         let value = node.or(json.as_i64().map(Value::Number));
         subject = subject.and(
-            view::label(key).ok_or_else(|| own.needs("the same keys at every step"))?,
+            display::label(key).ok_or_else(|| own.needs("the same keys at every step"))?,
             value.ok_or_else(|| part.needs("a whole number or a node"))?,
         );
     }

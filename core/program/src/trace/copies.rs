@@ -6,7 +6,7 @@
 use super::player::Played;
 use super::{Event, Evidence, FieldValue, Origin, Trace};
 use crate::data;
-use crate::view::phrase;
+use crate::display::phrase;
 use playground_engine::id::NodeId;
 use playground_engine::prelude::Say;
 use serde_json::Value as Json;

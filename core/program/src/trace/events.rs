@@ -4,7 +4,7 @@ use super::Event;
 use super::excerpt::Focus;
 use super::player::Played;
 use crate::data;
-use crate::view::ENVELOPE;
+use crate::display::ENVELOPE;
 use playground_engine::id::NodeId;
 use playground_engine::view::{StepKind, StepView};
 use serde_json::Value as Json;

@@ -2,8 +2,8 @@
 //!
 //! A property gives only that sentence, so its numbers select the parts. No verdict depends on this choice.
 
+use crate::display::phrase;
 use crate::error::one_line;
-use crate::view::phrase;
 use playground_engine::prelude::Say;
 use serde_json::Value as Json;
 use std::collections::BTreeSet;

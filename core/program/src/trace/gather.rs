@@ -5,7 +5,7 @@ use super::player::{Failure, Played};
 use super::reads::{self, Reads};
 use super::{Event, Evidence, FieldValue, Row, Span, Trace, copies, events, holders, timers};
 use crate::data;
-use crate::properties::{LIVENESS, NO_ERRORS};
+use crate::definition::checks::{LIVENESS, NO_ERRORS};
 use crate::workload::{Call, Conflict, Workload, conflict};
 use playground_engine::id::NodeId;
 use playground_engine::view::{OperationView, StepKind};

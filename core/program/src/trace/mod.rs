@@ -11,12 +11,10 @@ mod gather;
 mod holders;
 mod player;
 mod reads;
-mod recorder;
 mod relevance;
 mod timers;
 
 pub use evidence::{Event, Evidence, FieldValue, Row, Span};
-pub(crate) use recorder::{HandlerCall, Lines, Recorder};
 
 use crate::Catalogue;
 use player::Played;

@@ -1,17 +1,17 @@
 //! Plays a run step by step, and keeps each step's handler, lines and state.
 
-use super::recorder::{HandlerCall, Lines};
 use super::{Change, Origin, STEPS_MAX, Sent, TracedStep};
 use crate::Catalogue;
 use crate::data;
 use crate::definition::{line_of_key, names};
 use crate::description::Handler;
+use crate::display::phrase;
 use crate::error::one_line;
 use crate::evaluation::TimerChange;
 use crate::program::Program;
 use crate::protocol::Interpreted;
+use crate::recorder::{HandlerCall, Lines};
 use crate::state::State;
-use crate::view::phrase;
 use playground_engine::action::Command;
 use playground_engine::prelude::*;
 use playground_engine::recipe::Recipe;

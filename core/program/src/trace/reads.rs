@@ -3,7 +3,7 @@
 use super::Trace;
 use super::player::{Failure, Played};
 use crate::call::call_for_json;
-use crate::properties::{LIVENESS, id_of};
+use crate::definition::checks::{LIVENESS, id_of};
 
 /// What a property read.
 pub(super) struct Reads {

@@ -6,7 +6,7 @@
 
 use super::player::{Failure, Played};
 use super::{Evidence, Trace};
-use crate::properties::{LATENCY, LIVENESS};
+use crate::definition::checks::{LATENCY, LIVENESS};
 use playground_engine::view::StepKind;
 
 /// Sets `is_relevant` in each step.

@@ -3,7 +3,7 @@
 use super::checks::{self, Problem, is_acknowledged_before, is_linearizable, result_of, updates};
 use super::clients::Call;
 use super::{Workload, transactions};
-use crate::view::{ENVELOPE, summary_without};
+use crate::display::{ENVELOPE, summary_without};
 use serde_json::Value;
 use std::sync::Arc;
 

@@ -2,7 +2,7 @@
 //!
 //! Released links have ids that count up, so shuffling is a parameter of a run. A program's tests turn shuffling on.
 
-use crate::description::leaked;
+use crate::reader::leaked;
 use playground_engine::id::OperationId;
 use playground_engine::param::{ParamGroup, ParamKind, ParamSpec, Params};
 

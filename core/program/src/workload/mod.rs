@@ -13,7 +13,7 @@ pub(crate) use clients::{Call, ClientEvent, Clients, ObservedStep, milliseconds}
 pub(crate) use conflict::{Conflict, conflict};
 pub(crate) use ids::MessageIds;
 
-use crate::description::leaked;
+use crate::reader::leaked;
 use playground_engine::id::OperationId;
 use playground_engine::protocol::{ArgSpec, Operation, OperationKind, OperationSpec, Outcome};
 use playground_engine::view::MemberKind;

@@ -21,7 +21,7 @@ impl Recorder {
     }
 
     /// Returns the calls that an action causes.
-    pub(super) fn during(&self, action: impl FnOnce()) -> Vec<HandlerCall> {
+    pub(crate) fn during(&self, action: impl FnOnce()) -> Vec<HandlerCall> {
         *self.calls() = Some(vec![]);
         action();
         self.calls().take().unwrap_or_default()
@@ -73,9 +73,9 @@ impl HandlerCall {
 /// The lines of one handler call, as `runtime/trace.js` reports them. A line is 0 if it is unknown.
 #[derive(Default, Deserialize)]
 pub(crate) struct Lines {
-    pub(super) lines: Vec<u32>,
-    pub(super) writes: BTreeMap<String, u32>,
-    pub(super) sent: Vec<u32>,
+    pub(crate) lines: Vec<u32>,
+    pub(crate) writes: BTreeMap<String, u32>,
+    pub(crate) sent: Vec<u32>,
     timers: Vec<u32>,
 }
 

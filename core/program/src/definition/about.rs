@@ -1,7 +1,7 @@
 //! What a program tells its readers: its texts under `about`, and its scenarios.
 
+use super::params;
 use crate::error::one_line;
-use crate::params;
 use crate::reader::Reader;
 use playground_engine::param::ParamSpec;
 use playground_engine::protocol::Source;

@@ -1,9 +1,8 @@
 //! A program's parameters. A flag that names a property under `breaks` is a twin.
 
-use crate::definition::{NODES_MAX, PARAM_MAX};
-use crate::description::leaked;
-use crate::properties::id_of;
-use crate::reader::Reader;
+use super::checks::id_of;
+use super::{NODES_MAX, PARAM_MAX};
+use crate::reader::{Reader, leaked};
 use playground_engine::param::{ParamGroup, ParamKind, ParamSpec, Params};
 use playground_engine::protocol::Twin;
 use serde_json::Value as Json;
