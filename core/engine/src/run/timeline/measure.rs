@@ -24,7 +24,8 @@ impl Timeline {
         Measures { values, sent: self.sent_by_kind() }
     }
 
-    fn sent_by_kind(&self) -> Vec<u64> {
+    /// Returns the number of messages of each kind that have been sent.
+    pub fn sent_by_kind(&self) -> Vec<u64> {
         self.world
             .kernel()
             .sent()
