@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 const VERSION: u32 = 1;
 
-/// A part of what a seed plans for a test. It does not depend on the program, but needs that test's other options.
+/// A part of what a seed plans for a test. A case does not depend on the program, but needs that test's other options.
 ///
 /// Its JSON is a stored format.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -15,17 +15,17 @@ pub struct Case {
     version: u32,
     workload: Workload,
     seed: u64,
-    /// The index that each node had in the whole test. It keeps that node's random numbers.
+    /// The index that each node had in the whole test. The index selects the node's random stream, so removing other nodes does not change it.
     pub(crate) nodes: Vec<u32>,
     pub(crate) time_limit_us: u64,
     pub(crate) script: Script,
 }
 
 impl Case {
-    /// Reads a file.
+    /// Parses the text of a case's file.
     ///
     /// # Errors
-    /// Where it differs from a case, as a clause.
+    /// A clause that says why the text is not a case.
     pub fn from_json(text: &str) -> Result<Self, String> {
         let case: Self =
             serde_json::from_str(text.trim_start_matches('\u{feff}')).map_err(|error| error.to_string())?;
@@ -36,12 +36,12 @@ impl Case {
         }
     }
 
-    /// Returns the text of its file.
+    /// Returns the text of the case's file.
     pub fn to_json(&self) -> String {
         serde_json::to_string(self).expect("a case is plain data") + "\n"
     }
 
-    /// Returns `1 operation, 1 fault and 2 nodes`.
+    /// Describes the case's size, such as `1 operation, 1 fault and 2 nodes`.
     pub fn size(&self) -> String {
         let Script { operations, faults } = &self.script;
         list([
@@ -51,7 +51,7 @@ impl Case {
         ])
     }
 
-    /// Returns all that happened in the run of a seed; `None` if no operation began.
+    /// Returns the case with all nodes, operations and faults of a seed's run; `None` if no operation began.
     pub(crate) fn of(recording: &Recording, options: &Options) -> Option<Self> {
         Some(Self {
             version: VERSION,
@@ -63,7 +63,7 @@ impl Case {
         })
     }
 
-    /// Returns the options that play it, given those of the whole test.
+    /// Returns the options that play this case, given the options of the whole test.
     pub(crate) fn options(&self, whole: &Options) -> Result<Options, String> {
         let misfit =
             |what: String| format!("the case has {what}: give the options of the test that found it");
@@ -107,7 +107,7 @@ impl Case {
         });
     }
 
-    /// Shortens each longer time between two events.
+    /// Moves the events earlier, so that at most `gap_max_us` passes between two of them.
     pub(crate) fn limit_gaps(&mut self, gap_max_us: u64) {
         let Script { operations, faults } = &mut self.script;
         let mut times = Vec::from_iter(operations.iter_mut().map(|own| &mut own.start_us));

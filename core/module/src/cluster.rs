@@ -1,7 +1,8 @@
 //! Connects the harness to instances of a module, and moves the virtual clock from one event to the next.
 
-use crate::wasi::{Disk, Printed, Process, Wait};
-use crate::{Engine, Host, Test, Yield};
+use crate::engine::{Engine, Yield};
+use crate::test::Test;
+use crate::wasi::{Disk, Host, Printed, Process, Wait};
 use playground_engine::internal::Stream;
 use playground_engine::time::{MS, S};
 use playground_maelstrom::harness::{Harness, Input, Options, Output};
@@ -12,13 +13,13 @@ use playground_recording::text::{grouped, time};
 const START_DELAY_MAX_US: u64 = 20 * MS;
 /// The range of the time that a process takes to wake up. It varies the order of events, and lets time pass in a dialogue.
 const WAKE_DELAY_US: (u64, u64) = (50, 250);
-/// The most messages of all nodes in a virtual second, and how many more for each operation in that time.
+/// The limit on all nodes' messages in a virtual second: a fixed number, and an allowance for each operation in that second.
 const MESSAGES_MAX: (f64, f64) = (20_000.0, 100.0);
 /// The most work of all nodes in a virtual second.
 const WORK_MAX: u64 = 1 << 31;
 /// The most input that may wait for a node.
 const UNREAD_BYTES_MAX: usize = 16 << 20;
-/// The purpose of the first node's random stream. The harness uses lower ones.
+/// The number of the first node's random stream. The harness uses lower numbers.
 const FIRST_STREAM: u64 = 1 << 16;
 
 /// Runs a test to its end, or until it is cancelled. Returns its recording, and the nodes' work.
@@ -64,10 +65,10 @@ struct Cluster<'a, E: Engine> {
 
 struct Node<I> {
     random: Stream,
-    /// Its files, while it is down.
+    /// The node's files while the node is down. A running process owns them.
     disk: Disk,
     running: Option<Running<I>>,
-    /// What it has used in the current virtual second.
+    /// The messages and the work of the node in the current virtual second.
     second: Usage,
 }
 
@@ -89,7 +90,7 @@ impl<I> Node<I> {
         self.running.as_mut().expect("the node is up")
     }
 
-    /// Wakes it up shortly after a time, unless it wakes up sooner.
+    /// Schedules the node to wake up shortly after `time_us`, unless it already wakes up sooner.
     fn wake_after(&mut self, time_us: u64) {
         let time_us = time_us + self.random.between(WAKE_DELAY_US.0, WAKE_DELAY_US.1);
         let wake_us = self.running().wake_us.get_or_insert(time_us);
@@ -192,7 +193,7 @@ impl<E: Engine> Cluster<'_, E> {
         Ok(())
     }
 
-    /// Ends a test that would take far longer than in real time.
+    /// Adds to a node's usage, and ends a test that would take far longer than in real time.
     fn count(&mut self, node: usize, usage: Usage) {
         self.work += usage.work;
         self.nodes[node].second.work += usage.work;

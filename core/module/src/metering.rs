@@ -1,10 +1,9 @@
 //! Rewrites a module so that it reports its work and the growth of its memory.
 //!
 //! Browsers have no limits on either, and each native engine counts in its own way. A unit of work is a function call, an iteration of
-//! a loop, or 64 bytes of a bulk instruction. The module subtracts them from a global, and calls a hook when that is negative.
+//! a loop, or 64 bytes of a bulk instruction. The module subtracts these units from a global counter, and calls a hook when the counter is negative.
 
 use crate::go;
-use crate::prepare::damaged;
 use crate::wasi::Import;
 use wasm_encoder::reencode::{Error, Reencode, utils};
 use wasm_encoder::{
@@ -18,7 +17,7 @@ const WORK_HOOK: u32 = 0;
 const GROW_HOOK: u32 = 1;
 const HOOK_COUNT: u32 = 2;
 
-/// How many items a module has of its own, and so the index of the first that is added.
+/// The numbers of types, globals and imports in the original module. Added types and globals get the indices after them.
 #[derive(Clone, Copy)]
 pub(crate) struct Counts {
     pub(crate) types: u32,
@@ -46,14 +45,14 @@ struct Metering {
 type Rewritten<T = ()> = Result<T, Error<&'static str>>;
 
 impl Metering {
-    /// Adds the counter, and a global that holds the length of a bulk instruction.
+    /// Adds the counter of work, and a global that holds the length of a bulk instruction.
     fn add_globals(&mut self, globals: &mut GlobalSection) {
         let integer = GlobalType { val_type: ValType::I32, mutable: true, shared: false };
         globals.global(integer, &ConstExpr::i32_const(0)).global(integer, &ConstExpr::i32_const(0));
         self.has_added_globals = true;
     }
 
-    /// Subtracts the value that `amount` computes.
+    /// Emits code that charges as many units of work as the instructions in `amount` compute.
     fn charge(&self, function: &mut Function, amount: &[Instruction<'_>]) {
         let counter = self.counts.globals;
         function.instructions().global_get(counter);
@@ -66,7 +65,7 @@ impl Metering {
         code.global_get(counter).call(WORK_HOOK).global_set(counter).end();
     }
 
-    /// Subtracts the length on top of the stack, shifted right.
+    /// Emits code that charges `length >> shift` units of work, and leaves the length on the stack.
     fn charge_length(&self, function: &mut Function, shift: i32) {
         let length = self.counts.globals + 1;
         function.instructions().global_set(length).global_get(length);
@@ -84,7 +83,7 @@ impl Reencode for Metering {
         Ok(index.saturating_add(HOOK_COUNT))
     }
 
-    /// Keeps an invalid module from becoming one that can set its counter.
+    /// Refuses a global that the original module lacks. After the rewriting, that index could name the counter of work.
     fn global_index(&mut self, index: u32) -> Rewritten<u32> {
         if index < self.counts.globals {
             Ok(index)
@@ -178,4 +177,12 @@ impl Reencode for Metering {
         code.function(&function);
         Ok(())
     }
+}
+
+pub(crate) fn damaged(error: wasmparser::BinaryReaderError) -> String {
+    format!(
+        "it is damaged, or uses an unsupported extension of WebAssembly: {} at byte {}",
+        error.message(),
+        error.offset()
+    )
 }

@@ -1,14 +1,14 @@
 //! Checks that a file is a module that can be tested, and says what to do if it is not.
 
 use crate::go;
-use crate::metering::{self, Counts};
+use crate::metering::{self, Counts, damaged};
 use crate::wasi::Import;
 use playground_recording::text::excerpt;
-use wasmparser::{BinaryReaderError, Encoding, ExternalKind, FuncType, Parser, Payload, TypeRef, ValType};
+use wasmparser::{Encoding, ExternalKind, FuncType, Parser, Payload, TypeRef, ValType};
 
 /// The command that makes a module of a Go program.
 pub const BUILD_COMMAND: &str = "GOOS=wasip1 GOARCH=wasm go build -o node.wasm .";
-/// The largest module.
+/// The maximum size of a module's file.
 pub const BYTES_MAX: usize = 64 << 20;
 const TABLE_ELEMENTS_MAX: u64 = 1 << 20;
 const WASI: &str = "wasi_snapshot_preview1";
@@ -16,11 +16,11 @@ const THREADS: &str = "it uses threads, which do not run in virtual time. Build 
 
 /// A module that counts its work, and imports only what a [`Host`](crate::Host) answers.
 pub struct Prepared {
-    /// What an engine compiles. It has not been validated.
+    /// The rewritten module, for an engine to compile. It has not been validated.
     pub wasm: Vec<u8>,
-    /// Its imports, in order.
+    /// The module's imports, in order.
     pub imports: Vec<Import>,
-    /// The size of its memory at the start.
+    /// The initial size of the module's memory, in pages of 64 KiB.
     pub(crate) pages: u64,
     /// The limit that the module itself sets on its memory.
     pub(crate) pages_max: Option<u64>,
@@ -60,7 +60,7 @@ pub fn prepare(bytes: &[u8]) -> Result<Prepared, String> {
     Ok(Prepared { wasm, imports: Import::hooks().chain(imports).collect(), pages, pages_max })
 }
 
-/// What the sections so far declare.
+/// The declarations in the sections that have been read so far.
 #[derive(Default)]
 struct Outline {
     types: Vec<FuncType>,
@@ -110,7 +110,7 @@ impl Outline {
             Payload::CustomSection(section) if self.global_count > 0 => {
                 self.signal_waits.extend(go::signal_waits(&section))
             }
-            // No engine could suspend it.
+            // No engine could suspend a start function.
             Payload::StartSection { .. } => {
                 return Err(rebuild("it has a start section, which runs before “_start”"));
             }
@@ -150,12 +150,4 @@ fn all<T>(items: impl IntoIterator<Item = wasmparser::Result<T>>) -> Result<Vec<
 
 fn rebuild(problem: &str) -> String {
     format!("{problem}. Build a Go program with “{BUILD_COMMAND}”")
-}
-
-pub(crate) fn damaged(error: BinaryReaderError) -> String {
-    format!(
-        "it is damaged, or uses an unsupported extension of WebAssembly: {} at byte {}",
-        error.message(),
-        error.offset()
-    )
 }

@@ -5,7 +5,7 @@ use super::disk::{Disk, Entry};
 use super::process::Process;
 use std::collections::BTreeMap;
 
-/// The only directory that is open from the start.
+/// The descriptor of the only directory that is open from the start.
 const ROOT: usize = 3;
 const DESCRIPTORS_MAX: usize = 1_024;
 /// The flags of a descriptor.
@@ -61,7 +61,7 @@ impl Descriptors {
     }
 }
 
-/// Returns WASI's number for the type of an entry, or of a pipe.
+/// Returns WASI's number for the type of an entry. `None` stands for a pipe.
 pub(super) fn file_type(entry: Option<Entry>) -> u64 {
     entry.map_or(0, |entry| if entry.is_directory { 3 } else { 4 })
 }
@@ -89,7 +89,7 @@ impl Process {
         }
     }
 
-    /// Returns the device, inode, type, links, size and three times of an entry, or of a pipe.
+    /// Returns the device, inode, type, links, size and three times of an entry. `None` stands for a pipe.
     pub(super) fn status(&self, entry: Option<Entry>) -> [u64; 8] {
         let inode = entry.map_or(0, |entry| entry.inode);
         [1, inode, file_type(entry), 1, self.disk.content(inode).len() as u64, 0, 0, 0]

@@ -1,4 +1,4 @@
-//! A node's file system, in memory. A path is absolute and has no final slash, so the root's is empty.
+//! A node's file system, in memory. A path is absolute and has no final slash, so the root's path is empty.
 
 use super::call::{Answer, EXIST, INVAL, ISDIR, NOENT, NOSPC, NOTDIR, NOTEMPTY};
 use std::collections::BTreeMap;
@@ -24,7 +24,7 @@ pub(super) struct Entry {
 
 struct File {
     content: Vec<u8>,
-    /// Its entry, and its descriptors.
+    /// The number of directory entries and open descriptors that refer to this file.
     references: usize,
 }
 
@@ -122,7 +122,7 @@ impl Disk {
         Ok(())
     }
 
-    /// Keeps a file until it is [released](Self::release).
+    /// Adds a reference to a file, which keeps the file's content until the reference is [released](Self::release).
     pub(super) fn retain(&mut self, inode: u64) {
         self.file(inode).references += 1;
     }

@@ -63,7 +63,7 @@ impl Process {
         self.disk.rename(&from, &to)
     }
 
-    /// Lists a directory by inode, which is also the cookie. So removing entries meanwhile skips no others.
+    /// Lists a directory in the order of inodes. WASI's cookie is the inode, so removing entries between calls skips no other entry.
     pub(super) fn fd_readdir(&mut self, call: &mut Call<'_>) -> Answer {
         let ([number, address, length, _, result], cookie) = (call.arguments(), call.long(3));
         let directory = self.directory(number)?;

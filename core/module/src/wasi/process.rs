@@ -8,27 +8,27 @@ use playground_engine::internal::Stream;
 use playground_recording::text::excerpt;
 use std::collections::VecDeque;
 
-/// The work between two calls of the hook.
+/// The units of work between two calls of the metering's hook.
 const WORK_SLICE: i32 = 1 << 16;
 /// The most work between two waits.
 const BURST_WORK_MAX: u64 = 1 << 28;
 const PAGE_BYTES: u64 = 1 << 16;
 
 pub(crate) struct Process {
-    /// What it has not read yet.
+    /// The bytes of standard input that the process has not read yet.
     pub(crate) input: VecDeque<u8>,
-    /// The lines that nobody has taken yet.
+    /// The printed lines that have not been passed to the harness yet.
     pub(crate) printed: Vec<Printed>,
     pub(crate) disk: Disk,
-    /// What it waits for, while it is suspended.
+    /// What the process waits for, while it is suspended.
     pub(crate) wait: Wait,
-    /// Why it has stopped, as a sentence without its subject.
+    /// Why the process has stopped, as a sentence without its subject.
     pub(crate) ending: Option<String>,
-    /// Its work since it was last resumed.
+    /// The units of work since the process was last resumed.
     pub(crate) work: u64,
-    /// Its work since it last waited or read input.
+    /// The units of work since the process last waited or read input.
     burst_work: u64,
-    /// Since when it has been spinning although it has input.
+    /// The time since which the process has been spinning while input waits.
     pub(super) ignores_input_since_us: Option<u64>,
     pub(super) arguments: Vec<String>,
     pub(super) random: Stream,
@@ -36,12 +36,12 @@ pub(crate) struct Process {
     pub(super) descriptors: Descriptors,
     /// The unfinished lines of standard output and standard error.
     pub(super) partial_lines: [Vec<u8>; 2],
-    /// Its last write, if that was to a file. A program that logs there gives no other reason for its exit.
+    /// The bytes of the last write, if it went to a file. A program that logs to a file gives no other reason for its exit.
     pub(super) last_file_write: Vec<u8>,
     memory_bytes_max: u64,
-    /// The size to which its memory was about to grow at its last call.
+    /// The size to which the memory was about to grow at the last host call.
     requested_bytes: Option<u64>,
-    /// The size to which the engine has refused to grow its memory, although that was within the limit.
+    /// The size to which the engine has refused to grow the memory, although that size was within the limit.
     pub(crate) refused_bytes: Option<u64>,
 }
 
@@ -50,7 +50,7 @@ pub(crate) struct Printed {
     pub(crate) line: String,
 }
 
-/// What ends a wait, whichever comes first.
+/// The events that a process waits for. The first of them ends the wait.
 #[derive(Default, Clone, Copy)]
 pub(crate) struct Wait {
     pub(crate) until_us: Option<u64>,
@@ -85,7 +85,7 @@ impl Process {
         self.clock.advance_to(now_us);
     }
 
-    /// Notes that it waits or reads input. A reading of the clock does not count, since Go's garbage collector makes those in any loop.
+    /// Notes that the process waits or reads input. Reading the clock does not count, since Go's garbage collector does that in any loop.
     pub(super) fn end_burst(&mut self) {
         (self.burst_work, self.ignores_input_since_us) = (0, None);
         self.clock.on_progress();
@@ -112,13 +112,13 @@ impl Process {
         self.stop(predicate.into())
     }
 
-    /// Takes the metering's counter, which is negative, and returns its new value.
+    /// The hook for work. Takes the metering's counter, which is negative, and returns its new value.
     pub(super) fn on_work(&mut self, call: &mut Call<'_>) -> Answer {
         call.result = WORK_SLICE;
         self.add_work(WORK_SLICE.abs_diff(call.long(0) as i32).into())
     }
 
-    /// Takes and returns the pages by which the memory is about to grow.
+    /// The hook before `memory.grow`. Takes and returns the number of pages by which the memory is about to grow.
     pub(super) fn on_grow(&mut self, call: &mut Call<'_>) -> Answer {
         let [pages] = call.arguments();
         call.result = pages as i32;

@@ -1,7 +1,7 @@
 //! The virtual clock, and waits.
 //!
 //! Computing takes no time, so a loop that watches the clock would never end. Each reading therefore advances the clock a little, and
-//! more while the process only spins. A process that gets ahead of the cluster in this way waits for it.
+//! more while the process only spins. A process that gets ahead of the cluster in this way waits until the cluster catches up.
 
 use super::call::{Answer, Call, INVAL};
 use super::process::{Process, Wait};
@@ -10,15 +10,15 @@ use playground_engine::internal::Stream;
 /// The real-time clock when a test begins: 2025-01-01.
 const EPOCH_NS: u64 = 1_735_689_600_000_000_000;
 const REAL_TIME_CLOCK: u32 = 0;
-/// After this many readings without input, output or a wait, each takes a microsecond longer than the last.
+/// After this many readings of the clock without input, output or a wait, each reading takes a microsecond longer than the last.
 const SPIN_READINGS: u64 = 200;
-/// The longest reading, and how far a process may get ahead.
+/// The maximum time that one reading of the clock takes, and the maximum lead of a process's clock over the cluster's.
 const LEAD_MAX_US: u64 = 1_000;
 /// How long a process may spin while input waits. Go looks for input only when no goroutine can run. This ends the test before a
 /// request times out, which would be blamed on the algorithm.
 const SPIN_MAX_US: u64 = 4_000_000;
 
-/// The kinds of subscription. The third is for writing.
+/// The kinds of subscription in `poll_oneoff`. WASI's third kind waits until a descriptor is writable.
 const CLOCK: u8 = 0;
 const READ: u8 = 1;
 const IS_ABSOLUTE: u64 = 1;
@@ -26,7 +26,7 @@ const IS_ABSOLUTE: u64 = 1;
 pub(super) struct Clock {
     now_us: u64,
     cluster_us: u64,
-    /// The nanoseconds of each reading. Programs make ids and seeds of them, so they differ between processes.
+    /// The nanoseconds that are added to each reading. Programs make ids and seeds from the clock, so this value differs between processes.
     fraction_ns: u64,
     idle_readings: u64,
     /// When the poll that is suspended began.

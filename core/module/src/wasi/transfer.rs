@@ -4,7 +4,7 @@ use super::call::{AGAIN, Answer, Call};
 use super::descriptors::{APPEND, Descriptor, NONBLOCK, Target};
 use super::process::{Printed, Process, Wait};
 
-/// A longer write is a partial one.
+/// The maximum number of bytes that one call writes. The program must write the rest with another call.
 const WRITE_BYTES_MAX: usize = 1 << 20;
 const LINE_BYTES_MAX: usize = 16 << 20;
 /// The units of work that a printed line counts for. This bounds the lines that wait for the harness.
