@@ -336,18 +336,11 @@ const playgroundLoader = {
     return new Editor(...settings);
   },
 
-  /**
-   * Shows the dialog that tests a module. The message of an error is for the user.
-   *
-   * @param {File | undefined} file
-   * @param {import("./modules/dialog.js").OnRecording} onRecording
-   */
-  async testModule(file, onRecording) {
-    if (isSavedFile) throw new Error("it is not part of this saved file");
-    const dialog = await importRetryable(`${builtUrl("modules-folder")}dialog.js`).catch(() => {
-      throw new Error(DOWNLOAD_FAILURE);
-    });
-    return dialog.show(file, onRecording, watchWorker);
+  /** Downloads the example of the dialog that tests a module. */
+  async fetchExampleModule() {
+    const response = await fetch(`${builtUrl("modules-folder")}example.wasm`);
+    if (!response.ok) throw new Error(DOWNLOAD_FAILURE);
+    return new File([await response.blob()], "example.wasm");
   },
 
   /**

@@ -1,5 +1,6 @@
 // The script of the Web Worker: loads the worker's module, which lies beside it, and hands it the port that the page sends.
 
+import { compileModule } from "./modules/engine.js";
 import { holdLock } from "./worker-lock.js";
 
 /** How long the module may work before it reads its messages again, in milliseconds. */
@@ -56,6 +57,6 @@ async function serve(port) {
   bindings.serve(port, SLICE_MS);
 }
 
-Object.assign(globalThis, { playgroundLoader: { loadInterpreter } });
+Object.assign(globalThis, { playgroundLoader: { compileModule, loadInterpreter } });
 // Unlike an unhandled rejection, a reported error reaches the page, as the worker's `error` event.
 addEventListener("message", (event) => serve(event.data).catch((error) => reportError(error)), { once: true });

@@ -10,34 +10,31 @@
  */
 
 const MEMORY_WAIT_MS = 60_000;
+const COLLECT_MS = 1_000;
 
 const { Suspending, promising } = /** @type {Jspi} */ (/** @type {unknown} */ (WebAssembly));
 
+/** @param {Uint8Array<ArrayBuffer>} wasm */
+export function compileModule(wasm) {
+  const module = new WebAssembly.Module(wasm);
+  setInterval(collectIfFull, COLLECT_MS);
+  return { instantiate: (/** @type {OnCall} */ onCall) => new Instance(module, onCall) };
+}
+
 /**
- * Does some work, in which an error of one type is a fault of the host. That error fails the worker, so that it is not taken for a
- * trap or a mistake of the module.
- *
- * @template T
- * @param {new () => Error} hostFault
- * @param {() => T} work
+ * Frees this worker's ended instances if the room for memories is full. All workers share that room, but a worker collects its garbage
+ * only when it runs out of room itself. So an idle worker would otherwise keep a busy worker waiting.
  */
-function reporting(hostFault, work) {
+function collectIfFull() {
   try {
-    return work();
-  } catch (error) {
-    if (error instanceof hostFault) reportError(error);
-    throw error;
+    new WebAssembly.Memory({ initial: 1 });
+  } catch {
+    // The room is taken by other workers.
   }
 }
 
-/** @param {Uint8Array<ArrayBuffer>} wasm */
-export function compile(wasm) {
-  const module = reporting(RangeError, () => new WebAssembly.Module(wasm));
-  return { instantiate: (/** @type {OnCall} */ onCall) => reporting(RangeError, () => new Instance(module, onCall)) };
-}
-
 /**
- * Waits for room for the instance's memory. All workers share that room, and each collects only its own garbage when it runs out.
+ * Creates an instance as soon as there is room for its memory.
  *
  * @param {WebAssembly.Module} module
  * @param {WebAssembly.Imports} imports
@@ -58,7 +55,7 @@ class Instance {
   #onYield = () => {};
   /** @type {() => void} */
   #proceed;
-  /** @type {(() => void) | undefined} Unwinds its stack. Chromium never frees an instance that stays suspended. */
+  /** @type {(() => void) | undefined} Unwinds the instance's stack. Chromium never frees an instance that stays suspended. */
   #abort;
   #memory;
   #bytes = new Uint8Array();
@@ -72,7 +69,7 @@ class Instance {
     const imports = {};
     for (const [index, { module: group, name }] of WebAssembly.Module.imports(module).entries()) {
       (imports[group] ??= {})[name] = new Suspending((...values) => {
-        const call = () => reporting(WebAssembly.RuntimeError, () => onCall(index, values.map(BigInt), this.#view()));
+        const call = () => this.#callHost(() => onCall(index, values.map(BigInt), this.#view()));
         return call() ?? this.#suspend(call);
       });
     }
@@ -96,6 +93,23 @@ class Instance {
 
   end() {
     this.#abort?.();
+  }
+
+  /**
+   * Makes a call to the host. If the host fails, so does the worker, and the instance never yields: that is no trap of the module.
+   *
+   * @param {() => number | undefined} call
+   */
+  #callHost(call) {
+    try {
+      return call();
+    } catch (error) {
+      if (error instanceof WebAssembly.RuntimeError) {
+        this.#onYield = () => {};
+        reportError(error);
+      }
+      throw error;
+    }
   }
 
   /**

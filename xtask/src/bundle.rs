@@ -1,4 +1,4 @@
-//! Bundles the scripts of the worker, `static/programs/` and `static/modules/` with the [libraries](crate::libraries) that they import.
+//! Bundles the scripts of the worker and of `static/programs/` with the [libraries](crate::libraries) that they import.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -19,12 +19,6 @@ pub(crate) fn write(folder: &Path) -> Result<()> {
     Ok(fs::write(folder.join("quickjs.wasm"), fs::read(libraries.quickjs_wasm())?)?)
 }
 
-/// Writes `dialog.js`, `worker.js` and `example.wasm` into a folder.
-pub(crate) fn write_for_modules(folder: &Path) -> Result<()> {
-    bundle(&Libraries::install()?, &["modules/dialog.js", "modules/worker.js"], folder)?;
-    write_example_module(folder)
-}
-
 /// Writes `start-worker.js` into a folder.
 pub(crate) fn write_for_worker(folder: &Path) -> Result<()> {
     bundle(&Libraries::install()?, &["start-worker.js"], folder)
@@ -32,6 +26,7 @@ pub(crate) fn write_for_worker(folder: &Path) -> Result<()> {
 
 /// Builds `web/example-module` as `example.wasm` in a folder.
 pub(crate) fn write_example_module(folder: &Path) -> Result<()> {
+    fs::create_dir_all(folder)?;
     let path = std::path::absolute(folder)?.join("example.wasm");
     run(program("rustc").current_dir(root()).args(["@web/example-module/rustc-arguments", "-o"]).arg(path))
 }

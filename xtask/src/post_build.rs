@@ -53,7 +53,7 @@ pub(crate) fn run() -> Result<()> {
         crate::function_order::sort_modules(&site)?;
     }
     crate::bundle::write(&site.join("programs"))?;
-    crate::bundle::write_for_modules(&site.join("modules"))?;
+    crate::bundle::write_example_module(&site.join("modules"))?;
     crate::bundle::write_for_worker(&site.join("worker"))?;
     crate::manual::write(&site, is_release)?;
     complete(&site)
@@ -205,7 +205,7 @@ mod tests {
             "programs/editor.js",
             "standalone/save.js",
             "prechecked/a.bin",
-            "modules/dialog.js",
+            "modules/example.wasm",
             "hosts/plain.html",
             "course/.DS_Store",
         ];

@@ -57,7 +57,7 @@ pub(crate) struct Sizes {
     worker: Size,
     /// The interpreter and the editor.
     programs: Size,
-    /// What tests a module.
+    /// The example module.
     modules: Size,
     manual: Size,
     /// The results of checking the built-in lessons.
@@ -76,7 +76,7 @@ impl Sizes {
             folder.with_context(|| format!("the site has no {name}"))
         };
         let (worker_folder, programs_folder) = (folder_with("worker_bg.wasm")?, folder_with("quickjs.wasm")?);
-        let (lessons_folder, modules_folder) = (folder_with("raft.bin")?, folder_with("modules_bg.wasm")?);
+        let (lessons_folder, modules_folder) = (folder_with("raft.bin")?, folder_with("example.wasm")?);
         let manual_folder = site.join(manual::FOLDER);
         let service_worker = site.join("service-worker.js");
         let mut page_files = files(site)?;

@@ -1,16 +1,20 @@
 //! What a front end supplies to execute a module.
 
-use crate::Host;
+use crate::prepare::Prepared;
+use crate::wasi::Host;
 
 /// A [prepared](crate::prepare()) module, compiled.
-pub trait Engine {
+pub trait Engine: Sized {
     /// One process of the module. Dropping it ends the process.
     type Instance;
+
+    /// Validates and compiles a module. The error is a clause that says why the module is invalid.
+    fn new(module: &Prepared) -> Result<Self, String>;
 
     /// Creates an instance whose imports go to [`Host::call`]. An error, such as a lack of memory, ends the test without a verdict.
     fn instantiate(&self, host: Host) -> Result<Self::Instance, String>;
 
-    /// Calls `_start` the first time. Later it repeats the call that has suspended the instance, and goes on from there.
+    /// Calls `_start` the first time. Later calls repeat the call that has suspended the instance, and go on from there.
     fn resume(&self, instance: &mut Self::Instance) -> impl Future<Output = Yield>;
 }
 
@@ -25,28 +29,4 @@ pub enum Yield {
     StackOverflow,
     /// Any other trap. Engines describe those differently, and a recording must not depend on that.
     Trapped,
-}
-
-/// An instance's linear memory. It is accessed only within its size.
-pub trait Memory {
-    /// Returns its size in bytes.
-    fn size(&self) -> usize;
-    /// Copies bytes out of it.
-    fn read(&self, address: usize, bytes: &mut [u8]);
-    /// Copies bytes into it.
-    fn write(&mut self, address: usize, bytes: &[u8]);
-}
-
-impl Memory for &mut [u8] {
-    fn size(&self) -> usize {
-        self.len()
-    }
-
-    fn read(&self, address: usize, bytes: &mut [u8]) {
-        bytes.copy_from_slice(&self[address..][..bytes.len()]);
-    }
-
-    fn write(&mut self, address: usize, bytes: &[u8]) {
-        self[address..][..bytes.len()].copy_from_slice(bytes);
-    }
 }

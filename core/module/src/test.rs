@@ -1,10 +1,13 @@
 //! Runs and judges a module's test.
 
-use crate::{Case, Engine, Prepared, cluster};
+use crate::case::Case;
+use crate::cluster;
+use crate::engine::Engine;
+use crate::prepare::Prepared;
 use playground_maelstrom::check::{Checker, Report, Verdict};
 use playground_maelstrom::harness::Options;
 use playground_recording::Recording;
-use playground_recording::text::counted;
+use serde::{Deserialize, Serialize};
 
 /// How many seeds are tested, unless the user says otherwise.
 pub const DEFAULT_SEED_COUNT: u64 = 100;
@@ -12,7 +15,7 @@ pub const DEFAULT_SEED_COUNT: u64 = 100;
 pub const NOTICE: &str = "This test ran in virtual time, where goroutines are never preempted and computing takes no time. \
     It cannot find data races or slow code: for those, also test the native program.";
 const NODES_MAX: usize = 100;
-/// The most memory of one node, and of all together.
+/// The maximum memory of one node, and of all nodes together.
 const NODE_BYTES_MAX: u64 = 256 << 20;
 const CLUSTER_BYTES_MAX: u64 = 2 << 30;
 
@@ -20,7 +23,7 @@ const CLUSTER_BYTES_MAX: u64 = 2 << 30;
 pub struct Test<'a, E> {
     /// The module.
     pub module: &'a Prepared,
-    /// The same, compiled.
+    /// The compiled module.
     pub engine: &'a E,
     /// The options. Their seed is ignored.
     pub options: &'a Options,
@@ -28,24 +31,25 @@ pub struct Test<'a, E> {
     pub arguments: &'a [String],
     /// Whether to interrupt the current run.
     pub is_cancelled: &'a dyn Fn() -> bool,
-    /// Takes the lines that the options ask to be logged.
+    /// Called with the lines that the options ask to be logged.
     pub log: &'a dyn Fn(&str),
-    /// Takes each virtual second that a run reaches.
+    /// Called with each virtual second that a run reaches.
     pub on_second: &'a dyn Fn(u64),
 }
 
 /// One run, judged.
+#[derive(Clone, Serialize, Deserialize)]
 pub struct Run {
     /// What happened.
     pub recording: Recording,
     /// The verdict.
     pub report: Report,
-    /// The nodes' work.
+    /// The units of work that all nodes have done.
     pub(crate) work: u64,
 }
 
 impl Run {
-    /// Returns whether a test of many seeds goes on after it.
+    /// Returns whether the verdict is valid. A test of many seeds stops at any other verdict.
     pub fn is_valid(&self) -> bool {
         self.report.verdict == Verdict::Valid
     }
@@ -55,7 +59,7 @@ impl<E: Engine> Test<'_, E> {
     /// Runs the test with a seed.
     ///
     /// # Errors
-    /// Why it cannot be run, as a clause.
+    /// Why the test cannot be run, as a clause.
     pub async fn run_seed(&self, seed: u64) -> Result<Run, String> {
         let mut options = self.options.clone();
         options.setup.seed = Some(seed);
@@ -94,15 +98,5 @@ impl<E: Engine> Test<'_, E> {
         let mut checker = Checker::new(&recording);
         while !checker.advance(&recording) && !(self.is_cancelled)() {}
         Ok(Run { report: checker.report(), recording, work })
-    }
-}
-
-/// Sums up a test of many seeds, given the first that was not valid.
-pub fn seeds_sentence(valid_count: usize, failed_seed: Option<u64>) -> String {
-    match (valid_count, failed_seed) {
-        (0, Some(seed)) => format!("Seed {seed} did not pass."),
-        (_, Some(seed)) => format!("{} passed, but seed {seed} did not.", counted(valid_count, "seed")),
-        (0, None) => "No seed was finished.".into(),
-        (_, None) => format!("{} passed. Random runs are no proof.", counted(valid_count, "seed")),
     }
 }

@@ -3,6 +3,7 @@
 use playground_program::Catalogue;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use std::pin::Pin;
 
 /// Long work that runs in short slices. Threads, workers, time limits and cancelling are the caller's business: to cancel a task,
 /// stop advancing it.
@@ -57,10 +58,15 @@ pub trait Parallel: Task {
     /// A small piece of the work.
     type Part: Serialize + DeserializeOwned;
     /// Its result.
-    type PartResult: Serialize + DeserializeOwned;
+    type PartResult: Serialize + DeserializeOwned + 'static;
 
     /// Returns the request from which a helper starts.
     fn helper_request(&self) -> Self::Request;
+
+    /// Returns the maximum number of workers that the task should use, including its own.
+    fn workers_max(&self) -> usize {
+        usize::MAX
+    }
 
     /// Hands out the parts that can be played now. All of their results must be [added](Parallel::add) before the task goes on.
     /// If there are none, the next slice is one for [`Task::advance`].
@@ -68,6 +74,15 @@ pub trait Parallel: Task {
 
     /// Plays a part, in this task or in a helper.
     fn play(&mut self, part: Self::Part) -> Self::PartResult;
+
+    /// Like [`Self::play`], for a thread that must not block. A task overrides this method if its parts wait for the browser.
+    fn play_async(
+        &mut self,
+        part: Self::Part,
+        _on_progress: impl Fn(Self::Progress) + 'static,
+    ) -> Pin<Box<dyn Future<Output = Self::PartResult>>> {
+        Box::pin(std::future::ready(self.play(part)))
+    }
 
     /// Adds a part's result. The order does not matter.
     fn add(&mut self, result: Self::PartResult);

@@ -1,18 +1,18 @@
 //! Testing a WebAssembly module in the page.
 
+use crate::drafts::fill;
 use crate::lesson_editor::choose_file;
 use crate::same_verdicts::cli::quorum;
 use crate::steps::{axe, click_text, says};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
-use serde_json::json;
 use std::fs::{self, File};
 use std::path::Path;
 
 const STATUS: &str = ".module-status";
 
 fn press(page: &Page, label: &str) -> Result<()> {
-    click_text(page, ".module[open] button", label)
+    click_text(page, ".module [open] button", label)
 }
 
 fn open_example(page: &Page) -> Result<()> {
@@ -21,19 +21,18 @@ fn open_example(page: &Page) -> Result<()> {
     says(page, ".module .recording-drop", "example.wasm")
 }
 
-fn fill(page: &Page, name: &str, value: &str) -> Result<()> {
-    page.eval_with(
-        "document.querySelector('.module form')[arguments[0]].value = arguments[1]",
-        &[json!(name), json!(value)],
-    )
-    .map(drop)
+/// Waits until the viewer shows the example's failure, and then opens the dialog again, whose status must have these words.
+pub(crate) fn reopened_dialog_says(page: &Page, words: &str) -> Result<()> {
+    says(page, ".recording-finding", "lost in the partition")?;
+    click_text(page, ".top button", "Open")?;
+    click_text(page, ".recording-drop button", "Test a Go program")?;
+    says(page, STATUS, words)
 }
 
 fn find_the_failure(page: &Page) -> Result<()> {
     open_example(page)?;
     press(page, "Test")?;
-    says(page, ".recording-finding", "lost in the partition")?;
-    says(page, STATUS, "shortened to 1 operation, 1 fault and 2 nodes")
+    reopened_dialog_says(page, "shortened to 1 operation, 1 fault and 2 nodes")
 }
 
 /// Runs in WebKit and Firefox.
@@ -71,18 +70,18 @@ fn compare_with_quorum(page: &Page, options: &str) -> Result<()> {
 fn a_failure_is_shortened_and_played_again_with_the_recordings_of_quorum() {
     Visit::wide().still().run("module-example", "#recording", |page| {
         find_the_failure(page)?;
-        click_text(page, ".top button", "Open")?;
-        click_text(page, ".recording-drop button", "Test a Go program")?;
         compare_with_quorum(page, "--challenge 3c")?;
-        fill(page, "arguments", "retry durable")?;
+        fill(page, "#module-arguments", "retry durable")?;
         press(page, "Play the same case")?;
         says(page, STATUS, "Valid. Only the case")?;
         says(page, STATUS, "Warning: This is a shortened case")?;
         axe(page)?;
 
-        fill(page, "test", "broadcast")?;
-        fill(page, "seeds", "3")?;
-        page.eval("document.querySelectorAll('.module [type=checkbox]').forEach(box => { box.checked = true })")?;
+        fill(page, ".module select", "broadcast")?;
+        fill(page, "#module-seeds", "3")?;
+        for number in 1..=6 {
+            page.click(&format!(".module-faults :nth-child({number}) input"))?;
+        }
         press(page, "Test")?;
         says(page, STATUS, "Valid. 3 seeds passed.")?;
         let faults = "partition,one-way,crash,pause,loss,duplicate";
@@ -95,13 +94,13 @@ fn a_failure_is_shortened_and_played_again_with_the_recordings_of_quorum() {
 fn a_long_test_is_cancelled_and_a_native_program_is_refused() {
     Visit::phone().dark().still().run("module-cancel", "#recording", |page| {
         open_example(page)?;
-        fill(page, "arguments", "retry")?;
-        fill(page, "seeds", "1000000")?;
+        fill(page, "#module-arguments", "retry")?;
+        fill(page, "#module-seeds", "1000000")?;
         press(page, "Test")?;
         // Chromium has room for the nodes of only 25 seeds, unless they are freed.
         for count in [20, 40, 60] {
             page.wait_until(&format!(
-                "return document.querySelector('.module progress').value * 1e6 > {count}"
+                "return document.querySelector('.module progress')?.value * 1e6 > {count}"
             ))?;
         }
         press(page, "Cancel")?;

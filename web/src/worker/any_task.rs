@@ -3,8 +3,12 @@
 use super::messages::{Update, pack, unpack};
 use crate::protocols;
 use playground_service::{Parallel, Status, Task};
+use std::pin::Pin;
 
 pub(super) const UNREADABLE: &str = "the worker could not read the request";
+
+/// The future of a part's encoded result.
+type Playing = Pin<Box<dyn Future<Output = Vec<u8>>>>;
 
 /// A task whose data are encoded. The methods with a body are those of [`Parallel`], for a task that has no parts.
 pub(super) trait AnyTask {
@@ -15,7 +19,13 @@ pub(super) trait AnyTask {
 
     fn update(&self) -> Update;
 
-    fn helper_request(&self) -> Option<Vec<u8>> {
+    /// Returns whether the task has found something that the page should get before further parts are played.
+    fn is_finishing(&self) -> bool {
+        false
+    }
+
+    /// Returns the request from which a helper starts, and the maximum number of workers.
+    fn helper_request(&self) -> Option<(Vec<u8>, usize)> {
         None
     }
 
@@ -23,8 +33,8 @@ pub(super) trait AnyTask {
         Vec::new()
     }
 
-    fn play(&mut self, _part: &[u8]) -> Vec<u8> {
-        Vec::new()
+    fn play(&mut self, _part: &[u8], _on_progress: Box<dyn Fn(Vec<u8>)>) -> Playing {
+        Box::pin(std::future::ready(Vec::new()))
     }
 
     fn add(&mut self, _result: &[u8]) {}
@@ -78,7 +88,7 @@ impl<T: Task> AnyTask for Typed<T> {
 
 struct Spread<T>(Typed<T>);
 
-impl<T: Parallel> AnyTask for Spread<T> {
+impl<T: Parallel + 'static> AnyTask for Spread<T> {
     fn advance(&mut self) -> Status {
         self.0.advance()
     }
@@ -91,16 +101,22 @@ impl<T: Parallel> AnyTask for Spread<T> {
         self.0.update()
     }
 
-    fn helper_request(&self) -> Option<Vec<u8>> {
-        Some(pack(&self.0.task.helper_request()))
+    fn is_finishing(&self) -> bool {
+        self.0.task.is_finishing()
+    }
+
+    fn helper_request(&self) -> Option<(Vec<u8>, usize)> {
+        Some((pack(&self.0.task.helper_request()), self.0.task.workers_max()))
     }
 
     fn next_parts(&mut self) -> Vec<Vec<u8>> {
         self.0.task.next_parts().iter().map(pack).collect()
     }
 
-    fn play(&mut self, part: &[u8]) -> Vec<u8> {
-        pack(&self.0.task.play(unpack(part).expect("a worker of this build has encoded the part")))
+    fn play(&mut self, part: &[u8], on_progress: Box<dyn Fn(Vec<u8>)>) -> Playing {
+        let part = unpack(part).expect("a worker of this build has encoded the part");
+        let result = self.0.task.play_async(part, move |progress| on_progress(pack(&progress)));
+        Box::pin(async move { pack(&result.await) })
     }
 
     fn add(&mut self, result: &[u8]) {
@@ -111,10 +127,9 @@ impl<T: Parallel> AnyTask for Spread<T> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::worker::jobs::Find;
     use playground_analysis::search::FindQuery;
     use playground_engine::recipe::Recipe;
-    use playground_service::find;
+    use playground_service::find::{self, Find};
 
     fn finish(task: &mut dyn AnyTask) {
         while task.advance() == Status::Running {}

@@ -27,7 +27,7 @@ pub enum Request {
     /// Advance the task again. A finished one goes on if it can: a search finds another run.
     Resume,
     /// Become a helper of another worker's task: the job's name, and the encoded request.
-    Join(String, Vec<u8>),
+    Join(String, #[serde(with = "serde_bytes")] Vec<u8>),
     /// Play as many of these encoded parts as fit into a slice, and at least one.
     Play(Vec<Vec<u8>>),
     /// Add these encoded results of parts to the task.
@@ -56,8 +56,8 @@ pub enum Reply {
     Refused(String),
     /// A job needs the interpreter or the built-in programs, and they could not be loaded.
     LacksPrograms,
-    /// The task that has started can use helpers. This is the request that they need.
-    WantsHelpers(Request),
+    /// The task that has started can use helpers. This is the request that they need, and the maximum number of workers.
+    WantsHelpers(Request, usize),
     /// The job needs the interpreter or a built-in program, and has not started. This request is to follow the sources.
     WantsPrograms(Request),
     /// The task waits for the results of these encoded parts.
@@ -76,7 +76,7 @@ pub enum Reply {
 pub struct Update {
     /// The encoded progress.
     pub progress: Option<Vec<u8>>,
-    /// The encoded report, which is partial until the job has finished.
+    /// The encoded report, which is partial until the job has finished. With `None`, the previous report still holds.
     pub report: Option<Vec<u8>>,
     /// Whether the job has finished.
     pub is_final: bool,
@@ -109,15 +109,23 @@ pub fn unpack<'a, T: Deserialize<'a>>(bytes: &'a [u8]) -> Option<T> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::worker::jobs::WriteRun;
+
+    struct Echo;
+
+    impl Job for Echo {
+        const NAME: &'static str = "Echo";
+        type Request = String;
+        type Progress = ();
+        type Report = String;
+    }
 
     #[test]
     fn messages_survive_encoding() {
-        let request = Request::start::<WriteRun>(&"v1.x".into());
+        let request = Request::start::<Echo>(&"v1.x".into());
         assert_eq!(unpack::<Request>(&pack(&request)), Some(request));
         let reply = Reply::Update(Update { report: Some(pack(&"text")), ..Update::default() });
         let Some(Reply::Update(update)) = unpack(&pack(&reply)) else { panic!("it is an update") };
-        assert_eq!((update.progress::<WriteRun>(), update.report::<WriteRun>()), (None, Some("text".into())));
+        assert_eq!((update.progress::<Echo>(), update.report::<Echo>()), (None, Some("text".into())));
         assert_eq!(unpack::<Reply>(&[255, 255]), None);
     }
 }

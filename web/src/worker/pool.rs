@@ -58,11 +58,12 @@ impl WorkerPool {
     }
 
     /// Starts the helpers, unless they are running: up to one worker for each core, but none that would share the page's thread.
-    pub fn start_helpers(&self) {
+    /// `workers_max` includes the first worker.
+    pub fn start_helpers(&self, workers_max: usize) {
         let cores = web_sys::window().map_or(1, |window| window.navigator().hardware_concurrency() as usize);
         if self.0.borrow().workers[&FIRST].client.has_thread() {
             let started = self.0.borrow().started;
-            (started..cores.min(WORKERS_MAX)).for_each(|_| self.add_worker());
+            (started..cores.min(WORKERS_MAX).min(workers_max)).for_each(|_| self.add_worker());
         }
     }
 
@@ -89,8 +90,8 @@ impl WorkerPool {
     }
 
     fn receive(&self, index: usize, reply: Result<Reply, String>) {
-        if matches!(reply, Ok(Reply::WantsHelpers(_))) {
-            self.start_helpers();
+        if let Ok(Reply::WantsHelpers(_, workers_max)) = reply {
+            self.start_helpers(workers_max);
         }
         let mut state = self.0.borrow_mut();
         let event = state.receive(index, reply);
@@ -108,9 +109,11 @@ impl State {
     fn receive(&mut self, index: usize, reply: Result<Reply, String>) -> Option<WorkerEvent> {
         match reply {
             Ok(Reply::Ready | Reply::Defined(_) | Reply::WantsPrograms(_)) => {}
+            // Only the first busy worker's progress is shown. That of several parts in turn would be unreadable.
+            Ok(Reply::Update(_)) if self.workers.range(..index).any(|(_, own)| !own.requests.is_empty()) => {}
             Ok(Reply::Update(update)) => return Some(WorkerEvent::Update(update)),
             Ok(Reply::Refused(reason)) if index == FIRST => return Some(WorkerEvent::Refused(reason)),
-            Ok(Reply::WantsHelpers(join)) => {
+            Ok(Reply::WantsHelpers(join, _)) => {
                 self.workers.values().skip(1).for_each(|own| own.client.send(&join))
             }
             Ok(Reply::Parts(parts)) => self.waiting.extend(parts),

@@ -1,20 +1,23 @@
 //! The worker's side of the channel: reads requests, runs tasks in slices, and answers calls.
 
-use super::any_task::{AnyTask, UNREADABLE};
+use super::any_task::AnyTask;
 use super::client::{message_bytes, post_bytes};
-use super::jobs::{self, Cache};
-use super::messages::{Job, Reply, Request, Update, pack, unpack};
+use super::jobs::{self, Cache, Started};
+use super::messages::{Reply, Request, Update, pack, unpack};
 use crate::protocols::{self, PROGRAMS};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use js_sys::Date;
 use playground_service::Status;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
+use std::collections::VecDeque;
 use std::rc::{Rc, Weak};
 use web_sys::MessagePort;
 
 /// The shortest time between two updates of a running task.
 const UPDATE_MS_MIN: f64 = 100.0;
+/// The shortest time between two reports of a part's progress. Painting them takes time from the workers.
+const PART_PROGRESS_MS_MIN: f64 = 500.0;
 /// A task works at least this many times as long as its last update took, so that large partial reports do not slow it.
 const WORK_PER_UPDATE: f64 = 20.0;
 
@@ -29,8 +32,8 @@ pub struct Server {
     task: Option<Box<dyn AnyTask>>,
     schedule: Schedule,
     cache: Cache,
-    /// The last update of the call that has just been answered, until it is sent.
-    answer: Option<Update>,
+    /// The parts of each unanswered [`Request::Play`], oldest first. The first entry is being played.
+    plays: VecDeque<Vec<Vec<u8>>>,
     /// The port's listener. It owns the server, until [`Server::stop`] removes it.
     listener: Option<EventListener>,
 }
@@ -62,7 +65,7 @@ impl Server {
                 task: None,
                 schedule,
                 cache,
-                answer: None,
+                plays: VecDeque::new(),
                 listener: None,
             })
         });
@@ -78,22 +81,6 @@ impl Server {
         server.borrow_mut().listener = Some(listener);
         port.start();
         reply(&port, &Reply::Ready);
-    }
-
-    /// Answers a call.
-    pub(super) fn call<J: Job>(
-        &mut self,
-        request: &[u8],
-        answer: impl FnOnce(J::Request, Call<'_, J::Progress>) -> Result<J::Report, String>,
-    ) -> Result<(), String> {
-        let port = &self.port;
-        let on_progress = &mut |progress: J::Progress| {
-            reply(port, &Reply::Update(Update { progress: Some(pack(&progress)), ..Update::default() }));
-        };
-        let call = Call { cache: &mut self.cache, on_progress };
-        let report = Some(pack(&answer(unpack(request).ok_or(UNREADABLE)?, call)?));
-        self.answer = Some(Update { report, is_final: true, ..Update::default() });
-        Ok(())
     }
 
     fn handle(&mut self, request: Request) {
@@ -126,7 +113,12 @@ impl Server {
                     reply(&port, &Reply::Defined(PROGRAMS.has_interpreter()));
                 });
             }
-            Request::Play(parts) => self.play(parts),
+            Request::Play(parts) => {
+                self.plays.push_back(parts);
+                if let Some(server) = self.this.upgrade().filter(|_| self.plays.len() == 1) {
+                    wasm_bindgen_futures::spawn_local(async move { while play(&server).await.is_some() {} });
+                }
+            }
             Request::Add(results) => {
                 let Some(task) = &mut self.task else { return };
                 results.iter().for_each(|result| task.add(result));
@@ -150,8 +142,8 @@ impl Server {
         if let Some(outcome) = outcome {
             return reply(&self.port, &outcome);
         }
-        if let Some(request) = self.task.as_ref().and_then(|task| task.helper_request()) {
-            reply(&self.port, &Reply::WantsHelpers(Request::Join(name, request)));
+        if let Some((request, workers_max)) = self.task.as_ref().and_then(|task| task.helper_request()) {
+            reply(&self.port, &Reply::WantsHelpers(Request::Join(name, request), workers_max));
         }
         self.work();
     }
@@ -159,11 +151,16 @@ impl Server {
     /// Drops the task, and starts another. Returns a refusal, or the answer to a call.
     fn replace_task(&mut self, name: &str, request: &[u8]) -> Option<Reply> {
         (self.task, self.schedule) = (None, Schedule::default());
-        match jobs::start(self, name, request) {
-            Ok(task) => self.task = task,
-            Err(reason) => return Some(Reply::Refused(reason)),
+        match jobs::start(name, request, &mut self.cache, &|progress| send_progress(&self.port, progress)) {
+            Ok(Started::Task(task)) => {
+                self.task = Some(task);
+                None
+            }
+            Ok(Started::Answered(report)) => {
+                Some(Reply::Update(Update { report: Some(report), is_final: true, ..Update::default() }))
+            }
+            Err(reason) => Some(Reply::Refused(reason)),
         }
-        self.answer.take().map(Reply::Update)
     }
 
     /// Advances the task for one slice, or until it waits for parts. Schedules the next slice, so that waiting messages are
@@ -179,6 +176,13 @@ impl Server {
             if parts.is_empty() {
                 status = task.advance();
             } else {
+                if task.is_finishing() {
+                    // The page then has the finding even if these parts never end.
+                    reply(
+                        &self.port,
+                        &Reply::Update(Update { worked_ms: schedule.worked_ms, ..task.update() }),
+                    );
+                }
                 reply(&self.port, &Reply::Parts(parts));
             }
         }
@@ -194,17 +198,6 @@ impl Server {
         if status == Status::Finished || Date::now() >= schedule.update_due_ms {
             self.send_update();
         }
-    }
-
-    /// Plays parts, at least one, until the slice is over.
-    fn play(&mut self, mut parts: Vec<Vec<u8>>) {
-        let Some(task) = &mut self.task else { return };
-        let (deadline_ms, mut results) = (Date::now() + self.slice_ms, Vec::new());
-        while results.len() < parts.len() && (results.is_empty() || Date::now() < deadline_ms) {
-            results.push(task.play(&parts[results.len()]));
-        }
-        let unplayed = parts.split_off(results.len());
-        reply(&self.port, &Reply::Played { results, unplayed });
     }
 
     fn send_update(&mut self) {
@@ -225,11 +218,32 @@ impl Server {
     }
 }
 
-/// What a call may use besides its request.
-pub(super) struct Call<'a, Progress> {
-    pub(super) cache: &'a mut Cache,
-    /// Sends the progress to the page.
-    pub(super) on_progress: &'a mut dyn FnMut(Progress),
+/// Answers the oldest request to play: plays its parts, at least one, until the slice is over. Returns `None` if there is no
+/// request or no task.
+async fn play(server: &RefCell<Server>) -> Option<()> {
+    let mut parts = std::mem::take(server.borrow_mut().plays.front_mut()?);
+    let port = server.borrow().port.clone();
+    let deadline_ms = Date::now() + server.borrow().slice_ms;
+    let mut results = Vec::new();
+    while results.len() < parts.len() && (results.is_empty() || Date::now() < deadline_ms) {
+        let port = port.clone();
+        let sent_ms = Cell::new(Date::now());
+        let on_progress = Box::new(move |progress| {
+            if Date::now() >= sent_ms.get() + PART_PROGRESS_MS_MIN {
+                sent_ms.set(Date::now());
+                send_progress(&port, progress);
+            }
+        });
+        let result = server.borrow_mut().task.as_mut()?.play(&parts[results.len()], on_progress);
+        results.push(result.await);
+    }
+    let unplayed = parts.split_off(results.len());
+    reply(&port, &Reply::Played { results, unplayed });
+    server.borrow_mut().plays.pop_front().map(drop)
+}
+
+fn send_progress(port: &MessagePort, progress: Vec<u8>) {
+    reply(port, &Reply::Update(Update { progress: Some(progress), ..Update::default() }));
 }
 
 fn reply(port: &MessagePort, reply: &Reply) {

@@ -1,6 +1,5 @@
 //! A judged recording: its summary, its JSON and its exit status.
 
-use super::module::Seeds;
 use crate::error::{Error, Result, Status};
 use crate::output::report::{BAD, FAINT, GOOD, LITERAL, PLAIN, Report, STRONG, WARNING, cell};
 use crate::output::text::shell_word;
@@ -30,6 +29,17 @@ pub(super) struct Outcome {
     pub overrides: String,
     /// The seeds of a module that have led to this recording.
     pub seeds: Option<Seeds>,
+}
+
+/// The result of a module's seeds, besides the run that is recorded.
+#[derive(Serialize)]
+pub(super) struct Seeds {
+    /// The number of seeds that passed, before the first that did not.
+    pub valid: usize,
+    pub sentence: String,
+    /// The file of the shortened case.
+    pub case: Option<String>,
+    pub replay_command: Option<String>,
 }
 
 #[derive(Serialize)]

@@ -3,9 +3,10 @@
 use super::{S, Script, Topology};
 use playground_engine::internal::Stream;
 use playground_recording::{Nemesis, Setup, Workload};
+use serde::{Deserialize, Serialize};
 
 /// What a test does.
-#[derive(Debug, Clone, PartialEq)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Options {
     /// The workload, the seed, the nemeses, and what only the check needs. The harness fills in the topology.
     pub setup: Setup,
@@ -96,7 +97,7 @@ pub(super) enum Purpose {
 }
 
 /// How the delays of messages vary.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LatencyDistribution {
     /// Always the mean.
     Constant,

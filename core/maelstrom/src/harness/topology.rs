@@ -1,9 +1,10 @@
 //! The neighbours that the `broadcast` workload offers to nodes.
 
 use playground_recording::EndpointId;
+use serde::{Deserialize, Serialize};
 
 /// An arrangement of the nodes. It is advice: any node can send to any other.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Topology {
     /// The smallest square that holds all nodes, filled row by row.
     Grid,

@@ -21,12 +21,10 @@ struct Context {
     memory: Option<Memory>,
 }
 
-impl Compiler {
-    /// Compiles a module, on all cores.
-    ///
-    /// # Errors
-    /// Why it is invalid, as a clause.
-    pub fn new(prepared: &Prepared) -> Result<Self, String> {
+impl Engine for Compiler {
+    type Instance = Pin<Box<dyn Future<Output = wasmtime::Result<()>>>>;
+
+    fn new(prepared: &Prepared) -> Result<Self, String> {
         let mut config = Config::new();
         config
             .async_support(true)
@@ -39,10 +37,6 @@ impl Compiler {
             imports: prepared.imports.clone(),
         })
     }
-}
-
-impl Engine for Compiler {
-    type Instance = Pin<Box<dyn Future<Output = wasmtime::Result<()>>>>;
 
     fn instantiate(&self, host: Host) -> Result<Self::Instance, String> {
         let mut store = Store::new(self.module.engine(), Context { host, memory: None });

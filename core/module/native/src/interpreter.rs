@@ -28,21 +28,15 @@ struct Context {
     call: Option<(Import, Vec<u64>)>,
 }
 
-impl Interpreter {
-    /// Validates a module.
-    ///
-    /// # Errors
-    /// Why it is invalid, as a clause.
-    pub fn new(prepared: &Prepared) -> Result<Self, String> {
+impl Engine for Interpreter {
+    type Instance = Instance;
+
+    fn new(prepared: &Prepared) -> Result<Self, String> {
         let mut config = Config::default();
         config.set_max_recursion_depth(RECURSION_DEPTH_MAX).set_max_stack_height(STACK_BYTES);
         let module = Module::new(&wasmi::Engine::new(&config), &prepared.wasm).map_err(invalid)?;
         Ok(Self { module, imports: prepared.imports.clone() })
     }
-}
-
-impl Engine for Interpreter {
-    type Instance = Instance;
 
     fn instantiate(&self, host: Host) -> Result<Instance, String> {
         let mut store = Store::new(self.module.engine(), Context { host, memory: None, call: None });

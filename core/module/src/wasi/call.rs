@@ -1,6 +1,6 @@
 //! One call's arguments, its access to memory, and the ways in which it fails.
 
-use crate::Memory;
+use crate::memory::Memory;
 
 /// The most buffers of a read or write, and the most subscriptions of a poll.
 const ITEMS_MAX: usize = 1_024;
@@ -10,7 +10,7 @@ pub(super) type Answer<T = ()> = Result<T, Failure>;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Failure {
     Errno(u16),
-    /// The process waits, or has stopped. The call is repeated if it resumes.
+    /// The process waits, or has stopped. The call is repeated if the process resumes.
     Suspend,
 }
 
@@ -32,7 +32,7 @@ pub(super) const SPIPE: Failure = Failure::Errno(70);
 pub(super) struct Call<'a> {
     arguments: &'a [u64],
     memory: &'a mut dyn Memory,
-    /// What it returns unless it fails. Only the hooks return anything but 0.
+    /// The value that the call returns unless it fails. Only the hooks return anything but 0.
     pub(super) result: i32,
     pub(super) moved_bytes: u64,
 }

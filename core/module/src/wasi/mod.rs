@@ -12,14 +12,14 @@ mod transfer;
 pub(crate) use disk::Disk;
 pub(crate) use process::{Printed, Process, Wait};
 
-use crate::Memory;
+use crate::memory::Memory;
 use call::{Answer, Call, Failure, NOTSUP};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// The units of work that a call counts for, besides the bytes that it moves.
 const CALL_WORK: u64 = 200;
 
-/// The other side of one instance's imports. Its clones are the same process.
+/// Answers the calls that one instance makes to its imports. Clones share the same process.
 #[derive(Clone)]
 pub struct Host(Arc<Mutex<Process>>);
 
@@ -32,7 +32,7 @@ impl Host {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Returns the result of a call, or `None` if the engine must suspend the instance. An `i32` argument may be extended either way.
+    /// Returns the result of a call, or `None` if the engine must suspend the instance. An `i32` argument may be sign-extended or zero-extended.
     pub fn call(&self, import: Import, arguments: &[u64], memory: &mut dyn Memory) -> Option<i32> {
         let (mut process, mut call) = (self.process(), Call::new(arguments, memory));
         process.check_growth(&call);
@@ -67,7 +67,7 @@ impl Import {
         self.0.0
     }
 
-    /// Returns its parameters, a colon and its results, with `i` for `i32` and `l` for `i64`.
+    /// Returns the function's parameters, a colon and its results, with `i` for `i32` and `l` for `i64`.
     pub(crate) fn signature(self) -> &'static str {
         self.0.1
     }

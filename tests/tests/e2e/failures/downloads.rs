@@ -16,11 +16,7 @@ type Download = (&'static str, &'static str, Task);
 const NEEDED: &[Download] = &[
     ("catalogue/programs.json", "#systems", OPEN_CATALOGUE),
     ("course/quorums.md", "?lesson=course/quorums.md", OPEN_LESSON),
-    ("modules/dialog.js", "#recording", OPEN_MODULE_DIALOG),
     ("modules/example.wasm", "#recording", CHOOSE_EXAMPLE_MODULE),
-    ("modules/modules.js", "#recording", OPEN_MODULE_DIALOG),
-    ("modules/modules_bg.wasm", "#recording", OPEN_MODULE_DIALOG),
-    ("modules/worker.js", "#recording", OPEN_MODULE_DIALOG),
     ("programs/editor.js", "#program", OPEN_EDITOR),
     ("programs/interpreter.js", "#program", PLAY_PROGRAM),
     ("programs/quickjs.wasm", "#chain", OPEN_PROGRAM_LINK),

@@ -10,8 +10,8 @@
     job: window.name,
     /** Whether to terminate the next helper worker that gets a `Play` request, before its reply arrives. */
     helper: false,
-    /** Names of the module tester's methods, in order. The worker that is asked to run the next method is terminated. */
-    methods: [],
+    /** The number of the `Play` request, counted from 1, whose worker is terminated before its reply arrives. */
+    play: 0,
   });
   Object.defineProperty(navigator, "hardwareConcurrency", { value: 2 });
 
@@ -21,10 +21,6 @@
   Worker.prototype.postMessage = function (message, transfer) {
     if (message instanceof MessagePort) workers.set(message, this);
     postToWorker.call(this, message, transfer);
-    if (Array.isArray(message) && message[0] === faults.methods[0]) {
-      faults.methods.shift();
-      this.onmessage = () => this.terminate();
-    }
   };
 
   /** `Play` requests to the first worker, held until a helper worker joins. Otherwise the first worker could do the whole job. */
@@ -46,6 +42,9 @@
         if (kind === START && new TextDecoder().decode(bytes.slice(2, 2 + nameLength)) === faults.job) {
           isDoomed = true;
           faults.job = "";
+        } else if (kind === PLAY && faults.play > 0) {
+          faults.play -= 1;
+          isDoomed = faults.play === 0;
         } else if (kind === JOIN && faults.helper) {
           isHelper = hasHelper = true;
           held.splice(0).forEach((send) => send());

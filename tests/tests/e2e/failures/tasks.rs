@@ -315,16 +315,10 @@ pub(super) const HANDOUT: Task = Task {
     result: (".save-as-html", "Downloading"),
 };
 
-pub(super) const OPEN_MODULE_DIALOG: Task = Task {
-    start: |page| click_text(page, ".recording-drop button", "Test a Go program"),
-    panel: "#page",
-    result: (".module[open]", "Test a Go program"),
-};
-
 pub(super) const CHOOSE_EXAMPLE_MODULE: Task = Task {
     start: |page| {
-        (OPEN_MODULE_DIALOG.start)(page)?;
-        click_text(page, ".module[open] button", "Use the example")
+        click_text(page, ".recording-drop button", "Test a Go program")?;
+        click_text(page, ".module [open] button", "Use the example")
     },
     panel: ".module",
     result: (".module .recording-drop", "example.wasm"),
@@ -333,7 +327,18 @@ pub(super) const CHOOSE_EXAMPLE_MODULE: Task = Task {
 pub(super) const TEST_MODULE: Task = Task {
     start: |page| page.click(".module .primary"),
     panel: ".module",
-    result: (".module-status", "shortened to 1 operation, 1 fault and 2 nodes"),
+    result: (".recording-finding", "lost in the partition"),
+};
+
+pub(super) const TEST_RIGHT_MODULE: Task = Task {
+    start: |page| {
+        CHOOSE_EXAMPLE_MODULE.run(page)?;
+        fill(page, "#module-arguments", "retry")?;
+        fill(page, "#module-seeds", "3")?;
+        (TEST_MODULE.start)(page)
+    },
+    panel: ".module",
+    result: (".module-status", "Valid. 3 seeds passed."),
 };
 
 pub(super) const FIND_IN_RANDOM_RUNS: Task = Task {

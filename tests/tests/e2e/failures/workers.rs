@@ -4,6 +4,7 @@ use super::tasks::*;
 use super::{VISIT, open, retry_in, wait_for_retry};
 use crate::drafts::fill;
 use crate::element::IDLE_PAGE;
+use crate::modules::reopened_dialog_says;
 use crate::steps::{ready, says};
 use anyhow::{Context, Result};
 use playground_tests::Page;
@@ -116,7 +117,7 @@ fn every_job_of_the_worker_is_ended_by_some_test() {
         .filter_map(|entry| entry.split([';', '(', ' ']).next());
     let sessions = [SEARCHES, TOOLS, COURSE, PROGRAMS].concat();
     let in_tables = sessions.iter().flat_map(|(_, jobs)| jobs.iter().map(|(job, _)| *job));
-    let in_own_steps = ["CompleteCondition", "TestLab", "TraceRun"];
+    let in_own_steps = ["CompleteCondition", "TestLab", "TestModule", "TraceRun"];
     assert_eq!(BTreeSet::from_iter(names), in_tables.chain(in_own_steps).collect());
 }
 
@@ -197,24 +198,24 @@ fn the_parts_of_an_ended_helper_go_to_the_other_worker() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_modules_seed_goes_to_a_new_worker_and_a_found_failure_is_always_reported() {
+fn a_modules_seed_goes_to_another_worker_and_a_found_failure_is_always_reported() {
     with_faults("ended-modules", |page| {
-        let prepare = |page: &mut Page, methods: &[&str]| {
+        open(page, "#recording")?;
+        end_a_helper(page, &TEST_RIGHT_MODULE)?;
+
+        // With one seed there is one worker. Its first part is the seed, and its second part is the shortening.
+        let doom_part = |page: &mut Page, number: u32| {
             open(page, "#recording")?;
             CHOOSE_EXAMPLE_MODULE.run(page)?;
-            fill(page, ".module [name=seeds]", "1")?;
-            page.eval_with("faults.methods = arguments[0]", &[methods.into()])
+            fill(page, "#module-seeds", "1")?;
+            page.eval_with("faults.play = arguments[0]", &[number.into()])
         };
-        prepare(page, &["runSeed", "shorten"])?;
+        doom_part(page, 2)?;
         (TEST_MODULE.start)(page)?;
-        says(
-            page,
-            ".module-status",
-            "It could not be shortened: the browser has stopped a background task.",
-        )?;
-        page.wait_for(".recording-finding")?;
+        reopened_dialog_says(page, "It could not be shortened: the browser has stopped a background task.")?;
 
-        prepare(page, &["runSeed", "runSeed"])?;
-        fail_and_retry(page, &TEST_MODULE)
+        doom_part(page, 1)?;
+        fail_and_retry(page, &TEST_MODULE)?;
+        reopened_dialog_says(page, "shortened to 1 operation, 1 fault and 2 nodes")
     });
 }

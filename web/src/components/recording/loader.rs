@@ -2,24 +2,20 @@
 
 use super::files::{self, Listed, Source};
 use super::state::Opened;
+use crate::navigation::location;
 use crate::state::{TaskHandle, use_task};
 use crate::worker::jobs::OpenRecording;
+use js_sys::Reflect;
 use playground_maelstrom::check::Verdict;
 use playground_maelstrom::store::{self, Overrides, Run};
 use std::cell::RefCell;
 use std::rc::Rc;
-use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 use yew::prelude::*;
 
 const NO_RUN: &str = "it has no recording, and no history.edn of a Maelstrom run";
-
-#[wasm_bindgen]
-extern "C" {
-    #[wasm_bindgen(catch, js_namespace = playgroundLoader, js_name = testModule)]
-    async fn test_module(file: Option<File>, on_recording: JsValue) -> Result<JsValue, JsValue>;
-}
+const NO_JSPI: &str = "this browser lacks JSPI, with which a module waits for messages. Use a current Chrome or Firefox, or quorum";
 
 #[derive(Clone, PartialEq)]
 pub(super) enum Status {
@@ -27,6 +23,8 @@ pub(super) enum Status {
     Closed,
     /// The user is choosing a file or a run.
     Choosing,
+    /// The dialog that tests a module is open.
+    TestingModule,
     Reading,
     /// The reason is a clause.
     Failed(String),
@@ -49,6 +47,8 @@ pub(super) struct Folder {
 pub(super) struct Loader {
     status: UseStateHandle<Status>,
     folder: UseStateHandle<Rc<Folder>>,
+    /// The module that was chosen last.
+    module: UseStateHandle<Option<File>>,
     /// Counts attempts, so that a cancelled one ignores what the browser has read for it.
     attempt: Rc<RefCell<u32>>,
     task: TaskHandle<OpenRecording>,
@@ -58,7 +58,14 @@ pub(super) struct Loader {
 #[hook]
 pub(super) fn use_loader(on_open: Callback<Rc<Opened>>) -> Loader {
     let (status, folder) = (use_state(|| Status::Closed), use_state(Rc::default));
-    Loader { status, folder, attempt: use_mut_ref(|| 0), task: use_task::<OpenRecording>(), on_open }
+    Loader {
+        status,
+        folder,
+        module: use_state(|| None),
+        attempt: use_mut_ref(|| 0),
+        task: use_task::<OpenRecording>(),
+        on_open,
+    }
 }
 
 impl Loader {
@@ -88,18 +95,26 @@ impl Loader {
         self.status.set(status);
     }
 
-    /// Shows the dialog of `static/modules/`, and opens the recordings that it makes.
+    pub(super) fn module(&self) -> Option<&File> {
+        self.module.as_ref()
+    }
+
+    pub(super) fn set_module(&self, file: File) {
+        self.module.set(Some(file));
+    }
+
+    /// Opens the dialog that tests a module. Without a file, the dialog keeps its last module.
     pub(super) fn test_module(&self, file: Option<File>) {
-        self.reset(Status::Closed);
-        let (loader, own) = (self.clone(), self.clone());
-        let on_recording =
-            Closure::<dyn Fn(JsValue)>::new(move |file: JsValue| own.open(Source::Files(vec![file.into()])));
-        spawn_local(async move {
-            if let Err(error) = test_module(file.clone(), on_recording.into_js_value()).await {
-                let retry = loader.callback(move |loader, ()| loader.test_module(file.clone()));
-                loader.reset(Status::Interrupted(js_sys::Error::from(error).message().into(), retry));
-            }
-        });
+        let has_jspi = Reflect::get(&js_sys::global(), &"WebAssembly".into())
+            .and_then(|api| Reflect::has(&api, &"Suspending".into()));
+        if location::site_of_saved_file().is_some() {
+            self.reset(Status::Failed("it is not part of this saved file".into()));
+        } else if has_jspi == Ok(true) {
+            file.into_iter().for_each(|file| self.set_module(file));
+            self.reset(Status::TestingModule);
+        } else {
+            self.reset(Status::Failed(NO_JSPI.into()));
+        }
     }
 
     /// Opens the only run of a source, or offers its runs. A module is offered a test.

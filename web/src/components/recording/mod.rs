@@ -11,6 +11,7 @@ mod help;
 mod lists;
 mod loader;
 mod log;
+mod module;
 mod opener;
 mod picture;
 mod side;
@@ -48,6 +49,7 @@ pub fn RecordingPage(RecordingPageProps { notices, children }: &RecordingPagePro
     let send = Callback::from(state.dispatcher());
     let loader = use_loader(send.reform(Action::Open));
     let is_shown = layout.dialog == Some(DialogKind::Recording);
+    let module_dialog = module::use_module_dialog(loader.clone(), is_shown);
     let open = {
         let loader = loader.clone();
         dispatcher.reform(move |source| {
@@ -74,7 +76,7 @@ pub fn RecordingPage(RecordingPageProps { notices, children }: &RecordingPagePro
         return html! { <ContextProvider<RecordingOpener> context={(*opener).clone()}>{ children.clone() }</ContextProvider<RecordingOpener>> };
     }
     let handle = state.viewer.clone().map(|viewer| ViewerHandle { viewer, send });
-    html! { <Shown {handle} {loader} notices={notices.clone()} /> }
+    html! { <><Shown {handle} {loader} notices={notices.clone()} />{ module_dialog }</> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -116,7 +118,7 @@ fn Shown(ShownProps { handle, loader, notices }: &ShownProps) -> Html {
                     <transport::Transport handle={handle.clone()} on_help={set_help.reform(|()| true)} />
                 </footer>
                 <side::Side ..handle.clone() />
-                if is_opening {
+                if is_opening && *loader.status() != Status::TestingModule {
                     <Dialog title="Open a recording" on_close={loader.callback(|loader, ()| loader.reset(Status::Closed))}>
                         { opener::opener(loader) }
                     </Dialog>

@@ -148,7 +148,7 @@ impl<J: Job> TaskHandle<J> {
     /// Loads the workers of a task that can be spread, so that it starts sooner.
     pub fn load_workers(&self) {
         let worker = &mut self.runner.state.borrow_mut().worker;
-        worker.get_or_insert_with(|| WorkerPool::start(self.runner.listener())).start_helpers();
+        worker.get_or_insert_with(|| WorkerPool::start(self.runner.listener())).start_helpers(usize::MAX);
     }
 
     /// Ends the worker unless it is busy. Only that frees the memory of a large job.

@@ -157,8 +157,13 @@ impl State {
         }
         self.phase = match event {
             _ if !self.phase.is_busy() => return None,
+            WorkerEvent::Update(update) if update.report.is_none() && !update.is_final => {
+                self.latest.progress = decode(&update).progress;
+                return None;
+            }
             WorkerEvent::Update(update) => {
-                (self.latest, self.worked_ms) = (decode(&update), update.worked_ms);
+                self.latest = decode(&update);
+                self.worked_ms = update.worked_ms;
                 match self.latest.report {
                     _ if !update.is_final => return None,
                     Some(_) => Phase::Finished,
@@ -218,6 +223,8 @@ mod tests {
     fn a_cancelled_job_keeps_its_partial_report_until_it_is_cleared() {
         let mut state = running();
         receive(&mut state, 1, false);
+        // The progress of a part comes without a report.
+        state.receive(WorkerEvent::Update(Update::default()), |_| Decoded::default());
         state.cancel();
         assert!(!receive(&mut state, 2, true));
         assert_eq!((reports(&state), &state.phase), ([Some(1), None], &Phase::Cancelled));

@@ -2,7 +2,7 @@
 //!
 //! The run's events are collected once, so that each further drawing is quick.
 
-use super::session_of;
+use super::link::session_of;
 use crate::worker::viewport::{
     DiagramDrawing, HighlightedEvent, LEFT, Position, RIGHT, SPAN_MIN_US, Viewport,
 };

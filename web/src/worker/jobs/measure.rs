@@ -1,6 +1,6 @@
 //! Computes and formats a run's measures.
 
-use super::recipe_of;
+use super::link::recipe_of;
 use playground_engine::measure::{Reading, Unit, digits};
 use playground_engine::timeline::GaugeView;
 use playground_engine::view::Curve;
@@ -59,7 +59,7 @@ pub struct Gauge {
 pub(super) fn run(link: &str) -> Result<RunMeasures, String> {
     let (entry, recipe) = recipe_of(link)?;
     let session = entry.open(&recipe).map_err(|error| error.to_string())?;
-    let measures = entry.measure(&*session);
+    let counts = session.timeline().sent_by_kind();
     let rows =
         session.readings().into_iter().map(|Reading { view: measure, value, theory, .. }| MeasureRow {
             title: measure.title.into(),
@@ -71,7 +71,7 @@ pub(super) fn run(link: &str) -> Result<RunMeasures, String> {
     let kinds = session.meta().messages.iter().enumerate();
     let sent = kinds.map(|(at, kind)| SentRow {
         name: kind.name.into(),
-        count: grouped(measures.sent.get(at).copied().unwrap_or(0)),
+        count: grouped(counts.get(at).copied().unwrap_or(0)),
     });
     let gauges = entry.gauges(&recipe).map_err(|error| error.to_string())?.into_iter();
     let gauges = gauges.map(|GaugeView { title, unit, curves }| Gauge { title: title.into(), unit, curves });

@@ -3,7 +3,9 @@
 pub mod diagram;
 pub mod history;
 pub mod likelihood;
+mod link;
 pub mod measure;
+pub mod module;
 pub mod program;
 mod recording;
 pub mod sweep;
@@ -11,6 +13,7 @@ pub mod text;
 
 pub use history::{CheckHistory, CheckImport};
 pub use likelihood::MeasureCurve;
+pub use module::TestModule;
 pub use playground_export::Export;
 pub use playground_service::check::Check as TestProgram;
 pub use playground_service::compare::protocols::CompareProtocols;
@@ -23,18 +26,16 @@ pub use playground_service::shorten::Shorten;
 pub use recording::OpenRecording;
 pub use sweep::SweepVariants;
 
-use super::any_task::{self, AnyTask};
-use super::messages::Job;
-use super::server::Server;
+use super::any_task::{self, AnyTask, UNREADABLE};
+use super::messages::{Job, pack, unpack};
 use super::viewport::{DiagramDrawing, Viewport};
 use crate::navigation::TextError;
 use crate::protocols;
+use link::{recipe_of, session_of};
 use playground_course::lesson::{self, Checked};
-use playground_engine::entry::Entry;
 use playground_engine::internal::{Completer, Completion};
 use playground_engine::recipe::Recipe;
 use playground_engine::script::Aliases;
-use playground_engine::session::Session;
 use playground_service::Task;
 use playground_service::questions::{self, Question};
 
@@ -64,14 +65,14 @@ macro_rules! jobs {
             type Report = $report;
         })*
 
-        /// Starts the task with this name, or has the server answer the call.
-        pub(super) fn start(server: &mut Server, name: &str, request: &[u8]) -> Result<Option<Box<dyn AnyTask>>, String> {
+        /// Starts the task with this name, or answers the call. `on_progress` gets the encoded progress of a call.
+        pub(super) fn start(name: &str, request: &[u8], cache: &mut Cache, on_progress: &dyn Fn(Vec<u8>)) -> Result<Started, String> {
             match name {
-                $(stringify!($task) => any_task::serial::<$task>(request).map(Some),)*
+                $(stringify!($task) => any_task::serial::<$task>(request).map(Started::Task),)*
                 $(stringify!($parallel) => {
-                    any_task::parallel::<$parallel>(request, None $(.or(Some($extend as fn(&mut $parallel))))?).map(Some)
+                    any_task::parallel::<$parallel>(request, None $(.or(Some($extend as fn(&mut $parallel))))?).map(Started::Task)
                 })*
-                $(stringify!($call) => server.call::<$call>(request, $answer).map(|()| None),)*
+                $(stringify!($call) => answer_call::<$call>(request, cache, on_progress, $answer),)*
                 _ => Err(format!("the worker has no job “{name}”")),
             }
         }
@@ -95,6 +96,7 @@ jobs! {
         Find then Find::find_another;
         MeasureCurve;
         TestLab;
+        TestModule;
         TestProgram;
     }
     calls {
@@ -159,17 +161,28 @@ pub(super) struct Cache {
     diagram: Option<diagram::Diagram>,
 }
 
-/// Returns a link's protocol and recipe.
-fn recipe_of(link: &str) -> Result<(&'static Entry, Recipe), String> {
-    let recipe = Recipe::from_link(link).map_err(|error| error.to_string())?;
-    let entry = protocols::find(&recipe.protocol).map_err(|error| error.to_string())?;
-    Ok((entry, recipe))
+/// A job whose request has been accepted.
+pub(super) enum Started {
+    Task(Box<dyn AnyTask>),
+    /// The encoded report of a call.
+    Answered(Vec<u8>),
 }
 
-/// Returns the session of a run, at its last step.
-fn session_of(link: &str) -> Result<Box<dyn Session>, String> {
-    let (entry, recipe) = recipe_of(link)?;
-    entry.open(&recipe).map_err(|error| error.to_string())
+/// What a call may use besides its request.
+struct Call<'a, Progress> {
+    cache: &'a mut Cache,
+    /// Sends the progress to the page.
+    on_progress: &'a mut dyn FnMut(Progress),
+}
+
+fn answer_call<J: Job>(
+    request: &[u8],
+    cache: &mut Cache,
+    on_progress: &dyn Fn(Vec<u8>),
+    answer: impl FnOnce(J::Request, Call<'_, J::Progress>) -> Result<J::Report, String>,
+) -> Result<Started, String> {
+    let call = Call { cache, on_progress: &mut |progress| on_progress(pack(&progress)) };
+    Ok(Started::Answered(pack(&answer(unpack(request).ok_or(UNREADABLE)?, call)?)))
 }
 
 /// Returns the final report of a task.

@@ -1,6 +1,6 @@
 //! Converts between links and texts in the run language, and evaluates goals.
 
-use super::session_of;
+use super::link::session_of;
 use crate::navigation::TextError;
 use crate::navigation::fragment::{self, with_step};
 use crate::protocols;

@@ -9,7 +9,7 @@ use playground_recording::{Nemesis, file};
 use std::process::Command;
 use std::sync::LazyLock;
 
-static EXAMPLE: LazyLock<Vec<u8>> = LazyLock::new(|| {
+pub(crate) static EXAMPLE: LazyLock<Vec<u8>> = LazyLock::new(|| {
     let path = format!("{}/example-{}.wasm", env!("CARGO_TARGET_TMPDIR"), std::process::id());
     let mut rustc = Command::new("rustc");
     rustc.current_dir("../../..").args(["@web/example-module/rustc-arguments", "-o", &path]);

@@ -1,7 +1,7 @@
 //! A lack of memory in the host is not the module's failure.
 
 use crate::{challenge, run};
-use playground_module::{Test, prepare};
+use playground_module::{Engine, Test, prepare};
 use playground_module_native::NativeEngine;
 
 /// Returns a module that asks for a second page of memory, and exits. `limits` are those of its memory.

@@ -4,10 +4,11 @@ mod bad_modules;
 mod broadcast;
 mod calls;
 mod host_faults;
+mod task;
 
 use playground_maelstrom::challenge::Challenge;
 use playground_maelstrom::harness::Options;
-use playground_module::{Run, Test, prepare};
+use playground_module::{Engine, Run, Test, prepare};
 use playground_module_native::NativeEngine;
 
 /// Calls a function with the test of a module.

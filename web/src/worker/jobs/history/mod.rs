@@ -11,7 +11,7 @@ pub use data::{
 };
 pub use import::{CheckImport, CheckedImport, ImportRequest};
 
-use super::session_of;
+use super::link::session_of;
 use layout::arrange;
 use playground_engine::history::{self, End, Format, History, Operation, RECORDED, Value};
 use playground_engine::linearizability::Misfit;

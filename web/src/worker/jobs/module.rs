@@ -1,14 +1,21 @@
-//! The browser's engine. `static/modules/engine.js` has the other side.
+//! Tests a module on the browser's WebAssembly engine. `static/modules/engine.js` has the other side.
 
-use js_sys::{Function, Uint8Array};
+use js_sys::{RangeError, TypeError, Uint8Array};
 use playground_module::{Engine, Host, Import, Memory, Prepared, Yield};
 use wasm_bindgen::prelude::*;
+
+/// The test of a module in the page.
+pub type TestModule = playground_service::module::TestModule<Browser>;
 
 /// Takes an import's index, its arguments and the memory.
 type OnCall = Closure<dyn Fn(usize, Vec<u64>, Uint8Array) -> Option<i32>>;
 
 #[wasm_bindgen]
 extern "C" {
+    /// Only a Web Worker defines this function, because a run would block the page's thread. Elsewhere it throws a `TypeError`.
+    #[wasm_bindgen(catch, js_namespace = playgroundLoader, js_name = compileModule)]
+    fn compile_module(wasm: &[u8]) -> Result<Compiled, JsValue>;
+
     type Compiled;
     #[wasm_bindgen(method, catch)]
     fn instantiate(this: &Compiled, on_call: &OnCall) -> Result<Instance, JsValue>;
@@ -20,7 +27,8 @@ extern "C" {
     fn end(this: &Instance);
 }
 
-pub(crate) struct Process {
+/// A running instance of a module.
+pub struct Process {
     instance: Instance,
     _on_call: OnCall,
 }
@@ -31,22 +39,24 @@ impl Drop for Process {
     }
 }
 
-pub(crate) struct Browser {
+/// A module that the browser has compiled.
+pub struct Browser {
     compiled: Compiled,
     imports: Vec<Import>,
 }
 
-impl Browser {
-    pub(crate) fn new(module: &Prepared, compile: &Function) -> Result<Self, String> {
-        let compiled = compile.call1(compile, &Uint8Array::from(&module.wasm[..]));
-        let compiled =
-            compiled.map_err(|error| format!("it is not valid WebAssembly: {}", message(error)))?;
-        Ok(Self { compiled: compiled.unchecked_into(), imports: module.imports.clone() })
-    }
-}
-
 impl Engine for Browser {
     type Instance = Process;
+
+    fn new(module: &Prepared) -> Result<Self, String> {
+        match compile_module(&module.wasm) {
+            Ok(compiled) => Ok(Self { compiled, imports: module.imports.clone() }),
+            Err(error) if error.is_instance_of::<TypeError>() => {
+                Err("a worker could not be loaded. Check the connection, and test again".into())
+            }
+            Err(error) => Err(format!("it is not valid WebAssembly: {}", message(error))),
+        }
+    }
 
     fn instantiate(&self, host: Host) -> Result<Self::Instance, String> {
         let imports = self.imports.clone();
@@ -85,8 +95,9 @@ impl Memory for View {
     }
 }
 
+/// Returns the message of an error that the module has caused. A lack of memory is not the module's fault, and fails the worker.
 fn message(error: JsValue) -> String {
-    error
-        .dyn_into::<js_sys::Error>()
-        .map_or("the browser is out of memory".into(), |error| error.message().into())
+    // Firefox throws a string when it is out of memory.
+    let error = error.dyn_into::<js_sys::Error>().ok().filter(|error| !error.is_instance_of::<RangeError>());
+    error.expect("the browser is out of memory").message().into()
 }

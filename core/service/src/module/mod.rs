@@ -1,0 +1,183 @@
+//! Tests a WebAssembly module under many seeds, and shortens the failure of the first seed that is not valid.
+//!
+//! A module's instance cannot be copied, so a run cannot be split. Each part, and each slice, is a whole run or the whole shortening.
+//! A part therefore reports its own progress while it is played.
+
+mod player;
+mod report;
+mod schedule;
+
+pub use player::{Input, Part, PartResult, Progress};
+pub use report::{Outcome, Report, RunSummary};
+pub use schedule::Plan;
+
+use crate::{Parallel, Status, Task};
+use player::Player;
+use playground_engine::explore::Job;
+use playground_maelstrom::harness::Options;
+use playground_module::{Engine, Test, prepare};
+use playground_program::Catalogue;
+use pollster::block_on;
+use schedule::Schedule;
+use serde::{Deserialize, Serialize};
+use std::pin::Pin;
+use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
+use std::sync::{Arc, Mutex};
+
+/// The maximum number of seeds that are handed out together.
+const ROUND_SEEDS_MAX: usize = 24;
+/// The maximum number of nodes in all workers together. A browser reserves gigabytes of addresses for each node, and limits their total.
+const WORKER_NODES_MAX: usize = 50;
+
+/// The test of a module on the engine `E`. Each error is a clause that continues “This can't be tested: ”.
+pub struct TestModule<E> {
+    /// The module's file, for the helpers.
+    wasm: Vec<u8>,
+    player: Arc<Player<E>>,
+    schedule: Schedule,
+}
+
+/// A module and its test.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Request {
+    /// The module's file.
+    #[serde(with = "serde_bytes")]
+    pub wasm: Vec<u8>,
+    /// The program's arguments.
+    pub arguments: Vec<String>,
+    /// The options of the test. Their seed is ignored.
+    pub options: Options,
+    /// The runs to play.
+    pub plan: Plan,
+}
+
+impl<E: Engine + Sync> TestModule<E> {
+    /// Plays all parts on threads that share the compiled module. `on_progress` also gets the number of seeds that have passed.
+    ///
+    /// Once `should_stop` returns `true`, the outcome is the interrupted run, or the shortest failure so far.
+    ///
+    /// # Errors
+    /// A run could not be played.
+    pub fn finish_on(
+        &mut self,
+        threads: usize,
+        run_jobs: &dyn Fn(Vec<Job<'_>>),
+        should_stop: &(dyn Fn() -> bool + Sync),
+        on_progress: &(dyn Fn(usize, Progress) + Sync),
+    ) -> Result<Outcome, String> {
+        let player = &*self.player;
+        // A copy of `Schedule::end`, which a run reads after every event without taking the lock.
+        let end = AtomicUsize::new(usize::MAX);
+        let schedule = Mutex::new(&mut self.schedule);
+        let lock = || schedule.lock().expect("a test does not panic");
+        let work = || loop {
+            let Some(part) = lock().next_part() else { return };
+            let index = part.index;
+            let is_cancelled = || index >= end.load(Relaxed) || should_stop();
+            let result =
+                block_on(player.play(part, &is_cancelled, &|own| on_progress(lock().valid_count(), own)));
+            let mut schedule = lock();
+            schedule.add(result);
+            end.store(schedule.end(), Relaxed);
+        };
+        run_jobs((0..threads).map(|_| Box::new(&work) as Job<'_>).collect());
+        let (input, run) = self.schedule.recorded_run()?.ok_or("there is no seed")?;
+        Ok(Outcome {
+            valid_count: self.schedule.valid_count(),
+            sentence: self.schedule.sentence(),
+            input: input.clone(),
+            run: run.clone(),
+        })
+    }
+
+    /// Plays a run again, and passes the lines that the options ask for to `log`.
+    ///
+    /// # Errors
+    /// The run could not be played.
+    pub fn log(
+        &self,
+        input: &Input,
+        should_stop: &dyn Fn() -> bool,
+        log: &dyn Fn(&str),
+    ) -> Result<(), String> {
+        block_on(input.run(&Test { log, ..self.player.test(should_stop) })).map(drop)
+    }
+}
+
+impl<E: Engine + 'static> Task for TestModule<E> {
+    type Request = Request;
+    type Error = String;
+    type Progress = Progress;
+    /// An error means that a run could not be played. It is no verdict on the module.
+    type Report = Result<Report, String>;
+
+    fn start(_: Catalogue, Request { wasm, arguments, options, plan }: Request) -> Result<Self, String> {
+        let module = prepare(&wasm)?;
+        let player = Player { engine: E::new(&module)?, module, options, arguments };
+        Ok(Self { wasm, player: Arc::new(player), schedule: Schedule::new(plan) })
+    }
+
+    fn advance(&mut self) -> Status {
+        let Some(part) = self.schedule.next_part() else { return Status::Finished };
+        let result = self.play(part);
+        self.add(result);
+        Status::Running
+    }
+
+    fn progress(&self) -> Progress {
+        self.schedule.progress()
+    }
+
+    fn report(&self) -> Self::Report {
+        Ok(Report {
+            valid_count: self.schedule.valid_count(),
+            sentence: self.schedule.sentence(),
+            run: self.schedule.recorded_run()?.map(|(input, run)| RunSummary::new(input, run)).transpose()?,
+        })
+    }
+
+    fn is_finishing(&self) -> bool {
+        self.schedule.has_failure()
+    }
+}
+
+impl<E: Engine + 'static> Parallel for TestModule<E> {
+    type Part = Part;
+    type PartResult = PartResult;
+
+    fn helper_request(&self) -> Request {
+        Request {
+            wasm: self.wasm.clone(),
+            arguments: self.player.arguments.clone(),
+            options: self.player.options.clone(),
+            plan: Plan::Seeds { seeds: vec![], should_shorten: false },
+        }
+    }
+
+    fn workers_max(&self) -> usize {
+        (WORKER_NODES_MAX / self.player.options.node_names.len()).min(self.schedule.end()).max(1)
+    }
+
+    /// The rounds start small, because most wrong programs fail one of the first seeds.
+    fn next_parts(&mut self) -> Vec<Part> {
+        let count = ROUND_SEEDS_MAX.min(self.schedule.valid_count() + 1);
+        std::iter::from_fn(|| self.schedule.next_part()).take(count).collect()
+    }
+
+    fn play(&mut self, part: Part) -> PartResult {
+        block_on(self.play_async(part, |_| {}))
+    }
+
+    fn play_async(
+        &mut self,
+        part: Part,
+        on_progress: impl Fn(Progress) + 'static,
+    ) -> Pin<Box<dyn Future<Output = PartResult>>> {
+        let player = Arc::clone(&self.player);
+        Box::pin(async move { player.play(part, &|| false, &on_progress).await })
+    }
+
+    fn add(&mut self, result: PartResult) {
+        self.schedule.add(result);
+    }
+}

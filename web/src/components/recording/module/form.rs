@@ -1,0 +1,140 @@
+//! The fields that choose a module's test.
+
+use crate::ui::{Checkbox, CorrectionOutput, NumberField, Select, SelectOption};
+use playground_engine::time::S;
+use playground_maelstrom::challenge::Challenge;
+use playground_maelstrom::harness::Options;
+use playground_module::DEFAULT_SEED_COUNT;
+use playground_recording::text::shell_word;
+use playground_recording::{Nemesis, Workload};
+use playground_service::module::Plan;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// The time limit of a test that is not a challenge, in seconds.
+const SECONDS: u64 = 20;
+/// The operations per second of a test that is not a challenge.
+const RATE: u32 = 20;
+
+/// What the user has chosen.
+#[derive(Clone)]
+pub(super) struct Form {
+    /// A challenge's id, a workload's name, or nothing.
+    pub test: String,
+    /// A challenge ignores the nodes and the faults.
+    pub nodes: u64,
+    pub faults: Vec<Nemesis>,
+    pub seed_count: u64,
+    pub first_seed: u64,
+    pub arguments: String,
+}
+
+impl Form {
+    pub(super) fn new() -> Self {
+        Self {
+            test: String::new(),
+            nodes: 3,
+            faults: vec![],
+            seed_count: DEFAULT_SEED_COUNT,
+            first_seed: 1,
+            arguments: String::new(),
+        }
+    }
+
+    pub(super) fn plan(&self) -> Plan {
+        Plan::Seeds {
+            seeds: (self.first_seed..self.first_seed + self.seed_count).collect(),
+            should_shorten: true,
+        }
+    }
+
+    pub(super) fn arguments(&self) -> Vec<String> {
+        self.arguments.split_whitespace().map(String::from).collect()
+    }
+
+    /// Returns the options of the chosen test, with the command that runs the same test in `quorum`.
+    pub(super) fn options(&self) -> Option<Options> {
+        let Self { test, nodes, faults, .. } = self;
+        let (mut options, words) = if let Some(challenge) = Challenge::named(test) {
+            (challenge.test(), format!("--challenge {test}"))
+        } else {
+            let mut options = Options::new(Workload::named(test)?, Some(*nodes as usize));
+            options.time_limit_us = SECONDS * S;
+            options.rate = RATE.into();
+            options.setup.nemeses.clone_from(faults);
+            options.setup.consistency_models = vec!["strict-serializable".into()];
+            let names = Vec::from_iter(faults.iter().map(|own| own.name())).join(",");
+            let nemesis = if names.is_empty() { names } else { format!(" --nemesis {names}") };
+            (options, format!("-w {test} --node-count {nodes} --time-limit {SECONDS} --rate {RATE}{nemesis}"))
+        };
+        let arguments =
+            String::from_iter(self.arguments().iter().map(|word| format!(" {}", shell_word(word))));
+        let separator = if arguments.is_empty() { "" } else { " --" };
+        options.setup.command =
+            format!("quorum maelstrom test {words} --bin node.wasm{separator}{arguments}");
+        Some(options)
+    }
+
+    fn set_fault(&mut self, fault: Nemesis, is_on: bool) {
+        let is_chosen = |own: &Nemesis| if *own == fault { is_on } else { self.faults.contains(own) };
+        self.faults = Nemesis::ALL.into_iter().filter(is_chosen).collect();
+    }
+}
+
+pub(super) fn fields(form: &UseStateHandle<Form>) -> Html {
+    let mut options = vec![SelectOption::new("", "Choose a challenge or a workload")];
+    options.extend(
+        Challenge::ALL
+            .map(|own| SelectOption::new(own.id, format!("Gossip Glomers {}: {}", own.id, own.title))),
+    );
+    options
+        .extend(Workload::ALL.map(|own| SelectOption::new(own.name(), format!("Workload: {}", own.name()))));
+    let oninput = edit(form, |form, event: InputEvent| {
+        form.arguments = event.target_unchecked_into::<HtmlInputElement>().value();
+    });
+    html! {
+        <>
+            <label class="module-field">
+                { "Test" }
+                <Select label="Test" {options} value={form.test.clone()} on_change={edit(form, |form, test| form.test = test)} />
+            </label>
+            if Workload::named(&form.test).is_some() {
+                <div class="row" role="group" aria-label="Nodes and faults">
+                    { number("module-nodes", "Nodes", form.nodes, 25, edit(form, |form, count| form.nodes = count)) }
+                    <div class="module-faults">
+                        for fault in Nemesis::ALL {
+                            <Checkbox
+                                label={fault.name()}
+                                checked={form.faults.contains(&fault)}
+                                on_change={edit(form, move |form, is_on| form.set_fault(fault, is_on))}
+                            />
+                        }
+                    </div>
+                    <CorrectionOutput />
+                </div>
+            }
+            <div class="row">
+                { number("module-seeds", "Seeds", form.seed_count, 1_000_000, edit(form, |form, count| form.seed_count = count)) }
+                { number("module-first-seed", "First seed", form.first_seed, 1_000_000_000, edit(form, |form, seed| form.first_seed = seed)) }
+                <label class="module-field module-arguments">
+                    { "Arguments" }
+                    <input id="module-arguments" value={form.arguments.clone()} autocomplete="off" autocapitalize="none" spellcheck="false" {oninput} />
+                </label>
+                <CorrectionOutput />
+            </div>
+        </>
+    }
+}
+
+fn number(id: &'static str, label: &str, value: u64, max: u64, on_change: Callback<u64>) -> Html {
+    html! { <label class="module-field">{ label }<NumberField {id} {value} range={1..=max} {on_change} /></label> }
+}
+
+fn edit<T: 'static>(form: &UseStateHandle<Form>, change: impl Fn(&mut Form, T) + 'static) -> Callback<T> {
+    let form = form.clone();
+    Callback::from(move |value| {
+        let mut changed = (*form).clone();
+        change(&mut changed, value);
+        form.set(changed);
+    })
+}
