@@ -35,7 +35,7 @@ fn bundle(libraries: &Libraries, scripts: &[&str], folder: &Path) -> Result<()> 
     let mut esbuild = program(libraries.esbuild());
     esbuild.args(scripts.iter().map(|path| root().join("static").join(path)));
     esbuild.args(["--bundle", "--minify", "--format=esm", "--target=es2022"]);
-    esbuild.args(["--loader:.d.ts=text", "--loader:.css=text"]);
+    esbuild.arg("--loader:.d.ts=text");
     esbuild.arg("--log-level=warning").arg(format!("--outdir={}", std::path::absolute(folder)?.display()));
     // An alias is resolved in the working folder. The workspace's own `node_modules` may be absent or outdated.
     esbuild.args(libraries.packages.iter().map(|package| format!("--alias:{0}={0}", package.name())));

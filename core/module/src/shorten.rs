@@ -2,7 +2,9 @@
 //!
 //! The recovery keeps its length, so a slow but correct program is not made to fail.
 
-use crate::{Case, Engine, Run, Test};
+use crate::case::Case;
+use crate::engine::Engine;
+use crate::test::{Run, Test};
 use playground_analysis::search::DeltaDebugging;
 use playground_engine::time::{MS, S};
 use playground_maelstrom::check::{Finding, Verdict};

@@ -1,9 +1,8 @@
 //! The parts that the panels of tools and dialogs share.
 
 use crate::state::{Phase, TaskHandle};
-use crate::ui::focus;
+use crate::ui::hooks::use_focus_fallback;
 use crate::worker::messages::Job;
-use web_sys::Element;
 use yew::prelude::*;
 
 /// Properties of [`ToolPanel`].
@@ -22,13 +21,7 @@ pub struct ToolPanelProps {
 /// The root element of a tool. If the focused element in it disappears, such as a Start button, the panel takes the focus.
 #[component]
 pub fn ToolPanel(ToolPanelProps { id, class, label, children }: &ToolPanelProps) -> Html {
-    let node = use_node_ref();
-    let focused = node.cast::<Element>().filter(|panel| panel.contains(focus::active_element().as_deref()));
-    use_effect(move || {
-        if let Some(panel) = focused.filter(|_| focus::active_element().is_none()) {
-            focus::focus(&panel);
-        }
-    });
+    let node = use_focus_fallback();
     html! {
         <section ref={node} {id} class={class.clone()} data-tool-panel="" tabindex="-1" aria-label={label}>
             { children.clone() }

@@ -79,7 +79,11 @@ fn fail_and_retry(page: &Page, task: &Task) -> Result<()> {
     (task.start)(page)?;
     wait_for_retry(page, task.panel)?;
     says(page, "body", "he browser has stopped a background task")?;
+    assert_eq!(page.count(".find-tested")?, 0);
     retry_in(page, task.panel)?;
+    if task.panel == ".explore" {
+        page.wait_until("return document.activeElement !== document.body")?;
+    }
     task.wait_for_result(page)
 }
 

@@ -36,6 +36,7 @@ use playground_course::lesson::{self, Checked};
 use playground_engine::internal::{Completer, Completion};
 use playground_engine::recipe::Recipe;
 use playground_engine::script::Aliases;
+use playground_program::trace::Trace;
 use playground_service::Task;
 use playground_service::questions::{self, Question};
 
@@ -147,7 +148,7 @@ jobs! {
         PlayText(String) -> Result<text::Played, TextError>, (u64, String) =
             |text, call| Ok(text::play(&text, call.on_progress));
         /// Traces a program's run up to a step, for the debugger. The request ends with the step at which a stage has failed the run.
-        TraceRun((Recipe, u64, Option<u64>)) -> (Recipe, String), () =
+        TraceRun((Recipe, u64, Option<u64>)) -> (Recipe, Trace), () =
             |(recipe, until, failed_at), _| program::trace(recipe, until, failed_at);
         /// Writes the run with an address in the run language.
         WriteRun(String) -> String, () = |address, _| text::write(&address);

@@ -54,10 +54,7 @@ pub(super) fn scenario(slug: &str, id: &str) -> Result<String, String> {
     Ok(fragment::of_session(&*opened.session, opened.opens_at))
 }
 
-/// Returns the run again, and its trace as JSON.
-pub(super) fn trace(recipe: Recipe, until: u64, failed_at: Option<u64>) -> Result<(Recipe, String), String> {
-    let json =
-        serde_json::to_string(&Trace::of_tested_run(protocols::catalogue(), &recipe, until, failed_at)?)
-            .expect("a trace is plain data");
-    Ok((recipe, json))
+/// Returns the recipe with its trace, so that the page can tell which run a trace belongs to.
+pub(super) fn trace(recipe: Recipe, until: u64, failed_at: Option<u64>) -> Result<(Recipe, Trace), String> {
+    Trace::of_tested_run(protocols::catalogue(), &recipe, until, failed_at).map(|trace| (recipe, trace))
 }
