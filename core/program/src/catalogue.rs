@@ -32,7 +32,7 @@ impl Catalogue {
         Self { protocols, programs: Some(programs) }
     }
 
-    /// Returns the protocols in Rust, and then the built-in programs that it has.
+    /// Returns the protocols in Rust, and then the built-in programs whose sources have been added.
     pub fn all(self) -> impl Iterator<Item = &'static Entry> {
         let programs = PROGRAM_NAMES.iter().filter_map(move |(slug, _)| self.find(slug).ok());
         self.protocols.iter().chain(programs)
@@ -113,7 +113,7 @@ struct Contents {
 }
 
 impl Programs {
-    /// Creates one without an interpreter or a source.
+    /// Creates an empty set of programs, without an interpreter.
     pub const fn new() -> Self {
         let contents = Contents { built_in: vec![], loaded: vec![], needs_download: false };
         Self { interpreter: OnceLock::new(), contents: Mutex::new(contents) }
@@ -129,7 +129,7 @@ impl Programs {
         _ = self.interpreter.set((interpreter, Entry::without_checker::<Interpreted>()));
     }
 
-    /// Returns whether it can load programs.
+    /// Returns whether an interpreter has been supplied.
     pub fn has_interpreter(&self) -> bool {
         self.interpreter.get().is_some()
     }

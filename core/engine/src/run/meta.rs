@@ -119,7 +119,7 @@ impl Meta {
         self.slug.starts_with(PROGRAM_PREFIX) || is_built_in_program(self.slug)
     }
 
-    /// Returns the role that a program declares under this name. One without roles shows `running`, which is the status.
+    /// Returns the role that a program declares under this name. `running`, which a program without roles shows, is a status.
     pub(crate) fn own_role(&self, name: &str) -> Option<&'static str> {
         let role = self.roles.iter().copied().find(|own| own.eq_ignore_ascii_case(name));
         role.filter(|_| self.is_program() && !matches!(self.roles, ["running"] | ["running", "service"]))

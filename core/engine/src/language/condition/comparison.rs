@@ -216,7 +216,7 @@ impl Comparison {
         let is_exact = |text: &str| fit_of(grammar, label, text) == Fit::Exactly;
         let is_time = |text: &str| matches!(Quantity::parse(text), Some(Quantity::Time(_)));
         let alternatives: Vec<&str> = whole.split(" or ").collect();
-        // A program declares no values, so any single word can be one of them.
+        // A program declares no values, so any single word can be a value.
         let is_list_of_words = grammar.cast.meta.is_program() && alternatives.len() > 1;
         let is_choice =
             |text: &str| is_exact(text) || is_list_of_words && text.chars().all(char::is_alphanumeric);
@@ -255,7 +255,7 @@ impl Comparison {
         self.is_declared && self.labels().all(|own| own.label.is_known)
     }
 
-    /// Says so if the value is to contain a word that is in none of its forms.
+    /// Returns an error text if the comparison asks for a word that the value can never contain.
     pub(super) fn never_contains(&self) -> Option<String> {
         let (Relation::Contains, Operand::Literals(literals)) = (self.relation, &self.operand) else {
             return None;
@@ -345,7 +345,7 @@ fn is_part_of(grammar: Grammar<'_>, label: &Label, text: &str) -> bool {
         && forms.any(|form| form.contains(' ') && form.contains('{'))
 }
 
-/// Returns false for a word that is in none of the forms of a value.
+/// Returns whether a label's value can contain `text`, judging by the value's declared formats.
 fn can_contain(label: &Label, text: &str) -> bool {
     let has = |part: &str| label.specs.iter().any(|spec| spec.forms.to_lowercase().contains(part));
     label.specs.is_empty()

@@ -9,7 +9,7 @@ use crate::language::selector::Cast;
 use crate::language::words::quoted;
 
 const SEPARATORS: [char; 3] = ['.', '[', ']'];
-/// The most members of one object or list that [`paths`] lists.
+/// Maximum number of members of one object or list that [`paths`] lists.
 const LISTED_MAX: usize = 16;
 
 /// Splits a label into a field and its keys, if it is a path into a program's field.
@@ -19,7 +19,7 @@ pub(super) fn split<'t>(cast: &Cast, label: &'t str) -> Option<(&'t str, Vec<Str
     Some((field, keys.map(String::from).collect()))
 }
 
-/// Explains why no object of a program can have one of some keys.
+/// Returns an error text if one of `keys` can be in none of the program's objects.
 pub(super) fn unknown_key(cast: &Cast, keys: &[String]) -> Option<String> {
     let program = cast.vocabulary.program;
     let known = || program.identifiers.iter().chain(program.words).map(String::as_str);
@@ -53,7 +53,7 @@ pub(super) fn paths<'v>(label: &str, value: &'v Phrase, roster: &[Member]) -> Ve
     all
 }
 
-/// Returns the members of an object, or the objects in a list. One of those has the node that is its `id` as its key, or else its index.
+/// Returns the members of an object, or the objects in a list. A listed object's key is the node in its `id`, or else its index.
 fn members<'v>(value: &'v Phrase, roster: &[Member]) -> Vec<(String, &'v Phrase)> {
     let mut all: Vec<_> = fields(value).map(|(key, own)| (key.to_owned(), own)).collect();
     for (index, item) in
@@ -72,7 +72,7 @@ fn fields(object: &Phrase) -> impl Iterator<Item = (&str, &Phrase)> {
     })
 }
 
-/// Returns what stands between the commas of a value that opens with this bracket.
+/// Returns the comma-separated items of `value`, if the value opens with `bracket`.
 fn items<'v>(value: &'v Phrase, bracket: &'static str) -> Vec<&'v Phrase> {
     match parts(value) {
         [open, inner, _] if *open == bracket.phrase() && *inner != "".phrase() => match parts(inner) {

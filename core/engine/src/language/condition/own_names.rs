@@ -23,18 +23,18 @@ impl Cast {
                 && names.any(|name| words.is_next(name))
     }
 
-    /// Returns whether this is a program with such a field.
+    /// Returns whether the system is a program with a field named `word`.
     pub(super) fn has_field(&self, word: &str) -> bool {
         self.meta.is_program()
             && self.vocabulary.values.iter().any(|spec| spec.label.eq_ignore_ascii_case(word))
     }
 
-    /// Returns whether this is a program with such a type of message.
+    /// Returns whether the system is a program with a type of message named `word`.
     pub(super) fn has_message(&self, word: &str) -> bool {
         self.meta.is_program() && self.meta.messages.iter().any(|kind| kind.name.eq_ignore_ascii_case(word))
     }
 
-    /// Returns whether the next word is a program's role, and ends a state.
+    /// Returns whether the next word is a program's role, and is the last word of a node's state, as in `n1 is done`.
     pub(super) fn is_own_role_next(&self, words: &Words<'_>) -> bool {
         self.meta.own_role(words.peek()).is_some() && words.is_at(1, &["", "and", "or"])
     }
@@ -46,7 +46,7 @@ impl Cast {
     }
 }
 
-/// Parses a leaf that is about a program's property, field or message, where a built-in phrase could take its words.
+/// Parses a simple condition on a program's property, field or message, where a built-in phrase could take its words.
 pub(super) fn read(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Option<Condition>> {
     let (cast, place) = (grammar.cast, words.place());
     if !cast.meta.is_program() {

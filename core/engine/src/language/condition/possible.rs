@@ -1,4 +1,4 @@
-//! Refuses a leaf that can never be true in a system. After `not`, `before` or `without`, it would make any run an answer.
+//! Refuses a leaf of a condition's tree that can never be true in a system. Negated, such a leaf would make any run an answer.
 
 use super::atom::Atom;
 use super::change::{Change, ChangeKind};
@@ -24,7 +24,7 @@ impl Until {
         self.check_order(session, Placeholders::Signs)
     }
 
-    /// Checks that the system has each anomaly. Not even a stored text may name another.
+    /// Fails if the condition names an anomaly that the system cannot have, even in a saved text.
     pub(in crate::language) fn check_anomalies(&self, session: &dyn Session) -> Parsed<()> {
         let why = self.atoms().find_map(|atom| match atom {
             Atom::Anomaly(anomaly) => anomaly.impossible(&Cast::new(session)),
@@ -127,7 +127,7 @@ impl Condition {
     }
 }
 
-/// Says so if a subject or its states need a leader or an operation, and the system has none.
+/// Returns an error text if a subject or its states need a leader or an operation, and the system has none.
 fn lacks(cast: &Cast, subject: &Subject, states: Option<&States>) -> Option<String> {
     let meta = cast.meta;
     let needs_leader = subject.role().is_some_and(|role| States::one(role).needs_leader())

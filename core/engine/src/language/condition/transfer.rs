@@ -11,7 +11,7 @@ use crate::language::selector::Cast;
 use crate::language::words::Words;
 use crate::spec::action::ActionSpec;
 
-/// What else counts as a message of a kind.
+/// Another event that counts as the kind of message that a condition names.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Alias {
     /// A message of this special kind.

@@ -11,12 +11,12 @@ use crate::view::Panel;
 /// A label that nodes show at the current step.
 struct Shown<'a> {
     label: String,
-    /// Its value at the first of them.
+    /// The label's value at the first node that shows the label.
     value: &'a Phrase,
     nodes: Vec<&'a str>,
 }
 
-/// Returns the sentences about each value.
+/// Returns the completion patterns that compare each of the nodes' values.
 pub(super) fn comparisons(cast: &Cast, resolver: &Resolver<'_>) -> Vec<Pattern> {
     let (shown, mut all) = (shown(resolver), vec![]);
     if cast.meta.is_program() {
@@ -26,7 +26,7 @@ pub(super) fn comparisons(cast: &Cast, resolver: &Resolver<'_>) -> Vec<Pattern> 
         return all;
     }
     for spec in cast.vocabulary.values {
-        // A label may come with a role, so all nodes that are named like one that has it are offered.
+        // A node may get the label with a later role, so all nodes whose names have the same first letter are offered.
         let sort = |name: &str| name.chars().next();
         let mut nodes = node_names(cast);
         if let Some(own) = shown.iter().find(|own| own.label == spec.label) {
@@ -75,7 +75,7 @@ fn forms_of(value: &Phrase) -> &'static str {
     }
 }
 
-/// Returns the comparisons of one value. The parser refuses those by size if it has no order.
+/// Returns the comparisons of one value. The parser later refuses comparisons by size if the value has no order.
 fn about(cast: &Cast, subject: &[Slot], forms: &str) -> Vec<Pattern> {
     let sizes = if forms.contains("{time}") { slot(&TIMES) } else { slot(&NUMBERS) };
     let members = examples(cast, if forms.contains("{text}") { "{node}|{number}|{word}" } else { "" });
@@ -89,7 +89,7 @@ fn about(cast: &Cast, subject: &[Slot], forms: &str) -> Vec<Pattern> {
     patterns.filter(|pattern| pattern.0.iter().all(|own| !own.is_empty())).collect()
 }
 
-/// Returns values of the forms that are a fixed text or one placeholder. `{word}` stands for the system's own words.
+/// Returns example values for each format that is a fixed text or one placeholder. `{word}` stands for the system's own words.
 fn examples(cast: &Cast, forms: &str) -> Slot {
     let of = |form| match form {
         "{number}" => NUMBERS.to_vec(),
