@@ -227,7 +227,7 @@ pub fn draw_cut_preview(stroke: &Stroke, frame: &Frame, geometry: &Geometry) -> 
 mod tests {
     use super::*;
     use crate::topology::Placement;
-    use crate::topology::layout::geometry::Roster;
+    use crate::topology::layout::roster::Roster;
     use playground_core::registry::find;
     use playground_engine::recipe::Recipe;
     use playground_engine::view::Lens;
