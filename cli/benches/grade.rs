@@ -1,4 +1,4 @@
-//! The time that `quorum grade` takes for a class's Raft programs, on all cores. `SUBMISSIONS` sets their number.
+//! The time that `quorum grade` takes for a class's Raft programs, on all cores. `SUBMISSIONS` sets the number of programs.
 
 use divan::Bencher;
 use std::fs;
@@ -11,7 +11,7 @@ fn main() {
     divan::main();
 }
 
-/// Every program passes, so no test ends early. Their texts differ, so they share no work.
+/// Every program passes, so no test ends early. The programs' texts differ, so their tests share no work.
 #[divan::bench(sample_count = 1, sample_size = 1)]
 fn raft_submissions(bencher: Bencher) {
     let count: u32 =

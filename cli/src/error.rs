@@ -13,7 +13,7 @@ pub(crate) enum Status {
     Interrupted,
     /// `quorum maelstrom` has no verdict.
     Undecided,
-    /// What `quorum maelstrom` has in place of `Unusable`.
+    /// The arguments or files of `quorum maelstrom` were unusable. Maelstrom has its own exit status for this case.
     Refused,
     /// A node of `quorum maelstrom` failed, or the command itself.
     Crashed,

@@ -9,7 +9,7 @@ use flate2::write::GzEncoder;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, System, ZipWriter};
 
-/// The time of every entry of a tar archive, in Unix seconds. `npm pack` uses the same.
+/// The time of every entry of a tar archive, in Unix seconds. `npm pack` uses the same time.
 pub(crate) const MODIFIED: u64 = 499_162_500;
 
 /// The contents of files by their paths in an archive.

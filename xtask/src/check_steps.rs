@@ -14,7 +14,7 @@ use crate::{imports, npm_package, site, size};
 
 /// The linters use the tests' profile too, and so share their build scripts and macros.
 const PROFILE: &str = "--profile=ci";
-/// Only the linters see this engine, which takes minutes to compile. The smoke test of a release runs it.
+/// Enables Wasmtime, for the linters only, because Wasmtime takes minutes to compile. A release's smoke test runs that engine.
 const WASMTIME: &str = "--features=quorum-cli/wasmtime";
 /// The options of all native tests but the quick ones.
 pub(crate) const FULL_TEST: [&str; 2] = [PROFILE, "--features=playground-core-tests/self-checks"];
@@ -157,7 +157,7 @@ pub(crate) fn size_budget(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
 
 /// The module of the end-to-end tests that run in WebKit.
 const WEBKIT_TESTS: &str = "engines::webkit::";
-/// The module of those that run in Firefox.
+/// The module of the end-to-end tests that run in Firefox.
 const FIREFOX_TESTS: &str = "engines::firefox::";
 
 pub(crate) fn in_chromium(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
@@ -178,7 +178,7 @@ pub(crate) fn in_firefox(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
 fn end_to_end(filter: &[&str], toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
     let mut command = native_test(&FULL_TEST);
     command.args(["--test", "e2e", "--", "--include-ignored"]).args(filter);
-    // One more than the cores, since part of a test is waiting for the browser.
+    // One thread more than there are cores, since part of a test is waiting for the browser.
     let threads = 1 + thread::available_parallelism().map_or(1, usize::from);
     command.arg(format!("--test-threads={threads}")).env("PLAYGROUND_DIST", site::dist());
     run_tests(toolbox.equip(&mut command), log)

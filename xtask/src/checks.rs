@@ -64,7 +64,7 @@ pub(crate) fn run(options: Options) -> bool {
     report.is_success()
 }
 
-/// Says at once what the user must install. The steps that need it come only after many minutes of compiling.
+/// Warns at once if Node.js or Chromium is missing. The steps that need these tools start only after minutes of compiling.
 fn warn_of_missing_system_tools() {
     if let Err(error) = Toolbox::gather_all(&[Tool::Node, Tool::Chromium]) {
         eprintln!("xtask: {error}\nxtask: the steps that need this will fail; the others go on");
@@ -75,7 +75,7 @@ fn warn_of_missing_system_tools() {
 struct Step {
     name: &'static str,
     tools: &'static [Tool],
-    /// Whether it reads `dist/`.
+    /// Whether the step reads `dist/`.
     needs_site: bool,
     action: Action,
 }

@@ -31,7 +31,7 @@ pub(crate) fn get(url: &str, patience_s: u32) -> Result<Vec<u8>> {
     Ok(output.stdout)
 }
 
-/// Installs a tool's binary for this platform into a folder. If one is pinned but cannot be had, it says why.
+/// Installs a tool's binary for this platform into a folder. Prints the reason if a pinned binary can't be installed.
 pub(crate) fn install(name: &str, version: &str, folder: &Path) -> Result<()> {
     let platform = format!("{}-{}", env::consts::OS, env::consts::ARCH);
     let binary = Pinned::find(name, version, &platform).context("no binary is pinned")?;
@@ -41,7 +41,7 @@ pub(crate) fn install(name: &str, version: &str, folder: &Path) -> Result<()> {
 
 /// An archive of a release.
 struct Pinned {
-    /// Its address without the host.
+    /// The archive's address without the host.
     path: String,
     sha256: String,
 }

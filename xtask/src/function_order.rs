@@ -52,7 +52,7 @@ fn sorted(bytes: &[u8]) -> Result<Vec<u8>> {
 struct Function<'a> {
     index: u32,
     type_index: u32,
-    /// The name that it shares with the other instances of a generic function.
+    /// The name that this function shares with the other instances of a generic function.
     name: &'a str,
     body: FunctionBody<'a>,
 }
@@ -95,7 +95,7 @@ fn read_functions(bytes: &[u8]) -> Result<(u32, Vec<Function<'_>>)> {
     Ok((imports, functions))
 }
 
-/// Removes the hash from a name. Drop glue also has its type there.
+/// Removes the hash from a function's name, and also the type from the name of drop glue.
 fn generic_name(name: &str) -> &str {
     const DROP_GLUE: &str = "core::ptr::drop_in_place";
     if name.starts_with(DROP_GLUE) {
@@ -108,7 +108,7 @@ fn generic_name(name: &str) -> &str {
 /// Copies a module with its functions in another order, and without custom sections.
 struct Reordering<'a> {
     functions: &'a [Function<'a>],
-    /// The new index of each function, by its old one.
+    /// The new index of each function, by its old index.
     new_indices: Vec<u32>,
 }
 

@@ -12,7 +12,7 @@ use crate::check_steps::{FULL_TEST, native_test};
 use crate::command::{root, run};
 
 const SYSTEMS: &str = "core/program/systems";
-/// The engine has a list of its own, because its package cannot include files from outside its folder.
+/// The engine's list of built-in programs. The engine's package cannot include files from outside its folder.
 const NAMES: &str = "core/engine/src/base/program_names.in";
 
 /// Tests that write files if `UPDATE_EXPECT` is set.

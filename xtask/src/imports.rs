@@ -38,7 +38,7 @@ pub(crate) fn check(log: &Log) -> Result<()> {
     Ok(())
 }
 
-/// Returns the libraries of [`CRATES`]. They are built together with the page, so that the release build's are reused.
+/// Returns the libraries of [`CRATES`]. They are built together with the page, so that the release build's libraries are reused.
 fn compile(log: &Log) -> Result<Vec<PathBuf>> {
     let mut command = cargo();
     command.args([

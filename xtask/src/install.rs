@@ -79,7 +79,7 @@ pub(crate) fn install(tool: Tool, sudo: Sudo) -> Result<()> {
     }
 }
 
-/// Where wasm-bindgen spends its time. It runs after every edit, so these are worth optimising.
+/// The crates in which wasm-bindgen spends its time. wasm-bindgen runs after every edit, so these crates are optimised.
 const WASM_BINDGEN_HOT_CRATES: [&str; 6] =
     ["walrus", "wasmparser", "wasm-encoder", "leb128fmt", "rustc-demangle", "wasm-bindgen-cli-support"];
 
@@ -139,7 +139,7 @@ fn rust_program(name: &str, version: &str, options: &[&str], why: &str, duration
     })
 }
 
-/// Installs a program of crates.io from the first source that has its binary, and returns whether there was one.
+/// Installs a program of crates.io from the first source that has its binary, and returns whether any source had the binary.
 pub(crate) fn try_prebuilt(name: &str, version: &str) -> bool {
     let sources = [download::install, binstall, conda];
     sources.iter().any(|source| into_cache(name, version, |folder| source(name, version, folder)).is_ok())
@@ -210,7 +210,7 @@ pub(crate) fn into_cache(name: &str, version: &str, fill: impl FnOnce(&Path) -> 
     let temporary = tools::cache_folder(name, &format!("{version}.partial-{}", process::id()));
     fs::create_dir_all(&temporary).with_context(|| format!("cannot write to {}", temporary.display()))?;
     let result = fill(&temporary).and_then(|()| {
-        // What is there was just found unusable, or comes from a concurrent run and equals this copy.
+        // An existing installation was just found unusable, or comes from a concurrent run and equals this copy.
         if destination.exists() {
             fs::remove_dir_all(&destination)?;
         }

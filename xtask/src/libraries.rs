@@ -22,9 +22,9 @@ const DEFAULT_REGISTRY: &str = "https://registry.npmjs.org";
 /// The installed packages.
 #[derive(Debug)]
 pub(crate) struct Libraries {
-    /// The folder that holds their `node_modules`.
+    /// The folder that holds the packages' `node_modules`.
     pub(crate) folder: PathBuf,
-    /// The `dependencies` of `package.json`, and theirs.
+    /// The `dependencies` of `package.json`, and their transitive dependencies.
     pub(crate) packages: Vec<Package>,
     esbuild: Package,
 }
@@ -63,11 +63,11 @@ impl Libraries {
 /// An entry of `package-lock.json`.
 #[derive(Debug)]
 pub(crate) struct Package {
-    /// Its folder, such as `node_modules/@codemirror/view`.
+    /// The package's folder, such as `node_modules/@codemirror/view`.
     pub(crate) path: String,
     pub(crate) version: String,
     pub(crate) licence: String,
-    /// The hash of its tarball.
+    /// The hash of the package's tarball.
     integrity: String,
 }
 
@@ -78,7 +78,7 @@ impl Package {
         Self { path: path.to_owned(), version, licence, integrity }
     }
 
-    /// Returns its name, with the scope.
+    /// Returns the package's name, with the scope.
     pub(crate) fn name(&self) -> &str {
         self.path.rsplit("node_modules/").next().unwrap_or_default()
     }
@@ -88,7 +88,7 @@ impl Package {
         format!("{}/{}/-/{unscoped}-{}.tgz", registry.trim_end_matches('/'), self.name(), self.version)
     }
 
-    /// Checks its tarball, and unpacks that to its path in a folder.
+    /// Checks the hash of the package's tarball, and unpacks the tarball to the package's path under `folder`.
     fn unpack(&self, tarball: &[u8], folder: &Path) -> Result<()> {
         ensure!(
             integrity(tarball) == self.integrity,

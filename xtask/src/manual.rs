@@ -17,7 +17,7 @@ const TOP_LEVEL_PAGES: [&str; 4] = ["ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBU
 /// Stands for a page's description in `static/manual/book.toml`.
 const DESCRIPTION: &str = "PAGE-DESCRIPTION";
 
-/// Writes the manual into a site. A development build does without it if mdBook is not installed.
+/// Writes the manual into a site. A development build has no manual if mdBook is not installed.
 pub(crate) fn write(site: &Path, is_release: bool) -> Result<()> {
     if !is_release && !Tool::MdBook.is_installed() {
         eprintln!("xtask: this site has no manual until `cargo xtask build` has compiled mdBook");
@@ -28,7 +28,7 @@ pub(crate) fn write(site: &Path, is_release: bool) -> Result<()> {
     collect_sources(&source)?;
     run(program(mdbook).arg("build").arg(&source).arg("--dest-dir").arg(&book).env("MDBOOK_LOG", "warn"))?;
     fs::remove_dir_all(source)?;
-    // It has no effect outside the root of a site, and many servers refuse hidden files.
+    // `.nojekyll` has no effect outside the root of a site, and many servers refuse hidden files.
     fs::remove_file(book.join(".nojekyll"))?;
     // mdBook takes the example lessons for chapters, and does not copy them.
     copy_folder(&root().join("docs/examples"), &book.join("examples"))?;

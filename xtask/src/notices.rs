@@ -77,7 +77,7 @@ fn libraries(is_shipped: fn(&str) -> bool) -> Result<Vec<Value>> {
     Ok(described.collect())
 }
 
-/// Describes QuickJS likewise. Its npm package lacks its licence file, which the crate of the native interpreter has.
+/// Describes QuickJS in the format of `cargo metadata`. The npm package lacks the licence file, so `rquickjs-sys` supplies it.
 fn quickjs(metadata: &Value) -> Result<Value> {
     let native = items(&metadata["packages"]).find(|own| own["name"] == "rquickjs-sys");
     let manifest = Path::new(text(native.context("no package rquickjs-sys")?, "manifest_path"));

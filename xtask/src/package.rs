@@ -24,7 +24,7 @@ pub(crate) const LICENCES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
 pub(crate) fn write_site(protocols: &site::Protocols) -> Result<PathBuf> {
     site::build(protocols)?;
     let notices = notices::of(site::PACKAGE, |_| true)?;
-    // The workflow for Pages publishes that folder.
+    // The workflow for Pages publishes `dist/`, so the licences must be there too.
     for (name, bytes) in licences(&notices)? {
         fs::write(site::dist().join(name), bytes)?;
     }

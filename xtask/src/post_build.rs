@@ -1,14 +1,14 @@
 //! Trunk's hook. It adds the [bundled scripts](crate::bundle) and the [manual](crate::manual), joins the style sheets, so that a visitor makes one request for
 //! them, [optimises](crate::wasm_opt) and [sorts the functions](crate::function_order) of a release, and adds hashes to the built site.
 //!
-//! **Those of five folders.** Trunk puts a hash into the name of every file but a worker's and those that it copies. The hook
+//! **The hashes of five folders.** Trunk puts a hash into the name of every file but a worker's and those that it copies. The hook
 //! puts one into the names of the folders `programs`, `modules`, `worker`, `standalone` and `prechecked`, and writes them into the page. A page
 //! therefore gets its own scripts or none, even if the site is updated while it is open or the browser has cached older ones.
 //!
-//! **The inline script's.** The content policy allows that script by its SHA-256, because `'unsafe-inline'` would also allow
+//! **The inline script's hash.** The content policy allows that script by its SHA-256, because `'unsafe-inline'` would also allow
 //! injected scripts. The hash is known only after Trunk has minified the page.
 //!
-//! **Those of the build and of each file.** The service worker stores a build under its hash, and only if every file has
+//! **The hashes of the build and of each file.** The service worker stores a build under its hash, and only if every file has
 //! the listed SHA-256.
 
 use std::collections::BTreeMap;
@@ -33,7 +33,7 @@ const BUILD_HASH: &str = "BUILD-HASH";
 const EMPTY_BUILD: &str = r#"{ hash: "", files: {} }"#;
 /// How many digits of a file's hash the service worker lists. They detect a stale or damaged file; it trusts the server anyway.
 const LISTED_DIGITS: usize = 16;
-/// The folders that the service worker does not store: only other pages use the first, and few visitors the second.
+/// The folders that the service worker does not store: only other pages use `hosts/`, and few visitors use the example module.
 const UNSTORED_FOLDERS: [&str; 2] = ["hosts/", "modules-"];
 const PAGE: &str = "index.html";
 const SERVICE_WORKER: &str = "service-worker.js";

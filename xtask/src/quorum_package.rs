@@ -23,7 +23,7 @@ pub(crate) fn build(target: &str, site: &Path) -> Result<PathBuf> {
     let mut command = cargo_with_site("build", site)?;
     command.args(["--release", "--package", "quorum-cli", "--target", target]);
     if target.ends_with("-msvc") {
-        // Otherwise it needs a DLL that Windows does not include.
+        // Otherwise `quorum.exe` needs a DLL that Windows does not include.
         command.arg(format!("--config=target.{target}.rustflags=['-Ctarget-feature=+crt-static']"));
     }
     run(command.env("CARGO_PROFILE_RELEASE_STRIP", "true"))?;

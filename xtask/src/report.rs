@@ -14,7 +14,7 @@ pub(crate) struct Outcome {
     pub(crate) failed: u64,
     /// Why the step failed or was skipped, or what it measured.
     pub(crate) note: String,
-    /// The time and the name of each of its tests.
+    /// The time and the name of each of the step's tests.
     pub(crate) times: Vec<(Duration, String)>,
 }
 

@@ -16,10 +16,10 @@ use crate::tools::{MDBOOK_VERSION, Tool, Toolbox};
 
 /// The crate with the programs of the page and the worker.
 pub(crate) const PACKAGE: &str = "playground-site";
-/// The environment variable from which that crate takes the built-in programs to list. Without the variable, it lists all.
+/// The environment variable that tells [`PACKAGE`] which built-in programs to list. By default, all programs are listed.
 const PROGRAMS_VARIABLE: &str = "PLAYGROUND_PROGRAMS";
 
-/// The tools of a release build that is measured. Any other does without wasm-opt if that cannot be had.
+/// The tools of a release build whose size or speed is measured. Other builds skip wasm-opt if it is unavailable.
 pub(crate) const RELEASE_TOOLS: [Tool; 4] = [Tool::WasmTarget, Tool::Trunk, Tool::WasmBindgen, Tool::WasmOpt];
 /// The tools that every build needs.
 const BUILD_TOOLS: [Tool; 3] = [Tool::WasmTarget, Tool::Trunk, Tool::WasmBindgen];
@@ -107,7 +107,7 @@ fn gather_while_compiling(profile: &str, protocols: &Protocols) -> Result<Toolbo
     compile.args(["build", "--package", PACKAGE, "--target", WASM_TARGET, "--profile", profile]);
     protocols.select(compile.arg("--bins"));
     thread::scope(|scope| {
-        // Trunk reports a failure again, and `serve` must go on after one.
+        // The exit status is ignored: Trunk reports a compile error again, and `serve` must keep running.
         scope.spawn(|| compile.status());
         // Only a release waits for mdBook to be compiled, in Trunk's hook.
         scope.spawn(|| Tool::MdBook.is_installed() || try_prebuilt("mdbook", MDBOOK_VERSION));
@@ -153,7 +153,7 @@ fn trunk(toolbox: &Toolbox, action: &str, output: &Path, protocols: &Protocols) 
     command
 }
 
-/// Replaces this process by the program, so that a signal to the one stops the other.
+/// Replaces this process by the program, so that a signal to xtask stops the program.
 #[cfg(unix)]
 fn exec(command: &mut Command) -> Result<()> {
     use std::os::unix::process::CommandExt;

@@ -11,7 +11,7 @@ use serde_json::Value;
 use crate::command::{cargo, root, run, target_folder};
 use crate::download;
 
-/// Commands whose answer is the same on every platform, each with a part of it.
+/// Commands whose answer is the same on every platform, each with a text that the answer must contain.
 const COMMANDS: [(&[&str], &str); 7] = [
     (&["replay", "failover.txt"], "fingerprint"),
     (&["find", "raft", "--until", "there are two leaders"], r#""verdict":"found""#),
@@ -25,7 +25,7 @@ const COMMANDS: [(&[&str], &str); 7] = [
 pub(crate) struct SmokeTest<'a> {
     quorum: PathBuf,
     target: &'a str,
-    /// The program that starts it, if it is for another platform.
+    /// The program that starts a `quorum` of another platform, such as Wine.
     runner: Option<&'a str>,
     folder: PathBuf,
 }
@@ -48,7 +48,7 @@ impl<'a> SmokeTest<'a> {
         Ok(Self { quorum, target, runner, folder })
     }
 
-    /// Runs all commands. Returns those that are deterministic with their answers, among them a fingerprint of every system.
+    /// Runs all commands. Returns the deterministic commands with their answers, which include a fingerprint of every system.
     pub(crate) fn run(&self) -> Result<Vec<(String, Vec<u8>)>> {
         let (_, catalogue) = self.answer(&["catalogue"], "slug")?;
         let mut answers = vec![];
@@ -101,7 +101,7 @@ impl<'a> SmokeTest<'a> {
         Ok((line.into(), fs::read(self.folder.join("module.gz"))?))
     }
 
-    /// Writes the site, and fetches one of its files and one of the folder's from the server.
+    /// Runs `quorum site`, then checks that `quorum serve` serves a file of the site and a lesson of the test's folder.
     fn site(&self) -> Result<()> {
         run(&mut self.command(&["site", "public"]))?;
         let mut server = self.command(&["serve", ".", "--port", "0"]).stderr(Stdio::piped()).spawn()?;
@@ -151,7 +151,7 @@ impl<'a> SmokeTest<'a> {
     }
 }
 
-/// Rust's standard library takes random numbers from a DLL that Windows 10 has and Wine 8.0 lacks. This one forwards to the older function.
+/// Builds a substitute for `bcryptprimitives.dll`, which Rust's standard library needs for random numbers and Wine 8.0 lacks.
 fn add_library_for_wine(folder: &Path) -> Result<()> {
     fs::write(folder.join("exports.def"), "EXPORTS\nProcessPrng = advapi32.SystemFunction036\n")?;
     run(Command::new("x86_64-w64-mingw32-gcc")

@@ -142,7 +142,7 @@ impl Tool {
         }
     }
 
-    /// Returns whether it is on `PATH` or in the cache.
+    /// Returns whether the tool is on `PATH` or in the cache.
     pub(crate) fn is_installed(self) -> bool {
         self.find().is_some()
     }
@@ -280,7 +280,7 @@ pub(crate) fn has_geckodriver() -> bool {
     find_geckodriver().is_some()
 }
 
-/// Tests get it through `PATH`: with the variable `GECKODRIVER`, wasm-bindgen's test runner would prefer Firefox to Chromium.
+/// Tests find the driver through `PATH`: with the variable `GECKODRIVER`, wasm-bindgen's test runner would prefer Firefox to Chromium.
 fn find_geckodriver() -> Option<Location> {
     find_program("geckodriver", &[cache_folder("geckodriver", GECKODRIVER_VERSION)], |_| true)
 }

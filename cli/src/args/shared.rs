@@ -25,7 +25,7 @@ const WITH_OPEN: [&str; 13] = [
     "maelstrom check",
 ];
 
-/// The values of these options.
+/// The values of `--output` and `--open`.
 pub(crate) struct SharedOptions {
     pub output: Option<PathBuf>,
     /// The existing files and folders that the other arguments name.
@@ -34,7 +34,7 @@ pub(crate) struct SharedOptions {
 }
 
 impl SharedOptions {
-    /// Adds the options to a subcommand, or to those within it. `outer` is empty, or a subcommand's name and a space.
+    /// Adds the options to a subcommand, or to its nested subcommands. `outer` is empty, or a subcommand's name and a space.
     pub(super) fn add_to(mut command: Command, outer: &str) -> Command {
         let name = format!("{outer}{}", command.get_name());
         if command.has_subcommands() {

@@ -70,7 +70,7 @@ impl Record {
         }
     }
 
-    /// Returns what it is a shard of, and what the other shards must have in common with it.
+    /// Returns the kind of work, such as `sweep`, and the named fields that must be equal in all shards of that work.
     fn identity(&self) -> (&'static str, Vec<(&'static str, String)>) {
         match self {
             Self::Sweep(own) => ("sweep", own.sweep.fields()),

@@ -18,7 +18,7 @@ pub(crate) fn read_bytes(path: &Path, input: &mut dyn Read, bytes_max: usize) ->
     Ok(bytes)
 }
 
-/// Returns the text of a file, with its byte order mark if it has one. `kind`, such as `a run`, names it in errors.
+/// Returns the text of a file, with its byte order mark if it has one. `kind`, such as `a run`, names the file in errors.
 pub(crate) fn read_text(
     path: &Path,
     input: &mut dyn Read,

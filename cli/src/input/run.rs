@@ -81,7 +81,7 @@ impl Run {
             .unwrap_or_default()
     }
 
-    /// Warns if this is a text that goes on after the step at which it opens, for a command that uses it only up to there.
+    /// Adds a note if a run text continues after its opening step. For commands that use the run only up to that step.
     pub(crate) fn note_unused_lines(&self, Opened { session, opens_at }: &Opened, console: &mut Console<'_>) {
         let end = session.length();
         if let Self::Text { name, .. } = self

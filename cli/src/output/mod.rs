@@ -174,7 +174,7 @@ impl<'a> Console<'a> {
         self.out.flush().map_err(write_error)
     }
 
-    /// Records that some input was used, but did less than it seems to say. It is written when the command has ended.
+    /// Adds a note that is printed when the command has ended, for example about input that had no effect.
     pub(crate) fn note(&mut self, text: String) {
         self.notes.push(text);
     }

@@ -22,7 +22,7 @@ pub(super) fn load(path: &Path) -> io::Result<Files> {
     Ok(files)
 }
 
-/// Writes a site into a folder that is new, empty or has an earlier one.
+/// Writes a site into a folder that is new, empty or has an earlier copy of the site.
 pub(super) fn write(files: &Files, folder: &Path) -> io::Result<()> {
     if reloader(&page_of(files)).is_some() {
         return Err(Error::other("it is a build of `cargo xtask serve`: run `cargo xtask build` first"));
@@ -124,7 +124,7 @@ fn meta_tag<'a>(page: &'a str, name: &str) -> Option<&'a str> {
     sections(page, "<meta ", ">").find(|tag| attribute(tag, "name") == Some(name))
 }
 
-/// Returns a value without spaces. The minifier may have removed its quotes.
+/// Returns the value of a tag's attribute. The value must have no spaces. The minifier may have removed the quotes.
 fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
     tag.split([' ', '>']).find_map(|word| Some(word.strip_prefix(name)?.strip_prefix('=')?.trim_matches('"')))
 }

@@ -19,7 +19,7 @@ use std::path::{Path, PathBuf};
 use std::sync::mpsc::RecvTimeoutError;
 use std::time::Duration;
 
-/// The time between two looks for Ctrl-C.
+/// The time between two checks for Ctrl-C.
 const INTERRUPT_INTERVAL: Duration = Duration::from_millis(100);
 
 /// The site's zip archive, which `cargo xtask package` and `cargo xtask install` put into the program.
@@ -126,7 +126,7 @@ fn announce_and_wait(
     }
     let monitor = Monitor::start(console.environment, &TimeLimit::NONE);
     let advice = if opens && browser::open(&address) { "" } else { "Open that address in a browser. " };
-    // The browser shows the page even if nobody reads this.
+    // The browser shows the page even if nobody reads standard error.
     let _ = writeln!(
         std::io::stderr(),
         "The {subject} is at {address}\n{advice}Press Ctrl-C to stop serving it."

@@ -28,7 +28,7 @@ pub(super) struct Server {
     pub notes: Receiver<String>,
 }
 
-/// Serves the files in a random folder that keeps out whoever has not been given it.
+/// Serves the files under a random path, so that only someone who has the address can read them.
 pub(super) fn start_private(files: Files) -> io::Result<Server> {
     let mut secret = [0; 16];
     getrandom::fill(&mut secret).map_err(|error| io::Error::other(error.to_string()))?;

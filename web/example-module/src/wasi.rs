@@ -47,7 +47,7 @@ pub(crate) fn now_ns() -> u64 {
     time
 }
 
-/// Returns whether there is input before a time.
+/// Waits for standard input until the monotonic clock reaches `until_ns`. Returns whether there is input.
 pub(crate) fn wait_for_input(until_ns: u64) -> bool {
     let (clock, input, is_absolute) = (0, 1, 1);
     let subscriptions = [

@@ -1,4 +1,4 @@
-//! The interpreter of the page, its worker and the npm package. `static/programs/interpreter.js` has the other side.
+//! The interpreter of the page, its worker and the npm package. `static/programs/interpreter.js` is the JavaScript side.
 
 use js_sys::{Array, Function, Promise, Reflect};
 use playground_program::Programs;
@@ -19,7 +19,7 @@ fn is_connected() -> bool {
 /// Starts QuickJS with the host's function `loadInterpreter`, unless it runs already.
 ///
 /// # Errors
-/// That function fails.
+/// `load` fails.
 pub async fn connect(load: &Function) -> Result<Interpreter, JsValue> {
     if !is_connected() {
         let math = Closure::<dyn Fn(String, f64, f64) -> f64>::new(|name: String, x, y| math(&name, x, y));

@@ -114,7 +114,7 @@ impl<'de, const MIN: u64, const MAX: u64> Deserialize<'de> for Whole<MIN, MAX> {
 pub(crate) struct Callback(Function);
 
 impl Callback {
-    /// Calls it, and returns whether it cancels the work by returning `false`.
+    /// Calls the callback, and returns whether it cancels the work by returning `false`.
     pub(crate) fn cancels(&self, progress: &JsValue) -> Result<bool> {
         Ok(self.0.call1(&JsValue::UNDEFINED, progress)?.as_bool() == Some(false))
     }

@@ -13,7 +13,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
-/// The states after which a search stops by default. It blocks its thread, so this is lower than the command line's.
+/// The default of `maxStates`. A search blocks its thread, so the default is lower than on the command line.
 const STATES: u64 = 100_000;
 /// The most states that a search may be asked for, since wasm has at most 4 GB of memory.
 const STATES_MAX: u64 = 1_000_000;

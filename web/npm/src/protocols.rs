@@ -3,7 +3,7 @@
 use playground_core::registry;
 use playground_program::{Catalogue, Programs};
 
-/// It has no interpreter until `initPrograms` is called.
+/// The loaded programs. There is no interpreter until `initPrograms` is called.
 pub(crate) static PROGRAMS: Programs = Programs::new();
 
 pub(crate) fn catalogue() -> Catalogue {

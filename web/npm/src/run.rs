@@ -41,7 +41,7 @@ impl Run {
         Ok(Self { entry, session: session.into(), aliases: aliases.into() })
     }
 
-    /// Replaces the session by one of `recipe`, at `step`.
+    /// Replaces the session with a new session of `recipe`, at `step`.
     fn reopen(&self, recipe: &Recipe, step: u64) -> Result<()> {
         let mut session = self.entry.open(recipe)?;
         session.seek(step);
@@ -108,7 +108,7 @@ impl Run {
     pub fn play(&self, #[wasm_bindgen(unchecked_param_type = "string")] lines: &JsValue) -> Result<f64> {
         let lines = arguments::text("lines", lines)?;
         let (recipe, step) = (self.session.borrow().recipe(), self.session.borrow().present());
-        // The session keeps the steps that a command replaces as a branch, up to a limit. The package has no use for them.
+        // The session keeps the steps that a command replaces as a branch, up to a limit. The package has no use for branches.
         if self.session.borrow().branches().len() >= BRANCHES_MAX {
             self.reopen(&recipe, step)?;
         }

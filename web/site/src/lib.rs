@@ -43,7 +43,7 @@ included! {
     "ping-pong" => playground_coordination::ping_pong,
 }
 
-/// Returns whether the site lists a built-in program. `cargo xtask build --protocols` sets the variable.
+/// Returns whether the site lists a built-in program. `cargo xtask build --protocols` sets `PLAYGROUND_PROGRAMS`.
 fn lists_program(slug: &str) -> bool {
     option_env!("PLAYGROUND_PROGRAMS").is_none_or(|slugs| slugs.split(',').any(|own| own == slug))
 }

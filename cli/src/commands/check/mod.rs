@@ -96,7 +96,7 @@ impl Check {
         })
     }
 
-    /// Returns the program's title, the report, and why that is partial.
+    /// Returns the program's title, the report, and the reason if the report is partial.
     fn test(
         &self,
         is_built_in: bool,
@@ -105,7 +105,7 @@ impl Check {
         let file = (!is_built_in).then(|| read_program(Path::new(&self.file), console.input));
         let monitor = Monitor::start(console.environment, &self.time_limit);
         let watchdog = Watchdog::new(Arc::new(monitor.stop_test()));
-        // Loading runs the program's code too. `Setup` then finds it loaded, or reports the error.
+        // Loading runs the program's code too. `Setup` then finds the program loaded, or reports the error.
         if let Some(Ok(source)) = file
             && let Err(why) = watchdog.run(move || _ = catalogue().load(&source), || ())
         {

@@ -17,7 +17,7 @@ pub(super) fn numbered(path: &Path, count: usize) -> Vec<PathBuf> {
     file_numbers(count).map(named).collect()
 }
 
-/// Refuses a path in a missing folder, and one that leads to the file that the run was read from, by whatever name or link.
+/// Refuses a path in a missing folder, and any path or link to the file that the run was read from.
 pub(super) fn check(path: &Path, run: &Run) -> Result<()> {
     let name = path.display();
     if let Some(folder) = path.parent().filter(|folder| *folder != Path::new("") && !folder.is_dir()) {

@@ -30,7 +30,7 @@ impl CsvOptions {
         self.csv || self.marks.is_some()
     }
 
-    /// Checks that the platform will know the students.
+    /// With `--marks moodle` or `--marks canvas`, fails unless the students have that platform's ids.
     pub(super) fn check(&self, results: &Results) -> Result<()> {
         self.marks.map_or(Ok(()), |format| marks(results, format).map(drop))
     }

@@ -43,7 +43,7 @@ pub(in crate::commands) struct ShardRecord {
 }
 
 impl ShardRecord {
-    /// Returns what all shards of one grading have in common.
+    /// Returns the names and values of the fields that must be equal in all shards of a grading.
     pub(in crate::commands) fn fields(&self) -> Vec<(&'static str, String)> {
         let hash = |value: Value| ProgramSource::slug_of(&value.to_string()).replace(PROGRAM_PREFIX, "");
         let LabGrading { stages, class, .. } = &self.grading;

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 /// The greatest width of a name in the summary, in characters.
 const NAME_CHARS_MAX: usize = 28;
 
-/// The results of a list.
+/// The results of grading students' links.
 pub(super) struct Outcome {
     pub(super) results: Results,
     /// The totals as a sentence.

@@ -31,7 +31,7 @@ pub(super) struct LabOptions {
 }
 
 impl LabOptions {
-    /// Gives a lesson's lab the solution of the options, and checks that it has what they need.
+    /// Replaces the lab's solution with `--solution`. Fails if the options need a lab or a solution that the lesson lacks.
     pub(super) fn prepare(
         &self,
         file: &Path,
@@ -55,9 +55,9 @@ impl LabOptions {
         Ok(())
     }
 
-    /// Measures a lab whose solution passes, if the options ask for that.
+    /// With `--mutants`, tests the mutants of the lab's solution. The solution itself must pass the lab.
     pub(super) fn measure(&self, lab: &Lab, console: &Console<'_>) -> Option<Measurement> {
-        // With these blank lines, a mutant has its line in the lesson's file.
+        // The blank lines make a mutant's line number match the lesson's file.
         let solution =
             "\n".repeat(lab.solution_line as usize) + lab.solution.as_ref().filter(|_| self.mutants)?;
         let monitor = Monitor::start(console.environment, &self.time_limit);

@@ -1,7 +1,7 @@
 //! The verdict on a history as JSON.
 //!
 //! The fields keep their released order, and a history's values their spelling, so this does not go through `serde_json::Value`,
-//! which would sort the former and round the latter.
+//! which would sort the fields and round the values.
 
 use super::check::Check;
 use playground_core::history::{NoteKind, Value};

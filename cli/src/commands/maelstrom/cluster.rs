@@ -11,7 +11,7 @@ use playground_recording::{Ending, EndpointId, Recording};
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::time::{Duration, Instant};
 
-/// The time between two looks at the processes' health, and two updates of the progress bar.
+/// The time between two checks of the processes' health, and two updates of the progress bar.
 const INSPECTION_INTERVAL_US: u64 = 50_000;
 /// The time between two measurements of the waits for a core, which read files for each thread.
 const LOAD_INTERVAL_US: u64 = 250_000;
@@ -68,7 +68,7 @@ struct Node {
 /// Something that a process has printed.
 struct Event {
     node: usize,
-    /// Which of the node's processes it was, counted from 1.
+    /// The value of [`Node::starts`] for the process that printed. It tells a restarted node from the node's earlier processes.
     start: u32,
     read_at: Instant,
     printed: Printed,

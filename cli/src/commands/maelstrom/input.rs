@@ -19,7 +19,7 @@ pub(super) struct Input {
     pub note: Option<String>,
 }
 
-/// Reads a file, the run that it is a part of, or the newest run in a folder.
+/// Reads the files of one run: the run that contains the file at `path`, or the newest run in the folder at `path`.
 pub(super) fn files(path: &Path) -> Result<Input> {
     files_within(path, BYTES_MAX)
 }
@@ -61,7 +61,7 @@ fn link_target(path: &Path) -> Option<PathBuf> {
     Some(folder.join(text.trim()))
 }
 
-/// Returns a file, and for one such as `history.edn` also the needed files around it.
+/// Lists a file. For a part of a Maelstrom run, such as `history.edn`, also lists the run's other needed files.
 fn with_siblings(path: &Path) -> BTreeMap<String, PathBuf> {
     let folder = path.parent().filter(|_| store::is_run_file(&key(path)));
     let mut found = folder.and_then(|folder| list(folder, 0).ok()).unwrap_or_default();
@@ -82,7 +82,7 @@ fn list(folder: &Path, depth: usize) -> io::Result<BTreeMap<String, PathBuf>> {
             found.insert(key(&path), path);
         }
     }
-    // A run that is found at the limit still needs its journal and logs.
+    // A run that is found at the depth limit still needs its journal and logs.
     if depth > 0 || !found.is_empty() {
         found.extend(folders.iter().filter_map(|inner| list(inner, depth.saturating_sub(1)).ok()).flatten());
     }

@@ -1,4 +1,4 @@
-//! `quorum maelstrom test` with a WebAssembly module: gives the service's task threads and files.
+//! `quorum maelstrom test` with a WebAssembly module: runs [`TestModule`] on threads, and reads and writes the files.
 
 use super::destination::Destination;
 use super::outcome::{Outcome, Seeds};
@@ -52,7 +52,7 @@ impl ModuleOptions {
     }
 }
 
-/// Returns whether a program is a module, or is named like one.
+/// Returns whether a file has the header of a WebAssembly module, or the extension `.wasm`.
 pub(super) fn is_module(path: &Path) -> bool {
     let has_header =
         || read_bytes(path, &mut std::io::empty(), 4).is_ok_and(|own| playground_module::is_module(&own));
@@ -125,7 +125,7 @@ impl ModuleTest<'_> {
         }
     }
 
-    /// Returns this test's command with further options, which override its own.
+    /// Returns the command that replays a failure: this test's command line, with `--case` or the failing seed added.
     fn replay_command(&self, case: Option<&str>, run: &Run) -> Option<String> {
         let more = match (case, self.flags.shard) {
             (Some(file), _) => format!(" --case {}", shell_word(file)),
@@ -162,7 +162,7 @@ fn case_path(recording: &str) -> String {
     format!("{}.case.json", recording.trim_end_matches(SUFFIX))
 }
 
-/// Writes a case beside its recording, unless that is a device. Returns its path.
+/// Writes a case beside its recording, if the recording is a regular file. Returns the path of the case.
 fn write_case(case: &Case, recording: &Path, console: &mut Console<'_>) -> Option<String> {
     let path = case_path(recording.to_str().filter(|_| recording.is_file())?);
     let written = std::fs::write(&path, case.to_json());

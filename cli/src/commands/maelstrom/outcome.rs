@@ -27,7 +27,7 @@ pub(super) struct Outcome {
     pub maelstrom_verdict: Option<Verdict>,
     /// The options that the recording must be opened with for the same verdict, each after a space.
     pub overrides: String,
-    /// The seeds of a module that have led to this recording.
+    /// The result of all tested seeds, if the program is a WebAssembly module.
     pub seeds: Option<Seeds>,
 }
 

@@ -1,4 +1,4 @@
-//! Notices a saturated machine, on Linux. This covers all its processes, so it gives a warning and changes no verdict.
+//! Notices a saturated machine, on Linux. The measurement covers all processes, so it gives a warning and changes no verdict.
 
 use std::time::{Duration, Instant};
 

@@ -105,7 +105,7 @@ fn verdicts(report: &mut Report, findings: &Findings) {
     }
 }
 
-/// Returns the row of a property, and under it one for each of its violated assumption and its failure.
+/// Returns a property's row, followed by rows for the violated assumption and the failure, if any.
 fn verdict(property: &PropertyView) -> Vec<[Cell; 2]> {
     let standing = match property.standing() {
         Standing::Holds => cell(GOOD, "holds"),

@@ -41,7 +41,7 @@ pub(crate) struct Identity {
 }
 
 impl Identity {
-    /// Returns what must be equal, each with its name.
+    /// Returns the names and values of the fields that must be equal in all shards of a sweep.
     pub(crate) fn fields(&self) -> Vec<(&'static str, String)> {
         vec![
             ("version of quorum", self.version.clone()),
@@ -62,7 +62,7 @@ pub(crate) struct ShardRecord {
 }
 
 impl ShardRecord {
-    /// Whether its numbers could have come from `sweep`.
+    /// Returns whether the shard's numbers could have come from `sweep`.
     pub(crate) fn is_consistent(&self) -> bool {
         self.part.is_valid()
             && (self.tally.values.len() as u64..=self.runs_planned()).contains(&self.tally.runs)

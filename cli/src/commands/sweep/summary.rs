@@ -120,12 +120,12 @@ impl Scale {
         Self { places, suffix }
     }
 
-    /// Returns the least width of a histogram's row, in steps of its grid. For a time, it is what three decimals show.
+    /// Returns the least width of a histogram's row, in steps of its grid. A row of times spans at least 0.001 of the shown unit.
     fn resolution(self) -> u64 {
         10_u64.pow(self.places.min(0).unsigned_abs())
     }
 
-    /// Converts a statistic to the shown unit. It is already rounded in the measure's unit, so only a larger unit drops digits.
+    /// Converts a statistic to the shown unit. The value is already rounded in the measure's unit, so only a larger unit drops digits.
     fn rounded(self, value: f64) -> f64 {
         let shown = digits::shift(value, self.places);
         if self.places < 0 { digits::round(shown, DECIMALS) } else { shown }

@@ -13,7 +13,7 @@ pub(super) struct Recording {
     pub path: PathBuf,
     /// The text with `\n` line ends, and without invisible characters and colour codes.
     pub text: String,
-    /// The slug of the program that plays its runs, whatever they name.
+    /// The slug of the program that plays the file's runs, whichever protocol the runs name.
     program: Option<&'static str>,
     encoding: Encoding,
     has_byte_order_mark: bool,
@@ -44,7 +44,7 @@ impl Recording {
         })
     }
 
-    /// Whether it is meant as a run. Recorded output counts too, so that a mistyped first line does not hide a test.
+    /// Whether the file is meant as a run. Recorded output counts too, so that a mistyped first line does not hide a test.
     pub(super) fn looks_like_a_run(&self) -> bool {
         self.text.lines().any(begins_run) || has_output(&self.text)
     }
@@ -90,7 +90,7 @@ impl Recording {
         std::fs::write(&self.path, bytes).map_err(|error| error!("“{name}” can't be written: {error}"))
     }
 
-    /// Applies `apply` to each run. Text before the first run belongs to it. An error gets its line number in the file.
+    /// Applies `apply` to each run. Text before the first run is part of that run. An error gets its line number in the file.
     fn map_runs<T>(
         &self,
         apply: impl Fn(&str) -> std::result::Result<T, ScriptError>,

@@ -1,6 +1,6 @@
 //! The plain objects that describe a run.
 //!
-//! They are separate from the core's views so that the package's names stay fixed when those change. Nodes appear by name, and
+//! They are separate from the core's views so that the package's names stay fixed when the views change. Nodes appear by name, and
 //! times as microseconds.
 
 pub(crate) mod findings;

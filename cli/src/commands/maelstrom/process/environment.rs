@@ -29,7 +29,7 @@ impl Environment {
 impl Drop for Environment {
     fn drop(&mut self) {
         if let Some(watchdog) = &mut self.watchdog {
-            // This closes its input first.
+            // `wait` first closes the watchdog's input, which makes the watchdog kill the daemons.
             _ = watchdog.wait();
         }
     }

@@ -32,13 +32,13 @@ const LOG_LINES_PER_SECOND: u64 = 2_000;
 /// A started program. Dropping it kills the process and its descendants.
 pub(super) struct Process {
     child: Child,
-    /// `None` once it has been killed.
+    /// `None` once the process has been killed.
     group: Option<Group>,
     input: InputQueue,
     started: Instant,
-    /// When it was first seen to have exited or closed its output.
+    /// When the process was first seen to have exited or closed its output.
     ending_since: Option<Instant>,
-    /// When it last read, sent, was paused or had nothing to read.
+    /// When the process last read, sent, was paused or had nothing to read.
     last_active: Instant,
     is_paused: bool,
     has_sent: bool,
@@ -50,14 +50,14 @@ pub(super) struct Process {
     read_bytes: u64,
     /// Each thread's total wait for a core, at the last [`Self::poll_core_wait_us`].
     core_waits_us: BTreeMap<u32, u64>,
-    /// The size of its waiting input, at the last [`Self::poll_failure`].
+    /// The size of the process's unread input, at the last [`Self::poll_failure`].
     pub unread_bytes: u64,
-    /// Whether its standard output ended within a line.
+    /// Whether the process's standard output ended within a line.
     has_unfinished_line: bool,
 }
 
 impl Process {
-    /// Starts a program. Other threads pass what it prints to `report`, until that returns `None`.
+    /// Starts a program. Other threads pass the program's output to `report`, until `report` returns `None`.
     pub(super) fn start(
         program: &Program<'_>,
         environment: &Environment,
@@ -98,17 +98,17 @@ impl Process {
         })
     }
 
-    /// Returns whether all that it printed has been reported.
+    /// Returns whether all output of the process has been reported.
     pub(super) fn is_drained(&self) -> bool {
         self.open_streams == 0
     }
 
-    /// Returns whether it leaves its input unread, and is not merely slow.
+    /// Returns whether the process leaves its input unread, and is not merely slow.
     fn is_stuck(&self) -> bool {
         self.unread_bytes > 0 && self.last_active.elapsed() >= STUCK_AFTER
     }
 
-    /// Returns a sentence on why it has sent nothing, if its pipes show a reason.
+    /// Returns a sentence on why the process has sent nothing, if its pipes show a reason.
     pub(super) fn hint(&self) -> Option<&'static str> {
         if self.has_unfinished_line && !self.has_sent {
             return Some("It printed text without a line end: end each message with one.");
@@ -116,7 +116,7 @@ impl Process {
         (self.read_bytes == 0 && self.is_stuck()).then_some("It never read its standard input.")
     }
 
-    /// Returns the longest time that one of its threads has waited for a core since the last call.
+    /// Returns the longest time that any thread of the process has waited for a core since the last call.
     pub(super) fn poll_core_wait_us(&mut self) -> u64 {
         let totals_us = self.group.as_ref().map(Group::core_waits_us).unwrap_or_default();
         let before_us = std::mem::replace(&mut self.core_waits_us, totals_us);
@@ -127,7 +127,7 @@ impl Process {
         waits_us.max().unwrap_or(0)
     }
 
-    /// Queues a line for its standard input.
+    /// Queues a line for the process's standard input.
     pub(super) fn send(&mut self, line: String) {
         self.messages += 1;
         self.input.push(line);
@@ -140,7 +140,7 @@ impl Process {
         }
     }
 
-    /// Kills it and its descendants. What they have printed is still reported.
+    /// Kills the process and its descendants. What they have printed is still reported.
     pub(super) fn kill(&mut self) {
         self.group = None;
         _ = self.child.kill();
@@ -166,7 +166,7 @@ impl Process {
         }
     }
 
-    /// Returns how it has failed, if it has. The text continues a sentence that begins with the node's name.
+    /// Returns how the process has failed, if it has. The text continues a sentence that begins with the node's name.
     ///
     /// An exit is held back until the process's output has been reported, which may show the cause.
     pub(super) fn poll_failure(&mut self) -> Option<String> {

@@ -67,7 +67,7 @@ pub(super) fn read_log(pipe: impl Read, report: impl Fn(Printed) -> Option<()>) 
     }
 }
 
-/// Returns a line without its end, and whether it had one. An error counts as the end of the stream.
+/// Returns a line without its end, and whether the line end was reached. An error counts as the end of the stream.
 fn read_line(reader: &mut impl BufRead, bytes_max: usize) -> (Vec<u8>, bool) {
     let mut bytes = vec![];
     _ = reader.take(bytes_max as u64).read_until(b'\n', &mut bytes);

@@ -65,7 +65,7 @@ impl Program<'_> {
         }
     }
 
-    /// Returns its absolute path. A file in the current directory takes precedence over one on the `PATH`.
+    /// Returns the program's absolute path. A file in the current directory takes precedence over one on the `PATH`.
     fn file(&self) -> Result<PathBuf, String> {
         let name = self.path.display();
         let found = if self.path.is_file() { Ok(self.path.into()) } else { which::which(self.path) };
@@ -88,7 +88,7 @@ fn interpreter(line: &str, file: &Path) -> Option<Command> {
     Some(command)
 }
 
-/// Returns the command lines that run a file with this one's extension.
+/// Returns the interpreters' command lines for a file's extension.
 fn interpreters(file: &Path) -> Option<&'static [&'static str]> {
     INTERPRETERS.iter().find(|(own, _)| file.extension() == Some(own.as_ref())).map(|(_, lines)| *lines)
 }

@@ -22,7 +22,7 @@ pub(super) struct Group {
 impl Group {
     /// Starts a process in a new group, which the terminal's Ctrl-C does not reach.
     pub(super) fn spawn(command: &mut Command) -> io::Result<(Child, Self)> {
-        // It inherits standard output and error, so whoever reads them to their end has also waited for the watchdog.
+        // The watchdog inherits standard output and error, so a reader of these streams also waits for the watchdog.
         let mut watchdog =
             Command::new("/bin/sh").args(["-c", WATCHDOG]).stdin(Stdio::piped()).process_group(0).spawn()?;
         let child = command.process_group(0).spawn().inspect_err(|_| _ = watchdog.wait())?;
@@ -36,7 +36,7 @@ impl Group {
         self.signal(if is_paused { Signal::SIGSTOP } else { Signal::SIGCONT });
     }
 
-    /// Returns for how long each thread has waited for a core since it began, by its id. Only Linux tells.
+    /// Returns each thread's total wait for a core, by thread id. The map is empty except on Linux.
     pub(super) fn core_waits_us(&self) -> BTreeMap<u32, u64> {
         let wait = |thread: DirEntry| {
             let text = std::fs::read_to_string(thread.path().join("schedstat")).ok()?;

@@ -39,7 +39,7 @@ pub(crate) struct ShardRecord {
 }
 
 impl Identity {
-    /// Returns what must be equal, each with its name.
+    /// Returns the names and values of the fields that must be equal in all shards of a search.
     pub(crate) fn fields(&self) -> Vec<(&'static str, String)> {
         vec![
             ("version of quorum", self.version.clone()),

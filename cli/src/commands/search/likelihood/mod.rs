@@ -88,7 +88,7 @@ impl Likelihood {
                     while next_batch().is_some_and(|batch| tally_sender.send(sampler.play(batch)).is_ok()) {}
                 });
             }
-            // Dropping it at the end of this closure ends the threads.
+            // Dropping `batch_sender` at the end of this closure ends the threads.
             let (batch_sender, mut pending) = (batch_sender, 0);
             while !task.is_done() && monitor.stop().is_none() {
                 for batch in std::iter::from_fn(|| task.next_batch()).take(threads - pending) {
