@@ -3,6 +3,7 @@
 use crate::args::values::within;
 use crate::error::{Result, Status};
 use crate::output::Console;
+use crate::output::text::counted;
 use crate::site::{Lessons, SiteOption};
 use std::path::PathBuf;
 
@@ -52,8 +53,9 @@ pub(crate) struct WriteSite {
 impl WriteSite {
     pub(super) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
         let count = self.site.find()?.write(&self.folder)?;
+        let files = counted(count as u64, "file");
         console.log(&format!(
-            "Wrote {count} files into “{}”. Copy it to any static web server.",
+            "Wrote {files} into “{}”. Copy it to any static web server.",
             self.folder.display()
         ));
         Ok(Status::Success)

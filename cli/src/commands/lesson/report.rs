@@ -6,7 +6,7 @@ use playground_course::lesson::{
 };
 use playground_service::lab::mutation::Measurement;
 use playground_service::protection;
-use playground_service::text::counted;
+use playground_service::text::{counted, grouped};
 use serde_json::{Value, json};
 
 /// The result of checking one file.
@@ -51,13 +51,12 @@ impl FileResult {
             report.line(&[(PLAIN, &format!("  The lab has {stages}, for {points}. {solution}."))]);
         }
         for TaskVariants { task, solved, .. } in &self.variants {
-            report.line(&[(
-                PLAIN,
-                &format!(
-                    "  Task {task} varies: its sample solution passes for {solved} of {} ids.",
-                    self.students
-                ),
-            )]);
+            let ids = counted(self.students as u64, "id");
+            let text = format!(
+                "  Task {task} varies: its sample solution passes for {} of {ids}.",
+                grouped(*solved as u64)
+            );
+            report.line(&[(PLAIN, &text)]);
         }
         for (id, protection) in &self.protections {
             let (_, text) = protection_words(protection);
@@ -123,11 +122,8 @@ fn solution_text(task: &Task) -> String {
         return "not graded".into();
     }
     let Some(solution) = &task.solution else { return "no sample solution".into() };
-    let faults = if solution.faults == 1 { "fault" } else { "faults" };
-    format!(
-        "the sample solution reaches the goal at step {} with {} {faults}",
-        solution.run.length, solution.faults
-    )
+    let faults = counted(solution.faults.into(), "fault");
+    format!("the sample solution reaches the goal at step {} with {faults}", solution.run.length)
 }
 
 fn page_json(page: &Page) -> Value {
