@@ -47,7 +47,15 @@ impl<E: std::error::Error> From<E> for Error {
     }
 }
 
-pub(crate) type Result<T> = std::result::Result<T, Error>;
+pub(crate) type Result<T, E = Error> = std::result::Result<T, E>;
+
+/// Treats a closed standard output as success, for a command that must go on or must exit with its verdict.
+pub(crate) fn ignore_closed_pipe(printed: Result<()>) -> Result<()> {
+    match printed {
+        Err(Error::ClosedPipe) => Ok(()),
+        other => other,
+    }
+}
 
 /// Returns an [`Error::Message`], with the arguments of `format!`.
 macro_rules! error {

@@ -35,3 +35,7 @@ pub(crate) fn duration(text: &str) -> Result<Duration, String> {
     let positive = parsed.filter(|duration| !duration.is_zero());
     positive.ok_or_else(|| format!("a time above zero, such as 90, 500ms, 10m or 2h, not “{text}”"))
 }
+
+pub(crate) fn step(text: &str) -> Result<u64, String> {
+    text.parse().map_err(|_| format!("the number of a step, not “{text}”"))
+}

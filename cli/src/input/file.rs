@@ -41,13 +41,19 @@ pub(crate) fn require_text(path: &Path, bytes: &[u8], kind: &str) -> Result<()> 
     refuse_binary(bytes).map_err(|why| error!("“{}” {why}: wanted {kind}", path.display()))
 }
 
+/// Like [`read_bytes`], with an error that names the file.
+pub(crate) fn read_up_to(path: &Path, input: &mut dyn Read, bytes_max: usize) -> Result<Vec<u8>> {
+    let name = path.display();
+    read_bytes(path, input, bytes_max).map_err(|error| match error.kind() {
+        std::io::ErrorKind::NotFound => error!("there is no file “{name}”"),
+        _ => error!("“{name}” can't be read: {error}"),
+    })
+}
+
 /// Like [`read_text`], without decoding.
 pub(crate) fn read_whole(path: &Path, input: &mut dyn Read, bytes_max: usize, kind: &str) -> Result<Vec<u8>> {
     let name = path.display();
-    let bytes = read_bytes(path, input, bytes_max).map_err(|error| match error.kind() {
-        std::io::ErrorKind::NotFound => error!("there is no file “{name}”"),
-        _ => error!("“{name}” can't be read: {error}"),
-    })?;
+    let bytes = read_up_to(path, input, bytes_max)?;
     if bytes.len() > bytes_max {
         return Err(error!("“{name}” has more than {bytes_max} bytes, the most that {kind} may have"));
     }

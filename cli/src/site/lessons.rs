@@ -41,7 +41,7 @@ impl Lessons {
     }
 
     /// Returns a file, or why it is not served. `wanted` is only compared with the files' names, and never becomes a path.
-    pub(super) fn read(&self, wanted: &str) -> std::result::Result<Vec<u8>, String> {
+    pub(super) fn read(&self, wanted: &str) -> Result<Vec<u8>, String> {
         let mut count = 0;
         for (name, entry) in self.entries() {
             count += 1;
@@ -133,7 +133,7 @@ fn extension(path: &Path) -> String {
     path.extension().unwrap_or_default().to_string_lossy().to_lowercase()
 }
 
-fn read_file(path: &Path) -> std::result::Result<Vec<u8>, String> {
+fn read_file(path: &Path) -> Result<Vec<u8>, String> {
     let bytes = read_bytes(path, &mut std::io::empty(), FILE_BYTES_MAX).map_err(|error| error.to_string())?;
     if bytes.len() > FILE_BYTES_MAX {
         return Err(format!("it is larger than the limit of {} MB", FILE_BYTES_MAX >> 20));

@@ -8,7 +8,7 @@ mod server;
 
 pub(crate) use lessons::Lessons;
 
-use crate::error::{Error, Result, error};
+use crate::error::{Error, Result, error, ignore_closed_pipe};
 use crate::output::{Console, Page};
 use crate::work::{Monitor, TimeLimit};
 use files::Files;
@@ -120,10 +120,8 @@ fn announce_and_wait(
     console: &mut Console<'_>,
 ) -> Result<()> {
     let address = format!("{}{path}", server.root);
-    match console.flush() {
-        Ok(()) | Err(Error::ClosedPipe) => console.print_notes(),
-        Err(error) => return Err(error),
-    }
+    ignore_closed_pipe(console.flush())?;
+    console.print_notes();
     let monitor = Monitor::start(console.environment, &TimeLimit::NONE);
     let advice = if opens && browser::open(&address) { "" } else { "Open that address in a browser. " };
     // The browser shows the page even if nobody reads standard error.

@@ -57,13 +57,13 @@ pub(crate) struct Export {
     #[arg(long)]
     stage: bool,
     /// The step of the figure or topology; by default the one at which the run opens
-    #[arg(long, value_name = "STEP", value_parser = step, conflicts_with_all = ["from", "to", "steps"])]
+    #[arg(long, value_name = "STEP", value_parser = values::step, conflicts_with_all = ["from", "to", "steps"])]
     at: Option<u64>,
     /// The first step
-    #[arg(long, value_name = "STEP", value_parser = step)]
+    #[arg(long, value_name = "STEP", value_parser = values::step)]
     from: Option<u64>,
     /// The last step
-    #[arg(long, value_name = "STEP", value_parser = step)]
+    #[arg(long, value_name = "STEP", value_parser = values::step)]
     to: Option<u64>,
     /// Draw a picture for each of these steps: numbered files, the pages of a PDF, or the frames of a GIF
     #[arg(long, value_name = "WHICH", value_parser = values::choice(STEPS.into()))]
@@ -175,8 +175,4 @@ fn format_of(path: &Path) -> Option<Format> {
     let known =
         FORMATS.into_iter().find(|(name, format, _)| extension == *name || extension == format.extension());
     known.map(|(_, format, _)| format)
-}
-
-fn step(text: &str) -> std::result::Result<u64, String> {
-    text.parse().map_err(|_| format!("the number of a step, not “{text}”"))
 }

@@ -1,7 +1,7 @@
 //! Reads the answers and the roster from disk.
 
 use crate::error::{Result, error};
-use crate::input::file::read_bytes;
+use crate::input::file::read_up_to;
 use playground_course::homework::{ARCHIVE_BYTES_MAX, FILE_BYTES_MAX, File, Source, check_folder_size};
 use std::io::Read;
 use std::path::{MAIN_SEPARATOR, Path};
@@ -25,7 +25,7 @@ pub(super) fn read_source(path: &Path, input: &mut dyn Read) -> Result<Source> {
                 .unwrap_or(entry.path())
                 .to_string_lossy()
                 .replace(MAIN_SEPARATOR, "/");
-            let bytes = read(entry.path(), input, FILE_BYTES_MAX)?;
+            let bytes = read_up_to(entry.path(), input, FILE_BYTES_MAX)?;
             total += bytes.len();
             check_folder_size(files.len() + 1, total)
                 .map_err(|why| error!("“{folder}” {why}: the limit is reached at “{name}”"))?;
@@ -37,13 +37,5 @@ pub(super) fn read_source(path: &Path, input: &mut dyn Read) -> Result<Source> {
 
 /// Reads a file, or `input` for `-`.
 pub(super) fn read_file(path: &Path, input: &mut dyn Read) -> Result<File> {
-    Ok(File { name: path.display().to_string(), bytes: read(path, input, ARCHIVE_BYTES_MAX)? })
-}
-
-fn read(path: &Path, input: &mut dyn Read, bytes_max: usize) -> Result<Vec<u8>> {
-    let name = path.display();
-    read_bytes(path, input, bytes_max).map_err(|error| match error.kind() {
-        std::io::ErrorKind::NotFound => error!("there is no file “{name}”"),
-        _ => error!("“{name}” can't be read: {error}"),
-    })
+    Ok(File { name: path.display().to_string(), bytes: read_up_to(path, input, ARCHIVE_BYTES_MAX)? })
 }

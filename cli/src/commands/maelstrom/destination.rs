@@ -35,7 +35,7 @@ impl Destination {
     }
 
     /// Writes a recording. Returns its path, or why it was not written.
-    pub(super) fn write(&self, recording: &Recording) -> std::result::Result<PathBuf, String> {
+    pub(super) fn write(&self, recording: &Recording) -> Result<PathBuf, String> {
         let write = || {
             let (path, file) = self.create()?;
             let mut writer = BufWriter::new(file);

@@ -1,6 +1,6 @@
 //! A judged recording: its summary, its JSON and its exit status.
 
-use crate::error::{Error, Result, Status};
+use crate::error::{Result, Status, ignore_closed_pipe};
 use crate::output::report::{BAD, FAINT, GOOD, LITERAL, PLAIN, Report, STRONG, WARNING, cell};
 use crate::output::text::shell_word;
 use crate::output::{Console, FormatOptions, Page};
@@ -123,10 +123,7 @@ impl Outcome {
         } else {
             console.print_json(serde_json::to_string(&self.json())?).and_then(|()| console.flush())
         };
-        match printed {
-            Err(Error::ClosedPipe) => Ok(()),
-            other => other,
-        }
+        ignore_closed_pipe(printed)
     }
 
     /// Offers the recording for `--open`, and returns the exit status.

@@ -3,6 +3,7 @@
 mod json;
 mod summary;
 
+use crate::args::values;
 use crate::error::{Result, Status, error};
 use crate::input::run::{RUN_FORMS, Run};
 use crate::output::{Console, Page};
@@ -38,7 +39,7 @@ pub(crate) struct Replay {
     #[arg(help = format!("The run; for a protocol, its first scenario\n{RUN_FORMS}"))]
     run: String,
     /// Print only the causal past of a step: what its node did before, what sent the messages that arrived there, and so on
-    #[arg(long, value_name = "STEP", value_parser = step)]
+    #[arg(long, value_name = "STEP", value_parser = values::step)]
     past: Option<u64>,
     /// Print JSON, also on a terminal
     #[arg(long, overrides_with = "summary", help_heading = "Output")]
@@ -84,10 +85,6 @@ impl Replay {
         }
         Ok(Status::Success)
     }
-}
-
-fn step(text: &str) -> std::result::Result<u64, String> {
-    text.parse().map_err(|_| format!("the number of a step, not “{text}”"))
 }
 
 /// Returns a run in the run language.

@@ -3,7 +3,7 @@
 mod diff;
 mod recording;
 
-use crate::error::{Error, Result, Status, error};
+use crate::error::{Result, Status, error, ignore_closed_pipe};
 use crate::input::program;
 use crate::output::Console;
 use crate::output::report::{BAD, FAINT, GOOD, PLAIN, Report, WARNING};
@@ -141,10 +141,7 @@ impl Test {
 
 /// Prints a report. The tests go on if nobody reads it, because the exit status is their result.
 fn print(console: &mut Console<'_>, fill: impl FnOnce(&mut Report)) -> Result<()> {
-    match console.report(fill) {
-        Err(Error::ClosedPipe) => Ok(()),
-        result => result,
-    }
+    ignore_closed_pipe(console.report(fill))
 }
 
 fn write_outcome(report: &mut Report, recording: &Recording, outcome: &Outcome) {

@@ -57,7 +57,7 @@ impl Recording {
     }
 
     /// Plays every run, and returns the file with fresh `>` lines.
-    pub(super) fn play(&self) -> std::result::Result<String, ScriptError> {
+    pub(super) fn play(&self) -> Result<String, ScriptError> {
         let played = self.map_runs(|run| tell_with(&|slug| catalogue().find(slug), run))?.concat();
         if self.program.is_none() {
             return Ok(played);
@@ -91,10 +91,7 @@ impl Recording {
     }
 
     /// Applies `apply` to each run. Text before the first run is part of that run. An error gets its line number in the file.
-    fn map_runs<T>(
-        &self,
-        apply: impl Fn(&str) -> std::result::Result<T, ScriptError>,
-    ) -> std::result::Result<Vec<T>, ScriptError> {
+    fn map_runs<T>(&self, apply: impl Fn(&str) -> Result<T, ScriptError>) -> Result<Vec<T>, ScriptError> {
         let lines: Vec<&str> = self.text.split_inclusive('\n').collect();
         let later_starts = (0..lines.len()).filter(|at| begins_run(lines[*at])).skip(1);
         let bounds: Vec<usize> = [0].into_iter().chain(later_starts).chain([lines.len()]).collect();

@@ -117,7 +117,7 @@ impl Transactions {
     }
 }
 
-fn model(name: &str) -> std::result::Result<Model, String> {
+fn model(name: &str) -> Result<Model, String> {
     Model::named(name.trim()).ok_or_else(|| format!("a supported model ({})", names(&Model::ALL)))
 }
 
