@@ -1,12 +1,13 @@
 //! Checks arguments. wasm-bindgen would turn `NaN` into 0 and trap on a number in place of a string, so every exported function
 //! takes `JsValue`s and converts them here.
 
+use crate::data::to_value;
 use crate::error::{Error, Result};
 use js_sys::{Array, Function, JsString, Map};
 use playground_core::history::INPUT_BYTES_MAX;
 use serde::de::value::MapDeserializer;
 use serde::de::{DeserializeOwned, Error as _};
-use serde::{Deserialize, Deserializer};
+use serde::{Deserialize, Deserializer, Serialize};
 use std::cell::RefCell;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -15,7 +16,7 @@ use wasm_bindgen::prelude::*;
 extern "C" {
     /// `Object.entries`, which throws if a getter does.
     #[wasm_bindgen(js_namespace = Object, js_name = entries, catch)]
-    fn object_entries(object: &JsValue) -> std::result::Result<Array, JsValue>;
+    fn object_entries(object: &JsValue) -> Result<Array, JsValue>;
 }
 
 /// Returns the end of a message about a wrong value: `wanted a string, found 3`.
@@ -54,7 +55,7 @@ pub(crate) fn whole(name: &str, value: &JsValue, max: u64) -> Result<u64> {
     whole_within(value, 0, max).map_err(|message| Error::new(format!("{name}: {message}")))
 }
 
-pub(crate) fn whole_within(value: &JsValue, min: u64, max: u64) -> std::result::Result<u64, String> {
+pub(crate) fn whole_within(value: &JsValue, min: u64, max: u64) -> Result<u64, String> {
     let fits = |number: &f64| number.fract() == 0.0 && (min as f64..=max as f64).contains(number);
     let number = value.as_f64().filter(fits).map(|number| number as u64);
     number.ok_or_else(|| wanted(&format!("a whole number from {min} to {max}"), value))
@@ -95,8 +96,8 @@ pub(crate) fn options<T: Tsify + DeserializeOwned + Default>(given: Option<Ts<T>
 /// Deserializes an option with a function that checks the JavaScript value itself.
 pub(crate) fn checked<'de, D: Deserializer<'de>, T>(
     deserializer: D,
-    check: impl FnOnce(JsValue) -> std::result::Result<T, String>,
-) -> std::result::Result<T, D::Error> {
+    check: impl FnOnce(JsValue) -> Result<T, String>,
+) -> Result<T, D::Error> {
     check(serde_wasm_bindgen::preserve::deserialize(deserializer)?).map_err(D::Error::custom)
 }
 
@@ -105,7 +106,7 @@ pub(crate) fn checked<'de, D: Deserializer<'de>, T>(
 pub(crate) struct Whole<const MIN: u64, const MAX: u64>(pub(crate) u64);
 
 impl<'de, const MIN: u64, const MAX: u64> Deserialize<'de> for Whole<MIN, MAX> {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> std::result::Result<Self, D::Error> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         checked(deserializer, |value| whole_within(&value, MIN, MAX).map(Self))
     }
 }
@@ -115,13 +116,13 @@ pub(crate) struct Callback(Function);
 
 impl Callback {
     /// Calls the callback, and returns whether it cancels the work by returning `false`.
-    pub(crate) fn cancels(&self, progress: &JsValue) -> Result<bool> {
-        Ok(self.0.call1(&JsValue::UNDEFINED, progress)?.as_bool() == Some(false))
+    pub(crate) fn cancels(&self, progress: &impl Serialize) -> Result<bool> {
+        Ok(self.0.call1(&JsValue::UNDEFINED, &to_value(progress)?)?.as_bool() == Some(false))
     }
 }
 
 impl<'de> Deserialize<'de> for Callback {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> std::result::Result<Self, D::Error> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         checked(deserializer, |value| {
             value.dyn_into().map(Self).map_err(|value| wanted("a function", &value))
         })

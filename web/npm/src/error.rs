@@ -16,7 +16,7 @@ extern "C" {
     fn new(message: &str, line: Option<u32>, column: Option<u32>) -> EngineError;
 }
 
-pub(crate) type Result<T> = std::result::Result<T, Error>;
+pub(crate) type Result<T, E = Error> = std::result::Result<T, E>;
 
 /// A value to throw: an `EngineError`, or whatever a callback threw.
 pub struct Error(JsValue);

@@ -85,7 +85,7 @@ enum SearchOrder {
 struct Budget(Option<u8>);
 
 impl<'de> Deserialize<'de> for Budget {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> std::result::Result<Self, D::Error> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         checked(deserializer, |value| match whole_within(&value, 0, u8::MAX.into()) {
             Ok(count) => Ok(Self(Some(count as u8))),
             Err(_) if value == "all" => Ok(Self(None)),
@@ -169,8 +169,7 @@ impl Run {
         let start = self.session.borrow().recipe_here();
         let request = Request { start, bounds: options.bounds(), is_symmetry_optional: false };
         let mut task = Explore::start(catalogue(), request)?;
-        let convert = |progress: Progress| Ok(to_js(&ExploreProgress::from(progress))?.into());
-        let is_cancelled = drive(&mut task, options.on_progress.as_ref(), convert)?;
+        let is_cancelled = drive(&mut task, options.on_progress.as_ref(), ExploreProgress::from)?;
         to_js(&Exploration::new(task.report(), is_cancelled))
     }
 }

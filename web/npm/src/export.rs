@@ -107,8 +107,9 @@ impl Run {
         let (format, given) = (arguments::choice("format", format)?, arguments::options(options)?);
         let options = given.resolve(format, self.session.borrow().present())?;
         let mut task = Export::start(catalogue(), Request { run: self.session.borrow().recipe(), options })?;
-        let is_cancelled = drive(&mut task, given.on_progress.as_ref(), |own| {
-            Ok(to_js(&ExportProgress { done: own.done, total: own.total })?.into())
+        let is_cancelled = drive(&mut task, given.on_progress.as_ref(), |own| ExportProgress {
+            done: own.done,
+            total: own.total,
         })?;
         if is_cancelled {
             return to_js(&ExportResult::default());

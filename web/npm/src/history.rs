@@ -208,7 +208,7 @@ impl Run {
 
 /// Runs a check to its end, and converts its report.
 fn finish(mut check: Check, on_progress: Option<&Callback>) -> Result<Ts<HistoryCheck>> {
-    drive(&mut check, on_progress, |progress| Ok((progress.steps as f64).into()))?;
+    drive(&mut check, on_progress, |progress| progress.steps as f64)?;
     let (report, history) = (check.report(), check.history());
     let operation = |index: u32| {
         let operation = &history.operations()[index as usize];

@@ -87,7 +87,7 @@ struct Unread(#[serde(with = "serde_wasm_bindgen::preserve")] JsValue);
 struct Seed(u64);
 
 impl<'de> Deserialize<'de> for Seed {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> std::result::Result<Self, D::Error> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         checked(deserializer, |value| {
             let seed = match value.as_string() {
                 Some(digits) => digits.parse().ok(),

@@ -25,7 +25,7 @@ pub async fn connect_interpreter(load: Function, systems: JsValue) -> Result<()>
 }
 
 /// Throws a fault of the host to JavaScript. The core would panic, which reaches JavaScript without its message.
-fn call_or_throw(input: &str) -> std::result::Result<String, CallError> {
+fn call_or_throw(input: &str) -> Result<String, CallError> {
     match playground_interpreter::call(input) {
         Err(CallError::Host(fault)) => wasm_bindgen::throw_val(Error::new(fault.to_string()).into()),
         result => result,
@@ -85,9 +85,7 @@ impl Run {
             faults: faults.transpose()?,
         };
         let mut task = Check::start(catalogue(), request).map_err(Error::new)?;
-        drive(&mut task, on_progress.as_ref(), |own| {
-            Ok(serde_wasm_bindgen::to_value(&own).map_err(JsValue::from)?)
-        })?;
+        drive(&mut task, on_progress.as_ref(), |progress| progress)?;
         let report = task.report();
         let link = report.failure.map(|failure| failure.recipe.to_link());
         to_js(&TestResult {

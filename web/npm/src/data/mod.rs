@@ -12,11 +12,17 @@ use crate::error::{Error, Result};
 use playground_core::time::Time;
 use serde::Serialize;
 use tsify::{Ts, Tsify};
+use wasm_bindgen::JsValue;
 
 /// Converts a value to JavaScript, with `None` as `null`, so that it survives `JSON.stringify`.
-pub(crate) fn to_js<T: Tsify + Serialize>(value: &T) -> Result<Ts<T>> {
+pub(crate) fn to_value(value: &impl Serialize) -> Result<JsValue> {
     let converted = value.serialize(&serde_wasm_bindgen::Serializer::json_compatible());
-    converted.map(Ts::new_unchecked).map_err(|error| Error::new(error.to_string()))
+    converted.map_err(|error| Error::new(error.to_string()))
+}
+
+/// Like [`to_value`], with the value's TypeScript type.
+pub(crate) fn to_js<T: Tsify + Serialize>(value: &T) -> Result<Ts<T>> {
+    to_value(value).map(Ts::new_unchecked)
 }
 
 /// Converts each value with [`to_js`].

@@ -9,18 +9,13 @@ mod shorten;
 pub use questions::{ask, questions};
 
 use crate::arguments::Callback;
-use crate::data::to_js;
 use crate::error::{Error, Result};
 use playground_core::search::Outcome;
 use serde::Serialize;
-use tsify::Tsify;
 
 /// Reports progress if there is a callback, and returns whether that cancels the work.
-fn is_cancelled<T: Serialize + Tsify>(
-    callback: Option<&Callback>,
-    progress: impl FnOnce() -> T,
-) -> Result<bool> {
-    callback.map_or(Ok(false), |callback| callback.cancels(&to_js(&progress())?.into()))
+fn is_cancelled<T: Serialize>(callback: Option<&Callback>, progress: impl FnOnce() -> T) -> Result<bool> {
+    callback.map_or(Ok(false), |callback| callback.cancels(&progress()))
 }
 
 /// Returns the outcome that the options `until` and `atEnd` name.

@@ -85,7 +85,7 @@ impl Run {
             aliases: self.aliases.borrow().clone(),
         };
         let mut task = Shorten::start(catalogue(), request)?;
-        drive(&mut task, on_progress.as_ref(), |own| Ok(to_js(&progress(own))?.into()))?;
+        drive(&mut task, on_progress.as_ref(), progress)?;
         let report = task.report();
         to_js(&ShortenResult {
             condition: report.outcome.condition,
