@@ -3,11 +3,10 @@
 //! wasm-opt can sort by name. But the instances of a generic function differ only in a hash there, and so stay in random order.
 
 use std::convert::Infallible;
+use std::fs;
 use std::path::Path;
-use std::{fs, thread};
 
 use anyhow::{Context, Result};
-use walkdir::WalkDir;
 use wasm_encoder::reencode::{Error, Reencode};
 use wasm_encoder::{CodeSection, FunctionSection, Module};
 use wasmparser::{
@@ -15,21 +14,10 @@ use wasmparser::{
     Payload, TypeRef,
 };
 
-/// Rewrites every module in a folder and its subfolders.
-pub(crate) fn sort_modules(folder: &Path) -> Result<()> {
-    let rewrite = |path: &Path| -> Result<()> { Ok(fs::write(path, sorted(&fs::read(path)?)?)?) };
-    thread::scope(|scope| {
-        let mut threads = vec![];
-        for entry in WalkDir::new(folder) {
-            let path = entry?.into_path();
-            if path.extension().is_some_and(|ending| ending == "wasm") {
-                threads.push(scope.spawn(move || {
-                    rewrite(&path).with_context(|| format!("cannot sort {}", path.display()))
-                }));
-            }
-        }
-        threads.into_iter().try_for_each(|thread| thread.join().expect("sorting does not panic"))
-    })
+/// Sorts the functions of a module's file in place.
+pub(crate) fn sort(path: &Path) -> Result<()> {
+    let rewrite = || -> Result<()> { Ok(fs::write(path, sorted(&fs::read(path)?)?)?) };
+    rewrite().with_context(|| format!("cannot sort {}", path.display()))
 }
 
 fn sorted(bytes: &[u8]) -> Result<Vec<u8>> {

@@ -23,7 +23,7 @@
 //! | [`generate`] | rewrite the generated files and the snapshots of the catalogue |
 //! | [`imports`] | check that the core's wasm imports nothing |
 //! | [`test_output`], [`report`] | count test results, and print the summary |
-//! | [`command`] | run programs |
+//! | [`command`], [`folder`] | run programs, and read folders |
 
 mod archive;
 mod browser;
@@ -32,6 +32,7 @@ mod check_steps;
 mod checks;
 mod command;
 mod download;
+mod folder;
 mod function_order;
 mod generate;
 mod hash;

@@ -1,12 +1,12 @@
 //! Builds the manual into the site with mdBook, from `docs/` and `static/manual/`.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use anyhow::{Context, Result};
-use walkdir::{DirEntry, WalkDir};
 
 use crate::command::{program, root, run};
+use crate::folder::files_under;
 use crate::tools::{Tool, Toolbox};
 
 /// The manual's folder in the site.
@@ -71,12 +71,6 @@ fn with_description(page: &str) -> String {
     // Text and tags alternate, since the text has its angle brackets escaped.
     let text: String = paragraph().unwrap_or_default().split(['<', '>']).step_by(2).collect();
     page.replace(DESCRIPTION, &text.replace('"', "&quot;").replace('\n', " "))
-}
-
-/// Returns the files in a folder and its subfolders.
-pub(crate) fn files_under(folder: &Path) -> Result<Vec<PathBuf>> {
-    let entries = WalkDir::new(folder).into_iter().collect::<Result<Vec<_>, _>>()?;
-    Ok(entries.into_iter().map(DirEntry::into_path).filter(|path| path.is_file()).collect())
 }
 
 fn copy_folder(from: &Path, to: &Path) -> Result<()> {

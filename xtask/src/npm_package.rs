@@ -7,13 +7,13 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result};
-use walkdir::WalkDir;
 
 use crate::archive::{self, Files};
 use crate::command::{WASM_TARGET, cargo, program, root, target_folder};
+use crate::folder::{read, read_folder};
 use crate::libraries::{Libraries, QUICKJS};
 use crate::notices;
-use crate::package::{LICENCES, entry_name};
+use crate::package::licences;
 use crate::tools::{Tool, Toolbox};
 
 /// The tools that build the tarball.
@@ -64,23 +64,11 @@ pub(crate) fn build(
     Ok(path)
 }
 
-fn read(path: &Path) -> Result<Vec<u8>> {
-    fs::read(path).with_context(|| format!("cannot read {}", path.display()))
-}
-
 /// Returns the files of the package. `bindings` is wasm-bindgen's output folder.
 fn files(bindings: &Path) -> Result<Files> {
-    let mut files = Files::new();
     let source = root().join("web").join("npm").join("package");
-    for entry in WalkDir::new(&source) {
-        let path = entry?.into_path();
-        if path.is_file() {
-            files.insert(entry_name(path.strip_prefix(&source)?)?, read(&path)?);
-        }
-    }
-    for name in LICENCES {
-        files.insert(name.into(), read(&root().join(name))?);
-    }
+    let mut files = read_folder(&source)?;
+    files.extend(licences(&notices::of("playground-npm", |name| name == QUICKJS)?)?);
     // The module holds the font of its exports.
     files.insert("LICENSE-Inter.txt".into(), read(&root().join("static/fonts/LICENSE-Inter.txt"))?);
     for name in ["engine.js", "engine.d.ts", "engine_bg.wasm"] {
@@ -92,7 +80,6 @@ fn files(bindings: &Path) -> Result<Files> {
     files.insert("program.d.ts".into(), read(&root().join("core/program/program.d.ts"))?);
     let declarations = String::from_utf8(read(&bindings.join("engine.d.ts"))?)?;
     files.insert("index.d.ts".into(), public_declarations(&declarations)?.into());
-    files.insert(notices::FILE_NAME.into(), notices::of("playground-npm", |name| name == QUICKJS)?.into());
 
     // Edited as text, because `serde_json` would sort the conditions of `exports`, whose order matters.
     let manifest = String::from_utf8(read(&source.join("package.json"))?)?;

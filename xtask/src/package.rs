@@ -7,11 +7,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
-use walkdir::WalkDir;
 use zip::DateTime;
 
 use crate::archive::Files;
 use crate::command::{output_of, program, root, target_folder};
+use crate::folder::read_folder;
 use crate::{notices, site};
 
 /// The product's version.
@@ -73,20 +73,8 @@ fn archive(site: &Path, third_party: &str, modified: DateTime) -> Result<Vec<u8>
         site.display()
     );
     let mut files = licences(third_party)?;
-    for entry in WalkDir::new(site) {
-        let path = entry?.into_path();
-        if path.is_file() {
-            let bytes = fs::read(&path).with_context(|| format!("cannot read {}", path.display()))?;
-            files.insert(entry_name(path.strip_prefix(site)?)?, bytes);
-        }
-    }
+    files.extend(read_folder(site)?);
     crate::archive::zip(&files, modified)
-}
-
-/// Returns a relative path as archives want it, with `/` as separator on every platform.
-pub(crate) fn entry_name(path: &Path) -> Result<String> {
-    let segments: Option<Vec<&str>> = path.iter().map(|segment| segment.to_str()).collect();
-    Ok(segments.with_context(|| format!("the name of {} is not UTF-8", path.display()))?.join("/"))
 }
 
 #[cfg(test)]

@@ -50,7 +50,7 @@ pub(crate) fn run() -> Result<()> {
     let is_release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
     if is_release {
         crate::wasm_opt::optimise_modules(&site)?;
-        crate::function_order::sort_modules(&site)?;
+        crate::folder::for_each_module(&site, crate::function_order::sort)?;
     }
     crate::bundle::write(&site.join("programs"))?;
     crate::bundle::write_example_module(&site.join("modules"))?;

@@ -8,6 +8,7 @@ use std::{fs, thread};
 use anyhow::{Context, Result, ensure};
 
 use crate::command::{output_of, program, root};
+use crate::folder::files_under;
 use crate::package::LICENCES;
 use crate::tools::{Tool, Toolbox};
 use crate::{manual, notices};
@@ -102,7 +103,7 @@ impl Sizes {
         let budget = fs::read_to_string(root().join("tests/budget.toml"))?.parse()?;
         let programs = measure(&files(&programs_folder)?)?;
         let modules = measure(&files(&modules_folder)?)?;
-        let manual = measure(&manual::files_under(&manual_folder)?)?;
+        let manual = measure(&files_under(&manual_folder)?)?;
         let (lessons, rest) = (measure(&files(&lessons_folder)?)?, measure(&other_files)?);
         Ok(Self { page: page?, worker: worker?, programs, modules, manual, lessons, rest, quality, budget })
     }
