@@ -196,14 +196,14 @@ async function storeSite() {
   if (!(await canStoreSite)) return;
   const { serviceWorker } = navigator;
   serviceWorker.controller?.postMessage("page-loaded");
-  // The reader of a course page has not asked for the whole site. A frame uses a stored one, but stores none.
+  // The reader of a course page has not asked for the whole site. A frame uses a stored site, but stores none.
   if (parent !== window) return;
   serviceWorker.addEventListener("controllerchange", refetchLessons, { once: true });
   const registration = await serviceWorker.register("service-worker.js");
   if (!registration.installing && navigator.onLine) await registration.update();
 }
 
-/** Has the service worker store the interpreter and the editor, as soon as there is one, and also its successor. */
+/** Has the service worker store the interpreter and the editor, once a service worker is active and after each update. */
 async function storePrograms() {
   if (!(await canStoreSite)) return;
   navigator.serviceWorker.addEventListener("controllerchange", storePrograms);

@@ -24,7 +24,7 @@ const CACHE = CACHE_PREFIX + BUILD.hash;
 const LESSON_CACHE = `quorum-playground lessons ${FOLDER}`;
 /** An empty cache that exists once a program has been opened. From then on, each build includes the folder `programs-HASH`. */
 const PROGRAMS_MARK = `quorum-playground programs ${FOLDER}`;
-/** Likewise for the folder `manual`, once a page of it has been opened. */
+/** If a cache with this name exists, a page of the manual has been opened, and builds are stored with the folder `manual`. */
 const MANUAL_MARK = `quorum-playground manual ${FOLDER}`;
 /** Matches a file or folder, of any build, whose name has a hash. Trunk drops a hash's leading zeros. */
 const HASHED_PATH = /^[\w-]+-[0-9a-f]{10,16}[._/]/;

@@ -4,10 +4,10 @@
 const CACHE_NAME = "quorum-playground-element";
 /** How long a frame waits for another to say that it has a module or is getting it. */
 const ANSWER_MS = 400;
-/** How long it then waits for the module. The other frame may have been removed. */
+/** How long a frame waits for a module that another frame has promised. The other frame may have been removed. */
 const DOWNLOAD_MS = 20_000;
 
-/** Decides which of several frames that ask at once downloads: the one with the lowest. */
+/** If several frames ask for a module at once, the frame with the lowest rank downloads the module. */
 const rank = Math.random();
 /** @type {BroadcastChannel | undefined} */
 let channel;

@@ -155,7 +155,7 @@
     #failure;
     /** @type {ReturnType<typeof setTimeout>[]} */
     #timers = [];
-    /** Counts the restarts, so that the work of an earlier one can stop. */
+    /** Counts the restarts, so that the work of an earlier start can stop. */
     #generation = 0;
     #contentPx = 0;
     #is = { near: false, visible: false, clicked: false, ready: false, playing: false, suspended: false, onSlide: false };

@@ -22,14 +22,14 @@ export function compileModule(wasm) {
 }
 
 /**
- * Frees this worker's ended instances if the room for memories is full. All workers share that room, but a worker collects its garbage
+ * Frees this worker's ended instances if no more WebAssembly memories fit. All workers share that room, but a worker collects its garbage
  * only when it runs out of room itself. So an idle worker would otherwise keep a busy worker waiting.
  */
 function collectIfFull() {
   try {
     new WebAssembly.Memory({ initial: 1 });
   } catch {
-    // The room is taken by other workers.
+    // Other workers hold the memory.
   }
 }
 
@@ -78,7 +78,7 @@ class Instance {
     this.#proceed = () =>
       promising(exports._start)().then(
         () => this.#onYield("returned"),
-        // Chromium reports a full stack as the first, and Firefox as the second.
+        // Chromium reports a full stack as a `RangeError`, and Firefox as an `InternalError`.
         (error) => this.#onYield(["RangeError", "InternalError"].includes(error?.name) ? "overflow" : "trapped"),
       );
   }
@@ -113,7 +113,7 @@ class Instance {
   }
 
   /**
-   * Repeats a call each time that the instance is resumed, until it has a result.
+   * Repeats a call each time that the instance is resumed, until the call has a result.
    *
    * @param {() => number | undefined} call
    * @returns {Promise<number>}

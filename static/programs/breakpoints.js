@@ -10,7 +10,7 @@ const marker = new (class extends GutterMarker {
   elementClass = "cm-breakpoint";
 })();
 
-/** @type {import("@codemirror/state").StateEffectType<number>} Toggles the breakpoint of the line with a number. */
+/** @type {import("@codemirror/state").StateEffectType<number>} Toggles the breakpoint of the line with the given number. */
 const toggle = StateEffect.define();
 
 /** @type {StateField<RangeSet<GutterMarker>>} A marker at the start of each line with a breakpoint. */

@@ -143,7 +143,8 @@ export class Editor {
   }
 
   /**
-   * Scrolls to the first of some lines, and to as many of the next as fit with it. CodeMirror's `scrollIntoView` would scroll the page too.
+   * Scrolls to the first of these lines, and to as many of the following lines as fit.
+   * CodeMirror's `scrollIntoView` would scroll the page too.
    *
    * @param {number[]} lines
    */

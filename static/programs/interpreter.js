@@ -199,7 +199,7 @@ function allocated(pointer) {
 }
 
 /**
- * Starts an interpreter, and returns the runtime's entry point. That throws an `Exception` for a mistake of the program.
+ * Starts an interpreter, and returns the runtime's entry point. The entry point throws an `Exception` for a mistake of the program.
  * Any other error is a fault of the host. After either, the next call finds the runtime as it was at the start.
  *
  * @param {BufferSource} wasm The content of `quickjs.wasm`.

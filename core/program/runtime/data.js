@@ -18,7 +18,7 @@ const [NativeSet, NativeMap] = [Set, Map];
 /** Each tag begins with this noncharacter, which Unicode reserves for such uses. */
 const TAG_START = "\ufdd0";
 const [SET_TAG, MAP_TAG] = [`${TAG_START}Set`, `${TAG_START}Map`];
-/** Whether the last call of `checkPlain` has met a set or a map. JSON without them is written faster. */
+/** Whether the last call of `checkPlain` has met a set or a map. JSON without sets and maps is written faster. */
 let hasCollection = false;
 
 const STRICT_NODE = strictPrototype((key) => `a node has id, up and state, but no ${key}`);

@@ -1,14 +1,14 @@
-// Keeps the ids of calls out of a handler's input and output, so that its result can be cached. `src/call_ids.rs` has the other side.
+// Keeps the ids of calls out of a handler's input and output, so that its result can be cached. `src/call_ids.rs` fills in the ids.
 
 /* exported hideIds, idForReply, idOfCall, withHiddenIds */
 /* global fail, stringify */
 
-/** The missing input of a handler that uses a hidden id. */
+/** The value of `missingInput` with which a handler asks for the real ids of its calls. */
 const CALL_IDS = 2 ** 32 - 1;
 /** A placeholder is this text, and then the number of the handler's call, or 0 for the id of the received message. */
 const PLACEHOLDER = "\ufdd0#";
 
-/** Whether the running handler has read or written a hidden id. Its result is then discarded. */
+/** Whether the running handler has read or written a hidden id. The handler's result is then discarded. */
 let hasUsedHiddenId = false;
 
 const useHiddenId = Object.freeze(() => {
@@ -38,7 +38,7 @@ function idForReply(request) {
 /**
  * Returns the placeholder for the id of a call.
  *
- * @param {number} number The call's position among those of the running handler, from 1.
+ * @param {number} number The call's position among the calls of the running handler, from 1.
  */
 function idOfCall(number) {
   return PLACEHOLDER + number;

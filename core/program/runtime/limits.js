@@ -35,11 +35,11 @@ const LINEAR_METHODS = [
   [Set.prototype, "difference intersection isDisjointFrom isSubsetOf isSupersetOf symmetricDifference union", "receiver", INSERT],
 ];
 
-/** The share of a quadratic worst case that is counted. With it, any search in a text as long as a state is within the limit. */
+/** The share of a quadratic worst case that is counted. Any search in a text as long as a state then stays within the limit. */
 const WORST_CASE = 1 / 64;
 
 /**
- * The methods of strings that can take quadratic time, and their further work for a receiver and the first argument.
+ * The methods of strings that can take quadratic time, each with a function that estimates the extra work of a call.
  *
  * @type {Record<string, (text: unknown, argument: unknown) => number>}
  */
@@ -75,7 +75,7 @@ const HOOKS = {
 };
 
 /**
- * The program's `$runtime`. Each call has a new one.
+ * The program's `$runtime`. Each call has a new object.
  *
  * @type {{
  *   work: number, // The work so far.

@@ -37,7 +37,7 @@ function lineOf(value, name) {
 }
 
 /**
- * Replaces each member of `show` that must be a function by whether it is one.
+ * Replaces each member of `show` that must be a function by a boolean: whether the member is a function.
  *
  * @param {Record<string, unknown>} show
  */
@@ -95,7 +95,7 @@ function describe({ definition, source }) {
 }
 
 /**
- * Returns a program's declarations under its specs. Their properties and fields add up, and for any other key the last one counts.
+ * Returns a program's declarations under its specs. Properties and fields add up, and for any other key the last value counts.
  *
  * @param {Record<string, any>} own
  * @param {Module[]} specs

@@ -60,7 +60,7 @@ function variableEdits(source, hookEdits) {
 }
 
 /**
- * Returns whether a value holds no others: it is a primitive, or a function without properties.
+ * Returns whether a value holds no other values: it is a primitive, or a function without properties.
  *
  * @param {unknown} value
  */

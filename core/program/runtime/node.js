@@ -11,7 +11,7 @@ const TIMER_MS_MAX = 3_600_000;
 /** The number of a call's random numbers that the simulator draws one by one. It draws a seed for the others. */
 const CHOICES_MAX = 3;
 const SEEDS = 2 ** 31;
-/** The missing input of a handler that reads its clock. Any other but `CALL_IDS` is the number of options of a random choice. */
+/** The `missingInput` that asks for the time. Other values, except `CALL_IDS`, ask for a random choice among that many options. */
 const CLOCK = 0;
 /** What to use in the place of members that programmers expect `node` to have. */
 const REPLACEMENTS = new Map([
@@ -217,7 +217,7 @@ const NODE = {
   },
 };
 
-// Reading an unknown member is no error by itself, but explains one that follows in the same line.
+// Reading an unknown member is no error by itself, but explains an error that follows in the same line.
 Object.setPrototypeOf(
   NODE,
   new Proxy(Object.freeze({}), {
@@ -243,7 +243,7 @@ function explain(error, { unknownMember, definition }) {
 }
 
 /**
- * Returns what a handler gets after the node, and notes it for the debugger.
+ * Returns a handler's arguments after `node`, and records these arguments for the debugger.
  *
  * @param {unknown} message
  * @param {unknown[]} stored The arguments that were stored with the timer or the call that ends.
@@ -283,7 +283,7 @@ function runHandler(definition, input) {
   } catch (error) {
     if (effects.missingInput === undefined) {
       if (!(error instanceof Error) || error.message in HOOKS.limits) throw error;
-      // What it has logged so far helps to find the cause.
+      // What the handler has logged so far helps to find the cause.
       const [text, stack] = [explain(error, call), error.stack].map((own) => String(own).toWellFormed());
       return stringify({ logs: effects.logs, thrown: { message: text, stack } });
     }

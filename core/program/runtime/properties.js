@@ -57,19 +57,19 @@ function labelOf({ ownerOf }, body) {
  * Returns the result of some properties, and the JSON of their memories.
  *
  * @param {LoadedProgram} program
- * @param {string} input A line with the index of the first property and the memory of each, and a line with what they see.
+ * @param {string} input A line with the index of the first property and the memory of each, and a line with what the properties see.
  */
 function checkProperties({ properties }, input) {
   const lineEnd = indexOf.call(input, "\n");
   const [first, memories] = fromJson(slice.call(input, 0, lineEnd));
   const wanted = properties.slice(first, first + memories.length);
   const results = [];
-  // Evaluating a module costs more than most properties do, so consecutive ones share an evaluation.
+  // Evaluating a module costs more than most properties do, so consecutive properties share an evaluation.
   for (let index = 0, next; (next = wanted[index]); ) {
     const { module } = next;
     const checkEach = (/** @type {any} */ definition, /** @type {string} */ json) => {
       const own = [];
-      // Each property of a user gets its own copy, which it may sort.
+      // Each property of a user's program gets its own copy of the data, which the property may sort.
       const shared = module instanceof BuiltInModule && fromJson(json);
       for (let property; (property = wanted[index]) && property.module === module; index++) {
         own.push(checkProperty(definition, property, shared || fromJson(json), memories[index]));

@@ -46,7 +46,7 @@ function allowOverriding(prototype) {
 /**
  * Refuses code in strings, whose variables `module.js` cannot watch. A function that a handler constructs ends with its step.
  *
- * @param {object[]} functions One of each kind.
+ * @param {object[]} functions One function of each kind.
  */
 function refuseCodeInStrings(functions) {
   const refuse = (/** @type {string} */ name) => fail(`a program has no ${name}, which could hide state: write the code as a function`);
@@ -60,7 +60,7 @@ function refuseCodeInStrings(functions) {
 }
 
 /**
- * Freezes all that can be reached from a value or from {@link BUILT_INS}, and adds it to those.
+ * Freezes every object that can be reached from a value or from {@link BUILT_INS}, and adds each object to `BUILT_INS`.
  *
  * @param {unknown} root
  */
@@ -104,7 +104,7 @@ function lockDown(math, node) {
     try {
       return parseJson(text, reviver);
     } catch (error) {
-      // Its stack begins with a line of the JSON, which would be taken for one of the program.
+      // The error's stack begins with a line of the JSON, which would be taken for a line of the program.
       throw error instanceof SyntaxError ? new SyntaxError(error.message) : error;
     }
   };

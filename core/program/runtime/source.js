@@ -14,7 +14,7 @@ const TRIAL_WORK = 20_000;
 const COMMENT = /^#!.*|\/\/.*|\/\*[^]*?\*\//;
 const STRING = /"(?:[^"\\\n]|\\[^])*"|'(?:[^'\\\n]|\\[^])*'/;
 const REGEXP = /\/(?:[^/\\[\n]|\\.|\[(?:[^\]\\\n]|\\.)*\])+\//;
-/** Matches a letter of a name. Outside ASCII, anything but white space and punctuation counts as one. */
+/** Matches a letter of a name. Outside ASCII, anything but white space and punctuation counts as a letter. */
 const LETTER = /[\w$\xaa\xb5\xba\xc0-\u167f\u1681-\u1fff\u2070-\u2fff\u3001-\ufefe\uff00-\uffff]/.source;
 const KEYWORD = new RegExp(`\\b(?<!\\.|${LETTER})(?:async|const|do|export(?: +default)?|for|if|import|in|let|throw|try|while)(?!${LETTER})`);
 const BIGINT = new RegExp(`\\b\\d(?<!${LETTER}.)\\w*n\\b`);
@@ -118,7 +118,7 @@ function isFollowedBy(source, position, pattern) {
  * Names the cause if the code at a position was damaged by copying it from a document.
  *
  * @param {string} source
- * @param {number} position That of a backtick or a typographic sign.
+ * @param {number} position The position of a backtick or a typographic sign.
  */
 function refusePasted(source, position) {
   const sign = source[position] ?? "";

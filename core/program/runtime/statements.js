@@ -17,8 +17,8 @@ const INCOMPLETE = /^(case|class|const|delete|extends|function|in|instanceof|let
  * An open bracket.
  *
  * @typedef {object} Bracket
- * @property {boolean} isBlock Whether it holds statements.
- * @property {string} before The word or sign before it.
+ * @property {boolean} isBlock Whether the bracket holds statements.
+ * @property {string} before The word or sign before the bracket.
  * @property {boolean} [isInCase] Whether the colon of a `case` or a `default` is still to come.
  */
 

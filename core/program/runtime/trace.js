@@ -102,7 +102,7 @@ function watchReads(object, prefix) {
  * @param {Trace} trace
  */
 function watchWrites(node, trace) {
-  /** @type {Map<string, string | undefined>} The JSON of each such field. It is undefined after a write that has been seen. */
+  /** @type {Map<string, string | undefined>} The JSON of each field with an added object; undefined after a recorded write. */
   const compared = new NativeMap();
   let comparisons = 0;
   /** @type {(field: string) => OnWrite} */
@@ -149,7 +149,7 @@ function watched(value, onWrite) {
 }
 
 /**
- * A proxy would not do, because the methods of sets and maps refuse one.
+ * Makes a set or a map report its writes. A proxy would not do, because the methods of sets and maps refuse a proxy.
  *
  * @param {any} collection
  * @param {OnWrite} onWrite

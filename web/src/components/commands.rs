@@ -22,14 +22,14 @@ pub struct OfferedCommand {
 /// How many of a node's timers get a button.
 const TIMERS_MAX: usize = 8;
 
-/// The delays of a message, in microseconds: enough for others to overtake it, and for a whole request to.
+/// The offered delays of a message, in microseconds. The short delay lets other messages overtake; the long delay, a whole request.
 const SHORT_DELAY_US: u64 = 20_000;
 const LONG_DELAY_US: u64 = 500_000;
 
 /// Returns the commands for the selection, most useful first. A description ends with its shortcut, if it has one.
 pub fn for_selection(scene: &Scene) -> Vec<OfferedCommand> {
     let mut offers = selection_commands(scene);
-    // Where commands share a letter, it applies the first of them.
+    // Where commands share a letter, that key applies the first command.
     for index in 0..offers.len() {
         let letter = shortcut(&offers[index].command);
         if offers[..index].iter().all(|earlier| shortcut(&earlier.command) != letter) {

@@ -19,11 +19,11 @@ pub(super) enum Destination {
 }
 
 impl Destination {
-    /// The parts to which the simulator leads.
+    /// The destinations in the simulator's header.
     pub(super) const ALL: [Self; 6] =
         [Self::Systems, Self::Course, Self::Labs, Self::Program, Self::Maelstrom, Self::Manual];
 
-    /// Renders the button or link that leads there.
+    /// Renders the button or link that leads to this destination.
     pub(super) fn control(self, class: &'static str, dispatcher: &Dispatcher) -> Html {
         let (label, title, dialog) = match self {
             Self::Systems => ("Systems", "All systems: browse or search", DialogKind::Catalogue),

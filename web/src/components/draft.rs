@@ -10,7 +10,7 @@ use playground_program::ProgramSource;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The most replaced texts that are kept with one title. Opened files count separately, so that they push out no typed text.
+/// Maximum number of earlier drafts kept per title. Opened files count separately, so that they push out no typed text.
 const EARLIER_MAX: usize = 10;
 
 /// What one editor's drafts have in common.
@@ -34,7 +34,7 @@ impl DraftKind {
         format!("opened-files.{}", self.text_key)
     }
 
-    /// Returns a test of whether a text is that of an opened file, unedited.
+    /// Returns a predicate that tells whether a text is the unedited content of an opened file.
     fn opened_files(&self) -> impl Fn(&str) -> bool + use<> {
         let hashes = Storage::Local.get(&self.opened_key());
         move |text| hashes.as_ref().is_some_and(|hashes| hashes.contains(&hash(text)))
@@ -66,9 +66,9 @@ pub(super) struct Draft {
 pub(super) enum DraftAction {
     /// The user has changed the text.
     Edit(String),
-    /// Replaces the text, and keeps the old one.
+    /// Replaces the text, and keeps the old text among the earlier drafts.
     Replace { text: String, is_built_in: bool },
-    /// Replaces the text by that of a file, and keeps the old one.
+    /// Replaces the text by a file's content, and keeps the old text among the earlier drafts.
     Open(String),
     /// Shows the text of a link. Nothing is stored until it is edited, so opening many links pushes out no draft.
     Show(String),

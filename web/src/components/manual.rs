@@ -6,12 +6,12 @@ use yew::prelude::*;
 /// A page of the manual.
 #[derive(Clone, Copy)]
 pub(super) struct ManualPage {
-    /// Its file in `docs/`, without the ending.
+    /// The name of the page's file in `docs/`, without the extension.
     name: &'static str,
     title: &'static str,
 }
 
-/// Declares constants for pages. One whose file is missing does not compile in a test build.
+/// Declares a constant for each page of the manual. A page whose file is missing does not compile in a test build.
 macro_rules! pages {
     ($($constant:ident = $name:literal, $title:literal;)*) => {$(
         pub(super) const $constant: ManualPage = ManualPage { name: $name, title: $title };
@@ -40,12 +40,12 @@ pages! {
 }
 
 impl ManualPage {
-    /// Returns its address, unless the page was saved as one file, which has no manual.
+    /// Returns the manual page's address; `None` if the playground was saved as one file, which has no manual.
     pub(super) fn address(self) -> Option<String> {
         address(self.name)
     }
 
-    /// Renders its title as a link.
+    /// Renders the manual page's title as a link.
     pub(super) fn link(self, class: &'static str) -> Html {
         link(self.name, self.title, class)
     }

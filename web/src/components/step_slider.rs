@@ -14,10 +14,10 @@ use yew::prelude::*;
 
 /// The space left and right of the track, in pixels.
 const MARGIN: f64 = 14.0;
-/// The y coordinates of the track and of the baseline of the names over it.
+/// The y coordinates of the track and of the baseline of the marks' names above the track.
 const TRACK_Y: f64 = 22.0;
 const NAMES_Y: f64 = 11.0;
-/// The least space between two names, in pixels.
+/// The least space between the names of two marks, in pixels.
 const NAME_GAP: f64 = 8.0;
 /// The kinds of mark that are shown, in the order in which their names get room.
 const KINDS: [MarkKind; 3] = [MarkKind::Violation, MarkKind::Fault, MarkKind::Elected];
@@ -31,7 +31,7 @@ const PAGE_STEPS: u64 = 10;
 #[derive(Properties, PartialEq)]
 pub(super) struct StepSliderProps {
     pub step: u64,
-    /// The last step.
+    /// The number of the run's last step.
     pub head: u64,
     /// The current step's time, for screen readers.
     pub time: AttrValue,

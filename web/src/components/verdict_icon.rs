@@ -46,7 +46,7 @@ impl Verdict {
         findings.properties.iter().map(Self::of).chain(anomaly).max().unwrap_or(Self::Holds)
     }
 
-    /// Returns its CSS class.
+    /// Returns the verdict's CSS class.
     pub const fn class(self) -> &'static str {
         match self {
             Self::Holds => "holds",

@@ -4,7 +4,8 @@ use crate::ui::dom;
 use js_sys::Array;
 use wasm_bindgen::{JsCast, JsValue};
 
-/// What a history entry showed. Its address does not tell: that names a lesson even after the student has left it.
+/// What a history entry showed. The entry's address is not enough,
+/// because the address names a lesson even after the student has left the lesson.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Screen {
     /// Only the run.
@@ -18,12 +19,12 @@ pub enum Screen {
 impl Screen {
     const ALL: [Self; 3] = [Self::Run, Self::Lesson, Self::Lab];
 
-    /// Returns that of the current entry; `None` if the page has stored none.
+    /// Returns the screen stored in the current history entry; `None` if the page has stored no screen.
     pub fn of_entry() -> Option<Self> {
         Self::ALL.get(state().get(SCREEN).as_f64()? as usize).copied()
     }
 
-    /// Stores it in the current entry. `markdown` is that of a lesson without an address.
+    /// Stores this screen in the current history entry. `markdown` is the text of a lesson without an address.
     pub fn store(self, markdown: Option<&str>) {
         if Self::of_entry() != Some(self) || stored_markdown().as_deref() != markdown {
             replace(&Array::of3(&state().get(ID), &(self as u8).into(), &markdown.into()));
@@ -31,14 +32,14 @@ impl Screen {
     }
 }
 
-// The places of the values in an entry's state, which is an array.
+// The indices of the values in a history entry's state, which is an array.
 const ID: u32 = 0;
 const SCREEN: u32 = 1;
 const MARKDOWN: u32 = 2;
 const BEHIND_ID: u32 = 3;
 const BEHIND_FRAGMENT: u32 = 4;
 
-/// Returns the Markdown of the current entry's lesson, if that has no address.
+/// Returns the Markdown of the current entry's lesson, if the lesson has no address.
 pub fn stored_markdown() -> Option<String> {
     state().get(MARKDOWN).as_string()
 }
@@ -53,12 +54,12 @@ pub(super) fn set_id(id: u32) {
     replace(&state_with_id(id));
 }
 
-/// Returns the id and the fragment of the run behind the current entry's index.
+/// Returns the id and the fragment of the run over which this history entry's catalogue or course dialog was opened.
 pub(super) fn run_behind() -> Option<(u32, String)> {
     Some((state().get(BEHIND_ID).as_f64()? as u32, state().get(BEHIND_FRAGMENT).as_string()?))
 }
 
-/// Stores those in the entry of an index that has just been opened.
+/// Stores a run's id and fragment in the history entry of a catalogue or course dialog that has just been opened.
 pub(super) fn set_run_behind(id: u32, fragment: &str) {
     let state = state();
     state.set(BEHIND_ID, id.into());

@@ -16,7 +16,7 @@ const NAME_BYTES_MAX: usize = 64;
 /// Parses a fragment or a whole URL.
 ///
 /// # Errors
-/// It is too long, or no address. The error is a clause.
+/// The text is too long, or is not an address. The error is a clause.
 pub fn parse(text: &str) -> Result<Address, String> {
     // The limit is that of a link, so the step does not count.
     let bytes = text.rsplit('#').next().and_then(|fragment| fragment.split('@').next()).map_or(0, str::len);

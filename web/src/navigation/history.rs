@@ -15,7 +15,7 @@ use yew::Callback;
 
 /// The most earlier runs that stay in memory.
 const KEPT_RUNS_MAX: usize = 8;
-/// About how many bytes they may take together. The latest stays whatever it takes.
+/// About how many bytes the runs kept in memory may take together. The latest run is kept whatever its size.
 const KEPT_BYTES_MAX: usize = 256 << 20;
 /// How often the address follows a run that plays.
 const PLAYING_INTERVAL_MS: f64 = 1_000.0;
@@ -45,15 +45,15 @@ pub struct BrowserHistory {
 /// Identifies a run that was shown before.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct EarlierRun {
-    /// Finds it in memory.
+    /// The id under which the run is kept in memory.
     pub id: u32,
-    /// Opens it if it is no longer there.
+    /// The fragment that opens the run if the run is no longer in memory.
     pub fragment: String,
 }
 
 /// What a new address in the address bar asks for.
 pub enum AddressChange {
-    /// The current run, at this step if it is another than the current one.
+    /// The current run, with the step to go to if that step is not the current step.
     SameRun(Option<u64>),
     /// Another run.
     OtherRun {
@@ -143,7 +143,7 @@ impl BrowserHistory {
         self.push_entry(player);
     }
 
-    /// Gives an index a new history entry. With `None`, gives the run a new one if the address names an index.
+    /// Gives an index a new history entry. With `None`, gives the run a new entry if the address names an index.
     pub fn show_index(&mut self, player: &Player, index: Option<Index>) {
         match index {
             _ if index == Index::current() => {}
@@ -152,14 +152,14 @@ impl BrowserHistory {
             Some(index) => {
                 self.write_now(player);
                 saved_branches::save(&*player.run().session.borrow());
-                // After a reload the default run takes the entry's id, and must not be taken for this one.
+                // After a reload the default run takes the entry's id, and must not be taken for this run.
                 location::write_entry(new_id(), index.fragment(), true);
                 entry::set_run_behind(self.id, &address_fragment(player));
             }
         }
     }
 
-    /// Returns the run over which the current entry's index was opened, with its id, unless that is the current run.
+    /// Returns the run over which the current entry's catalogue or course dialog was opened, with its id, unless that is the current run.
     pub fn run_behind_index(&mut self) -> Option<(u32, Run)> {
         let (id, fragment) = entry::run_behind().filter(|(id, _)| *id != self.id)?;
         Some((id, self.take_kept(id).or_else(|| open_fragment(&fragment, None).ok()?)?))
@@ -230,7 +230,7 @@ impl BrowserHistory {
         earlier
     }
 
-    /// Replaces the player's run within the current entry, and drops the old one.
+    /// Replaces the player's run within the current entry, and drops the old run.
     pub fn swap_run(&mut self, player: &mut Player, run: Run) {
         player.suspend();
         player.replace_run(run);

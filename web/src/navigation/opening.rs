@@ -98,7 +98,7 @@ pub fn open_fragment(fragment: &str, step: Option<u64>) -> Result<Option<Run>, A
 /// Returns the protocol of an address.
 ///
 /// # Errors
-/// This build does not include it. The error is a clause that lists those that it does.
+/// This build does not include the protocol. The error is a clause that lists the included protocols.
 pub fn protocol_of(address: &Address) -> Result<&'static Entry, String> {
     address.entry(protocols::catalogue()).map_err(|error| match error {
         address::AddressError::Open { error, suggestion } => protocols::describe(&error) + &suggestion,

@@ -76,7 +76,7 @@ pub enum Controls {
 pub enum PanelName {
     /// The stage.
     Stage,
-    /// The scrubber.
+    /// The slider that moves through the run's steps.
     Timeline,
     /// The space-time diagram.
     Spacetime,

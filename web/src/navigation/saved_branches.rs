@@ -1,4 +1,4 @@
-//! Saves the branches of runs in session storage, since an address holds only the current one.
+//! Saves the branches of runs in session storage, since an address holds only the current branch.
 //!
 //! Each run is one line of tab-separated fields. The first is the index of the current branch. Each further field is a branch:
 //! its parent, the step at which it forked, its link and its title, separated by spaces.
@@ -11,7 +11,7 @@ use playground_engine::timeline::Graft;
 const KEY: &str = "branches";
 /// The most runs whose branches are saved.
 const RUNS_MAX: usize = 8;
-/// The most characters for all of them. A tab's storage holds about five million.
+/// Maximum number of characters for all saved runs together. A tab's storage holds about five million.
 const CHARS_MAX: usize = 1 << 20;
 
 /// Saves the branches of a run, if it has more than one.

@@ -8,7 +8,7 @@ use yew::Callback;
 /// The longest time that one animation frame may stand for, so that nothing jumps when a hidden tab is shown again.
 const FRAME_MS_MAX: f64 = 100.0;
 
-/// Requests one animation frame at a time. Dropping it cancels the request.
+/// Requests one animation frame at a time. Dropping the clock cancels the request.
 pub struct FrameClock {
     on_frame: Closure<dyn Fn(f64)>,
     requested: Option<i32>,
@@ -20,7 +20,7 @@ impl FrameClock {
         Self { on_frame: Closure::new(move |wall_ms| on_frame.emit(wall_ms)), requested: None }
     }
 
-    /// Returns the time that a frame plays, given the wall time of the one before it.
+    /// Returns how many milliseconds an animation frame covers, given the wall time of the previous frame.
     pub fn elapsed_ms(last_ms: Option<f64>, wall_ms: f64) -> f64 {
         (wall_ms - last_ms.unwrap_or(wall_ms)).clamp(0.0, FRAME_MS_MAX)
     }

@@ -64,7 +64,7 @@ enum Motion {
     },
     /// The run plays to a given step within a few seconds.
     Gliding(Glide),
-    /// The displayed time moves towards that of the next step.
+    /// The displayed time moves towards the time of the next step.
     Tweening(Tween),
     Seeking {
         rendered_ms: f64,
@@ -95,7 +95,7 @@ impl Driver {
         }
     }
 
-    /// Returns the frame to summarise: during playback the last one worth a sentence, and else the current one.
+    /// Returns the frame to summarise: during playback the last frame worth a sentence, and else the current frame.
     ///
     /// If playback ends on a routine step, the last sentence stays.
     pub(super) fn narrated_frame(&self, run: &Run) -> Rc<Frame> {

@@ -48,7 +48,7 @@ impl Speed {
         story.map_or_else(|| self.label(), |(.., name)| (*name).into())
     }
 
-    /// Returns its label: `Guided`, `Clock 1:30`, `Clock 4×`.
+    /// Returns the speed's label: `Guided`, `Clock 1:30`, `Clock 4×`.
     pub fn label(self) -> String {
         match self {
             Self::Story(factor) => STORY_SPEEDS

@@ -2,14 +2,14 @@
 
 /// An animation frame that takes longer than this is late.
 const LATE_MS: f64 = 20.0;
-/// After a late render, the next one waits this many times as long as it took.
+/// After a late render, the next render waits this many times as long as the late render took.
 const WAIT_FACTOR: f64 = 8.0;
 
 /// The timing of the last render. Reset it when playback pauses, or the pause counts as render time.
 #[derive(Debug, Default)]
 pub(super) struct RenderThrottle {
     started_ms: Option<f64>,
-    /// The time from its start to the next animation frame; `None` until that frame.
+    /// The time from the start of the render to the next animation frame; `None` until that frame.
     duration_ms: Option<f64>,
 }
 

@@ -39,7 +39,7 @@ pub(super) struct Tour {
 /// A tour step that has been shown.
 struct ShownStep {
     progress: TourProgress,
-    /// The step of the run at which its sentence was read.
+    /// The step of the run at which the tour step's sentence was read.
     run_step: u64,
 }
 

@@ -15,13 +15,13 @@ static DESCRIBED: OnceLock<Vec<Listing>> = OnceLock::new();
 /// A system in an index.
 #[derive(Clone, Copy)]
 pub struct Listing {
-    /// Its description. A program's has only the names, the question, the problem and the summary.
+    /// The system's description. A program's description has only the names, the question, the problem and the summary.
     pub meta: &'static Meta,
-    /// Its scenarios. A program's have only their ids, titles and captions.
+    /// The system's scenarios. A program's scenarios have only their ids, titles and captions.
     pub scenarios: &'static [Scenario],
-    /// The terms under which a search finds it.
+    /// The terms under which a search finds the system.
     pub keywords: &'static [&'static str],
-    /// Whether it has a tour.
+    /// Whether the system has a tour.
     pub has_tour: bool,
 }
 
@@ -33,7 +33,7 @@ impl Listing {
         DESCRIBED.get().unwrap_or(&NAMED)
     }
 
-    /// Adds the descriptions of the programs from the text of their file, unless that is not JSON.
+    /// Adds the descriptions of the programs from the text of their file, unless the text is not JSON.
     pub fn describe_programs(text: &str) {
         if DESCRIBED.get().is_none()
             && let Ok(json) = serde_json::from_str(text)
@@ -42,7 +42,7 @@ impl Listing {
         }
     }
 
-    /// Returns whether it has more than its name.
+    /// Returns whether the system's description is available. A built-in program has only a name until the descriptions load.
     pub fn is_described(&self) -> bool {
         !self.scenarios.is_empty()
     }

@@ -14,7 +14,7 @@ use std::sync::OnceLock;
 use wasm_bindgen::{JsCast, JsValue};
 
 static INCLUDED: OnceLock<Included> = OnceLock::new();
-/// It has no interpreter until a program is needed.
+/// The registry of JavaScript programs. The registry has no interpreter until a program is needed.
 pub static PROGRAMS: Programs = Programs::new();
 
 struct Included {
@@ -23,7 +23,7 @@ struct Included {
     lists_program: fn(&str) -> bool,
 }
 
-/// Sets the protocols, and which built-in programs to list. An entry point calls it first; later calls do nothing.
+/// Sets the protocols, and which built-in programs to list. An entry point calls this function first; later calls do nothing.
 pub fn install(entries: Vec<Entry>, lists_program: fn(&str) -> bool) {
     INCLUDED.get_or_init(|| Included { entries, lists_program });
 }
@@ -68,7 +68,7 @@ pub fn is_user_program(slug: &str) -> bool {
     slug.starts_with(PROGRAM_PREFIX)
 }
 
-/// Loads the interpreter and the built-in programs, so that [`find`] finds programs. If that fails, opening one says so.
+/// Loads the interpreter and the built-in programs, so that [`find`] finds programs. If that fails, opening a program reports it.
 pub async fn enable_programs() {
     if let Some(interpreter) = load_interpreter().await {
         playground_interpreter::add_sources(&PROGRAMS, &from_loader("systems").unwrap_or_default());

@@ -51,7 +51,7 @@ pub enum MainPicture {
     Topology,
     /// The space-time diagram.
     SpaceTime,
-    /// The debugger of a program. While the editor is closed, the figure.
+    /// The debugger of a program. While the editor is closed, the system's figure is shown instead.
     Debugger,
 }
 
@@ -284,7 +284,7 @@ impl Reducible for Layout {
             LayoutAction::CloseDialog => layout.dialog = None,
             LayoutAction::SetNarrow(is_narrow) => layout.is_narrow = is_narrow,
             LayoutAction::FollowAddress(index) => {
-                // These hold the user's work. The others are about the run, which has changed.
+                // These dialogs hold the user's work. The other dialogs are about the run, which has changed.
                 let other = layout
                     .dialog
                     .filter(|dialog| matches!(dialog, DialogKind::LessonEditor | DialogKind::Marking));

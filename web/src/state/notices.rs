@@ -19,7 +19,7 @@ pub struct Notices {
 /// A message for the user.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Notice {
-    /// Whether it is a hint or an error.
+    /// Whether the notice is a hint or an error.
     pub severity: Severity,
     /// A sentence or two.
     pub text: String,
@@ -34,7 +34,7 @@ pub struct Notice {
 pub enum Severity {
     /// Until the user's next action, or for a few seconds.
     Hint,
-    /// Until the user closes it.
+    /// The notice stays until the user closes it.
     Error,
 }
 
@@ -43,7 +43,7 @@ pub enum Severity {
 pub struct Offer {
     /// The label.
     pub label: &'static str,
-    /// The action that it sends.
+    /// The action that the button sends.
     pub action: RunAction,
     /// The wall time until which the notice stays, whatever else the user does.
     pub until_ms: f64,

@@ -33,7 +33,7 @@ struct Startup {
     host_reporter: Option<Rc<RefCell<HostReporter>>>,
     /// Taken by the run's reducer.
     opening: Cell<Option<Opening>>,
-    /// The dispatcher of the run's reducer, once that exists. Its own timers need it.
+    /// The dispatcher of the run's reducer, once the reducer exists. The reducer's own timers need it.
     run_dispatcher: OnceCell<UseReducerDispatcher<RunState>>,
 }
 

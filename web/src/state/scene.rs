@@ -14,9 +14,9 @@ use yew::prelude::*;
 pub struct Scene {
     /// The frame on the screen.
     pub frame: Rc<Frame>,
-    /// What the topology and the phase strip say about it.
+    /// The labels of the topology and the phase ribbon for `frame`.
     pub annotations: Rc<Annotations>,
-    /// The frame whose step is summarised. During playback it is the last one worth a sentence.
+    /// The frame whose step is summarised. During playback this is the last frame worth a sentence.
     pub narrated_frame: Rc<Frame>,
     /// The protocol's description.
     pub meta: &'static Meta,

@@ -15,7 +15,7 @@ const CORRECTION_MS: u32 = 8_000;
 pub struct CheckboxProps {
     /// The text beside the box.
     pub label: AttrValue,
-    /// Whether it is checked.
+    /// Whether the box is checked.
     pub checked: bool,
     /// A tooltip.
     #[prop_or_default]

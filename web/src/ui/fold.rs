@@ -6,7 +6,7 @@ use yew::prelude::*;
 /// Properties of [`Fold`].
 #[derive(Properties, PartialEq)]
 pub struct FoldProps {
-    /// The line that opens it.
+    /// The line that opens the fold.
     pub title: AttrValue,
     /// The content.
     pub children: Html,

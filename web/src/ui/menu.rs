@@ -13,7 +13,7 @@ pub struct MenuProps {
     pub label: Html,
     /// The button's tooltip, and the list's accessible name.
     pub title: AttrValue,
-    /// The selector of an element that the list must not cover, if that is to the right of the button.
+    /// The selector of an element that the list must not cover, if the element is to the right of the button.
     #[prop_or_default]
     pub left_of: Option<&'static str>,
     /// The controls. They are rendered only while the list is open.

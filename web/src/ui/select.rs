@@ -6,7 +6,7 @@ use yew::prelude::*;
 /// An option of a [`Select`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SelectOption {
-    /// The value that identifies it.
+    /// The value that identifies the option.
     pub value: AttrValue,
     /// The text that the user sees.
     pub label: AttrValue,

@@ -22,7 +22,7 @@ impl Theme {
     /// Every theme, in the order in which the button goes through them.
     pub const ALL: [Self; 5] = [Self::Auto, Self::Light, Self::Dark, Self::Projector, Self::Contrast];
 
-    /// Returns its name in the address, in storage and on the button.
+    /// Returns the theme's name in the address, in storage and on the button.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Auto => "auto",
@@ -68,7 +68,7 @@ mod tests {
             .collect()
     }
 
-    /// A colour of a theme; what a theme does not say it takes from the light one.
+    /// Returns a theme's colour, or the light theme's colour if the theme does not define `name`.
     fn colour(theme: &[(String, String)], light: &[(String, String)], name: &str) -> String {
         let found = theme.iter().chain(light).find(|(known, _)| known == name);
         found.unwrap_or_else(|| panic!("no --{name}")).1.clone()

@@ -73,7 +73,7 @@ pub(super) fn message_bytes(event: &Event) -> Vec<u8> {
     data.and_then(|data| data.dyn_into::<Uint8Array>().ok()).map_or_else(Vec::new, |bytes| bytes.to_vec())
 }
 
-// Defined in `static/loader.js`. They throw in a document without that script, such as a component test.
+// Defined in `static/loader.js`. These functions throw in a document without that script, such as a component test.
 #[wasm_bindgen]
 extern "C" {
     /// Starts a Web Worker of this build, which waits for a message with a port to serve.
@@ -98,9 +98,9 @@ struct State {
     connection: Option<Connection>,
     /// Whether the worker's module has loaded.
     is_loaded: bool,
-    /// Whether it has yet to answer a [`Request::Define`].
+    /// Whether the worker has yet to answer a [`Request::Define`].
     is_defining: bool,
-    /// The programs whose sources it has been given.
+    /// The slugs of the programs whose sources the worker has been given.
     sent_slugs: Vec<String>,
     /// Requests that are not sent yet. They wait here, because a Web Worker that fails to load would lose them.
     queue: VecDeque<Request>,
@@ -193,7 +193,7 @@ fn on_message(state: &Rc<RefCell<State>>, event: &Event) {
     let Some(reply) = unpack(&message_bytes(event)) else { return };
     if let Reply::WantsPrograms(restart) = reply {
         let state = Rc::clone(state);
-        // The page loads them first, so it can open any run in the job's report.
+        // The page loads the programs first, so it can open any run in the job's report.
         return spawn_local(async move {
             protocols::enable_programs().await;
             state.borrow_mut().send(restart);
@@ -218,7 +218,7 @@ fn on_error(state: &Rc<RefCell<State>>, event: &Event) {
         // Browsers put these words before the message of an error.
         emit(state, Err(message.trim_start_matches("Uncaught ").trim_start_matches("Error: ").to_owned()));
     } else {
-        // It has not received any request, so the page's thread can take over.
+        // The Web Worker has not received any request, so the page's thread can take over.
         start_in_page(state);
     }
 }

@@ -5,13 +5,13 @@ use serde::{Deserialize, Serialize};
 
 /// The name and the data types of something that the worker can do. It has no functions, so the page links none of the work.
 pub trait Job: 'static {
-    /// The name by which the worker finds it.
+    /// The name by which the worker finds the job.
     const NAME: &'static str;
-    /// What it is asked.
+    /// The job's input.
     type Request: Serialize + DeserializeOwned + 'static;
-    /// How far it is.
+    /// The progress that the job reports while running.
     type Progress: Serialize + DeserializeOwned + 'static;
-    /// Its result.
+    /// The job's result.
     type Report: Serialize + DeserializeOwned + 'static;
 }
 
@@ -20,11 +20,11 @@ pub trait Job: 'static {
 pub enum Request {
     /// Start the job with this name, for this encoded request.
     Start(String, #[serde(with = "serde_bytes")] Vec<u8>),
-    /// Start a job after [`Reply::WantsPrograms`], whether or not they could be loaded.
+    /// Start a job after [`Reply::WantsPrograms`], whether or not the programs could be loaded.
     Restart(String, Vec<u8>),
     /// Stop advancing the task, and send an update.
     Pause,
-    /// Advance the task again. A finished one goes on if it can: a search finds another run.
+    /// Advance the task again. A finished task goes on if it can: a search finds another run.
     Resume,
     /// Become a helper of another worker's task: the job's name, and the encoded request.
     Join(String, #[serde(with = "serde_bytes")] Vec<u8>),
@@ -56,9 +56,9 @@ pub enum Reply {
     Refused(String),
     /// A job needs the interpreter or the built-in programs, and they could not be loaded.
     LacksPrograms,
-    /// The task that has started can use helpers. This is the request that they need, and the maximum number of workers.
+    /// The task that has started can use more workers. Holds the request for those workers, and the maximum number of workers.
     WantsHelpers(Request, usize),
-    /// The job needs the interpreter or a built-in program, and has not started. This request is to follow the sources.
+    /// The job needs the interpreter or a built-in program, and has not started. The page sends the sources, then this request.
     WantsPrograms(Request),
     /// The task waits for the results of these encoded parts.
     Parts(Vec<Vec<u8>>),

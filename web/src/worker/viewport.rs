@@ -96,9 +96,9 @@ pub struct DiagramDrawing {
 pub struct HighlightedEvent {
     /// The event, as a sentence.
     pub text: String,
-    /// Its time, in microseconds.
+    /// The event's time, in microseconds.
     pub at_us: u64,
-    /// Its causal order with the previously highlighted event; empty without one.
+    /// The event's causal order with the previously highlighted event; empty if no event was highlighted.
     pub compared: String,
     /// The number of possible causes before the viewport.
     pub earlier: usize,

@@ -6,7 +6,8 @@ use playground_engine::action::Command;
 use playground_engine::view::MemberKind;
 use yew::prelude::*;
 
-/// The behaviour that is listed first, by its name in run texts. A protocol cannot reorder them, because links store their numbers.
+/// The behaviour that is listed first, by its name in run texts.
+/// A protocol cannot reorder its behaviours, because links store their numbers.
 const COMMON_LIE: &str = "equivocates";
 
 /// Renders the menu of the selected server, if it may change its behaviour.

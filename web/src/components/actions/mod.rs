@@ -72,7 +72,7 @@ pub fn Toolbar() -> Html {
     }
 }
 
-/// Splits the offers into the `room` most common ones and the others. Both keep their order.
+/// Splits the offered commands into the `room` most common commands and the rest. Both lists keep their order.
 fn split_quick(
     scene: &Scene,
     mut offers: Vec<OfferedCommand>,

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 const ADDRESS: &str = "catalogue/programs.json";
 
-/// The state of the download.
+/// The state of the download of the programs' descriptions.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Download {
     Pending,
@@ -14,7 +14,7 @@ pub(super) enum Download {
     Failed,
 }
 
-/// Starts the download unless it has succeeded before, and renders the component again when it ends. The callback tries again.
+/// Downloads the programs' descriptions unless they are loaded, and renders the component again afterwards. The callback retries.
 #[hook]
 pub(super) fn use_descriptions() -> (Download, Callback<MouseEvent>) {
     let is_done = || Listing::all().iter().all(Listing::is_described);

@@ -28,7 +28,7 @@ const SEARCH_DRAFT: &str = "shelf-search";
 
 /// The best-known systems, which stand first under a heading of their own.
 const FEATURED: [&str; 4] = ["raft", "paxos", "pbft", "quorum"];
-/// The other headings in the order of a course, each with the protocols' groups under it. The last takes every other group.
+/// The headings after [`FEATURED`], each with the groups of protocols that it lists. The last heading takes all remaining groups.
 const SECTIONS: [(&str, &[&str]); 7] = [
     ("Time and order", &["Time"]),
     ("Failures and overload", &["Failures", "Overload"]),

@@ -14,7 +14,7 @@ const KEYWORD: u32 = 16;
 const DESCRIPTION: u32 = 6;
 const DETAIL: u32 = 2;
 
-/// How many of a system's first keywords are its main ones.
+/// How many of a system's first keywords count as main keywords.
 const MAIN_KEYWORDS: usize = 3;
 /// Words are compared by at most this many letters, so that “linearizable” finds “linearizability”.
 const STEM_LETTERS_MAX: usize = 9;
@@ -23,11 +23,11 @@ const STOP_WORDS: [&str; 12] = ["a", "an", "and", "are", "how", "in", "is", "of"
 
 /// A parsed query.
 pub(super) struct Query {
-    /// The stems of its words.
+    /// The stems of the query's words.
     words: Vec<String>,
-    /// The stem of its words written as one, so that “fail-over” finds “failover”.
+    /// The stem of the query without its spaces and hyphens, so that “fail-over” finds “failover”.
     joined: [String; 1],
-    /// The systems whose descriptions had loaded when it was parsed.
+    /// The systems whose descriptions had loaded when the query was parsed.
     index: Vec<IndexedSystem>,
 }
 
@@ -135,7 +135,7 @@ impl IndexedSystem {
 
 /// A text, prepared for searching.
 struct Text {
-    /// The stems of its words, without stop words.
+    /// The stems of the text's words, without stop words.
     words: Vec<String>,
     /// The stems of neighbouring words written as one, so that “multipaxos” finds “Multi-Paxos”.
     pairs: Vec<String>,

@@ -10,7 +10,7 @@ use web_sys::{Document, Element};
 use yew::prelude::*;
 
 const ADDRESS: &str = "catalogue/thumbnails.svg";
-/// The id of the file's root element.
+/// The id of the root element of the thumbnails' SVG file.
 const ROOT_ID: &str = "thumbnails";
 
 #[wasm_bindgen]
@@ -25,7 +25,7 @@ extern "C" {
     fn parse(this: &Parser, text: &str, media_type: &str) -> Document;
 }
 
-/// Renders a system's picture, which is empty until the file has loaded. A page that was saved as one file has none.
+/// Renders a system's picture, which is empty until the SVG file has loaded. A page that was saved as one file has no pictures.
 pub(super) fn thumbnail(slug: &str) -> Html {
     html! {
         if location::site_of_saved_file().is_none() {
@@ -34,7 +34,7 @@ pub(super) fn thumbnail(slug: &str) -> Html {
     }
 }
 
-/// Adds the file to the document, unless it is there.
+/// Adds the thumbnails' SVG file to the document, unless the file has been added before.
 pub(super) fn load() {
     let is_missing = || dom::by_id(ROOT_ID).is_none();
     wasm_bindgen_futures::spawn_local(async move {

@@ -42,7 +42,7 @@ struct Drawing {
     height: f64,
     /// The content of the `<svg>`.
     shapes: Html,
-    /// The legend under it.
+    /// The legend under the chart.
     legend: Html,
 }
 

@@ -5,7 +5,7 @@ use crate::ui::{Select, SelectOption};
 use playground_scene::words::counted;
 use yew::prelude::*;
 
-/// A drop-down list that switches between branches. It renders nothing while there is only one.
+/// A drop-down list that switches between branches. It renders nothing while there is only one branch.
 #[component]
 pub(super) fn BranchSelect() -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());

@@ -6,38 +6,38 @@ use yew::prelude::*;
 
 /// One of the buttons that move through a run.
 pub struct PlaybackButton {
-    /// Its tooltip, with its key.
+    /// The tooltip, which names the keyboard shortcut.
     pub description: &'static str,
-    /// What it does.
+    /// Called when the button is clicked.
     pub onclick: Callback<MouseEvent>,
-    /// Why it is disabled, if it is. A click then shows that.
+    /// Why the button is disabled; `None` if enabled. A click on a disabled button shows this reason.
     pub disabled_reason: Option<AttrValue>,
 }
 
-/// The contents of the row.
+/// The contents of the row of playback controls.
 pub struct PlaybackRow {
     /// The button that plays and pauses, with its icon and label.
     pub play: (Icon, &'static str, PlaybackButton),
     /// *Back*, *Step* and *Next event*, if they are offered.
     pub moves: Option<[PlaybackButton; 3]>,
-    /// The scrubber.
+    /// The slider that moves through the run's steps.
     pub track: Html,
     /// The current step.
     pub step: u64,
-    /// The last step.
+    /// The number of the run's last step.
     pub head: u64,
     /// The current time.
     pub time: Html,
-    /// Further controls at its end.
+    /// Further controls at the end of the row.
     pub end: Html,
     /// The controls that *More* unfolds under the row, if *More* is offered.
     pub more: Option<Html>,
-    /// Whether the user has unfolded those controls.
+    /// Whether the user has unfolded the controls in `more`.
     pub is_unfolded: bool,
 }
 
 impl PlaybackRow {
-    /// Renders it.
+    /// Renders the row of playback controls.
     pub fn render(self, dispatcher: &Dispatcher) -> Html {
         let button = |class: &'static str, icon: Icon, label: &'static str, own: Option<PlaybackButton>| {
             let PlaybackButton { description, onclick, disabled_reason } = own?;

@@ -15,12 +15,12 @@ use yew::prelude::*;
 /// Properties of [`Transport`].
 #[derive(Properties, PartialEq)]
 pub struct TransportProps {
-    /// The scrubber.
+    /// The slider that moves through the run's steps.
     #[prop_or_default]
     pub children: Html,
 }
 
-/// The row of playback controls, as far as the query asks for them, and under it the others if the user has unfolded them.
+/// The row of the playback controls that the address asks for, and a second row that the user can unfold.
 #[component]
 pub fn Transport(TransportProps { children }: &TransportProps) -> Html {
     let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
@@ -50,7 +50,7 @@ pub fn Transport(TransportProps { children }: &TransportProps) -> Html {
     row.render(&dispatcher)
 }
 
-/// Returns the button that plays, and those that move through the run.
+/// Returns the Play button, and the buttons that move through the run.
 fn buttons(
     run: &RunState,
     dispatcher: &Dispatcher,

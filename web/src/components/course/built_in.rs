@@ -18,15 +18,15 @@ pub struct BuiltInLesson {
     file: String,
     /// The lesson's first heading.
     pub title: String,
-    /// What it teaches, in a sentence.
+    /// What the lesson teaches, in a sentence.
     pub summary: String,
-    /// The slugs of the protocols that it runs.
+    /// The slugs of the protocols that the lesson runs.
     systems: Vec<String>,
     /// For a lab, the slug of the system that is closest to what the student builds.
     related: Option<String>,
-    /// The name of the part of the course that it belongs to.
+    /// The name of the part of the course that the lesson belongs to.
     pub(super) part: String,
-    /// An estimate of the time that it takes.
+    /// An estimate of the time that the lesson takes.
     pub(super) minutes: usize,
     #[serde(default, rename = "challenge")]
     is_challenge: bool,
@@ -47,7 +47,7 @@ impl LessonKind {
     /// The kinds in the order in which a part of the course lists them.
     pub(super) const ALL: [Self; 3] = [Self::Lesson, Self::Challenge, Self::Lab];
 
-    /// Returns its name, with a capital.
+    /// Returns the kind's name, capitalised.
     pub fn name(self) -> &'static str {
         match self {
             Self::Lesson => "Lesson",
@@ -58,12 +58,12 @@ impl LessonKind {
 }
 
 impl BuiltInLesson {
-    /// Returns its title without the kind and the number, with which a lab's begins.
+    /// Returns the lesson's title without a prefix such as “Lab 1: ”.
     pub fn short_title(&self) -> &str {
         self.title.strip_prefix(&format!("{} {}: ", self.kind().name(), self.number())).unwrap_or(&self.title)
     }
 
-    /// Returns its kind.
+    /// Returns whether this is an ordinary lesson, a lab or a challenge.
     pub fn kind(&self) -> LessonKind {
         if self.is_challenge {
             LessonKind::Challenge
@@ -79,7 +79,7 @@ impl BuiltInLesson {
         &INCLUDED
     }
 
-    /// Returns those of one kind.
+    /// Returns the built-in lessons of one kind.
     pub(super) fn of_kind(kind: LessonKind) -> Vec<&'static Self> {
         Self::all().iter().filter(|own| own.kind() == kind).collect()
     }
@@ -91,25 +91,25 @@ impl BuiltInLesson {
             .find(|own| own.kind() == LessonKind::Lesson && own.systems.iter().any(|own| own == slug))
     }
 
-    /// Returns the next lesson of the same kind as the one at `address`.
+    /// Returns the next lesson of the same kind as the lesson at `address`.
     pub fn after(address: &str) -> Option<&'static Self> {
         let mut rest = Self::all().iter().skip_while(|own| own.address() != address);
         let current = rest.next()?;
         rest.find(|own| own.kind() == current.kind())
     }
 
-    /// Returns its number among those of its kind, from 1.
+    /// Returns the lesson's number among the lessons of its kind, from 1.
     pub(super) fn number(&self) -> usize {
         let earlier = Self::all().iter().take_while(|own| own.file != self.file);
         1 + earlier.filter(|own| own.kind() == self.kind()).count()
     }
 
-    /// Returns the systems that it is about.
+    /// Returns the systems that the lesson is about.
     pub fn systems(&self) -> impl Iterator<Item = &'static Listing> {
         self.systems.iter().chain(&self.related).filter_map(|slug| Listing::find(slug))
     }
 
-    /// Returns the address of its file, relative to the page.
+    /// Returns the address of the lesson's file, relative to the page.
     pub fn address(&self) -> String {
         format!("course/{}", self.file)
     }

@@ -21,7 +21,7 @@ pub(super) fn is_finished(lesson: &BuiltInLesson) -> bool {
     progress(lesson).is_some_and(|(is_finished, _)| is_finished)
 }
 
-/// Returns whether a lesson is finished, and the words for how far it is; `None` if it was not started.
+/// Returns whether a lesson is finished, and a label for the student's progress; `None` if the lesson was not started.
 pub(super) fn progress(lesson: &BuiltInLesson) -> Option<(bool, String)> {
     let results = lab::results(&(site_folder() + &lesson.address()));
     if results.is_empty() {

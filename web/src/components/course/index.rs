@@ -104,7 +104,7 @@ pub struct LessonFileButtonProps {
     pub on_read: Callback<Rc<str>>,
 }
 
-/// The button that reads a lesson file, and why the last one could not be read. It belongs in a row of buttons.
+/// The button that reads a lesson file, and why the last file could not be read. The button belongs in a row of buttons.
 #[component]
 pub fn LessonFileButton(props: &LessonFileButtonProps) -> Html {
     let error = use_state(|| None::<String>);

@@ -1,4 +1,4 @@
-//! The course as a path: where to go on, and its parts in order.
+//! The course as a path: the lesson to continue with, and the course's parts in order.
 
 use super::built_in::{BuiltInLesson, LessonKind};
 use super::cards::{duration, is_finished, lesson_list, progress};
@@ -31,7 +31,7 @@ pub(super) fn course_path(dispatcher: &Dispatcher) -> Html {
     }
 }
 
-/// Returns the lesson that was open last, or the next unfinished one of its kind, or else the first unfinished one.
+/// Returns the lesson that was open last, or the next unfinished lesson of its kind, or else the first unfinished lesson.
 fn next_lesson(
     latest_title: Option<&str>,
     is_finished: fn(&BuiltInLesson) -> bool,

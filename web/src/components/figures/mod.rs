@@ -10,12 +10,12 @@ use yew::prelude::*;
 
 /// The height that the figures aim at on a narrow page, where their box takes its height from them. In CSS pixels.
 const NARROW_HEIGHT: f64 = 380.0;
-/// The same for figures under the topology.
+/// The preferred height of figures under the topology, in CSS pixels.
 const STACKED_HEIGHT: f64 = 240.0;
-/// The largest share of the window's height that they aim at in a lesson, whose question must fit on the same screen.
+/// The largest share of the window's height that figures ask for in a lesson, whose question must fit on the same screen.
 const LESSON_SHARE: f64 = 0.42;
 
-/// Returns whether the figures are only logs. These show no messages or partitions, so even a narrow page keeps the topology.
+/// Returns whether the figures are only logs. Logs show no messages or partitions, so even a narrow page keeps the topology.
 pub fn needs_topology(figures: &[Figure]) -> bool {
     figures.iter().all(|figure| matches!(figure.body, FigureBody::Logs(_)))
 }
@@ -32,7 +32,7 @@ pub fn Figures() -> Html {
 pub struct FigureListProps {
     /// The figures.
     pub figures: Rc<Vec<Figure>>,
-    /// The run that they belong to.
+    /// The run that the figures belong to.
     pub scene: Scene,
     /// The accessible name.
     pub label: AttrValue,
@@ -48,7 +48,7 @@ pub fn FigureList(FigureListProps { figures, scene, label }: &FigureListProps) -
     let drawn = size.map(|(width, height)| {
         let narrow_height = if needs_topology(figures) { STACKED_HEIGHT } else { NARROW_HEIGHT };
         let height = match (is_narrow, is_in_lesson) {
-            // Under the topology they get the least height that a figure can have.
+            // Under the topology logs get the least height that a figure can have.
             (true, true) if needs_topology(figures) => 0.0,
             (true, true) => narrow_height.min(LESSON_SHARE * dom::window_height()),
             (true, false) => narrow_height,

@@ -78,7 +78,7 @@ fn describe_fate(scene: &Scene, message: &MessageView) -> String {
                 Some(FlightFate::HeldAtDisk) => {
                     "It has not left yet: its sender must first finish a write to disk.".into()
                 }
-                // Only the flight knows of a later delay.
+                // Only `flight` includes a delay that was added after sending.
                 Some(FlightFate::Arrives) | None => {
                     format!("It arrives at {}.", flight.map_or(arrives_at, |own| own.arrives_at))
                 }

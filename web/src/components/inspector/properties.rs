@@ -63,7 +63,7 @@ pub fn ClosableVerdicts() -> Html {
     }
 }
 
-/// Renders a guarantee that only other modes have.
+/// Renders a guarantee that the system gives only with other parameters.
 fn absent_guarantee(guarantee: &Guarantee) -> Option<Html> {
     let text =
         format!("{} is guaranteed only with {}.", readable_id(guarantee.id), guarantee.modes.as_ref()?);

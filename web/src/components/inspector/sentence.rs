@@ -5,7 +5,7 @@ use crate::state::{Dispatcher, LayoutAction, Scene, Selection};
 use playground_engine::view::{GuardView, Sentence, Span, WhyView};
 use yew::prelude::*;
 
-/// Renders a sentence as inline content. A click on a node or a message in it selects that.
+/// Renders a sentence as inline content. A click on a node or a message selects the node or message.
 pub(super) fn linked_sentence(sentence: &Sentence, dispatcher: &Dispatcher) -> Html {
     let link = |selection, text: String| {
         let onclick = dispatcher.callback(LayoutAction::Select(selection));

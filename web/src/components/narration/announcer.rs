@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 /// The minimum time between two announcements during playback, in milliseconds.
 const INTERVAL_MS: f64 = 4_000.0;
-/// The same before a step that has a mark.
+/// Minimum time since the last announcement before a marked step is announced, in milliseconds.
 const MARKED_STEP_INTERVAL_MS: f64 = 1_500.0;
 
 /// Properties of [`Announcer`].
@@ -31,7 +31,7 @@ pub fn Announcer(AnnouncerProps { scene }: &AnnouncerProps) -> Html {
 struct Announcement {
     text: String,
     step: u64,
-    /// Its wall time in milliseconds, if it was made during playback. The first one after a pause does not wait.
+    /// The announcement's wall time in milliseconds, if it was made during playback. The first announcement after a pause does not wait.
     at_ms: Option<f64>,
 }
 

@@ -8,7 +8,7 @@ use playground_engine::protocol::Meta;
 use playground_engine::trace::{Mark, MarkKind};
 use yew::prelude::*;
 
-/// The caption, or the outcome if the run is paused at its end. A frame suggests no other runs: its author has chosen this one.
+/// The caption, or the outcome if the run is paused at its end. A frame suggests no other runs: its author has chosen this run.
 #[component]
 pub fn Caption() -> Html {
     let (run, scene, query) = (use_run(), use_scene(), use_query());

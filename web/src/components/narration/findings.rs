@@ -22,7 +22,7 @@ pub fn Finding() -> Html {
     }
 }
 
-/// Describes the first that applies: a broken property, a failed one, harm, an assumption that a fault has violated, or a note.
+/// Describes the worst finding. The order is: a broken property, a failed property, a harmful anomaly, a violated assumption, a note.
 fn worst_finding(findings: &Findings, frame: &Frame) -> Option<(Verdict, String)> {
     let failures =
         findings.properties.iter().filter_map(|property| Some((property, property.failure.as_ref()?.step)));
@@ -56,7 +56,7 @@ fn worst_finding(findings: &Findings, frame: &Frame) -> Option<(Verdict, String)
     });
     caveat.or_else(|| {
         let note = findings.note(frame)?;
-        // The parameters may have removed the guarantee that makes it safe.
+        // The parameters may have removed the guarantee that makes the anomaly safe.
         let is_safe = findings.properties.iter().all(|property| property.standing() == Standing::Holds);
         let clause = note.kind.why_harmless().filter(|_| is_safe).unwrap_or(&note.latest.text);
         Some((Verdict::Note, format!("{}: {clause}", capitalised(note.kind.title()))))

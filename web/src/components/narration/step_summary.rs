@@ -9,7 +9,7 @@ use playground_engine::view::{Frame, Sentence, Span, StepView};
 use std::collections::BTreeSet;
 use yew::prelude::*;
 
-/// A reason is shown if it has this many words that the sentence lacks, or twice as many if it begins by repeating it.
+/// A reason is shown if it has this many words that the sentence lacks, or twice as many if the reason begins with the sentence.
 const NEW_WORDS_MIN: usize = 4;
 
 /// The sentence about the narrated step, with a button that opens all of its reasons.

@@ -14,7 +14,7 @@ const SUGGESTIONS_MAX: usize = 3;
 struct Suggestion {
     label: String,
     action: RunAction,
-    /// Whether it opens the scenario that follows the current one.
+    /// Whether the suggestion opens the scenario that follows the current scenario.
     is_next: bool,
 }
 

@@ -85,7 +85,7 @@ pub(super) fn has_overview(run: &RunState) -> bool {
     !run.frame.overview.iter().all(|panel| matches!(panel, Panel::Facts { .. }))
 }
 
-/// Returns whether those stand beside the topology. Otherwise the side panel has them.
+/// Returns whether the overview's tables and charts stand beside the topology. Otherwise the side panel has them.
 pub(super) fn has_room_for_overview(run: &RunState, layout: &Layout) -> bool {
     !layout.is_narrow && shown_picture(run, layout) == MainPicture::Topology
 }
@@ -118,7 +118,7 @@ fn StageBox() -> Html {
     html! {
         <div class="stage-box" id={STAGE_ID} tabindex="-1">
             if !shows_topology(&run, &layout) {
-                // The stage has its own.
+                // The stage has its own announcer.
                 <Announcer {scene} />
             } else if large_cluster::is_needed(&scene.frame) {
                 <LargeCluster {scene} />

@@ -70,7 +70,7 @@ impl Source {
         }
     }
 
-    /// Returns its only file, if that has such a name.
+    /// Returns the source's file, if there is exactly one file and `is_wanted` accepts its name.
     pub(super) fn file_named(&self, is_wanted: fn(&str) -> bool) -> Option<&File> {
         let Self::Files(files) = self else { return None };
         files.first().filter(|file| files.len() == 1 && is_wanted(&file.name()))

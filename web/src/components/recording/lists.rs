@@ -8,7 +8,7 @@ use playground_recording::timeline::{Item, operation_text};
 use playground_recording::{Recording, text};
 use yew::prelude::*;
 
-/// All steps, or those at which an operation ends.
+/// All steps, or only the steps at which an operation ends.
 #[component]
 pub(super) fn StepList(handle: &ViewerHandle) -> Html {
     let (viewer, list) = (&handle.viewer, use_node_ref());

@@ -1,4 +1,4 @@
-//! Opens a recording: lists its files, lets the user choose among runs, and has the worker read and judge one.
+//! Opens a recording: lists its files, lets the user choose among runs, and has the worker read and judge the chosen run.
 
 use super::files::{self, Listed, Source};
 use super::state::Opened;
@@ -49,7 +49,7 @@ pub(super) struct Loader {
     folder: UseStateHandle<Rc<Folder>>,
     /// The module that was chosen last.
     module: UseStateHandle<Option<File>>,
-    /// Counts attempts, so that a cancelled one ignores what the browser has read for it.
+    /// Counts attempts, so that a cancelled attempt ignores what the browser has read for it.
     attempt: Rc<RefCell<u32>>,
     task: TaskHandle<OpenRecording>,
     on_open: Callback<Rc<Opened>>,
@@ -117,7 +117,7 @@ impl Loader {
         }
     }
 
-    /// Opens the only run of a source, or offers its runs. A module is offered a test.
+    /// Opens the only run of a source, or offers its runs. For a WebAssembly module, opens the test dialog.
     pub(super) fn open(&self, source: Source) {
         if let Some(file) = source.file_named(|name| name.ends_with(".wasm")) {
             return self.test_module(Some(file.clone()));

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 /// The number of lines that are rendered. They wrap, so they are shown in pages and not as rows of one height.
 const PAGE_LINES: usize = 120;
-/// Pages overlap, so that the current line has others before and after it.
+/// Pages overlap, so that the current line has other lines before and after it.
 const PAGE_STRIDE: usize = PAGE_LINES / 2;
 /// The most characters that are shown of a line.
 const LINE_CHARS_MAX: usize = 1_000;

@@ -2,8 +2,9 @@
 //!
 //! It has its own reducer. The run's page is unmounted and paused meanwhile, and for the browser's Back the viewer counts as a dialog.
 //!
-//! The worker reads and judges a recording, and only then is the open one replaced. Following a value makes a second, shorter timeline,
-//! so stepping, lists and pictures need no filter of their own. Playback renders the picture again, and needs no `Painter`.
+//! The worker reads and judges a recording, and only then is the open recording replaced.
+//! Following a value makes a second, shorter timeline, so stepping, lists and pictures need no filter of their own.
+//! Playback renders the picture again, and needs no `Painter`.
 
 mod details;
 mod files;
@@ -133,7 +134,7 @@ fn Shown(ShownProps { handle, loader, notices }: &ShownProps) -> Html {
     }
 }
 
-/// Opens what is dropped on the window. Outside the viewer, that is only what [`is_for_viewer`].
+/// Opens the files that are dropped on the window. Outside the viewer, opens only files that [`is_for_viewer`] accepts.
 #[hook]
 fn use_drop(is_shown: bool, is_embedded: bool, open: Callback<Source>) {
     use_effect_with(is_shown, move |_| {
@@ -162,7 +163,7 @@ fn use_drop(is_shown: bool, is_embedded: bool, open: Callback<Source>) {
     });
 }
 
-/// Returns whether a file is named like a module, a recording or a native program. The last gets a message.
+/// Returns whether a file is named like a module, a recording or a native program. A native program gets an error message.
 fn is_for_viewer(name: &str) -> bool {
     name.rsplit_once('.').is_none_or(|(_, ending)| matches!(ending, "wasm" | "gz" | "exe"))
 }

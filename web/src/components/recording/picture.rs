@@ -135,7 +135,7 @@ fn Stage(handle: &ViewerHandle) -> Html {
         evidence: viewer.evidence(),
         reached: &reached(viewer),
     };
-    // The plot can have many points, so it is kept. The memo holds the recording, so that no other gets its address.
+    // The plot can have many points, so the plot is cached. The memo holds the recording, so that no other recording gets its address.
     let plot_size = size.filter(|_| viewer.picture == Picture::Latency);
     let memo = use_memo((Rc::as_ptr(&viewer.opened), plot_size), |_| {
         let plot = |(w, h)| LatencyPlot::new(viewer.recording(), &viewer.opened.stable_latencies, w, h);

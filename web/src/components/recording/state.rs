@@ -32,7 +32,7 @@ pub(super) enum Speed {
 
 /// A recording with its verdict and its indexes.
 pub(super) struct Opened {
-    /// The path of its file or folder.
+    /// The path of the recording's file or folder.
     pub name: String,
     pub report: Report,
     pub stable_latencies: Vec<StableLatency>,
@@ -40,7 +40,7 @@ pub(super) struct Opened {
     pub places: Places,
     /// For each node, the indices of its lines of standard error.
     pub logs: Vec<Vec<usize>>,
-    /// The line that begins a failed node's crash, or else its last line.
+    /// The line of standard error at which a failed node's crash report begins, or else the node's last line.
     pub failure_line: Option<usize>,
     /// All events.
     pub whole: Rc<Timeline>,
@@ -110,7 +110,7 @@ pub(super) enum Action {
     /// Goes this many steps forward or back.
     Move(isize),
     SeekTime(u64),
-    /// Goes to an event, and stops following a value if that hides it.
+    /// Goes to an event, and stops following a value if following would hide the event.
     ShowEvent(Event),
     /// Goes to where the operation with this index begins, and shows its details.
     ShowOperation(u32),
@@ -162,7 +162,7 @@ impl Reducible for State {
 #[derive(Clone)]
 pub(super) struct Viewer {
     pub opened: Rc<Opened>,
-    /// All events, or those of the followed value.
+    /// All events, or only the events of the followed value.
     pub timeline: Rc<Timeline>,
     pub followed: Option<Rc<(String, Trail)>>,
     pub step: usize,
@@ -172,7 +172,7 @@ pub(super) struct Viewer {
     /// The wall time of the frame in which playback last moved.
     moved_ms: Option<f64>,
     pub speed: usize,
-    /// The line of standard error that is marked instead of the last one printed.
+    /// The line of standard error that is marked instead of the last line printed.
     pub log_line: Option<usize>,
     pub log_query: String,
     pub is_log_wide: bool,
@@ -220,7 +220,7 @@ impl Viewer {
         self.finding()?.evidence.as_ref()
     }
 
-    /// Tells an event with regard to the followed value, or else to that of the evidence.
+    /// Describes an event with regard to the followed value, or else to the evidence's value.
     pub(super) fn sentence(&self, event: Event) -> String {
         let value = self
             .followed

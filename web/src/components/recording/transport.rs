@@ -26,7 +26,7 @@ pub(super) fn Transport(TransportProps { handle, on_help }: &TransportProps) -> 
     let is_unfolded = use_layout().shows_all_controls;
     let (viewer, dispatcher) = (&handle.viewer, use_dispatcher());
     let (step, last_step) = (viewer.step, viewer.timeline.last_step());
-    // The memo holds the timeline, so that no other gets its address.
+    // The memo holds the timeline, so that no other timeline gets its address.
     let memo = use_memo((Rc::as_ptr(&viewer.timeline), viewer.marked), |_| {
         (Rc::new(marks(viewer)), viewer.timeline.clone())
     });
@@ -99,7 +99,7 @@ fn more_controls(handle: &ViewerHandle, previous_mark: usize) -> Html {
     }
 }
 
-/// Returns the marks of the faults, of each finding, and of all evidence of the marked one, in order.
+/// Returns the marks of the faults, of each finding, and of all evidence of the marked finding, in order.
 fn marks(viewer: &Viewer) -> Vec<Mark> {
     let (recording, whole) = (viewer.recording(), &viewer.opened.whole);
     let faults =
@@ -126,7 +126,7 @@ fn use_clock(handle: &ViewerHandle) {
     }
 }
 
-/// Handles the page's shortcuts. Those that would change, search or link to a run say why they do not.
+/// Handles the page's shortcuts. Shortcuts that would change, search or link to a run show why a recording does not allow that.
 #[hook]
 fn use_keys(handle: &ViewerHandle, previous_mark: usize, next_mark: usize, on_help: Callback<()>) {
     let (send, dispatcher) = (handle.send.clone(), use_dispatcher());

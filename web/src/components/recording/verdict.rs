@@ -39,7 +39,7 @@ pub(super) fn verdict(handle: &ViewerHandle) -> Html {
             if let Some(own) = opened.maelstrom_verdict {
                 <p class="recording-theirs">{ "Maelstrom's verdict, with the test's options: " }<b>{ own.title() }</b></p>
             }
-            // As one child, so that a change in their number does not recreate the list of models.
+            // The findings are one child, so that a change in their number does not recreate the list of models.
             { report.findings.iter().enumerate().map(|(index, own)| finding(handle, index, own)).collect::<Html>() }
             if !report.warnings.is_empty() {
                 <Section title="Warnings">

@@ -14,7 +14,7 @@ use yew::prelude::*;
 pub fn Scrubber() -> Html {
     let (scene, marks) = (use_scene(), use_run().marks.clone());
     let (meta, frame) = (scene.meta, &scene.frame);
-    // The memo holds the marks, so that no others get their address.
+    // The memo holds the marks, so that no other marks get their address.
     let memo = use_memo(Rc::as_ptr(&marks), |_| (scene.session.borrow().recipe().commands, marks.clone()));
     let name = Callback::from(move |mark: Mark| {
         let (commands, _) = &*memo;

@@ -105,7 +105,7 @@ fn set_position(transform: &SvgTransform, at: Point) {
     let _ = transform.set_translate(at.x as f32, at.y as f32);
 }
 
-/// The attribute of a label that is not shown. The virtual DOM does not know of it, and so leaves it alone.
+/// The attribute of a label that is not shown. The virtual DOM does not know this attribute, and so never resets it.
 const FOLDED: &str = "data-folded";
 
 /// Returns an element's only transform, and creates it if there is none.

@@ -20,7 +20,7 @@ pub(super) struct DrawingCache {
 }
 
 impl DrawingCache {
-    /// Returns the drawing of a scene. If the focused message is gone from it, it sets `input` to focus the receiver.
+    /// Returns the drawing of a scene. If the focused message is no longer drawn, sets `input` to focus the receiver.
     pub(super) fn drawing(
         &mut self,
         scene: &Scene,

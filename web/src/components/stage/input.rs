@@ -211,7 +211,7 @@ impl Shown {
         }
     }
 
-    /// Returns the message nearest to a point, within [`PICK_DISTANCE`]. Of equally near ones it is the topmost.
+    /// Returns the message nearest to a point, within [`PICK_DISTANCE`]. The topmost message wins a tie.
     fn nearest_message(&self, point: Point) -> Option<MessageId> {
         let now_us = self.scene.displayed_time_us();
         let distances =

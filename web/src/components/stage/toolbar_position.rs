@@ -20,7 +20,7 @@ pub(super) struct ToolbarPosition {
 }
 
 impl ToolbarPosition {
-    /// Finds a position that covers no node. If there is none, it leaves the toolbar under the picture and returns `None`.
+    /// Finds a toolbar position that covers no node. Failing that, leaves the toolbar under the picture and returns `None`.
     ///
     /// The position is chosen once for each step, or the toolbar would jump as messages pass. During playback the size in
     /// `measured` is reused for the same selection, because measuring forces a layout.

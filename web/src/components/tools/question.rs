@@ -90,11 +90,11 @@ enum Outcome {
 
 /// The run that the question is about.
 struct AskedRun {
-    /// Its settings, and its commands up to the step from which the goal counts, which is the recipe's length.
+    /// The run's settings, and its commands up to the step from which the goal counts, which is the recipe's length.
     start: Recipe,
-    /// The id of the scenario that it is, if any.
+    /// The id of the scenario that the run plays, if any.
     scenario: Option<&'static str>,
-    /// The fragment that opens it.
+    /// The fragment that opens the run.
     fragment: String,
     /// The question's part of the address. It has `since`, so that a reload checks the same steps.
     query: String,
@@ -159,7 +159,7 @@ impl RunVersion {
     }
 }
 
-/// Checks the goal whenever the run changes, one request at a time. The host is told the first time that it is reached.
+/// Checks the goal whenever the run changes, one request at a time. The host is told the first time that the goal is reached.
 #[hook]
 fn use_goal_check() -> GoalCheck {
     let (run, query, task) = (use_run(), use_query(), use_task::<FindGoal>());

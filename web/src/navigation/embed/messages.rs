@@ -1,6 +1,6 @@
 //! The messages between an embedded page and its host.
 //!
-//! A name that `call` gives in a `command` lasts for that command; one from `loadText` lasts as long as its run. An error in
+//! A name that `call` gives in a `command` lasts for that command; a name from `loadText` lasts as long as its run. An error in
 //! the frame's own address is sent before `ready`. Fast playback does not send `state` for every step.
 
 use super::{ReaderResult, Snapshot};
@@ -46,9 +46,9 @@ pub enum HostCommand {
     },
     /// Checks a lesson, and opens it.
     LoadLesson {
-        /// Its Markdown.
+        /// The lesson's Markdown.
         text: String,
-        /// The absolute address at which its relative links start.
+        /// The absolute address at which the lesson's relative links start.
         address: Option<String>,
     },
     /// Goes to the next event of interest, unless the run is at its end.
@@ -134,7 +134,7 @@ pub enum PageMessage {
     Error {
         /// What went wrong.
         text: String,
-        /// Where, if it is a mistake in a text.
+        /// The line and column, if the error is a mistake in a text.
         #[serde(flatten)]
         place: Option<Place>,
     },
@@ -142,7 +142,7 @@ pub enum PageMessage {
     Reply {
         /// The command's id.
         id: Option<u32>,
-        /// Whether it did what was asked.
+        /// Whether the command succeeded.
         ok: bool,
         /// The answer to `getState`.
         #[serde(skip_serializing_if = "Option::is_none")]

@@ -49,7 +49,7 @@ impl HostReporter {
         }
     }
 
-    /// Reports the height after the content has changed. During playback it does not, or the host's page would move with each step.
+    /// Reports the height after the content has changed. Reports nothing during playback, or the host's page would move with each step.
     pub fn on_content_changed(&mut self) {
         if self.height.is_none() || !matches!(self.state, Some(PageMessage::State { playing: true, .. })) {
             self.report_height();

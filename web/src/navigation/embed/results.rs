@@ -14,7 +14,7 @@ pub enum ReaderResult {
         question: String,
         /// The option that the reader chose.
         answer: String,
-        /// Whether the run bore it out.
+        /// Whether the prediction was correct.
         correct: bool,
     },
     /// The reader has reached the goal of a lesson's task.
@@ -47,7 +47,7 @@ pub enum ReaderResult {
     },
     /// The reader has reached the `goal` of the query.
     Goal {
-        /// The first step at which it held.
+        /// The first step at which the goal held.
         step: u64,
         /// The link of the run.
         link: String,

@@ -26,7 +26,7 @@ impl Grading {
         })
     }
 
-    /// Returns the grade of the run's current branch, if that has changed and a grade is due.
+    /// Returns the grade of the run's current branch, if the branch has changed and a grade is due.
     ///
     /// The whole branch counts, whichever step is shown, since a link holds the whole branch too.
     pub fn update(&mut self, run: &Run, is_playing: bool) -> Option<Grade> {

@@ -13,7 +13,7 @@ use std::rc::Rc;
 
 /// Before a lab's name, the storage key of the student's program.
 pub const TEXT_PREFIX: &str = "lab-text.";
-/// The same for the texts that it has replaced, as a JSON array.
+/// The prefix of the storage key of a lab's earlier drafts, which are stored as a JSON array.
 pub const EARLIER_PREFIX: &str = "lab-earlier.";
 const RESULTS_PREFIX: &str = "lab-results.";
 
@@ -22,11 +22,11 @@ const RESULTS_PREFIX: &str = "lab-results.";
 pub struct LabState {
     /// The task, without its reference solution.
     pub lab: Rc<Lab>,
-    /// The lesson that it ends.
+    /// The lesson that ends with this lab.
     pub lesson: Rc<Lesson>,
-    /// Where that came from.
+    /// Where the lesson came from.
     pub origin: Rc<Origin>,
-    /// Whether the student has left it for the main view.
+    /// Whether the student has left the lab for the main view.
     pub is_away: bool,
 }
 
@@ -76,13 +76,13 @@ pub struct SavedResult {
     pub sentence: String,
     /// The link of the run that fails.
     pub failure: Option<String>,
-    /// The [`TESTS_VERSION`] that it was tested with; 0 in results from before there was one.
+    /// The [`TESTS_VERSION`] that the stage was tested with; 0 in results that were stored without a version.
     #[serde(default)]
     pub tests_version: u32,
 }
 
 impl SavedResult {
-    /// Returns whether it is a pass that today's tests might not give.
+    /// Returns whether the stage was passed with an older version of the tests.
     pub fn has_passed_older_tests(&self) -> bool {
         self.verdict == Verdict::Passed && self.tests_version < TESTS_VERSION
     }
@@ -93,7 +93,7 @@ pub fn results(name: &str) -> Vec<Option<SavedResult>> {
     read_list(&format!("{RESULTS_PREFIX}{name}"))
 }
 
-/// Stores them if there is room. A test brings lost ones back.
+/// Stores the results of a lab's stages if there is room. Testing again restores lost results.
 pub fn save_results(name: &str, results: &[Option<SavedResult>]) {
     write_list(&format!("{RESULTS_PREFIX}{name}"), results);
 }
@@ -107,13 +107,14 @@ pub(super) struct LabWork {
 }
 
 impl LabWork {
-    /// Returns the work whose program is stored under a key, if one is.
+    /// Returns the work whose program is stored under a key, if any.
     pub(super) fn read(key: &str) -> Option<Self> {
         let name = key.strip_prefix(TEXT_PREFIX)?;
         Some(Self { name: name.into(), text: Storage::Local.get(key)?, results: results(name) })
     }
 
-    /// Stores it under a name, and returns whether that succeeded. Beside another program it becomes an earlier draft.
+    /// Stores this work under a name, and returns whether that succeeded.
+    /// If another program is stored there, this program becomes an earlier draft.
     pub(super) fn merge_into(&self, name: &str) -> bool {
         let (text_key, earlier_key) = (format!("{TEXT_PREFIX}{name}"), format!("{EARLIER_PREFIX}{name}"));
         match Storage::Local.get(&text_key) {

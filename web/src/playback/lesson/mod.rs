@@ -40,7 +40,7 @@ pub struct LessonState {
     pub choice: Option<usize>,
     /// The page's task, if it has one.
     pub task: Option<Rc<Task>>,
-    /// The grade of the run on the screen, if that is an answer to the task.
+    /// The grade of the run on the screen, if the run is an answer to the task.
     pub grade: Option<Rc<Grade>>,
     /// The student's solution of the previous page's task, if this page shows it.
     own_solution: Option<Rc<Recipe>>,
@@ -52,16 +52,16 @@ pub struct LessonState {
 /// Where a lesson came from.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Origin {
-    /// Its Markdown.
+    /// The lesson's Markdown.
     pub markdown: Rc<str>,
-    /// The absolute address at which its relative links start.
+    /// The absolute address at which the lesson's relative links start.
     pub base: Option<String>,
-    /// The value of `?lesson=` that opens it, if it is on this site.
+    /// The value of `?lesson=` that opens the lesson, if the lesson is on this site.
     pub address: Option<String>,
 }
 
 impl Origin {
-    /// Returns `address` if it is that of a file. A lesson that is written inside an element has that of its host page.
+    /// Returns `address` if it names a file. A lesson that is written inside an element has the address of its host page.
     pub fn file_address(&self) -> Option<&str> {
         let address = self.address.as_deref()?;
         let extension = address.split('?').next()?.rsplit('.').next()?.to_ascii_lowercase();

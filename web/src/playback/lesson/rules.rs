@@ -11,7 +11,7 @@ use std::rc::Rc;
 pub enum Permissions {
     /// All, as outside a lesson.
     All,
-    /// Those that a task allows, after the commands that the student has given so far.
+    /// The commands that a task allows, after the commands that the student has given so far.
     Task(Rc<Task>, Vec<Command>),
     /// None, as on a page without a task.
     Nothing,

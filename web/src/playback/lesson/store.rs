@@ -1,7 +1,8 @@
 //! Keeps progress in local storage, which other tabs and other copies of the site write too.
 //!
-//! A lesson's [`Record`] is JSON under `lesson-progress.PATH`, or `lesson-progress.HOST#TITLE` for one that is no file of the site. The
-//! released key, `lesson.ADDRESS` or `lesson.TITLE`, is only read: it lacks the site's folder, so copies of the site share it.
+//! A lesson's [`Record`] is JSON under `lesson-progress.PATH`,
+//! or `lesson-progress.HOST#TITLE` for a lesson that is no file of the site.
+//! The released key, `lesson.ADDRESS` or `lesson.TITLE`, is only read: it lacks the site's folder, so copies of the site share it.
 //!
 //! A tab merges only its own changes into the record, and reads other tabs' work when it gets the focus or turns a page.
 //! What storage refuses stays in memory, where an export finds it.
@@ -48,7 +49,7 @@ impl ProgressStore {
         }
     }
 
-    /// Returns the stored progress, if another writer has changed it. What `keep` changes in it does not count as new work.
+    /// Returns the stored progress, if another writer has changed it. Changes made by `keep` do not count as new work.
     pub fn refresh(&mut self, lesson: &Lesson, keep: &dyn Fn(&mut Progress)) -> Option<Progress> {
         self.expected = Some(self.read()).filter(|record| *record != self.expected)?;
         self.saved = self.expected.progress(protocols::catalogue(), lesson);
@@ -99,7 +100,7 @@ pub fn has_unsaved_work() -> bool {
     UNSAVED.with_borrow(|unsaved| unsaved.keys().any(|key| key != STUDENT_KEY))
 }
 
-/// Returns whether it has refused some because it is full.
+/// Returns whether storage has refused some of the student's work because storage is full.
 pub fn is_full() -> bool {
     has_unsaved_work() && Storage::Local.is_available()
 }

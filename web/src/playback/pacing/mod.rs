@@ -101,7 +101,7 @@ pub(crate) struct Pacer {
     narrated: Vec<(String, i32)>,
     /// Turning points that wait to be narrated together.
     group: SummaryGroup,
-    /// The rules of the last steps, and of those up to the next sentence.
+    /// The rules of the last steps, and of the steps up to the next sentence.
     recent: VecDeque<String>,
     coming: Vec<String>,
 }
@@ -286,7 +286,7 @@ impl Pacer {
         }
         if summary.is_turning_point {
             let times = self.narrated.iter().find(|(known, _)| known == rule).map_or(0, |(_, times)| *times);
-            // The third of its kind in one burst says nothing new.
+            // The third step of its kind in one burst says nothing new.
             let is_burst = self.narrated_rule == *rule && summary.at_us < self.narrated_us + BURST_US;
             if times >= 2 && is_burst && !self.group.is_waiting() {
                 return 0.0;

@@ -13,9 +13,9 @@ const SKIPPED_STEPS_MAX: usize = 500;
 
 /// Whether the tour's current sentence is being read.
 pub(super) enum Reading {
-    /// It has been read, or there is no tour.
+    /// The tour's sentence has been read, or there is no tour.
     Done,
-    /// It is being read.
+    /// The tour's sentence is being read.
     InProgress {
         /// Fires [`Timer::SentenceRead`] unless it is dropped.
         _timer: Timeout,
@@ -49,7 +49,7 @@ impl Player {
         self.tour.as_ref().is_some_and(Tour::is_reviewing)
     }
 
-    /// Shows the previous tour step, with the run as it was then. At the first one it does nothing.
+    /// Shows the previous tour step, with the run as it was then. At the first tour step, does nothing.
     pub fn previous_tour_step(&mut self) {
         if self.tour_view().is_some_and(|view| view.place.0 > 1) {
             self.pause();
@@ -64,7 +64,7 @@ impl Player {
         self.hold_tour_at(step);
     }
 
-    /// Goes on to the next tour step without waiting, and takes the current one's action if it has one.
+    /// Goes on to the next tour step without waiting, and takes the current tour step's action, if any.
     pub fn skip_tour_step(&mut self) {
         match self.tour_view() {
             _ if self.is_reviewing_tour() => self.next_tour_step(),
@@ -151,7 +151,7 @@ impl Player {
         true
     }
 
-    /// Pauses the tour if its sentence is being read, and returns whether it was. Otherwise it releases a paused tour.
+    /// Pauses the tour if its sentence is being read, and returns whether the tour was paused. Otherwise releases a paused tour.
     pub(super) fn hold_tour(&mut self) -> bool {
         let was_reading = matches!(self.reading, Reading::InProgress { .. });
         self.reading = if was_reading { Reading::Held } else { Reading::Done };

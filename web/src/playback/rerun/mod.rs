@@ -18,7 +18,7 @@ const STEPS_MAX: u64 = 20_000;
 pub struct Rerun {
     /// The new run.
     pub run: Run,
-    /// A message that says how it differs from the original.
+    /// A message that says how the rerun differs from the original.
     pub message: String,
     /// Whether the commands kept their times. Otherwise they kept their step numbers.
     pub is_by_time: bool,

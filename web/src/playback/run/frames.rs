@@ -14,7 +14,7 @@ const DIAGRAM_MESSAGES_MAX: usize = 1_500;
 const MARK_INTERVALS: u64 = 2_048;
 
 impl Run {
-    /// Returns whether [`Run::frame`] is that of the session's current step.
+    /// Returns whether [`Run::frame`] shows the session's current step.
     pub fn is_frame_current(&self) -> bool {
         self.session.borrow().present() == self.frame.step
     }

@@ -44,13 +44,13 @@ pub struct StepRange {
 pub struct Run {
     /// The protocol.
     pub entry: &'static Entry,
-    /// The scenario that the run is, if it is one.
+    /// The scenario that the run plays, if any.
     pub scenario: Option<&'static Scenario>,
-    /// The steps at which that scenario opens and ends. A link to it may open and end elsewhere.
+    /// The steps at which the run's scenario opens and ends. A link to the scenario may open and end elsewhere.
     pub scenario_steps: Option<StepRange>,
     /// From the step at which the run was opened to its end; `None` if it was opened at its end. Playback pauses at the end.
     pub story: Option<StepRange>,
-    /// If a switch made this run from another: the original recipe and the one that was made.
+    /// If a switch made this run from another: the original recipe and the derived recipe.
     pub switched_from: Option<Box<(Recipe, Recipe)>>,
     /// Whether a tour guides through the run.
     pub has_tour: bool,
@@ -58,7 +58,7 @@ pub struct Run {
     pub has_lost_branches: bool,
     /// The recipe of the current branch, as of the last command or pause.
     pub recipe: Rc<Recipe>,
-    /// The names that its run text or task has given to nodes. Links do not carry them.
+    /// The names that the run's text or task has given to nodes. Links do not carry them.
     pub aliases: Rc<Aliases>,
     /// The session. While the run plays, it can be some steps ahead of `frame`.
     pub session: SharedSession,
@@ -76,7 +76,7 @@ pub struct Run {
     pub spacetime: Rc<SpaceTime>,
     /// The system's own figures at the step of `frame`.
     pub figures: Rc<Vec<Figure>>,
-    /// What the topology and the phase strip say about `frame`.
+    /// The labels of the topology and the phase ribbon for `frame`.
     pub annotations: Rc<Annotations>,
     /// The seek that goes on in the background, if any.
     pub pending_seek: Option<Seek>,
@@ -209,7 +209,7 @@ impl Run {
         self.steps_to_end() == Some(0)
     }
 
-    /// Returns whether the current branch is another than the one that was opened.
+    /// Returns whether the current branch differs from the branch that was opened.
     pub fn is_forked(&self) -> bool {
         self.session.borrow().branch() != 0
     }

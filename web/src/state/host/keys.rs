@@ -26,7 +26,7 @@ enum Place {
     Page,
     /// On the current slide.
     Slide,
-    /// On the current slide, with a focus that the presenter has not given it.
+    /// The frame is on the current slide, and has taken the focus by itself.
     SlideWithBorrowedFocus,
 }
 
@@ -42,7 +42,7 @@ impl HostKeys {
     /// Starts listening. The clicker's commands go to `enqueue`.
     pub(super) fn new(dispatcher: Dispatcher, enqueue: Callback<(HostCommand, Sender)>) -> Self {
         let place = Rc::new(Cell::new(Place::Page));
-        // It runs before the page's shortcuts, which skip a cancelled event.
+        // This listener runs before the page's shortcuts, which skip a cancelled event.
         let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
         let on_key = EventListener::new_with_options(&dom::window(), "keydown", options, {
             let (place, dispatcher) = (place.clone(), dispatcher.clone());

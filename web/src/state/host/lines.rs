@@ -17,7 +17,7 @@ const RUN_STEPS_MAX: u64 = 100_000;
 pub(super) struct Plan {
     /// The actions, each to be sent when the one before has ended.
     pub actions: Vec<RunAction>,
-    /// The run up to the step at which they leave it.
+    /// The run up to the step at which the actions end.
     pub result: Recipe,
 }
 

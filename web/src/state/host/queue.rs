@@ -58,13 +58,13 @@ struct Job {
 enum End {
     /// With this outcome.
     Known(bool),
-    /// The worker plays a text, whose run is to replace the one with this id.
+    /// The worker plays a text, whose run is to replace the run with this id.
     Worker(u32),
-    /// It has succeeded if the run with this id has been replaced.
+    /// The command has succeeded if the run with this id has been replaced.
     Replaced(u32),
-    /// It has succeeded once the lesson has opened, or asks for the student's id.
+    /// The command has succeeded once the lesson has opened, or asks for the student's id.
     Lesson,
-    /// It has succeeded if the run, up to its current step, is this one.
+    /// The command has succeeded if the run, up to its current step, equals this recipe.
     Reaches(Box<Recipe>),
 }
 
@@ -74,12 +74,12 @@ impl CommandQueue {
         self.waiting.push_back((command, sender));
     }
 
-    /// Returns how many groups of actions it has handed out. A render that began before the last one does not show its effect.
+    /// Returns how many groups of actions the queue has handed out. A render that began before the last group does not show its effect.
     pub(super) fn sent_actions(&self) -> u64 {
         self.sent_actions
     }
 
-    /// Ends what has ended, and returns the actions to send now. Call it after each render. `play` has a worker play a text.
+    /// Answers finished commands, and returns the actions to send now. Call this after each render. `play` has a worker play a text.
     pub(super) fn advance(&mut self, run: &RunState, play: &Callback<String>) -> Vec<Action> {
         let is_busy = run.pending_seek.is_some() || is_loading_lesson(run) || run.awaits_interpreter;
         if !is_busy && self.opening.is_none_or(|(id, _)| id != run.id) {

@@ -11,9 +11,9 @@ use std::rc::Rc;
 /// A lesson that has not been checked.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LessonSource {
-    /// Its Markdown.
+    /// The lesson's Markdown.
     pub markdown: Rc<str>,
-    /// The absolute address that it came from, if any. Its relative links start there.
+    /// The absolute address that the lesson came from, if any. Relative links start there.
     pub address: Option<String>,
     /// The index of the page to open at; `None` for where the student left off. The lab comes after the last page.
     pub page: Option<usize>,
@@ -56,9 +56,9 @@ pub enum RunAction {
     FollowCounterexample {
         /// The index of the branch from which the search started.
         branch: usize,
-        /// The step from which it started.
+        /// The step from which the search started.
         step: u64,
-        /// The link of the whole run that it found.
+        /// The link of the whole run that the search found.
         link: String,
     },
     /// Reruns the run with these parameter overrides.

@@ -14,27 +14,27 @@ use yew::Callback;
 /// How far a lesson has come that is being opened.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum LessonLoading {
-    /// It is being fetched, or the worker is starting.
+    /// The lesson is being fetched, or the worker is starting.
     Waiting,
-    /// The worker plays its blocks.
+    /// The worker plays the lesson's blocks.
     Checking {
         /// The number of blocks played.
         done: usize,
         /// The number of blocks.
         total: usize,
     },
-    /// Its tasks depend on the student's id, which is asked for.
+    /// The lesson's tasks depend on the student's id, which is asked for.
     NeedsStudent {
         /// Why the variant of the last id cannot be played, as a sentence.
         problem: Option<String>,
     },
     /// A hand-in link answers a lesson without an address, whose file is asked for.
     NeedsFile,
-    /// It cannot be opened.
+    /// The lesson cannot be opened.
     Failed {
         /// Why, as a sentence.
         reason: String,
-        /// The errors in its text.
+        /// The errors in the lesson's text.
         mistakes: Rc<[Diagnostic]>,
         /// Whether a download or the worker has failed, so that [`LoadEvent::Retry`] may help.
         can_retry: bool,
@@ -50,7 +50,7 @@ pub enum LoadEvent {
         address: String,
         /// The lesson, or a sentence that says why there is none.
         result: Result<LessonSource, String>,
-        /// The result of its check, if the site includes that.
+        /// The result of the lesson's check, if the site includes the result.
         checked: Option<Box<Lesson>>,
     },
     /// The worker has reported.
@@ -87,7 +87,7 @@ impl Arrival {
     }
 }
 
-/// Loads one lesson. Dropping it cancels that.
+/// Loads one lesson. Dropping the loader cancels the loading.
 pub(super) struct Loader {
     pub(super) status: LessonLoading,
     pub(super) arrival: Arrival,
@@ -97,9 +97,9 @@ pub(super) struct Loader {
     pub(super) student: Option<StudentId>,
     /// Why the student's variant has failed its check.
     variant_problem: Option<String>,
-    /// The lesson, once it is there.
+    /// The lesson's source, once available.
     source: Option<LessonSource>,
-    /// The worker that is checking it.
+    /// The worker that is checking the lesson.
     worker: Option<WorkerPool>,
     on_event: Callback<LoadEvent>,
 }

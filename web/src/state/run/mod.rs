@@ -38,7 +38,7 @@ pub struct RunState {
     pub id: u32,
     /// The protocol.
     pub entry: &'static Entry,
-    /// The scenario that the run is, if it is one.
+    /// The scenario that the run plays, if any.
     pub scenario: Option<&'static Scenario>,
     /// The steps at which that scenario opens and ends.
     pub scenario_steps: Option<StepRange>,
@@ -54,7 +54,7 @@ pub struct RunState {
     pub frame: Rc<Frame>,
     /// The frame one step earlier; `None` at step 0 and while steps are skipped.
     pub previous_frame: Option<Rc<Frame>>,
-    /// The frame whose step is summarised under the stage. During playback it is the last one worth a sentence.
+    /// The frame whose step is summarised under the stage. During playback this is the last frame worth a sentence.
     pub narrated_frame: Rc<Frame>,
     /// The verdicts and anomalies at the step of `frame`.
     pub findings: Rc<Findings>,
@@ -66,7 +66,7 @@ pub struct RunState {
     pub spacetime: Rc<SpaceTime>,
     /// The system's own figures at the step of `frame`.
     pub figures: Rc<Vec<Figure>>,
-    /// What the topology and the phase strip say about `frame`.
+    /// The labels of the topology and the phase ribbon for `frame`.
     pub annotations: Rc<Annotations>,
     /// Whether the run stands at the end of its story.
     pub is_at_end: bool,
@@ -107,7 +107,7 @@ impl RunState {
         self.scenario.map_or(protocol.to_owned(), |scenario| format!("{protocol} · {}", scenario.title))
     }
 
-    /// Returns the run's protocol if that is a program.
+    /// Returns the run's protocol if the protocol is a program.
     pub fn program(&self) -> Option<&'static Program> {
         Program::of(self.entry)
     }

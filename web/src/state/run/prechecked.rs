@@ -10,7 +10,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
 
-/// Starts the download for the lesson at an address. The result is `None` if that is no built-in lesson, or the download fails.
+/// Starts downloading the stored result of a lesson's check. Yields `None` if the lesson is not built in, or the download fails.
 pub(super) fn download(address: &str) -> impl Future<Output = Option<Prechecked>> + use<> {
     let request = address_of_file(address).map(|file| JsFuture::from(dom::window().fetch_with_str(&file)));
     async move {
@@ -20,7 +20,7 @@ pub(super) fn download(address: &str) -> impl Future<Output = Option<Prechecked>
     }
 }
 
-/// Returns the lesson if it is that of `markdown`, and this build can open its runs. Loads the programs that it needs.
+/// Returns the prechecked lesson if it matches `markdown`, and this build can open its runs. Loads the lesson's programs.
 pub(super) async fn open(prechecked: Prechecked, markdown: &str) -> Option<Lesson> {
     let lesson = prechecked.into_lesson(markdown)?;
     let can_open = || lesson.pages.iter().all(|page| protocols::find(&page.run.protocol).is_ok());

@@ -65,32 +65,32 @@ impl<J: Job> TaskHandle<J> {
         self.runner.state.borrow().phase.clone()
     }
 
-    /// Returns what it was asked.
+    /// Returns the job's request.
     pub fn request(&self) -> Option<Rc<J::Request>> {
         typed(&self.runner.state.borrow().request)
     }
 
-    /// Returns its latest progress.
+    /// Returns the job's latest progress.
     pub fn progress(&self) -> Option<Rc<J::Progress>> {
         typed(&self.runner.state.borrow().latest.progress)
     }
 
-    /// Returns its latest report, which may be partial.
+    /// Returns the job's latest report, which may be partial.
     pub fn report(&self) -> Option<Rc<J::Report>> {
         typed(&self.runner.state.borrow().latest.report)
     }
 
-    /// Returns its final report. During a [refresh](Self::refresh_then), that is the previous job's.
+    /// Returns the job's final report. During a [refresh](Self::refresh_then), returns the previous job's report.
     pub fn result(&self) -> Option<Rc<J::Report>> {
         typed(&self.runner.state.borrow().result)
     }
 
-    /// Returns the time that it had worked at its latest progress, in milliseconds.
+    /// Returns the time that the job had worked at its latest progress, in milliseconds.
     pub fn worked_ms(&self) -> f64 {
         self.runner.state.borrow().worked_ms
     }
 
-    /// Starts a job in the place of any earlier one.
+    /// Starts a job in the place of any earlier job.
     pub fn start(&self, request: J::Request) {
         self.start_then(request, |_| {});
     }
@@ -101,7 +101,7 @@ impl<J: Job> TaskHandle<J> {
         self.refresh_then(request, on_end);
     }
 
-    /// Like [`Self::start_then`], but the previous result stays until there is a new one.
+    /// Like [`Self::start_then`], but the previous result stays until there is a new result.
     pub fn refresh_then(
         &self,
         request: J::Request,
@@ -156,7 +156,7 @@ impl<J: Job> TaskHandle<J> {
         self.runner.take_idle_worker();
     }
 
-    /// Takes over the worker of another job unless that is busy, to save loading one.
+    /// Takes over the worker of another job unless that worker is busy, to save loading a new worker.
     pub fn take_worker_of<K>(&self, other: &TaskHandle<K>) {
         if let Some(worker) = other.runner.take_idle_worker() {
             worker.redirect(self.runner.listener());

@@ -15,11 +15,11 @@ pub enum Phase {
     Idle,
     /// The worker is loading or working.
     Running,
-    /// It can be resumed.
+    /// The job is paused, and can be resumed.
     Paused,
-    /// It was stopped before its end. Its report is partial.
+    /// The job was stopped before its end. Its report is partial.
     Cancelled,
-    /// Its report is final.
+    /// The job has ended, and its report is final.
     Finished,
     /// The request is invalid. The reason is a clause.
     Refused(String),
@@ -134,7 +134,7 @@ pub(super) struct State {
 }
 
 impl State {
-    /// Ends a busy worker. So no reply to an earlier job can be taken for one to the next.
+    /// Ends a busy worker. So no reply to an earlier job can be taken for a reply to the next job.
     pub(super) fn cancel(&mut self) {
         if self.phase.is_busy() {
             (self.worker, self.phase) = (None, Phase::Cancelled);

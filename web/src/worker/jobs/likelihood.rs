@@ -20,11 +20,11 @@ pub struct Explanation {
 /// A step in words.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StepText {
-    /// Its number.
+    /// The step's number.
     pub step: u64,
     /// The event, as a sentence without a full stop.
     pub event: String,
-    /// What the node made of it, if a rule fired.
+    /// What the node did in this step, if a rule fired.
     pub effect: Option<String>,
 }
 

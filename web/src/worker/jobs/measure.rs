@@ -10,35 +10,35 @@ use serde::{Deserialize, Serialize};
 /// A run's formatted measures.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RunMeasures {
-    /// Its last step.
+    /// The run's last step.
     pub step: u64,
-    /// Its measures.
+    /// The run's measures.
     pub rows: Vec<MeasureRow>,
     /// Messages sent, one row for each kind.
     pub sent: Vec<SentRow>,
-    /// Its gauges.
+    /// The run's gauges.
     pub gauges: Vec<Gauge>,
 }
 
 /// A formatted measure.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MeasureRow {
-    /// Its title.
+    /// The measure's title.
     pub title: String,
-    /// Its exact definition.
+    /// The measure's exact definition.
     pub text: String,
-    /// Its value with its unit; empty while there is nothing to measure.
+    /// The measured value with its unit; empty while there is nothing to measure.
     pub value: String,
     /// The formula that theory gives, as the source writes it; empty if there is none.
     pub formula: String,
-    /// The same as a number with its unit; empty where it does not apply.
+    /// The formula's value with its unit; empty where the formula does not apply.
     pub theory: String,
 }
 
 /// How many messages of a kind were sent.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SentRow {
-    /// Its name.
+    /// The name of the kind of message.
     pub name: String,
     /// The number sent.
     pub count: String,
@@ -47,11 +47,11 @@ pub struct SentRow {
 /// A gauge over simulated time.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Gauge {
-    /// Its title.
+    /// The gauge's title.
     pub title: String,
-    /// Its unit.
+    /// The unit of the gauge's values.
     pub unit: Unit,
-    /// Its curves.
+    /// The gauge's curves.
     pub curves: Vec<Curve>,
 }
 

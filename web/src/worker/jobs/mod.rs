@@ -119,7 +119,7 @@ jobs! {
         CheckVariant((String, Option<lesson::StudentId>)) -> Checked, (usize, usize) = |(markdown, student), call| {
             Ok(lesson::check_for(protocols::catalogue(), &markdown, student.as_ref(), &mut |own| (call.on_progress)((own.done, own.total))))
         };
-        /// Returns the words that can follow the beginning of a condition, for a run with some names.
+        /// Returns the words that can follow the beginning of a condition. The request is a run's link, its aliases and the text.
         CompleteCondition((String, Aliases, String)) -> Vec<Completion>, () = |(link, aliases, text), _| {
             let session = session_of(&link)?;
             Ok(Completer::new(&*session, &aliases).complete(&*session, &text))
@@ -131,7 +131,7 @@ jobs! {
         ExportHistory((String, bool)) -> history::Exported, () = |(link, as_json), _| history::export(&link, as_json);
         /// Finds the first step at which a goal holds. The report is that step, or why the goal cannot be checked.
         FindGoal(text::Goal) -> Result<Option<u64>, String>, () = |goal, _| Ok(text::reach(&goal));
-        /// Tells whether a file that begins with these bytes is a recording. The page has no code to decompress one.
+        /// Tells whether a file that begins with these bytes is a recording. The page has no code to decompress a recording.
         IsRecording(Vec<u8>) -> bool, () = |start, _| Ok(playground_recording::file::is_recording(&start));
         /// Tells whether a run's protocol has interchangeable nodes.
         IsSymmetric(String) -> bool, () = |link, _| recipe_of(&link).map(|(entry, recipe)| entry.is_symmetric(&recipe));
@@ -165,11 +165,11 @@ pub(super) struct Cache {
 /// A job whose request has been accepted.
 pub(super) enum Started {
     Task(Box<dyn AnyTask>),
-    /// The encoded report of a call.
+    /// The encoded report of a job that is answered at once.
     Answered(Vec<u8>),
 }
 
-/// What a call may use besides its request.
+/// What a job that is answered at once may use besides its request.
 struct Call<'a, Progress> {
     cache: &'a mut Cache,
     /// Sends the progress to the page.

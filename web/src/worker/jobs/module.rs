@@ -1,4 +1,4 @@
-//! Tests a module on the browser's WebAssembly engine. `static/modules/engine.js` has the other side.
+//! Tests a module on the browser's WebAssembly engine. `static/modules/engine.js` creates and runs the instances.
 
 use js_sys::{RangeError, TypeError, Uint8Array};
 use playground_module::{Engine, Host, Import, Memory, Prepared, Yield};
@@ -7,7 +7,7 @@ use wasm_bindgen::prelude::*;
 /// The test of a module in the page.
 pub type TestModule = playground_service::module::TestModule<Browser>;
 
-/// Takes an import's index, its arguments and the memory.
+/// Handles a module's call of an imported function. Takes the import's index, its arguments and the memory.
 type OnCall = Closure<dyn Fn(usize, Vec<u64>, Uint8Array) -> Option<i32>>;
 
 #[wasm_bindgen]

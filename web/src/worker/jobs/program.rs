@@ -1,4 +1,4 @@
-//! Plays an edited program before the page does, so that one which takes long cannot block the editor.
+//! Plays an edited program before the page does, so that a slow program cannot block the editor.
 
 pub use playground_service::edit::Replayed;
 
@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 /// A program to play.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Edit {
-    /// Its source.
+    /// The program's source.
     pub source: String,
     /// The run of an earlier version, and the step that is shown; `None` for the first scenario.
     pub run: Option<(Recipe, u64)>,
@@ -22,7 +22,7 @@ pub struct Edit {
 /// What is wrong with a program.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mistake {
-    /// The line, from 1.
+    /// The line of the mistake, from 1.
     pub line: Option<u32>,
     /// A clause.
     pub text: String,

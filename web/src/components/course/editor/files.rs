@@ -24,7 +24,7 @@ pub(super) struct FileBarProps {
     pub(super) is_current: bool,
 }
 
-/// The row of buttons, and what the last of them has to report.
+/// The row of buttons that open and save a draft, with the message from the last button used.
 #[component]
 pub(super) fn FileBar(FileBarProps { draft, passed, is_current }: &FileBarProps) -> Html {
     let error = use_state_eq(|| None::<String>);

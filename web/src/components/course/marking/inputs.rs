@@ -78,7 +78,7 @@ pub(super) fn lesson(
     }
 }
 
-/// Returns the choice of a task, and what the chosen one asks.
+/// Returns the choice of a task, and what the chosen task asks.
 fn tasks(lesson: &Assignment, selected: &str, send: &Callback<MarkingAction>) -> Html {
     let own = lesson
         .tasks

@@ -43,7 +43,7 @@ pub(super) fn render(scene: &Scene, panel: &Panel, previous: Option<&Panel>) -> 
     }
 }
 
-/// Returns a panel's log, if it is one.
+/// Returns the panel's log; `None` for any other kind of panel.
 pub(super) fn as_log(panel: &Panel) -> Option<&LogView> {
     match panel {
         Panel::Log(log) => Some(log),
@@ -65,7 +65,7 @@ pub(super) fn find_counterpart<'a>(panel: &Panel, candidates: &'a [Panel]) -> Op
     })
 }
 
-/// Renders a value in which nodes are links. If it differs from `previous`, that is shown struck through beside it.
+/// Renders a value in which nodes are links. If the value differs from `previous`, the old value is shown struck through beside it.
 pub(super) fn value(scene: &Scene, current: &Phrase, previous: Option<&Phrase>) -> Html {
     let content = |phrase: &Phrase| {
         let sentence = phrase.sentence(scene.frame.roster());

@@ -18,7 +18,7 @@ pub(super) fn use_reveal(text: NodeRef) {
             text.set_scroll_top(0);
         }
     });
-    // The main button keeps the focus from page to page, but Tab would lead from it away from a new question's options.
+    // The main button keeps the focus from page to page, but Tab would lead away from a new question's options.
     let asking_page = state.and_then(|state| {
         Some(state.shown_index()).filter(|page| matches!(state.prediction(*page), Some((_, None))))
     });
@@ -59,7 +59,7 @@ pub(super) fn use_reveal(text: NodeRef) {
     });
 }
 
-/// Scrolls a question's options into the window, and gives the first one the focus.
+/// Scrolls a question's options into the window, and gives the first option the focus.
 pub(super) fn show_options(text: &NodeRef) {
     let option = |selector| text.cast::<Element>()?.query_selector(selector).ok()?;
     if let Some((first, last)) = option(".option").zip(option(".option:last-child")) {

@@ -6,7 +6,7 @@ use playground_scene::path::px;
 use playground_scene::space_time::{Columns, Ordered, RunPage, Stamps, ring};
 use yew::prelude::*;
 
-/// A run of up to this many steps is ordered as a whole, and of a longer one this many around the current step.
+/// Maximum number of steps that are laid out. A longer run shows this many steps around the current step.
 const EXCERPT_STEPS: u64 = 600;
 
 /// Properties of [`Drawing`].

@@ -73,7 +73,7 @@ pub fn FullDiagram() -> Html {
     }
 }
 
-/// Returns what a click does: on an event it goes to that step, and on a message or a node's name it selects that.
+/// Returns the action for a click: go to the clicked event's step, or select the clicked message or node.
 fn click_action(event: &MouseEvent) -> Option<Action> {
     match subject_of(event) {
         Some(Subject::Message(id)) => Some(LayoutAction::Select(Selection::Message(id)).into()),

@@ -13,7 +13,7 @@ use yew::prelude::*;
 pub(super) enum VerdictKind {
     /// There is a run to show.
     Found,
-    /// It is proved, within bounds, that there is none.
+    /// It is proved, within bounds, that no such run exists.
     Impossible,
     /// None was found, which proves nothing.
     Unknown,
@@ -58,7 +58,7 @@ pub(super) fn run_text(text: &str) -> Html {
     html! { <pre tabindex="0" role="group" aria-label="The run as text">{ text.trim() }</pre> }
 }
 
-/// Renders a warning if the open run is neither the one that was asked about, nor one of the answers.
+/// Renders a warning if the open run is neither the run that was asked about, nor one of the answers.
 pub(super) fn other_run_note<'a>(
     subject: &'a Subject,
     answers: impl IntoIterator<Item = &'a Recipe>,

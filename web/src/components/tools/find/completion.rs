@@ -9,18 +9,18 @@ use playground_engine::script::Aliases;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A program's nested fields are read from the open run at its current step, but no later than this one.
+/// A program's nested fields are read from the open run at its current step, but no later than this step.
 const FIELDS_STEP_MAX: u64 = 300;
 
-/// The words that the worker has offered last.
+/// The completions of a condition that the worker has offered last.
 #[derive(Default)]
 pub(super) struct Offers {
     pub(super) options: Rc<Vec<Completion>>,
-    /// Whether they are for an earlier text, and others are on their way.
+    /// Whether the completions are for an earlier text, and the worker is computing new completions.
     pub(super) is_pending: bool,
 }
 
-/// Returns the ways to go on from a text; none for `None`. Each is tried with the parser, which takes too long for the page's thread.
+/// Returns the completions of a partial condition, if `text` is given. A worker computes them, because each candidate must be parsed.
 #[hook]
 pub(super) fn use_completions(run: Rc<RunState>, text: Option<String>) -> Offers {
     let task = use_task_for::<CompleteCondition, _, _>(run.id, text.clone(), move |text| {
@@ -29,7 +29,7 @@ pub(super) fn use_completions(run: Rc<RunState>, text: Option<String>) -> Offers
         recipe.commands.retain(|(step, _)| *step < length);
         (recipe.to_link(), (*run.aliases).clone(), text.clone())
     });
-    // Completions have no button to try again, so the next edit does that.
+    // Completions have no button to try again, so the next edit restarts a failed worker.
     let failed = task.phase().has_failed().then(|| task.clone());
     use_change(text.clone(), move |_| failed.iter().for_each(TaskHandle::clear));
     let Some(text) = text.filter(|_| task.phase().error().is_none()) else { return Offers::default() };

@@ -9,7 +9,7 @@ use playground_service::find::{FoundRun, Report, Request, Verdict};
 use playground_service::text::system_title;
 use yew::prelude::*;
 
-/// A run with more actions shows them in a fold.
+/// Maximum number of a run's actions that are shown without a fold.
 const ACTIONS_SHOWN_MAX: usize = 8;
 
 /// Renders a search's progress, what it tests, and its answer.
@@ -55,7 +55,7 @@ fn meanings(meanings: &[String]) -> Html {
     }
 }
 
-/// Renders the verdict, and the runs found so far, of which the earlier ones are folded.
+/// Renders the verdict, and the runs found so far. All runs but the latest are folded.
 fn verdicts(task: &TaskHandle<Find>, report: &Report, dispatcher: &Dispatcher) -> Html {
     // Without a kind, the report's verdict is the last run that it lists.
     let kind = match report.verdict {
@@ -89,7 +89,7 @@ fn verdicts(task: &TaskHandle<Find>, report: &Report, dispatcher: &Dispatcher) -
     }
 }
 
-/// Renders the end of a search that has found no run, or no further one.
+/// Renders the end of a search that has found no run, or no further run.
 fn no_run_box(kind: VerdictKind, report: &Report) -> Html {
     let (headline, reason) = if report.found.is_empty() {
         (report.answer(), report.explanation())

@@ -16,7 +16,7 @@ use playground_service::find::{Bounds, Request};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What the user has entered.
+/// What the user has entered in the tab that finds a run.
 #[derive(Clone, Default, PartialEq)]
 pub(super) struct FindForm {
     /// The slug of the protocol for which the condition was typed.

@@ -1,4 +1,4 @@
-//! Answer a question, find a run, shorten one, and check a challenge's protecting rule.
+//! The tools that answer a question, find a run, shorten a run, and check a challenge's protecting rule.
 
 mod answer;
 mod bounds;
@@ -52,7 +52,7 @@ impl<Form: PartialEq, J> PartialEq for TabContext<Form, J> {
 }
 
 impl<Form, J: Job> TabContext<Form, J> {
-    /// Starts a task about the open run, in the place of any earlier one.
+    /// Starts a task about the open run, in the place of any earlier task.
     fn start(&self, request: J::Request, run: &RunState) {
         self.subject.set(Some(Rc::new(Subject { run: run.session.borrow().recipe(), title: run.title() })));
         self.task.start(request);

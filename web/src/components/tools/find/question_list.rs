@@ -13,7 +13,7 @@ pub(super) const FILTER_ID: &str = "question-filter";
 
 #[derive(Properties, PartialEq)]
 pub(super) struct QuestionListProps {
-    /// `None` while they load. The field takes keys meanwhile.
+    /// The system's questions; `None` while they load. The user can already type in the filter.
     pub(super) questions: Option<Rc<Vec<Question>>>,
     pub(super) filter: String,
     pub(super) on_filter: Callback<String>,
@@ -22,7 +22,7 @@ pub(super) struct QuestionListProps {
     pub(super) on_condition: Callback<String>,
 }
 
-/// The filter and the questions that match it. Typing never asks one, since the best match may be another question.
+/// The filter and the questions that match it. Typing never starts a search, since the best match may not be the intended question.
 #[component]
 pub(super) fn QuestionList(props: &QuestionListProps) -> Html {
     let run = use_run();
@@ -81,7 +81,7 @@ fn row_id(row: usize) -> String {
     format!("question-{row}")
 }
 
-/// Returns the handler of the keys that leave a row, or the field if `row` is `None`.
+/// Returns the handler of the keys that move the focus out of a row, or out of the filter field if `row` is `None`.
 fn move_focus(row: Option<usize>) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         let target = match (event.key().as_str(), row) {

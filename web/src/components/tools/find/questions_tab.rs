@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 const HEADING_ID: &str = "question-asked";
 
-/// What the user has entered.
+/// What the user has entered in the tab of questions.
 #[derive(Clone, Default, PartialEq)]
 pub(super) struct QuestionsForm {
     /// The slug of the system that the other fields are about.
@@ -26,11 +26,11 @@ pub(super) struct QuestionsForm {
     /// The question whose answer is shown in place of the list.
     asked: Option<Question>,
     bounds: Bounds,
-    /// Why it cannot be asked.
+    /// Why the picked question cannot be asked.
     refusal: Option<String>,
 }
 
-/// The list of questions, or the answer to one.
+/// The list of questions, or the answer to the picked question.
 #[component]
 pub fn QuestionsTab() -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());

@@ -18,7 +18,7 @@ const INTRODUCTION: &str = "Removes faults, repairs and operations from this run
 const NOTHING_BAD: &str = "nothing goes wrong in this run so far: no property fails, and it has no anomaly. \
     Play it further, or type a condition that the shorter run must reach";
 
-/// What the user has entered.
+/// What the user has entered in the tab that shortens a run.
 #[derive(Clone, PartialEq, Default)]
 pub(super) struct ShortenForm {
     /// The slug of the protocol for which the condition was typed.

@@ -17,12 +17,12 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{ClipboardEvent, File, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// The part of a file that says whether it is a recording.
+/// Number of bytes read from the start of a file to tell whether the file is a recording.
 const HEADER_BYTES_MAX: usize = 64 << 10;
 
 /// The name of the draft that holds the text.
 const TEXT_DRAFT: &str = "history-text";
-/// The longest pasted text that enters the text area. The browser takes seconds to lay out a longer one.
+/// The longest pasted text that enters the text area. The browser takes seconds to lay out a longer text.
 const PASTED_BYTES_MAX: usize = 1 << 20;
 
 const WRITE_SKEW: &str = include_str!("write-skew.edn");

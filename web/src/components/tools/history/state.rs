@@ -14,9 +14,9 @@ pub(super) struct HistoryState {
     pub(super) file: Option<Rc<HistoryFile>>,
     /// Why the last file could not be read.
     pub(super) file_error: Option<String>,
-    /// The number of checks of the import that the user has asked for. From the first on, a change of its options checks it again.
+    /// The number of checks of the import that the user has asked for. After the first check, changing an option checks again.
     pub(super) import_checks: u32,
-    /// Whether the import is as it was at the last of them.
+    /// Whether the import is unchanged since the last check.
     pub(super) is_import_checked: bool,
     /// Whether the last check found transactions although another data type was chosen.
     pub(super) has_transactions: bool,

@@ -53,7 +53,7 @@ pub(super) fn use_tasks(context: &HistoryContext, text_area: &NodeRef) -> Tasks 
         Source::Run(session.borrow().recipe_here())
     });
 
-    // Encoding a link at every step would slow playback, so it then follows only the history.
+    // Encoding a link at every step would slow playback, so during playback the link is renewed only when the history changes.
     let paused_step = (!run.playing).then_some(run.frame.step);
     let link = use_memo((run.id, version, paused_step), |_| run.session.borrow().recipe_here().to_link());
     let wanted = (state.tab == Tab::Export).then(|| ((*link).clone(), state.is_export_json));

@@ -168,7 +168,7 @@ fn controls(context: &LikelihoodContext, run: &RunState, on_start: &Callback<()>
     }
     let is_measured =
         measurement.is_some_and(|own| own.curve.is_some() && own.subject.is_start_of(&run.recipe));
-    // It is the same element as Cancel, so the keyboard focus stays on it.
+    // This button is the same element as Cancel, so the keyboard focus stays on it.
     html! {
         <div class="likelihood-controls">
             <button type="button" class={classes!("button", "measure", (!is_measured).then_some("primary"))}

@@ -1,4 +1,4 @@
-//! The geometry of a curve: its shapes, and the point that a pointer means.
+//! The geometry of a curve: its shapes, and the sampled point under the pointer.
 
 use playground_analysis::search::{Curve, Jump, Point};
 use playground_scene::geometry::Point as Position;
@@ -50,7 +50,7 @@ impl Scale {
         (left - padding, right + padding)
     }
 
-    /// Returns the point that a pointer means. The jump, and its label above the plot, mean the point after the jump.
+    /// Returns the sampled point that the pointer selects. The jump, and its label above the plot, select the point after the jump.
     pub(super) fn point_at(&self, curve: &Curve, pointer: Position) -> Option<Point> {
         let nearest = |distance: &dyn Fn(Position) -> f64| {
             let distances = curve.points.iter().map(|point| (distance(self.dot(point)), *point));

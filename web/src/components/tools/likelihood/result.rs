@@ -16,7 +16,7 @@ pub(super) struct CurveResultProps {
     pub(super) measurement: Measurement,
 }
 
-/// The result so far. It says so if it belongs to another run than the open one.
+/// The curve measured so far, with a note if the curve does not belong to the open run.
 #[component]
 pub(super) fn CurveResult(CurveResultProps { measurement }: &CurveResultProps) -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());

@@ -54,7 +54,7 @@ impl Subject {
             && own.commands.iter().eq(open.commands.iter().take_while(|(step, _)| *step < own.length))
     }
 
-    /// Returns the action that shows a step of this run. If another run is open, it opens this one again.
+    /// Returns the action that shows a step of the measured run. If another run is open, the action reopens the measured run.
     pub(super) fn show_step(&self, step: u64, open: &Recipe) -> RunAction {
         if self.is_start_of(open) {
             RunAction::Seek(step)

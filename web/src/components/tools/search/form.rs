@@ -164,7 +164,7 @@ impl Limit {
         matches!(self, Self::Timeouts | Self::Losses | Self::Depth)
     }
 
-    /// Returns its value; `None` for no limit.
+    /// Returns this limit's value in `bounds`; `None` for no limit.
     fn value(self, bounds: &Bounds) -> Option<u64> {
         match self {
             Self::Commands => Some(bounds.commands.into()),

@@ -54,7 +54,7 @@ pub(super) fn LongProgram() -> Html {
     }
 }
 
-/// The embed code with its options, to copy in the same two ways.
+/// The embed code with its options, for the user to copy.
 #[component]
 pub(super) fn EmbedTab() -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());

@@ -159,7 +159,7 @@ fn DraftField(&DraftFieldProps { id, label, placeholder, ref on_enter }: &DraftF
     }
 }
 
-/// Returns the link to a fragment with a question and its goal. Fails if one is empty or they are too long.
+/// Returns the link to a fragment with a question and its goal. Fails if either text is empty or the texts are too long.
 fn question_link(fragment: &str, question: &str, goal: &str) -> Result<String, String> {
     if question.is_empty() || goal.is_empty() {
         return Err("Enter both a question and its success condition".into());

@@ -31,7 +31,7 @@ const HELP: &str = "Edit the text, or paste a run or a link, and play it. Exampl
 pub(super) fn RunText() -> Html {
     let (run, dispatcher, drafts) = (use_run(), use_dispatcher(), use_drafts());
     let (write, play) = (use_task::<WriteRun>(), use_task::<PlayText>());
-    // The user's text; `None` shows that of the run.
+    // The user's text; `None` shows the run's text.
     let edited = use_state(|| Some(AttrValue::from(drafts.get(FIELD_ID))).filter(|draft| !draft.is_empty()));
     // Why a text was not pasted, or its run not opened.
     let error = use_state(|| None);

@@ -1,4 +1,4 @@
-//! The choice of a run to compare the open one with.
+//! The choice of a run to compare the open run with.
 
 use super::comparison::read_link;
 use super::{RunPair, use_side_by_side};
@@ -15,17 +15,17 @@ const OPEN_RUN: &str = "The open run";
 /// What the open run is compared with.
 #[derive(Clone)]
 enum Other {
-    /// Its branch with this index.
+    /// The open run's branch with this index.
     Branch(usize),
-    /// The same run with this twin switched on.
+    /// The open run with this twin switched on.
     Twin(&'static Twin),
-    /// The same run with every twin switched off.
+    /// The open run with every twin switched off.
     Correct,
     /// The run that this pasted text names.
     Link(String),
 }
 
-/// The runs that the open one can be compared with: its other branches, its twins, and any link.
+/// The runs that the open run can be compared with: its other branches, its twins, and any link.
 #[component]
 pub fn CompareTab() -> Html {
     let (run, show, field) = (use_run(), use_side_by_side(), use_node_ref());

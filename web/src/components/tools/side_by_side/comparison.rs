@@ -22,7 +22,7 @@ const SLICE_MS: f64 = 25.0;
 /// The letter by which texts refer to each run.
 pub(super) const LETTERS: [&str; 2] = ["A", "B"];
 
-/// Two runs that have been played and aligned. It equals only itself.
+/// Two runs that have been played and aligned. A comparison equals only itself.
 pub(super) struct Comparison {
     pub(super) pair: Rc<RunPair>,
     pub(super) sessions: [SharedSession; 2],

@@ -11,9 +11,9 @@ use yew::prelude::*;
 
 /// How long playback shows a moment with a mark, such as a fault or an election, in milliseconds.
 const MARKED_MS: u32 = 1_500;
-/// The same for any other moment with something to read.
+/// How long playback shows an ordinary moment with something to read, in milliseconds.
 const ORDINARY_MS: u32 = 600;
-/// The same for a routine moment, and for any moment while others are skipped.
+/// How long playback shows a routine moment, or any moment while moments are being skipped, in milliseconds.
 const ROUTINE_MS: u32 = 100;
 /// Playback skips moments so that it shows at most about this many.
 const PLAYED_MOMENTS_MAX: usize = 1_000;
@@ -140,7 +140,7 @@ fn hold_ms(snapshot: &Snapshot) -> u32 {
     }
 }
 
-/// Names the nodes whose state differs. It is also the key to their halos.
+/// Names the nodes whose state differs. The line is also the legend for the halos around these nodes.
 fn differing_line(names: &[String]) -> Html {
     const NAMES_MAX: usize = 12;
     html! {

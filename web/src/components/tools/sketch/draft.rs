@@ -26,7 +26,7 @@ pub(super) fn answer_name(event_index: usize) -> String {
     format!("clock-{event_index}")
 }
 
-/// Returns the answers in the order of the events. Those not given are empty.
+/// Returns the answers in the order of the events. Missing answers are empty.
 pub(super) fn answers(drafts: &Drafts) -> Vec<String> {
     (0..EVENTS_MAX).map(|index| drafts.get(&answer_name(index))).collect()
 }

@@ -1,6 +1,6 @@
-//! Enters and leaves a lab. It takes the place of its lesson, and restricts nothing.
+//! Enters and leaves a lab. A lab takes the place of its lesson, and restricts nothing.
 //!
-//! A run belongs to the lab if it has the specs of one of its stages. Opening any other run leaves the lab.
+//! A run belongs to the lab if the run has the specs of one of the lab's stages. Opening any other run leaves the lab.
 
 use super::Controller;
 use crate::navigation::lesson;
@@ -8,7 +8,7 @@ use crate::playback::lesson::{LabState, LessonState, store};
 use crate::state::{LayoutAction, Selection};
 
 impl Controller {
-    /// Shows the lab that the student has left, or that of the open lesson. The editor then replaces the run.
+    /// Shows the lab that the student has left, or the open lesson's lab. The editor then replaces the run.
     pub(super) fn enter_lab(&mut self, is_new_entry: bool) {
         let of_lesson = self.lesson.as_ref().and_then(|state| LabState::new(&state.lesson, &state.origin));
         let Some(state) = self.lab.take().or(of_lesson) else { return };
@@ -46,7 +46,7 @@ impl Controller {
         }
     }
 
-    /// Returns whether a lab is shown over a run that is not one of its own.
+    /// Returns whether a lab is shown over a run that does not belong to the lab.
     pub(super) fn is_run_foreign_to_lab(&self) -> bool {
         self.lab
             .as_ref()

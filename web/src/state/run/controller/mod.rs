@@ -43,7 +43,7 @@ pub(in crate::state) struct Controller {
     has_checked_storage: bool,
     is_embedded: bool,
     lesson: Option<LessonState>,
-    /// The open lab. While there is one, there is no `lesson`.
+    /// The open lab. While a lab is open, there is no `lesson`.
     lab: Option<LabState>,
     /// Whether the lesson has opened a run that is still to be set up, which must wait until the run has loaded.
     is_lesson_run_new: bool,
@@ -59,7 +59,7 @@ pub(in crate::state) struct Controller {
 
 /// Where a controller sends actions.
 pub(in crate::state) struct Outputs {
-    /// Its own reducer. Only timers call this, never the controller while it handles an action.
+    /// Sends an action to the controller's own reducer. Only timers call this, never the controller while it handles an action.
     pub run: Callback<RunAction>,
     pub layout: Callback<LayoutAction>,
     pub notices: Callback<NoticeAction>,
@@ -271,7 +271,7 @@ impl Controller {
         let was_loading = self.player.run().is_loading();
         self.player.cancel_seek();
         if was_loading {
-            // The shortened run is another run. Back leads to the whole one.
+            // The shortened run is another run. Back leads to the whole run.
             self.history.push_entry(&self.player);
         }
     }

@@ -1,4 +1,4 @@
-//! Replaces the open run by another, and offers the old one back.
+//! Replaces the open run by another, and offers the old run back.
 
 use super::Controller;
 use crate::navigation::entry::Screen;
@@ -78,7 +78,7 @@ impl Controller {
         }
     }
 
-    /// Opens a scenario. A program's may take any time, so a worker plays it first.
+    /// Opens a scenario. A program's scenario may take long, so a worker plays it first.
     pub(super) fn open_scenario(&mut self, id: &str) {
         let entry = self.player.run().entry;
         if !protocols::is_user_program(entry.meta.slug) {
@@ -197,7 +197,7 @@ impl Controller {
         }
     }
 
-    /// Shows what lay behind the index to which Back or Forward has led.
+    /// Shows the run or lesson behind the catalogue or course dialog to which Back or Forward has led.
     fn restore_behind_index(&mut self) {
         let Some((screen, (id, run))) = Screen::of_entry().zip(self.history.run_behind_index()) else {
             return;
@@ -216,7 +216,7 @@ impl Controller {
         }
     }
 
-    /// Opens the editor in the history entry that its address has just made.
+    /// Opens the editor in the history entry that the browser has just made for the editor's address.
     fn open_editor(&mut self) {
         self.cancel_loading();
         self.leave_lesson();

@@ -9,7 +9,7 @@ use crate::state::LessonSource;
 use crate::state::run::loader::Arrival;
 
 impl Controller {
-    /// Records what is shown in the current entry.
+    /// Records in the current history entry whether a run, a lesson or a lab is shown.
     pub(super) fn record_screen(&self) {
         let is_changing = self.loader.is_some() || self.deferred.is_some();
         if self.is_embedded || is_changing || Index::current().is_some() {

@@ -74,7 +74,7 @@ pub struct CheckedHistory {
     pub clients: Vec<String>,
     /// The operations drawn, in the order of their invocations.
     pub bars: Vec<Bar>,
-    /// Operations before those drawn, and after.
+    /// The numbers of operations that are left out before and after the drawn operations.
     pub left_out: (usize, usize),
     /// Whether the bars' places are steps of the run, or else lines of a text.
     pub is_run: bool,
@@ -110,22 +110,22 @@ pub struct HistoryLayout {
 /// The position of a bar.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct BarPlace {
-    /// Its left edge.
+    /// The bar's left edge.
     pub left: u32,
-    /// Its right edge.
+    /// The bar's right edge.
     pub right: u32,
-    /// Its upper edge.
+    /// The bar's upper edge.
     pub top: u32,
-    /// The x coordinate of its linearization point.
+    /// The x coordinate of the operation's linearization point.
     pub tick: Option<u32>,
 }
 
 /// The verdict on a history.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub enum HistoryVerdict {
-    /// It is linearizable.
+    /// The history is linearizable.
     Linearizable,
-    /// It is not linearizable.
+    /// The history is not linearizable.
     NotLinearizable,
     /// There was nothing to check, the check reached its limit, or the model does not fit.
     #[default]
@@ -139,28 +139,28 @@ pub struct Bar {
     pub client: u32,
     /// `put x 3`.
     pub words: String,
-    /// The event that invoked it.
+    /// The event that invoked the operation.
     pub from: u32,
-    /// The event that returned; `None` if it never did.
+    /// The event at which the operation returned; `None` if it never returned.
     pub to: Option<u32>,
     /// The step or line of the invocation.
     pub from_at: u64,
     /// The step of the return, in a run.
     pub to_at: Option<u64>,
-    /// How it ended.
+    /// How the operation ended.
     pub end: BarEnd,
-    /// Its number in the order that explains the history, from 1, and the event after which it took effect.
+    /// The operation's number in the order that explains the history, from 1, and the event after which it took effect.
     pub placed: Option<(u32, u32)>,
-    /// Whether it is the operation that cannot be linearized.
+    /// Whether this is the operation that cannot be linearized.
     pub is_stuck: bool,
 }
 
 /// How an operation ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub enum BarEnd {
-    /// It took effect.
+    /// The operation took effect.
     Ok,
-    /// It had no effect.
+    /// The operation had no effect.
     Fail,
     /// The outcome is unknown.
     #[default]

@@ -14,11 +14,11 @@ pub struct ImportRequest {
     /// The file's content.
     #[serde(with = "serde_bytes")]
     pub bytes: Vec<u8>,
-    /// How to read it, and how to check linearizability.
+    /// How to read the history, and how to check linearizability.
     pub options: Options,
     /// How to check transactions.
     pub isolation: playground_transactions::Options,
-    /// Whether the user has said that it holds transactions. Otherwise linearizability is tried first.
+    /// Whether the user has said that the history holds transactions. Otherwise linearizability is tried first.
     pub is_transactions: bool,
 }
 

@@ -214,7 +214,7 @@ fn unchecked(history: &History, misfit: &Misfit) -> CheckedHistory {
     }
 }
 
-/// Returns the bars. If there are too many, it keeps those around operation `about`, or else the last ones.
+/// Returns the bars. If there are too many, keeps the bars around operation `about`, or else the last bars.
 fn drawn(history: &History, about: Option<usize>, places: &HashMap<u32, (u32, u32)>) -> CheckedHistory {
     let all = history.operations();
     let Range { start, end } = shown(all.len(), about);

@@ -38,9 +38,9 @@ impl SweepForm {
 pub(super) struct Variation {
     /// The parameter.
     pub(super) spec: &'static ParamSpec,
-    /// Its value in the run.
+    /// The parameter's value in the run.
     pub(super) current: u64,
-    /// Its values in the other variants.
+    /// The parameter's values in the other variants.
     pub(super) values: Vec<u64>,
 }
 

@@ -36,7 +36,7 @@ const MARKERS: [(&str, &str); 3] =
 pub(super) struct Distribution {
     /// The variant's label.
     pub(super) label: String,
-    /// The values.
+    /// The statistics of the measured values.
     pub(super) statistics: Statistics,
     /// The value that theory gives.
     pub(super) theory: Option<f64>,
@@ -68,7 +68,7 @@ pub(super) fn histograms(variants: &[Distribution], unit: Unit) -> Html {
     } else if scale.grid == Grid::THOUSANDTHS {
         ticks::within(unit, range, TICK_INTERVALS)
     } else {
-        // The labels of small numbers are long, so only the ends have one.
+        // The labels of small numbers are long, so only the ends have a label.
         vec![tick(range.0), tick(range.1)]
     };
     html! {
