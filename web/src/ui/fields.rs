@@ -1,4 +1,4 @@
-//! Check boxes and number fields.
+//! Check boxes, number fields, and the callbacks of forms.
 
 use super::focus;
 use gloo_timers::callback::Timeout;
@@ -87,6 +87,20 @@ pub fn NumberField(props: &NumberFieldProps) -> Html {
 #[component]
 pub fn CorrectionOutput() -> Html {
     html! { <output class="said" aria-live="polite" /> }
+}
+
+/// Returns the callback of a form's field: applies the field's input to a copy of `form`, and passes the copy to `on_change`.
+pub fn edit<Form: Clone + 'static, Input: 'static>(
+    form: &Form,
+    on_change: &Callback<Form>,
+    apply: impl Fn(&mut Form, Input) + 'static,
+) -> Callback<Input> {
+    let form = form.clone();
+    on_change.reform(move |input| {
+        let mut changed = form.clone();
+        apply(&mut changed, input);
+        changed
+    })
 }
 
 /// Returns the number in a field: the nearest one within `range`, or `previous` if the text is no whole number.

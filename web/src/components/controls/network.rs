@@ -4,7 +4,7 @@
 //! back or in a run opened from a link.
 
 use crate::state::{RunAction, use_dispatcher, use_run, use_scene};
-use crate::ui::{Checkbox, CorrectionOutput, NumberField, Select, SelectOption};
+use crate::ui::{Checkbox, CorrectionOutput, NumberField, Select, SelectOption, edit};
 use playground_course::lesson::ActionKind;
 use playground_engine::action::Command;
 use playground_engine::kernel::{Latency, LinkProfile, Shape};
@@ -67,20 +67,6 @@ fn profile_at(recipe: &Recipe, step: u64) -> LinkProfile {
         _ => None,
     });
     latest.unwrap_or_default()
-}
-
-/// Returns a callback that applies its value to a copy of `profile`, and passes the copy to `on_change`.
-fn edit<T: 'static>(
-    profile: &LinkProfile,
-    on_change: &Callback<LinkProfile>,
-    apply: impl Fn(&mut LinkProfile, T) + 'static,
-) -> Callback<T> {
-    let profile = profile.clone();
-    on_change.reform(move |value| {
-        let mut profile = profile.clone();
-        apply(&mut profile, value);
-        profile
-    })
 }
 
 /// Renders the list of latencies. A latency that is not on offer gets an extra option.

@@ -2,7 +2,7 @@
 
 use super::state::HistoryAction;
 use crate::state::use_drafts;
-use crate::ui::{Checkbox, focus};
+use crate::ui::{Checkbox, edit, focus};
 use crate::worker::jobs::history::{ImportOptions, NIL_READS};
 use playground_engine::linearizability::ModelKind;
 use playground_transactions::Model;
@@ -145,18 +145,4 @@ fn Choice(ChoiceProps { id, label, choices, selected, on_change }: &ChoiceProps)
             </select>
         </div>
     }
-}
-
-/// Returns a callback that applies its input to a copy of the options, and passes that to `on_change`.
-fn edit<T: 'static>(
-    options: &ImportOptions,
-    on_change: &Callback<ImportOptions>,
-    apply: impl Fn(&mut ImportOptions, T) + 'static,
-) -> Callback<T> {
-    let options = options.clone();
-    on_change.reform(move |input| {
-        let mut options = options.clone();
-        apply(&mut options, input);
-        options
-    })
 }

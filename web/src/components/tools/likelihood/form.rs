@@ -1,7 +1,7 @@
 //! The folded options of a measurement.
 
 use super::state::Options;
-use crate::ui::{Select, SelectOption};
+use crate::ui::{Select, SelectOption, edit};
 use playground_analysis::search::LaterActions;
 use playground_scene::words::grouped;
 use playground_service::shorten::describe_outcome;
@@ -78,18 +78,4 @@ pub(super) fn OptionsForm(
             </form>
         </details>
     }
-}
-
-/// Returns a callback that reports the options as `change` leaves them.
-fn edit<E: 'static>(
-    options: &Options,
-    on_change: &Callback<Options>,
-    change: impl Fn(&mut Options, E) + 'static,
-) -> Callback<E> {
-    let options = options.clone();
-    on_change.reform(move |event| {
-        let mut options = options.clone();
-        change(&mut options, event);
-        options
-    })
 }

@@ -1,7 +1,7 @@
 //! The format and the options of the embed code.
 
 use super::snippet::{Format, Snippet};
-use crate::ui::{Checkbox, Select, SelectOption};
+use crate::ui::{Checkbox, Select, SelectOption, edit};
 use yew::prelude::*;
 
 /// The values of a query parameter, each with its label. The first is the default.
@@ -74,11 +74,6 @@ pub(super) fn SnippetForm(props: &SnippetFormProps) -> Html {
 impl SnippetFormProps {
     /// Returns a callback that changes one choice.
     fn setter<T: 'static>(&self, set: fn(&mut Snippet, T)) -> Callback<T> {
-        let snippet = self.snippet.clone();
-        self.on_change.reform(move |value| {
-            let mut changed = snippet.clone();
-            set(&mut changed, value);
-            changed
-        })
+        edit(&self.snippet, &self.on_change, set)
     }
 }
