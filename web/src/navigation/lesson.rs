@@ -3,8 +3,8 @@
 use super::location;
 use crate::playback::lesson::{LessonState, Origin};
 use crate::ui::dom;
+use crate::ui::file::read_bytes;
 use crate::ui::storage::Storage;
-use js_sys::Uint8Array;
 use playground_course::hand_in::Answers;
 use playground_course::lesson::{LESSON_BYTES_MAX, Task};
 use playground_course::text;
@@ -81,8 +81,8 @@ pub async fn fetch_text(url: &Url) -> Result<String, String> {
     if blob.size() > FILE_BYTES_MAX as f64 {
         return Err(too_large());
     }
-    let buffer = JsFuture::from(blob.array_buffer()).await.map_err(offline)?;
-    let text = text::decode_lesson(Uint8Array::new(&buffer).to_vec())?;
+    let bytes = read_bytes(&blob).await.map_err(offline)?;
+    let text = text::decode_lesson(bytes)?;
     if is_html(&text) {
         return Err(IS_WEB_PAGE.into());
     }

@@ -5,7 +5,7 @@ use js_sys::{Array, Uint8Array};
 use playground_course::text::{decode_lesson, decode_program};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{Blob, File, HtmlAnchorElement, HtmlInputElement, Response, Url};
+use web_sys::{Blob, File, FileList, HtmlAnchorElement, HtmlInputElement, Response, Url};
 use yew::prelude::*;
 
 /// The most characters of a title in a file's name.
@@ -35,16 +35,13 @@ pub fn TextFileButton(props: &TextFileButtonProps) -> Html {
     let (bytes_max, on_read) = (props.bytes_max, props.on_read.clone());
     let is_program = props.is_program;
     let onchange = move |event: Event| {
-        let input: HtmlInputElement = event.target_unchecked_into();
-        if let Some(file) = input.files().and_then(|files| files.get(0)) {
+        if let Some(file) = take_chosen(&event).into_iter().next() {
             let on_read = on_read.clone();
             spawn_local(async move {
                 let text = read_text(&file, bytes_max, is_program).await;
                 on_read.emit(text.map_err(|why| format!("{} {why}.", file.name())));
             });
         }
-        // Otherwise choosing the same file again fires no event.
-        input.set_value("");
     };
     html! {
         <label class="button file-button">
@@ -54,14 +51,32 @@ pub fn TextFileButton(props: &TextFileButtonProps) -> Html {
     }
 }
 
+/// Returns the files of a file input's `change` event. Clears the input, or choosing the same file again would fire no event.
+pub fn take_chosen(event: &Event) -> Vec<File> {
+    let input: HtmlInputElement = event.target_unchecked_into();
+    let files = input.files().as_ref().map(files_of).unwrap_or_default();
+    input.set_value("");
+    files
+}
+
+/// Returns the files in a browser's `FileList`.
+pub fn files_of(list: &FileList) -> Vec<File> {
+    (0..list.length()).filter_map(|index| list.get(index)).collect()
+}
+
+/// Reads the whole content of a file or blob.
+pub(crate) async fn read_bytes(blob: &Blob) -> Result<Vec<u8>, JsValue> {
+    Ok(Uint8Array::new(&JsFuture::from(blob.array_buffer()).await?).to_vec())
+}
+
 /// Returns a file's text without its byte order mark. An error continues a sentence that begins with the file's name.
 async fn read_text(file: &File, bytes_max: usize, is_program: bool) -> Result<String, String> {
     if file.size() > bytes_max as f64 {
         return Err(format!("is larger than the limit of {} KiB", bytes_max >> 10));
     }
-    let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| "could not be read by the browser")?;
+    let bytes = read_bytes(file).await.map_err(|_| "could not be read by the browser")?;
     let decode = if is_program { decode_program } else { decode_lesson };
-    let text = decode(Uint8Array::new(&buffer).to_vec())?;
+    let text = decode(bytes)?;
     if text.contains('\0') {
         return Err("has NUL bytes, as binary files do: save it as plain text in UTF-8".into());
     }

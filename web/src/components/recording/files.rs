@@ -2,7 +2,8 @@
 
 use crate::navigation::lesson;
 use crate::ui::dom;
-use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
+use crate::ui::file::{files_of, read_bytes};
+use js_sys::{Array, Function, Promise, Reflect};
 use playground_maelstrom::check::Verdict;
 use playground_maelstrom::store::{self, Run};
 use serde_bytes::ByteBuf;
@@ -51,10 +52,9 @@ pub(super) struct Listed {
 }
 
 impl Source {
-    /// Returns the files of an input or a drop; `None` if there are none.
-    pub(super) fn of_list(list: &web_sys::FileList) -> Option<Self> {
-        (list.length() > 0)
-            .then(|| Self::Files((0..list.length()).filter_map(|index| list.get(index)).collect()))
+    /// Returns the source for chosen or dropped files; `None` if there are no files.
+    pub(super) fn of_files(files: Vec<File>) -> Option<Self> {
+        (!files.is_empty()).then_some(Self::Files(files))
     }
 
     /// Returns what was dropped. The browser reveals that only during the event.
@@ -66,7 +66,7 @@ impl Source {
         if entries.iter().any(Entry::is_directory) {
             Some(Self::Entries(entries))
         } else {
-            Self::of_list(&data.files()?)
+            Self::of_files(files_of(&data.files()?))
         }
     }
 
@@ -94,8 +94,8 @@ pub(super) async fn read(listed: &[Listed], run: &Run) -> Result<Vec<(String, By
     }
     let mut files = vec![];
     for Listed { path, blob } in needed {
-        let buffer = JsFuture::from(blob.array_buffer()).await.map_err(|_| unreadable(path))?;
-        files.push((path.clone(), Uint8Array::new(&buffer).to_vec().into()));
+        let bytes = read_bytes(blob).await.map_err(|_| unreadable(path))?;
+        files.push((path.clone(), bytes.into()));
     }
     Ok(files)
 }

@@ -3,11 +3,11 @@
 use super::files::Source;
 use super::loader::{Loader, Status};
 use crate::components::manual;
+use crate::ui::file::take_chosen;
 use crate::ui::focus::STAGE_ID;
 use crate::ui::{Button, menu_item};
 use playground_maelstrom::store::Overrides;
 use playground_recording::Workload;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const COMMAND: &str = "quorum maelstrom test -w broadcast --bin ./node --nemesis partition";
@@ -75,12 +75,9 @@ pub(super) fn opener(loader: &Loader) -> Html {
 
 fn file_button(loader: &Loader, id: &'static str, label: &'static str, is_folder: bool) -> Html {
     let onchange = loader.callback(|loader, event: Event| {
-        let input: HtmlInputElement = event.target_unchecked_into();
-        if let Some(source) = input.files().and_then(|list| Source::of_list(&list)) {
+        if let Some(source) = Source::of_files(take_chosen(&event)) {
             loader.open(source);
         }
-        // Otherwise choosing the same file again fires no event.
-        input.set_value("");
     });
     html! {
         <label class={classes!("button", "file-button", (!is_folder).then_some("primary"))}>

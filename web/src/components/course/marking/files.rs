@@ -1,10 +1,10 @@
 //! The buttons that open the answers and the roster.
 
 use super::state::MarkingAction;
-use js_sys::{Reflect, Uint8Array};
+use crate::ui::file::{read_bytes, take_chosen};
+use js_sys::Reflect;
 use playground_course::homework::{ARCHIVE_BYTES_MAX, FILE_BYTES_MAX, File, Source, check_folder_size};
-use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::HtmlInputElement;
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// What a button opens.
@@ -25,15 +25,14 @@ pub(super) fn button(kind: Kind, send: &Callback<MarkingAction>) -> Html {
     };
     let send = send.clone();
     let onchange = move |event: Event| {
-        let input: HtmlInputElement = event.target_unchecked_into();
-        let Some(list) = input.files().filter(|list| list.length() > 0) else { return };
-        let (files, send) =
-            (Vec::from_iter((0..list.length()).filter_map(|index| list.get(index))), send.clone());
+        let files = take_chosen(&event);
+        if files.is_empty() {
+            return;
+        }
+        let send = send.clone();
         spawn_local(
             async move { send.emit(open(kind, &files).await.unwrap_or_else(MarkingAction::ShowError)) },
         );
-        // Otherwise choosing the same file again fires no event.
-        input.set_value("");
     };
     html! {
         <label class="button file-button">
@@ -72,6 +71,5 @@ async fn read_folder(chosen: &[web_sys::File]) -> Result<Source, String> {
 async fn read(file: &web_sys::File, bytes_max: usize) -> Result<File, String> {
     let failed = |_| format!("“{}” could not be read by the browser.", file.name());
     let start = file.slice_with_f64_and_f64(0.0, (bytes_max + 1) as f64).map_err(failed)?;
-    let buffer = JsFuture::from(start.array_buffer()).await.map_err(failed)?;
-    Ok(File { name: file.name(), bytes: Uint8Array::new(&buffer).to_vec() })
+    Ok(File { name: file.name(), bytes: read_bytes(&start).await.map_err(failed)? })
 }

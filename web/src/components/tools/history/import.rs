@@ -5,16 +5,16 @@ use super::state::{HistoryAction, HistoryFile, HistoryState};
 use crate::components::panel::worker_failure;
 use crate::state::use_task;
 use crate::state::{RecordingOpener, use_drafts};
+use crate::ui::file::{read_bytes, take_chosen};
 use crate::ui::focus;
 use crate::worker::jobs::IsRecording;
-use js_sys::Uint8Array;
 use playground_scene::words::grouped;
 use playground_service::transactions::BYTES_MAX;
 use std::io::BufRead;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{ClipboardEvent, File, HtmlInputElement, HtmlTextAreaElement};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{ClipboardEvent, File, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// Number of bytes read from the start of a file to tell whether the file is a recording.
@@ -115,8 +115,7 @@ fn FileButton(FileButtonProps { send }: &FileButtonProps) -> Html {
     let task = use_task::<IsRecording>();
     let failure = worker_failure(&task);
     let onchange = move |event: Event| {
-        let input: HtmlInputElement = event.target_unchecked_into();
-        if let Some(file) = input.files().and_then(|files| files.get(0)) {
+        if let Some(file) = take_chosen(&event).into_iter().next() {
             let (send, opener, task) = (send.clone(), opener.clone(), task.clone());
             spawn_local(async move {
                 match (read_file(&file).await, opener) {
@@ -136,8 +135,6 @@ fn FileButton(FileButtonProps { send }: &FileButtonProps) -> Html {
                 }
             });
         }
-        // Otherwise choosing the same file again fires no event.
-        input.set_value("");
     };
     html! {
         <>
@@ -187,8 +184,8 @@ async fn read_file(file: &File) -> Result<Rc<HistoryFile>, String> {
     if file.size() > BYTES_MAX as f64 {
         return Err(format!("{name}: the file is larger than the limit of {} MB", BYTES_MAX >> 20));
     }
-    match JsFuture::from(file.array_buffer()).await {
-        Ok(buffer) => Ok(Rc::new(HistoryFile { name, bytes: Uint8Array::new(&buffer).to_vec() })),
+    match read_bytes(file).await {
+        Ok(bytes) => Ok(Rc::new(HistoryFile { name, bytes })),
         Err(_) => Err(format!("{name}: the browser could not read this file")),
     }
 }
