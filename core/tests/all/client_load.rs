@@ -1,5 +1,6 @@
 //! Clients for hire under closed and open load. Their servers answer at once, or slowly: what changes is how much they are asked.
 
+use crate::support::recipe_with;
 use playground_core::recipe::Recipe;
 use playground_core::registry::open;
 use playground_core::script::play_on;
@@ -12,8 +13,7 @@ const HIRE: [&str; 4] = ["raft", "multi-paxos", "primary-backup", "pbft"];
 /// answer in milliseconds. Each answer travels for `answer_ms`.
 fn load(slug: &str, load: u64, seed: u64, answer_ms: u64) -> (usize, usize, u64) {
     let params = [("clients", 1), ("client-load-ms", 100), ("client-load", load)];
-    let params = params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-    let mut session = open(&Recipe { params, seed, ..Recipe::new(slug) }).unwrap();
+    let mut session = open(&Recipe { seed, ..recipe_with(slug, &params) }).unwrap();
     play_on(
         &mut *session,
         &format!("run at most 2 s\nlinks from servers to clients take {answer_ms} ms\nrun at most 10 s"),

@@ -1,15 +1,13 @@
 //! Logical clocks: the checks raise no false alarm at the limits of what processes and the checker remember.
 
+use crate::support::play_to_end;
 use playground_core::protocols::clocks::state::Hybrid;
-use playground_core::script::Script;
 use playground_core::session::Session;
 use playground_core::time::LocalTime;
 use playground_core::view::Standing;
 
 fn played(lines: &str) -> Box<dyn Session> {
-    let mut session = Script::parse(&format!("protocol clocks\n{lines}")).unwrap().play().unwrap().session;
-    session.seek(session.length());
-    session
+    play_to_end(&format!("protocol clocks\n{lines}"))
 }
 
 fn assert_all_hold(lines: &str) {

@@ -1,12 +1,11 @@
 //! Random runs of leader election and atomic commit that keep the assumptions of their timeout-based variants, which the generic
 //! random runs violate at once. And the order of writes under a lock.
 
-use crate::support::seeds;
+use crate::support::{play_to_end, seeds};
 use playground_core::chaos::{ExtraFaults, Plan, run, run_with};
 use playground_core::explore::{Bounds, Ending, explore};
 use playground_core::recipe::Recipe;
 use playground_core::registry::{find, open};
-use playground_core::script::Script;
 use playground_core::session::Session;
 use playground_core::view::Standing;
 
@@ -25,8 +24,7 @@ fn assert_holds_under_two_crashes(header: &str, nodes: [&str; 4], property: &str
             let text = format!(
                 "{header}\nrun {before_ms} ms\ncrash {first}\nrun {between_ms} ms\ncrash {second}\nrun 5 s"
             );
-            let mut session = Script::parse(&text).unwrap().play().unwrap().session;
-            session.seek(session.length());
+            let session = play_to_end(&text);
             assert_eq!(standing(&*session, property), Standing::Holds, "{text}");
         }
     }

@@ -1,6 +1,6 @@
 //! Replicated data types: nine types, and three ways to send what has changed.
 
-use crate::support::seeds;
+use crate::support::{open_scenario, seeds};
 use playground_core::chaos::{Plan, run};
 use playground_core::measure::Milli;
 use playground_core::recipe::Recipe;
@@ -95,7 +95,7 @@ fn whoever_lost_its_disk_hears_everything_again() {
 /// The clock of r1 is a second ahead, so what r2 writes later has an earlier time.
 #[test]
 fn a_write_that_is_lost_at_once_is_told() {
-    let mut session = find("crdt").unwrap().scenario("later-write-lost").unwrap().session;
+    let mut session = open_scenario("crdt", "later-write-lost");
     let length = session.length();
     session.seek(length);
     let whys = session.steps(1..length + 1).into_iter().flat_map(|step| step.whys);

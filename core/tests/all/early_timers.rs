@@ -1,6 +1,7 @@
 //! A timer that a hand fires has not run out: no reason may say that it has. The same timer left alone does run out, and
 //! then the reason says so.
 
+use crate::support::recipe_with;
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
@@ -91,8 +92,7 @@ const CASES: [Case; 7] = [
 ];
 
 fn begin(case: &Case) -> Box<dyn Session> {
-    let params = case.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-    let mut session = open(&Recipe { params, seed: 1, ..Recipe::new(case.slug) }).unwrap();
+    let mut session = open(&Recipe { seed: 1, ..recipe_with(case.slug, case.params) }).unwrap();
     for node in case.crashed {
         session.command(Command::Crash(NodeId(*node))).unwrap();
     }

@@ -1,5 +1,6 @@
 //! Causes of an event (its past in happened-before), over whole runs.
 
+use crate::support::recipe_with;
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{catalogue, open};
@@ -9,8 +10,7 @@ use playground_core::toolkit::vector_clock::{Relation, VectorClock};
 use playground_core::view::Cone;
 
 fn run(slug: &str, params: &[(&str, u64)], length: u64) -> Box<dyn Session> {
-    let params = params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-    open(&Recipe { params, length, ..Recipe::new(slug) }).unwrap()
+    open(&Recipe { length, ..recipe_with(slug, params) }).unwrap()
 }
 
 /// Two ways to the same: from the lanes of the page, and from the events of the run.

@@ -3,23 +3,14 @@
 //! The counts for the models `TwoPhase` and `PaxosRegister` are those of Stateright's two-phase commit and `paxos` examples. The counts
 //! for the catalogue's protocols have no outside source, and only detect unintended changes.
 
-use crate::support::LoopBound;
 use crate::support::two_phase::TwoPhase;
-use playground_core::explore::{Bounds, Ending, Exploration, Explorer, Job, NetworkKind, Order, explore};
-use playground_core::param::Params;
-use playground_core::protocol::Protocol;
+use crate::support::{LoopBound, backwards, explored, recipe_with, world_with};
+use playground_core::explore::{Bounds, Ending, Exploration, Explorer, NetworkKind, Order, explore};
 use playground_core::recipe::Recipe;
 use playground_core::registry::open;
 use playground_core::session::Session;
 use playground_core::view::Lens;
 use playground_core::workload::PaxosRegister;
-use playground_core::world::World;
-
-fn world<P: Protocol>(params: &[(&str, u64)]) -> World<P> {
-    let mut values = Params::defaults(P::META.params);
-    params.iter().for_each(|(id, value)| values.set(id, *value).unwrap());
-    World::new(P::open(&values), 1)
-}
 
 fn set() -> Bounds {
     Bounds { network: NetworkKind::Set, states_max: 10_000_000, ..Bounds::default() }
@@ -28,7 +19,7 @@ fn set() -> Bounds {
 #[test]
 fn two_phase_commit_has_as_many_states_as_published() {
     for (managers, distinct) in [(3, 288), (5, 8_832)] {
-        let mut explorer = Explorer::new(&world::<TwoPhase>(&[("managers", managers)]), set());
+        let mut explorer = Explorer::new(&world_with::<TwoPhase>(&[("managers", managers)]), set());
         let progress = explorer.run(u64::MAX);
         assert_eq!(
             (progress.distinct, progress.ended),
@@ -41,14 +32,14 @@ fn two_phase_commit_has_as_many_states_as_published() {
 #[test]
 fn paxos_has_as_many_states_as_published() {
     let bounds = Bounds { states_max: 10_000_000, ..Bounds::default() };
-    let mut explorer = Explorer::new(&world::<PaxosRegister>(&[("clients", 2)]), bounds);
+    let mut explorer = Explorer::new(&world_with::<PaxosRegister>(&[("clients", 2)]), bounds);
     let progress = explorer.run(u64::MAX);
     assert_eq!((progress.distinct, progress.ended), (16_668, Some(Ending::Complete)));
 }
 
 #[test]
 fn a_hasty_commit_is_found_in_the_fewest_moves() {
-    let mut explorer = Explorer::new(&world::<TwoPhase>(&[("managers", 3), ("hasty", 1)]), set());
+    let mut explorer = Explorer::new(&world_with::<TwoPhase>(&[("managers", 3), ("hasty", 1)]), set());
     assert_eq!(explorer.run(u64::MAX).ended, Some(Ending::Violation));
     let found = explorer.counterexample().unwrap();
     assert_eq!(found.property, "consistent");
@@ -62,10 +53,8 @@ fn explore_entry(
     params: &[(&str, u64)],
     bounds: Bounds,
 ) -> (Box<dyn Session>, Box<dyn Exploration>) {
-    let params = params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-    let session = open(&Recipe { params, ..Recipe::new(slug) }).unwrap();
-    let mut exploration = explore(&session.recipe(), bounds).unwrap();
-    exploration.run(u64::MAX);
+    let session = open(&recipe_with(slug, params)).unwrap();
+    let exploration = explored(&*session, bounds);
     (session, exploration)
 }
 
@@ -90,18 +79,10 @@ fn the_correct_ping_pong_breaks_nothing_within_the_same_bounds() {
     assert_eq!(exploration.progress().ended, Some(Ending::Depth));
 }
 
-/// Runs jobs one after another, the last first: the order they are done in must not matter.
-fn backwards(mut jobs: Vec<Job<'_>>) {
-    while let Some(job) = jobs.pop() {
-        job();
-    }
-}
-
 #[test]
 fn any_number_of_workers_finds_the_same() {
     let raft = [("n", 3), ("clients", 0), ("twin-forget-vote", 1)];
-    let params = raft.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-    let recipe = Recipe { params, ..Recipe::new("raft") };
+    let recipe = recipe_with("raft", &raft);
     let bounds = Bounds { timers: Some(2), crashes: 1, ..Bounds::default() };
     let mut alone = explore(&recipe, bounds.clone()).unwrap();
     let found = alone.run(u64::MAX);
@@ -111,15 +92,15 @@ fn any_number_of_workers_finds_the_same() {
         assert_eq!(together.run_on(u64::MAX, workers, &backwards), found, "{workers} workers");
         assert_eq!(together.counterexample(), alone.counterexample(), "{workers} workers");
     }
-    let paxos = world::<PaxosRegister>(&[("clients", 2)]);
+    let paxos = world_with::<PaxosRegister>(&[("clients", 2)]);
     let mut together = Explorer::new(&paxos, Bounds::default());
     assert_eq!(together.run_on(u64::MAX, 2, &backwards).distinct, 16_668);
 }
 
 #[test]
 fn slices_of_any_size_find_the_same() {
-    let mut whole = Explorer::new(&world::<TwoPhase>(&[("managers", 3)]), set());
-    let mut sliced = Explorer::new(&world::<TwoPhase>(&[("managers", 3)]), set());
+    let mut whole = Explorer::new(&world_with::<TwoPhase>(&[("managers", 3)]), set());
+    let mut sliced = Explorer::new(&world_with::<TwoPhase>(&[("managers", 3)]), set());
     let found = whole.run(u64::MAX);
     let mut bound = LoopBound::default();
     while sliced.progress().ended.is_none() {
@@ -132,7 +113,7 @@ fn slices_of_any_size_find_the_same() {
 #[test]
 fn depth_first_finds_as_many_states_as_breadth_first() {
     let bounds = Bounds { order: Order::DepthFirst, ..set() };
-    let mut explorer = Explorer::new(&world::<TwoPhase>(&[("managers", 3)]), bounds);
+    let mut explorer = Explorer::new(&world_with::<TwoPhase>(&[("managers", 3)]), bounds);
     assert_eq!(explorer.run(u64::MAX).distinct, 288);
 }
 
@@ -164,8 +145,7 @@ fn what_is_found_without_time_can_be_gone_in_a_run() {
     let mut gone = 0;
     for entry in playground_core::registry::catalogue() {
         for twin in entry.meta.twins {
-            let params = twin.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-            let recipe = Recipe { params, ..Recipe::new(entry.meta.slug) };
+            let recipe = recipe_with(entry.meta.slug, twin.params);
             let Ok(mut exploration) = explore(&recipe, bounds.clone()) else { continue };
             exploration.run(u64::MAX);
             if let Some(found) = exploration.counterexample() {

@@ -1,16 +1,12 @@
 //! Clients that ask while every future is searched.
 
+use crate::support::recipe_with;
 use playground_core::action::Command;
 use playground_core::explore::{Bounds, Ending, MoveKind, Order, Progress, explore};
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{find, open};
 use playground_core::view::Lens;
-
-fn empty(slug: &str, params: &[(&str, u64)]) -> Recipe {
-    let params = params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-    Recipe { params, ..Recipe::new(slug) }
-}
 
 fn bounds(commands: u8, timers: u8, crashes: u8) -> Bounds {
     Bounds { commands, timers: Some(timers), crashes, ..Bounds::default() }
@@ -44,7 +40,8 @@ fn search(recipe: &Recipe, bounds: Bounds) -> (Progress, Found) {
 
 #[test]
 fn each_command_writes_a_value_of_its_own_and_steering_is_no_command() {
-    let recipe = empty("paxos", &[("n", 1), ("proposers", 2), ("learners", 0), ("twin-shared-ballots", 1)]);
+    let recipe =
+        recipe_with("paxos", &[("n", 1), ("proposers", 2), ("learners", 0), ("twin-shared-ballots", 1)]);
     let mut exploration = explore(&recipe, bounds(2, 0, 0)).unwrap();
     exploration.run(u64::MAX);
     let found = exploration.counterexample().expect("two values in one ballot");
@@ -63,7 +60,7 @@ fn twins_that_need_a_request_are_found_from_an_empty_run() {
         ("paxos", &[("twin-shared-ballots", 1)], "one-value-per-ballot", 10),
         ("paxos", &[("twin-ignore-accepted", 1)], "chosen-value-stays", 12),
     ] {
-        let recipe = empty(slug, params);
+        let recipe = recipe_with(slug, params);
         let bounds =
             Bounds { symmetry: find(&recipe.protocol).unwrap().is_symmetric(&recipe), ..of_the_page() };
         let (progress, found) = search(&recipe, bounds);
@@ -97,20 +94,22 @@ fn correct_protocols_break_nothing_when_they_are_asked() {
         ("multi-paxos", &[], bounds(1, 1, 0), 2_741),
         ("paxos", &[("n", 2), ("propose-within-ms", 0), ("learners", 0)], bounds(2, 0, 0), 1_477),
     ] {
-        let (progress, found) = search(&empty(slug, params), bounds);
+        let (progress, found) = search(&recipe_with(slug, params), bounds);
         assert_eq!((progress.ended, found), (Some(Ending::Complete), None), "{slug}");
         assert_eq!(progress.distinct, distinct, "{slug}");
     }
     // Nor in the first part of what the page searches.
     for slug in ["raft", "paxos", "multi-paxos", "pbft"] {
-        let (progress, found) = search(&empty(slug, &[]), Bounds { states_max: 50_000, ..of_the_page() });
+        let (progress, found) =
+            search(&recipe_with(slug, &[]), Bounds { states_max: 50_000, ..of_the_page() });
         assert_eq!((progress.ended, found), (Some(Ending::States), None), "{slug}");
     }
 }
 
 #[test]
 fn renamed_nodes_are_asked_for_the_same() {
-    let recipe = empty("paxos", &[("n", 2), ("proposers", 2), ("learners", 0), ("propose-within-ms", 0)]);
+    let recipe =
+        recipe_with("paxos", &[("n", 2), ("proposers", 2), ("learners", 0), ("propose-within-ms", 0)]);
     let (all, _) = search(&recipe, bounds(2, 0, 0));
     let (fewer, found) = search(&recipe, Bounds { symmetry: true, ..bounds(2, 0, 0) });
     assert_eq!((fewer.ended, found), (Some(Ending::Complete), None));
@@ -119,7 +118,7 @@ fn renamed_nodes_are_asked_for_the_same() {
 
 #[test]
 fn in_mixed_order_the_same_states_are_found() {
-    let recipe = empty("paxos", &[("n", 2), ("proposers", 2), ("learners", 0)]);
+    let recipe = recipe_with("paxos", &[("n", 2), ("proposers", 2), ("learners", 0)]);
     let nearest = search(&recipe, bounds(1, 2, 0)).0;
     let mixed = search(&recipe, Bounds { order: Order::Mixed, ..bounds(1, 2, 0) }).0;
     assert_eq!(mixed, nearest);

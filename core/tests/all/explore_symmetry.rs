@@ -1,25 +1,14 @@
 //! Exploring by symmetry, held against a count of orbits made without the explorer, and against the searches without it.
 
-use crate::support::LoopBound;
 use crate::support::two_phase::TwoPhase;
+use crate::support::{LoopBound, backwards, world_with};
 use playground_core::action::{Command, CutFate, Ways};
-use playground_core::explore::{
-    Bounds, Ending, Explorer, Job, NetworkKind, NoSymmetry, Order, Progress, explore,
-};
+use playground_core::explore::{Bounds, Ending, Explorer, NetworkKind, NoSymmetry, Order, Progress, explore};
 use playground_core::id::NodeId;
-use playground_core::param::Params;
-use playground_core::protocol::Protocol;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{OpenError, find, open};
 use playground_core::view::Lens;
-use playground_core::world::World;
 use std::collections::{BTreeSet, VecDeque};
-
-fn two_phase(params: &[(&str, u64)]) -> World<TwoPhase> {
-    let mut values = Params::defaults(TwoPhase::META.params);
-    params.iter().for_each(|(id, value)| values.set(id, *value).unwrap());
-    World::new(TwoPhase::open(&values), 1)
-}
 
 fn plainly(network: NetworkKind) -> Bounds {
     Bounds { network, ..Bounds::default() }
@@ -172,7 +161,7 @@ fn as_many_states_are_left_of_two_phase_commit_as_it_has_orbits() {
         let states = Plain::reachable(managers, network);
         let orbits = orbits(&states, managers);
         assert_eq!((states.len() as u64, orbits), counts, "{said}");
-        let world = two_phase(&[("managers", managers as u64)]);
+        let world = world_with::<TwoPhase>(&[("managers", managers as u64)]);
         let mut all = Explorer::new(&world, plainly(network));
         assert_eq!(all.run(u64::MAX).distinct, states.len() as u64, "{said}");
         let mut fewer = Explorer::new(&world, symmetric(plainly(network)));
@@ -185,14 +174,14 @@ fn as_many_states_are_left_of_two_phase_commit_as_it_has_orbits() {
 #[test]
 #[should_panic(expected = "has no symmetry as it claims")]
 fn a_wrong_renaming_is_caught_by_the_debug_check() {
-    let world = two_phase(&[("managers", 3), ("misname", 1)]);
+    let world = world_with::<TwoPhase>(&[("managers", 3), ("misname", 1)]);
     Explorer::new(&world, symmetric(plainly(NetworkKind::Set))).run(u64::MAX);
 }
 
 #[cfg(not(any(debug_assertions, feature = "self-checks")))]
 #[test]
 fn a_wrong_renaming_is_caught_by_the_count_of_orbits() {
-    let world = two_phase(&[("managers", 3), ("misname", 1)]);
+    let world = world_with::<TwoPhase>(&[("managers", 3), ("misname", 1)]);
     let states = Plain::reachable(3, NetworkKind::Set);
     let progress = Explorer::new(&world, symmetric(plainly(NetworkKind::Set))).run(u64::MAX);
     assert_ne!(progress.distinct, orbits(&states, 3));
@@ -200,7 +189,7 @@ fn a_wrong_renaming_is_caught_by_the_count_of_orbits() {
 
 #[test]
 fn a_hasty_commit_is_found_in_as_few_moves() {
-    let world = two_phase(&[("managers", 3), ("hasty", 1)]);
+    let world = world_with::<TwoPhase>(&[("managers", 3), ("hasty", 1)]);
     for network in [NetworkKind::Set, NetworkKind::Multiset, NetworkKind::Fifo] {
         let mut explorer = Explorer::new(&world, symmetric(plainly(network)));
         assert_eq!(explorer.run(u64::MAX).ended, Some(Ending::Violation));
@@ -209,16 +198,9 @@ fn a_hasty_commit_is_found_in_as_few_moves() {
     }
 }
 
-/// Runs jobs one after another, the last first.
-fn backwards(mut jobs: Vec<Job<'_>>) {
-    while let Some(job) = jobs.pop() {
-        job();
-    }
-}
-
 #[test]
 fn any_number_of_workers_and_any_order_leave_the_same() {
-    let world = two_phase(&[("managers", 5)]);
+    let world = world_with::<TwoPhase>(&[("managers", 5)]);
     let bounds = symmetric(plainly(NetworkKind::Set));
     let alone = Explorer::new(&world, bounds.clone()).run(u64::MAX);
     for workers in [2, 3, 7] {
@@ -261,7 +243,8 @@ fn what_can_not_be_explored_by_symmetry_is_refused_in_words() {
         refusal(paxos(7, 2, 2, None))
             .contains("they can be named in 10080 ways, and at most 5040 are compared")
     );
-    let error = Explorer::open(&two_phase(&[("managers", 8)]), symmetric(Bounds::default())).err();
+    let error =
+        Explorer::open(&world_with::<TwoPhase>(&[("managers", 8)]), symmetric(Bounds::default())).err();
     assert_eq!(error, Some(NoSymmetry::TooMany { renamings: 40_320 }));
 }
 

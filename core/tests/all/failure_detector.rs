@@ -1,7 +1,7 @@
 //! What the texts of `failure-detector` say about phi and the timeout, measured over seeds.
 
+use crate::support::{open_scenario, play_to_end, scenario_at_end};
 use playground_core::registry::find;
-use playground_core::script::Script;
 use playground_core::session::Session;
 use playground_core::view::{Lens, Panel};
 
@@ -32,9 +32,7 @@ fn mistakes(session: &dyn Session) -> [u64; 2] {
 
 fn played(params: &str, seed: u64, lines: &str) -> Box<dyn Session> {
     let text = format!("protocol failure-detector\nwith {params}\nseed {seed}\n{lines}");
-    let mut session = Script::parse(&text).unwrap().play().unwrap().session;
-    session.seek(session.recipe().length);
-    session
+    play_to_end(&text)
 }
 
 /// Returns the quality of a fixed timeout and of phi, where n2 crashes after these lines.
@@ -101,15 +99,14 @@ fn the_overview_counts_the_false_alarms_that_the_endings_name() {
         ("equal-detection-time", [0, 0]),
         ("all-at-once", [9, 3]),
     ] {
-        let mut session = find("failure-detector").unwrap().scenario(id).unwrap().session;
-        session.seek(session.recipe().length);
+        let session = scenario_at_end("failure-detector", id);
         assert_eq!(mistakes(&*session), expected, "{id}");
     }
 }
 
 #[test]
 fn the_fair_comparison_has_equal_detection_times_and_then_a_faster_phi() {
-    let mut session = find("failure-detector").unwrap().scenario("equal-detection-time").unwrap().session;
+    let mut session = open_scenario("failure-detector", "equal-detection-time");
     let length = session.seek(session.recipe().length);
     let steps = session.steps(1..length + 1);
     let suspicions =

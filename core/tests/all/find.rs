@@ -1,20 +1,16 @@
 //! Finding a run that reaches a condition.
 
-use crate::support::entries;
+use crate::support::{entries, recipe_of};
 use playground_core::action::Command;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{find, open};
-use playground_core::script::{Aliases, Predicate, Script};
+use playground_core::script::{Aliases, Predicate};
 use playground_core::search::{
     FaultKind, FindOptions, FindQuery, FindVerdict, Finder, Found, NoProof, Widening, suggestions,
 };
 
-fn run(text: &str) -> Recipe {
-    Script::parse(text).unwrap().play().unwrap().session.recipe()
-}
-
 fn finder(text: &str, query: FindQuery) -> Finder {
-    let start = run(text);
+    let start = recipe_of(text);
     Finder::new(find(&start.protocol).unwrap(), &start, query).unwrap()
 }
 
@@ -42,7 +38,7 @@ fn a_found_run_continues_the_start_within_the_budget() {
     let (text, condition) =
         ("protocol primary-backup\nwith mode async\ncrash n3\nrun 100 ms", "a write is lost");
     let query = FindQuery { faults: 1, kinds: vec![FaultKind::Crash], ..FindQuery::new(condition) };
-    let start = run(text);
+    let start = recipe_of(text);
     let found = found(finder(text, query).finish(), condition, start.length);
     assert_eq!((found.faults, found.operations, found.early_timers), (1, 1, 0));
     assert!(found.recipe.commands.starts_with(&start.commands));
@@ -189,7 +185,7 @@ fn what_the_model_checker_does_not_model_is_never_called_impossible() {
 }
 
 fn with_options(text: &str, query: FindQuery, set: impl FnOnce(&mut FindOptions)) -> Finder {
-    let (start, mut options) = (run(text), FindOptions::default());
+    let (start, mut options) = (recipe_of(text), FindOptions::default());
     set(&mut options);
     Finder::with_options(find(&start.protocol).unwrap(), &start, query, &Aliases::default(), options).unwrap()
 }

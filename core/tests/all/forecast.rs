@@ -1,17 +1,12 @@
 //! Forecasts, shown beside a button before it is pressed: the protocol's own words, tried on a copy of the present.
 
+use crate::support::open_scenario;
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{catalogue, open};
 use playground_core::session::{Forecast, Session};
 use playground_core::view::{Lens, Rank};
-
-/// A scenario of a protocol, opened where its story begins.
-fn opened(slug: &str, scenario: &str) -> Box<dyn Session> {
-    let entry = catalogue().iter().find(|entry| entry.meta.slug == slug).expect("the protocol is known");
-    entry.scenario(scenario).expect("the scenario is known").session
-}
 
 /// An operation by its id, with all arguments but the given ones at their defaults.
 fn operation(session: &dyn Session, node: usize, id: &str, first: &[u64]) -> Command {
@@ -24,7 +19,7 @@ fn operation(session: &dyn Session, node: usize, id: &str, first: &[u64]) -> Com
 
 #[test]
 fn a_follower_is_foretold_to_refuse_and_a_leader_to_act() {
-    let mut session = opened("raft", "partitioned-leader");
+    let mut session = open_scenario("raft", "partitioned-leader");
     session.seek(174);
     let nodes = session.frame(&Lens::default()).nodes;
     let (mut leaders, mut followers) = (0, 0);
@@ -50,7 +45,7 @@ fn a_follower_is_foretold_to_refuse_and_a_leader_to_act() {
 
 #[test]
 fn a_busy_client_is_foretold_to_wait() {
-    let mut session = opened("raft", "partitioned-leader");
+    let mut session = open_scenario("raft", "partitioned-leader");
     session.seek(174);
     let clients = session.frame(&Lens::default()).nodes.iter().position(|node| node.name == "c1");
     let put = operation(&*session, clients.expect("there is a client"), "put", &[]);
@@ -64,7 +59,7 @@ fn a_busy_client_is_foretold_to_wait() {
 
 #[test]
 fn only_proposers_are_foretold_to_take_a_proposal() {
-    let mut session = opened("paxos", session_of_paxos());
+    let mut session = open_scenario("paxos", session_of_paxos());
     session.seek(0);
     for node in session.frame(&Lens::default()).nodes {
         let forecast = session.forecast(&operation(&*session, node.id.index(), "propose", &[]));
@@ -86,7 +81,7 @@ fn session_of_paxos() -> &'static str {
 fn to_foretell_changes_nothing() {
     for entry in catalogue().iter() {
         let Some(scenario) = entry.scenarios.first() else { continue };
-        let session = opened(entry.meta.slug, scenario.id);
+        let session = open_scenario(entry.meta.slug, scenario.id);
         let before = (session.fingerprint(), session.recipe());
         for node in session.frame(&Lens::default()).nodes {
             for spec in entry.meta.operations.iter().filter(|spec| spec.on == node.kind) {

@@ -1,12 +1,12 @@
 //! A message that a Byzantine node sends in place of another says so in the picture; all others don't.
 
-use playground_core::registry::find;
+use crate::support::open_scenario;
 use playground_core::view::{FlightFrame, Lens};
 use std::collections::BTreeMap;
 
 /// How many messages of each kind each node sends in a scenario, told apart by whether they are forged.
 fn sent(scenario: &str) -> BTreeMap<(String, &'static str, bool), usize> {
-    let mut session = find("pbft").unwrap().scenario(scenario).unwrap().session;
+    let mut session = open_scenario("pbft", scenario);
     let length = session.recipe().length;
     let kinds = session.meta().messages;
     let mut seen: BTreeMap<u64, FlightFrame> = BTreeMap::new();

@@ -1,13 +1,12 @@
 //! Gossip: how it spreads, how it ends, and what a thousand nodes take.
 
-use crate::support::LoopBound;
+use crate::support::{LoopBound, open_scenario, play_to_end};
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
 use playground_core::measure::Milli;
 use playground_core::protocols::gossip::Gossip;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{find, measure, open};
-use playground_core::script::Script;
 use playground_core::session::Session;
 use playground_core::time::{S, Time};
 use playground_core::view::{Curve, Lens, Panel, SeriesView};
@@ -61,9 +60,7 @@ fn a_curve_of_theory_stands_beside_that_of_the_run() {
 }
 
 fn played(lines: &str) -> Box<dyn Session> {
-    let mut session = Script::parse(&format!("protocol gossip\n{lines}")).unwrap().play().unwrap().session;
-    session.seek(session.length());
-    session
+    play_to_end(&format!("protocol gossip\n{lines}"))
 }
 
 fn chart(lines: &str) -> SeriesView {
@@ -128,7 +125,7 @@ fn the_curve_of_push_agrees_with_the_mean_of_runs() {
 
 #[test]
 fn a_snapshot_of_a_thousand_nodes_takes_less_than_two_megabytes_and_a_cut_is_listed_once() {
-    let mut session = find("gossip").unwrap().scenario("thousand").unwrap().session;
+    let mut session = open_scenario("gossip", "thousand");
     let bytes = |session: &dyn Session| session.timeline().world::<Gossip>().unwrap().bytes();
     session.seek(session.length() / 2);
     assert!(!session.frame(&Lens::default()).flights.is_empty());

@@ -3,7 +3,7 @@
 //!
 //! To update the examples' output, run `cargo xtask generate docs`.
 
-use crate::support::{Chance, random_command};
+use crate::support::{Chance, open_text, play_to_end, random_command};
 use expect_test::expect_file;
 use playground_core::action::Command;
 use playground_core::history::{End, Value};
@@ -12,7 +12,6 @@ use playground_core::param::ParamKind;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{catalogue, find};
 use playground_core::script::{LINES_MAX, Script, TEXT_BYTES_MAX, tell, write};
-use playground_core::session::Session;
 use playground_core::view::Lens;
 
 const MANUAL_PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/run-language.md");
@@ -78,16 +77,9 @@ fn whatever_hands_do_can_be_written_as_text() {
     }
 }
 
-/// The run of a text, at its end.
-fn played(text: &str) -> Box<dyn Session> {
-    let mut session = Script::parse(text).and_then(|script| script.play()).unwrap().session;
-    session.seek(session.length());
-    session
-}
-
 #[test]
 fn a_line_with_a_time_is_done_at_that_moment() {
-    let session = played("protocol raft\nat 1.2345 s crash n1\nat 1.2345 s restart n1\n");
+    let session = play_to_end("protocol raft\nat 1.2345 s crash n1\nat 1.2345 s restart n1\n");
     assert_eq!(session.now().us(), 1_234_500);
     let [.., (_, wait), (_, crash), (_, restart)] = &session.recipe().commands[..] else { panic!("three") };
     assert!(matches!(wait, Command::Wait { .. }));
@@ -97,7 +89,7 @@ fn a_line_with_a_time_is_done_at_that_moment() {
 #[test]
 fn whoever_leads_can_take_the_name_of_another() {
     let lines = "until there is a leader\ncall the leader n4\ncrash n4\nc1 puts x 1 via n2\n";
-    let session = played(&format!("protocol raft\n{lines}"));
+    let session = play_to_end(&format!("protocol raft\n{lines}"));
     // Of five n2 is elected under this seed, so n4 is called n2.
     let [(_, crash), (_, put)] = &session.recipe().commands[..] else { panic!("two") };
     assert_eq!(crash, &Command::Crash(NodeId(1)));
@@ -116,7 +108,7 @@ fn a_word_is_a_value_wherever_it_is_shown() {
     for shown in ["[1 x ← cat]", "[1 x + 2]", "x + 2: 2"] {
         assert!(told.contains(shown), "{shown} in\n{told}");
     }
-    let session = played(text);
+    let session = play_to_end(text);
     let answers: Vec<_> =
         session.operations().into_iter().map(|own| (own.call, own.returned.unwrap().2)).collect();
     let expected = [("put x cat", "ok"), ("get x", "ok cat"), ("add x 2", "ok 2")];
@@ -238,8 +230,7 @@ fn time_passes_also_where_nothing_happens() {
         let text = format!(
             "protocol lock\nwith job-ms 0\nlinks take 10 ms\nc1 locks x\nuntil c1 is holder\npause c1\n{lines}\nopen here"
         );
-        let frame =
-            Script::parse(&text).unwrap().play().unwrap().session.frame(&playground_core::view::Lens::BARE);
+        let frame = open_text(&text).frame(&playground_core::view::Lens::BARE);
         (frame.now.us(), frame.nodes[0].view.role)
     };
     assert_eq!(end("run 900 ms\nrun 900 ms"), (1_820_000, "wrongly sure"));

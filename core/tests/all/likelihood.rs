@@ -1,21 +1,18 @@
 //! Changing the seed at a step, and the likelihood of a run's outcome.
 
+use crate::support::{open_scenario, recipe_of};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{find, open};
-use playground_core::script::{self, Predicate, Script};
+use playground_core::script::{self, Predicate};
 use playground_core::search::{Curve, Estimator, LaterActions, Outcome, Sampler};
 
 /// Two rallies of ping-pong, over links that lose 30 %. Nothing is sent again within a continuation.
 const RALLIES: &str = "protocol ping-pong\nwith patience 10000\nlinks take 10 ms, lose 30 %\nuntil 45 ms";
 
-fn run(text: &str) -> Recipe {
-    Script::parse(text).unwrap().play().unwrap().session.recipe()
-}
-
 fn scenario(slug: &str, id: &str) -> Recipe {
-    find(slug).unwrap().scenario(id).unwrap().session.recipe()
+    open_scenario(slug, id).recipe()
 }
 
 fn sampler(recipe: &Recipe, outcome: Option<Outcome>) -> Sampler {
@@ -34,12 +31,12 @@ fn curve(sampler: &mut Sampler, samples: u32) -> Curve {
 #[test]
 fn a_new_seed_changes_only_later_draws_and_survives_a_link_and_a_text() {
     let text = |seed: u64| format!("protocol raft\nuntil step 20\nreseed {seed}\nuntil step 200");
-    let recipe = run(&text(u64::MAX));
+    let recipe = recipe_of(&text(u64::MAX));
     assert_eq!(recipe.commands, [(20, Command::reseed(u64::MAX))]);
     assert_eq!(Recipe::from_link(&recipe.to_link()), Ok(recipe.clone()));
-    assert_eq!(run(&script::write(find("raft").unwrap(), &recipe, 0).unwrap()), recipe);
+    assert_eq!(recipe_of(&script::write(find("raft").unwrap(), &recipe, 0).unwrap()), recipe);
     let times = |seed| {
-        let mut session = open(&run(&text(seed))).unwrap();
+        let mut session = open(&recipe_of(&text(seed))).unwrap();
         [20, 200].map(|step| session.time_of(step))
     };
     assert!(times(1)[0] == times(2)[0] && times(1)[1] != times(2)[1]);
@@ -51,7 +48,7 @@ fn a_new_seed_changes_only_later_draws_and_survives_a_link_and_a_text() {
 
 #[test]
 fn the_intervals_cover_the_exact_probabilities() {
-    let curve = curve(&mut sampler(&run(RALLIES), Some(Outcome::ever("completed of n1 is 2"))), 12_000);
+    let curve = curve(&mut sampler(&recipe_of(RALLIES), Some(Outcome::ever("completed of n1 is 2"))), 12_000);
     // A loss is drawn when a message is sent. The first was sent before the links changed, and three more must arrive.
     let exact = [0.343, 0.343, 0.49, 0.7, 1.0, 1.0];
     assert_eq!((curve.points.len(), curve.samples()), (exact.len(), 12_000));
@@ -66,7 +63,7 @@ fn the_intervals_cover_the_exact_probabilities() {
 fn only_the_step_that_has_the_outcome_is_exact() {
     let exact_points = |at_end: bool| {
         let outcome = Outcome { condition: "completed of n1 is 2".into(), at_end };
-        let curve = curve(&mut sampler(&run(RALLIES), Some(outcome)), 100);
+        let curve = curve(&mut sampler(&recipe_of(RALLIES), Some(outcome)), 100);
         let exact = curve.points.iter().filter(|point| point.is_exact);
         exact.map(|point| (point.step, point.interval())).collect::<Vec<_>>()
     };
@@ -118,7 +115,7 @@ fn the_jump_is_narrowed_to_one_step_and_its_continuations_end_as_promised() {
 
 #[test]
 fn a_retry_storm_becomes_likely_gradually() {
-    let storm = run(
+    let storm = recipe_of(
         "protocol retry\nwith load \"open, as by strangers\", slow-by 3, think-ms 1000\nuntil 500 ms\ns1 slows 1\nuntil 5 s",
     );
     let outcome = Outcome { condition: "queued of s1 is at least 10".into(), at_end: true };

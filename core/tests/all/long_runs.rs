@@ -1,6 +1,6 @@
 //! A long run costs no more than a short one: a step near its end, a step back, its memory; and it can be opened in slices.
 
-use crate::support::LoopBound;
+use crate::support::{LoopBound, open_scenario};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::recipe::{LENGTH_MAX, Recipe};
@@ -130,7 +130,7 @@ fn a_command_that_cannot_be_done_is_told_when_it_comes_and_the_run_stands_before
 
 #[test]
 fn a_way_beyond_the_end_of_a_run_ends_there() {
-    let mut session = find("paxos").unwrap().scenario("normal-case").unwrap().session;
+    let mut session = open_scenario("paxos", "normal-case");
     let end = session.approach(u64::MAX, 10_000).unwrap();
     assert!(session.next_at().is_none(), "nothing is pending after a decision");
     assert_eq!(session.approach(u64::MAX, 10_000), Ok(end));

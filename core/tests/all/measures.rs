@@ -1,6 +1,7 @@
 //! Measures of whole runs: what counts as a command, and from when until when an outage lasts.
 
 use crate::support::probe::Probe;
+use crate::support::{open_scenario, recipe_with, scenario_at_end};
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
 use playground_core::kernel::{Latency, LinkProfile, Shape};
@@ -15,8 +16,7 @@ use playground_core::view::{Lens, MemberKind, Rank, StepView};
 
 /// A run in which every message takes 10 ms.
 fn begin(slug: &str, params: &[(&str, u64)]) -> Box<dyn Session> {
-    let params = params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-    let mut session = open(&Recipe { params, seed: 3, ..Recipe::new(slug) }).unwrap();
+    let mut session = open(&Recipe { seed: 3, ..recipe_with(slug, params) }).unwrap();
     let latency = Latency(vec![(1, Shape::Constant { us: 10_000 })]);
     let profile = LinkProfile { latency, ..LinkProfile::default() };
     session.command(Command::Link { from: None, to: None, profile }).unwrap();
@@ -296,7 +296,7 @@ fn nobody_knows_what_only_a_liar_knows() {
 #[test]
 fn the_proposal_of_a_liar_counts_if_it_is_decided() {
     for (scenario, took) in [("silent-primary", 614_450), ("equivocating-primary", 43_971)] {
-        let mut session = find("pbft").unwrap().scenario(scenario).unwrap().session;
+        let mut session = open_scenario("pbft", scenario);
         let end = session.recipe().length;
         session.seek(end);
         assert_eq!(value(&*session, "consensus-time-p50"), Some(took * 1_000), "{scenario}");
@@ -330,8 +330,7 @@ fn a_proposal_is_no_mark() {
 #[test]
 fn a_thousand_nodes_hear_the_news_in_as_many_rounds_as_the_caption_says() {
     let rounds = |id: &str| {
-        let mut session = find("gossip").unwrap().scenario(id).unwrap().session;
-        session.seek(session.length());
+        let session = scenario_at_end("gossip", id);
         value(&*session, "rounds-until-all-know").unwrap_or_else(|| panic!("{id}: somebody never heard"))
     };
     let whole = |id: &str| (rounds(id) + 500) / 1_000;

@@ -1,8 +1,8 @@
 //! The commands of a run, repeated under other seeds.
 
+use crate::support::recipe_of;
 use playground_core::recipe::Recipe;
 use playground_core::registry::find;
-use playground_core::script::Script;
 use playground_core::sweep::Interventions;
 use playground_core::view::{Lens, Rank};
 
@@ -11,7 +11,7 @@ use playground_core::view::{Lens, Rank};
 fn what_was_done_to_single_messages_is_done_under_other_seeds() {
     let text = "protocol raft\nwith n 3, clients 0\nby hand\nfire n1 election timeout\ndrop n1 -> n3 RV\n\
                 deliver n1 -> n2 RV\ndeliver n2 -> n1 VOTE\n";
-    let recipe = Script::parse(text).and_then(|script| script.play()).unwrap().session.recipe();
+    let recipe = recipe_of(text);
     let raft = find("raft").unwrap();
     let commands = Interventions::of(raft, &recipe).unwrap();
     let play = |n: u64, seed| {

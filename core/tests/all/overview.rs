@@ -1,9 +1,10 @@
 //! Panels of a whole run: they say what the nodes together come to, and contradict none of them.
 
+use crate::support::{open_scenario, scenario_at_end};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{find, open};
+use playground_core::registry::open;
 use playground_core::session::Session;
 use playground_core::trace::MarkKind;
 use playground_core::value::Say;
@@ -11,10 +12,6 @@ use playground_core::view::{Fact, Frame, GraphView, Lead, Lens, Panel, SeriesVie
 
 fn frame(session: &dyn Session) -> Frame {
     session.frame(&Lens::default())
-}
-
-fn scenario(slug: &str, id: &str) -> Box<dyn Session> {
-    find(slug).unwrap().scenario(id).unwrap().session
 }
 
 /// A measure, in thousandths.
@@ -42,7 +39,7 @@ fn places(tree: &GraphView, tint: Tint) -> Vec<usize> {
 /// r2 lacks what r1 has for grace, in the fourth of eight ranges: place 11 of the tree, under 5, 2 and 1.
 #[test]
 fn two_trees_show_where_they_are_being_compared() {
-    let mut session = scenario("anti-entropy", "one-missed");
+    let mut session = open_scenario("anti-entropy", "one-missed");
     let mut frontiers: Vec<Vec<usize>> = vec![];
     for step in session.present()..=session.length() {
         session.seek(step);
@@ -77,7 +74,7 @@ fn curves(frame: &Frame) -> SeriesView {
 
 #[test]
 fn the_curve_of_gossip_ends_where_the_nodes_are_and_the_formula_goes_on() {
-    let mut session = scenario("gossip", "thousand");
+    let mut session = open_scenario("gossip", "thousand");
     let length = session.length();
     for step in [length / 4, length / 2, length] {
         session.seek(step);
@@ -138,7 +135,7 @@ fn the_rule_of_quorums_stands_over_the_stage_as_clients_are_turned() {
 /// The write is lost as soon as another server is primary, and stays so when the old one has thrown it away.
 #[test]
 fn a_lost_write_leads_to_the_ok_that_was_said_to_it() {
-    let mut session = scenario("primary-backup", "ok-and-lost");
+    let mut session = open_scenario("primary-backup", "ok-and-lost");
     let mut leads = vec![];
     for step in session.present()..=session.length() {
         session.seek(step);
@@ -157,7 +154,7 @@ fn a_lost_write_leads_to_the_ok_that_was_said_to_it() {
     assert_eq!((said.node, said.marks), (Some(NodeId(0)), vec![MarkKind::Decided]));
     let receivers: Vec<NodeId> = said.sent.iter().map(|id| session.message(*id).unwrap().to).collect();
     assert!(receivers.contains(&to) && to == NodeId(3));
-    let mut kept = scenario("primary-backup", "ok-and-kept");
+    let mut kept = open_scenario("primary-backup", "ok-and-kept");
     kept.seek(u64::MAX);
     assert_eq!(facts(&*kept), ["acknowledged writes lost 0"]);
 }
@@ -165,7 +162,7 @@ fn a_lost_write_leads_to_the_ok_that_was_said_to_it() {
 /// The curve is of the steps up to the present one, also on the way back.
 #[test]
 fn the_curve_of_the_lag_ends_at_what_the_logs_differ_by() {
-    let mut session = scenario("primary-backup", "lag");
+    let mut session = open_scenario("primary-backup", "lag");
     let mut most = 0;
     for step in (session.present()..session.step_at(playground_core::time::Time(900_000))).rev() {
         session.seek(step);
@@ -186,18 +183,16 @@ fn the_curve_of_the_lag_ends_at_what_the_logs_differ_by() {
 
 #[test]
 fn the_true_time_stands_beside_the_clocks_and_the_error_is_half_of_the_asymmetry() {
-    let session = scenario("clock-sync", "one-asks");
+    let session = open_scenario("clock-sync", "one-asks");
     assert_eq!(facts(&*session), ["true time, in ms 0", "clocks show n1 400, s1 0"]);
-    let mut session = scenario("clock-sync", "slow-way");
-    session.seek(session.length());
+    let session = scenario_at_end("clock-sync", "slow-way");
     assert_eq!(measured(&*session, "clock-error"), Some(25_000_000));
     assert_eq!(curves(&frame(&*session)).title, "Offset against round trip");
 }
 
 #[test]
 fn a_write_lost_at_a_cut_leads_to_its_loss() {
-    let mut session = scenario("partition", "every-side");
-    session.seek(session.length());
+    let session = scenario_at_end("partition", "every-side");
     assert_eq!(
         facts(&*session),
         ["accepted 2", "refused 0", "lost 1", "in conflict 0", "no answer 0", "aims to be available"]
@@ -217,8 +212,7 @@ fn switches_are_parameters_of_few_values() {
 
 /// The stretches of each row at the end of a scenario: their words, and from when to when in milliseconds.
 fn stretches(slug: &str, id: &str) -> Vec<Vec<(String, i64, i64)>> {
-    let mut session = scenario(slug, id);
-    session.seek(session.length());
+    let session = scenario_at_end(slug, id);
     let Some(Panel::Spans(spans)) = frame(&*session).overview.pop() else { panic!("no spans") };
     let rows = spans.rows.into_iter().map(|row| row.spans.into_iter());
     rows.map(|row| row.map(|span| (span.text, span.from / 1_000_000, span.to / 1_000_000)).collect())
@@ -254,8 +248,7 @@ fn terms_of_leaders_overlap_past_the_drift_bound_only() {
 
 #[test]
 fn one_missed_key_costs_fewer_bytes_than_a_full_copy() {
-    let mut session = scenario("anti-entropy", "one-missed");
-    session.seek(session.length());
+    let session = scenario_at_end("anti-entropy", "one-missed");
     let of = |id| measured(&*session, id).unwrap();
     assert_eq!(
         of("bytes-per-comparison"),
@@ -264,43 +257,39 @@ fn one_missed_key_costs_fewer_bytes_than_a_full_copy() {
     assert!(of("bytes-per-comparison") * 2 < of("bytes-of-a-full-copy"));
 }
 
-/// The run of a scenario at its end.
-fn ended(slug: &str, id: &str) -> Box<dyn Session> {
-    let mut session = scenario(slug, id);
-    session.seek(session.length());
-    session
-}
-
 #[test]
 fn stories_end_as_their_captions_say() {
-    let first_fact = |slug, id| facts(&*ended(slug, id)).remove(0);
+    let first_fact = |slug, id| facts(&*scenario_at_end(slug, id)).remove(0);
     assert_eq!(first_fact("gossip", "twin-claim-early"), "reached 1 of 2");
     assert_ne!(first_fact("anti-entropy", "by-themselves"), "comparisons 0");
     assert_eq!(first_fact("partition", "three-sides"), "accepted 0");
     for id in ["storm", "shedding", "budget", "closed"] {
-        let session = ended("retry", id);
+        let session = scenario_at_end("retry", id);
         let turn =
             session.marks().iter().rfind(|mark| matches!(mark.kind, MarkKind::Lost | MarkKind::Decided));
         assert_eq!(turn.map(|mark| mark.kind), Some(MarkKind::Decided), "{id}: the storm is over");
     }
-    assert_eq!(frame(&*ended("lock", "redlock-numbers")).nodes[1].headline(), "x · token 1");
+    assert_eq!(frame(&*scenario_at_end("lock", "redlock-numbers")).nodes[1].headline(), "x · token 1");
 }
 
 #[test]
 fn a_leader_that_is_cut_off_from_its_store_has_failed() {
-    let takeover_ms = measured(&*ended("leader-election", "past-bound"), "takeover").unwrap() / 1_000_000;
+    let takeover_ms =
+        measured(&*scenario_at_end("leader-election", "past-bound"), "takeover").unwrap() / 1_000_000;
     assert!((900..1_100).contains(&takeover_ms), "about a lease, not {takeover_ms} ms");
 }
 
 #[test]
 fn jobs_that_nobody_asked_for_are_measured() {
-    assert!(measured(&*ended("lock", "turns"), "time-to-lock").is_some_and(|wait| wait >= 20_000_000));
+    assert!(
+        measured(&*scenario_at_end("lock", "turns"), "time-to-lock").is_some_and(|wait| wait >= 20_000_000)
+    );
 }
 
 #[test]
 fn no_sample_of_a_story_leaves_its_band() {
     for id in ["one-asks", "slow-way", "asymmetry"] {
-        let (mut session, mut seen) = (scenario("clock-sync", id), 0);
+        let (mut session, mut seen) = (open_scenario("clock-sync", id), 0);
         for step in 0..=session.length() {
             session.seek(step);
             let Panel::Series(wedge) = &frame(&*session).overview[1] else { panic!("{id}: no band") };

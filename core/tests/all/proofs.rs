@@ -1,12 +1,12 @@
 //! No false proof: what a run within the bounds can reach is never called impossible.
 
-use crate::support::{Chance, entries, is_small};
+use crate::support::{Chance, entries, is_small, recipe_of};
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::explore::{Bounds, Ending, Omissions};
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, find};
-use playground_core::script::{Aliases, Script};
+use playground_core::script::Aliases;
 use playground_core::search::{FaultKind, FindOptions, FindQuery, FindVerdict, Finder, NoProof, Outcome};
 use playground_core::session::Session;
 use playground_core::view::{Lens, StepKind};
@@ -198,7 +198,7 @@ fn the_outcome_of_a_scenario_is_never_impossible_within_bounds_that_admit_it() {
 
 /// Returns the verdict of the model checker alone, with one fault of the default kinds unless `faults` is 0.
 fn checked(text: &str, condition: &str, (faults, operations, timers): (u8, u8, u8)) -> FindVerdict {
-    let start = Script::parse(&text.replace(" ; ", "\n")).unwrap().play().unwrap().session.recipe();
+    let start = recipe_of(&text.replace(" ; ", "\n"));
     let query = FindQuery { faults, operations, timers, runs: 0, ..FindQuery::new(condition) };
     Finder::new(find(&start.protocol).unwrap(), &start, query).unwrap().finish()
 }

@@ -1,5 +1,6 @@
 //! Quorum storage, judged by what its clients saw.
 
+use crate::support::{open_scenario, open_text, play_to_end, scenario_at_end};
 use playground_core::action::Command;
 use playground_core::history::Value;
 use playground_core::id::NodeId;
@@ -7,7 +8,6 @@ use playground_core::kernel::{Latency, Shape};
 use playground_core::linearizability::{Checker, ModelKind, Spec, Verdict};
 use playground_core::recipe::Recipe;
 use playground_core::registry::{find, open};
-use playground_core::script::Script;
 use playground_core::session::{Ran, Session};
 use playground_core::time::{S, Time};
 use playground_core::toolkit::pbs::missed_after;
@@ -27,8 +27,7 @@ fn unexplained(session: &dyn Session) -> Option<String> {
 #[test]
 fn an_old_read_is_not_linearizable_and_the_abd_register_is() {
     let of = |scenario: &str| {
-        let mut session = find("quorum").unwrap().scenario(scenario).unwrap().session;
-        session.seek(session.length());
+        let session = scenario_at_end("quorum", scenario);
         unexplained(&*session)
     };
     assert_eq!(of("one-in-common"), None);
@@ -40,8 +39,7 @@ fn an_old_read_is_not_linearizable_and_the_abd_register_is() {
 /// Plays a run text, and returns how `linearizable` failed.
 fn failure(params: &str, lines: &str) -> Option<String> {
     let text = format!("protocol quorum\nwith load-ms 0, read-repair off, {params}\n{lines}");
-    let mut session = Script::parse(&text).unwrap().play().unwrap().session;
-    session.seek(session.length());
+    let session = play_to_end(&text);
     let findings = session.findings();
     findings.property("linearizable").unwrap().failure.as_ref().map(|failure| failure.text.clone())
 }
@@ -135,7 +133,7 @@ fn busy_clients_of_the_abd_register_see_one_copy() {
 #[test]
 fn reads_soon_after_a_write_are_as_old_as_the_wars_model_says() {
     let shares = [1, 5, 20, 60].map(|after_ms| {
-        let mut recipe = find("quorum").unwrap().scenario("how-soon").unwrap().session.recipe();
+        let mut recipe = open_scenario("quorum", "how-soon").recipe();
         recipe.params.retain(|(id, _)| id != "read-after-ms");
         recipe.params.push(("read-after-ms".into(), after_ms));
         // Only the links stay as they are there.
@@ -193,7 +191,7 @@ fn replicas_come_to_agree_only_by_read_repair() {
     let agree = ["off", "on"].map(|repair| {
         let text =
             format!("protocol quorum\nwith load-ms 0, read-repair {repair}\n{}\nopen here", scenario.text);
-        Script::parse(&text).unwrap().play().unwrap().session.goals()[0].reached
+        open_text(&text).goals()[0].reached
     });
     assert_eq!(agree, [false, true]);
 }

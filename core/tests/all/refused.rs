@@ -1,13 +1,13 @@
 //! Commands that can't be done are refused in a sentence that says why, in every protocol, and nothing changes.
 //! Operations that a protocol itself turns down are turned down in a sentence, too.
 
+use crate::support::open_text;
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::param::{Bound, ParamKind, ParamSpec, Params};
 use playground_core::protocol::OperationSpec;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, catalogue, open};
-use playground_core::script::Script;
 use playground_core::session::Session;
 use playground_core::time::{S, Time};
 use playground_core::trace::MarkKind;
@@ -162,7 +162,7 @@ fn a_time_below_nothing_is_refused_and_a_time_of_nothing_means_something() {
 
 /// A run with these parameters to a time, after a text of the language for runs.
 fn played(text: &str, until: Time) -> Box<dyn Session> {
-    let mut session = Script::parse(text).unwrap().play().unwrap().session;
+    let mut session = open_text(text);
     session.run_until(until, u64::MAX);
     assert!(frame(&*session).verdicts.iter().all(|verdict| verdict.holds), "{text}");
     session

@@ -1,21 +1,17 @@
 //! Repeating a run's commands under other parameters.
 
+use crate::support::recipe_of;
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{find, open};
 use playground_core::replay::{self, ByStep, ByTime, Ties};
-use playground_core::script::Script;
 use playground_core::session::Session;
 use playground_core::time::Time;
 use playground_core::trace::MarkKind;
 
 fn params(values: &[(&str, u64)]) -> Vec<(String, u64)> {
     values.iter().map(|(id, value)| ((*id).into(), *value)).collect()
-}
-
-fn run(text: &str) -> Recipe {
-    Script::parse(text).unwrap().play().unwrap().session.recipe()
 }
 
 fn by_step(run: &Recipe, values: &[(&str, u64)]) -> ByStep {
@@ -91,7 +87,7 @@ fn without_fencing_the_same_late_write_lands() {
 
 #[test]
 fn a_command_between_simultaneous_events_can_keep_its_place() {
-    let run = run("protocol raft\nlinks take 10 ms\nrun 2 steps\ncrash n1");
+    let run = recipe_of("protocol raft\nlinks take 10 ms\nrun 2 steps\ncrash n1");
     let original = open(&run).unwrap();
     assert_eq!(original.next_at(), Some(original.now()), "another vote request arrives at the same time");
     let commands = |ties| by_time(&run, &params(&[("twin-forget-vote", 1)]), ties).session.recipe().commands;
@@ -106,14 +102,17 @@ fn by_time_a_message_is_found_under_another_id_and_commands_for_a_missing_node_a
             "protocol raft\nwith n {n}, clients 0\nby hand\nfire n1 election timeout\n{lines}deliver n1 -> n2 RV\ndrop n2 -> n1 VOTE"
         )
     };
-    let original = run(&text(5, "drop n1 -> n5 RV\ncrash n4\n"));
+    let original = recipe_of(&text(5, "drop n1 -> n5 RV\ncrash n4\n"));
     let replayed = by_time(&original, &params(&[("n", 3), ("clients", 0)]), Ties::Kept);
-    assert_eq!((replayed.session.recipe().commands, replayed.left_out), (run(&text(3, "")).commands, 2));
+    assert_eq!(
+        (replayed.session.recipe().commands, replayed.left_out),
+        (recipe_of(&text(3, "")).commands, 2)
+    );
 }
 
 #[test]
 fn by_time_gives_up_if_either_run_is_too_long() {
-    let run = run("protocol raft\nwith n 3\nrun 1 s");
+    let run = recipe_of("protocol raft\nwith n 3\nrun 1 s");
     let fits = |n, steps_max| {
         replay::by_time(find("raft").unwrap(), &run, &params(&[("n", n)]), Ties::Kept, steps_max).is_some()
     };

@@ -1,11 +1,10 @@
 //! The anomalies of primary-backup, quorum and partition in random runs and in scenarios: none where the design excludes
 //! it, and each at the step where it happens.
 
-use crate::support::seeds;
+use crate::support::{open_scenario, open_text, scenario_at_end, seeds};
 use playground_core::chaos::{ExtraFaults, Plan, Report, run_with};
 use playground_core::protocol::AnomalyKind;
 use playground_core::registry::{find, open};
-use playground_core::script::Script;
 use playground_core::trace::MarkKind;
 use playground_core::view::{Findings, Standing};
 
@@ -81,7 +80,7 @@ fn purged_tombstones_and_sloppy_quorums_raise_no_false_alarm() {
 
 #[test]
 fn the_first_scenario_of_primary_backup_loses_its_write_when_the_new_view_is_in_force() {
-    let mut session = find("primary-backup").unwrap().scenario("ok-and-lost").unwrap().session;
+    let mut session = open_scenario("primary-backup", "ok-and-lost");
     session.seek(97);
     assert_eq!(session.findings().anomaly(AnomalyKind::LostWrite).unwrap().first.step, 62);
 }
@@ -89,8 +88,7 @@ fn the_first_scenario_of_primary_backup_loses_its_write_when_the_new_view_is_in_
 /// The scenario's ending says so.
 #[test]
 fn reads_of_turned_clients_are_stale_only_while_r_and_w_are_1() {
-    let mut session = find("quorum").unwrap().scenario("turned").unwrap().session;
-    session.seek(session.length());
+    let session = scenario_at_end("quorum", "turned");
     let turns: Vec<u64> = (session.recipe().commands.iter())
         .filter(|(_, command)| matches!(command, playground_core::action::Command::Operate { .. }))
         .map(|(step, _)| *step)
@@ -102,7 +100,7 @@ fn reads_of_turned_clients_are_stale_only_while_r_and_w_are_1() {
 #[test]
 fn a_read_that_misses_a_write_with_a_lower_w_is_marked() {
     let text = include_str!("../../protocols/replication/src/quorum/testdata/writers_w.txt");
-    let mut session = Script::parse(text).unwrap().play().unwrap().session;
+    let mut session = open_text(text);
     let last = session.length();
     assert_eq!(session.steps(last..last + 1)[0].marks, [MarkKind::Lost]);
 }

@@ -1,8 +1,8 @@
 //! The lists of scenarios, as somebody finds them who chooses one.
 
-use crate::support::{LoopBound, all_systems};
+use crate::support::{LoopBound, all_systems, open_scenario, recipe_of};
 use playground_core::registry::find;
-use playground_core::script::{Script, write};
+use playground_core::script::write;
 
 #[test]
 fn the_stories_of_raft_stand_in_four_groups() {
@@ -31,8 +31,7 @@ fn whoever_begins_finds_a_short_list() {
 
 #[test]
 fn next_stops_where_the_old_leader_can_not_reach_three() {
-    let mut session =
-        playground_core::registry::find("raft").unwrap().scenario("partitioned-leader").unwrap().session;
+    let mut session = open_scenario("raft", "partitioned-leader");
     session.seek(0);
     let mut told = vec![];
     let mut bound = LoopBound::default();
@@ -76,9 +75,8 @@ fn readers_never_meet_the_word_twin() {
 
 #[test]
 fn the_presumed_leader_is_also_read_under_its_released_name() {
-    let recipe = |text: &str| Script::parse(text).unwrap().play().unwrap().session.recipe();
-    let released = recipe("protocol raft\nc1 puts x 2 via who leads");
+    let released = recipe_of("protocol raft\nc1 puts x 2 via who leads");
     let text = write(find("raft").unwrap(), &released, 0).unwrap();
     assert!(text.contains("c1 puts x 2 via the presumed leader"), "{text}");
-    assert_eq!(recipe(&text), released);
+    assert_eq!(recipe_of(&text), released);
 }

@@ -1,14 +1,9 @@
 //! Shortening a run.
 
-use crate::support::{entries, is_small};
-use playground_core::recipe::Recipe;
+use crate::support::{entries, is_small, recipe_of};
 use playground_core::registry::{find, open};
 use playground_core::script::{self, Predicate, Script};
 use playground_core::search::{Outcome, SearchError, Shortener};
-
-fn run(text: &str) -> Recipe {
-    Script::parse(text).unwrap().play().unwrap().session.recipe()
-}
 
 fn is_action(line: &str) -> bool {
     !["protocol", "with", "seed", "until", "wait"].iter().any(|word| line.starts_with(word))
@@ -29,7 +24,7 @@ fn a_hundred_actions_shrink_to_the_two_that_lose_a_write() {
         "protocol primary-backup\nwith mode async, ship-ms 900\n{noise}c1 puts x 7\nuntil c1 is answered\n{noise}crash n1\nrun 2 s\nrestart n1\nheal"
     );
     let entry = find("primary-backup").unwrap();
-    let short = Shortener::new(entry, &run(&text), None).unwrap().finish();
+    let short = Shortener::new(entry, &recipe_of(&text), None).unwrap().finish();
     let text = script::write(entry, &short.recipe, 0).unwrap();
     assert_eq!(text.lines().filter(|line| is_action(line)).collect::<Vec<_>>(), ["c1 puts x 7", "crash n1"]);
     assert_eq!(
@@ -71,7 +66,8 @@ fn every_bad_scenario_keeps_its_outcome_and_needs_each_remaining_line() {
 
 #[test]
 fn a_condition_at_the_end_keeps_what_it_needs_until_then() {
-    let recipe = run("protocol raft\ncrash n1\nrun 1 s\nrestart n1\ncrash n2\nrun 1 s\ncrash n1\nrun 1 s");
+    let recipe =
+        recipe_of("protocol raft\ncrash n1\nrun 1 s\nrestart n1\ncrash n2\nrun 1 s\ncrash n1\nrun 1 s");
     let shorten = |at_end| {
         let outcome = Outcome { condition: "n1 is crashed".into(), at_end };
         let short = Shortener::new(find("raft").unwrap(), &recipe, Some(outcome)).unwrap().finish();
@@ -82,7 +78,7 @@ fn a_condition_at_the_end_keeps_what_it_needs_until_then() {
 
 #[test]
 fn a_run_without_the_outcome_is_refused() {
-    let recipe = run("protocol raft\nrun 1 s");
+    let recipe = recipe_of("protocol raft\nrun 1 s");
     let error = |condition: Option<&str>| {
         Shortener::new(find("raft").unwrap(), &recipe, condition.map(Outcome::ever)).err().unwrap()
     };

@@ -1,22 +1,14 @@
 //! Sliders beside a node: each value can be given and is read back, and is a command like any other. And advice on parameters.
 
-use crate::support::LoopBound;
+use crate::support::{LoopBound, open_scenario, play_to_end};
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
 use playground_core::protocol::Slider;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{catalogue, find, open};
-use playground_core::script::Script;
+use playground_core::registry::{catalogue, open};
 use playground_core::session::Session;
 use playground_core::time::{MS, S, Time};
 use playground_core::view::{Lens, NodeFrame, Rank};
-
-/// A text of the language for runs, played to its end.
-fn played(text: &str) -> Box<dyn Session> {
-    let mut session = Script::parse(text).unwrap().play().unwrap().session;
-    session.seek(session.length());
-    session
-}
 
 fn node(session: &dyn Session, id: NodeId) -> NodeFrame {
     session.node(id, &Lens::default()).unwrap()
@@ -55,11 +47,11 @@ fn every_value_of_a_slider_is_read_back_and_can_be_undone() {
 fn a_slider_does_not_speak_of_links_that_it_can_not_make() {
     let value = |session: &dyn Session| read(session, &session.meta().dials[0], NodeId(0));
     let jitter = "protocol failure-detector\nlinks take 10 to 70 ms\n";
-    assert_eq!(value(&*played(jitter)), Some(60));
-    assert_eq!(value(&*played(&[jitter, "links from n2 to n1 take 5 ms\n"].concat())), None);
+    assert_eq!(value(&*play_to_end(jitter)), Some(60));
+    assert_eq!(value(&*play_to_end(&[jitter, "links from n2 to n1 take 5 ms\n"].concat())), None);
     let sync = "protocol clock-sync\nwith n 1, servers 1, falsetickers 0\nlinks from s1 to n1 take 10 ms\n";
-    assert_eq!(value(&*played(&[sync, "links from n1 to s1 take 60 ms\n"].concat())), Some(50));
-    assert_eq!(value(&*played(&[sync, "links from n1 to s1 take 10 to 60 ms\n"].concat())), None);
+    assert_eq!(value(&*play_to_end(&[sync, "links from n1 to s1 take 60 ms\n"].concat())), Some(50));
+    assert_eq!(value(&*play_to_end(&[sync, "links from n1 to s1 take 10 to 60 ms\n"].concat())), None);
 }
 
 /// How many nodes lead at most at one moment, while the clock of the first leader runs at so many per cent for five seconds. Messages are
@@ -68,7 +60,7 @@ fn leaders_at_most(percent: u64, is_cut_off: bool, seed: u64) -> usize {
     let text = format!(
         "protocol leader-election\nseed {seed}\nlinks take 1 to 2 ms\nfire n1 ask again\nuntil n1 is leader\n"
     );
-    let mut session = played(&text);
+    let mut session = play_to_end(&text);
     let dial = &session.meta().dials[0];
     turn(&mut *session, dial, NodeId(0), percent);
     if is_cut_off {
@@ -108,7 +100,7 @@ fn below_the_drift_bound_there_are_two_leaders_and_above_it_never() {
 /// The caption of the scenario is true.
 #[test]
 fn a_clock_goes_wrong_by_half_of_what_one_way_takes_longer() {
-    let mut session = find("clock-sync").unwrap().scenario("asymmetry").unwrap().session;
+    let mut session = open_scenario("clock-sync", "asymmetry");
     let recipe = session.recipe();
     // Before each turn: both ways alike, 40 ms longer, 100 ms longer. Latencies vary by 10 ms.
     for ((step, _), expected_ms) in recipe.commands.iter().zip([0, 20, 50]) {
@@ -121,7 +113,7 @@ fn a_clock_goes_wrong_by_half_of_what_one_way_takes_longer() {
 #[test]
 fn advice_stands_beside_a_parameter_as_long_as_it_is_true() {
     let advice = |text: &str, param: &str| {
-        played(&["protocol ", text, "\n"].concat()).advice(param).unwrap_or_default()
+        play_to_end(&["protocol ", text, "\n"].concat()).advice(param).unwrap_or_default()
     };
     for entry in catalogue() {
         let session = open(&Recipe::new(entry.meta.slug)).unwrap();

@@ -3,8 +3,7 @@
 //!
 //! To update the recorded texts, run `cargo xtask generate protocols`.
 
-use crate::support::LoopBound;
-use crate::support::{Chance, random_command};
+use crate::support::{Chance, LoopBound, random_command, recipe_with};
 use expect_test::expect_file;
 use playground_core::id::NodeId;
 use playground_core::protocol::Twin;
@@ -23,8 +22,7 @@ fn tours() -> impl Iterator<Item = (&'static Entry, &'static Tour)> {
 }
 
 fn open(entry: &Entry, tour: &Tour, seed: u64) -> Box<dyn Session> {
-    let params = tour.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-    entry.open(&Recipe { params, seed, ..Recipe::new(entry.meta.slug) }).unwrap()
+    entry.open(&Recipe { seed, ..recipe_with(entry.meta.slug, tour.params) }).unwrap()
 }
 
 /// Tells a tour to its end. At each turn the viewer first does as `meddle` does.

@@ -1,6 +1,7 @@
 //! Runs as people type them: a first draft plays as its plain form does, a near miss gets a suggestion, and a line that does less
 //! than it seems to say gets a note. In the tables, ` ; ` stands for a line end.
 
+use crate::support::open_text;
 use playground_core::recipe::Recipe;
 use playground_core::registry::catalogue;
 use playground_core::script::{Script, first_at_which, protocol_of, tell};
@@ -207,7 +208,7 @@ fn show_takes_the_words_for_nodes() {
 #[test]
 fn three_sides_are_cut_from_each_other() {
     let text = "protocol raft\nwith n 4, clients 0\ncut n1 | n2 | others\nopen here";
-    let session = Script::parse(text).unwrap().play().unwrap().session;
+    let session = open_text(text);
     let cuts = session.frame(&Lens::BARE).cuts;
     assert_eq!(cuts.len(), 4 * 3 - 2);
     assert!(cuts.iter().all(|cut| cut.from.0.min(cut.to.0) < 2), "n3 and n4 stay connected");
@@ -216,7 +217,7 @@ fn three_sides_are_cut_from_each_other() {
 #[test]
 fn a_goal_counts_however_long_ago_it_was_reached() {
     let text = "protocol raft\ncrash n1\nrestart n1\nuntil step 30000\nopen here";
-    let mut session = Script::parse(text).unwrap().play().unwrap().session;
+    let mut session = open_text(text);
     assert_eq!(first_at_which(&mut *session, "n1 is crashed", 2), Ok(None));
     assert_eq!(first_at_which(&mut *session, "n1 is crashed", 0), Ok(Some(1)));
 }
@@ -224,7 +225,7 @@ fn a_goal_counts_however_long_ago_it_was_reached() {
 #[test]
 fn a_goal_is_read_as_a_line_is() {
     let first = |goal: &str| {
-        let mut session = Script::parse("protocol raft\nrun 1 s\nopen here").unwrap().play().unwrap().session;
+        let mut session = open_text("protocol raft\nrun 1 s\nopen here");
         first_at_which(&mut *session, goal, 0).map_err(|error| error.text)
     };
     let wanted = first("there is a leader");

@@ -1,11 +1,11 @@
 //! What protocols declare for conditions is true of their runs: labels, forms of values, what they depend on, and situations.
 
-use crate::support::{Chance, entries, is_small, random_command};
+use crate::support::{Chance, entries, is_small, open_text, random_command};
 use playground_core::id::NodeId;
 use playground_core::protocol::{Reads, Vocabulary};
 use playground_core::recipe::Recipe;
 use playground_core::registry::Entry;
-use playground_core::script::{Predicate, Script};
+use playground_core::script::Predicate;
 use playground_core::search::{FindQuery, FindVerdict, Finder};
 use playground_core::session::Session;
 use playground_core::view::{Lens, MarkKind, NodeFrame, Panel, Rank};
@@ -161,9 +161,7 @@ fn every_situation_has_names_that_agree_and_comes_true_somewhere() {
             small.map(|own| (own.id, entry.scenario(own.id).unwrap().session)).collect();
         let others =
             OTHER_RUNS.iter().filter(|text| text.starts_with(&format!("protocol {}\n", entry.meta.slug)));
-        scenarios.extend(
-            others.map(|text| ("other parameters", Script::parse(text).unwrap().play().unwrap().session)),
-        );
+        scenarios.extend(others.map(|text| ("other parameters", open_text(text))));
         let open = || entry.open(&Recipe::new(entry.meta.slug)).unwrap();
         scenarios.push(("the defaults", open()));
         let start = open();

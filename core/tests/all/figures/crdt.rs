@@ -1,8 +1,8 @@
 //! The figure of `crdt`.
 
 use super::{annotations_at, figures_at};
+use crate::support::play_to_end;
 use playground_core::id::NodeId;
-use playground_core::script::Script;
 use playground_core::view::StepSubject;
 use playground_core::view::figure::FigureBody;
 use playground_core::view::figure::cards::Look;
@@ -83,7 +83,6 @@ fn a_card_says_what_its_value_is() {
 fn an_add_that_survives_a_concurrent_remove_is_not_credited_to_the_remover() {
     let run = "protocol crdt\nwith change-ms 0\nr1 adds milk\nuntil value of r2 is milk\ncut r1 | r2\n\
                r1 adds milk\nrun 50 ms\nr2 removes milk\nrun 50 ms\nheal\nrun 600 ms";
-    let mut session = Script::parse(run).unwrap().play().unwrap().session;
-    session.seek(session.length());
+    let mut session = play_to_end(run);
     assert_eq!(session.figures()[0].body.describe()[1], "Elements and their tags: milk (r1:2; survives)");
 }

@@ -1,5 +1,6 @@
 //! Gossip's picture is the topology itself, with the infected nodes filled and the overview's curve beside it.
 
+use crate::support::open_scenario;
 use playground_core::registry::find;
 use playground_core::view::{Lens, MarkKind, Panel};
 
@@ -21,7 +22,7 @@ fn a_node_with_an_older_version_is_out_of_date() {
 
 #[test]
 fn the_curve_falls_when_a_node_gives_up_the_update() {
-    let mut session = find("gossip").unwrap().scenario("twin-take-older").unwrap().session;
+    let mut session = open_scenario("gossip", "twin-take-older");
     session.seek(17);
     let Some(Panel::Series(chart)) = session.frame(&Lens::default()).overview.pop() else {
         panic!("no chart")

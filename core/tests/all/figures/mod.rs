@@ -21,7 +21,7 @@ mod retry;
 pub(crate) mod subject;
 mod two_phase_commit;
 
-use crate::support::{Chance, all_systems, random_command};
+use crate::support::{Chance, all_systems, open_scenario, random_command};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
@@ -32,7 +32,7 @@ use playground_core::view::{Annotations, Lens};
 
 /// Returns the figures of a scenario at a step.
 fn figures_at(slug: &str, scenario: &str, step: u64) -> Vec<Figure> {
-    let mut session = find(slug).unwrap().scenario(scenario).unwrap().session;
+    let mut session = open_scenario(slug, scenario);
     assert_eq!(session.seek(step), step);
     session.figures()
 }

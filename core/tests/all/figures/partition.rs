@@ -1,7 +1,7 @@
 //! The figure of `partition`.
 
 use super::figures_at;
-use playground_core::script::Script;
+use crate::support::play_to_end;
 use playground_core::view::figure::FigureBody;
 use playground_core::view::figure::cards::{Card, Look};
 
@@ -85,7 +85,6 @@ fn a_replaced_leader_is_an_old_leader() {
 fn a_value_that_its_server_still_holds_is_overwritten_only_elsewhere() {
     let run = "protocol partition\nwith n 5, local-writes on\nrun 190 ms\nc1 puts soup\nrun 200 ms\n\
                cut n1, n2, c1 | others\nrun 100 ms\nc2 puts sushi\nrun 500 ms";
-    let mut session = Script::parse(run).unwrap().play().unwrap().session;
-    session.seek(session.length());
+    let mut session = play_to_end(run);
     assert_eq!(session.figures()[0].body.describe()[1], "Writes: soup (from c1; overwritten elsewhere)");
 }

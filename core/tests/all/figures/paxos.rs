@@ -2,9 +2,9 @@
 
 use super::figures_at;
 use super::raft::cards;
+use crate::support::{play_to_end, scenario_at_end};
 use expect_test::expect;
 use playground_core::protocol::Tone;
-use playground_core::script::Script;
 use playground_core::view::figure::FigureBody;
 
 #[test]
@@ -52,8 +52,7 @@ fn different_values_have_different_tones() {
 fn a_livelock_shows_the_last_refusals_and_the_ballot_that_caused_them() {
     let text = "protocol paxos\nwith propose-within-ms 0, ask-ms 60000, back-off off, ballot-timeout-ms 25\nlinks take 10 ms\n\
                 p1 proposes apple\nuntil promised of a3 is 1.p1\np2 proposes banana\nrun 200 ms";
-    let mut session = Script::parse(text).unwrap().play().unwrap().session;
-    session.seek(session.length());
+    let mut session = play_to_end(text);
     let described = session.figures()[0].body.describe();
     for start in [
         "ballot 8.p1 (accept, apple): a1 refused (saw 8.p2)",
@@ -86,9 +85,7 @@ fn a_duel_shows_the_live_ballot() {
 
 #[test]
 fn a_learned_value_that_is_not_chosen_is_harm() {
-    let mut session =
-        playground_core::registry::find("paxos").unwrap().scenario("twin-learn-first").unwrap().session;
-    session.seek(session.length());
+    let mut session = scenario_at_end("paxos", "twin-learn-first");
     let figure = session.figures().remove(0);
     assert_eq!(
         (&*figure.conclusion, figure.is_harmful),

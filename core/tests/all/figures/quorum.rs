@@ -1,6 +1,7 @@
 //! The figure of `quorum`.
 
 use super::annotations_at;
+use crate::support::open_scenario;
 use playground_core::recipe::Recipe;
 use playground_core::registry::find;
 use playground_core::script::play_on;
@@ -102,7 +103,7 @@ fn an_abd_read_writes_back_and_without_that_is_not_linearizable() {
 
 #[test]
 fn the_formula_follows_a_client_that_changes_r() {
-    let mut session = find("quorum").unwrap().scenario("one-in-common").unwrap().session;
+    let mut session = open_scenario("quorum", "one-in-common");
     session.seek(24);
     play_on(&mut *session, "c2 turns r 1 w 2").unwrap();
     let lines = session.figures()[0].body.describe();

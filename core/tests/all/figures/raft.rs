@@ -1,8 +1,8 @@
 //! The figure and the cards of `raft`.
 
 use super::{annotations_at, figures_at};
+use crate::support::{open_scenario, play_to_end};
 use expect_test::expect;
-use playground_core::script::Script;
 use playground_core::view::figure::FigureBody;
 use playground_core::view::figure::logs::Logs;
 
@@ -80,7 +80,7 @@ fn a_forgotten_vote_stands_beside_the_second() {
 
 /// Returns the conclusions of a scenario's steps, each with whether it warns.
 fn conclusions(scenario: &str) -> Vec<(String, bool)> {
-    let mut session = playground_core::registry::find("raft").unwrap().scenario(scenario).unwrap().session;
+    let mut session = open_scenario("raft", scenario);
     let figures = (0..=session.length()).map(|step| {
         session.seek(step);
         session.figures().remove(0)
@@ -111,8 +111,7 @@ fn long_logs_of_many_servers_show_a_window_and_where_a_short_one_ends() {
     let text = format!(
         "protocol raft\nwith n 15\nfire n1 election timeout\nuntil entry 1 committed everywhere\ncrash n15\n{writes}"
     );
-    let mut session = Script::parse(&text).unwrap().play().unwrap().session;
-    session.seek(session.length());
+    let mut session = play_to_end(&text);
     let FigureBody::Logs(logs) = session.figures().remove(0).body else { panic!("logs") };
     assert_eq!(logs.indices, 7..13);
     assert_eq!(logs.describe()[14], "n15 (crashed): ends at index 1; nextIndex 2; voted for n1 (term 1)");

@@ -1,7 +1,7 @@
 //! The figures of retries: the queue, and load against goodput.
 
 use super::{annotations_at, figures_at};
-use playground_core::registry::find;
+use crate::support::open_scenario;
 use playground_core::view::Lens;
 
 #[test]
@@ -90,7 +90,7 @@ fn the_queue_names_an_order_only_if_it_holds_it() {
 
 #[test]
 fn a_client_backs_off_on_its_card_exactly_when_it_does_in_the_inspector() {
-    let mut session = find("retry").unwrap().scenario("longer-waits").unwrap().session;
+    let mut session = open_scenario("retry", "longer-waits");
     for step in 0..=275 {
         session.seek(step);
         let frame = session.frame(&Lens::BARE);

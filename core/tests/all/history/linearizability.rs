@@ -1,15 +1,9 @@
 //! Histories and their verdicts, each with a twin that differs in one answer.
 
-use super::support::{history, say};
+use super::support::{history, say, verdict};
 use crate::support::LoopBound;
 use playground_core::history::{History, Value};
 use playground_core::linearizability::{Checker, Live, ModelKind, Spec, Verdict};
-
-fn verdict(model: ModelKind, script: &str) -> String {
-    let history = history(script);
-    let verdict = Checker::check(&history, &Spec::new(model), 1_000_000).expect("a history of the model");
-    say(&history, &verdict)
-}
 
 fn check(model: ModelKind, script: &str, expected: &str) {
     assert_eq!(verdict(model, script), expected, "{script}");

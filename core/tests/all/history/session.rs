@@ -1,14 +1,13 @@
 //! Runs of the engine judged by what their clients saw.
 
 use super::support::say;
-use crate::support::LoopBound;
+use crate::support::{LoopBound, play_to_end, scenario_at_end};
 use playground_core::action::Command;
 use playground_core::history::{Format, Value, read, write};
 use playground_core::id::NodeId;
 use playground_core::linearizability::{Checker, Live, ModelKind, Sequential, Spec, Verdict};
 use playground_core::recipe::Recipe;
-use playground_core::registry::{find, open};
-use playground_core::script::Script;
+use playground_core::registry::open;
 use playground_core::session::Session;
 use playground_core::time::{S, Time};
 
@@ -91,8 +90,7 @@ fn an_unanswered_command_is_of_unknown_outcome_and_going_back_forgets() {
 
 #[test]
 fn a_stale_read_of_a_deposed_leader_is_not_linearizable_and_is_named() {
-    let mut session = find("raft").unwrap().scenario("twin-local-read").unwrap().session;
-    session.seek(session.recipe().length);
+    let session = scenario_at_end("raft", "twin-local-read");
     let history = session.history();
     let all: Vec<String> = history.operations().iter().map(ToString::to_string).collect();
     assert_eq!(all, ["put x 1", "put x 9", "get x → 1"]);
@@ -122,8 +120,7 @@ fn busy_clients_are_judged_too() {
 fn a_delete_is_part_of_the_history() {
     let text =
         "protocol quorum\nwith load-ms 0\nc1 puts x 3\nrun 1 s\nc1 delete x\nrun 1 s\nc1 gets x\nrun 1 s";
-    let mut session = Script::parse(text).and_then(|script| script.play()).expect("a run").session;
-    session.seek(session.length());
+    let session = play_to_end(text);
     let history = session.history();
     let verdict = Checker::check(&history, &spec(), 10_000).expect("a history of a store");
     assert_eq!(say(&history, &verdict), "yes: put x 3; delete x; get x → 0");

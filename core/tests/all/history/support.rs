@@ -1,7 +1,7 @@
 //! Helpers that tests of histories share: a short notation, random histories, and the slow way to judge.
 
 use playground_core::history::{Format, History, Value, read};
-use playground_core::linearizability::{ModelKind, Verdict};
+use playground_core::linearizability::{Checker, ModelKind, Spec, Verdict};
 
 /// A history from short lines, `0 invoke write 3`: process, type, function and value as EDN.
 pub(crate) fn history(script: &str) -> History {
@@ -16,6 +16,13 @@ pub(crate) fn edn(script: &str) -> String {
         format!("{{:process {}, :type :{}, :f :{}, :value {value}}}\n", words[0], words[1], words[2])
     };
     script.lines().filter(|text| !text.trim().is_empty()).map(line).collect()
+}
+
+/// Checks a history in the short notation for linearizability, and returns the verdict in words.
+pub(crate) fn verdict(model: ModelKind, script: &str) -> String {
+    let history = history(script);
+    let verdict = Checker::check(&history, &Spec::new(model), 1_000_000).expect("a history of the model");
+    say(&history, &verdict)
 }
 
 /// A verdict in words: `yes: write 1, read → 1`, or `no: read → 2, after write 1; holds 1`.

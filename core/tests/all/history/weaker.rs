@@ -1,14 +1,8 @@
 //! Weaker models for a history that is not linearizable: sequential consistency, and the session guarantees.
 
-use super::support::{history, say};
+use super::support::{history, say, verdict};
 use playground_core::history::NilReads;
-use playground_core::linearizability::{Checker, ModelKind, Sequential, Spec, guarantees};
-
-fn verdict(model: ModelKind, script: &str) -> String {
-    let history = history(script);
-    let verdict = Checker::check(&history, &Spec::new(model), 1_000_000).expect("a history of the model");
-    say(&history, &verdict)
-}
+use playground_core::linearizability::{ModelKind, Sequential, Spec, guarantees};
 
 fn sequential(model: ModelKind, script: &str) -> String {
     let history = history(script);

@@ -1,7 +1,7 @@
 //! Clients of Multi-Paxos: their histories are linearizable under faults, bad input is told, and the same script plays
 //! on Raft as well.
 
-use crate::support::seeds;
+use crate::support::{recipe_with, seeds};
 use playground_core::action::Command;
 use playground_core::chaos::{self, Plan};
 use playground_core::id::NodeId;
@@ -33,8 +33,7 @@ fn clients_of_a_leader_that_applies_over_gaps_see_what_no_order_explains() {
 }
 
 fn fresh(params: &[(&str, u64)]) -> Result<Box<dyn Session>, String> {
-    let params = params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-    open(&Recipe { params, ..Recipe::new("multi-paxos") }).map_err(|error| error.to_string())
+    open(&recipe_with("multi-paxos", params)).map_err(|error| error.to_string())
 }
 
 #[test]

@@ -3,11 +3,10 @@
 
 // Node's own wasm memory gives out under states by the hundred thousand, so these run natively only.
 
-use crate::support::LoopBound;
+use crate::support::{LoopBound, explored, recipe_with};
 use playground_core::action::Command;
-use playground_core::explore::{Bounds, Ending, Exploration, explore};
+use playground_core::explore::{Bounds, Ending};
 use playground_core::id::NodeId;
-use playground_core::recipe::Recipe;
 use playground_core::registry::open;
 use playground_core::scenario::Director;
 use playground_core::session::Session;
@@ -35,8 +34,7 @@ const PUT: u8 = 0;
 
 /// The beginning, with messages that wait to be delivered.
 fn opened(params: &[(&str, u64)]) -> Box<dyn Session> {
-    let params = params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-    let mut session = open(&Recipe { params, ..Recipe::new("multi-paxos") }).unwrap();
+    let mut session = open(&recipe_with("multi-paxos", params)).unwrap();
     session.command(Command::Manual(true)).unwrap();
     session
 }
@@ -44,12 +42,6 @@ fn opened(params: &[(&str, u64)]) -> Box<dyn Session> {
 /// Timers that may fire, and crashes; every message arrives once, in any order, or stays on its way.
 fn bounds(timers: u8, crashes: u8) -> Bounds {
     Bounds { timers: Some(timers), crashes, states_max: 400_000, ..Bounds::default() }
-}
-
-fn explored(session: &dyn Session, bounds: Bounds) -> Box<dyn Exploration> {
-    let mut exploration = explore(&session.recipe(), bounds).unwrap();
-    exploration.run(u64::MAX);
-    exploration
 }
 
 /// Every future within bounds: how many states, and that none breaks a property.

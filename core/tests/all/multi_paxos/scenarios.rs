@@ -1,55 +1,13 @@
 //! The scenarios of Multi-Paxos: each plays, and shows what its caption says.
 
+use crate::support::{Play, broken, log, role};
 use playground_core::id::NodeId;
 use playground_core::registry::{find, measure};
-use playground_core::session::Session;
 use playground_core::trace::MarkKind;
-use playground_core::view::{Answer, CellState, Frame, Lens, LogView, Panel};
-
-struct Play {
-    session: Box<dyn Session>,
-    opens_at: u64,
-    length: u64,
-}
+use playground_core::view::{Answer, CellState, Frame, Lens, Panel};
 
 fn play(id: &str) -> Play {
-    let opened = find("multi-paxos").unwrap().scenario(id).unwrap();
-    let length = opened.session.recipe().length;
-    Play { opens_at: opened.opens_at, length, session: opened.session }
-}
-
-impl Play {
-    fn at(&mut self, step: u64) -> Frame {
-        assert_eq!(self.session.seek(step), step);
-        self.session.frame(&Lens { log_entries_max: 64, log_from: Some(1), panels: true })
-    }
-
-    fn opening(&mut self) -> Frame {
-        self.at(self.opens_at)
-    }
-
-    fn end(&mut self) -> Frame {
-        self.at(self.length)
-    }
-
-    /// The first step from the opening on at which a node said a sentence, and the picture after it.
-    fn when(&mut self, said: &str) -> Frame {
-        let steps = self.session.steps(self.opens_at + 1..self.length + 1);
-        let says = |step: &&playground_core::view::StepView| {
-            step.whys.iter().any(|why| why.sentence.plain() == said)
-        };
-        let step = steps.iter().find(says).unwrap_or_else(|| panic!("nobody says “{said}”")).step;
-        self.at(step)
-    }
-
-    fn marks(&self, kind: MarkKind) -> usize {
-        self.session.marks().iter().filter(|mark| mark.kind == kind).count()
-    }
-}
-
-fn log(frame: &Frame, number: usize) -> &LogView {
-    let panels = &frame.nodes[number - 1].view.panels;
-    panels.iter().find_map(|panel| if let Panel::Log(log) = panel { Some(log) } else { None }).unwrap()
+    Play::new("multi-paxos", id, Lens { log_entries_max: 64, log_from: Some(1), panels: true })
 }
 
 /// A server's log in short: `1:x ← 1` with `?` for accepted, `~` for chosen but not known to be, `!` for doomed, `gap`.
@@ -74,18 +32,6 @@ fn value(frame: &Frame, number: usize, key: &str) -> String {
     rows.and_then(|rows| rows.iter().find(|row| node.say(&row[0]) == key))
         .map(|row| node.say(&row[1]))
         .unwrap()
-}
-
-fn role(frame: &Frame, number: usize) -> &'static str {
-    frame.nodes[number - 1].view.role
-}
-
-/// Ids of the broken properties, by the step that broke them.
-fn broken(frame: &Frame) -> Vec<&'static str> {
-    let mut broken: Vec<_> =
-        frame.verdicts.iter().filter_map(|v| v.broken_at.map(|step| (step, v.id))).collect();
-    broken.sort_unstable();
-    broken.into_iter().map(|(_, id)| id).collect()
 }
 
 #[test]

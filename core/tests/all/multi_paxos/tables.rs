@@ -4,7 +4,7 @@
 //!
 //! To update the results, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all multi_paxos::tables`.
 
-use crate::support::check_table;
+use crate::support::{check_table, number};
 use playground_core::id::NodeId;
 use playground_core::protocols::multi_paxos::machine::Call;
 use playground_core::protocols::multi_paxos::message::{Command, Vote};
@@ -109,8 +109,4 @@ fn name(command: Command) -> String {
 
 fn show(vote: &Vote) -> String {
     format!("{}/{}:{}", vote.slot, vote.ballot, name(vote.command))
-}
-
-fn number(text: &str) -> u64 {
-    text.trim().parse().unwrap_or_else(|_| panic!("“{text}” is no number"))
 }

@@ -1,14 +1,13 @@
 //! Each clause of the properties of replicated data types can fail.
 
+use crate::support::world_with;
 use playground_core::action::{Action, Command};
 use playground_core::id::NodeId;
-use playground_core::param::Params;
-use playground_core::protocol::{Protocol, Verdict};
+use playground_core::protocol::Verdict;
 use playground_core::protocols::crdt::check_laws;
 use playground_core::protocols::crdt::data::{Data, Kind, Word};
 use playground_core::protocols::crdt::{Crdt, Replica};
 use playground_core::toolkit::crdt::Join;
-use playground_core::world::World;
 use playground_engine::mutation::Mutant;
 
 fn empty_the_copy(replica: &mut Replica) {
@@ -35,7 +34,7 @@ fn a_newer_copy_that_lacks_an_old_update_breaks_nothing_old_returns() {
 
 /// Checks a join function at the default parameters, after r1 has added milk and r2 bread.
 fn laws_of(join: impl Fn(&Data, &Data) -> Data) -> Verdict {
-    let mut world = World::new(Crdt::open(&Params::defaults(Crdt::META.params)), 1);
+    let mut world = world_with::<Crdt>(&[]);
     for (node, word) in [(0, Word::Milk), (1, Word::Bread)] {
         let add = Command::Operate { node: NodeId(node), operation: 0, args: vec![word as u64] };
         world.apply(&Action::Command(add), 0).unwrap();

@@ -1,7 +1,7 @@
 //! Every future of a small Paxos cluster: no order of messages, timeouts and crashes within the bounds breaks a property,
 //! and the number of distinct states is pinned. Each twin is caught by the same search.
 
-use crate::support::LoopBound;
+use crate::support::{LoopBound, recipe_with};
 use playground_core::action::Command;
 use playground_core::explore::{Bounds, Counterexample, Ending, Exploration, Progress, explore};
 use playground_core::id::NodeId;
@@ -9,15 +9,8 @@ use playground_core::recipe::Recipe;
 use playground_core::registry::open;
 use playground_core::view::Lens;
 
-fn recipe(params: &[(&str, u64)]) -> Recipe {
-    Recipe {
-        params: params.iter().map(|(id, value)| ((*id).into(), *value)).collect(),
-        ..Recipe::new("paxos")
-    }
-}
-
 fn search(params: &[(&str, u64)], bounds: Bounds) -> (Progress, Box<dyn Exploration>) {
-    let mut exploration = explore(&recipe(params), bounds).unwrap();
+    let mut exploration = explore(&recipe_with("paxos", params), bounds).unwrap();
     (exploration.run(u64::MAX), exploration)
 }
 
@@ -92,7 +85,7 @@ fn each_twin_is_caught_in_the_fewest_moves() {
         assert_eq!(progress.ended, Some(Ending::Violation), "{twin}");
         let found = exploration.counterexample().unwrap();
         assert_eq!((found.property, found.moves.len()), (property, moves), "{twin}");
-        follow(&recipe(&params), found);
+        follow(&recipe_with("paxos", &params), found);
     }
 }
 
@@ -104,19 +97,17 @@ fn a_learner_that_believes_the_first_acceptance_is_caught() {
     // A timer, two prepares, two promises, an accept, and what the acceptor tells the learner.
     let found = exploration.counterexample().unwrap();
     assert_eq!((found.property, found.moves.len()), ("learned-is-chosen", 7));
-    follow(&recipe(&params(1)), found);
+    follow(&recipe_with("paxos", &params(1)), found);
     assert_eq!(search(&params(0), bounds(1, 0)).1.counterexample(), None);
 }
 
 /// p1 has proposed apple in 1.p1, crashed, restarted, and is asked for banana: what may become of it is explored.
 fn second_life(twin: u64) -> (Recipe, Progress, Box<dyn Exploration>) {
     let (p1, banana) = (NodeId(0), 1);
-    let mut session = open(&recipe(&[
-        ("proposers", 1),
-        ("learners", 0),
-        ("propose-within-ms", 1),
-        ("twin-forget-round", twin),
-    ]))
+    let mut session = open(&recipe_with(
+        "paxos",
+        &[("proposers", 1), ("learners", 0), ("propose-within-ms", 1), ("twin-forget-round", twin)],
+    ))
     .unwrap();
     let mut bound = LoopBound::default();
     while !session.frame(&Lens::default()).flights.iter().any(|flight| flight.summary == "apple in 1.p1") {

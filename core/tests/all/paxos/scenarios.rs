@@ -1,68 +1,22 @@
 //! The scenarios of Paxos: each plays, and ends as its caption says.
 
+use crate::support::{Play, broken, recipe_with};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::kernel::LinkProfile;
 use playground_core::linearizability::{Checker, ModelKind, Spec, Verdict};
 use playground_core::measure::Milli;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{find, measure, open};
+use playground_core::registry::{find, open};
 use playground_core::scenario::Director;
-use playground_core::session::Session;
 use playground_core::time::MS;
 use playground_core::timeline::Refusal;
 use playground_core::trace::{Mark, MarkKind};
 use playground_core::view::{Frame, Lens, Panel, Status, WhyView};
 use std::collections::BTreeSet;
 
-struct Play {
-    session: Box<dyn Session>,
-    opens_at: u64,
-    length: u64,
-}
-
 fn play(id: &str) -> Play {
-    let opened = find("paxos").unwrap().scenario(id).unwrap();
-    let length = opened.session.recipe().length;
-    Play { opens_at: opened.opens_at, length, session: opened.session }
-}
-
-impl Play {
-    fn at(&mut self, step: u64) -> Frame {
-        assert_eq!(self.session.seek(step), step);
-        self.session.frame(&Lens::default())
-    }
-
-    fn opening(&mut self) -> Frame {
-        let opens_at = self.opens_at;
-        self.at(opens_at)
-    }
-
-    fn end(&mut self) -> Frame {
-        let length = self.length;
-        self.at(length)
-    }
-
-    /// The whys of all steps, one sentence each.
-    fn told(&mut self) -> Vec<String> {
-        let steps = self.session.steps(1..self.length + 1);
-        steps.iter().flat_map(|step| step.whys.iter().map(|why| why.sentence.plain())).collect()
-    }
-
-    fn is_told(&mut self, line: &str) {
-        let told = self.told();
-        assert!(told.iter().any(|told| told == line), "“{line}” is not among {told:#?}");
-    }
-
-    /// The answer to an operation, counted from 0.
-    fn answer(&self, operation: usize) -> Option<String> {
-        self.session.operations()[operation].returned.clone().map(|(_, _, answer)| answer)
-    }
-
-    fn measure(&self, id: &str) -> (Option<Milli>, Option<Milli>) {
-        let values = measure(&*self.session).unwrap().values;
-        values.iter().find(|value| value.id == id).map(|value| (value.value, value.theory)).unwrap()
-    }
+    Play::new("paxos", id, Lens::default())
 }
 
 /// A value of an agent by its label.
@@ -84,14 +38,6 @@ fn accepted(frame: &Frame) -> [String; 3] {
 fn phases(frame: &Frame) -> Vec<(&str, &'static str)> {
     let track = frame.phases.iter();
     track.map(|track| (track.title.as_str(), track.phases[track.current.unwrap()])).collect()
-}
-
-/// Ids of the broken properties, by the step that broke them.
-fn broken(frame: &Frame) -> Vec<&'static str> {
-    let broken = frame.verdicts.iter().filter_map(|verdict| Some((verdict.broken_at?, verdict.id)));
-    let mut broken: Vec<_> = broken.collect();
-    broken.sort_unstable();
-    broken.into_iter().map(|(_, id)| id).collect()
 }
 
 #[test]
@@ -330,10 +276,7 @@ fn what_a_twin_does_not_check_is_said_to_be_not_checked() {
 
 #[test]
 fn what_cannot_be_is_told() {
-    let with = |params: &[(&str, u64)]| {
-        let params = params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-        open(&Recipe { params, ..Recipe::new("paxos") })
-    };
+    let with = |params: &[(&str, u64)]| open(&recipe_with("paxos", params));
     let refusal = |params: &[(&str, u64)]| with(params).err().unwrap().to_string();
     assert_eq!(refusal(&[("n", 16)]), "parameter “n” can't be “16”: wanted a whole number from 1 to 15");
     assert_eq!(

@@ -3,8 +3,9 @@
 
 // Node's own wasm memory gives out under states by the hundred thousand, so these run natively only.
 
+use crate::support::explored;
 use playground_core::action::{Command, CutFate, Ways};
-use playground_core::explore::{Bounds, Ending, Exploration, explore};
+use playground_core::explore::{Bounds, Ending};
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
 use playground_core::registry::open;
@@ -30,12 +31,6 @@ fn opened(params: &[(&str, u64)], lonely: u16, requests: u16) -> Box<dyn Session
         director.operate(NodeId(4 + client), PUT, &[0, u64::from(client) + 1, 0]);
     }
     session
-}
-
-fn explored(session: &dyn Session, bounds: Bounds) -> Box<dyn Exploration> {
-    let mut exploration = explore(&session.recipe(), bounds).unwrap();
-    exploration.run(u64::MAX);
-    exploration
 }
 
 fn bounds() -> Bounds {

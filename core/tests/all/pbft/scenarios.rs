@@ -1,43 +1,19 @@
 //! The scenarios of PBFT: each plays, and ends as its caption says; and the messages of a request are counted.
 
 use super::frames::{broken, cells, certificates, fact, log, registers};
+use crate::support::Play;
 use playground_core::id::NodeId;
 use playground_core::measure::Milli;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{find, measure, open};
 use playground_core::scenario::Director;
-use playground_core::session::Session;
 use playground_core::time::{MS, Time};
 use playground_core::trace::MarkKind;
-use playground_core::view::{CellState, Frame, Lens, Panel, Standing, WhyView};
+use playground_core::view::{CellState, Lens, Panel, Standing, WhyView};
 use std::collections::BTreeSet;
 
-struct Play {
-    session: Box<dyn Session>,
-    length: u64,
-}
-
 fn play(id: &str) -> Play {
-    let opened = find("pbft").unwrap().scenario(id).unwrap();
-    Play { length: opened.session.recipe().length, session: opened.session }
-}
-
-impl Play {
-    fn end(&mut self) -> Frame {
-        assert_eq!(self.session.seek(self.length), self.length);
-        self.session.frame(&Lens::default())
-    }
-
-    /// The whys of all steps, one sentence each.
-    fn told(&mut self) -> Vec<String> {
-        let steps = self.session.steps(1..self.length + 1);
-        steps.iter().flat_map(|step| step.whys.iter().map(|why| why.sentence.plain())).collect()
-    }
-
-    /// How many of the whys contain this.
-    fn count(&mut self, words: &str) -> usize {
-        self.told().iter().filter(|line| line.contains(words)).count()
-    }
+    Play::new("pbft", id, Lens::default())
 }
 #[test]
 fn a_request_without_faults_takes_as_many_messages_as_the_formula_says() {

@@ -3,7 +3,7 @@
 //!
 //! To update the results, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all pbft::tables`.
 
-use crate::support::{check_table, protocol_with};
+use crate::support::{check_table, number, protocol_with};
 use playground_core::id::NodeId;
 use playground_core::protocol::Protocol;
 use playground_core::protocols::pbft::Pbft;
@@ -213,8 +213,4 @@ fn prepared(pbft: &Pbft, word: &str) -> PreparedCert {
     let backups = pbft.replicas().filter(|id| *id != primary).take(if is_short { 1 } else { 2 });
     let vote = |id: NodeId| vote(pbft, Phase::Prepare, seq, &format!("{id}={what}"));
     PreparedCert { prepares: backups.map(vote).collect(), proposal }
-}
-
-fn number(text: &str) -> u64 {
-    text.parse().unwrap_or_else(|_| panic!("“{text}” is no number"))
 }

@@ -3,11 +3,10 @@
 //! Each exploration begins where hands have brought the cluster: a leader, an operation just asked for, and its messages
 //! on their way. From there any message may arrive next, any timer may fire, and so many may be lost or servers crash.
 
-use crate::support::LoopBound;
+use crate::support::{LoopBound, recipe_with};
 use playground_core::action::Command;
 use playground_core::explore::{Bounds, Ending, Exploration, explore};
 use playground_core::id::NodeId;
-use playground_core::recipe::Recipe;
 use playground_core::registry::open;
 use playground_core::session::Session;
 use playground_core::view::{FlightFrame, Lens};
@@ -32,8 +31,7 @@ struct Hand(Box<dyn Session>);
 
 impl Hand {
     fn open(params: &[(&str, u64)]) -> Self {
-        let params = params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-        let mut session = open(&Recipe { params, ..Recipe::new("raft") }).unwrap();
+        let mut session = open(&recipe_with("raft", params)).unwrap();
         session.command(Command::Manual(true)).unwrap();
         Self(session)
     }

@@ -1,13 +1,12 @@
 //! Raft's measures, beside what theory says.
 
-use playground_core::recipe::Recipe;
-use playground_core::registry::{self, find, open};
+use crate::support::{recipe_with, scenario_at_end};
+use playground_core::registry::{self, open};
 use playground_core::time::{S, Time};
 
 /// A measure at the end of a scenario, and what theory says, both in thousandths.
 fn measured(scenario: &str, measure: &str) -> (Option<u64>, Option<u64>) {
-    let mut session = find("raft").unwrap().scenario(scenario).unwrap().session;
-    session.seek(session.length());
+    let session = scenario_at_end("raft", scenario);
     let values = registry::measure(&*session).unwrap().values;
     let found = values.iter().find(|value| value.id == measure).unwrap();
     (found.value.map(|value| value.0), found.theory.map(|value| value.0))
@@ -39,8 +38,7 @@ fn a_command_takes_a_message_to_each_follower_and_back() {
         ("election-timeout-min-ms", 20_000),
         ("election-timeout-max-ms", 40_000),
     ];
-    let params = params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-    let mut session = open(&Recipe { params, ..Recipe::new("raft") }).unwrap();
+    let mut session = open(&recipe_with("raft", &params)).unwrap();
     session.run_until(Time(120 * S), 100_000);
     let values = registry::measure(&*session).unwrap().values;
     let of = |id: &str| {

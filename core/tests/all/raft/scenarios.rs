@@ -1,67 +1,21 @@
 //! The scenarios of Raft: each plays, and ends as its caption says. The logs of Figures 7 and 8 are the paper's.
 
+use crate::support::{Play, broken, log, role};
 use playground_core::id::NodeId;
 use playground_core::registry::find;
-use playground_core::session::Session;
 use playground_core::trace::MarkKind;
-use playground_core::view::{Answer, CellState, Frame, Lens, LogView, Panel, QuorumView, Threshold};
-
-struct Play {
-    session: Box<dyn Session>,
-    opens_at: u64,
-    length: u64,
-}
+use playground_core::view::{Answer, CellState, Frame, Lens, Panel, QuorumView, Threshold};
 
 fn play(id: &str) -> Play {
-    let opened = find("raft").unwrap().scenario(id).unwrap();
-    let length = opened.session.recipe().length;
-    Play { opens_at: opened.opens_at, length, session: opened.session }
-}
-
-impl Play {
-    fn at(&mut self, step: u64) -> Frame {
-        assert_eq!(self.session.seek(step), step);
-        self.session.frame(&Lens { log_entries_max: 64, log_from: Some(1), panels: true })
-    }
-
-    fn opening(&mut self) -> Frame {
-        self.at(self.opens_at)
-    }
-
-    fn end(&mut self) -> Frame {
-        self.at(self.length)
-    }
-
-    /// The whys of all steps from the opening on, one sentence each.
-    fn told(&mut self) -> Vec<String> {
-        let steps = self.session.steps(self.opens_at + 1..self.length + 1);
-        steps.iter().flat_map(|step| step.whys.iter().map(|why| why.sentence.plain())).collect()
-    }
-}
-
-fn log(frame: &Frame, number: usize) -> &LogView {
-    let panels = &frame.nodes[number - 1].view.panels;
-    panels.iter().find_map(|panel| if let Panel::Log(log) = panel { Some(log) } else { None }).unwrap()
+    Play::new("raft", id, Lens { log_entries_max: 64, log_from: Some(1), panels: true })
 }
 
 fn terms(frame: &Frame, number: usize) -> Vec<u64> {
     log(frame, number).cells.iter().map(|cell| cell.term).collect()
 }
 
-fn role(frame: &Frame, number: usize) -> &'static str {
-    frame.nodes[number - 1].view.role
-}
-
 fn term(frame: &Frame, number: usize) -> String {
     frame.nodes[number - 1].headline()
-}
-
-/// Ids of the broken properties, by the step that broke them.
-fn broken(frame: &Frame) -> Vec<&'static str> {
-    let mut broken: Vec<_> =
-        frame.verdicts.iter().filter_map(|v| v.broken_at.map(|step| (step, v.id))).collect();
-    broken.sort_unstable();
-    broken.into_iter().map(|(_, id)| id).collect()
 }
 
 #[test]
@@ -114,7 +68,7 @@ fn a_split_vote_elects_nobody_in_its_term() {
     let elected_at = elected[0].step;
     let frame = play.at(elected_at);
     assert!((1..=4).any(|at| role(&frame, at) == "leader" && term(&frame, at) != "1"), "not in term 1");
-    let told = play.told();
+    let told = play.told_since_opening();
     let ended = |ends: &str| -> Vec<_> {
         told.iter().filter_map(|line| line.split_once(ends)).map(|(who, _)| who.to_owned()).collect()
     };
@@ -174,7 +128,7 @@ fn figure_8_c_has_the_papers_logs_and_commits_nothing_by_count() {
     let opening = play.opening();
     let logs = [1, 2, 3, 4, 5].map(|at| terms(&opening, at));
     assert_eq!(logs, [&[1, 2, 4][..], &[1, 2], &[1, 2], &[1], &[1, 3]], "Figure 8 (c)");
-    let told = play.told();
+    let told = play.told_since_opening();
     let held = "n1 does not commit index 2 by counting replicas: the entry is from the earlier term 2";
     assert!(told.iter().any(|line| line == held), "{told:#?}");
     let end = play.end();
@@ -214,7 +168,9 @@ fn each_twin_breaks_what_it_names_first() {
 fn a_rejoining_node_deposes_the_leader_only_without_pre_vote() {
     let mut without = play("disruptive-rejoin");
     let leader = (1..=5).find(|at| role(&without.opening(), *at) == "leader").unwrap();
-    assert!(without.told().iter().any(|line| line.starts_with(&format!("n{leader} steps down"))));
+    assert!(
+        without.told_since_opening().iter().any(|line| line.starts_with(&format!("n{leader} steps down")))
+    );
     let mut with = play("disruptive-rejoin-pre-vote");
     let opening = with.opening();
     let leader = (1..=5).find(|at| role(&opening, *at) == "leader").unwrap();
@@ -239,7 +195,7 @@ fn half_a_cut_stops_all_commits_with_pre_vote_and_without_check_quorum() {
     assert_eq!(log(&without.opening(), 1).last_index, 3, "it has what it can't commit");
     assert_eq!(while_cut(&mut without), (vec![(1, "1".into())], [2; 4]), "nobody commits");
     let refused = |line: &&String| line.starts_with("n2 would not vote for n");
-    assert_eq!(without.told().iter().filter(refused).count(), 8);
+    assert_eq!(without.told_since_opening().iter().filter(refused).count(), 8);
     assert!((1..=4).all(|at| log(&without.end(), at).cells[2].state == CellState::Committed));
     let mut with = play("check-quorum-partial-cut");
     assert_eq!(while_cut(&mut with), (vec![(2, "2".into())], [4; 4]));
@@ -250,7 +206,7 @@ fn half_a_cut_stops_all_commits_with_pre_vote_and_without_check_quorum() {
 
 /// Whether one of the steps from the opening on was explained with this sentence.
 fn says(play: &mut Play, line: &str) -> bool {
-    play.told().iter().any(|told| told == line)
+    play.told_since_opening().iter().any(|told| told == line)
 }
 
 #[test]
@@ -276,7 +232,7 @@ fn a_deposed_leader_does_not_answer_a_read_by_read_index() {
 #[test]
 fn a_follower_that_is_too_far_behind_gets_the_snapshot_and_the_rest() {
     let mut play = play("install-snapshot");
-    assert!(play.told().iter().any(|line| line.contains("discards its whole log")));
+    assert!(play.told_since_opening().iter().any(|line| line.contains("discards its whole log")));
     let end = play.end();
     let ends: Vec<_> = (1..=3).map(|at| log(&end, at).last_index).collect();
     assert_eq!(ends, [7, 7, 7]);
@@ -312,7 +268,7 @@ fn joint_consensus_ends_with_the_new_members_and_the_old_leader_out() {
     assert_eq!((3..=5).filter(|at| role(&end, *at) == "leader").count(), 1);
     assert!(says(&mut play, "n1 steps down: it is no longer a voter in the committed configuration"));
     let deposed = play
-        .told()
+        .told_since_opening()
         .into_iter()
         .filter(|line| line.contains(" steps down and becomes a follower: n2 is in the higher term "));
     let deposed: Vec<_> = deposed.collect();
@@ -402,7 +358,7 @@ fn a_removed_server_deposes_the_leader_unless_who_hears_it_ignores_candidates() 
     let mut with = play("removed-server-check-quorum");
     let end = with.end();
     assert_eq!((elections(&with), role(&end, 1), term(&end, 1)), (1, "leader", "1".into()));
-    assert!(with.told().iter().any(|line| line.starts_with("n1 ignores n4 and its term")));
+    assert!(with.told_since_opening().iter().any(|line| line.starts_with("n1 ignores n4 and its term")));
 }
 
 #[test]

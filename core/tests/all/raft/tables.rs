@@ -3,7 +3,7 @@
 //!
 //! To update the results, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all raft::tables`.
 
-use crate::support::check_table;
+use crate::support::{check_table, number};
 use playground_core::id::NodeId;
 use playground_core::protocols::raft::message::{Command, Entry, RequestVote};
 use playground_core::protocols::raft::state::{Consistency, ServerDisk, Term, VoteVerdict};
@@ -73,10 +73,6 @@ fn entries(case: &str) -> String {
 fn log_of(terms: &str) -> Log<Entry> {
     let entry = |term: &str| Entry { term: Term(number(term)), command: Command::NoOp };
     terms.split_whitespace().map(entry).collect()
-}
-
-fn number(text: &str) -> u64 {
-    text.parse().unwrap_or_else(|_| panic!("“{text}” is no number"))
 }
 
 /// `(term,index)`

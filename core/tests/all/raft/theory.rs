@@ -2,7 +2,7 @@
 //! time out evenly within a range, the vote splits if the first c of them do so within l of each other, where
 //! c = s − ⌊n / 2⌋ + 1.
 
-use crate::support::LoopBound;
+use crate::support::{LoopBound, recipe_with};
 use playground_core::action::Command;
 use playground_core::kernel::{Latency, LinkProfile, Shape};
 use playground_core::measure::Milli;
@@ -27,8 +27,7 @@ fn closed_form(c: u32, s: u32, l_tenths: u64) -> f64 {
 fn splits(n: u64, delay_ms: u32, seed: u64) -> (bool, u64) {
     let params =
         [("n", n), ("clients", 0), ("election-timeout-min-ms", 200), ("election-timeout-max-ms", 300)];
-    let params = params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-    let mut session = open(&Recipe { params, seed, ..Recipe::new("raft") }).unwrap();
+    let mut session = open(&Recipe { seed, ..recipe_with("raft", &params) }).unwrap();
     let delay = Shape::Constant { us: delay_ms * MS as u32 };
     let profile = LinkProfile { latency: Latency(vec![(1, delay)]), ..LinkProfile::default() };
     session.command(Command::Link { from: None, to: None, profile }).unwrap();
@@ -80,8 +79,7 @@ fn votes_split_as_often_as_theory_says() {
 fn time_to_elect(timeout_max_ms: u64, seed: u64) -> (u64, Option<u64>) {
     let params =
         [("clients", 0), ("election-timeout-min-ms", 150), ("election-timeout-max-ms", timeout_max_ms)];
-    let params = params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-    let mut session = open(&Recipe { params, seed, ..Recipe::new("raft") }).unwrap();
+    let mut session = open(&Recipe { seed, ..recipe_with("raft", &params) }).unwrap();
     session
         .command(Command::Link { from: None, to: None, profile: LinkProfile::constant(DELAY_US) })
         .unwrap();

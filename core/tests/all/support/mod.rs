@@ -3,9 +3,11 @@
 mod bound;
 mod chance;
 mod folders;
+mod play;
 #[path = "../../released/protocols/probe.rs"]
 pub(crate) mod probe;
 mod properties;
+mod runs;
 pub(crate) mod storm;
 mod table;
 #[path = "../../released/protocols/two_phase.rs"]
@@ -14,6 +16,7 @@ pub(crate) mod two_phase;
 pub(crate) use bound::LoopBound;
 pub(crate) use chance::Chance;
 pub(crate) use folders::{core_folder, protocol_folder, protocol_folders};
+pub(crate) use play::{Play, broken, log, role};
 use playground_core::action::{Command, CutFate, DiskDeed, Ways};
 use playground_core::id::{MessageId, NodeId};
 use playground_core::kernel::{Latency, LinkProfile, Shape};
@@ -21,8 +24,11 @@ use playground_core::protocol::Meta;
 use playground_core::registry::{Entry, catalogue};
 use playground_core::scenario::Scenario;
 use playground_core::view::Frame;
-pub(crate) use properties::{observe, protocol_with};
-pub(crate) use table::check_table;
+pub(crate) use properties::{observe, protocol_with, world_with};
+pub(crate) use runs::{
+    backwards, explored, open_scenario, open_text, play_to_end, recipe_of, recipe_with, scenario_at_end,
+};
+pub(crate) use table::{check_table, number};
 
 const DISK_DEEDS: [DiskDeed; 6] =
     [DiskDeed::Hang, DiskDeed::Forget, DiskDeed::Mend, DiskDeed::Wipe, DiskDeed::Copy, DiskDeed::Restore];

@@ -3,6 +3,7 @@
 use playground_core::id::NodeId;
 use playground_core::param::Params;
 use playground_core::protocol::{Nodes, Property, Protocol};
+use playground_core::world::World;
 
 /// Returns a protocol with these parameters, and the defaults for the others.
 pub(crate) fn protocol_with<P: Protocol>(params: &[(&str, u64)]) -> P {
@@ -11,6 +12,11 @@ pub(crate) fn protocol_with<P: Protocol>(params: &[(&str, u64)]) -> P {
         values.set(id, *value).unwrap();
     }
     P::open(&values)
+}
+
+/// Returns a new world of a protocol with these parameters, and seed 1.
+pub(crate) fn world_with<P: Protocol>(params: &[(&str, u64)]) -> World<P> {
+    World::new(protocol_with::<P>(params), 1)
 }
 
 /// Lets the ghost observe that `actor` has acted. Returns each broken property as `id: witness`.

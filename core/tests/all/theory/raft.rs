@@ -1,6 +1,7 @@
 //! The formulas of `raft`.
 
 use super::Case;
+use crate::support::open_text;
 
 const BUSY: &[(&str, u64)] = &[("client-load-ms", 97)];
 
@@ -95,7 +96,7 @@ fn a_command_that_had_to_find_the_leader_has_no_theory_beside_it() {
     let theory = |line: &str| {
         let text =
             format!("protocol raft\nuntil there is a leader\nrun 100 ms\n{line}\nuntil c1 is answered");
-        let mut session = playground_core::script::Script::parse(&text).unwrap().play().unwrap().session;
+        let mut session = open_text(&text);
         session.seek(session.length());
         session.measures().values.into_iter().find(|own| own.id == "command-latency").unwrap().theory
     };

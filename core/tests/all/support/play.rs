@@ -1,0 +1,105 @@
+//! Reads the frames and explanations of a consensus protocol's scenario.
+
+use playground_core::measure::Milli;
+use playground_core::registry::{Opened, find, measure};
+use playground_core::session::Session;
+use playground_core::trace::MarkKind;
+use playground_core::view::{Frame, Lens, LogView, Panel, StepView};
+
+/// A played scenario, with the lens for its frames.
+pub(crate) struct Play {
+    pub session: Box<dyn Session>,
+    pub opens_at: u64,
+    pub length: u64,
+    lens: Lens,
+}
+
+impl Play {
+    pub(crate) fn new(slug: &str, id: &str, lens: Lens) -> Self {
+        let Opened { session, opens_at } = find(slug).unwrap().scenario(id).unwrap();
+        let length = session.recipe().length;
+        Self { session, opens_at, length, lens }
+    }
+
+    /// Seeks to a step, and returns its frame.
+    pub(crate) fn at(&mut self, step: u64) -> Frame {
+        assert_eq!(self.session.seek(step), step);
+        self.session.frame(&self.lens)
+    }
+
+    pub(crate) fn opening(&mut self) -> Frame {
+        self.at(self.opens_at)
+    }
+
+    pub(crate) fn end(&mut self) -> Frame {
+        self.at(self.length)
+    }
+
+    /// Returns the sentences that explain the run's steps.
+    pub(crate) fn told(&mut self) -> Vec<String> {
+        self.told_after(0)
+    }
+
+    pub(crate) fn told_since_opening(&mut self) -> Vec<String> {
+        self.told_after(self.opens_at)
+    }
+
+    fn told_after(&mut self, start: u64) -> Vec<String> {
+        let steps = self.session.steps(start + 1..self.length + 1);
+        steps.iter().flat_map(|step| step.whys.iter().map(|why| why.sentence.plain())).collect()
+    }
+
+    /// Asserts that some step is explained by this sentence.
+    pub(crate) fn is_told(&mut self, line: &str) {
+        let told = self.told();
+        assert!(told.iter().any(|told| told == line), "“{line}” is not among {told:#?}");
+    }
+
+    /// Returns how many sentences contain `words`.
+    pub(crate) fn count(&mut self, words: &str) -> usize {
+        self.told().iter().filter(|line| line.contains(words)).count()
+    }
+
+    /// Returns the frame of the first step after the opening that is explained by the sentence `said`.
+    pub(crate) fn when(&mut self, said: &str) -> Frame {
+        let steps = self.session.steps(self.opens_at + 1..self.length + 1);
+        let says = |step: &&StepView| step.whys.iter().any(|why| why.sentence.plain() == said);
+        let step = steps.iter().find(says).unwrap_or_else(|| panic!("nobody says “{said}”")).step;
+        self.at(step)
+    }
+
+    /// Returns the number of marks of this kind.
+    pub(crate) fn marks(&self, kind: MarkKind) -> usize {
+        self.session.marks().iter().filter(|mark| mark.kind == kind).count()
+    }
+
+    /// Returns the answer to an operation. Operations count from 0.
+    pub(crate) fn answer(&self, operation: usize) -> Option<String> {
+        self.session.operations()[operation].returned.clone().map(|(_, _, answer)| answer)
+    }
+
+    /// Returns a measure's value at the current step, and its theoretical value.
+    pub(crate) fn measure(&self, id: &str) -> (Option<Milli>, Option<Milli>) {
+        let values = measure(&*self.session).unwrap().values;
+        values.iter().find(|value| value.id == id).map(|value| (value.value, value.theory)).unwrap()
+    }
+}
+
+/// Returns a server's log. `number` is 1 for n1.
+pub(crate) fn log(frame: &Frame, number: usize) -> &LogView {
+    let panels = &frame.nodes[number - 1].view.panels;
+    panels.iter().find_map(|panel| if let Panel::Log(log) = panel { Some(log) } else { None }).unwrap()
+}
+
+/// Returns a server's role. `number` is 1 for n1.
+pub(crate) fn role(frame: &Frame, number: usize) -> &'static str {
+    frame.nodes[number - 1].view.role
+}
+
+/// Returns the ids of the broken properties, in the order in which they broke.
+pub(crate) fn broken(frame: &Frame) -> Vec<&'static str> {
+    let mut broken: Vec<_> =
+        frame.verdicts.iter().filter_map(|v| v.broken_at.map(|step| (step, v.id))).collect();
+    broken.sort_unstable();
+    broken.into_iter().map(|(_, id)| id).collect()
+}
