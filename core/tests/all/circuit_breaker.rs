@@ -16,7 +16,7 @@ fn every_breaker_has_a_phase_track() {
 const LIMITS: Limits =
     Limits { window: 4, failures: 2, successes: 2, trials: 1, forgets: true, counts_late: false };
 
-/// Calls one after the other; the last change.
+/// Makes one call for each outcome. Returns the breaker's change of state at the last call, if any.
 fn calls(breaker: &mut Breaker, outcomes: &[bool]) -> Option<Change> {
     let mut call = |is_ok: &bool| {
         let term = breaker.pass();

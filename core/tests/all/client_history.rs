@@ -5,7 +5,7 @@ use playground_core::toolkit::client_history::{ClientHistory, ClientSeen};
 use playground_core::toolkit::registers::{Answer, Call};
 use playground_core::view::Lens;
 
-/// A command of a small history: when it was asked for, when it was answered, and what.
+/// A command of a small history, with the times of its call and return, and its answer.
 #[derive(Debug, Clone)]
 struct Asked {
     call: Call,
@@ -30,7 +30,7 @@ fn is_explained(all: &[Asked], done: u32, value: u32) -> bool {
     })
 }
 
-/// A generator of its own: what is judged must not depend on what it judges.
+/// A random number generator that shares no code with the engine under test.
 struct Dice(u64);
 
 impl Dice {
@@ -60,7 +60,7 @@ fn told(waits: Option<(u32, Call)>, answer: Option<Answer>) -> Option<ClientSeen
     Some(ClientSeen { waits, answer })
 }
 
-/// Plays a history by chance and judges it both ways after each answer. Whether it ended in one that has no order.
+/// Plays a random history, and compares both checkers after each answer. Returns whether the history ends as not linearizable.
 fn play(dice: &mut Dice) -> bool {
     let (mut history, mut all) = (ClientHistory::default(), Vec::<Asked>::new());
     let mut waits: [Option<usize>; CLIENTS] = [None; CLIENTS];

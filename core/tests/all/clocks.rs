@@ -55,7 +55,7 @@ fn an_old_event_of_an_idle_process_is_not_taken_for_a_new_one() {
     assert_all_hold(&format!("with whim-ms 0\np1 tells to p2\nrun 50 ms\n{work}p1 tells to p1\np2 works"));
 }
 
-/// Kulkarni et al. 2014, figure 6: a node whose clock is far ahead tells others, and they count on until theirs are as far.
+/// Kulkarni et al. 2014, figure 6: nodes that hear from a clock far ahead increase their counters until their own clocks catch up.
 #[test]
 fn hybrid_times_follow_the_latest_wall_and_count_where_it_stands() {
     let at = |time: u64, count| Hybrid { time: LocalTime(time), count };

@@ -1,4 +1,4 @@
-//! A timer that a hand fires has not run out: no reason may say that it has. The same timer left alone does run out, and
+//! A timer that a command fires has not run out: no reason may say that it has. The same timer left alone does run out, and
 //! then the reason says so.
 
 use crate::support::recipe_with;
@@ -151,7 +151,7 @@ fn a_timer_that_ran_out_is_said_to_have_run_out() {
     }
 }
 
-/// A Raft cluster with check-quorum that n1 leads and of which all have answered it.
+/// Returns a Raft cluster with check-quorum, in which every follower has answered the leader n1.
 fn led_by_n1() -> Box<dyn Session> {
     let params = vec![("check-quorum".into(), 1), ("clients".into(), 0)];
     let mut session = open(&Recipe { params, seed: 1, ..Recipe::new("raft") }).unwrap();
@@ -161,7 +161,7 @@ fn led_by_n1() -> Box<dyn Session> {
     session
 }
 
-/// The last guard of a rule, once it is told; first, a hand fires the timer before its time, if it is to.
+/// Runs until `rule` explains a step, and returns the rule's last guard. If `is_early`, a command first fires the timer `label`.
 fn last_guard(session: &mut dyn Session, label: &str, rule: &str, is_early: bool) -> (bool, String) {
     if is_early {
         let fire = timer_of(session, label);

@@ -43,7 +43,7 @@ enum Stage {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Manager {
     stage: Stage,
-    /// The transaction manager knows that it has prepared.
+    /// The transaction manager knows that this resource manager has prepared.
     is_known: bool,
     /// Its message is in the network.
     has_sent: bool,
@@ -119,7 +119,7 @@ impl Plain {
     }
 }
 
-/// Every order of so many things.
+/// Returns every permutation of `0..count`.
 fn orders(count: usize) -> Vec<Vec<usize>> {
     let Some(last) = count.checked_sub(1) else { return vec![vec![]] };
     let insert = |order: Vec<usize>| {

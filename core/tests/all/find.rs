@@ -285,7 +285,7 @@ fn the_bounds_of_a_proof_name_its_budgets_and_the_settings_that_it_left_alone() 
 fn the_default_random_runs_find_failures_that_need_several_aimed_faults() {
     for (text, condition) in [
         ("protocol quorum", "a read returns the new value and a later read the old one"),
-        // With `check-quorum`, which `--twin` adds, it is not found.
+        // With `check-quorum`, which `--twin` adds, the violation is not found.
         ("protocol raft\nwith twin-lease-read on", "fresh-reads is broken"),
     ] {
         let mut finder =

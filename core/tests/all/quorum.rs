@@ -129,7 +129,7 @@ fn busy_clients_of_the_abd_register_see_one_copy() {
     }
 }
 
-/// The same by real messages: the longer a reader waits after a write, the seldomer it misses it, as often as the model says.
+/// With simulated messages, reads are stale as often as the model predicts: less often, the longer they wait after a write.
 #[test]
 fn reads_soon_after_a_write_are_as_old_as_the_wars_model_says() {
     let shares = [1, 5, 20, 60].map(|after_ms| {

@@ -44,7 +44,7 @@ fn fails(guard: &GuardView) -> bool {
     !guard.holds && !guard.text.contains(" early") && !guard.text.ends_with("the node acts anyway")
 }
 
-/// Notes what a rule said; `Err` if it refuses though nothing stands in the way.
+/// Adds a rule's explanation to `counts`. Returns an error if the rule refuses although all its guards hold.
 fn note(counts: &mut Counts, slug: &'static str, why: &WhyView) -> Result<(), String> {
     if why.guards.is_empty() {
         return Ok(());
@@ -122,7 +122,7 @@ fn words(text: &str) -> playground_core::view::Sentence {
     playground_core::view::Sentence(vec![playground_core::view::Span::Text(text.into())])
 }
 
-/// A protocol's rules for whoever reads them over, and its first scenario as its thoughts tell it.
+/// Returns a protocol's rule texts and the explanations in its first scenario, for review.
 fn table(entry: &Entry) -> String {
     let mut told = String::from("Each rule: its weight, the thought, the full reason.\n\n");
     for rule in entry.meta.rules.iter().copied().flatten() {

@@ -27,7 +27,7 @@ fn first_of(session: &dyn Session, kind: MemberKind) -> Option<NodeId> {
     frame(session).nodes.iter().find(|node| node.kind == kind).map(|node| node.id)
 }
 
-/// Why a command is refused; it must change nothing.
+/// Returns the reason why a command is refused, and asserts that the session is unchanged.
 fn refusal(session: &mut dyn Session, command: Command) -> String {
     let before = (session.fingerprint(), session.recipe());
     let refusal = session.command(command).expect_err("it can't be done").to_string();
@@ -39,7 +39,7 @@ fn defaults(spec: &OperationSpec) -> Vec<u64> {
     spec.args.iter().map(|arg| arg.default).collect()
 }
 
-/// Every protocol with each of its operations, and a node that takes it.
+/// Calls `with` for each operation of each protocol, with a new session and a node of the kind that takes the operation.
 fn for_each_operation(mut with: impl FnMut(&mut dyn Session, NodeId, u8, &OperationSpec)) {
     for entry in catalogue() {
         for (at, spec) in entry.meta.operations.iter().enumerate() {
@@ -204,7 +204,7 @@ fn told(session: &dyn Session) -> Vec<String> {
     last.whys.iter().map(|why| why.sentence.plain()).collect()
 }
 
-/// An agent of another role is not refused by the kernel, which knows no roles: it says so itself.
+/// The kernel knows no roles, so a node that gets an operation for another role explains the refusal itself.
 #[test]
 fn an_acceptor_and_a_learner_say_that_they_do_not_propose() {
     let mut session = open(&Recipe { seed: 1, ..Recipe::new("paxos") }).unwrap();

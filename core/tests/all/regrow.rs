@@ -6,7 +6,7 @@ use playground_core::registry::{Entry, catalogue};
 use playground_core::session::Session;
 use playground_core::view::Lens;
 
-/// A run with some branches, forked from each other wherever chance has it.
+/// Returns a run with several branches, forked from each other at random steps.
 fn grown(entry: &Entry, seed: u64) -> Box<dyn Session> {
     let mut session = entry.open(&Recipe { seed, ..Recipe::new(entry.meta.slug) }).unwrap();
     let mut chance = Chance::new(seed);

@@ -42,7 +42,7 @@ fn every_value_of_a_slider_is_read_back_and_can_be_undone() {
     assert!(seen > 60, "{seen}");
 }
 
-/// Where a scenario has made a link otherwise than the slider would, it says nothing, and not something false.
+/// A slider shows no value if the links are set in a way that the slider cannot express.
 #[test]
 fn a_slider_does_not_speak_of_links_that_it_can_not_make() {
     let value = |session: &dyn Session| read(session, &session.meta().dials[0], NodeId(0));
@@ -54,7 +54,7 @@ fn a_slider_does_not_speak_of_links_that_it_can_not_make() {
     assert_eq!(value(&*play_to_end(&[sync, "links from n1 to s1 take 10 to 60 ms\n"].concat())), None);
 }
 
-/// How many nodes lead at most at one moment, while the clock of the first leader runs at so many per cent for five seconds. Messages are
+/// How many nodes lead at most at one moment, while the clock of the first leader runs at `percent` % speed for five seconds. Messages are
 /// quick, so that little is left to chance.
 fn leaders_at_most(percent: u64, is_cut_off: bool, seed: u64) -> usize {
     let text = format!(

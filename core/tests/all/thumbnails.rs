@@ -13,7 +13,7 @@ use playground_core::view::{Lens, MemberKind, Stroke, StrokeEnd};
 use std::fmt::Write;
 
 const SOURCE_PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../src/registry/thumbnails.rs");
-/// Messages of a moment, at most: so many are told apart in a picture as small as a stamp.
+/// Maximum number of messages in a thumbnail. More could not be told apart at that size.
 const FLIGHTS_MAX: usize = 16;
 /// Where nothing flies, time passes no longer than this.
 const SILENCE_US: u64 = 4 * MS;

@@ -171,7 +171,7 @@ fn who_moves_messages_about_first_does_not_lose_the_tour() {
     }
 }
 
-/// Whoever comes back in the middle of a tour is told it from there.
+/// A viewer who returns in the middle of a tour continues from that point.
 #[test]
 fn a_tour_is_resumed_where_its_run_stands() {
     for (entry, tour) in tours() {
@@ -209,7 +209,7 @@ fn a_tour_is_resumed_where_its_run_stands() {
     }
 }
 
-/// The viewer does something else than the tour asks for: it says what that comes to, and finds its way back.
+/// If the viewer does something that the tour did not ask for, the tour describes the result and then resumes.
 #[test]
 fn rafts_tour_answers_a_harmless_cut_an_early_heal_and_another_crash() {
     let (entry, tour) = tours().find(|(entry, _)| entry.meta.slug == "raft").unwrap();

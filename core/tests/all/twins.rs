@@ -103,7 +103,7 @@ fn random_faults_find_these_twins() {
 fn random_faults_find_nothing_with_the_rules_in_place() {
     for entry in catalogue().iter().filter(|entry| !entry.meta.twins.is_empty()) {
         let is_protected = |id: &str| entry.meta.twins.iter().any(|twin| twin.breaks == id);
-        // `chaos.rs` plays the same runs of the defaults, but without a Byzantine server.
+        // `chaos.rs` already plays these seeds with the default parameters, but without a Byzantine server.
         let has_liars = !entry.meta.behaviours.is_empty();
         for params in correct_designs(entry).into_iter().filter(|params| has_liars || !params.is_empty()) {
             let failure = random_failures(entry, &params).find(|(broken, ..)| is_protected(broken));

@@ -1,4 +1,4 @@
-//! An action covers every step of which its words are true, or is refused.
+//! A condition that names an action either holds at every step that its words describe, or is refused.
 
 use super::grammar::{RAFT, played, steps_of};
 use crate::support::{entries, is_small};

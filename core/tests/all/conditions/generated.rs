@@ -18,7 +18,7 @@ const RUN_STEPS: u64 = 40;
 const LEAD_STEPS: u64 = 4;
 /// The most claims of each kind that are taken from one run.
 const CLAIMS: usize = 6;
-/// The number of those for which a run is found.
+/// The most claims of each kind that are confirmed by a search, for one run.
 const SEARCHES: usize = 2;
 
 /// Something that a step can show.
@@ -60,14 +60,14 @@ impl Claim {
         }
     }
 
-    /// Returns whether the last of some steps shows this.
+    /// Returns whether the last of `steps` shows this claim.
     fn is_shown(&self, steps: &[Shown]) -> bool {
         match self {
             Self::Both(parts) => parts.iter().all(|part| part.is_shown(steps)),
             Self::Before(parts) => parts[0].is_shown(steps) && parts[1].first_step(steps).is_none(),
             _ => steps[steps.len() - 1].iter().any(|shown| match (self, shown) {
                 (Self::AtLeast(label, least), Self::AtLeast(own, value)) => label == own && value >= least,
-                // A sentence may say more, between the words too.
+                // The step's sentence may have extra words, also between the claim's words.
                 (Self::Action(wanted), Self::Action(said)) => {
                     let mut said = said.split([' ', ',']);
                     wanted
@@ -142,10 +142,10 @@ fn shown_from(session: &mut dyn Session, since: u64) -> Vec<Shown> {
     (since..=session.length()).map(|step| shown_at(session, step)).collect()
 }
 
-/// Plays a run with operations. All but the first also have crashes and losses.
+/// Plays a run with random operations. With every seed but the first, the run also has crashes and lost messages.
 fn random_run(entry: &Entry, seed: u64) -> Box<dyn Session> {
     let (mut session, mut chance) = (entry.open(&Recipe::new(entry.meta.slug)).unwrap(), Chance::new(seed));
-    // A run that is idle, or has had no operation in its first quarter, waits until a node accepts one.
+    // A run that is idle, or has had no operation in its first quarter, waits until a node accepts an operation.
     for _ in 0..10 * RUN_STEPS {
         if session.present() == RUN_STEPS {
             break;
@@ -183,11 +183,11 @@ fn claims(session: &dyn Session, steps: &[Shown]) -> Vec<(usize, Claim)> {
     }
     let mut all = vec![];
     for mut of_kind in by_kind.into_values() {
-        // What a node is or has is no action.
+        // A sentence such as "n1 is …" or "n1 has …" describes a state, not an action.
         of_kind.retain(
             |own| !matches!(own, Claim::Action(text) if matches!(text.split(' ').nth(1), Some("is" | "has"))),
         );
-        // A refusal is no verdict. But a declared role must be accepted.
+        // A refused condition is skipped, because it gives no wrong verdict. But a declared role must be accepted.
         let is_accepted = |(_, own): &(usize, Claim)| {
             matches!(own, Claim::Role(_)) || Predicate::parse(session, &own.condition()).is_ok()
         };
@@ -206,7 +206,7 @@ fn claims(session: &dyn Session, steps: &[Shown]) -> Vec<(usize, Claim)> {
     all
 }
 
-/// Returns the smallest bounds that cover a session's run from step `since` to the current one.
+/// Returns the smallest bounds that cover a session's run from step `since` to the current step.
 fn covering(session: &mut dyn Session, since: u64, condition: &str) -> FindQuery {
     let run = session.recipe_here();
     let count = |counts: fn(&Command) -> bool| {
@@ -223,7 +223,7 @@ fn covering(session: &mut dyn Session, since: u64, condition: &str) -> FindQuery
     }
 }
 
-/// Asks the model checker alone wherever it could give a proof, so that no random run hides a false one.
+/// Asks the model checker alone wherever it could give a proof, so that no random run hides a false proof.
 fn search(entry: &Entry, start: &Recipe, query: &FindQuery) -> FindVerdict {
     let mut options = FindOptions::default();
     options.settings = true;

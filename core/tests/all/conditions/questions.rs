@@ -7,8 +7,8 @@ use playground_core::recipe::Recipe;
 use playground_core::registry::open;
 use playground_core::script::{Aliases, Predicate};
 
-/// The file has a line `SYSTEM: QUESTION` for each. A question that is refused is followed by the first suggestion, with
-/// the words that it leaves out in brackets.
+/// The file has a line `SYSTEM: QUESTION` for each question. A refused question is followed by the first suggestion, with
+/// the words that the suggestion leaves out in brackets.
 fn annotated(file: &str) -> String {
     let mut found = String::new();
     for line in file.lines().filter(|line| !line.starts_with(' ')) {
@@ -26,13 +26,13 @@ fn annotated(file: &str) -> String {
     found
 }
 
-/// The grammar and the names of situations were designed with these at hand.
+/// The grammar and the names of situations were designed with these questions at hand.
 #[test]
 fn questions_parse_or_get_these_suggestions() {
     expect_test::expect_file!["questions.txt"].assert_eq(&annotated(include_str!("questions.txt")));
 }
 
-/// A model wrote these without knowing the language. They measure it only as long as no name or rule is added for one of them.
+/// A model wrote these questions without knowing the language. Adding a name or rule to suit them would spoil the measurement.
 #[test]
 fn unseen_questions_parse_or_get_these_suggestions() {
     expect_test::expect_file!["unseen_questions.txt"]

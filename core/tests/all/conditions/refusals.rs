@@ -1,4 +1,4 @@
-//! What is refused rather than misread, and what a suggestion says about itself.
+//! Conditions that could be misread are refused. Also tests the corrections that a refusal suggests.
 
 use super::grammar::{played, steps_of};
 use playground_core::script::{Aliases, ConditionError, ConditionErrorKind, Predicate, Script};

@@ -1,4 +1,4 @@
-//! Requirements on every protocol of the catalogue, where a new one is picked up, and on some programs.
+//! Checks that run on every system of the catalogue, and on some example programs. A new system is included automatically.
 
 mod frames;
 mod random_commands;
@@ -38,7 +38,7 @@ fn systems() -> impl Iterator<Item = &'static Entry> {
     active_systems().chain(programs.map(program)).chain(built_in_programs())
 }
 
-/// A hand crashes a node twenty steps on; from before that, the run goes on as if nobody had.
+/// A command crashes a node halfway. `leave_alone` before that step starts a branch that equals the run without the crash.
 #[test]
 fn left_alone_a_run_goes_on_without_later_hands() {
     for entry in systems() {
@@ -91,7 +91,7 @@ fn what_is_done_to_a_message_says_to_which() {
         session.command(Command::Delay { message: flight.id, by_us: 20_000 }).unwrap();
         session.command(Command::Duplicate(flight.id)).unwrap();
         let expected = [format!("{capital} is delayed by 20 ms"), format!("{capital} is duplicated")];
-        // From the end of the run, and from before any of it.
+        // The titles are the same whether the session is at the end of the run or at step 0.
         for step in [before + 2, 0] {
             session.seek(step);
             let steps = session.steps(before + 1..before + 3);

@@ -42,7 +42,7 @@ fn no_command_makes_a_program_panic() {
     }
 }
 
-/// Returns the parameters of a seed's run: each twin in turn and then none, in every other round with all features on.
+/// Returns a seed's parameters. Seeds cycle through the twins and the correct protocol; every other cycle turns all features on.
 fn design(entry: &Entry, seed: u64) -> Vec<(String, u64)> {
     let kinds = entry.meta.twins.len() as u64 + 1;
     let twin = entry.meta.twins.get((seed % kinds) as usize);
@@ -56,7 +56,7 @@ fn design(entry: &Entry, seed: u64) -> Vec<(String, u64)> {
     params.into_iter().map(|(id, value)| (id.into(), value)).collect()
 }
 
-/// Gives random commands, a few steps apart. Returns the run as its link reopens it.
+/// Gives random commands, a few steps apart. Returns the session that the run's link opens.
 fn play_randomly(start: &Recipe, commands: u32, name: &str) -> Box<dyn Session> {
     // Names the run if the engine panics.
     println!("{name}");

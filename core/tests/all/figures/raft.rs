@@ -78,7 +78,7 @@ fn a_forgotten_vote_stands_beside_the_second() {
     .assert_eq(&figure("twin-forget-vote", 16));
 }
 
-/// Returns the conclusions of a scenario's steps, each with whether it warns.
+/// Returns the conclusions of a scenario's steps, each with whether the figure is marked as harmful.
 fn conclusions(scenario: &str) -> Vec<(String, bool)> {
     let mut session = open_scenario("raft", scenario);
     let figures = (0..=session.length()).map(|step| {

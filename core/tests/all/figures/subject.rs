@@ -27,7 +27,7 @@ fn values_after(label: &str, text: &str) -> Vec<String> {
         .collect()
 }
 
-/// Returns whether a text gives one of the subject's labels only other values.
+/// Returns whether a text contradicts the step's subject, for example by naming only view 3 when the subject is view 2.
 fn contradicts(text: &str, subject: &StepSubject, frame: &Frame) -> bool {
     subject.parts().iter().any(|(label, value)| {
         let named = values_after(label, text);

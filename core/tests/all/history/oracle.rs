@@ -24,7 +24,7 @@ fn parts(model: ModelKind, operation: &Operation) -> (Value, Value, Option<Value
     (key, input, output)
 }
 
-/// One operation on an object, the naive way. `None`: it would not answer so.
+/// Applies an operation to an object's state. Returns the new state, or `None` if the object would give another answer.
 fn naive(model: ModelKind, held: &Held, operation: &Operation) -> Option<Held> {
     let (key, input, output) = parts(model, operation);
     let now = held.get(&key).cloned().unwrap_or_default();
@@ -149,7 +149,7 @@ fn by_process(before: &Operation, after: &Operation) -> bool {
     before.process == after.process && before.invoked < after.invoked && before.returned().is_some()
 }
 
-/// An order must be one: legal, in time, and of all that must be in it.
+/// Asserts that an order is legal for the model, and respects real time if `in_time`, or else each process's own order.
 fn assert_explains(model: ModelKind, history: &History, order: &[Placed], in_time: bool) {
     let mut held = Held::new();
     for (at, placed) in order.iter().enumerate() {

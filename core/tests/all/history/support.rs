@@ -8,7 +8,7 @@ pub(crate) fn history(script: &str) -> History {
     read(&edn(script), Format::Edn).expect("a history in the short notation")
 }
 
-/// The same as EDN.
+/// Converts a history from the short notation of [`history`] to EDN.
 pub(crate) fn edn(script: &str) -> String {
     let line = |line: &str| {
         let words: Vec<&str> = line.trim().splitn(4, ' ').collect();

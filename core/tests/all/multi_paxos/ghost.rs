@@ -1,4 +1,4 @@
-//! What the ghost can still tell of slots whose votes it has forgotten.
+//! Tests the properties on old slots, whose votes the ghost (the checker's own state) has discarded.
 
 use crate::support::{observe, protocol_with};
 use playground_core::id::NodeId;
@@ -19,7 +19,7 @@ struct Cluster {
 }
 
 impl Cluster {
-    /// Chooses a no-op in 300 slots: the first ten at ballot 2, the others at 4. The ghost has forgotten the votes of 44.
+    /// Chooses a no-op in 300 slots: the first ten at ballot 2, the others at 4. The ghost has forgotten the votes of 44 slots.
     fn after_300_slots() -> Self {
         let mut cluster = Self::default();
         for slot in 1..=300 {

@@ -1,4 +1,4 @@
-//! The clauses that no twin breaks can fail.
+//! A corrupted state breaks the clauses of properties that no twin breaks.
 
 use playground_core::protocols::circuit_breaker::breaker::Phase;
 use playground_core::protocols::circuit_breaker::{CircuitBreaker, Part};

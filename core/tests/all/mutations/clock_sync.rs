@@ -1,10 +1,10 @@
-//! The clauses that no twin breaks can fail.
+//! A corrupted state breaks the clauses of properties that no twin breaks.
 
 use playground_core::protocols::clock_sync::ClockSync;
 use playground_core::protocols::clock_sync::state::State;
 use playground_engine::mutation::Mutant;
 
-/// Lets n1 correct a clock that is so far ahead, and then makes it look as if it had stepped back by that much.
+/// Lets n1 correct a clock that is `by_ms` ahead, and records the correction as a backward step. Returns the broken properties.
 fn stepped_back(manner: &str, by_ms: i64) -> Vec<String> {
     let run = format!(
         "with n 1, algorithm cristian, wrong-ms 0, every-ms 0, correct {manner}

@@ -7,7 +7,7 @@ use playground_core::time::LocalTime;
 use playground_core::toolkit::vector_clock::VectorClock;
 use playground_engine::mutation::Mutant;
 
-/// The properties that break if p2 is corrupted between two pieces of a run.
+/// Plays `before`, corrupts p2 with `change`, and plays `after`. Returns the broken properties.
 fn broken(before: &str, change: impl FnOnce(&mut Process), after: &str) -> Vec<String> {
     Mutant::<Clocks>::after(&format!("with whim-ms 0\n{before}")).mutate("p2", change).then(after).broken()
 }

@@ -1,4 +1,4 @@
-//! The clauses that no twin breaks can fail.
+//! A corrupted state breaks the clauses of properties that no twin breaks.
 
 use playground_core::protocols::failure_detector::FailureDetector;
 use playground_engine::mutation::Mutant;

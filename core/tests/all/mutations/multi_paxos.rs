@@ -9,7 +9,7 @@ use playground_engine::mutation::Mutant;
 fn a_command_that_takes_effect_twice_is_not_linearizable() {
     let add_again = |node: &mut Node| {
         let Node::Server(server) = node else { panic!("it is a server") };
-        // As another client's command, which the session does not filter out.
+        // The command is applied under another client's id, so that it is not discarded as a duplicate.
         server.machine.apply(4, 1, Call::Add { key: 0, by: 5 });
     };
     let mutant =

@@ -4,7 +4,7 @@ use playground_core::protocols::primary_backup::state::Server;
 use playground_core::protocols::primary_backup::{Node, PrimaryBackup};
 use playground_engine::mutation::Mutant;
 
-/// Corrupts a server after all three have logged one write.
+/// Corrupts a server after all three servers have logged one write. Returns the broken properties.
 fn corrupted(name: &str, change: fn(&mut Server)) -> Vec<String> {
     let mutant = Mutant::<PrimaryBackup>::after("until n1 is primary\nc1 puts x 7\nuntil c1 is answered");
     let change = |node: &mut Node| {

@@ -1,4 +1,4 @@
-//! The clauses that no twin breaks can fail, and the checks do not depend on a twin's code.
+//! A corrupted state breaks the clauses of properties that no twin breaks, and the checks do not depend on a twin's code.
 
 use playground_core::protocols::retry::{Part, Retry};
 use playground_core::toolkit::keys::Keys;

@@ -77,7 +77,7 @@ fn liars_on_a_good_network_break_nothing() {
     }
 }
 
-/// Liveness is promised for f liars. One more, who go on with it, can stop everything; honest again, they can't.
+/// Liveness is promised for f Byzantine replicas. With f + 1, progress can stop until they are honest again.
 #[test]
 fn more_liars_than_it_bears_keep_it_from_its_goal_as_long_as_they_lie() {
     let is_stopped = |heal_liars: bool, seed: u64| {

@@ -17,7 +17,7 @@ const PUT: u8 = 0;
 const EQUIVOCATES: u8 = 2;
 const FORGES: u8 = 6;
 
-/// Four replicas, one of them cut off, and the requests of so many clients on their way.
+/// Returns four replicas, of which `lonely` is cut off, with a request in flight from each of `requests` clients.
 fn opened(params: &[(&str, u64)], lonely: u16, requests: u16) -> Box<dyn Session> {
     let mut all = vec![("clients".into(), u64::from(requests)), ("status-ms".into(), 0)];
     all.extend(params.iter().map(|(id, value)| ((*id).into(), *value)));

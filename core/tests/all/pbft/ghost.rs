@@ -1,4 +1,4 @@
-//! What the ghost sees of states that no run reaches.
+//! Tests PBFT's properties on constructed states that no run reaches.
 
 use crate::support::{observe, protocol_with};
 use playground_core::id::NodeId;
@@ -7,7 +7,7 @@ use playground_core::protocols::pbft::machine::{Call, Machine};
 use playground_core::protocols::pbft::state::{Disk, ReplicaDisk};
 use playground_core::protocols::pbft::{Ghost, Pbft};
 
-/// Replicas that have executed nothing they remember, and have a state after each 8 requests.
+/// Returns three crashed replicas. Each has a snapshot at sequence number 8, in which key 0 holds the replica's entry of `values`.
 fn with_states(values: [u32; 3]) -> Nodes<Pbft> {
     let disk = |value: u32| {
         let mut machine = Machine::default();
@@ -18,7 +18,7 @@ fn with_states(values: [u32; 3]) -> Nodes<Pbft> {
     Nodes::unnamed(values.map(disk).to_vec())
 }
 
-/// The same requests, and another state: a correct machine that is not deterministic.
+/// Correct replicas reach different states from the same requests, as they would with a nondeterministic state machine.
 #[test]
 fn a_state_that_differs_at_a_checkpoint_is_seen() {
     let pbft = protocol_with::<Pbft>(&[]);

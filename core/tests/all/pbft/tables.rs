@@ -16,7 +16,7 @@ use playground_core::protocols::pbft::state::{ReplicaDisk, Seq, Slot, View};
 use std::sync::{Arc, LazyLock};
 
 const SEED: u64 = 1;
-/// The keys of more nodes than any case has.
+/// Signing keys for 64 nodes, which is more than any case needs.
 static KEYS: LazyLock<Keys> = LazyLock::new(|| Keys::new(SEED, 64));
 
 #[test]
@@ -48,7 +48,7 @@ fn pbft(params: &[(&str, u64)]) -> Pbft {
     protocol_with::<Pbft>(params).seeded(SEED)
 }
 
-/// `n 4`, or `n 6 rule 2f+1`
+/// Answers a case about quorum sizes, such as `n 4` or `n 6 rule 2f+1`.
 fn quorum(case: &str) -> String {
     let words: Vec<_> = case.split_whitespace().collect();
     let n = number(words[1]);
@@ -63,7 +63,7 @@ fn quorum(case: &str) -> String {
     format!("f = {f}, quorum {quorum}: {safe}, {live}")
 }
 
-/// A request is named by a letter: `a` of the first client's requests.
+/// Returns the request that a letter names: `a` is the first client's first request, and `b` its second.
 fn request(pbft: &Pbft, name: &str) -> Signed<Request> {
     let timestamp = u32::from(name.as_bytes()[0] - b'a') + 1;
     let call = Call::Put { key: 0, value: timestamp };
@@ -81,7 +81,7 @@ fn proposal(pbft: &Pbft, view: u64, seq: u64, name: &str) -> Proposal {
     Proposal { pre_prepare: Signed::new(&KEYS, primary, pre_prepare), request: Some(request) }
 }
 
-/// `n2=a`, or `n2=a@1` of view 1, or `n2=a!` forged
+/// Parses a vote: `n2=a` is n2's vote for request `a` in view 0, `n2=a@1` is in view 1, and `n2=a!` is forged.
 fn vote(pbft: &Pbft, phase: Phase, seq: u64, word: &str) -> Signed<Vote> {
     let (signer, what) = word.split_once('=').unwrap();
     let (what, is_forged) = what.strip_suffix('!').map_or((what, false), |what| (what, true));
@@ -91,7 +91,7 @@ fn vote(pbft: &Pbft, phase: Phase, seq: u64, word: &str) -> Signed<Vote> {
     Signed::with_key_of(&KEYS, key, node(signer), vote)
 }
 
-/// `n 4 a | prepares n2=a n3=a | commits n1=a n2=a n3=a`
+/// Answers a case about certificates, such as `n 4 a | prepares n2=a n3=a | commits n1=a n2=a n3=a`.
 fn certificate(case: &str) -> String {
     let mut parts = case.split('|').map(|part| part.split_whitespace().collect::<Vec<_>>());
     let head = parts.next().unwrap();
@@ -115,7 +115,7 @@ fn certificate(case: &str) -> String {
     clauses.join(", ")
 }
 
-/// `K 4 L 8 stable 4 number 12`
+/// Says whether a sequence number is between the watermarks, for a case such as `K 4 L 8 stable 4 number 12`.
 fn window(case: &str) -> String {
     let words: Vec<_> = case.split_whitespace().collect();
     let pbft = pbft(&[("checkpoint-interval", number(words[1])), ("window", number(words[3]))]);
@@ -125,7 +125,7 @@ fn window(case: &str) -> String {
     format!("{inside} h = {}, H = {}", disk.stable.seq, pbft.high(&disk))
 }
 
-/// `n2 prepared 1=a@0 2=b@0 | n3 stable 4 | n4 prepared 2=c@1`: view-changes to view 9
+/// Answers a case that lists view-changes to view 9, such as `n2 prepared 1=a@0 2=b@0 | n3 stable 4 | n4 prepared 2=c@1`.
 fn new_view(case: &str) -> String {
     let pbft = pbft(&[("n", 4)]);
     let changes: Vec<_> = case.split('|').map(|part| change(&pbft, part)).collect();
@@ -147,7 +147,7 @@ fn new_view(case: &str) -> String {
     if beginning.stable == 0 { chosen } else { format!("after {}: {chosen}", beginning.stable) }
 }
 
-/// `n2 prepared 1=a@0 | n3 | n4 to 8 | O 1=a 2=null`: view-changes, and the pre-prepares that are said to follow
+/// Checks a new-view message, given as view-changes and then pre-prepares: `n2 prepared 1=a@0 | n3 | n4 to 8 | O 1=a 2=null`.
 fn accept_new_view(case: &str) -> String {
     let pbft = pbft(&[("n", 4)]);
     let (changes, proposals) = case.split_once("| O").unwrap();
@@ -165,7 +165,7 @@ fn accept_new_view(case: &str) -> String {
     format!("{valid} of {needed} valid, {verdict}")
 }
 
-/// `n2 stable 4 prepared 5=a@0`: a view-change to view 9; `to 8` to another; `n2!` forged; `stable 4!` with a checkpoint too few
+/// Parses a view-change to view 9, such as `n2 stable 4 prepared 5=a@0`. `to 8` sets another view, and `n2!` forges the signature.
 fn change(pbft: &Pbft, part: &str) -> Signed<ViewChange> {
     let mut words = part.split_whitespace();
     let name = words.next().unwrap();
@@ -185,14 +185,14 @@ fn change(pbft: &Pbft, part: &str) -> Signed<ViewChange> {
     Signed::with_key_of(&KEYS, key, signer, change)
 }
 
-/// `4`: a checkpoint that n1, n2 and n3 have signed; `4!`: without n3
+/// Parses a stable checkpoint: `4` is signed by n1, n2 and n3, and `4!` lacks n3's signature.
 fn stable(word: &str) -> (Seq, Arc<[Signed<Checkpoint>]>) {
     let (seq, signers) = word.strip_suffix('!').map_or((word, 3), |word| (word, 2));
     let body = Checkpoint { seq: number(seq), digest: Digest::of(seq.as_bytes()) };
     (body.seq, (0..signers).map(|at| Signed::new(&KEYS, NodeId(at), body)).collect())
 }
 
-/// `1=a`, `1=null`: a pre-prepare of view 9; `1=a@8` of another view; `1=a/n3` signed by n3
+/// Parses a pre-prepare of view 9, such as `1=a` or `1=null`. `1=a@8` is of view 8, and `1=a/n3` is signed by n3.
 fn again(pbft: &Pbft, word: &str) -> Proposal {
     let (word, signer) = word.split_once('/').unwrap_or((word, "n2"));
     let (word, view) = word.split_once('@').unwrap_or((word, "9"));
@@ -203,7 +203,7 @@ fn again(pbft: &Pbft, word: &str) -> Proposal {
     Proposal { pre_prepare: Signed::new(&KEYS, node(signer), pre_prepare), request }
 }
 
-/// `1=a@0`: prepared by all; `1=a@0!`: with one prepare too few
+/// Parses a prepared certificate: `1=a@0` is for request `a` at number 1 in view 0, and `1=a@0!` has one prepare too few.
 fn prepared(pbft: &Pbft, word: &str) -> PreparedCert {
     let (word, is_short) = word.strip_suffix('!').map_or((word, false), |word| (word, true));
     let (seq, what) = word.split_once('=').unwrap();

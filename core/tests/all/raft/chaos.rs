@@ -46,7 +46,7 @@ fn committed(run: &Run) -> u64 {
     server(run, leaders(run)[0]).commit_index
 }
 
-/// Whether it is so at some time within the next 20 seconds. A server that was removed while it could not hear of it stands
+/// Whether `is_so` holds at some time within the next 20 seconds. A server that was removed while it could not hear of it stands
 /// for election again and again: without check-quorum it disturbs the others for good (thesis §4.2.3), so nobody leads
 /// all the time.
 fn comes_to(run: &mut Run, is_so: impl Fn(&Run) -> bool) -> bool {

@@ -1,6 +1,6 @@
 //! Every future, within bounds, of three Raft servers with each feature in use: no property breaks in any of them.
 //!
-//! Each exploration begins where hands have brought the cluster: a leader, an operation just asked for, and its messages
+//! Each exploration begins where commands have brought the cluster: a leader, an operation just asked for, and its messages
 //! on their way. From there any message may arrive next, any timer may fire, and so many may be lost or servers crash.
 
 use crate::support::{LoopBound, recipe_with};
@@ -26,7 +26,7 @@ const ADD_VOTER: u64 = 2;
 const REMOVE: u64 = 3;
 const CATCH_UP: u64 = 4;
 
-/// A cluster in hand: messages wait until they are delivered.
+/// A cluster in manual mode: messages wait until the test delivers them.
 struct Hand(Box<dyn Session>);
 
 impl Hand {
@@ -90,7 +90,7 @@ impl Hand {
         exploration
     }
 
-    /// All futures within bounds were looked at, so many states, and no property breaks.
+    /// Asserts that the search within `bounds` is complete, visits `distinct` states, and finds no violation.
     fn is_safe(&self, bounds: Bounds, distinct: u64) {
         let exploration = self.explore(bounds);
         let progress = exploration.progress();
@@ -184,7 +184,7 @@ fn a_lease_on_a_clock_that_stands_still_reads_what_is_old() {
 
 const CAREFUL: [(&str, u64); 2] = [("pre-vote", 1), ("check-quorum", 1)];
 
-/// n1 leads, all ask before they begin a term, and the leader steps down if it hears no majority.
+/// Returns a cluster that n1 leads, with pre-vote, check-quorum and the parameters in `more`.
 fn careful(more: &[(&str, u64)]) -> Hand {
     Hand::led(&[&CAREFUL, more].concat())
 }

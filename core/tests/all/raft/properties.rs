@@ -61,7 +61,7 @@ fn up(role: Role, log: Log<Entry>) -> Cell<Node, Disk> {
     }))
 }
 
-/// The verdict of a property after a server's log became the second of two.
+/// Gives `actor` each state of `steps` in turn, and returns the verdict of property `id` after each state.
 fn judged(id: &str, nodes: &mut Nodes<Raft>, actor: NodeId, steps: [Cell<Node, Disk>; 2]) -> [Verdict; 2] {
     let check = Raft::PROPERTIES.iter().find(|property| property.id == id).unwrap().check;
     let (raft, mut ghost) = (protocol_with::<Raft>(&[]), Ghost::default());

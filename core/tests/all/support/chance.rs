@@ -1,6 +1,6 @@
-//! Chance for tests.
+//! Random numbers for tests.
 
-/// SplitMix64: enough chance for a test, and none of the engine's.
+/// A SplitMix64 random number generator, independent of the engine's generator.
 pub(crate) struct Chance(u64);
 
 impl Chance {

@@ -61,12 +61,12 @@ pub(crate) fn entries() -> impl Iterator<Item = &'static Entry> {
     catalogue().iter().filter(is_selected)
 }
 
-/// Whether a scenario has no more nodes than can be looked at after every step.
+/// Returns whether a scenario is small enough to inspect after every step: `n` is at most 200.
 pub(crate) fn is_small(scenario: &Scenario) -> bool {
     scenario.params.iter().all(|(id, count)| *id != "n" || *count <= 200)
 }
 
-/// Any command, most of them possible now, some of them nonsense.
+/// Returns a random command. Most commands are valid in this frame, and some are invalid.
 pub(crate) fn random_command(chance: &mut Chance, meta: &Meta, frame: &Frame) -> Command {
     let nodes = frame.nodes.len() as u64;
     let node = |chance: &mut Chance| NodeId(chance.below(nodes + 1) as u16);

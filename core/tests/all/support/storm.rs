@@ -21,7 +21,7 @@ pub(crate) struct Storm<P: Protocol> {
     pub clients: u16,
     chance: Chance,
     pub broken: BTreeSet<&'static str>,
-    /// Which run it is, and what was broken when.
+    /// Text for a failed assertion: the run's parameters and seed, and each violation with its step.
     pub said: String,
 }
 
@@ -66,7 +66,7 @@ impl<P: Protocol> Storm<P> {
         }
     }
 
-    /// Runs for so many microseconds of simulated time.
+    /// Runs for `us` microseconds of simulated time.
     pub(crate) fn run_for(&mut self, us: u64) {
         let until = self.world.now().after(us);
         let mut bound = LoopBound::default();
@@ -76,7 +76,7 @@ impl<P: Protocol> Storm<P> {
         }
     }
 
-    /// Does a command, if it can be done.
+    /// Applies a command and checks the properties. A refused command is ignored.
     pub(crate) fn command(&mut self, command: Command) {
         if self.world.apply(&Action::Command(command), 0).is_ok() {
             self.judge();
@@ -173,7 +173,7 @@ impl<P: Protocol> Storm<P> {
         world.protocol().view(world.nodes(), node, &Lens::default()).rank == Rank::Leads
     }
 
-    /// About a message that may be in flight: they are numbered in order, less than two to a step.
+    /// Guesses the id of a message in flight. Messages are numbered in order, and a step sends fewer than two on average.
     fn recent(&mut self) -> MessageId {
         let step = self.world.step();
         MessageId(step + self.chance.below(step / 2 + 10))
@@ -190,7 +190,7 @@ impl<P: Protocol> Storm<P> {
         }
     }
 
-    /// A run with a fault after every so many steps, at most.
+    /// Plays a run with random faults, fewer than `steps_max` steps apart.
     pub(crate) fn run(params: &[(&str, u64)], seed: u64, steps_max: u64) -> Self {
         let mut run = Self::new(params, seed);
         for _ in 0..3_000 / steps_max {
