@@ -119,10 +119,7 @@ fn a_refuted_history_gets_a_hint_if_something_else_may_be_behind_it() {
 }
 
 fn answer(options: &str, input: &str) -> Value {
-    let words: Vec<&str> = ["-"].into_iter().chain(options.split(' ')).collect();
-    let (status, answer, error) = support::run("linearizable", &words, input.as_bytes());
-    assert_eq!((status, error.as_str()), (0, ""));
-    serde_json::from_str(&answer).expect("JSON")
+    support::json(&format!("linearizable - {options}"), input)
 }
 
 const VANISHED: &str = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read 1\n1 :invoke :read nil\n1 :ok :read nil\n";

@@ -1,14 +1,12 @@
 //! `quorum sweep`, as a script runs it.
 
-use crate::support::run;
+use crate::support::{self, run};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 /// The answer of `sweep`, as one JSON object.
 fn swept(args: &str) -> Value {
-    let (status, answer, error) = run("sweep", &args.split(' ').collect::<Vec<_>>(), b"");
-    assert_eq!((status, error.as_str()), (0, ""), "{args}");
-    serde_json::from_str(&answer).expect("it is one JSON object")
+    support::json(&format!("sweep {args}"), "")
 }
 
 /// The counts of a histogram, by where buckets begin.

@@ -96,6 +96,11 @@ impl Mounted {
         self.find(selector).text_content().unwrap_or_default()
     }
 
+    /// Returns the value of the first field or list that matches.
+    pub(crate) fn value(&self, selector: &str) -> String {
+        js_sys::Reflect::get(&self.find(selector), &"value".into()).unwrap().as_string().unwrap()
+    }
+
     /// Returns the texts of all elements that match.
     pub(crate) fn texts(&self, selector: &str) -> Vec<String> {
         let nodes = self.root.query_selector_all(selector).unwrap();

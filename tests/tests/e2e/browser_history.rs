@@ -1,8 +1,7 @@
 //! Nothing of the reader's is lost: a run that is replaced comes back, and so does one whose page is loaded again.
 
-use crate::protocols::titled;
 use crate::steps::{
-    at_step, choose, click_text, enter, from_menu, labels, open_run, ready, says, set_value, step,
+    at_step, choose, click_text, enter, from_menu, labels, open_run, ready, says, set_value, step, titled,
     until_gone, until_label,
 };
 use anyhow::{Context, Result};

@@ -1,10 +1,8 @@
 //! Setup: the network, the scenario, faulty variants, parameters and the seed.
 
-use crate::protocols::titled;
-use crate::scenes::any_says;
 use crate::steps::{
-    at_step, choose, click_text, enter, from_menu, open_panel, open_run, ready, says, set_value, texts,
-    until_gone,
+    any_says, at_step, choose, click_text, enter, from_menu, open_panel, open_run, ready, says, set_value,
+    text_of_all, titled, until_gone,
 };
 use anyhow::Result;
 use playground_tests::{Page, Visit};
@@ -44,8 +42,7 @@ fn choose_a_scenario_and_a_faulty_variant(page: &Page) -> Result<()> {
     titled(page, "Leader crash")?;
     page.click(".top-title button")?;
     assert_eq!(page.text("[aria-pressed=true].item")?, "Leader crash");
-    let groups =
-        texts(page, "return [...document.querySelectorAll('.scenarios h2')].map(e => e.textContent)")?;
+    let groups = text_of_all(page, ".scenarios h2")?;
     assert_eq!(groups, ["Start here", "Faults", "Membership", "Faulty variants"]);
     page.key("Escape")?;
     click_text(page, ".twins li:nth-child(3) .quiet", "See it break")?;

@@ -3,21 +3,13 @@
 use crate::element::IDLE_PAGE;
 use crate::lessons::go;
 use crate::loading::switch_to;
-use crate::steps::{axe, click_text, from_header, history_tab, open_check, ready, texts, until_gone};
+use crate::steps::{
+    axe, click_text, fill, focus, from_header, history_tab, open_check, ready, says, text_of_all, texts,
+    until_gone,
+};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 use serde_json::json;
-
-/// Replaces the text of a field, as pasting does.
-pub(crate) fn fill(page: &Page, selector: &str, text: &str) -> Result<()> {
-    page.wait_for(selector)?;
-    page.eval_with(
-        "const field = document.querySelector(arguments[0]); field.value = arguments[1]; \
-         for (const kind of ['input', 'change']) field.dispatchEvent(new Event(kind, {bubbles: true}))",
-        &[json!(selector), json!(text)],
-    )?;
-    Ok(())
-}
 
 /// Waits until a field holds a text.
 fn until_value(page: &Page, selector: &str, text: &str) -> Result<()> {
@@ -53,9 +45,7 @@ fn until_question(page: &Page, question: &str, goal: &str) -> Result<()> {
 
 /// Waits until the form's error contains some words.
 fn until_error(page: &Page, words: &str) -> Result<()> {
-    page.wait_until(&format!(
-        "return document.querySelector('.question-form .lost')?.textContent.includes('{words}')"
-    ))
+    says(page, ".question-form .lost", words)
 }
 
 #[test]
@@ -143,8 +133,7 @@ fn submit_by_enter_and_correct_a_goal_that_is_already_true(page: &Page) -> Resul
 
 fn submit_every_listed_condition(page: &Page) -> Result<()> {
     page.click(".conditions summary")?;
-    let conditions =
-        texts(page, "return [...document.querySelectorAll('.conditions code')].map(e => e.textContent)")?;
+    let conditions = text_of_all(page, ".conditions code")?;
     assert!(conditions.contains(&"violation".to_owned()), "{conditions:?}");
     fill(page, "#question-text", "Q")?;
     for condition in conditions {
@@ -302,7 +291,7 @@ fn draw_events_and_a_message(page: &Page) -> Result<()> {
     // By mouse: an event, and a message from line to line. By keyboard: another event.
     page.click("#spot-0-1")?;
     page.drag(&[page.center("#spot-0-2")?, page.center("#spot-1-3")?, page.center("#spot-1-4")?])?;
-    page.eval("document.querySelector('#spot-2-0').focus()")?;
+    focus(page, "#spot-2-0")?;
     page.key("ArrowRight")?;
     page.key("Enter")?;
     page.wait_until("return document.querySelectorAll('.sketch .event-stamp').length === 4")?;

@@ -1,8 +1,7 @@
 //! In a frame: fewer controls, a poster that waits, a page around that leads.
 
-use crate::protocols::titled;
 use crate::steps::{
-    TOGGLE, axe, from_menu, is_shown, open_run, place, ready, resize, says, step, until_playing,
+    TOGGLE, axe, from_menu, is_shown, open_run, place, ready, resize, says, step, titled, until_playing,
 };
 use anyhow::Result;
 use playground_tests::{Page, Visit};

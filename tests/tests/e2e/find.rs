@@ -102,7 +102,7 @@ fn shorten_an_anomaly_but_no_good_run(page: &Page) -> Result<()> {
     says(page, ".is-found pre", "protocol primary-backup")?;
     axe(page)?;
     open_empty_raft_run(page)?;
-    page.wait_until("return !document.querySelector('.find-verdict')")?;
+    until_gone(page, ".find-verdict")?;
     page.click(".condition-line .button")?;
     says(page, ".find-refused", "Nothing goes wrong in this run so far")
 }

@@ -1,7 +1,8 @@
 //! Verdicts, anomalies and notes, as the page shows them.
 
-use crate::protocols::titled;
-use crate::steps::{at_step, axe, figure_lines, open_panel, open_run, press_until, ready, says, step};
+use crate::steps::{
+    at_step, axe, figure_lines, open_panel, open_run, press_until, ready, says, step, titled,
+};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 

@@ -98,7 +98,7 @@ fn cut_and_heal_a_link(page: &Page) -> Result<()> {
     open_run(page, "raft@174")?;
     // The first scene has a cut of its own.
     page.key("Home")?;
-    page.wait_until("return !document.querySelector('.fence')")?;
+    until_gone(page, ".fence")?;
     page.key("1")?;
     page.wait_for(".node.is-selected")?;
     page.key("k")?;

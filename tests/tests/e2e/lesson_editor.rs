@@ -1,7 +1,6 @@
 //! The editor of lessons, and the index of the course.
 
-use crate::drafts::fill;
-use crate::steps::{axe, click_text, from_header, ready, says, until_gone};
+use crate::steps::{axe, click_text, fill, focus, from_header, ready, says, until_gone, upload};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 use serde_json::json;
@@ -34,11 +33,8 @@ pub(crate) fn source(page: &Page) -> Result<String> {
 }
 
 pub(crate) fn choose_file(page: &Page, input: &str, bytes: &[u8]) -> Result<()> {
-    let script = "const data = new DataTransfer(); data.items.add(new File([new Uint8Array(arguments[1])], 'week1.md')); \
-                  const input = document.querySelector(arguments[0]); input.files = data.files; \
-                  input.dispatchEvent(new Event('change', {bubbles: true}))";
     page.wait_for(input)?;
-    page.eval_with(script, &[json!(input), json!(bytes)]).map(drop)
+    upload(page, input, "week1.md", bytes)
 }
 
 /// Returns a text as Notepad saves it under “Unicode”.
@@ -129,7 +125,7 @@ fn tab_to_the_options_of_the_next_question(page: &Page) -> Result<()> {
     page.click(".option")?;
     page.wait_for(".guide-buttons .primary")?;
     page.key("Tab")?;
-    page.eval("document.querySelector('.guide-buttons .primary').focus()")?;
+    focus(page, ".guide-buttons .primary")?;
     page.key("Enter")?;
     page.wait_until("return document.activeElement.ariaLabel === 'Page 2'")?;
     page.key("Tab")?;

@@ -1,7 +1,6 @@
 //! A lesson's language and formulas on the page, and the copy that its last page saves.
 
-use crate::marking::choose_file;
-use crate::steps::{axe, click_text, from_header};
+use crate::steps::{axe, click_text, from_header, upload};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 use serde_json::json;
@@ -11,7 +10,7 @@ const RUN: &str = "```run\nprotocol raft\nuntil there is a leader\n```\n";
 fn open(page: &Page, markdown: &str) -> Result<()> {
     from_header(page, "Course")?;
     page.wait_for("#lesson-file")?;
-    choose_file(page, "lesson-file", "week1.md", markdown)?;
+    upload(page, "#lesson-file", "week1.md", markdown)?;
     page.wait_for(".lesson-card")
 }
 

@@ -1,6 +1,6 @@
 //! "When did it go wrong?": the likelihood curve.
 
-use crate::steps::{at_step, axe, click_text, ready};
+use crate::steps::{at_step, axe, click_text, focus, ready};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
@@ -45,7 +45,7 @@ fn follow_the_jump_to_the_crash_and_to_a_continuation(page: &Page) -> Result<()>
     page.click(".likelihood-jump text")?;
     at_step(page, 39)?;
     axe(page)?;
-    page.eval("document.querySelector('.likelihood-chart').focus()")?;
+    focus(page, ".likelihood-chart")?;
     page.key("ArrowLeft")?;
     at_step(page, 38)?;
 

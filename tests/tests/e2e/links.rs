@@ -1,8 +1,8 @@
 //! Links: what is copied opens the same step of the same run; what is broken opens the first run and says why.
 
-use crate::drafts::{fill, open_text};
+use crate::drafts::open_text;
 use crate::steps::{
-    at_step, choose, click_text, from_header, from_menu, labels, place, ready, says, step, until_gone,
+    at_step, choose, click_text, fill, from_header, from_menu, labels, place, ready, says, step, until_gone,
 };
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};

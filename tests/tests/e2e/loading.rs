@@ -6,9 +6,8 @@ use crate::element::IDLE_PAGE;
 use crate::errors::enter_sandbox;
 use crate::hosts::{copy_folder, copy_of_site, find_entry};
 use crate::lessons::go;
-use crate::protocols::titled;
 use crate::search_and_history::bound;
-use crate::steps::{at_step, open_check, ready, step, until_gone};
+use crate::steps::{at_step, open_check, ready, says, step, titled, until_gone};
 use anyhow::Result;
 use playground_tests::{Page, Server, Visit, site_folder};
 use serde_json::json;
@@ -72,9 +71,7 @@ fn a_page_that_is_open_during_an_update_does_not_use_the_new_worker() -> Result<
         fs::remove_dir_all(site.join(OLD_WORKER))?;
         copy_folder(&site_folder()?, &site)?;
         open_check(page)?;
-        page.wait_until(
-            "return document.querySelector('.explore')?.textContent.includes('reload the page')",
-        )?;
+        says(page, ".explore", "reload the page")?;
         assert!(!has_requested(page, &new_worker)?);
         titled(page, "ossip")?;
 
@@ -100,9 +97,7 @@ fn a_worker_that_could_not_be_loaded_is_fetched_again_on_request() -> Result<()>
         Visit::wide().still().run_of(&site, "/", "missing-worker", "#raft", |page| {
             ready(page)?;
             open_check(page)?;
-            page.wait_until(
-                "return document.querySelector('.explore')?.textContent.includes('could not be loaded')",
-            )?;
+            says(page, ".explore", "could not be loaded")?;
             fs::write(&file, &content)?;
             assert_eq!(page.text(".explore .start")?, "Try again");
             search(page, 1)?;

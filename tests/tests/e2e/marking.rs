@@ -1,6 +1,6 @@
 //! The marking view.
 
-use crate::steps::{at_step, axe, click_text, from_header, ready, says, texts, until_gone};
+use crate::steps::{at_step, axe, click_text, for_lecturers, ready, says, texts, until_gone, upload};
 use anyhow::{Result, ensure};
 use playground_tests::{Page, Visit};
 use serde_json::json;
@@ -9,17 +9,8 @@ pub(crate) const LESSON: &str = include_str!("../../../docs/examples/lost-write.
 pub(crate) const ANSWERS: &str = include_str!("../../../docs/examples/answers.csv");
 
 pub(crate) fn open_marking(page: &Page) -> Result<()> {
-    from_header(page, "Course")?;
-    click_text(page, ".course button", "For lecturers")?;
-    click_text(page, "dialog button", "Mark homework")?;
+    for_lecturers(page, "Mark homework")?;
     page.wait_for(".marking")
-}
-
-pub(crate) fn choose_file(page: &Page, id: &str, name: &str, text: &str) -> Result<()> {
-    let script = "const [id, name, text] = arguments, input = document.getElementById(id), data = new DataTransfer(); \
-                  data.items.add(new File([text], name)); input.files = data.files; \
-                  input.dispatchEvent(new Event('change', { bubbles: true }))";
-    page.eval_with(script, &[json!(id), json!(name), json!(text)]).map(drop)
 }
 
 pub(crate) fn grade(page: &Page) -> Result<()> {
@@ -44,7 +35,7 @@ fn a_thousand_pasted_rows_fit_a_phone_and_stay_text() {
         page.eval_with(fill, &[json!("#marking-pasted"), json!(rows.repeat(125)), json!("input")])?;
         page.eval_with(fill, &[json!(".marking select"), json!("course/raft.md"), json!("change")])?;
         page.wait_for(".marking-task")?;
-        choose_file(page, "marking-lesson", "week1.md", LESSON)?;
+        upload(page, "#marking-lesson", "week1.md", LESSON)?;
         page.wait_until("return document.querySelector('.marking-task')?.textContent.startsWith('Lose a write')")?;
         // The second click comes before any reply of the worker can.
         page.eval("const button = document.querySelector('.marking-controls .button'); \
@@ -70,7 +61,7 @@ fn files_of_answers_are_graded_filtered_and_saved_and_an_answer_is_opened() {
         ready(page)?;
         open_marking(page)?;
         leave_a_lab_to_the_command(page)?;
-        choose_file(page, "marking-lesson", "week1.md", LESSON)?;
+        upload(page, "#marking-lesson", "week1.md", LESSON)?;
         let link = grade_filter_save_and_reopen(page)?;
         choose_an_unclear_column_and_save_marks_for_canvas(page)?;
         page.goto(&link)?;
@@ -79,16 +70,16 @@ fn files_of_answers_are_graded_filtered_and_saved_and_an_answer_is_opened() {
 }
 
 fn leave_a_lab_to_the_command(page: &Page) -> Result<()> {
-    choose_file(page, "marking-lesson", "lab.md", include_str!("../../../docs/examples/lab-maximum.md"))?;
+    upload(page, "#marking-lesson", "lab.md", include_str!("../../../docs/examples/lab-maximum.md"))?;
     says(page, "dialog [role=alert]", "quorum grade")
 }
 
 /// Returns the link to the first answer.
 fn grade_filter_save_and_reopen(page: &Page) -> Result<String> {
-    choose_file(page, "marking-answers", "answers.xlsx", "PK\u{3}\u{4}")?;
+    upload(page, "#marking-answers", "answers.xlsx", "PK\u{3}\u{4}")?;
     grade(page)?;
     ensure!(page.text(".marking-error")?.starts_with("“answers.xlsx” is a workbook"));
-    choose_file(page, "marking-answers", "answers.csv", ANSWERS)?;
+    upload(page, "#marking-answers", "answers.csv", ANSWERS)?;
     until_gone(page, ".marking-error")?;
     grade(page)?;
     assert_eq!(page.text("#marking-totals")?, "3 of 8 answers passed");
@@ -121,16 +112,11 @@ fn grade_filter_save_and_reopen(page: &Page) -> Result<String> {
 
 fn choose_an_unclear_column_and_save_marks_for_canvas(page: &Page) -> Result<()> {
     let link = ANSWERS.lines().nth(1).and_then(|row| row.rsplit(',').next()).unwrap_or_default();
-    choose_file(
-        page,
-        "marking-answers",
-        "a.csv",
-        &format!("Numero,Vastaus,Palaute\n1001,{link},\n1002,,{link}"),
-    )?;
+    upload(page, "#marking-answers", "a.csv", format!("Numero,Vastaus,Palaute\n1001,{link},\n1002,,{link}"))?;
     says(page, ".marking-file", "a.csv")?;
     page.wait_for("#marking-roster")?;
     let roster = "Student,ID,SIS User ID,SIS Login ID,Section\nA,7,1001,a,S\nB,8,1002,b,S";
-    choose_file(page, "marking-roster", "gradebook.csv", roster)?;
+    upload(page, "#marking-roster", "gradebook.csv", roster)?;
     until_gone(page, "#marking-roster")?;
     grade(page)?;
     assert_eq!(page.text(".marking-columns[open] label")?, "Column 2 “Vastaus” links in 1 of 2 rows");

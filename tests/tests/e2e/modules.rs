@@ -1,9 +1,8 @@
 //! Testing a WebAssembly module in the page.
 
-use crate::drafts::fill;
 use crate::lesson_editor::choose_file;
 use crate::same_verdicts::cli::quorum;
-use crate::steps::{axe, click_text, says};
+use crate::steps::{axe, click_text, fill, says};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 use std::fs::{self, File};

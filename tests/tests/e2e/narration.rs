@@ -1,16 +1,15 @@
 //! The actions that a node offers, and the words that explain the page.
 
-use crate::protocols::titled;
 use crate::steps::{
     TOGGLE, at_step, axe, click_text, from_menu, open_panel, open_run, place, press_until, ready, resize,
-    says, texts, until_gone, until_label,
+    says, text_of_all, texts, titled, until_gone, until_label,
 };
 use anyhow::{Result, ensure};
 use playground_tests::{Page, Visit};
 
 /// The buttons beside what is selected.
 fn buttons(page: &Page) -> Result<Vec<String>> {
-    texts(page, "return [...document.querySelectorAll('.toolbar > button')].map(e => e.textContent)")
+    text_of_all(page, ".toolbar > button")
 }
 
 fn select(page: &Page, digit: &str) -> Result<Vec<String>> {
@@ -80,7 +79,7 @@ fn compare_the_roles_of_paxos(page: &Page) -> Result<()> {
     open_run(page, "paxos@0")?;
     titled(page, "Paxos")?;
     ready(page)?;
-    let names = texts(page, "return [...document.querySelectorAll('.node-name')].map(e => e.textContent)")?;
+    let names = text_of_all(page, ".node-name")?;
     for (at, name) in names.iter().enumerate().take(9) {
         let buttons = select(page, &(at + 1).to_string())?;
         let proposes = buttons.iter().any(|button| button.starts_with("Propose"));
@@ -122,7 +121,7 @@ fn make_n2_lie_and_honest_again(page: &Page) -> Result<()> {
     page.click("#lies .item")?;
     until_label(page, 1, "Byzantine: equivocates")?;
     from_menu(page, "lies", "honest")?;
-    page.wait_until("return !document.querySelector('.node.is-lying')")
+    until_gone(page, ".node.is-lying")
 }
 
 fn ask_n2_through_a_busy_client(page: &Page) -> Result<()> {

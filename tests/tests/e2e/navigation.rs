@@ -3,8 +3,7 @@
 use crate::element::IDLE_PAGE;
 use crate::hosts::copy_of_site;
 use crate::lesson_editor::choose_file;
-use crate::protocols::titled;
-use crate::steps::{axe, click_text, from_header, open_run, ready, says, texts, until_gone};
+use crate::steps::{axe, click_text, from_header, open_run, ready, says, text_of_all, titled, until_gone};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 use std::fs;
@@ -32,8 +31,7 @@ fn the_header_leads_everywhere_from_a_tour_a_lesson_and_a_lab() {
 fn follow_the_header_to_the_editor(page: &Page) -> Result<()> {
     page.click("[popovertarget=main-menu]")?;
     page.wait_for("#main-menu a")?;
-    let labels =
-        texts(page, "return [...document.querySelectorAll('.top :is(a, button)')].map(e => e.textContent)")?;
+    let labels = text_of_all(page, ".top :is(a, button)")?;
     for label in ["Systems", "Course", "Labs", "Your program", "Maelstrom", "Manual"] {
         assert!(labels.iter().any(|own| own == label), "{label}");
     }

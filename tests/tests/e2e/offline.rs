@@ -1,11 +1,9 @@
 //! The site without a network, and as one file. The tests stop their server.
 
-use crate::drafts::fill;
 use crate::errors::enter_sandbox;
 use crate::hosts::{copy_of_site, find_entry};
 use crate::loading::search;
-use crate::protocols::titled;
-use crate::steps::{at_step, click_text, from_header, open_check, ready, step};
+use crate::steps::{at_step, click_text, fill, from_header, open_check, ready, step, titled};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit, site_folder};
 use serde_json::{Value, json};

@@ -1,9 +1,8 @@
 //! No stored work is lost, and a student hands in their own variant.
 
-use crate::drafts::fill;
 use crate::lesson_editor::{choose_file, open_editor, source};
 use crate::lessons::{LESSON, go, open, reach_task, select};
-use crate::steps::{axe, click_text, from_header, says, until_gone};
+use crate::steps::{axe, click_text, fill, from_header, says, until_gone};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 use serde_json::{Value, json};

@@ -1,13 +1,10 @@
 //! Opening protocols by name, and switching between them.
 
-use crate::steps::{at_step, axe, open_check, open_run, ready, says, set_value, step, texts, until_gone};
+use crate::steps::{
+    at_step, axe, open_check, open_run, ready, says, set_value, step, text_of_all, titled, until_gone,
+};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
-
-/// Waits until the title says something.
-pub(crate) fn titled(page: &Page, words: &str) -> Result<()> {
-    says(page, "h1", words)
-}
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
@@ -95,7 +92,7 @@ fn the_same_script_is_compared_on_several_protocols() {
         page.click(".compare .primary")?;
         page.wait_until("return document.querySelectorAll('.compared thead th').length === 4")?;
         says(page, ".compare", "Done.")?;
-        let heads = texts(page, "return [...document.querySelectorAll('.compared thead th')].map(e => e.textContent)")?;
+        let heads = text_of_all(page, ".compared thead th")?;
         assert_eq!(heads, ["Raft", "Multi-Paxos", "Paxos for each command", "PBFT"]);
         let answered = "return [...document.querySelectorAll('.compared tbody tr')][1].textContent";
         assert_eq!(page.eval(answered)?, "Answered20/2020/2020/2020/20");

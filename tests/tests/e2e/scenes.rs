@@ -1,7 +1,9 @@
 //! Scenarios that are played by hand.
 
-use crate::protocols::titled;
-use crate::steps::{at_step, axe, click_text, figure_lines, open_run, place, ready, says, set_value, texts};
+use crate::steps::{
+    any_says, at_step, axe, click_text, figure_lines, focus, open_run, place, ready, says, set_value,
+    text_of_all, titled,
+};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
@@ -36,8 +38,7 @@ fn press_next_until_the_end(page: &Page) -> Result<()> {
 fn read_the_marks_on_the_timeline(page: &Page) -> Result<()> {
     at_step(page, 254)?;
     page.wait_for(".scrubber text")?;
-    let names =
-        texts(page, "return [...document.querySelectorAll('.scrubber text')].map(e => e.textContent)")?;
+    let names = text_of_all(page, ".scrubber text")?;
     assert_eq!(names, ["partition", "heal", "election", "election"]);
     Ok(())
 }
@@ -76,7 +77,7 @@ fn a_switch_plays_the_same_run_under_another_design() {
 
 fn switch_by_keyboard_and_keep_the_sentence_in_sight(page: &Page) -> Result<()> {
     page.wait_for(".switches select")?;
-    page.eval("document.querySelector('.switches select').focus()")?;
+    focus(page, ".switches select")?;
     page.key("ArrowDown")?;
     page.wait_for(".notice")?;
     let [left, _, width, _] = place(page, ".why")?;
@@ -96,11 +97,4 @@ fn switch_who_may_write_and_switch_back(page: &Page) -> Result<()> {
     click_text(page, ".notes summary", "Tables and charts")?;
     click_text(page, ".notes .fold button", "sushi")?;
     says(page, ".why-sentence", "sushi is lost")
-}
-
-/// Waits until the text of any match contains some words.
-pub(crate) fn any_says(page: &Page, selector: &str, words: &str) -> Result<()> {
-    let script =
-        "return [...document.querySelectorAll(arguments[0])].some(e => e.textContent.includes(arguments[1]))";
-    page.wait_until_with(script, &[selector.into(), words.into()])
 }

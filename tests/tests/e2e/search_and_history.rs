@@ -1,9 +1,10 @@
 //! The search for counterexamples, and the check of the clients' history.
 
-use crate::drafts::fill;
 use crate::loading::switch_to;
-use crate::protocols::titled;
-use crate::steps::{axe, click_text, from_header, history_tab, open_check, ready, step, until_gone};
+use crate::steps::{
+    axe, click_text, fill, from_header, history_tab, open_check, ready, says, step, titled, until_gone,
+    upload,
+};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
@@ -188,7 +189,7 @@ fn find_a_random_run_or_be_offered_a_scenario(page: &Page) -> Result<()> {
     page.wait_for(".finding.broken")?;
     page.key("Escape")?;
     page.eval("location.hash = '#gossip/twin-claim-early@0'")?;
-    page.wait_until("return document.querySelector('h1')?.textContent.includes('record versions early')")?;
+    says(page, "h1", "record versions early")?;
     open_check(page)?;
     for (id, value) in [("states", "1000"), ("commands", "0"), ("timeouts", "0"), ("random-runs", "0")] {
         bound(page, id, value)?;
@@ -347,10 +348,6 @@ fn import_the_export_and_then_a_bad_line(page: &Page) -> Result<()> {
 }
 
 fn check_a_log_that_is_not_utf8(page: &Page) -> Result<()> {
-    const CHOOSE: &str = "const data = new DataTransfer(); \
-                          data.items.add(new File(['WARN ', new Uint8Array([0xb4, 0xed]), arguments[0]], 'jepsen.log')); \
-                          const input = document.querySelector('#history-file'); input.files = data.files; \
-                          input.dispatchEvent(new Event('change', {bubbles: true}))";
     let events = [
         ":invoke :write 1",
         ":ok :write 1",
@@ -360,7 +357,7 @@ fn check_a_log_that_is_not_utf8(page: &Page) -> Result<()> {
         ":ok :read nil",
     ];
     let log = events.map(|event| format!("\nINFO jepsen.util: 0 {event}")).concat();
-    page.eval_with(CHOOSE, &[log.as_str().into()])?;
+    upload(page, "#history-file", "jepsen.log", [b"WARN \xb4\xed".as_slice(), log.as_bytes()].concat())?;
     page.wait_for(".verdict.unexplained")?;
     let skipped = "Lines skipped: 1, at line 1. Lines that are not UTF-8, read as Latin-1: 1, at line 1.";
     assert_eq!(page.text("#history-notes")?, skipped);
@@ -375,13 +372,10 @@ fn check_a_log_that_is_not_utf8(page: &Page) -> Result<()> {
 }
 
 fn check_a_file_under_each_option_and_put_it_away(page: &Page) -> Result<()> {
-    const CHOOSE: &str = "const data = new DataTransfer(); data.items.add(new File([arguments[0]], 'swaps.edn')); \
-                          const input = document.querySelector('#history-file'); input.files = data.files; \
-                          input.dispatchEvent(new Event('change', {bubbles: true}))";
     let text =
         "{:process 0, :type :invoke, :f :cas, :value [0 1]}\n{:process 0, :type :ok, :f :cas, :value [0 1]}";
     page.eval("document.querySelector('#history-text').value = 'mine'")?;
-    page.eval_with(CHOOSE, &[text.into()])?;
+    upload(page, "#history-file", "swaps.edn", text)?;
     page.wait_for(".history-error")?;
     assert_eq!(page.text(".history-error")?, "line 1: wanted read or write, found cas");
     assert!(page.text(".history-shown")?.starts_with("swaps.edn"));
@@ -403,7 +397,7 @@ fn check_a_file_under_each_option_and_put_it_away(page: &Page) -> Result<()> {
             .ends_with("Of 1 operation, 1 succeeded, 0 failed and 0 may still take effect.")
     );
     click_text(page, ".history .button", "Paste text instead")?;
-    page.wait_until("return !document.querySelector('.history-shown')")?;
+    until_gone(page, ".history-shown")?;
     assert_eq!(page.eval("return document.querySelector('#history-text').value")?, "mine");
     Ok(())
 }

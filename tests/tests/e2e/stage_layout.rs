@@ -2,7 +2,7 @@
 
 use crate::steps::{
     at_step, axe, choose, focus, from_menu, is_shown, open_panel, open_run, place, ready, resize, settle,
-    texts, until_gone,
+    text_of_all, until_gone,
 };
 use anyhow::{Result, ensure};
 use playground_tests::{Page, Visit};
@@ -72,10 +72,7 @@ fn check_the_title_of_each_scenario(page: &mut Page) -> Result<()> {
     resize(page, DESKTOP.sized(1024, 768))?;
     open_panel(page, "Run")?;
     page.click(".top-title button")?;
-    let titles = texts(
-        page,
-        "return [...document.querySelectorAll('.scenarios [aria-pressed]')].map(e => e.textContent)",
-    )?;
+    let titles = text_of_all(page, ".scenarios [aria-pressed]")?;
     page.key("Escape")?;
     ensure!(titles.len() > 1, "{titles:?}");
     for title in titles {

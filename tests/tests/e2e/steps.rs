@@ -2,7 +2,7 @@
 
 use anyhow::{Context, Result, bail, ensure};
 use playground_tests::{Page, Visit};
-use serde_json::json;
+use serde_json::{Value, json};
 
 /// The button that plays and pauses.
 pub(crate) const TOGGLE: &str = ".playback-buttons .primary";
@@ -162,7 +162,7 @@ pub(crate) fn from_menu(page: &Page, id: &str, words: &str) -> Result<()> {
 /// Presses a button of the header, which may be in its menu.
 pub(crate) fn from_header(page: &Page, label: &str) -> Result<()> {
     page.wait_for(".top")?;
-    let shown = texts(page, "return [...document.querySelectorAll('.top .quiet')].map(e => e.textContent)")?;
+    let shown = text_of_all(page, ".top .quiet")?;
     if shown.iter().any(|own| own == label) {
         click_text(page, ".top .quiet", label)
     } else {
@@ -216,11 +216,64 @@ pub(crate) fn axe(page: &Page) -> Result<()> {
 /// Returns the lines of the figures' text equivalent.
 pub(crate) fn figure_lines(page: &Page) -> Result<Vec<String>> {
     page.wait_for(".figures .drawing > *")?;
-    texts(page, "return [...document.querySelectorAll('.figures .hidden li')].map(e => e.textContent)")
+    text_of_all(page, ".figures .hidden li")
 }
 
 /// Opens the search panel at the model checker's tab.
 pub(crate) fn open_check(page: &Page) -> Result<()> {
     page.key("x")?;
     page.click("#search-tab-check")
+}
+
+/// Waits for a field to be shown, sets its value, and fires `input` and `change`.
+pub(crate) fn fill(page: &Page, selector: &str, text: &str) -> Result<()> {
+    page.wait_for(selector)?;
+    page.eval_with(
+        "const field = document.querySelector(arguments[0]); field.value = arguments[1]; \
+         for (const kind of ['input', 'change']) field.dispatchEvent(new Event(kind, {bubbles: true}))",
+        &[json!(selector), json!(text)],
+    )?;
+    Ok(())
+}
+
+/// Waits until the text of any match contains some words.
+pub(crate) fn any_says(page: &Page, selector: &str, words: &str) -> Result<()> {
+    let script =
+        "return [...document.querySelectorAll(arguments[0])].some(e => e.textContent.includes(arguments[1]))";
+    page.wait_until_with(script, &[selector.into(), words.into()])
+}
+
+/// Waits until the heading of the page contains `words`.
+pub(crate) fn titled(page: &Page, words: &str) -> Result<()> {
+    says(page, "h1", words)
+}
+
+/// Waits until the text of the first match equals `text`.
+pub(crate) fn until_text(page: &Page, selector: &str, text: &str) -> Result<()> {
+    let script = "return document.querySelector(arguments[0])?.textContent === arguments[1]";
+    page.wait_until_with(script, &[selector.into(), text.into()])
+}
+
+/// Returns the text of every match.
+pub(crate) fn text_of_all(page: &Page, selector: &str) -> Result<Vec<String>> {
+    texts(
+        page,
+        &format!("return [...document.querySelectorAll({})].map(e => e.textContent)", json!(selector)),
+    )
+}
+
+/// Puts a file into the file input that matches `input`, without waiting for that input. `content` is a text or bytes.
+pub(crate) fn upload(page: &Page, input: &str, name: &str, content: impl Into<Value>) -> Result<()> {
+    let script = "const [selector, name, content] = arguments; const data = new DataTransfer(); \
+                  data.items.add(new File([Array.isArray(content) ? new Uint8Array(content) : content], name)); \
+                  const input = document.querySelector(selector); input.files = data.files; \
+                  input.dispatchEvent(new Event('change', {bubbles: true}))";
+    page.eval_with(script, &[json!(input), json!(name), content.into()]).map(drop)
+}
+
+/// Opens the course's tools for lecturers, and clicks the button whose text begins with `button`.
+pub(crate) fn for_lecturers(page: &Page, button: &str) -> Result<()> {
+    from_header(page, "Course")?;
+    click_text(page, ".course button", "For lecturers")?;
+    click_text(page, "dialog button", button)
 }

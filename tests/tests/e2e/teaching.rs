@@ -1,6 +1,6 @@
 //! Material for teachers: questions in links, and tours at an address.
 
-use crate::steps::{at_step, axe, click_text, from_header, press_until, ready, says};
+use crate::steps::{at_step, axe, click_text, from_header, press_until, ready, says, until_text};
 use crate::tour::hears;
 use anyhow::Result;
 use playground_tests::{Page, Visit};
@@ -44,7 +44,7 @@ fn make_n3_the_leader(page: &Page) -> Result<()> {
 fn open_a_goal_that_held_only_before_the_link(page: &mut Page) -> Result<()> {
     page.goto(&page.server().url("?question=Who%3F&goal=n1%20is%20follower#raft@174"))?;
     ready(page)?;
-    page.wait_until("return document.querySelector('.question .verdict')?.textContent === 'Not yet.'")
+    until_text(page, ".question .verdict", "Not yet.")
 }
 
 fn open_an_invalid_goal(page: &mut Page) -> Result<()> {
@@ -55,16 +55,11 @@ fn open_an_invalid_goal(page: &mut Page) -> Result<()> {
 
 fn keep_the_answer_across_a_reload(page: &mut Page) -> Result<()> {
     page.goto(&page.server().url("?question=Who%3F&goal=n1%20is%20leader#raft"))?;
-    let has_verdict = |page: &Page, words: &str| {
-        page.wait_until(&format!(
-            "return document.querySelector('.question .verdict')?.textContent === '{words}'"
-        ))
-    };
-    has_verdict(page, "Not yet.")?;
+    until_text(page, ".question .verdict", "Not yet.")?;
     (0..6).try_for_each(|_| page.key("Shift+ArrowRight"))?;
     at_step(page, 25)?;
     page.reload()?;
-    has_verdict(page, "Yes, at step 7.")
+    until_text(page, ".question .verdict", "Yes, at step 7.")
 }
 
 fn share_a_long_question_with_its_run_and_no_other(page: &mut Page) -> Result<()> {
@@ -136,6 +131,6 @@ fn a_tour_has_an_address_and_leads_to_the_next() {
         )?;
         page.click(".tour .primary + .button")?;
         // The next system has to be loaded first.
-        page.wait_until("return document.querySelector('.tour p')?.textContent.includes('tickets')")
+        says(page, ".tour p", "tickets")
     });
 }

@@ -1,9 +1,8 @@
 //! Time: a story opens paused, plays, stops, goes back and forth, and ends.
 
-use crate::protocols::titled;
 use crate::steps::{
     TOGGLE, at_step, click_text, flights, focus, from_menu, place, ready, says, set_value, step, texts,
-    until_label, until_playing,
+    titled, until_label, until_playing,
 };
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};

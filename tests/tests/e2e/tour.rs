@@ -70,7 +70,7 @@ fn cut_and_heal_the_network(page: &Page) -> Result<()> {
     hears(page, "write cat")?;
     hears(page, "back in")?;
     page.click(TURN)?;
-    page.wait_until("return !document.querySelector('.is-turn')")?;
+    until_gone(page, ".is-turn")?;
     hears(page, "cat was never committed")?;
     hears(page, "every later leader has every committed entry")
 }

@@ -1,13 +1,8 @@
 //! The History tool's check of transactions.
 
-use crate::drafts::fill;
-use crate::steps::{axe, click_text, history_tab, ready, texts, until_gone};
+use crate::steps::{axe, click_text, fill, history_tab, ready, text_of_all, until_gone, until_text, upload};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
-
-const CHOOSE: &str = "const data = new DataTransfer(); data.items.add(new File([arguments[0]], 'chosen')); \
-                      const input = document.querySelector('#history-file'); input.files = data.files; \
-                      input.dispatchEvent(new Event('change', {bubbles: true}))";
 
 /// Opens the History tool at its Import tab.
 fn open_import(page: &Page) -> Result<()> {
@@ -28,11 +23,6 @@ fn transaction(process: u32, end: &str, value: &str) -> String {
 fn check(page: &Page, text: &str) -> Result<()> {
     fill(page, "#history-text", text)?;
     page.click(".check-history")
-}
-
-fn until_text(page: &Page, selector: &str, text: &str) -> Result<()> {
-    let script = "return document.querySelector(arguments[0])?.textContent === arguments[1]";
-    page.wait_until_with(script, &[selector.into(), text.into()])
 }
 
 fn until_verdict(page: &Page, verdict: &str) -> Result<()> {
@@ -57,7 +47,7 @@ fn refuse_a_malformed_transaction_with_its_line(page: &Page) -> Result<()> {
         (transaction(0, "ok", "[[:w :x 1] [:w :y 1]]"), transaction(0, "ok", "[[:r :x 1] [:w :y]]"));
     let wanted = "wanted a transaction, such as [[:r x nil] [:append y 1]] or [[:w x 1]], found txn [[:r :x 1] [:w :y]]";
     for (line, text) in [(1, format!("{bad}{good}")), (3, format!("{good}{bad}"))] {
-        page.eval_with(CHOOSE, &[text.into()])?;
+        upload(page, "#history-file", "chosen", text)?;
         until_text(page, ".history-error", &format!("line {line}: {wanted}"))?;
     }
     click_text(page, ".history .button", "Paste text instead")
@@ -96,8 +86,7 @@ fn draw_write_skew_and_allow_it(page: &Page) -> Result<()> {
     click_text(page, ".history .button", "Try write skew")?;
     until_verdict(page, "Violates strict-serializable")?;
     page.wait_for(".cycle-drawing")?;
-    let drawn =
-        texts(page, "return [...document.querySelectorAll('.cycle-drawing text')].map(e => e.textContent)")?;
+    let drawn = text_of_all(page, ".cycle-drawing text")?;
     assert_eq!(
         drawn.join("|"),
         "T1|read key :x as nil|1|write 1 to key :y|2|T2|read key :y as nil|2|write 2 to key :x|1|1|rw|2|rw"
@@ -129,7 +118,7 @@ fn open_a_recording_in_its_viewer(page: &Page) -> Result<()> {
     const RECORDING: &str = r#"{"format":"quorum-recording","version":1}
 {"test":{"workload":"unique-ids","nodes":["n0"],"duration_us":900}}
 {"end":{"reason":"completed"}}"#;
-    page.eval_with(CHOOSE, &[RECORDING.into()])?;
+    upload(page, "#history-file", "chosen", RECORDING)?;
     page.wait_until("return location.hash === '#recording' && document.body.innerText.includes('unique-ids')")
 }
 

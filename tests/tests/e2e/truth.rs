@@ -1,6 +1,6 @@
 //! A node's accessible name, its style and the inspector agree.
 
-use crate::steps::{at_step, ready, step, texts};
+use crate::steps::{at_step, focus, ready, step, texts};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 
@@ -34,7 +34,7 @@ fn label_role_and_style_agree_all_through_the_first_story() {
     Visit::wide().still().run("truth", "?step=0", |page| {
         ready(page)?;
         for at in (0..=254).step_by(17) {
-            page.eval("document.querySelector('.scrubber').focus()")?;
+            focus(page, ".scrubber")?;
             let ahead = at - step(page)?;
             (0..ahead / 10).try_for_each(|_| page.key("PageUp"))?;
             (0..ahead % 10).try_for_each(|_| page.key("ArrowRight"))?;

@@ -1,9 +1,8 @@
 //! Attempts to get round a task's budget of faults, and goals that must last.
 
-use crate::catalogue;
-use crate::{attempt, tasks};
+use crate::{attempt, catalogue, grade, tasks};
 use playground_core::recipe::Recipe;
-use playground_course::lesson::{Checked, GoalStatus, Grade, Grader, Problem, Severity, Task, check};
+use playground_course::lesson::{Checked, GoalStatus, Grader, Problem, Severity, Task, check};
 
 const RAFT: &str = "protocol raft\nuntil there is a leader";
 const BY_HAND: &str = "by hand\nuntil there is a candidate\ncall the candidate new\n\
@@ -16,10 +15,6 @@ fn checked(run: &str, task: &str) -> Checked {
 fn task(run: &str, fields: &str) -> Task {
     let Checked { lesson, diagnostics } = checked(run, fields);
     lesson.unwrap_or_else(|| panic!("{diagnostics:?}")).tasks().next().unwrap().clone()
-}
-
-fn grade(task: &Task, lines: &str) -> Grade {
-    Grader::new(catalogue(), task).unwrap().grade_and_explain(&attempt(task, lines).recipe())
 }
 
 #[test]

@@ -1,18 +1,14 @@
 //! The blocks of a lab, and its handout.
 
-use crate::catalogue;
+use crate::checked;
 use expect_test::expect;
-use playground_course::lesson::{Checked, Lab, check, without_solutions};
+use playground_course::lesson::{Checked, Lab, without_solutions};
 
 const TITLE: &str = "# Lab\n";
 const RUN: &str = "```run\nprotocol raft\n```\n";
 const STARTER: &str = "```js starter\nexport default {};\n```\n";
 const STAGE: &str = "```stage\ntitle: One\n```\n";
 const SECRET: &str = "export default { on: { secret() {} } };";
-
-fn checked(markdown: &str) -> Checked {
-    check(catalogue(), markdown, &mut |_| ())
-}
 
 fn lab(markdown: &str) -> Lab {
     let Checked { lesson, diagnostics } = checked(markdown);

@@ -1,13 +1,9 @@
 //! A lesson's prose: dialects of Markdown, encodings, writing systems and formulas.
 
-use crate::catalogue;
+use crate::checked;
 use crate::handout::{RUN, handout};
-use playground_course::lesson::{Checked, Prose, Tag, check, is_right_to_left};
+use playground_course::lesson::{Checked, Prose, Tag, is_right_to_left};
 use playground_course::text::{decode_lesson, decode_program};
-
-fn checked(markdown: &str) -> Checked {
-    check(catalogue(), markdown, &mut |_| ())
-}
 
 /// Writes each element other than a paragraph as `Tag[content]`.
 fn outline(prose: &[Prose]) -> String {

@@ -15,7 +15,7 @@ mod variants;
 use playground_core::recipe::Recipe;
 use playground_core::registry;
 use playground_core::session::Session;
-use playground_course::lesson::{Task, check};
+use playground_course::lesson::{Checked, Grade, Grader, Task, check};
 
 fn catalogue() -> playground_program::Catalogue {
     playground_quickjs::catalogue(playground_core::registry::catalogue())
@@ -31,7 +31,7 @@ fn open(slug: &str) -> Box<dyn Session> {
 fn tasks(file: &str) -> Vec<Task> {
     playground_quickjs::install();
     let markdown = std::fs::read_to_string(format!("{COURSE}/{file}")).unwrap();
-    check(catalogue(), &markdown, &mut |_| ()).lesson.unwrap().tasks().cloned().collect()
+    checked(&markdown).lesson.unwrap().tasks().cloned().collect()
 }
 
 /// Opens a task's run at its start, and plays lines on it.
@@ -40,4 +40,14 @@ fn attempt(task: &Task, lines: &str) -> Box<dyn Session> {
     session.seek(task.start.length);
     playground_core::script::play_on(&mut *session, lines).unwrap();
     session
+}
+
+/// Checks a lesson, and returns the lesson with its diagnostics.
+fn checked(markdown: &str) -> Checked {
+    check(catalogue(), markdown, &mut |_| ())
+}
+
+/// Grades the attempt that plays `lines` from the start of `task`.
+fn grade(task: &Task, lines: &str) -> Grade {
+    Grader::new(catalogue(), task).unwrap().grade_and_explain(&attempt(task, lines).recipe())
 }

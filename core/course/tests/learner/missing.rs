@@ -1,12 +1,11 @@
 //! What a task says while its goal is not reached.
 
-use crate::catalogue;
-use crate::{attempt, tasks};
+use crate::{grade, tasks};
 use expect_test::expect;
-use playground_course::lesson::{Grader, Task};
+use playground_course::lesson::Task;
 
 fn missing(task: &Task, lines: &str) -> String {
-    Grader::new(catalogue(), task).unwrap().grade_and_explain(&attempt(task, lines).recipe()).missing.unwrap()
+    grade(task, lines).missing.unwrap()
 }
 
 #[test]

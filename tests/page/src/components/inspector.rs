@@ -24,10 +24,6 @@ async fn select_node(page: &Mounted, index: u16) {
     }
 }
 
-fn field_value(page: &Mounted, selector: &str) -> String {
-    js_sys::Reflect::get(&page.find(selector), &"value".into()).unwrap().as_string().unwrap()
-}
-
 #[wasm_bindgen_test]
 async fn a_selected_link_is_described_until_it_is_closed() {
     let page = mount_at_start().await;
@@ -53,25 +49,25 @@ async fn a_click_on_an_event_goes_to_its_step() {
 async fn a_slider_changes_only_the_node_at_which_it_was_moved() {
     let page = mount_at_start().await;
     select_node(&page, 1).await;
-    let untouched = field_value(&page, CLOCK_SLIDER);
+    let untouched = page.value(CLOCK_SLIDER);
     select_node(&page, 0).await;
     page.enter(CLOCK_SLIDER, "50").await;
     page.step().await;
-    assert_eq!(field_value(&page, CLOCK_SLIDER), "50");
+    assert_eq!(page.value(CLOCK_SLIDER), "50");
     select_node(&page, 1).await;
-    assert_eq!(field_value(&page, CLOCK_SLIDER), untouched);
+    assert_eq!(page.value(CLOCK_SLIDER), untouched);
     page.wait_until("the slower clock", || page.run().frame.nodes[0].clock_drift_ppm == -500_000).await;
-    assert_eq!(field_value(&page, CLOCK_SLIDER), untouched);
+    assert_eq!(page.value(CLOCK_SLIDER), untouched);
 }
 
 #[wasm_bindgen_test]
 async fn a_chosen_argument_survives_a_step_but_not_a_change_of_node() {
     let page = mount_at_start().await;
     select_node(&page, 1).await;
-    assert_eq!(field_value(&page, TRANSFER_TARGET), "0");
+    assert_eq!(page.value(TRANSFER_TARGET), "0");
     page.enter(TRANSFER_TARGET, "2").await;
     page.step().await;
-    assert_eq!(field_value(&page, TRANSFER_TARGET), "2");
+    assert_eq!(page.value(TRANSFER_TARGET), "2");
     select_node(&page, 0).await;
-    assert_eq!(field_value(&page, TRANSFER_TARGET), "1");
+    assert_eq!(page.value(TRANSFER_TARGET), "1");
 }

@@ -1,9 +1,10 @@
 //! What users do, and the right result of each task. Some tasks go on in the panel that an earlier task has opened.
 
-use crate::drafts::fill;
 use crate::lesson_editor::choose_file;
 use crate::marking::{ANSWERS, LESSON, grade};
-use crate::steps::{click_text, from_header, from_menu, history_tab, ready, says};
+use crate::steps::{
+    click_text, fill, for_lecturers, from_header, from_menu, history_tab, ready, says, upload,
+};
 use anyhow::Result;
 use playground_tests::Page;
 
@@ -45,12 +46,6 @@ pub(super) fn stored_marks(page: &Page) -> Result<String> {
     Ok(page
         .eval("return Object.entries(localStorage).filter(([key]) => key.includes('lab-results'))")?
         .to_string())
-}
-
-fn for_lecturers(page: &Page, button: &str) -> Result<()> {
-    from_header(page, "Course")?;
-    click_text(page, ".course button", "For lecturers")?;
-    click_text(page, "dialog button", button)
 }
 
 pub(super) const QUESTIONS: Task = Task {
@@ -232,7 +227,7 @@ pub(super) const CHOOSE_HOMEWORK: Task = Task {
 
 pub(super) const GRADE: Task = Task {
     start: |page| {
-        crate::marking::choose_file(page, "marking-answers", "answers.csv", ANSWERS)?;
+        upload(page, "#marking-answers", "answers.csv", ANSWERS)?;
         grade(page)
     },
     panel: ".marking",

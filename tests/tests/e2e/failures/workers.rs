@@ -2,10 +2,9 @@
 
 use super::tasks::*;
 use super::{VISIT, open, retry_in, wait_for_retry};
-use crate::drafts::fill;
 use crate::element::IDLE_PAGE;
 use crate::modules::reopened_dialog_says;
-use crate::steps::{ready, says};
+use crate::steps::{fill, ready, says};
 use anyhow::{Context, Result};
 use playground_tests::Page;
 use std::collections::BTreeSet;

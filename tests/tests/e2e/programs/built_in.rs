@@ -1,13 +1,12 @@
 //! The systems that are programs, as members of the catalogue.
 
 use super::{VISIT, in_editor, status, type_at};
-use crate::drafts::fill;
 use crate::lesson_editor::open_editor;
 use crate::lessons::go;
 use crate::loading::switch_to;
 use crate::npm_package::node;
 use crate::offline::{save_run, wait_until_stored};
-use crate::steps::{at_step, click_text, from_menu, ready, says};
+use crate::steps::{at_step, click_text, fill, from_menu, ready, says};
 use anyhow::Result;
 use playground_tests::Page;
 

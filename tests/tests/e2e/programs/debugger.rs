@@ -1,7 +1,7 @@
 //! The debugger: from a failure's evidence to the line that caused it.
 
 use super::{EDITOR, FLOOD, VISIT, find_lost_value, in_editor, open_source, status};
-use crate::steps::{at_step, axe, click_text, says, texts};
+use crate::steps::{at_step, axe, click_text, says, text_of_all, texts};
 use anyhow::Result;
 use playground_tests::Page;
 
@@ -24,10 +24,6 @@ const TOO_LARGE: &str = r#"export default {
   faults: [],
   always: { small: ([, { state }]) => state.number < 5 },
 };"#;
-
-fn text_of_all(page: &Page, selector: &str) -> Result<Vec<String>> {
-    texts(page, &format!("return [...document.querySelectorAll('{selector}')].map(own => own.textContent)"))
-}
 
 fn open_failure(page: &Page) -> Result<()> {
     status(page, "Nothing fails")?;

@@ -1,9 +1,8 @@
 //! The viewer of recordings.
 
-use crate::marking::choose_file;
 use crate::steps::{
-    TOGGLE, at_step, axe, click_text, from_header, labels, open_panel, press_until, ready, texts, until_gone,
-    until_label,
+    TOGGLE, at_step, axe, click_text, from_header, labels, open_panel, press_until, ready, text_of_all,
+    until_gone, until_label, until_text, upload,
 };
 use anyhow::{Result, ensure};
 use playground_tests::{Page, Visit};
@@ -17,7 +16,7 @@ const WRITE_SKEW: &str = include_str!("write-skew.edn");
 
 fn open(page: &Page, recording: &str) -> Result<()> {
     page.wait_for(".recording-drop")?;
-    choose_file(page, "recording-file", "run.jsonl", recording)?;
+    upload(page, "#recording-file", "run.jsonl", recording)?;
     page.wait_for(".recording .node")
 }
 
@@ -25,11 +24,6 @@ fn drop_file(page: &Page, name: &str, text: &str) -> Result<()> {
     let script = "const dataTransfer = new DataTransfer(); dataTransfer.items.add(new File([arguments[1]], arguments[0])); \
                   document.querySelector('.figure').dispatchEvent(new DragEvent('drop', { bubbles: true, dataTransfer }))";
     page.eval_with(script, &[json!(name), json!(text)]).map(drop)
-}
-
-fn shows(page: &Page, selector: &str, text: &str) -> Result<()> {
-    let script = "return document.querySelector(arguments[0])?.textContent === arguments[1]";
-    page.wait_until_with(script, &[json!(selector), json!(text)])
 }
 
 #[test]
@@ -62,11 +56,11 @@ fn follow_the_lost_value_to_the_partition(page: &Page) -> Result<()> {
     axe(page)?;
 
     click_text(page, ".recording-finding button", "Follow 17")?;
-    shows(page, ".why-sentence", "n0 receives broadcast from c1.")?;
-    shows(page, ".recording-follow output", "Seen so far at 1 of 3 nodes")?;
+    until_text(page, ".why-sentence", "n0 receives broadcast from c1.")?;
+    until_text(page, ".recording-follow output", "Seen so far at 1 of 3 nodes")?;
     (0..4).try_for_each(|_| page.key("ArrowRight"))?;
-    shows(page, ".why-sentence", "The gossip from n0 to n2 is lost in a partition.")?;
-    shows(page, ".recording-follow output", "Seen so far at 2 of 3 nodes")?;
+    until_text(page, ".why-sentence", "The gossip from n0 to n2 is lost in a partition.")?;
+    until_text(page, ".recording-follow output", "Seen so far at 2 of 3 nodes")?;
     assert_eq!((page.count(".stage-svg .fence")?, labels(page)?[1].as_str()), (1, "n1, has had the value"));
     click_text(page, ".picture-choice button", "Space-time")?;
     page.wait_for(".lane-name")?;
@@ -81,7 +75,7 @@ fn follow_the_lost_value_to_the_partition(page: &Page) -> Result<()> {
     let first_point = "const e = document.querySelector('.latencies'), [x, y] = e.getAttribute('d').match(/[\\d.]+/g); \
                        const box = e.closest('svg').getBoundingClientRect(); return [box.x + +x, box.y + +y]";
     page.drag(&[serde_json::from_value(page.eval(first_point)?)?])?;
-    shows(page, ".side .heading h2", "broadcast")
+    until_text(page, ".side .heading h2", "broadcast")
 }
 
 #[test]
@@ -99,7 +93,7 @@ fn a_recording_opens_beside_a_run_and_a_lost_value_is_followed() {
         page.click(".more-controls .start")?;
         at_step(page, 0)?;
         page.click(".more-controls .theme")?;
-        shows(page, ".more-controls .theme", "Theme: light")
+        until_text(page, ".more-controls .theme", "Theme: light")
     });
 }
 
@@ -137,8 +131,8 @@ fn open_addresses_and_cancel_a_slow_one(page: &mut Page) -> Result<()> {
     ensure!(page.text(".recording-error")?.contains("is not on this site"));
     page.server().mount("/runs/", &Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/e2e/recordings"));
     page.goto(&page.server().url("?recording=runs/lost.jsonl&maelstrom-verdict=unknown"))?;
-    shows(page, ".recording-theirs b", "Unknown")?;
-    shows(page, "h1", "Recording · broadcast")?;
+    until_text(page, ".recording-theirs b", "Unknown")?;
+    until_text(page, "h1", "Recording · broadcast")?;
 
     page.server().answer_with("/slow", "");
     page.goto(&page.server().url("?recording=slow#recording"))?;
@@ -150,14 +144,14 @@ fn reach_a_value_a_body_and_standard_error_by_keyboard(page: &Page) -> Result<()
     press_until(page, "Tab", "return document.activeElement.ariaLabel === 'n0'")?;
     page.key("Enter")?;
     page.key("Shift+ArrowRight")?;
-    shows(page, ".why-sentence", "A partition: n2 is cut off from n0 and n1.")?;
-    shows(page, ".recording-log .now pre", "got 16")?;
-    shows(page, ".recording-log .ahead pre", "got <b>17</b>")?;
+    until_text(page, ".why-sentence", "A partition: n2 is cut off from n0 and n1.")?;
+    until_text(page, ".recording-log .now pre", "got 16")?;
+    until_text(page, ".recording-log .ahead pre", "got <b>17</b>")?;
     axe(page)?;
     page.key("c")?;
     ensure!(page.text(".notice p")?.starts_with("A recording can't be changed, forked or searched"));
     page.key("l")?;
-    shows(page, ".notice p", "A recording can't be shared as a link. Send its file.")?;
+    until_text(page, ".notice p", "A recording can't be shared as a link. Send its file.")?;
     page.key("?")?;
     ensure!(page.text("dialog .keys")?.contains("stop following a value"));
     axe(page)?;
@@ -170,18 +164,18 @@ fn reach_a_value_a_body_and_standard_error_by_keyboard(page: &Page) -> Result<()
         page.key("Enter")
     };
     follow("99")?;
-    shows(page, ".recording-follow output", "No message or operation has this value.")?;
+    until_text(page, ".recording-follow output", "No message or operation has this value.")?;
     at_step(page, 7)?;
     follow("16")?;
     at_step(page, 1)?;
     press_until(page, "Tab", "return document.activeElement.textContent === 'Details'")?;
     page.key("Enter")?;
-    shows(page, ".side pre", "{\n  \"type\": \"broadcast\",\n  \"message\": 16\n}")?;
+    until_text(page, ".side pre", "{\n  \"type\": \"broadcast\",\n  \"message\": 16\n}")?;
     axe(page)?;
     page.key("Escape")?;
     page.key(" ")?;
     at_step(page, 18)?;
-    shows(page, TOGGLE, "Replay")
+    until_text(page, TOGGLE, "Replay")
 }
 
 #[test]
@@ -211,13 +205,13 @@ fn drop_a_crash_and_search_its_log(page: &Page) -> Result<()> {
     file.extend(logs.chain([end]).map(|record| format!("{record}\n")));
     drop_file(page, "crash.recording.gz", &file)?;
     click_text(page, ".side button", "Show its standard error")?;
-    shows(page, ".recording-log .now pre", "fatal error: concurrent map writes")?;
+    until_text(page, ".recording-log .now pre", "fatal error: concurrent map writes")?;
     page.click(".recording-search input")?;
     page.type_text("NE 400")?;
-    shows(page, ".recording-search + .fine", "Found in 1 of 503 lines.")?;
+    until_text(page, ".recording-search + .fine", "Found in 1 of 503 lines.")?;
     axe(page)?;
     page.click(".recording-log button")?;
-    shows(page, ".recording-log .now + li pre", "goroutine 401 [running]")
+    until_text(page, ".recording-log .now + li pre", "goroutine 401 [running]")
 }
 
 fn open_a_store_with_both_verdicts_and_a_cycle(page: &Page) -> Result<()> {
@@ -234,13 +228,7 @@ fn open_a_store_with_both_verdicts_and_a_cycle(page: &Page) -> Result<()> {
     });
     page.eval_with(choose, &[json!(runs), files])?;
     page.wait_for(".recording-runs")?;
-    assert_eq!(
-        texts(
-            page,
-            "return [...document.querySelectorAll('.recording-runs button')].map(e => e.textContent)"
-        )?,
-        runs
-    );
+    assert_eq!(text_of_all(page, ".recording-runs button")?, runs);
     click_text(page, ".recording-runs button", runs[1])?;
     until_gone(page, "dialog")?;
     assert_eq!(
@@ -248,16 +236,16 @@ fn open_a_store_with_both_verdicts_and_a_cycle(page: &Page) -> Result<()> {
         ["Invalid", "Valid"]
     );
     page.click(".node .node-card")?;
-    shows(page, ".recording-log", "started")?;
+    until_text(page, ".recording-log", "started")?;
     page.key("Escape")?;
     click_text(page, ".recording-finding button", "Show the cycle")?;
     page.wait_for(".cycle-drawing")?;
     assert_eq!(page.count(".cycle-reasons li")?, 2);
-    shows(page, ".recording-evidence button", "0.003 s · n0: read key 1 as [], append 7 to key 2 → ok")?;
+    until_text(page, ".recording-evidence button", "0.003 s · n0: read key 1 as [], append 7 to key 2 → ok")?;
     axe(page)?;
     press_until(page, "Tab", "return document.activeElement.ariaLabel === 'Consistency model'")?;
     page.key("ArrowUp")?;
-    shows(page, ".recording-verdict h2", "Valid")?;
+    until_text(page, ".recording-verdict h2", "Valid")?;
     page.wait_until("return document.activeElement.value === 'strong-snapshot-isolation'")
 }
 
@@ -265,9 +253,9 @@ fn name_a_workload_that_the_history_does_not_reveal(page: &Page) -> Result<()> {
     let history = "{:time 1000, :type :invoke, :process 0, :f :read, :value nil}\n\
                    {:time 2000, :type :ok, :process 0, :f :read, :value 0}";
     open_file_dialog(page)?;
-    choose_file(page, "recording-file", "history.edn", history)?;
+    upload(page, "#recording-file", "history.edn", history)?;
     click_text(page, ".recording-runs button", "pn-counter")?;
-    shows(page, "h1", "Recording · pn-counter")
+    until_text(page, "h1", "Recording · pn-counter")
 }
 
 fn render_only_a_few_of_200_000_events(page: &Page) -> Result<()> {
@@ -278,10 +266,10 @@ fn render_only_a_few_of_200_000_events(page: &Page) -> Result<()> {
     until_gone(page, "dialog")?;
     open_panel(page, "Events")?;
     page.click(".scrubber")?;
-    shows(page, ".legend li", "in flight (the latest 100)")?;
+    until_text(page, ".legend li", "in flight (the latest 100)")?;
     page.key("End")?;
-    shows(page, ".readout b", "200018")?;
-    shows(page, ".event.now .title", "The test ends.")?;
+    until_text(page, ".readout b", "200018")?;
+    until_text(page, ".event.now .title", "The test ends.")?;
     ensure!(page.count(".event")? < 30, "only the visible rows and a few more are rendered");
     Ok(())
 }

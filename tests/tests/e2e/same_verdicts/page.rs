@@ -4,7 +4,7 @@ use super::Answer;
 use super::questions::{QUESTIONS, Question, RAFT, history};
 use crate::loading::switch_to;
 use crate::marking;
-use crate::steps::{at_step, click_text, history_tab, ready, texts, until_gone};
+use crate::steps::{at_step, click_text, history_tab, ready, text_of_all, texts, until_gone, upload};
 use anyhow::{Context, Result, bail};
 use playground_tests::{Page, Visit};
 use serde_json::json;
@@ -172,10 +172,7 @@ fn sweep(page: &Page) -> Result<Answer> {
         "return document.querySelector(arguments[0]).value === arguments[1]",
         &[json!(METRIC), option],
     )?;
-    let cells = texts(
-        page,
-        "return [...document.querySelectorAll('.swept .measured tbody td')].map(e => e.textContent)",
-    )?;
+    let cells = text_of_all(page, ".swept .measured tbody td")?;
     let [runs, p50, p90, p99, mean, ..] = cells.as_slice() else { bail!("too few statistics: {cells:?}") };
     let count = runs.trim_end_matches(" of 100");
     let verdict = format!("{count} values: p50 {p50}, p90 {p90}, p99 {p99}, mean {mean}");
@@ -184,8 +181,8 @@ fn sweep(page: &Page) -> Result<Answer> {
 
 fn grade(page: &Page) -> Result<Answer> {
     marking::open_marking(page)?;
-    marking::choose_file(page, "marking-lesson", "lost-write.md", marking::LESSON)?;
-    marking::choose_file(page, "marking-answers", "answers.csv", marking::ANSWERS)?;
+    upload(page, "#marking-lesson", "lost-write.md", marking::LESSON)?;
+    upload(page, "#marking-answers", "answers.csv", marking::ANSWERS)?;
     marking::grade(page)?;
     let text = page.text(".marking-table")?;
     // Each cell has a tick or a cross, and then the result.

@@ -1,7 +1,7 @@
 //! Every page of every lesson. On a phone, its main parts must also fit on one screen.
 
 use super::{DESKTOP, Screen, flaws, parts_off_screen};
-use crate::steps::{at_step, texts};
+use crate::steps::{at_step, text_of_all};
 use anyhow::Result;
 use playground_tests::Page;
 
@@ -63,7 +63,7 @@ fn check_pages(page: &Page, screen: Screen) -> Result<Vec<String>> {
 fn open_course(page: &Page) -> Result<Vec<String>> {
     page.eval("location.hash = 'course'")?;
     page.wait_for(".course-lesson b")?;
-    texts(page, "return [...document.querySelectorAll('.course-lesson b')].map(e => e.textContent)")
+    text_of_all(page, ".course-lesson b")
 }
 
 fn open_lesson(page: &Page, index: usize, title: &str) -> Result<()> {

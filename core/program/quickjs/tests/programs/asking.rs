@@ -1,7 +1,7 @@
 //! What can be asked about a program: its sentences, nested fields, anomalies and questions.
 
-use crate::{load, play, with_handler};
-use playground_core::script::{Predicate, Script};
+use crate::{load, play, play_system, with_handler};
+use playground_core::script::Predicate;
 use playground_core::session::Session;
 
 /// Checks conditions at the end of a run: those that hold, those that do not, and those that are refused. `; ` separates them.
@@ -16,14 +16,6 @@ fn check(session: &dyn Session, lists: [&str; 3]) {
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
-}
-
-fn system(lines: &str) -> Box<dyn Session> {
-    playground_quickjs::install();
-    let mut session =
-        Script::parse(&format!("protocol {}", lines.replace("; ", "\n"))).unwrap().play().unwrap().session;
-    session.seek(session.length());
-    session
 }
 
 fn after(body: &str) -> Box<dyn Session> {
@@ -88,7 +80,7 @@ fn a_path_names_a_typed_part_of_a_field() {
 #[test]
 fn swim_says_who_suspects_whom() {
     check(
-        &*system("swim; with n 3; crash n3; until n1, n2 confirm n3 as failed"),
+        &*play_system("swim; with n 3; crash n3; until n1, n2 confirm n3 as failed"),
         [
             "n1 suspects n3; n2 suspects n3; members.n3.status of n1 is failed",
             "n1 suspects n2; a running node is suspected; n2 confirms n3 as failed without n2 suspects n3",
@@ -96,7 +88,7 @@ fn swim_says_who_suspects_whom() {
         ],
     );
     check(
-        &*system("swim; with n 3; pause n3; until a server suspects n3"),
+        &*play_system("swim; with n 3; pause n3; until a server suspects n3"),
         ["a running node is suspected", "", ""],
     );
 }
@@ -104,7 +96,7 @@ fn swim_says_who_suspects_whom() {
 #[test]
 fn the_other_systems_can_be_asked_in_their_own_words() {
     check(
-        &*system("byzantine-generals; with commander traitor, lies split; run at most 1 s"),
+        &*play_system("byzantine-generals; with commander traitor, lies split; run at most 1 s"),
         [
             "g2 obeys attack; g1 tells g2 attack; g1 tells g3 retreat",
             "g2 obeys retreat; g1 tells g2 retreat; g1 tells g3 attack",
@@ -112,7 +104,7 @@ fn the_other_systems_can_be_asked_in_their_own_words() {
         ],
     );
     check(
-        &*system(
+        &*play_system(
             "hash-ring; with members 2; run at most 1 s; s2 leaves; run at most 1 s; s2 joins; s1 leaves; run at most 1 s",
         ),
         [
@@ -122,7 +114,7 @@ fn the_other_systems_can_be_asked_in_their_own_words() {
         ],
     );
     check(
-        &*system("snapshot; with trades 0; p2 pays p1 20; p1 snapshots; run at most 1 s"),
+        &*play_system("snapshot; with trades 0; p2 pays p1 20; p1 snapshots; run at most 1 s"),
         [
             "p1 receives $20 from p2; p1 records 20 as in transit",
             "p1 receives $2; p1 records 100 as in transit",
@@ -135,16 +127,18 @@ fn the_other_systems_can_be_asked_in_their_own_words() {
 fn a_chain_detects_stale_reads_and_lost_writes() {
     let written = "chain; s1 writes 0 1; run 100 ms";
     check(
-        &*system(&format!("{written}; s1 writes 0 2; s3 reads 0; s3 reads 1; crash s3; run 1 s; s2 reads 0")),
+        &*play_system(&format!(
+            "{written}; s1 writes 0 2; s3 reads 0; s3 reads 1; crash s3; run 1 s; s2 reads 0"
+        )),
         ["", "an anomaly", ""],
     );
     let removed = "isolate s3; run 1 s; s1 writes 0 2; run 100 ms; s3 reads 0; s2 reads 0; s3 reads 0";
     check(
-        &*system(&format!("{written}; {removed}")),
+        &*play_system(&format!("{written}; {removed}")),
         ["a read is stale twice", "an acknowledged write is lost", ""],
     );
     check(
-        &*system(&format!("{written}; crash s3; disk of s3 is wiped")),
+        &*play_system(&format!("{written}; crash s3; disk of s3 is wiped")),
         ["an acknowledged write is lost", "a read is stale", ""],
     );
 }

@@ -134,7 +134,7 @@ fn a_search_violates_an_assumption_only_if_the_user_allows_the_fault_and_then_sa
 
 #[test]
 fn a_search_does_not_avoid_what_the_users_settings_permit() {
-    let start = crate::system_pictures::play("quorum; with r 1, w 1").recipe();
+    let start = crate::play_system("quorum; with r 1, w 1").recipe();
     let report = answer(start, "a read is stale", &Bounds::default());
     assert!(report.answer().starts_with("This can happen: "), "{}", report.answer());
 }

@@ -28,7 +28,7 @@ mod transactions;
 mod workloads;
 
 use playground_core::recipe::Recipe;
-use playground_core::script::play_on;
+use playground_core::script::{Script, play_on};
 use playground_core::session::Session;
 use playground_program::{Program, ProgramError};
 use playground_service::Task;
@@ -57,7 +57,12 @@ fn start(source: &str) -> Recipe {
 
 /// Plays lines of the run language, which semicolons separate.
 fn play(source: &str, lines: &str) -> Box<dyn Session> {
-    let mut session = playground_core::registry::open(&start(source)).unwrap();
+    play_from(&start(source), lines)
+}
+
+/// Opens `recipe` and plays `lines`, which semicolons separate.
+fn play_from(recipe: &Recipe, lines: &str) -> Box<dyn Session> {
+    let mut session = playground_core::registry::open(recipe).unwrap();
     play_on(&mut *session, &lines.replace("; ", "\n")).unwrap_or_else(|error| panic!("{lines}: {error}"));
     session
 }
@@ -101,4 +106,13 @@ fn with_handler(top: &str, body: &str) -> String {
         "{top}\nexport default {{ nodes: 1, state: {{ x: 0 }}, start: (node) => node.setTimer('tick', 5), timers: {{\n\
          tick(node) {{\n{body}\n}} }}, on: {{ ping(node, msg) {{ node.send('n1', msg); node.send('n1', msg) }} }} }}"
     )
+}
+
+/// Plays a run text that begins with a system's slug. Semicolons separate its lines.
+fn play_system(text: &str) -> Box<dyn Session> {
+    playground_quickjs::install();
+    let text = format!("protocol {}", text.replace("; ", "\n"));
+    let mut session = Script::parse(&text).unwrap().play().unwrap().session;
+    session.seek(session.length());
+    session
 }

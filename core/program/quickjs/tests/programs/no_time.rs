@@ -1,7 +1,6 @@
 //! Runs in which no time passes, as in the model checker or when a user steps by hand. All calls then have equal times.
 
-use crate::system_pictures::play;
-use crate::{catalogue, failure, load};
+use crate::{catalogue, failure, load, play_system};
 use playground_core::recipe::Recipe;
 use playground_core::registry::Entry;
 use playground_core::session::Session;
@@ -104,5 +103,5 @@ fn these_runs_break_a_property_that_orders_calls_by_time_but_not_one_that_uses_s
 #[test]
 fn a_spanner_write_does_not_come_after_itself() {
     let run = "spanner; with noCommitWait on; c1 writes x; deliver c1 -> s1 COMM; fire s1 paxos; deliver s1 -> c1 CO2";
-    assert_eq!(failure(&*play(run)), "");
+    assert_eq!(failure(&*play_system(run)), "");
 }

@@ -1,25 +1,15 @@
 //! What the pictures of the built-in programs say at their turning points.
 
+use crate::play_system;
 use crate::topology::describe;
 use expect_test::expect;
-use playground_core::script::Script;
-use playground_core::session::Session;
 use playground_core::view::Lens;
 use playground_core::view::figure::FigureBody;
 use playground_core::view::figure::grid::Look;
 
-/// Plays a run text that begins with a system's slug. Semicolons separate its lines.
-pub(crate) fn play(text: &str) -> Box<dyn Session> {
-    playground_quickjs::install();
-    let text = format!("protocol {}", text.replace("; ", "\n"));
-    let mut session = Script::parse(&text).unwrap().play().unwrap().session;
-    session.seek(session.length());
-    session
-}
-
 /// Describes the topology and the figure at the end of a run.
 fn screen(text: &str) -> String {
-    let mut session = play(text);
+    let mut session = play_system(text);
     let figure = session.figures().remove(0);
     let body = Vec::from_iter(figure.body.describe().iter().map(|line| line.trim_end().to_owned()));
     [describe(&mut *session), figure.title, body.join("\n"), figure.conclusion].join("\n")
@@ -65,7 +55,7 @@ fn a_traitor_is_marked_and_its_orders_can_be_read() {
 #[test]
 fn an_order_was_sent_for_the_reasons_that_the_program_gives() {
     let mut session =
-        play("byzantine-generals; with commander traitor, lies split; step; deliver g1 -> g3 order");
+        play_system("byzantine-generals; with commander traitor, lies split; step; deliver g1 -> g3 order");
     let flights = session.frame(&Lens::BARE).flights;
     let reasons =
         [0, 2].map(|index| session.message(flights[index].id).unwrap().why.unwrap().sentence.plain());
@@ -132,7 +122,7 @@ fn a_paused_member_is_in_fact_paused() {
 #[test]
 fn the_figure_follows_an_indirect_probe() {
     let conclusion =
-        |step| play(&format!("swim; cut n1 | n2; until step {step}")).figures().remove(0).conclusion;
+        |step| play_system(&format!("swim; cut n1 | n2; until step {step}")).figures().remove(0).conclusion;
     expect![[r#"
         n2 has no direct ack from n1. Suspected: nobody. Confirmed as failed: nobody.
         Indirect probe of n1: n2 → n4. Suspected: nobody. Confirmed as failed: nobody.
@@ -193,7 +183,7 @@ fn the_phase_strip_follows_the_subject() {
         "swim; cut n1 | n2; until step 19",
     ];
     let mut lines = vec![];
-    for mut session in runs.map(play) {
+    for mut session in runs.map(play_system) {
         let mut strips = Vec::from_iter((0..=session.length()).map(|step| {
             session.seek(step);
             let frame = session.frame(&Lens::BARE);
@@ -254,7 +244,8 @@ fn before_a_snapshot_the_figure_explains_no_cut_and_adds_nothing_up() {
 
 #[test]
 fn a_lookup_emphasises_only_its_key() {
-    let FigureBody::Ring(ring) = play("hash-ring; settle; s1 lookup 7").figures().remove(0).body else {
+    let FigureBody::Ring(ring) = play_system("hash-ring; settle; s1 lookup 7").figures().remove(0).body
+    else {
         panic!("no ring")
     };
     let solid = ring.items.iter().filter(|(_, cell)| cell.look == Look::Solid);
@@ -264,7 +255,9 @@ fn a_lookup_emphasises_only_its_key() {
 #[test]
 fn chord_shows_fingers_before_a_lookup_and_a_hop_that_was_lost() {
     let edges = |text| {
-        let FigureBody::Graph(graph) = play(text).figures().remove(0).body else { panic!("not a graph") };
+        let FigureBody::Graph(graph) = play_system(text).figures().remove(0).body else {
+            panic!("not a graph")
+        };
         let labelled = graph.edges.iter().filter(|edge| !edge.cell.text.is_empty());
         Vec::from_iter(
             labelled.map(|edge| format!("{} to {}", edge.cell.text, graph.nodes[edge.to].cell.text)),
@@ -277,7 +270,7 @@ fn chord_shows_fingers_before_a_lookup_and_a_hop_that_was_lost() {
 
 #[test]
 fn a_time_axis_leaves_out_the_time_whose_steps_it_lacks() {
-    let mut session = play("mapreduce; with keepMaps on, n 2; run 250 ms; crash w2; run 7 s");
+    let mut session = play_system("mapreduce; with keepMaps on, n 2; run 250 ms; crash w2; run 7 s");
     let starts = [400, 401].map(|step| {
         session.seek(step);
         let FigureBody::Intervals(intervals) = session.figures().remove(0).body else {

@@ -1,6 +1,6 @@
 //! The verdicts of the built-in programs on runs at the edge of their papers' models.
 
-use crate::system_pictures::play;
+use crate::play_system;
 use playground_core::recipe::Recipe;
 use playground_core::script::Predicate;
 use playground_core::view::Standing::{self, Broken, NotGuaranteed};
@@ -8,7 +8,7 @@ use playground_service::Task;
 use playground_service::find::{Bounds, Find, Request, Verdict};
 
 fn failures(text: &str) -> Vec<(&'static str, Standing)> {
-    let all = play(text).findings().properties;
+    let all = play_system(text).findings().properties;
     all.iter().filter(|own| own.failure.is_some()).map(|own| (own.id, own.standing())).collect()
 }
 
@@ -91,7 +91,7 @@ fn a_cycle_through_a_reader_is_not_called_write_skew() {
     let text = "transactions; with mode snapshot, n 3; links take 10 ms; c1 leaves x; until c1 -> s1 prepare; \
         delay c1 -> s1 prepare by 500 ms; c2 increments y; run 200 ms; c3 audits; run 800 ms";
     assert_eq!(
-        play(text).figures()[0].conclusion,
+        play_system(text).figures()[0].conclusion,
         "The cycle T1 → T2 → T3 → T1 means that no serial order gives these results. Snapshot isolation allows this."
     );
 }
@@ -99,21 +99,25 @@ fn a_cycle_through_a_reader_is_not_called_write_skew() {
 #[test]
 fn a_failed_append_is_inconsistent_although_every_replica_has_it() {
     let text = "gfs; c1 appends A; until s3 -> s1 forward_ok; drop s3 -> s1 forward_ok; until c1 completes";
-    let regions = play(text).figures()[0].body.describe().pop().unwrap();
+    let regions = play_system(text).figures()[0].body.describe().pop().unwrap();
     expect_test::expect!["region: offset 0  (inconsistent); offset 1  (defined)"].assert_eq(&regions);
 }
 
 #[test]
 fn an_append_is_in_progress_until_its_client_has_the_reply() {
-    let regions =
-        play("gfs; c1 appends A; until s1 reports success").figures()[0].body.describe().pop().unwrap();
+    let regions = play_system("gfs; c1 appends A; until s1 reports success").figures()[0]
+        .body
+        .describe()
+        .pop()
+        .unwrap();
     assert!(regions.starts_with("region: offset 0  (in progress)"), "{regions}");
 }
 
 #[test]
 fn only_a_step_that_a_faulty_variant_has_changed_cites_one() {
     let faulty_steps = |switch: &str| {
-        let mut session = play(&format!("transactions; with earlyUnlock {switch}; c1 audits; run 1 s"));
+        let mut session =
+            play_system(&format!("transactions; with earlyUnlock {switch}; c1 audits; run 1 s"));
         let whys = session.steps(1..session.present() + 1).into_iter().flat_map(|step| step.whys);
         Vec::from_iter(whys.map(|why| why.section.to_string()).filter(|own| own.contains("faulty")))
     };
@@ -150,7 +154,7 @@ fn random_runs_break_nothing_in_any_mode() {
             steps: Some(150),
             ..Bounds::default()
         };
-        let start = play(text);
+        let start = play_system(text);
         let broken = start.findings().properties.into_iter().map(|own| format!("{} is broken", own.id));
         let request = Request::within(start.recipe(), &Vec::from_iter(broken).join(" or "), &bounds);
         let mut task = Find::start(crate::catalogue(), request).unwrap();
@@ -199,7 +203,7 @@ fn a_declared_name_stands_for_its_condition() {
 
 #[test]
 fn a_search_finds_a_race_with_one_late_message() {
-    let start = play("cache-leases; with mode memcache, anySet on").recipe();
+    let start = play_system("cache-leases; with mode memcache, anySet on").recipe();
     let request = Request::within(start, "a read is stale", &Bounds::default());
     let mut task = Find::start(crate::catalogue(), request).unwrap();
     assert!(task.report().advice.unwrap().contains("more time"));

@@ -1,12 +1,11 @@
 //! The built-in programs of `systems/`.
 
-use crate::{edited, load, start, test_from};
+use crate::{edited, load, play_from, start, test_from};
 use expect_test::expect_file;
 use playground_core::chaos::Search;
 use playground_core::explore::Bounds;
 use playground_core::recipe::Recipe;
 use playground_core::registry::Entry;
-use playground_core::script::play_on;
 use playground_core::session::Session;
 use playground_core::view::Standing;
 use playground_service::check::RUNS_MIN;
@@ -29,12 +28,6 @@ fn built_in() -> impl Iterator<Item = &'static Entry> {
 fn recipe(slug: &str, params: &[(&str, u64)]) -> Recipe {
     playground_quickjs::install();
     Recipe { params: params.iter().map(|(id, value)| ((*id).into(), *value)).collect(), ..Recipe::new(slug) }
-}
-
-fn play(recipe: &Recipe, lines: &str) -> Box<dyn Session> {
-    let mut session = playground_core::registry::open(recipe).unwrap();
-    play_on(&mut *session, &lines.replace("; ", "\n")).unwrap_or_else(|error| panic!("{lines}: {error}"));
-    session
 }
 
 /// Returns the standing of each property that has failed.
@@ -83,9 +76,9 @@ fn the_properties_that_no_scenario_breaks_fail_in_a_wrong_program() {
         (CHAIN, "node.state.sent.push(update);", "", "s1 writes 0 1", "in-process-requests"),
         (SWIM, "endPeriod(node);", "", "crash n4; run 13 s", "time-bounded-completeness"),
     ] {
-        assert_eq!(failures(&*play(&recipe(slug, &[]), lines)), []);
+        assert_eq!(failures(&*play_from(&recipe(slug, &[]), lines)), []);
         let wrong = start(&edited(&source(slug), old, new));
-        assert_eq!(failures(&*play(&wrong, lines)), [(property, Standing::Broken)]);
+        assert_eq!(failures(&*play_from(&wrong, lines)), [(property, Standing::Broken)]);
     }
 }
 
@@ -129,7 +122,7 @@ fn a_failure_outside_the_papers_model_is_not_guaranteed() {
         (RING, "settle; crash s1; restart s1; run 5 s", "liveness"),
         (CHAIN, "s1 writes 0 1; drop s1 -> s2 update; s1 writes 0 2; settle", "update-propagation"),
     ] {
-        let failed = failures(&*play(&recipe(slug, &[]), lines));
+        let failed = failures(&*play_from(&recipe(slug, &[]), lines));
         assert!(failed.contains(&(property, Standing::NotGuaranteed)), "{lines}: {failed:?}");
         assert!(failed.iter().all(|(_, standing)| *standing != Standing::Broken), "{lines}");
     }
@@ -155,13 +148,13 @@ fn a_counterexample_violates_no_further_assumption() {
 
 #[test]
 fn the_figure_says_when_all_lieutenants_are_traitors() {
-    let mut session = play(&recipe(GENERALS, &[("traitors", 3)]), "run 1 s");
+    let mut session = play_from(&recipe(GENERALS, &[("traitors", 3)]), "run 1 s");
     assert_eq!(session.figures()[0].conclusion, "There are no loyal lieutenants.");
 }
 
 #[test]
 fn the_master_of_a_chain_has_no_headline() {
-    let frame = play(&recipe(CHAIN, &[]), "").frame(&playground_core::view::Lens::default());
+    let frame = play_from(&recipe(CHAIN, &[]), "").frame(&playground_core::view::Lens::default());
     let shown = frame.nodes.iter().map(|node| node.view.headline.is_some());
     assert_eq!(Vec::from_iter(shown), [false, true, true, true]);
 }

@@ -1,17 +1,17 @@
 //! The measures of the built-in programs, beside their formulas. Whole numbers are in thousandths.
 
+use crate::play_system;
 use playground_core::measure::Reading;
-use playground_core::script::Script;
 use playground_core::view::MeasureView;
 
 /// Plays a run text that begins with a system's slug, under a seed. Semicolons separate its lines.
 fn reading(text: &str, id: &str, seed: u64) -> Reading {
-    playground_quickjs::install();
     let (header, lines) = text.split_once(": ").unwrap();
-    let text = format!("protocol {header}\nseed {seed}\n{lines}").replace("; ", "\n");
-    let mut session = Script::parse(&text).unwrap().play().unwrap().session;
-    session.seek(session.length());
-    session.readings().into_iter().find(|own| own.view.id == id).unwrap()
+    play_system(&format!("{header}; seed {seed}; {lines}"))
+        .readings()
+        .into_iter()
+        .find(|own| own.view.id == id)
+        .unwrap()
 }
 
 fn measure(text: &str, id: &str, seed: u64) -> MeasureView {
