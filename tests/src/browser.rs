@@ -18,7 +18,7 @@ use crate::visit::Visit;
 /// A browser engine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Browser {
-    /// Chromium or Chrome. Only this one can emulate a phone or a network, download, and print.
+    /// Chromium or Chrome. Only this browser can emulate a phone or a network, download, and print.
     Chromium,
     /// WebKitGTK, which has Safari's engine.
     WebKit,
@@ -43,7 +43,7 @@ impl FromStr for Browser {
 #[derive(Debug)]
 pub(crate) struct Service {
     pub(crate) port: u16,
-    /// What a new session must ask for.
+    /// The WebDriver capabilities that a new session must request.
     pub(crate) capabilities: Value,
     _processes: Vec<Process>,
     _profile: Option<TempDir>,

@@ -47,7 +47,7 @@ impl Page {
     /// Advances the page's manual clock frame by frame until `script`, a function's body, returns something true.
     ///
     /// # Errors
-    /// If it has not after two minutes of the page's time.
+    /// If the condition is still false after two minutes of the page's time.
     pub fn advance_until(&self, script: &str) -> Result<()> {
         ensure!(self.advance_at_most(ADVANCE_MS_MAX, script)?, "the page's time passed without `{script}`");
         Ok(())

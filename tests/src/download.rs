@@ -46,14 +46,14 @@ impl Page {
     /// Opens a file by its `file://` address.
     ///
     /// # Errors
-    /// If it does not load.
+    /// If the file does not load.
     pub fn open_file(&mut self, file: &Path) -> Result<()> {
         let path = absolute(file)?.to_string_lossy().replace('\\', "/");
         self.goto(&format!("file:///{}", path.trim_start_matches('/')))
     }
 }
 
-/// Returns whether a file is not one of those that Chromium keeps during a download.
+/// Returns whether a file is a finished download, and not a temporary file of Chromium.
 fn is_complete(file: &Path) -> bool {
     let name = file.file_name().unwrap_or_default().to_string_lossy();
     !name.starts_with('.')

@@ -18,13 +18,13 @@ use crate::browser::{Browser, Service};
 use crate::prelude;
 use crate::visit::Visit;
 
-/// How often a browser is started before a test fails for want of it.
+/// Maximum number of attempts to start a browser.
 const STARTS_MAX: u32 = 3;
 
 /// Instances of Chromium that are free for the next test.
 static IDLE: Mutex<Vec<Driver>> = Mutex::new(Vec::new());
 
-/// A driver of our own, with a browser in a profile of its own. Dropping it ends both, and only them.
+/// A driver process and its browser, which has a separate profile. Dropping this value ends these two, and no other process.
 #[derive(Debug)]
 pub struct Driver {
     pub(crate) browser: Browser,
@@ -46,7 +46,7 @@ impl Driver {
         idle.filter(|driver| driver.renew().is_ok()).map_or_else(|| Self::start(visit), Ok)
     }
 
-    /// Frees Chromium for the next test, or ends another browser.
+    /// Keeps a Chromium for the next test. Any other browser is ended.
     pub fn leave(self) {
         if self.browser == Browser::Chromium {
             IDLE.lock().unwrap_or_else(PoisonError::into_inner).push(self);
@@ -171,14 +171,14 @@ pub struct ConsoleMessage {
 }
 
 impl ConsoleMessage {
-    /// Whether a test must fail for it: an error, a failed request, an uncaught exception.
+    /// Returns whether this message fails a test: an error, a failed request, an uncaught exception.
     #[must_use]
     pub fn is_severe(&self) -> bool {
         self.level == "SEVERE"
     }
 }
 
-/// The `value` of an answer, or its error as one.
+/// Returns the `value` of a WebDriver response, or the error that the response reports.
 fn unwrap_value(mut answer: Value) -> Result<Value> {
     let value = answer["value"].take();
     if let Some(kind) = value["error"].as_str() {

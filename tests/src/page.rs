@@ -45,7 +45,7 @@ impl Page {
         Ok(page)
     }
 
-    /// Closes the page, and leaves its browser to the next.
+    /// Closes the page, and leaves its browser to the next test.
     pub fn close(self) {
         self.driver.leave();
     }
@@ -58,13 +58,13 @@ impl Page {
     /// Loads another address in the same browser.
     ///
     /// # Errors
-    /// If it does not load.
+    /// If the page does not load.
     pub fn goto(&mut self, url: &str) -> Result<()> {
         self.driver.post("/url", &json!({ "url": url })).with_context(|| format!("loading {url}"))?;
         Ok(())
     }
 
-    /// Goes into the frame that is the first match, or is in its shadow tree: from now on everything happens in it.
+    /// Directs all later commands to the frame that matches `selector`, or to the frame in the shadow tree of the match.
     ///
     /// # Errors
     /// If there is no such frame.
@@ -104,7 +104,7 @@ impl Page {
     /// Accepts the console errors that contain any of these words, so that they do not fail the test.
     ///
     /// # Errors
-    /// If there is none.
+    /// If the console has no such error.
     pub fn expect_errors(&mut self, words: &[&str]) -> Result<()> {
         self.console()?;
         let is_meant = |message: &ConsoleMessage| {
@@ -121,7 +121,7 @@ impl Page {
     /// Loads the same address again.
     ///
     /// # Errors
-    /// If it does not load.
+    /// If the page does not load.
     pub fn reload(&mut self) -> Result<()> {
         self.driver.post("/refresh", &json!({}))?;
         Ok(())
@@ -148,7 +148,7 @@ impl Page {
     /// Runs `script`, a function's body, and returns what it returns; promises are awaited.
     ///
     /// # Errors
-    /// If it throws.
+    /// If the script throws.
     pub fn eval(&self, script: &str) -> Result<Value> {
         self.driver.execute(script, &[])
     }
@@ -156,7 +156,7 @@ impl Page {
     /// As [`Page::eval`], with values for `arguments[0]` and on.
     ///
     /// # Errors
-    /// If it throws.
+    /// If the script throws.
     pub fn eval_with(&self, script: &str, arguments: &[Value]) -> Result<Value> {
         self.driver.execute(script, arguments)
     }
@@ -198,7 +198,7 @@ impl Page {
             if start.elapsed() > self.patience {
                 bail!("waited {} s in vain for `{script}` with {arguments:?}", self.patience.as_secs());
             }
-            // Each question takes processor time from the page, so a long wait asks less often.
+            // Each poll takes processor time from the page, so a long wait polls less often.
             sleep((start.elapsed() / 8).clamp(Duration::from_millis(40), Duration::from_millis(400)));
         }
     }
@@ -213,7 +213,7 @@ impl Page {
     /// How many elements match.
     ///
     /// # Errors
-    /// If the selector is no selector.
+    /// If the selector is invalid.
     pub fn count(&self, selector: &str) -> Result<u64> {
         let found = self
             .driver
@@ -230,7 +230,7 @@ impl Page {
         Ok(text.as_str().unwrap_or_default().to_owned())
     }
 
-    /// An attribute of the first match, if it has it.
+    /// Returns an attribute of the first match, or `None` if the element lacks that attribute.
     ///
     /// # Errors
     /// If nothing matches before the wait times out.
@@ -301,7 +301,7 @@ impl Page {
         self.drag_as("mouse", points)
     }
 
-    /// The same with `pointer` `mouse`, `touch` or `pen`.
+    /// Like [`Page::drag`], with a `pointer` that is `mouse`, `touch` or `pen`.
     ///
     /// # Errors
     /// If a point lies outside the viewport.
@@ -358,7 +358,7 @@ impl Page {
         Ok(&self.console)
     }
 
-    /// The id of the first match, waiting for it.
+    /// Waits for the first match, and returns its WebDriver id.
     fn find(&self, selector: &str) -> Result<String> {
         let element = self.read(selector, "e", Value::Null)?;
         Ok(element[ELEMENT].as_str().context("no element id")?.to_owned())

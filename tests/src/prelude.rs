@@ -1,6 +1,6 @@
 //! The script that prepares each document for a visit, before the document's own scripts run.
 //!
-//! Chromium runs it on a DevTools command. WebDriver has no such command, so for other browsers the server adds it to each page.
+//! Chromium runs the script on a DevTools command. For other browsers, the server adds the script to each page.
 
 use crate::browser::Browser;
 use crate::clock;
@@ -10,10 +10,10 @@ const SKIP_TOUR: &str = "try { localStorage.setItem('quorum-playground.met', 'ye
 
 const EXPAND_ALL: &str = "try { for (const part of ['lanes', 'controls']) localStorage.setItem('quorum-playground.' + part, 'open') } catch {}";
 
-/// As on an insecure origin.
+/// Hides the service worker API, as browsers do on an insecure origin.
 const REMOVE_SERVICE_WORKERS: &str = "delete Navigator.prototype.serviceWorker";
 
-/// Collects errors in the form of Chromium's log, for browsers whose driver has none.
+/// Collects errors in the form of Chromium's log, for browsers whose driver has no log.
 const RECORD_ERRORS: &str = "{
     window.recordedErrors = [];
     const record = message => recordedErrors.push({ level: 'SEVERE', message });

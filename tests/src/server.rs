@@ -30,7 +30,7 @@ pub struct Server {
 /// Headers that a host sends with its files, beyond their type.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Host {
-    /// Pages of every origin may read them, as some hosts allow: also those in sandboxed frames, which have no origin.
+    /// Pages of every origin may read the files, as some hosts allow, even pages in sandboxed frames, which have no origin.
     pub is_shared: bool,
     /// Browsers may keep all of them but the page itself, without asking whether they have changed.
     pub is_kept: bool,
@@ -99,13 +99,13 @@ impl Server {
         self.site.mounts.lock().unwrap_or_else(PoisonError::into_inner).push((prefix.into(), folder.into()));
     }
 
-    /// Answers requests for a path, whatever their query, with this raw HTTP. If it is incomplete or empty, they hang.
+    /// Answers requests for a path, whatever their query, with this raw HTTP. An incomplete or empty response hangs the request.
     pub fn answer_with(&self, path: &str, response: &str) {
         let mut overrides = self.site.overrides.lock().unwrap_or_else(PoisonError::into_inner);
         overrides.insert(path.into(), response.into());
     }
 
-    /// Answers the requests for a path with 503, except for the next `spared` of them.
+    /// Lets the next `spared` requests for a path succeed, and answers all later requests for that path with 503.
     pub fn refuse(&self, path: &str, spared: usize) {
         *self.site.outage() = Outage { path: path.into(), spared, refused: 0 };
     }
@@ -122,7 +122,7 @@ impl Server {
         *self.site.outage() = Outage::default();
     }
 
-    /// Makes every page run a script before its own. It is a file, because the content policy forbids an inline script.
+    /// Makes every page run `script` first. The script is served as a file, because the content policy forbids inline scripts.
     pub(crate) fn add_prelude(&self, script: &str) {
         let head = "HTTP/1.1 200 OK\r\ncontent-type: application/javascript";
         self.answer_with(

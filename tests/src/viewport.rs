@@ -1,4 +1,4 @@
-//! The viewport: its size, and pictures of it.
+//! The size of the viewport, and screenshots.
 
 use std::fs;
 use std::path::Path;

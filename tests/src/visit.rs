@@ -15,7 +15,7 @@ use crate::server::{Host, Server};
 /// A viewer: the size of their screen and what they asked their system for.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Visit {
-    /// Their browser.
+    /// The viewer's browser.
     pub browser: Browser,
     /// Width of the viewport in CSS pixels.
     pub width_px: u32,
@@ -31,13 +31,13 @@ pub struct Visit {
     pub is_still: bool,
     /// Headers that the site's host sends.
     pub host: Host,
-    /// They have never been here, so the page starts its tour.
+    /// The viewer has never been here, so the page starts its tour.
     pub is_new: bool,
-    /// They have opened the space-time diagram and all controls before, which the page remembers.
+    /// The viewer has opened the space-time diagram and all controls before, which the page remembers.
     pub is_expert: bool,
     /// The page's clock moves only by [`Page::advance`].
     pub has_manual_clock: bool,
-    /// Their browser offers service workers. Most tests do without, since storing the site takes time and hides the server.
+    /// The browser offers service workers. Most tests do without, since storing the site takes time and hides the server.
     pub has_service_worker: bool,
 }
 
@@ -216,7 +216,7 @@ impl Page {
     /// Saves what the viewport shows as `target/screenshots/<name>.png`.
     ///
     /// # Errors
-    /// If it cannot be written.
+    /// If the file cannot be written.
     pub fn screenshot(&self, name: &str) -> Result<()> {
         self.save_picture(&screenshot_path(name), false)
     }
@@ -225,7 +225,7 @@ impl Page {
 /// The folder of the built site. `cargo xtask test` names it; by hand, `PLAYGROUND_DIST=dist` does.
 ///
 /// # Errors
-/// If it is not named.
+/// If `PLAYGROUND_DIST` is not set.
 pub fn site_folder() -> Result<PathBuf> {
     env::var_os("PLAYGROUND_DIST")
         .map(PathBuf::from)

@@ -137,7 +137,7 @@ fn a_stop_at_any_call_gives_no_verdict_or_the_shortest_failure_so_far() {
     assert!(first != shortest && first.as_ref().unwrap().verdict == Verdict::Failed);
     let results = (0..1_000).map(|calls_max| {
         let calls = AtomicU32::new(0);
-        // The watchdog asks on this thread, at times that depend on the machine.
+        // The watchdog calls `should_stop` on this thread, at times that depend on the machine, so its calls are not counted.
         let watchdog = thread::current().id();
         let should_stop =
             Arc::new(move || thread::current().id() != watchdog && calls.fetch_add(1, Relaxed) >= calls_max);

@@ -52,7 +52,7 @@ struct Server {
     address: String,
     port: u16,
     secret: String,
-    /// The lines of standard error after the address.
+    /// The lines of standard error that follow the line with the server's address.
     errors: mpsc::Receiver<String>,
 }
 

@@ -1,4 +1,4 @@
-//! What the summaries say. `manual.rs` checks those that the manual shows.
+//! The wording of the commands' summaries. `manual.rs` checks the summaries that the manual shows.
 
 use crate::support::{json, output};
 use playground_core::explore::Bounds;

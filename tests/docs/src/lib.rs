@@ -8,7 +8,7 @@
 //! | `examples` | plays `run` and `lesson` blocks, and checks that every `rust` block is a doctest |
 //! | `systems` | generates `docs/systems.md` and `docs/systems/` from the catalogue |
 //! | `program_api` | generates `docs/program-api.md` from `program.d.ts` |
-//! | `markdown` | writes Markdown for both |
+//! | `markdown` | writes Markdown for `systems` and `program_api` |
 //!
 //! `console` blocks are run by the tests of `quorum-cli`, because only that package's tests can locate its binary.
 

@@ -14,7 +14,7 @@ const BITS_PER_SECOND: u32 = 10_000_000;
 const LATENCY_MS: u32 = 40;
 /// Number of measured loads, after one that warms up the server and the browser.
 const LOADS: usize = 5;
-/// A system and its lesson, for a protocol in Rust and for a program.
+/// The addresses whose load time is measured: a system in Rust, a system in JavaScript, and a lesson for each system.
 const LOADED: [&str; 4] = ["#pbft", "?lesson=course/byzantine.md", "#chain", "?lesson=course/chain.md"];
 
 /// Raft with 15 servers whose links take ten seconds, at a step with about 500 messages in flight.

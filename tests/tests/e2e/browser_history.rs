@@ -52,7 +52,7 @@ fn return_from_other_scenarios_and_seeds(page: &Page, own: &OwnRun) -> Result<()
     titled(page, "First election")?;
     click_text(page, ".notice button", "Restore previous run")?;
     is_as_before(page, own)?;
-    // A run that nobody has made anything of goes without a word.
+    // Leaving a run that the user has not changed shows no notice.
     page.back()?;
     titled(page, "First election")?;
     from_menu(page, "scenarios", "Leader crash")?;
@@ -99,7 +99,7 @@ fn return_from_other_parameters(page: &Page) -> Result<()> {
     page.wait_until("return /Faulty variant/.test(document.querySelector('.overview-line').textContent)")?;
     click_text(page, ".notice button", "Restore previous run")?;
     is_as_before(page, &own)?;
-    // n3 is not there in a cluster of two: the run ends before it was crashed, and says so.
+    // A cluster of two has no n3, so the run ends before the crash of n3, and a notice explains why.
     enter(page, "#param-n", "2")?;
     page.wait_until(
         "return /up to step .* since there is no n/.test(document.querySelector('.notice')?.textContent)",
@@ -130,7 +130,7 @@ fn discard_and_replay_the_last_crash(page: &Page, last: u64) -> Result<()> {
     at_step(page, last)?;
     assert!(!labels(page)?[2].contains("crashed"), "nobody crashes n3 now");
     assert_eq!(page.eval("return document.querySelectorAll('.branch option').length")?, 3);
-    // The branch before does it again, and says so.
+    // The previous branch still crashes n3, and a notice says that the command was replayed.
     set_value(page, ".branch", "1")?;
     page.key("ArrowRight")?;
     until_label(page, 2, "crashed")?;
@@ -216,7 +216,7 @@ fn type_a_run_that_lacks_the_selected_node(page: &Page) -> Result<()> {
 
 fn reload_before_the_typed_page_has_loaded(page: &mut Page) -> Result<()> {
     let address = page.eval("return location.pathname + '#raft/leader-crash@30'")?;
-    // The query goes, so this is another page, and it is loaded again at once.
+    // The new address has no query, so the browser starts to load a new document, which the test reloads at once.
     page.eval_with("location.href = arguments[0]", &[address])?;
     page.reload()?;
     ready(page)?;

@@ -4,7 +4,7 @@ use crate::steps::{at_step, axe, focus, open_run, step};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
-/// The key step of a system's first scenario. A built-in program need not be listed.
+/// Each system's key step: the step of its first scenario that the tests look at. A built-in program need not be listed.
 const KEY_STEPS: &[(&str, u64)] = &[
     ("raft", 174),
     ("paxos", 26),

@@ -161,12 +161,12 @@ fn check_the_types_on_stock_nginx(page: &Page) -> Result<()> {
     Ok(())
 }
 
-/// A browser's cache can then never supply a file of another build.
+/// Checks that the site's paths contain hashes, so that a browser's cache never supplies a file of another build.
 fn check_the_hashes_in_paths() -> Result<()> {
     // Trunk drops a hash's leading zeros.
     let is_hash = |word: &str| word.len() >= 10 && word.chars().all(|c| c.is_ascii_hexdigit());
     let mut unhashed = files_of(&site_folder()?, "")?;
-    // Lecturers, host pages and readers refer to these by name.
+    // Lecturers, host pages and readers refer to these files by name.
     let is_public = |file: &str| {
         ["course/", "element/", "hosts/", "manual/"].iter().any(|folder| file.starts_with(folder))
     };

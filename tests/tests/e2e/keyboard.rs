@@ -59,7 +59,7 @@ fn crash_n1_from_its_toolbar(page: &Page) -> Result<()> {
     page.key("Enter")?;
     page.wait_for(".inspected .heading")?;
     until_focused(page, "n1, ")?;
-    // Once more goes to what can be done, and a button that is replaced hands the focus on.
+    // A second Enter moves the focus to the toolbar. A button that is replaced passes the focus on.
     page.key("Enter")?;
     page.wait_until("return document.activeElement.closest('.toolbar')")?;
     for _ in 0..8 {
@@ -86,7 +86,7 @@ fn open_and_close_each_tool(page: &Page) -> Result<()> {
         page.key("Escape")?;
         until_gone(page, "[data-tool-panel]")?;
         until_focused(page, "n2, ")?;
-        // Once more lets go of the node.
+        // A second Escape deselects the node.
         page.wait_for(".node.is-selected")?;
         page.key("Escape")?;
         until_gone(page, ".node.is-selected")?;
@@ -96,7 +96,7 @@ fn open_and_close_each_tool(page: &Page) -> Result<()> {
 
 fn cut_and_heal_a_link(page: &Page) -> Result<()> {
     open_run(page, "raft@174")?;
-    // The first scene has a cut of its own.
+    // The scenario has a partition at this step, so go to its start.
     page.key("Home")?;
     until_gone(page, ".fence")?;
     page.key("1")?;
@@ -127,7 +127,7 @@ fn cut_and_heal_a_link(page: &Page) -> Result<()> {
     // Another node has other links.
     page.key("4")?;
     until_focused(page, "n4, ")?;
-    // It stands in the map of keys.
+    // The list of shortcuts mentions the key for links.
     page.key("?")?;
     assert!(page.text(".keys")?.contains("links of the selected node"));
     page.key("Escape")?;
@@ -139,7 +139,7 @@ fn crash_and_restart_the_focused_node(page: &Page) -> Result<()> {
     let opened = step(page)?;
     page.key("1")?;
     until_focused(page, "n1, ")?;
-    // Stepping leaves the mark where it is.
+    // Stepping does not move the focus.
     page.key("ArrowRight")?;
     at_step(page, opened + 1)?;
     until_focused(page, "n1, ")?;
@@ -171,7 +171,7 @@ fn use_the_letters_of_a_node_a_message_and_a_link(page: &Page) -> Result<()> {
     until_label(page, 0, "crashed")?;
     page.key("c")?;
     page.wait_until("return !document.querySelector('.node > [role=button]').getAttribute('aria-label').includes('crashed')")?;
-    // A message, by its name.
+    // Select a message, duplicate it and drop it.
     let before = flights(page)?;
     focus(page, ".flight [role=button]")?;
     page.key("Enter")?;
@@ -180,14 +180,14 @@ fn use_the_letters_of_a_node_a_message_and_a_link(page: &Page) -> Result<()> {
     page.wait_until(&format!("return document.querySelectorAll('.flight').length === {}", before.len() + 1))?;
     page.key("d")?;
     page.wait_until(&format!("return document.querySelectorAll('.flight').length === {}", before.len()))?;
-    // On a link it means the link, not the node that is selected.
+    // While a link has the focus, a letter acts on the link and not on the selected node.
     page.key("1")?;
     page.key("k")?;
     until_focused(page, "link n1 → n2")?;
     page.key("i")?;
     page.wait_for(".tick")?;
     assert!(page.text(".why-sentence")?.starts_with("Messages from n1 to n2 are lost"));
-    // A key that does nothing says so.
+    // The page tells the user when a key has no action.
     page.key("Escape")?;
     page.key("g")?;
     page.wait_until("return /“g” does nothing here/.test(document.body.textContent)")
@@ -222,7 +222,7 @@ fn tab_to_step_and_press_enter(page: &Page) -> Result<()> {
 fn play_and_step_from_each_control(page: &Page) -> Result<()> {
     page.key("1")?;
     page.wait_for(".toolbar")?;
-    // Whatever Space could do by pressing what has the focus.
+    // The state that would change if Space pressed the focused control.
     let pressed = "return JSON.stringify([document.querySelectorAll('.branch option').length, \
                    document.querySelector('.tabs button').ariaPressed, document.querySelector('h1').textContent])";
     let before = page.eval(pressed)?;

@@ -128,7 +128,7 @@ fn keep_an_invalid_link_in_the_address_bar(page: &mut Page) -> Result<()> {
         assert_eq!(page.eval(&is_in_address)?, true);
         page.reload()?;
     }
-    // The run shown instead gets an entry of its own when the reader changes it.
+    // The run that is shown instead gets its own history entry when the reader changes that run.
     ready(page)?;
     let next = step(page)? + 1;
     page.key("ArrowRight")?;

@@ -5,7 +5,7 @@ use anyhow::Result;
 use playground_tests::{Page, Visit};
 
 /// From a system's page, follows every link and picture of the manual that stays in the site.
-/// Returns those that lead nowhere, and sets `visited`.
+/// Returns the broken addresses, and sets `visited`.
 const CRAWL: &str = "return (async () => {
     const [pages, broken] = [new Map(), []];
     const load = async (path) => {

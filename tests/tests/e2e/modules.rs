@@ -52,7 +52,7 @@ fn without_command(path: &Path) -> Result<String> {
     Ok([&text[..start], &text[end..]].concat())
 }
 
-/// Checks that `quorum` records the same as the page has, with some more options.
+/// Checks that `quorum`, given the extra `options`, writes the same recording as the page.
 fn compare_with_quorum(page: &Page, options: &str) -> Result<()> {
     let saved = page.download(|page| press(page, "Save the recording"))?;
     let script = "return fetch(document.querySelector('meta[name=modules-folder]').content + 'example.wasm') \

@@ -50,7 +50,7 @@ fn compare_a_leader_a_follower_and_a_crashed_server(page: &Page) -> Result<()> {
     assert_eq!(leader, ["Crash", "c2 asks: Put x 2", "Isolate", "More"]);
     assert!(!hands_over(&follower), "{follower:?}");
     page.click(".toolbar .menu-button")?;
-    // Under More it stands with the reason, and of servers only those there are.
+    // The More menu lists the handover with the reason for its refusal, and offers only the other servers as targets.
     let form = "return [...document.querySelectorAll('.operation')].find(e => e.textContent.startsWith('Hand over')).textContent";
     let said = page.eval(form)?;
     assert!(
@@ -59,7 +59,7 @@ fn compare_a_leader_a_follower_and_a_crashed_server(page: &Page) -> Result<()> {
     );
     let to = "return [...document.querySelector('.operation select[aria-label=\"transfer: to\"]').options].map(o => o.text)";
     assert_eq!(texts(page, to)?, ["n1", "n2", "n3", "n5"]);
-    // A crashed node is asked for nothing.
+    // A crashed node offers no operations.
     page.key("Escape")?;
     page.key("c")?;
     until_label(page, 3, "crashed")?;
@@ -130,7 +130,7 @@ fn ask_n2_through_a_busy_client(page: &Page) -> Result<()> {
     assert!(buttons.iter().any(|button| button == "c1 asks: Put x 1 (queued)"), "{buttons:?}");
     from_menu(page, "more-actions", "Client requests")?;
     assert!(page.text(".operation p.fine")?.contains("queues"));
-    // The form stands at the server: the client asks that one, whichever it is.
+    // The client sends its request to the selected server, whatever that server's role is.
     click_text(page, ".operation .button", "c1 asks: Put")?;
     says(page, ".why", "queues")?;
     open_panel(page, "Events")?;

@@ -1,4 +1,4 @@
-//! The ways between the parts of the site.
+//! Navigation between the parts of the site.
 
 use crate::element::IDLE_PAGE;
 use crate::hosts::copy_of_site;

@@ -67,7 +67,7 @@ fn deliver_a_message_by_hand(page: &Page) -> Result<()> {
     assert!(
         page.text(".toolbar")?.contains("Drop") && page.text(".inspected")?.contains("until you deliver it")
     );
-    // One tap.
+    // One click delivers the held message.
     page.click(&format!("[data-lit=m{}] > [role=button]", held[0]))?;
     until_gone(page, &format!("[data-lit=m{}].flight", held[0]))?;
     assert_ne!(labels(page)?, before);

@@ -14,7 +14,7 @@ fn systems_and_scenarios_open_by_name_and_can_be_stepped_and_checked() {
         titled(page, "Figure 8")?;
         page.eval("location.hash = 'raft/no-such-story'")?;
         says(page, ".notice", "there is no scenario “no-such-story”")?;
-        // The page goes back from the invalid address, which must not undo the next one.
+        // Wait until the page has gone back from the invalid address, or going back would undo the next navigation.
         page.wait_until("return location.hash.startsWith('#v1.')")?;
         open_and_step_other_systems(page)?;
         open_run(page, "paxos@0")?;
@@ -46,9 +46,9 @@ fn open_and_step_other_systems(page: &Page) -> Result<()> {
 
 fn count_orbits_and_states(page: &Page) -> Result<()> {
     page.wait_for(".explore .start")?;
-    // This row comes with the worker's first reply, and moves the button.
+    // The symmetry row appears with the worker's first reply, and moves the start button.
     page.wait_for("#bound-symmetry")?;
-    // One at a time: each change is made to the bounds that are shown.
+    // Set one bound at a time, because each change starts from the bounds that are shown.
     for (bound, value) in [("commands", 0), ("timeouts", 1), ("crashes", 0)] {
         set_value(page, &format!("#bound-{bound}"), &value.to_string())?;
     }

@@ -333,7 +333,7 @@ fn import_the_export_and_then_a_bad_line(page: &Page) -> Result<()> {
     page.click(".history .check-history")?;
     page.wait_for(".op")?;
     assert_eq!(page.text(".history .verdict")?, "Nothing was checked", "the run has only written");
-    // The verdict is of the text that was checked.
+    // Editing the text clears the verdict.
     page.eval(
         "document.querySelector('#history-text').dispatchEvent(new InputEvent('input', {bubbles: true}))",
     )?;

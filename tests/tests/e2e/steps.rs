@@ -33,7 +33,7 @@ pub(crate) fn open_run(page: &Page, name: &str) -> Result<()> {
     settle(page)
 }
 
-/// Waits until the pictures are drawn for their room, in the site's typeface. The page must not have a manual clock.
+/// Waits until the pictures are drawn at their final size, in the site's typeface. The page must not have a manual clock.
 pub(crate) fn settle(page: &Page) -> Result<()> {
     page.eval(concat!(include_str!("settle.js"), "return settle()")).map(drop)
 }
@@ -65,7 +65,7 @@ pub(crate) fn focus(page: &Page, selector: &str) -> Result<()> {
     page.eval_with("document.querySelector(arguments[0]).focus()", &[json!(selector)]).map(drop)
 }
 
-/// Types a text over that of a field, and presses Enter.
+/// Types `text` over the content of a field, and presses Enter.
 pub(crate) fn enter(page: &Page, selector: &str, text: &str) -> Result<()> {
     page.eval_with(
         "const e = document.querySelector(arguments[0]); e.focus(); e.select()",
@@ -113,14 +113,14 @@ pub(crate) fn flights(page: &Page) -> Result<Vec<String>> {
     texts(page, "return [...document.querySelectorAll('.flight')].map(e => e.dataset.lit.slice(1))")
 }
 
-/// A list of texts, as a script returns it.
+/// Runs a script that returns an array of strings.
 pub(crate) fn texts(page: &Page, script: &str) -> Result<Vec<String>> {
     let list = page.eval(script)?;
     let list = list.as_array().context("a list")?;
     Ok(list.iter().map(|text| text.as_str().unwrap_or_default().to_owned()).collect())
 }
 
-/// Waits until the label of the `at`-th node, counted from 0, says something.
+/// Waits until the label of the `at`-th node, counted from 0, contains `words`.
 pub(crate) fn until_label(page: &Page, at: usize, words: &str) -> Result<()> {
     let script = format!(
         "return document.querySelectorAll('.node > [role=button]')[{at}].getAttribute('aria-label').includes('{words}')"
@@ -206,7 +206,7 @@ pub(crate) fn press_until(page: &Page, key: &str, script: &str) -> Result<()> {
     bail!("{PRESSES_MAX} presses of {key} did not lead to `{script}`")
 }
 
-/// The rules of accessibility the page breaks, as one text for a failed test.
+/// Fails if the page breaks an accessibility rule of axe.
 pub(crate) fn axe(page: &Page) -> Result<()> {
     let broken = page.axe_violations()?;
     ensure!(broken.is_empty(), "accessibility: {broken:#?}");

@@ -29,7 +29,7 @@ fn make_n3_the_leader(page: &Page) -> Result<()> {
     page.wait_for(".question .verdict")?;
     assert_eq!(page.text(".question p")?, "Who can lead?");
     page.wait_until("return document.querySelector('.question .verdict').textContent === 'Not yet.'")?;
-    // By hand: n3 loses patience first.
+    // Fire the timer of n3 by hand, so that n3 times out first.
     page.key("3")?;
     page.key("f")?;
     for _ in 0..8 {

@@ -29,7 +29,7 @@ fn play_until_the_uncommitted_entry_is_lost(page: &Page) -> Result<()> {
     until_label(page, 0, "n1, leader, term 1")?;
     page.click(TOGGLE)?;
     page.advance_until(&label_says("n1, follower, term 3"))?;
-    // The entry of term 1 that no majority had is gone; the new leader's stand in its place.
+    // The new leader's entries have replaced the entry of term 1 that no majority had.
     page.advance_until(&label_says("4 log entries, 4 committed"))
 }
 
@@ -70,7 +70,7 @@ fn guided_playback_waits_at_a_turning_point() {
 fn read_a_turning_point(page: &Page) -> Result<()> {
     assert_eq!(page.text(".speed-pick option:checked")?, "Guided");
     page.click(TOGGLE)?;
-    // The two losses are told together.
+    // One sentence reports that both n1 and n2 drop the entry.
     let is_said = "return /n1 drops x ← 7.*Similarly for n2/ \
         .test(document.querySelector('.why-sentence').textContent)";
     page.advance_until(is_said)?;
@@ -132,12 +132,12 @@ fn watch_the_time_between_two_events(page: &Page) -> Result<()> {
     page.key(" ")?;
     assert_eq!(later[0], first[0], "the step is the same");
     assert_ne!(later[1], first[1], "the time is not");
-    // At rest it is the time at which the picture stands.
+    // Step still advances a run that was paused between two events.
     click_text(page, ".playback-buttons .button", "Step")?;
     page.advance_until(&format!("return document.querySelector('.readout b').textContent !== {}", first[0]))
 }
 
-/// The page draws less often after a late frame. A pause must not count as one.
+/// The page draws less often after a late frame. A pause must not count as a late frame.
 fn pause_and_resume(page: &Page) -> Result<()> {
     page.click(TOGGLE)?;
     page.advance(300)?;

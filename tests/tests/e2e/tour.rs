@@ -91,7 +91,7 @@ fn a_tour_is_skipped_through_reloaded_and_started_over() {
 }
 
 fn skip_to_the_first_turn(page: &Page) -> Result<()> {
-    // A press plays on, and another skips to the next sentence. The page's clock stands still.
+    // One Enter resumes the tour, and another Enter skips to the next sentence. The page's clock stands still.
     focus(page, ".tour .primary")?;
     press_until(page, "Enter", "return document.querySelector('.tour p').textContent.includes('Your turn')")
 }

@@ -5,7 +5,7 @@ use super::class::*;
 const MARKERS: &str = "#N/A|#NV|#DIV/0!|#¡VALOR!|#NAME?|#Н/Д|#ΤΙΜΗ!|'#REF!|#####|Err:502|Fehler:511|-1.#IND|n/a|N/A|NA|NaN|<NA>|NULL|\
                        None|\\N|k. A.|=SVERWEIS(A2)";
 
-/// Returns the totals of a list whose first rows are followed by one for each marker, without those of the latter that are empty.
+/// Grades a list of `first_rows` and one row for each marker. Returns the totals, without those of the markers' empty rows.
 fn marks(name: &str, lesson: &str, first_rows: &str, markers: &str, row: impl Fn(&str) -> String) -> String {
     let folder = folder_with(name, lesson);
     let rows =

@@ -1,11 +1,11 @@
-//! Submissions that would hold up a class. Their work would take years, so a limit always ends it.
+//! Submissions that would hold up the grading of a class. Each would run for years, so a limit always stops the submission.
 
 use super::class::*;
 use crate::lab::{busy, lesson, solution};
 use playground_core::recipe::Recipe;
 use serde_json::{Value, json};
 
-/// One call of a built-in function that visits 2^60 arrays. No limit on work counts them.
+/// One call of a built-in function that visits 2^60 arrays. No limit on work counts these visits.
 pub(crate) const ENDLESS_CALL: &str = "let a = []; for (let i = 0; i < 60; i++) a = [a, a]; a.flat(99);";
 
 #[test]

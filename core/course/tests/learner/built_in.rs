@@ -105,7 +105,7 @@ fn check_listing(listing: &Listing, lesson: &Lesson) {
     assert_eq!(BTreeSet::from_iter(systems), listing.systems, "{file}");
 }
 
-/// Returns what a task says at the start, in the middle and just before the end of its sample solution, which must solve it.
+/// Returns what a task reports as missing at the start, the middle and the last but one step of its sample solution.
 fn missing_until_solved(file: &str, task: &Task) -> String {
     let mut text = format!("# {file}: {}\n", task.goal);
     let mut grader = Grader::new(catalogue(), task).unwrap();

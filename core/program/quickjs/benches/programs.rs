@@ -81,13 +81,13 @@ fn pass_raft() {
     assert_eq!(test(RAFT), Verdict::Passed);
 }
 
-/// Returns the files of the Raft lab's reference solution, of a solution that uses `node.call`, and of the one that `SOLUTION` names.
+/// Returns the files of the Raft lab's solutions: the reference, a solution with `node.call`, and any file that `SOLUTION` names.
 fn raft_solutions() -> Vec<String> {
     let own = ["solution.js", "other-calls-doubling-backup.js"].map(String::from);
     own.into_iter().chain(std::env::var("SOLUTION")).collect()
 }
 
-/// All stages of the Raft lab.
+/// Measures a test of the solution in `file` against all stages of the Raft lab.
 #[divan::bench(args = raft_solutions(), sample_count = 1)]
 fn raft_lab(bencher: Bencher, file: &str) {
     let catalogue = playground_quickjs::catalogue(&[]);
@@ -103,7 +103,7 @@ fn raft_lab(bencher: Bencher, file: &str) {
     });
 }
 
-/// A search's first 64 random runs, which begin with no call cached.
+/// Measures the first 64 random runs of a search, starting with no cached call of the interpreter.
 #[divan::bench(args = PROGRAM_NAMES.iter().map(|(slug, _)| *slug), sample_count = 1)]
 fn random_runs(bencher: Bencher, slug: &str) {
     const RUNS: u32 = 64;

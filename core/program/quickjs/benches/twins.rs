@@ -1,6 +1,6 @@
 //! How long `find` takes to break each twin's property, with the defaults of `quorum find` and on all cores:
 //! `cargo bench --profile release -p playground-quickjs --bench twins`.
-//! An argument selects the twins whose system or id contains it.
+//! An argument selects the twins whose system or id contains that argument.
 
 use playground_core::explore::Job;
 use playground_core::recipe::Recipe;

@@ -20,7 +20,7 @@ const BUILT_IN_WORK: u64 = 3;
 const BYTE_WORK: u64 = 30;
 /// Built-in work is counted before it is done. A call that asks for more than this has been refused.
 const BUILT_IN_UNITS_MAX: u64 = 100_000_000;
-/// QuickJS's error for a failed allocation, whether the program's limit or the machine has refused it.
+/// QuickJS's error message for a failed allocation, whether the cause is the program's limit or the machine.
 const OUT_OF_MEMORY: &str = "out of memory";
 
 /// The slug and the source of each built-in program, from `build.rs`.
@@ -34,7 +34,7 @@ struct QuickJs {
     polls: Rc<Cell<u32>>,
 }
 
-/// Returns a catalogue of these protocols and the built-in programs, which can load users' programs.
+/// Returns a catalogue of `protocols` and the built-in programs. The catalogue can also load users' programs.
 pub fn catalogue(protocols: &'static [Entry]) -> Catalogue {
     static PROGRAMS: LazyLock<Programs> = LazyLock::new(|| {
         let programs = Programs::new();
@@ -97,7 +97,7 @@ fn evaluate_runtime(ctx: &Ctx<'_>) -> rquickjs::Result<Persistent<Function<'stat
     Ok(Persistent::save(ctx, entry_point))
 }
 
-/// Returns whose error an exception is. A lack of memory is the program's only if the machine has as much as a program may use.
+/// Attributes an exception to the program, or to the host if memory ran out and the machine cannot supply `MEMORY_BYTES_MAX`.
 fn blame(exception: Exception) -> CallError {
     let has_memory = || black_box(&mut Vec::<u8>::new()).try_reserve(MEMORY_BYTES_MAX).is_ok();
     if exception.message == OUT_OF_MEMORY && !has_memory() {

@@ -11,11 +11,11 @@ use playground_scene::space_time::{Columns, Ordered, RunPage, Stamps};
 use playground_scene::{Form, Picture, Shape, flow, svg};
 
 const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/catalogue/thumbnails.svg");
-/// The room in which a figure is laid out, before the card scales it down.
+/// The width at which a figure is laid out, in pixels, before the card scales the figure down.
 const WIDTH: f64 = 360.0;
 const HEIGHT: f64 = 220.0;
 
-/// The step of a system's first scenario that is shown. Any other system is shown at the end of that scenario.
+/// The step of each system's first scenario that its thumbnail shows. An unlisted system is shown at the end of that scenario.
 const STEPS: &[(&str, u64)] = &[
     ("raft", 174),
     ("paxos", 26),
@@ -115,7 +115,7 @@ fn is_geometry(attribute: &str) -> bool {
     ["x", "y", "width", "height", "cx", "cy", "d", "transform"].contains(&attribute)
 }
 
-/// Moves a shape's offset into its coordinates, if it has any.
+/// Moves the offset of a rectangle, a circle or a text into the shape's coordinates.
 fn apply_offset(shape: &mut Shape) {
     let (x, y) = match &mut shape.form {
         Form::Rect(Rect { x, y, .. }, _) | Form::Circle(Point { x, y }, _) => (x, y),
@@ -126,7 +126,7 @@ fn apply_offset(shape: &mut Shape) {
     (*x, *y) = (*x + offset.x, *y + offset.y);
 }
 
-/// Rounds the numbers in a text. Those under 10 stay, since they draw small signs.
+/// Rounds the numbers in a text. Numbers under 10 keep their decimals, since small symbols need that precision.
 fn rounded(text: &str) -> String {
     let is_separator = |letter: char| !letter.is_ascii_digit() && letter != '.';
     let round = |part: &str| {

@@ -6,7 +6,7 @@ use super::SITE;
 
 const THUMBNAILS: &str = include_str!("../../../../static/catalogue/thumbnails.svg");
 
-/// Returns the catalogue's figure of a system. Unlike an image, it follows the page's theme.
+/// Returns the HTML of a system's thumbnail. Unlike an image, this HTML follows the page's theme.
 pub(super) fn figure(meta: &Meta) -> String {
     let (id, title) = (format!("thumbnail-{}", meta.slug), escape(meta.title));
     let (_, rest) = THUMBNAILS.split_once(&format!(r#"id="{id}" "#)).expect("every system has a thumbnail");
@@ -17,7 +17,7 @@ pub(super) fn figure(meta: &Meta) -> String {
     )
 }
 
-/// Returns a scenario's title, which opens to its caption and its run.
+/// Returns the HTML of a scenario: a title that expands to show the caption and the run.
 pub(super) fn scenario(address: &str, title: &str, caption: &str) -> String {
     let [title, caption] = [title, caption].map(escape);
     format!(

@@ -12,7 +12,7 @@ use anyhow::{Context, Result, ensure};
 use paint::{FIGURE_TEXTS, FIGURES, MESSAGES, NODES, Part, painted, painted_in_frame};
 use playground_tests::{Browser, Page, Visit};
 
-/// Makes each function a test in both browsers. `cargo xtask test` selects them by the names of the two modules.
+/// Makes each function a test in WebKit and in Firefox. `cargo xtask test` selects these tests by their modules' names.
 macro_rules! in_both_browsers {
     ($($test:ident),* $(,)?) => {
         in_both_browsers!(webkit: WebKit, $($test),*);
@@ -119,7 +119,7 @@ fn open_a_task_on_one_screen_of_a_narrow_window(page: &mut Page, visit: Visit) -
 
 fn labs_fail_a_wrong_program_and_pass_a_right_one(visit: Visit, name: &str) {
     visit.still().run(name, "?lesson=course/lab-echo.md", |page| {
-        // A whole test of a right program is one wait, and shares the cores with the other tests.
+        // One wait covers all runs of a correct program, while other tests share the cores.
         page.set_patience(std::time::Duration::from_secs(240));
         page.wait_for("[data-lab][data-program]")?;
         page.click(".program .primary")?;

@@ -1,4 +1,4 @@
-//! Checks that elements are painted: hiding one must change its region of a screenshot.
+//! Checks that elements are painted: hiding an element must change its region of a screenshot.
 //!
 //! The first screenshot is taken before any element is touched, because a new style can repair what the browser had failed to paint.
 
@@ -6,7 +6,7 @@ use anyhow::{Result, ensure};
 use playground_tests::Page;
 use serde_json::{Value, json};
 
-/// A kind of element. The page must have at least one, and each must be painted.
+/// A kind of element. The page must have at least one such element, and every such element must be painted.
 #[derive(Clone, Copy)]
 pub(super) struct Part {
     pub(super) selector: &'static str,
@@ -47,7 +47,7 @@ pub(super) fn painted_in_frame(page: &Page, element: &str, layers: &[&[Part]]) -
     })
 }
 
-/// Compares screenshots with and without each layer. In them, the document's top left corner is at `origin`.
+/// Compares screenshots with and without each layer. `origin` is the document's top left corner in the screenshots.
 fn compare(
     page: &Page,
     layers: &[&[Part]],

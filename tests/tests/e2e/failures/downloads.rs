@@ -9,7 +9,7 @@ use playground_tests::{Page, site_folder};
 use std::collections::BTreeSet;
 use std::fs;
 
-/// A file, and the address and the task that load it.
+/// A file that loads on demand, the address to open, and the task that loads the file.
 type Download = (&'static str, &'static str, Task);
 
 /// The files without which a task offers *Try again*.

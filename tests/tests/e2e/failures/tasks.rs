@@ -67,7 +67,7 @@ pub(super) const FIND: Task = Task {
     result: (".is-found", "This can happen: "),
 };
 
-/// Trying again starts the search.
+/// Opens the model checker's tab. After a failure, *Try again* starts the search.
 pub(super) const SYMMETRY: Task = Task {
     start: |page| page.click("#search-tab-check"),
     panel: ".explore",
@@ -294,7 +294,7 @@ pub(super) const PROGRAM_SCENARIO: Task = Task {
     result: ("#page:not(:has(.notice)) .program-status", "Open that run"),
 };
 
-/// Follows [`enter_solution`].
+/// Tests the program of a lab. Call [`enter_solution`] first.
 pub(super) const TEST_LAB: Task = Task {
     start: |page| page.click(".program .primary"),
     panel: ".worker-failure",

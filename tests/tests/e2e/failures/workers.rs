@@ -73,7 +73,7 @@ fn doom(page: &Page, job: &str) -> Result<()> {
     page.eval_with("faults.job = arguments[0]", &[job.into()]).map(drop)
 }
 
-/// Does a task whose worker is doomed.
+/// Starts a task whose worker will be ended, checks the error, clicks *Try again*, and waits for the right result.
 fn fail_and_retry(page: &Page, task: &Task) -> Result<()> {
     (task.start)(page)?;
     wait_for_retry(page, task.panel)?;
@@ -158,7 +158,7 @@ fn lessons_and_homework_are_tried_again_with_their_files() {
 fn a_program_is_played_tested_and_traced_again() {
     with_faults("ended-programs", |page| {
         end_each_job(page, PROGRAMS)?;
-        // Otherwise the doomed trace could be the scenario's.
+        // Wait for the scenario's own trace, so that the fault hits the next trace instead.
         page.wait_for(".debugger:has(> .debug-note:empty):has(.debug-evidence:empty)")?;
         doom(page, "TraceRun")?;
         fail_and_retry(page, &TRACE)

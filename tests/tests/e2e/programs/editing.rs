@@ -12,7 +12,7 @@ use playground_tests::{Page, Visit};
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn the_tutorial_breaks_a_broadcast_and_an_edit_repairs_the_same_run() {
     VISIT.plain().run("program-tutorial", "#raft", |page| {
-        // A whole test of a right program is one wait, and shares the cores with the other tests.
+        // One wait covers all runs of a correct program, while other tests share the cores.
         page.set_patience(std::time::Duration::from_secs(240));
         ready(page)?;
         from_header(page, "Program")?;

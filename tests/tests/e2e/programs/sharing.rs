@@ -106,7 +106,7 @@ fn store_the_editor_by_opening_it(page: &Page) -> Result<()> {
 fn store_the_manual_by_opening_it(page: &mut Page) -> Result<()> {
     assert_eq!(page.server().requests().iter().find(|path| path.contains("manual/")), None);
     page.goto(&page.server().url("manual/introduction.html"))?;
-    // Files are stored in the order of their names, and this is the manual's last.
+    // Files are stored in the order of their names, and this file is the last of the manual.
     page.wait_until("return caches.match('writing-a-protocol.html').then(Boolean)")
 }
 

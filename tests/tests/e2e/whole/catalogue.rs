@@ -1,4 +1,4 @@
-//! Every system at its key step. Its texts must not overlap either, and on a desktop it must pass axe.
+//! Checks every system at its key step for layout flaws and overlapping texts, and on a desktop for accessibility.
 
 use super::{Screen, flaws};
 use crate::figures::{key_steps, open};

@@ -1,11 +1,11 @@
-//! Every page of every lesson. On a phone, its main parts must also fit on one screen.
+//! Checks every page of every lesson for layout flaws. On a phone, a page's main parts must also fit on one screen.
 
 use super::{DESKTOP, Screen, flaws, parts_off_screen};
 use crate::steps::{at_step, text_of_all};
 use anyhow::Result;
 use playground_tests::Page;
 
-/// Takes one step towards the page after `arguments[0]`, and returns whether that is shown.
+/// Takes one step towards the lesson's page after `arguments[0]`, and returns whether that page is shown.
 const TURN_PAGE: &str = "
     const find = selector => document.querySelector(selector);
     if (parseInt(find('.guide-place').textContent) > arguments[0]) return true;

@@ -28,7 +28,7 @@ enum Screen {
 }
 
 impl Screen {
-    /// Loads the page once on this screen, and fails if `find_flaws` returns any.
+    /// Loads the page once on this screen, and fails if `find_flaws` returns a flaw.
     fn check(self, name: &str, find_flaws: impl FnOnce(&Page) -> Result<Vec<String>>) {
         let (visit, address) = match self {
             Self::Desktop => (DESKTOP.dark(), "#raft"),

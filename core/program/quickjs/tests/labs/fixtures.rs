@@ -5,12 +5,12 @@
 //! | `solution.js` | the reference solution |
 //! | `other*.js` | correct solutions of other designs |
 //! | `mistakes.txt` | wrong solutions: each a line `## TITLE`, the `stage:` that catches it, and edits of the reference or of a `file:` |
-//! | `failures.txt` | what the student is told about each, with the evidence; `UPDATE_EXPECT=1` writes it |
+//! | `failures.txt` | what the student is told about each mistake, with the evidence; `UPDATE_EXPECT=1` writes this file |
 //!
 //! In an edit, the lines that begin with `+` replace those that begin with `-`. Indentation does not count.
 //!
 //! If the students' seed catches a mistake only after many runs, its `seed:` line has a seed that catches it early. The benchmark
-//! checks that the students' seed still does.
+//! checks that the students' seed still catches the mistake.
 
 use playground_course::lesson;
 use std::fs::{read_dir, read_to_string};
@@ -25,9 +25,9 @@ pub(crate) struct Lab {
 
 pub(crate) struct Mistake {
     pub(crate) title: String,
-    /// The stage that catches it, from 1.
+    /// The number of the stage that catches this mistake, counted from 1.
     pub(crate) stage: usize,
-    /// A seed with which that stage catches it.
+    /// A seed with which `stage` catches this mistake.
     pub(crate) seed: u64,
     pub(crate) source: String,
 }

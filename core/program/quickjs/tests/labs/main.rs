@@ -12,7 +12,7 @@ use playground_service::check::Verdict;
 use playground_service::lab::{Report, Request, TestLab};
 use playground_service::{Parallel, Status, Task};
 
-/// The solutions that always get all runs of their lab.
+/// The files of the solutions that are always tested with all runs of their lab.
 const FULLY_TESTED: [&str; 2] = ["solution.js", "other.js"];
 
 macro_rules! labs {
@@ -52,7 +52,7 @@ impl Lab {
         }
     }
 
-    /// Each stage has two runs with its script and two without.
+    /// Tests the other correct solutions briefly: each stage has two runs with its script and two runs without.
     fn check_other_solutions(&self) {
         let stages = &self.published.stages;
         let fewer = Vec::from_iter(stages.iter().map(|stage| {
@@ -89,7 +89,7 @@ impl Lab {
             let trace =
                 Trace::of_tested_run(playground_quickjs::catalogue(&[]), &run, run.length, Some(run.length))
                     .unwrap();
-            // A traced handler with another result would have no lines.
+            // If tracing changed a handler's result, the trace of that step would have no lines.
             assert!(
                 trace.steps.iter().all(|step| step.handler.is_none() || !step.lines.is_empty()),
                 "{title}"

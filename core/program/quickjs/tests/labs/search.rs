@@ -1,4 +1,4 @@
-//! What every test does for a lab that says nothing about it, and the keys with which a stage changes that.
+//! The defaults of a lab's tests, and the keys with which a stage changes those defaults.
 
 use super::test;
 use playground_course::lesson::{self, Stage};
@@ -20,7 +20,7 @@ fn sentence(source: &str, lines: &str) -> String {
     test(source, &[stage(lines)]).stages.remove(0).sentence
 }
 
-/// Returns a program whose ids are right, unless a condition holds. It has counted its requests and its starts.
+/// Returns a program that generates unique ids unless the JavaScript `condition` holds, which may read `count` and `starts`.
 fn ids_wrong_if(condition: &str) -> String {
     format!(
         "export default {{ state: {{ count: 0, starts: 0, last: null }}, durable: ['count', 'starts', 'last'],

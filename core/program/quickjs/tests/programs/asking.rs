@@ -4,7 +4,7 @@ use crate::{load, play, play_system, with_handler};
 use playground_core::script::Predicate;
 use playground_core::session::Session;
 
-/// Checks conditions at the end of a run: those that hold, those that do not, and those that are refused. `; ` separates them.
+/// Checks three lists of conditions at the end of a run: true, false and refused conditions. `; ` separates the conditions.
 fn check(session: &dyn Session, lists: [&str; 3]) {
     let mut wrong = vec![];
     for (list, wanted) in lists.into_iter().zip([Some(true), Some(false), None]) {

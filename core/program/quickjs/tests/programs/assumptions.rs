@@ -32,7 +32,7 @@ fn a_test_goes_on_after_a_run_that_violates_an_assumption() {
         check.advance_until(|_| false);
         check.report()
     };
-    // The first run draws only one of the two.
+    // The first run draws only one of the two values of `bad`.
     assert_eq!([1, 2].map(|bad| report(bad).verdict), [Verdict::Failed; 2]);
     expect!["Inconclusive: no run fails, but an assumption is violated in 20 of 20 runs. The program assumes that nobody draws. In the run with seed 1, that is not so: n1 has drawn."].assert_eq(&report(3).sentence);
 }
@@ -100,7 +100,7 @@ fn an_assumption_can_forbid_or_bound_changes_of_clocks() {
     assert_eq!(violation(bounded, jumps), Some(2));
 }
 
-/// Only a crash makes the node start twice.
+/// A program whose node counts its starts. Only a crash makes the node start twice.
 const RESTARTS: &str = "export default { nodes: 1, state: { boots: 0 }, durable: ['boots'],
     start(node) { node.state.boots += 1 },
     assumes: { 'nobody crashes': { never: ['crash'] } },

@@ -90,7 +90,7 @@ fn a_call_ends_once_with_its_reply_or_its_timeout() {
         ("links double 100 %; n1 ask 7", &[reply]),
         ("crash n2; n1 ask 7", &[timeout]),
         ("pause n2; n1 ask 7; run 200 ms; resume n2", &[timeout]),
-        // The reply to the first call must not be taken for that to the second.
+        // The reply to the first call must not be taken for the reply to the second call.
         ("n1 ask 1; crash n1; restart n1; n1 ask 7", &[reply]),
     ] {
         assert_eq!(logs(&mut *play(CALLER, &format!("{lines}; run 1 s"))), ends, "{lines}");

@@ -20,7 +20,7 @@ fn a_fault_in_any_call_gives_no_verdict_and_the_next_test_passes() {
     });
     let catalogue = Catalogue::new(&[], &PROGRAMS);
     for calls in 0..8 {
-        // Another source has no cached results.
+        // The comment makes the source unique, so no result is cached.
         let source = format!("{ECHO}// The host fails after {calls} calls.");
         let test = || {
             let start = Recipe::new(catalogue.load(&source).unwrap().entry.meta.slug);

@@ -19,7 +19,7 @@ fn answer(request: Request) -> Report {
     task.report()
 }
 
-/// Returns the ids that a filter leaves, and whether it warns that they may be other questions.
+/// Returns the ids of the questions that match `typed`, and whether the filter shows a notice about the matches.
 fn filtered(slug: &str, typed: &str) -> (Vec<String>, bool) {
     let all = list(find(slug).unwrap()).unwrap();
     let matches = Matches::of(&all, typed);

@@ -75,7 +75,7 @@ fn failure(session: &dyn Session) -> String {
         .unwrap_or_default()
 }
 
-/// Tests a program with the runs that every user's test has.
+/// Tests a program with `RUNS_MIN` random runs, the fewest that a user's test has.
 fn test(source: &str) -> Report {
     test_from(start(source), RUNS_MIN)
 }

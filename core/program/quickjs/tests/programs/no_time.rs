@@ -53,7 +53,7 @@ fn broken_without_time(entry: &Entry, start: &Recipe) -> Option<String> {
         let mut session = entry.open(start).unwrap();
         let mut random = Stream::new(seed, 0);
         for _ in 0..COMMANDS {
-            // An early timer violates some assumptions, and would excuse a failure. So the first run has none.
+            // An early timer violates some assumptions, and would excuse a failure. So the first run fires no timer.
             if let Some(command) = draw(&*session, &mut random, seed > 0) {
                 // A refused command changes nothing.
                 _ = session.command(command);

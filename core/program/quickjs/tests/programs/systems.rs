@@ -36,7 +36,7 @@ fn failures(session: &dyn Session) -> Vec<(&'static str, Standing)> {
     all.iter().filter(|own| own.failure.is_some()).map(|own| (own.id, own.standing())).collect()
 }
 
-/// It plays copies, which fail if they change anything outside a node. The built-in programs themselves are not checked for that.
+/// Loads each source as a user's program, which fails if it changes anything outside a node. Built-in programs skip that check.
 #[test]
 fn scenarios_end_with_their_recorded_figures_and_verdicts() {
     let mut lines = vec![];

@@ -4,7 +4,7 @@ use crate::play_system;
 use playground_core::measure::Reading;
 use playground_core::view::MeasureView;
 
-/// Plays a run text that begins with a system's slug, under a seed. Semicolons separate its lines.
+/// Plays `SLUG; SETTINGS: LINES` under a seed, and returns the reading of the measure `id`. Semicolons separate lines.
 fn reading(text: &str, id: &str, seed: u64) -> Reading {
     let (header, lines) = text.split_once(": ").unwrap();
     play_system(&format!("{header}; seed {seed}; {lines}"))
@@ -18,7 +18,7 @@ fn measure(text: &str, id: &str, seed: u64) -> MeasureView {
     reading(text, id, seed).view
 }
 
-/// Returns a measure's mean over some seeds, and its theory.
+/// Returns a measure's mean over `seeds` seeds, and the value that its formula predicts.
 fn measured(text: &str, id: &str, seeds: u64) -> (u64, Option<u64>) {
     let views = Vec::from_iter((0..seeds).map(|seed| measure(text, id, seed)));
     (views.iter().map(|own| own.value.unwrap().0).sum::<u64>() / seeds, views[0].theory.map(|own| own.0))
@@ -99,7 +99,7 @@ fn approximate_formulas_are_near_their_measures() {
     .assert_eq(&format!("{pairs:?}"));
 }
 
-/// The second of each pair is in the table of §11 of the Bitcoin paper.
+/// The second number in each pair of `risks` is from the table in §11 of the Bitcoin paper.
 #[test]
 fn the_risk_of_a_reversal_is_above_the_papers_estimate() {
     for (q, z, risks) in [(10, 2, [56, 51]), (10, 5, [2, 1]), (30, 5, [198, 177]), (30, 10, [65, 42])] {

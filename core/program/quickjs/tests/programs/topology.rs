@@ -5,7 +5,7 @@ use expect_test::expect;
 use playground_core::session::Session;
 use playground_core::view::{Lens, Rank};
 
-/// Describes the topology at the current step: a line for the whole, one for each card, and one for the labels.
+/// Describes the topology at the current step: a line for the arrangement, a line for each card, and a line for the labels.
 pub(crate) fn describe(session: &mut (dyn Session + 'static)) -> String {
     let frame = session.frame(&Lens::BARE);
     let (_, all) = session.illustrate(&frame);

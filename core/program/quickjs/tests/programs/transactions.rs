@@ -67,7 +67,7 @@ fn a_wrong_level_or_reply_is_named() {
         valid-replies at 4: n1 answers “txn” without the type “txn_ok” and [["r",0,null],["append",1,12]] as “txn”, with the results of its reads: {"type":"txn_ok","txn":[["r",0,7],["append",1,12]],"in_reply_to":1}"#]].assert_eq(&format!("{}\n{reply}", errors.join("\n")));
 }
 
-/// Returns what the checker makes of the history that a property returns.
+/// Returns the failure of a property that checks `transactions` at the level `isolation`, or an empty string.
 fn judged(isolation: &str, transactions: &str) -> String {
     let source = format!(
         "export default {{ always: {{ isolated: () => ({{ isolation: '{isolation}', transactions: [{transactions}] }}) }} }}"
