@@ -1,6 +1,6 @@
 //! A search goes further than its model checker, and reports nothing that time does not allow.
 
-use crate::support::LoopBound;
+use crate::support::{LoopBound, recipe_with};
 use playground_core::action::Command;
 use playground_core::chaos::Search;
 use playground_core::explore::{Bounds, Ending, Order, explore};
@@ -24,11 +24,6 @@ const BOUNDS: Bounds = Bounds {
     futures: 300,
 };
 
-fn with(slug: &str, params: &[(&str, u64)]) -> Recipe {
-    let params = params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-    Recipe { params, ..Recipe::new(slug) }
-}
-
 fn searched(recipe: &Recipe, bounds: Bounds) -> Search {
     let mut search = Search::open(find(&recipe.protocol).unwrap(), recipe, bounds).unwrap();
     let mut bound = LoopBound::default();
@@ -50,7 +45,7 @@ fn assert_real(search: &Search, property: &str) {
 
 #[test]
 fn a_path_that_time_does_not_allow_is_rejected_for_one_that_it_does() {
-    let search = searched(&with("lock", &[("twin-delete-any", 1)]), BOUNDS);
+    let search = searched(&recipe_with("lock", &[("twin-delete-any", 1)]), BOUNDS);
     assert_real(&search, "released-by-owner");
     assert_eq!((search.far().passed_over, search.far().futures), (1, 0));
 }
@@ -63,7 +58,7 @@ fn random_runs_find_what_exploring_does_not() {
         ("circuit-breaker", "twin-retries-pass", "open-is-open"),
     ] {
         let twins = find(slug).unwrap().meta.twins;
-        let recipe = with(slug, twins.iter().find(|own| own.id == twin).unwrap().params);
+        let recipe = recipe_with(slug, twins.iter().find(|own| own.id == twin).unwrap().params);
         let without = Bounds { futures: 0, ..BOUNDS };
         assert_eq!(searched(&recipe, without).found(), None, "{twin}");
         let search = searched(&recipe, BOUNDS);
@@ -74,7 +69,7 @@ fn random_runs_find_what_exploring_does_not() {
 
 #[test]
 fn what_was_done_before_the_search_is_part_of_its_counterexample() {
-    let mut session = open(&with("lock", &[("twin-no-fencing", 1)])).unwrap();
+    let mut session = open(&recipe_with("lock", &[("twin-no-fencing", 1)])).unwrap();
     session.command(Command::ClockDrift { node: NodeId(0), ppm: 10 }).unwrap();
     session.seek(30);
     let begins = session.recipe_here();
@@ -96,7 +91,7 @@ fn nothing_is_found_where_every_rule_is_kept() {
 /// A search that skips each violation visits all other states in the end, on any number of workers.
 #[test]
 fn skipping_a_violation_leaves_nothing_else_out() {
-    let recipe = with("clocks", &[("twin-tick-when-told", 1), ("n", 2)]);
+    let recipe = recipe_with("clocks", &[("twin-tick-when-told", 1), ("n", 2)]);
     let bounds = Bounds { timers: Some(2), order: Order::BreadthFirst, ..Bounds::default() };
     let run = |workers: usize| {
         let mut exploration = explore(&recipe, bounds.clone()).unwrap();

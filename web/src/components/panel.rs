@@ -1,6 +1,7 @@
 //! The parts that the panels of tools and dialogs share.
 
 use crate::state::{Phase, TaskHandle};
+use crate::ui::focus;
 use crate::ui::hooks::use_focus_fallback;
 use crate::worker::messages::Job;
 use yew::prelude::*;

@@ -6,12 +6,12 @@ mod tester;
 use super::loader::{Loader, Status};
 use crate::components::panel::{ToolPanel, worker_failure};
 use crate::state::Phase;
-use crate::ui::file::save_bytes;
+use crate::ui::file::{save_bytes, take_chosen};
 use crate::ui::{Button, Dialog, dom};
 use playground_module::BUILD_COMMAND;
 use playground_service::module::{Plan, Progress, Report, RunSummary};
 use tester::{Problem, Tester, use_tester};
-use web_sys::{File, HtmlInputElement};
+use web_sys::File;
 use yew::prelude::*;
 
 const LIMITS: &str = "Go and single-threaded Rust work; Python and threads need quorum. In virtual time, goroutines are never \
@@ -59,12 +59,7 @@ pub(super) fn use_module_dialog(loader: Loader, is_viewer_shown: bool) -> Html {
 }
 
 fn file_chooser(tester: &Tester) -> Html {
-    let onchange = tester.callback(|tester, event: Event| {
-        let input: HtmlInputElement = event.target_unchecked_into();
-        tester.choose(input.files().and_then(|files| files.get(0)));
-        // Otherwise choosing the same file again fires no event.
-        input.set_value("");
-    });
+    let onchange = tester.callback(|tester, event: Event| tester.choose(take_chosen(&event).pop()));
     html! {
         <div class="recording-drop">
             <p role="status">

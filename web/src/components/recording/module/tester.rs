@@ -4,6 +4,7 @@ use super::form::Form;
 use crate::components::recording::files::Source;
 use crate::components::recording::loader::Loader;
 use crate::state::{TaskHandle, use_task};
+use crate::ui::file::read_bytes;
 use crate::worker::jobs::TestModule;
 use js_sys::{Array, Uint8Array};
 use playground_maelstrom::check::Verdict;
@@ -12,7 +13,7 @@ use playground_service::module::{Input, Plan, Request, RunSummary};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 use yew::prelude::*;
 
@@ -168,5 +169,5 @@ impl Tester {
 /// Reads at most one byte more than a module may have. That is enough for the task to refuse a larger file.
 async fn read(file: &File) -> Result<Vec<u8>, JsValue> {
     let start = file.slice_with_i32_and_i32(0, BYTES_MAX as i32 + 1)?;
-    Ok(Uint8Array::new(&JsFuture::from(start.array_buffer()).await?).to_vec())
+    read_bytes(&start).await
 }

@@ -35,7 +35,7 @@ pub(super) fn RunText() -> Html {
     let edited = use_state(|| Some(AttrValue::from(drafts.get(FIELD_ID))).filter(|draft| !draft.is_empty()));
     // Why a text was not pasted, or its run not opened.
     let error = use_state(|| None);
-    use_focus_fallback();
+    use_panel_as_focus_fallback();
     let write_run = {
         let (write, run) = (write.clone(), run.clone());
         move || write.start(run.fragment())
@@ -169,7 +169,7 @@ fn stop_label(play: &TaskHandle<PlayText>) -> Option<String> {
 
 /// Focuses the panel if a render removes the focused button. The panel cannot notice, since it does not render then.
 #[hook]
-fn use_focus_fallback() {
+fn use_panel_as_focus_fallback() {
     let panel = focus::active_element().and_then(|element| element.closest("[data-tool-panel]").ok()?);
     use_effect(move || {
         if let Some(panel) = panel.filter(|_| focus::active_element().is_none()) {
