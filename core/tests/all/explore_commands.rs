@@ -77,7 +77,7 @@ fn a_first_reply_that_lies_is_found_from_an_empty_run() {
     let with = |twin| Recipe {
         commands: vec![(0, lie.clone())],
         length: 1,
-        ..empty("pbft", &[("twin-first-reply", twin)])
+        ..recipe_with("pbft", &[("twin-first-reply", twin)])
     };
     let (progress, found) = search(&with(1), of_the_page());
     println!("{} states", progress.distinct);
