@@ -4,12 +4,11 @@
 //! for the catalogue's protocols have no outside source, and only detect unintended changes.
 
 use crate::support::two_phase::TwoPhase;
-use crate::support::{LoopBound, backwards, explored, recipe_with, world_with};
+use crate::support::{LoopBound, assert_replays, backwards, explored, recipe_with, world_with};
 use playground_core::explore::{Bounds, Ending, Exploration, Explorer, NetworkKind, Order, explore};
 use playground_core::recipe::Recipe;
 use playground_core::registry::open;
 use playground_core::session::Session;
-use playground_core::view::Lens;
 use playground_core::workload::PaxosRegister;
 
 fn set() -> Bounds {
@@ -64,10 +63,7 @@ fn a_counterexample_opens_as_an_ordinary_run_that_breaks_the_property() {
     let (mut session, exploration) = explore_entry("ping-pong", &[("twin-count-every-ball", 1)], bounds);
     assert_eq!(exploration.progress().ended, Some(Ending::Violation));
     let found = exploration.counterexample().unwrap();
-    let step = session.follow(found).unwrap();
-    let frame = session.frame(&Lens::default());
-    let verdict = frame.verdicts.iter().find(|verdict| verdict.id == found.property).unwrap();
-    assert_eq!((verdict.holds, verdict.broken_at), (false, Some(step)));
+    assert_replays(&mut *session, found);
     let again = open(&Recipe::from_link(&session.recipe().to_link()).unwrap()).unwrap();
     assert_eq!(again.fingerprint(), session.fingerprint());
 }

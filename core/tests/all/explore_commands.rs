@@ -1,12 +1,11 @@
 //! Clients that ask while every future is searched.
 
-use crate::support::recipe_with;
+use crate::support::{recipe_with, search};
 use playground_core::action::Command;
-use playground_core::explore::{Bounds, Ending, MoveKind, Order, Progress, explore};
+use playground_core::explore::{Bounds, Ending, MoveKind, Order, explore};
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{find, open};
-use playground_core::view::Lens;
+use playground_core::registry::find;
 
 fn bounds(commands: u8, timers: u8, crashes: u8) -> Bounds {
     Bounds { commands, timers: Some(timers), crashes, ..Bounds::default() }
@@ -15,27 +14,6 @@ fn bounds(commands: u8, timers: u8, crashes: u8) -> Bounds {
 /// The bounds that the page begins with.
 fn of_the_page() -> Bounds {
     Bounds { states_max: 500_000, order: Order::Mixed, ..bounds(1, 2, 1) }
-}
-
-type Found = Option<(&'static str, usize)>;
-
-/// The property found broken, and in how many moves. It is followed as an ordinary run, which breaks the same.
-fn search(recipe: &Recipe, bounds: Bounds) -> (Progress, Found) {
-    let mut exploration = explore(recipe, bounds).unwrap();
-    let progress = exploration.run(u64::MAX);
-    let found = exploration.counterexample();
-    if let Some(found) = found {
-        let mut session = open(recipe).unwrap();
-        session.seek(recipe.length);
-        let step = session.follow(found).unwrap();
-        let again = open(&session.recipe()).unwrap();
-        for session in [session, again] {
-            let verdicts = session.frame(&Lens::default()).verdicts;
-            let verdict = verdicts.iter().find(|verdict| verdict.id == found.property).unwrap();
-            assert_eq!((verdict.holds, verdict.broken_at), (false, Some(step)));
-        }
-    }
-    (progress, found.map(|found| (found.property, found.moves.len())))
 }
 
 #[test]

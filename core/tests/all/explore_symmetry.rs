@@ -1,13 +1,13 @@
 //! Exploring by symmetry, held against a count of orbits made without the explorer, and against the searches without it.
 
+use crate::paxos::explore::{bounds, paxos, second_life};
 use crate::support::two_phase::TwoPhase;
-use crate::support::{LoopBound, backwards, world_with};
+use crate::support::{backwards, search, world_with};
 use playground_core::action::{Command, CutFate, Ways};
-use playground_core::explore::{Bounds, Ending, Explorer, NetworkKind, NoSymmetry, Order, Progress, explore};
+use playground_core::explore::{Bounds, Ending, Explorer, NetworkKind, NoSymmetry, Order, explore};
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{OpenError, find, open};
-use playground_core::view::Lens;
+use playground_core::registry::{OpenError, find};
 use std::collections::{BTreeSet, VecDeque};
 
 fn plainly(network: NetworkKind) -> Bounds {
@@ -248,34 +248,6 @@ fn what_can_not_be_explored_by_symmetry_is_refused_in_words() {
     assert_eq!(error, Some(NoSymmetry::TooMany { renamings: 40_320 }));
 }
 
-type Found = Option<(&'static str, usize)>;
-
-/// Explores a recipe's end; what is found is followed as an ordinary run, and is the property and how many moves lead there.
-fn search(recipe: &Recipe, bounds: Bounds) -> (Progress, Found) {
-    let mut exploration = explore(recipe, bounds).unwrap();
-    let progress = exploration.run(u64::MAX);
-    let found = exploration.counterexample();
-    if let Some(found) = found {
-        let mut session = open(recipe).unwrap();
-        session.seek(recipe.length);
-        let step = session.follow(found).unwrap();
-        let verdicts = session.frame(&Lens::default()).verdicts;
-        let verdict = verdicts.iter().find(|verdict| verdict.id == found.property).unwrap();
-        assert_eq!((verdict.holds, verdict.broken_at), (false, Some(step)));
-    }
-    (progress, found.map(|found| (found.property, found.moves.len())))
-}
-
-fn paxos(acceptors: u64, proposers: u64, learners: u64, twin: Option<&str>) -> Recipe {
-    let size = [("n", acceptors), ("proposers", proposers), ("learners", learners)];
-    let params = size.into_iter().chain(twin.map(|twin| (twin, 1)));
-    Recipe { params: params.map(|(id, value)| (id.into(), value)).collect(), ..Recipe::new("paxos") }
-}
-
-fn bounds(timers: u8, crashes: u8) -> Bounds {
-    Bounds { timers: Some(timers), crashes, states_max: 2_000_000, ..Bounds::default() }
-}
-
 #[test]
 fn paxos_by_symmetry_is_complete_with_fewer_states() {
     let lossy = Bounds { drops: Some(1), duplicates: 1, ..bounds(2, 0) };
@@ -288,10 +260,11 @@ fn paxos_by_symmetry_is_complete_with_fewer_states() {
         (paxos(2, 1, 2, None), bounds(1, 0), 4, (101, 44)),
         (paxos(3, 1, 0, None), fifo, 6, (1_812, 442)),
     ] {
-        let (all, _) = search(&recipe, bounds.clone());
+        let (all, found_in_all) = search(&recipe, bounds.clone());
         let (fewer, found) = search(&recipe, symmetric(bounds.clone()));
         let said = format!("{recipe:?} {bounds:?}");
         assert_eq!((all.distinct, fewer.distinct), pinned, "{said}");
+        assert_eq!((found_in_all, all.ended), (None, Some(Ending::Complete)), "{said}");
         assert_eq!((found, fewer.ended, fewer.depth), (None, Some(Ending::Complete), all.depth), "{said}");
         assert!(fewer.distinct * renamings >= all.distinct, "{said}");
     }
@@ -308,27 +281,6 @@ fn two_acceptors_leave_as_many_states_as_burnside_says() {
         println!("{timers} timers: {} and {}, {}", two.distinct, one.distinct, fewer.distinct);
         assert_eq!(2 * fewer.distinct, two.distinct + one.distinct, "{timers} timers");
     }
-}
-
-/// p1 has proposed apple in 1.p1, crashed, restarted, and is asked for banana.
-fn second_life(twin: Option<&str>) -> Recipe {
-    let mut recipe = paxos(3, 1, 0, twin);
-    recipe.params.push(("propose-within-ms".into(), 1));
-    let mut session = open(&recipe).unwrap();
-    let mut bound = LoopBound::default();
-    while !session.frame(&Lens::default()).flights.iter().any(|flight| flight.summary == "apple in 1.p1") {
-        bound.count();
-        assert!(session.step());
-    }
-    let (p1, banana) = (NodeId(0), 1);
-    for command in [
-        Command::Crash(p1),
-        Command::Restart(p1),
-        Command::Operate { node: p1, operation: 0, args: vec![banana] },
-    ] {
-        session.command(command).unwrap();
-    }
-    session.recipe_here()
 }
 
 #[test]

@@ -3,14 +3,13 @@
 
 // Node's own wasm memory gives out under states by the hundred thousand, so these run natively only.
 
-use crate::support::{LoopBound, explored, recipe_with};
+use crate::support::{LoopBound, explored, recipe_with, search};
 use playground_core::action::Command;
 use playground_core::explore::{Bounds, Ending};
 use playground_core::id::NodeId;
 use playground_core::registry::open;
 use playground_core::scenario::Director;
 use playground_core::session::Session;
-use playground_core::view::Lens;
 
 /// n1 of three leads. c1 asked it, and it has proposed the command in slot 1. What c2 asks of a server, if it asks anything,
 /// is on its way. What the explorer is to decide begins here.
@@ -79,14 +78,8 @@ fn each_twin_is_caught_in_the_fewest_moves_and_the_rule_in_place_is_not() {
         ("twin-learn-any-ballot", 2, bounds(2, 0), "learned-is-chosen", 8),
         ("twin-apply-over-gap", 1, bounds(0, 0), "applied-in-order", 3),
     ] {
-        let mut session = proposed(&[(twin, 1)], Some(second_at));
-        let exploration = explored(&*session, bounds.clone());
-        let found = exploration.counterexample().unwrap_or_else(|| panic!("{twin} is not found"));
-        assert_eq!((found.property, found.moves.len()), (property, moves), "{twin}");
-        let step = session.follow(found).unwrap();
-        let frame = session.frame(&Lens::default());
-        let verdict = frame.verdicts.iter().find(|verdict| verdict.id == property).unwrap();
-        assert_eq!(verdict.broken_at, Some(step), "{twin}: the counterexample opens as a run");
+        let (_, found) = search(&proposed(&[(twin, 1)], Some(second_at)).recipe(), bounds.clone());
+        assert_eq!(found, Some((property, moves)), "{twin}");
 
         // As far as the twin's counterexample lies, the correct protocol has none.
         let near = Bounds { depth_max: moves as u32, ..bounds };

@@ -1,7 +1,7 @@
 //! Paxos.
 
 mod chaos;
-mod explore;
+pub(crate) mod explore;
 mod properties;
 mod scenarios;
 mod tables;

@@ -3,9 +3,9 @@
 //! Each exploration begins where commands have brought the cluster: a leader, an operation just asked for, and its messages
 //! on their way. From there any message may arrive next, any timer may fire, and so many may be lost or servers crash.
 
-use crate::support::{LoopBound, recipe_with};
+use crate::support::{LoopBound, explored, recipe_with};
 use playground_core::action::Command;
-use playground_core::explore::{Bounds, Ending, Exploration, explore};
+use playground_core::explore::{Bounds, Ending, Exploration};
 use playground_core::id::NodeId;
 use playground_core::registry::open;
 use playground_core::session::Session;
@@ -85,9 +85,7 @@ impl Hand {
     }
 
     fn explore(&self, bounds: Bounds) -> Box<dyn Exploration> {
-        let mut exploration = explore(&self.0.recipe(), bounds).unwrap();
-        exploration.run(u64::MAX);
-        exploration
+        explored(&*self.0, bounds)
     }
 
     /// Asserts that the search within `bounds` is complete, visits `distinct` states, and finds no violation.

@@ -26,7 +26,8 @@ use playground_core::scenario::Scenario;
 use playground_core::view::Frame;
 pub(crate) use properties::{observe, protocol_with, world_with};
 pub(crate) use runs::{
-    backwards, explored, open_scenario, open_text, play_to_end, recipe_of, recipe_with, scenario_at_end,
+    assert_replays, backwards, explored, open_scenario, open_text, play_to_end, recipe_of, recipe_with,
+    scenario_at_end, search,
 };
 pub(crate) use table::{check_table, number};
 

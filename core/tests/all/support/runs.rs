@@ -1,10 +1,11 @@
 //! Opens and explores runs. Each function panics if the run is invalid.
 
-use playground_core::explore::{Bounds, Exploration, Job, explore};
+use playground_core::explore::{Bounds, Counterexample, Exploration, Job, Progress, explore};
 use playground_core::recipe::Recipe;
-use playground_core::registry::find;
+use playground_core::registry::{find, open};
 use playground_core::script::Script;
 use playground_core::session::Session;
+use playground_core::view::Lens;
 
 /// Returns the recipe of an empty run with these parameters.
 pub(crate) fn recipe_with(slug: &str, params: &[(&str, u64)]) -> Recipe {
@@ -46,6 +47,31 @@ pub(crate) fn explored(session: &dyn Session, bounds: Bounds) -> Box<dyn Explora
     let mut exploration = explore(&session.recipe(), bounds).unwrap();
     exploration.run(u64::MAX);
     exploration
+}
+
+/// Runs the model checker from the end of a recipe. Returns the search's progress, and any counterexample's property and number of moves.
+///
+/// Also checks the counterexample with [`assert_replays`].
+pub(crate) fn search(recipe: &Recipe, bounds: Bounds) -> (Progress, Option<(&'static str, usize)>) {
+    let mut exploration = explore(recipe, bounds).unwrap();
+    let progress = exploration.run(u64::MAX);
+    let found = exploration.counterexample();
+    if let Some(found) = found {
+        let mut session = open(recipe).unwrap();
+        session.seek(recipe.length);
+        assert_replays(&mut *session, found);
+    }
+    (progress, found.map(|found| (found.property, found.moves.len())))
+}
+
+/// Plays a counterexample in a session. Asserts that the last move breaks the property, also when the run is reopened.
+pub(crate) fn assert_replays(session: &mut dyn Session, found: &Counterexample) {
+    let step = session.follow(found).unwrap();
+    let reopened = open(&session.recipe()).unwrap();
+    for frame in [session.frame(&Lens::default()), reopened.frame(&Lens::default())] {
+        let verdict = frame.verdicts.iter().find(|verdict| verdict.id == found.property).unwrap();
+        assert_eq!((verdict.holds, verdict.broken_at), (false, Some(step)), "{found:?}");
+    }
 }
 
 /// Runs the model checker's jobs in reverse order, which must not change the result.
