@@ -1,5 +1,6 @@
 //! The lamp of linearizable histories against the slow way: every order of small histories, tried one by one.
 
+use crate::support::Dice;
 use playground_core::registry::find;
 use playground_core::toolkit::client_history::{ClientHistory, ClientSeen};
 use playground_core::toolkit::registers::{Answer, Call};
@@ -30,28 +31,18 @@ fn is_explained(all: &[Asked], done: u32, value: u32) -> bool {
     })
 }
 
-/// A random number generator that shares no code with the engine under test.
-struct Dice(u64);
-
-impl Dice {
-    fn below(&mut self, n: u64) -> u64 {
-        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        (self.0 >> 33) % n
+fn random_call(dice: &mut Dice) -> Call {
+    match dice.below(4) {
+        0 => Call::Put { key: 0, value: dice.below(3) as u32 },
+        1 => Call::Get { key: 0 },
+        2 => Call::Add { key: 0, by: 1 },
+        _ => Call::Cas { key: 0, expected: dice.below(3) as u32, value: dice.below(3) as u32 },
     }
+}
 
-    fn call(&mut self) -> Call {
-        match self.below(4) {
-            0 => Call::Put { key: 0, value: self.below(3) as u32 },
-            1 => Call::Get { key: 0 },
-            2 => Call::Add { key: 0, by: 1 },
-            _ => Call::Cas { key: 0, expected: self.below(3) as u32, value: self.below(3) as u32 },
-        }
-    }
-
-    /// An answer such as this call may have, often one that some machine would give.
-    fn answer(&mut self, call: Call) -> Answer {
-        call.on(self.below(4) as u32).1
-    }
+/// Returns the answer to a call on a register that holds a small random value.
+fn random_answer(dice: &mut Dice, call: Call) -> Answer {
+    call.on(dice.below(4) as u32).1
 }
 
 const CLIENTS: usize = 3;
@@ -68,7 +59,7 @@ fn play(dice: &mut Dice) -> bool {
         let client = dice.below(CLIENTS as u64) as usize;
         match waits[client] {
             None if all.len() < 9 => {
-                let call = dice.call();
+                let call = random_call(dice);
                 waits[client] = Some(all.len());
                 all.push(Asked { call, from: now, answered: None });
                 history.observe(client, told(Some((now as u32, call)), None));
@@ -79,7 +70,7 @@ fn play(dice: &mut Dice) -> bool {
                 assert_eq!(history.verdict(Some(client)), Ok(()), "a crash is no answer");
             }
             Some(at) => {
-                let answer = dice.answer(all[at].call);
+                let answer = random_answer(dice, all[at].call);
                 all[at].answered = Some((now, answer));
                 waits[client] = None;
                 history.observe(client, told(None, Some(answer)));

@@ -1,8 +1,9 @@
 //! The lists of scenarios, as somebody finds them who chooses one.
 
-use crate::support::{LoopBound, all_systems, open_scenario, recipe_of};
+use crate::support::{LoopBound, Play, all_systems, broken, open_scenario, recipe_of};
 use playground_core::registry::find;
 use playground_core::script::write;
+use playground_core::view::Lens;
 
 #[test]
 fn the_stories_of_raft_stand_in_four_groups() {
@@ -26,6 +27,25 @@ fn whoever_begins_finds_a_short_list() {
         }
         let basics = entry.scenarios.iter().filter(|scenario| entry.group(scenario) == 0).count();
         assert!((1..=6).contains(&basics), "{slug}: {basics}");
+    }
+}
+
+/// Stricter than `every_protocol/scenarios.rs`, which allows a property to fail after a violated assumption.
+#[test]
+fn scenarios_of_replicated_logs_are_short_and_no_property_fails_without_a_twin() {
+    for (slug, steps_max, after_opening_min) in
+        [("raft", 600, 20), ("multi-paxos", 300, 15), ("pbft", 400, 0)]
+    {
+        for scenario in find(slug).unwrap().scenarios {
+            let name = format!("{slug}/{}", scenario.id);
+            let mut play = Play::new(slug, scenario.id, Lens::default());
+            assert!(play.length < steps_max, "{name} takes {} steps", play.length);
+            assert!(play.length >= play.opens_at + after_opening_min, "{name} ends as soon as it opens");
+            let has_twin = scenario.params.iter().any(|(id, value)| id.starts_with("twin-") && *value == 1);
+            if !has_twin && name != "pbft/too-many-traitors" {
+                assert_eq!(broken(&play.end()), [""; 0], "{name}");
+            }
+        }
     }
 }
 
@@ -56,7 +76,7 @@ fn a_majority_is_drawn_at_the_step_that_reaches_it() {
         let entry = playground_core::registry::find(slug).unwrap();
         let mut session = entry.scenario(entry.scenarios[0].id).unwrap().session;
         session.seek(step);
-        let frame = session.frame(&playground_core::view::Lens::default());
+        let frame = session.frame(&Lens::default());
         let ring = frame.nodes[frame.last.unwrap().node.unwrap().index()].view.quorum.as_ref().expect(slug);
         assert!(ring.is_reached() && ring.purpose.starts_with(purpose), "{slug}: {ring:?}");
     }

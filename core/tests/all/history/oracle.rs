@@ -1,6 +1,7 @@
 //! The search against the slow way: every order of tiny histories, tried one by one over a model written a second time.
 
-use super::support::{Dice, random_history, say};
+use super::support::{random_history, say};
+use crate::support::Dice;
 use playground_core::history::{End, Format, History, Operation, Value, read, write};
 use playground_core::linearizability::{
     Algorithm, Checker, Live, ModelKind, Placed, Sequential, Spec, Verdict,

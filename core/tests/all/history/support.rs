@@ -1,5 +1,6 @@
 //! Helpers that tests of histories share: a short notation, random histories, and the slow way to judge.
 
+use crate::support::Dice;
 use playground_core::history::{Format, History, Value, read};
 use playground_core::linearizability::{Checker, ModelKind, Spec, Verdict};
 
@@ -37,16 +38,6 @@ pub(crate) fn say(history: &History, verdict: &Verdict) -> String {
             format!("no: {} | {} | {}", text(stuck.operation), order(&stuck.order), stuck.state)
         }
         Verdict::CutShort => "cut short".into(),
-    }
-}
-
-/// Numbers that look random and are the same everywhere (Knuth's constants, the high half).
-pub(crate) struct Dice(pub u64);
-
-impl Dice {
-    pub(crate) fn below(&mut self, count: u64) -> u64 {
-        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        (self.0 >> 33) % count
     }
 }
 

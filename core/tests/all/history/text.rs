@@ -1,9 +1,8 @@
 //! Histories in text: both ways, what is wrong with them, and whatever chance makes of them.
 
-use super::support::{Dice, edn, history, random_history};
-use playground_core::history::{
-    DEPTH_MAX, End, Format, INPUT_BYTES_MAX, Value, guess, read, read_value, write,
-};
+use super::support::{edn, history, random_history};
+use crate::support::Dice;
+use playground_core::history::{End, Format, INPUT_BYTES_MAX, Value, guess, read, read_value, write};
 use playground_core::linearizability::ModelKind;
 
 fn words(text: &str, format: Format) -> Vec<String> {

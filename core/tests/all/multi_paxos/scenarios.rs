@@ -2,7 +2,7 @@
 
 use crate::support::{Play, broken, log, role};
 use playground_core::id::NodeId;
-use playground_core::registry::{find, measure};
+use playground_core::registry::measure;
 use playground_core::trace::MarkKind;
 use playground_core::view::{Answer, CellState, Frame, Lens, Panel};
 
@@ -32,18 +32,6 @@ fn value(frame: &Frame, number: usize, key: &str) -> String {
     rows.and_then(|rows| rows.iter().find(|row| node.say(&row[0]) == key))
         .map(|row| node.say(&row[1]))
         .unwrap()
-}
-
-#[test]
-fn a_correct_protocol_breaks_no_property_and_stories_are_short() {
-    for scenario in find("multi-paxos").unwrap().scenarios {
-        let mut play = play(scenario.id);
-        assert!(play.length < 300, "{} takes {} steps", scenario.id, play.length);
-        assert!(play.length >= play.opens_at + 15, "{} ends as soon as it opens", scenario.id);
-        if !scenario.params.iter().any(|(id, value)| id.starts_with("twin-") && *value == 1) {
-            assert_eq!(broken(&play.end()), Vec::<&str>::new(), "{}", scenario.id);
-        }
-    }
 }
 
 #[test]

@@ -18,3 +18,20 @@ mod primary_backup;
 mod quorum;
 mod raft;
 mod retry;
+
+use playground_core::protocol::Protocol;
+use playground_engine::mutation::Mutant;
+
+/// Plays `setup`, commits an addition of 5, and calls `add_again` on each server. Asserts that the next answer is not linearizable.
+///
+/// `add_again` must apply the addition under another client's id, or the state machine discards the addition as a duplicate.
+fn assert_adding_twice_is_caught<P: Protocol>(setup: &str, servers: &[&str], add_again: fn(&mut P::State)) {
+    let mutant = Mutant::<P>::after(&format!("{setup}\nc1 adds x by 5\nuntil committed everywhere"));
+    let mutant = servers.iter().fold(mutant, |mutant, name| mutant.mutate(name, add_again));
+    assert_eq!(
+        mutant.then("c1 adds x by 1\nuntil c1 is answered").broken(),
+        [
+            "linearizable-history: c1 is answered “11” to “x + 1”: in whatever order, one machine would have answered 6"
+        ]
+    );
+}

@@ -12,8 +12,7 @@ use playground_core::scenario::Director;
 use playground_core::time::MS;
 use playground_core::timeline::Refusal;
 use playground_core::trace::{Mark, MarkKind};
-use playground_core::view::{Frame, Lens, Panel, Status, WhyView};
-use std::collections::BTreeSet;
+use playground_core::view::{Frame, Lens, Panel, Status};
 
 fn play(id: &str) -> Play {
     Play::new("paxos", id, Lens::default())
@@ -257,12 +256,6 @@ fn each_twin_breaks_what_it_names_first_and_then_two_values_are_chosen() {
 #[test]
 fn what_a_twin_does_not_check_is_said_to_be_not_checked() {
     for scenario in find("paxos").unwrap().scenarios {
-        let mut play = play(scenario.id);
-        let whys = play.session.steps(1..play.length + 1).into_iter().flat_map(|step| step.whys);
-        let is_unchecked = |why: &WhyView| {
-            why.guards.iter().any(|guard| !guard.holds && guard.text.ends_with("; the node acts anyway"))
-        };
-        let rules: BTreeSet<_> = whys.filter(is_unchecked).map(|why| why.rule).collect();
         let wanted: &[&str] = match scenario.id {
             "twin-ignore-accepted" => &["ignore-accepted"],
             "twin-forget-promise" => &["accept", "promise"],
@@ -270,7 +263,7 @@ fn what_a_twin_does_not_check_is_said_to_be_not_checked() {
             "twin-learn-first" => &["learn-first"],
             _ => &[],
         };
-        assert_eq!(rules.into_iter().collect::<Vec<_>>(), wanted, "{}", scenario.id);
+        assert_eq!(play(scenario.id).rules_that_ignore_a_guard(), wanted, "{}", scenario.id);
     }
 }
 

@@ -2,6 +2,7 @@
 
 mod bound;
 mod chance;
+mod dice;
 mod folders;
 mod play;
 #[path = "../../released/protocols/probe.rs"]
@@ -15,6 +16,7 @@ pub(crate) mod two_phase;
 
 pub(crate) use bound::LoopBound;
 pub(crate) use chance::Chance;
+pub(crate) use dice::Dice;
 pub(crate) use folders::{core_folder, protocol_folder, protocol_folders};
 pub(crate) use play::{Play, broken, log, role};
 use playground_core::action::{Command, CutFate, DiskDeed, Ways};

@@ -4,7 +4,8 @@ use playground_core::measure::Milli;
 use playground_core::registry::{Opened, find, measure};
 use playground_core::session::Session;
 use playground_core::trace::MarkKind;
-use playground_core::view::{Frame, Lens, LogView, Panel, StepView};
+use playground_core::view::{Frame, Lens, LogView, Panel, StepView, WhyView};
+use std::collections::BTreeSet;
 
 /// A played scenario, with the lens for its frames.
 pub(crate) struct Play {
@@ -66,6 +67,16 @@ impl Play {
         let says = |step: &&StepView| step.whys.iter().any(|why| why.sentence.plain() == said);
         let step = steps.iter().find(says).unwrap_or_else(|| panic!("nobody says “{said}”")).step;
         self.at(step)
+    }
+
+    /// Returns the rules that fired although a guard failed, as a twin's rules do, in alphabetical order.
+    pub(crate) fn rules_that_ignore_a_guard(&mut self) -> Vec<&'static str> {
+        let whys = self.session.steps(1..self.length + 1).into_iter().flat_map(|step| step.whys);
+        let ignores_guard = |why: &WhyView| {
+            why.guards.iter().any(|guard| !guard.holds && guard.text.ends_with("; the node acts anyway"))
+        };
+        let rules: BTreeSet<_> = whys.filter(ignores_guard).map(|why| why.rule).collect();
+        rules.into_iter().collect()
     }
 
     /// Returns the number of marks of this kind.
