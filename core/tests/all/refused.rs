@@ -58,6 +58,9 @@ fn an_operation_on_a_crashed_or_paused_node_is_refused() {
         assert!(refusal(session, ask()).ends_with("is paused: resume it first"));
         session.command(Command::Crash(node)).unwrap();
         assert!(refusal(session, ask()).ends_with("is crashed: restart it first"));
+        let crashed = session.fingerprint();
+        session.command(Command::Restart(node)).unwrap();
+        assert_ne!(session.fingerprint(), crashed, "an accepted command changes the fingerprint");
     });
 }
 
@@ -214,6 +217,8 @@ fn an_acceptor_and_a_learner_say_that_they_do_not_propose() {
             told(&*session),
             [format!("{name} rejects the request: only proposers can propose a value")]
         );
+        let (_, _, answer) = session.operations().last().unwrap().returned.clone().unwrap();
+        assert_eq!(answer, "failed");
     }
     assert!(frame(&*session).nodes[2].view.headline.is_none());
 }

@@ -52,25 +52,17 @@ fn parameters_out_of_range_are_told() {
 fn operations_that_make_no_sense_are_refused_and_change_nothing() {
     let mut session = fresh(&[("clients", 1)]).unwrap();
     let client = NodeId(3);
-    session.command(Command::Crash(client)).unwrap();
     let before = session.fingerprint();
-    let put = |node, args: &[u64]| Command::Operate { node, operation: 0, args: args.to_vec() };
-    let told = |session: &mut dyn Session, command| session.command(command).unwrap_err().to_string();
-    assert!(told(&mut *session, put(client, &[0, 1])).ends_with("is crashed: restart it first"));
-    session.command(Command::Restart(client)).unwrap();
-    let after = session.fingerprint();
-    for (command, said) in [
-        (put(client, &[0, 1_000]), "this operation wants value from 0 to 999"),
-        (put(client, &[9, 1]), "this operation wants key from x to z"),
-        (put(client, &[0; 40]), "this operation wants key from x to z, value from 0 to 999"),
-        (put(NodeId(0), &[0, 1]), "this node has no such operation"),
-        (put(NodeId(99), &[0, 1]), "there is no node"),
+    for (args, said) in [
+        (vec![0, 1_000], "this operation wants value from 0 to 999"),
+        (vec![9, 1], "this operation wants key from x to z"),
+        (vec![0; 40], "this operation wants key from x to z, value from 0 to 999"),
     ] {
-        let told = told(&mut *session, command);
+        let put = Command::Operate { node: client, operation: 0, args };
+        let told = session.command(put).unwrap_err().to_string();
         assert!(told.contains(said), "{told}");
     }
-    assert_eq!(session.fingerprint(), after);
-    assert_ne!(before, after, "the restart was done");
+    assert_eq!(session.fingerprint(), before);
 }
 
 #[test]

@@ -276,7 +276,6 @@ fn what_cannot_be_is_told() {
         refusal(&[("learners", 6)]),
         "parameter “learners” can't be “6”: wanted a whole number from 0 to 5"
     );
-    assert_eq!(refusal(&[("acceptors", 3)]), "there is no parameter “acceptors”");
     let mut session = with(&[]).unwrap();
     let mut told = |node: u16, operation: u8, args: &[u64]| {
         let command = Command::Operate { node: NodeId(node), operation, args: args.to_vec() };
@@ -285,17 +284,10 @@ fn what_cannot_be_is_told() {
     let wanted = Some("this operation wants value from apple to olive".to_owned());
     assert_eq!([told(0, 0, &[8]), told(0, 0, &[1; 400])], [wanted.clone(), wanted]);
     assert_eq!(told(0, 1, &[]).unwrap(), "this node has no such operation");
-    assert_eq!(told(9, 0, &[1]).unwrap(), "there is no node n10");
     assert_eq!(told(0, 0, &[7]), None);
     session.command(Command::Crash(NodeId(0))).unwrap();
     let command = Command::Operate { node: NodeId(0), operation: 0, args: vec![1] };
     assert_eq!(session.command(command), Err(Refusal::Crashed(NodeId(0))));
-    // An acceptor takes the operation and ends it at once: it is told what it cannot do.
-    session.command(Command::Operate { node: NodeId(2), operation: 0, args: vec![1] }).unwrap();
-    let step = session.frame(&Lens::default()).last.unwrap();
-    assert_eq!(step.whys[0].sentence.plain(), "a1 rejects the request: only proposers can propose a value");
-    let (_, _, answer) = session.operations().last().unwrap().returned.clone().unwrap();
-    assert_eq!(answer, "failed");
 }
 
 /// Whether what clients saw could come from an object that decides once.
