@@ -1,8 +1,8 @@
 //! Anti-entropy: what a comparison costs, as more and more differs.
 
-use playground_core::measure::Milli;
+use crate::support::measure_of;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{measure, open};
+use playground_core::registry::open;
 use playground_core::scenario::Director;
 
 /// One key of each range, by range.
@@ -20,12 +20,8 @@ fn cost(differ: usize) -> [u64; 2] {
         "{all}run at most 100 ms\ncut r1 | r2\n{new}run at most 100 ms\nheal\nr1 compares to r2\nrun at most 500 ms"
     );
     Director::new(&mut *session).play(&text).unwrap();
-    let values = measure(&*session).unwrap().values;
-    ["hashes-per-comparison", "keys-per-comparison"].map(|id| {
-        let Milli(value) =
-            values.iter().find(|value| value.id == id).unwrap().value.expect("one comparison has ended");
-        value
-    })
+    ["hashes-per-comparison", "keys-per-comparison"]
+        .map(|id| measure_of(&*session, id).value.expect("one comparison has ended").0)
 }
 
 /// Each place asked for costs one hash, and two more if it differs. Of each range that differs both keys are sent.

@@ -1,36 +1,22 @@
 //! Chaos over the whole catalogue: safety in the storm, liveness after it, and every twin caught.
 
-use crate::support::{entries, seeds};
+use crate::support::{entries, run_clean, seeds};
 use playground_core::action::Command;
 use playground_core::chaos::{Plan, Report, run, shrink};
 use playground_core::param::ParamKind;
 use playground_core::protocol::{AT, TO};
 use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, find, open};
+use playground_core::registry::{find, open};
 use playground_core::view::Lens;
-
-fn run_clean(entry: &Entry, params: &[(&str, u64)], seed: u64) -> Report {
-    let report = run(entry, params, seed, &Plan::default()).unwrap();
-    assert!(
-        report.is_clean(),
-        "{} {params:?} seed {seed}: broken {:?}, missed {:?}, unexplained {:?}, unjudged {}\n#{}",
-        entry.meta.slug,
-        report.broken,
-        report.missed,
-        report.unexplained,
-        report.is_unjudged,
-        report.recipe.to_link(),
-    );
-    report
-}
 
 #[test]
 fn the_correct_protocols_break_nothing_and_reach_their_goals_once_healed() {
     for entry in entries() {
         for seed in seeds(60) {
-            let report = run_clean(entry, &[], seed);
+            let play = || run_clean(entry.meta.slug, &[], seed, &Plan::default());
+            let report = play();
             if seed < 5 {
-                assert_eq!(run_clean(entry, &[], seed), report, "equal seeds give equal runs");
+                assert_eq!(play(), report, "equal seeds give equal runs");
             }
         }
     }
@@ -65,7 +51,7 @@ fn what_chaos_asks_for_names_members_that_there_are_and_goes_to_who_leads_half_t
     let entry = find("raft").unwrap();
     let (mut asked, mut done) = (0, 0);
     for seed in 0..50 {
-        let recipe = run_clean(entry, &[("n", 3), ("clients", 1)], seed).recipe;
+        let recipe = run_clean("raft", &[("n", 3), ("clients", 1)], seed, &Plan::default()).recipe;
         for (_, command) in &recipe.commands {
             let Command::Operate { node, operation, args } = command else { continue };
             let spec = &entry.meta.operations[usize::from(*operation)];
@@ -125,7 +111,7 @@ fn a_failing_run_shrinks_to_one_that_still_fails() {
 #[test]
 fn a_run_in_which_the_property_holds_is_not_shrunk() {
     let entry = find("raft").unwrap();
-    let recipe = run_clean(entry, &[], 0).recipe;
+    let recipe = run_clean("raft", &[], 0, &Plan::default()).recipe;
     let shrunk = shrink(entry, &recipe, "election-safety").unwrap();
     assert_eq!((shrunk.recipe, shrunk.attempts), (recipe, 0));
 }

@@ -1,10 +1,10 @@
 //! Replicated data types: nine types, and three ways to send what has changed.
 
-use crate::support::{open_scenario, seeds};
+use crate::support::{measure_of, open_scenario, recipe_with, run_clean, seeds};
 use playground_core::chaos::{Plan, run};
 use playground_core::measure::Milli;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{find, measure, open};
+use playground_core::registry::{find, open};
 use playground_core::scenario::Director;
 
 /// The ways, by position.
@@ -13,19 +13,10 @@ const WAYS: [&str; 3] = ["whole copies", "deltas", "operations"];
 /// Crashes, cuts, losses, doubled and late messages: equal updates are equal copies at every step, and in the end all have all.
 #[test]
 fn whatever_is_sent_all_copies_become_equal() {
-    let entry = find("crdt").unwrap();
     for (kind, way) in (0..9).flat_map(|kind| (0..3).map(move |way| (kind, way))) {
         let params = [("type", kind), ("sends", way), ("n", 3), ("change-ms", 0)];
         for seed in seeds(12) {
-            let report = run(entry, &params, seed, &Plan::default()).unwrap();
-            assert!(
-                report.is_clean(),
-                "type {kind}, {}, seed {seed}: broken {:?}, missed {:?}\n#{}",
-                WAYS[way as usize],
-                report.broken,
-                report.missed,
-                report.recipe.to_link()
-            );
+            run_clean("crdt", &params, seed, &Plan::default());
         }
     }
 }
@@ -58,15 +49,13 @@ fn the_default_run_still_takes_changes_after_more_than_a_minute() {
 fn a_change_costs_as_much_as_is_sent_for_it() {
     let parts = |way: u64, words: &[&str]| {
         let params = [("sends", way), ("change-ms", 0), ("send-ms", 60_000)];
-        let params = params.map(|(id, value)| (id.into(), value)).to_vec();
-        let mut session = open(&Recipe { params, ..Recipe::new("crdt") }).unwrap();
+        let mut session = open(&recipe_with("crdt", &params)).unwrap();
         for word in words {
             let lines =
                 format!("r1 adds {word}\nrun at most 60 ms\nfire r1 next exchange\nrun at most 60 ms");
             Director::new(&mut *session).play(&lines).unwrap();
         }
-        let values = measure(&*session).unwrap().values;
-        values.iter().find(|value| value.id == "parts-per-change").and_then(|value| value.value)
+        measure_of(&*session, "parts-per-change").value
     };
     let words = ["milk", "bread", "tea", "jam", "eggs"];
     assert_eq!(

@@ -1,7 +1,6 @@
 //! What the texts of `failure-detector` say about phi and the timeout, measured over seeds.
 
-use crate::support::{open_scenario, play_to_end, scenario_at_end};
-use playground_core::registry::find;
+use crate::support::{measure_of, open_scenario, play_to_end, scenario_at_end};
 use playground_core::session::Session;
 use playground_core::view::{Lens, Panel};
 
@@ -16,8 +15,7 @@ struct Quality {
 
 /// Returns a measure in whole units, and its theory figure.
 fn measured(session: &dyn Session, id: &str) -> [Option<u64>; 2] {
-    let values = find("failure-detector").unwrap().measure(session).values;
-    let found = values.iter().find(|value| value.id == id).unwrap();
+    let found = measure_of(session, id);
     [found.value, found.theory].map(|value| value.map(|milli| milli.0 / 1_000))
 }
 

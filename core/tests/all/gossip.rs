@@ -1,12 +1,12 @@
 //! Gossip: how it spreads, how it ends, and what a thousand nodes take.
 
-use crate::support::{LoopBound, open_scenario, play_to_end};
+use crate::support::{LoopBound, measure_of, open_scenario, play_to_end};
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
 use playground_core::measure::Milli;
 use playground_core::protocols::gossip::Gossip;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{find, measure, open};
+use playground_core::registry::{find, open};
 use playground_core::session::Session;
 use playground_core::time::{S, Time};
 use playground_core::view::{Curve, Lens, Panel, SeriesView};
@@ -23,8 +23,7 @@ fn residue(rebuffs: u64, interest: u64) -> (u64, Option<u64>) {
         loop {
             bound.count();
             session.run_until(session.now().after(S / 2), u64::MAX);
-            let values = measure(&*session).unwrap().values;
-            let found = values.into_iter().find(|value| value.id == "residue").unwrap();
+            let found = measure_of(&*session, "residue");
             if let Some(Milli(value)) = found.value {
                 return (value, found.theory.map(|theory| theory.0));
             }
@@ -73,8 +72,7 @@ fn chart(lines: &str) -> SeriesView {
 fn the_residue_has_the_formula_of_its_setting_or_none() {
     let theory = |setting: &str| {
         let session = played(&format!("with n 200, mode rumour mongering, {setting}"));
-        let residue = measure(&*session).unwrap().values.into_iter().find(|value| value.id == "residue");
-        residue.unwrap().theory.map(|theory| theory.0)
+        measure_of(&*session, "residue").theory.map(|theory| theory.0)
     };
     for interest in ["blind, counter", "blind, coin"] {
         let found = [1, 2, 3].map(|rebuffs| theory(&format!("interest \"{interest}\", rebuffs {rebuffs}")));

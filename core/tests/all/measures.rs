@@ -1,7 +1,7 @@
 //! Measures of whole runs: what counts as a command, and from when until when an outage lasts.
 
 use crate::support::probe::Probe;
-use crate::support::{open_scenario, recipe_with, scenario_at_end};
+use crate::support::{measure_of, recipe_with, scenario_at_end};
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
 use playground_core::kernel::{Latency, LinkProfile, Shape};
@@ -29,9 +29,7 @@ fn run_for(session: &mut dyn Session, us: u64) {
 }
 
 fn value(session: &dyn Session, id: &str) -> Option<u64> {
-    let values = measure(session).unwrap().values;
-    let found = values.iter().find(|value| value.id == id).unwrap_or_else(|| panic!("there is no {id}"));
-    found.value.map(|Milli(value)| value)
+    measure_of(session, id).value.map(|Milli(value)| value)
 }
 
 fn operate(session: &mut dyn Session, node: NodeId, id: &str, args: &[u64]) {
@@ -155,8 +153,7 @@ fn a_catalogue_lists_the_latencies_that_there_are() {
 
 /// A measure's value, and the one that theory gives, in milliseconds.
 fn both_ms(session: &dyn Session, id: &str) -> (Option<u64>, Option<u64>) {
-    let values = measure(session).unwrap().values;
-    let found = values.iter().find(|value| value.id == id).unwrap_or_else(|| panic!("there is no {id}"));
+    let found = measure_of(session, id);
     let ms = |value: Option<Milli>| {
         value.map(|Milli(value)| {
             assert!(value.is_multiple_of(1_000 * MS), "{id} is no whole number of milliseconds: {value}");
@@ -296,9 +293,7 @@ fn nobody_knows_what_only_a_liar_knows() {
 #[test]
 fn the_proposal_of_a_liar_counts_if_it_is_decided() {
     for (scenario, took) in [("silent-primary", 614_450), ("equivocating-primary", 43_971)] {
-        let mut session = open_scenario("pbft", scenario);
-        let end = session.recipe().length;
-        session.seek(end);
+        let session = scenario_at_end("pbft", scenario);
         assert_eq!(value(&*session, "consensus-time-p50"), Some(took * 1_000), "{scenario}");
     }
 }
@@ -348,9 +343,8 @@ fn a_crash_is_noticed_when_theory_says() {
             session.command(command).unwrap();
         }
     }
-    let values = measure(&*session).unwrap().values;
     let noticed = |by: &str| {
-        let found = values.iter().find(|value| value.id == by).unwrap();
+        let found = measure_of(&*session, by);
         (found.value, found.theory)
     };
     let found = ["detection-by-timeout", "detection-by-phi"].map(noticed);
@@ -371,8 +365,7 @@ fn the_next_leader_comes_when_a_lease_is_over_as_theory_says() {
         let leader = nodes.iter().find(|node| node.view.rank == Rank::Leads).expect("somebody leads");
         session.command(Command::Crash(leader.id)).unwrap();
         run_for(&mut *session, 2 * S);
-        let values = measure(&*session).unwrap().values;
-        let takeover = values.iter().find(|value| value.id == "takeover").unwrap();
+        let takeover = measure_of(&*session, "takeover");
         [takeover.value, takeover.theory].map(|value| value.unwrap().0 / 1_000)
     };
     let mean = (0..RUNS).map(|seed| took(seed)[0]).sum::<u64>() / RUNS;

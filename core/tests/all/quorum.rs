@@ -1,6 +1,6 @@
 //! Quorum storage, judged by what its clients saw.
 
-use crate::support::{open_scenario, open_text, play_to_end, scenario_at_end};
+use crate::support::{fact, measure_of, open_scenario, open_text, play_to_end, scenario_at_end};
 use playground_core::action::Command;
 use playground_core::history::Value;
 use playground_core::id::NodeId;
@@ -11,7 +11,7 @@ use playground_core::registry::{find, open};
 use playground_core::session::{Ran, Session};
 use playground_core::time::{S, Time};
 use playground_core::toolkit::pbs::missed_after;
-use playground_core::view::{Lens, Panel};
+use playground_core::view::Lens;
 
 /// The operation that no order explains, if there is one.
 fn unexplained(session: &dyn Session) -> Option<String> {
@@ -143,8 +143,7 @@ fn reads_soon_after_a_write_are_as_old_as_the_wars_model_says() {
         if matches!(session.run_until(Time(400 * S), u64::MAX), Ran::Violated) {
             session.run_until(Time(400 * S), u64::MAX);
         }
-        let measures = find("quorum").unwrap().measure(&*session);
-        let old = measures.values.iter().find(|measure| measure.id == "old-reads").unwrap();
+        let old = measure_of(&*session, "old-reads");
         let [measured, theory] = [old.value, old.theory].map(|share| share.unwrap().0);
         assert!(measured.abs_diff(theory) < 25, "{after_ms} ms: {measured} and {theory} thousandths");
         theory
@@ -171,14 +170,7 @@ fn the_wars_model_says_what_the_paper_says() {
 #[test]
 fn whether_a_read_meets_each_write_depends_on_all_clients() {
     let mut session = open(&Recipe { params: vec![("load-ms".into(), 0)], ..Recipe::new("quorum") }).unwrap();
-    let told = |session: &dyn Session| {
-        let frame = session.frame(&Lens::default());
-        let panels = frame.nodes[4].view.panels.iter();
-        let facts = panels
-            .filter_map(|panel| if let Panel::Facts { facts, .. } = panel { Some(facts) } else { None });
-        let fact = facts.flatten().find(|fact| fact.label == "quorums overlap").unwrap();
-        frame.nodes[4].say(&fact.value)
-    };
+    let told = |session: &dyn Session| fact(&session.frame(&Lens::default()), 4, "quorums overlap");
     assert_eq!(told(&*session), "yes: 2 + 2 > 3");
     session.command(Command::Operate { node: NodeId(3), operation: 2, args: vec![3, 1] }).unwrap();
     assert_eq!(told(&*session), "no: 2 + 1 ≤ 3");
@@ -186,7 +178,7 @@ fn whether_a_read_meets_each_write_depends_on_all_clients() {
 
 #[test]
 fn replicas_come_to_agree_only_by_read_repair() {
-    let entry = playground_core::registry::find("quorum").unwrap();
+    let entry = find("quorum").unwrap();
     let scenario = entry.scenarios.iter().find(|own| own.id == "no-repair").unwrap();
     let agree = ["off", "on"].map(|repair| {
         let text =

@@ -1,7 +1,7 @@
 //! Clients of Multi-Paxos: their histories are linearizable under faults, bad input is told, and the same script plays
 //! on Raft as well.
 
-use crate::support::{recipe_with, seeds};
+use crate::support::{recipe_with, run_clean, seeds};
 use playground_core::action::Command;
 use playground_core::chaos::{self, Plan};
 use playground_core::id::NodeId;
@@ -13,13 +13,11 @@ use playground_core::view::Lens;
 
 #[test]
 fn what_busy_clients_see_is_linearizable_whatever_fails() {
-    let entry = find("multi-paxos").unwrap();
     let plan = Plan { deeds: 60, gap_max_us: 150 * MS, ..Plan::default() };
     for seed in seeds(150) {
         let n = [3, 5, 2, 4][(seed % 4) as usize];
         let params = [("n", n), ("clients", 5), ("window", 1 + seed % 5), ("entries-max", 1 + seed % 7)];
-        let report = chaos::run(entry, &params, seed, &plan).unwrap();
-        assert!(report.is_clean(), "seed {seed}: {report:?}");
+        run_clean("multi-paxos", &params, seed, &plan);
     }
 }
 

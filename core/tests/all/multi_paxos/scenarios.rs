@@ -1,6 +1,6 @@
 //! The scenarios of Multi-Paxos: each plays, and shows what its caption says.
 
-use crate::support::{Play, broken, log, role};
+use crate::support::{Play, broken, log, measure_of, role};
 use playground_core::id::NodeId;
 use playground_core::registry::measure;
 use playground_core::trace::MarkKind;
@@ -70,8 +70,7 @@ fn a_new_leader_adopts_half_finished_slots_and_fills_the_gap() {
 fn a_stable_leader_needs_one_round_trip_a_command() {
     let mut play = play("normal-case");
     play.end();
-    let measures = measure(&*play.session).unwrap();
-    let of = |id: &str| measures.values.iter().find(|measure| measure.id == id).unwrap();
+    let of = |id: &str| measure_of(&*play.session, id);
     // Phase 1 takes 4 messages once, phase 2 another 4 for each of 3 commands.
     let per_slot = of("messages-per-slot");
     assert_eq!(

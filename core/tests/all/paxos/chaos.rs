@@ -2,7 +2,7 @@
 //! and jump, for thousands of seeds and clusters of many sizes. No property of the correct protocol breaks at any step,
 //! and once all is healed what was proposed is decided and learned.
 
-use crate::support::seeds;
+use crate::support::{run_clean, seeds};
 use playground_core::chaos::{Plan, Report, run};
 use playground_core::registry::find;
 use playground_core::time::MS;
@@ -27,14 +27,7 @@ fn chaos_breaks_no_property_and_a_healed_cluster_decides() {
             ("propose-within-ms", pick(&[100, 1, 0], 7)),
             ("ballot-timeout-ms", pick(&[200, 40, 1_000], 11)),
         ];
-        let report = chaos(&params, seed, &plan(60, pick(&[40, 150, 5, 400], 1)));
-        assert!(
-            report.is_clean(),
-            "{params:?} seed {seed}: broken {:?}, missed {:?}\n#{}",
-            report.broken,
-            report.missed,
-            report.recipe.to_link()
-        );
+        run_clean("paxos", &params, seed, &plan(60, pick(&[40, 150, 5, 400], 1)));
     }
 }
 

@@ -1,6 +1,6 @@
 //! The scenarios of Paxos: each plays, and ends as its caption says.
 
-use crate::support::{Play, broken, recipe_with};
+use crate::support::{self, Play, broken, recipe_with};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::kernel::LinkProfile;
@@ -12,21 +12,15 @@ use playground_core::scenario::Director;
 use playground_core::time::MS;
 use playground_core::timeline::Refusal;
 use playground_core::trace::{Mark, MarkKind};
-use playground_core::view::{Frame, Lens, Panel, Status};
+use playground_core::view::{Frame, Lens, Status};
 
 fn play(id: &str) -> Play {
     Play::new("paxos", id, Lens::default())
 }
 
-/// A value of an agent by its label.
+/// Returns the value with this label in the panels of the named node.
 fn fact(frame: &Frame, name: &str, label: &str) -> String {
-    let node = frame.nodes.iter().find(|node| node.name == name).unwrap();
-    let facts = node.view.panels.iter().filter_map(|panel| match panel {
-        Panel::Facts { facts, .. } => Some(facts),
-        _ => None,
-    });
-    let found = facts.flatten().find(|fact| fact.label == label);
-    node.say(&found.unwrap_or_else(|| panic!("{name} has no “{label}”")).value)
+    support::fact(frame, frame.nodes.iter().position(|node| node.name == name).unwrap(), label)
 }
 
 fn accepted(frame: &Frame) -> [String; 3] {
@@ -130,8 +124,7 @@ fn what_is_chosen_stays_chosen_in_the_picture() {
 #[test]
 fn a_value_that_another_may_still_displace_is_not_shown_as_chosen() {
     let params = [("propose-within-ms", 0), ("back-off-ms", 1)];
-    let params = params.map(|(id, value)| (id.to_owned(), value)).into();
-    let mut session = open(&Recipe { params, ..Recipe::new("paxos") }).unwrap();
+    let mut session = open(&recipe_with("paxos", &params)).unwrap();
     let mut d = Director::new(&mut *session);
     let [p1, p2, a1, a2, a3] = [0, 1, 2, 3, 4].map(NodeId);
     d.command(Command::Manual(true));

@@ -2,7 +2,7 @@
 //! No property breaks, what clients saw is linearizable, and once the network is good and everybody up again, every request
 //! is answered and all correct replicas agree, while the liars go on lying.
 
-use crate::support;
+use crate::support::{self, run_clean};
 use playground_core::chaos::{self, Plan, Report};
 use playground_core::registry::find;
 use playground_core::time::MS;
@@ -15,19 +15,6 @@ fn seeds(kind: u64) -> std::ops::Range<u64> {
 
 fn run(params: &[(&str, u64)], seed: u64, plan: &Plan) -> Report {
     chaos::run(find("pbft").unwrap(), params, seed, plan).unwrap()
-}
-
-fn assert_clean(params: &[(&str, u64)], seed: u64, plan: &Plan) {
-    let report = run(params, seed, plan);
-    assert!(
-        report.is_clean(),
-        "{params:?} seed {seed}: broken {:?}, missed {:?}, unexplained {:?}, unjudged {}, {}",
-        report.broken,
-        report.missed,
-        report.unexplained,
-        report.is_unjudged,
-        report.recipe.to_link()
-    );
 }
 
 /// As many liars, who lie on when the rest has healed: liveness, too, is promised with them.
@@ -43,7 +30,7 @@ fn crashes_cuts_and_losses_break_nothing_and_healed_replicas_agree() {
     for seed in seeds(0) {
         let mut params = SMALL.to_vec();
         params.push(("n", [4, 4, 5, 6, 7][(seed % 5) as usize]));
-        assert_clean(&params, seed, &Plan::default());
+        run_clean("pbft", &params, seed, &Plan::default());
     }
 }
 
@@ -54,7 +41,7 @@ fn as_many_liars_as_the_cluster_bears_break_nothing() {
         let plan = Plan { deeds: 60, ..liars((n as usize - 1) / 3) };
         let mut params = SMALL.to_vec();
         params.push(("n", n));
-        assert_clean(&params, seed, &plan);
+        run_clean("pbft", &params, seed, &plan);
     }
 }
 
@@ -73,7 +60,7 @@ fn liars_on_a_good_network_break_nothing() {
         };
         let mut params = SMALL.to_vec();
         params.push(("n", n));
-        assert_clean(&params, seed, &plan);
+        run_clean("pbft", &params, seed, &plan);
     }
 }
 

@@ -2,13 +2,6 @@
 
 use playground_core::view::{CellState, Frame, LogView, Panel};
 
-pub(crate) fn fact(frame: &Frame, node: usize, label: &str) -> String {
-    let panels = frame.nodes[node].view.panels.iter();
-    let facts =
-        panels.filter_map(|panel| if let Panel::Facts { facts, .. } = panel { Some(facts) } else { None });
-    frame.nodes[node].say(&facts.flatten().find(|fact| fact.label == label).unwrap().value)
-}
-
 pub(crate) fn registers(frame: &Frame, node: usize) -> Vec<String> {
     let table = frame.nodes[node].view.panels.iter().find_map(|panel| match panel {
         Panel::Table { title: "State machine", rows, .. } => Some(rows),

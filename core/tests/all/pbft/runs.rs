@@ -1,15 +1,14 @@
 //! Runs of PBFT that no scenario shows: faults at the one moment where they matter, and what is seen of them.
 
-use super::frames::{broken, certificates, fact, registers};
-use crate::support::LoopBound;
+use super::frames::{broken, certificates, registers};
+use crate::support::{LoopBound, fact, measure_of, recipe_with};
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
 use playground_core::kernel::LinkProfile;
 use playground_core::measure::Milli;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{measure, open};
+use playground_core::registry::open;
 use playground_core::scenario::Director;
-use playground_core::session::Session;
 use playground_core::time::{MS, Time};
 use playground_core::trace::MarkKind;
 use playground_core::view::{FlightFrame, Frame, Kept, Panel};
@@ -17,8 +16,7 @@ use playground_core::view::{FlightFrame, Frame, Kept, Panel};
 /// §4.4: a timer is for one request. Whatever a primary executes of c2's does not help it if it never hears of c1's.
 #[test]
 fn a_primary_that_starves_one_client_and_serves_another_is_deposed() {
-    let recipe = Recipe { params: vec![("clients".into(), 2)], ..Recipe::new("pbft") };
-    let mut session = open(&recipe).unwrap();
+    let mut session = open(&recipe_with("pbft", &[("clients", 2)])).unwrap();
     let mut d = Director::new(&mut *session);
     let (n1, c1, c2) = (NodeId(0), NodeId(4), NodeId(5));
     d.operate(c1, 0, &[0, 7, 0]);
@@ -46,8 +44,7 @@ fn a_primary_that_starves_one_client_and_serves_another_is_deposed() {
 /// Prepared certificates are seen while no view is active, at a replica that is down, and without a pre-prepare.
 #[test]
 fn certificates_are_shown_when_they_matter() {
-    let recipe = Recipe { params: vec![("status-ms".into(), 0)], ..Recipe::new("pbft") };
-    let mut session = open(&recipe).unwrap();
+    let mut session = open(&recipe_with("pbft", &[("status-ms", 0)])).unwrap();
     let mut d = Director::new(&mut *session);
     d.command(Command::Manual(true));
     d.operate(NodeId(4), 0, &[0, 5, 0]);
@@ -83,8 +80,7 @@ fn certificates_are_shown_when_they_matter() {
 /// The phase of a request is that of the latest view that has begun, and no traitor's.
 #[test]
 fn a_request_prepared_in_a_view_that_is_over_is_to_be_prepared_again() {
-    let recipe = Recipe { params: vec![("status-ms".into(), 0)], ..Recipe::new("pbft") };
-    let mut session = open(&recipe).unwrap();
+    let mut session = open(&recipe_with("pbft", &[("status-ms", 0)])).unwrap();
     let mut d = Director::new(&mut *session);
     d.command(Command::Manual(true));
     d.operate(NodeId(4), 0, &[0, 5, 0]);
@@ -118,8 +114,7 @@ fn a_request_prepared_in_a_view_that_is_over_is_to_be_prepared_again() {
 fn a_full_window_empties_once_checkpoints_come_again() {
     const CHECKPOINT: u8 = 5;
     let small = [("checkpoint-interval", 2), ("window", 2)];
-    let params = small.map(|(id, value)| (id.to_owned(), value)).into();
-    let mut session = open(&Recipe { params, ..Recipe::new("pbft") }).unwrap();
+    let mut session = open(&recipe_with("pbft", &small)).unwrap();
     let mut d = Director::new(&mut *session);
     (1..=3).for_each(|value| d.operate(NodeId(4), 0, &[0, value, 0]));
     // The client asks for the third when it has the second; n1 has no number left for it.
@@ -138,17 +133,11 @@ fn a_full_window_empties_once_checkpoints_come_again() {
     assert!((0..4).all(|replica| fact(&d.frame(), replica, low) == "h = 2, H = 4"));
 }
 
-fn measured(session: &dyn Session, id: &str) -> (Option<Milli>, Option<Milli>) {
-    let values = measure(session).unwrap().values;
-    values.iter().find(|value| value.id == id).map(|value| (value.value, value.theory)).unwrap()
-}
-
 /// n1 leads from the start, so its crash is one of a leader. n2 is to lead view 1 and keeps silent: it leads nobody, though its
 /// honest code believes so.
 #[test]
 fn recovery_is_from_the_crash_of_the_first_primary_to_the_first_view_of_an_honest_one() {
-    let recipe = Recipe { params: vec![("n".into(), 7)], ..Recipe::new("pbft") };
-    let mut session = open(&recipe).unwrap();
+    let mut session = open(&recipe_with("pbft", &[("n", 7)])).unwrap();
     let mut d = Director::new(&mut *session);
     d.command(Command::Byzantine { node: NodeId(1), behaviour: 1 });
     d.command(Command::Crash(NodeId(0)));
@@ -159,8 +148,8 @@ fn recovery_is_from_the_crash_of_the_first_primary_to_the_first_view_of_an_hones
     assert_eq!(begun, [(NodeId(2), 2)]);
     let at = marks(MarkKind::Elected).next_back().unwrap().at;
     let moved = marks(MarkKind::NewTerm).find(|mark| mark.number == 2).unwrap().at;
-    assert_eq!(measured(&*session, "recovery").0, Some(Milli::whole(at.us())));
-    assert_eq!(measured(&*session, "view-change-time").0, Some(Milli::whole(at.since(moved))));
+    assert_eq!(measure_of(&*session, "recovery").value, Some(Milli::whole(at.us())));
+    assert_eq!(measure_of(&*session, "view-change-time").value, Some(Milli::whole(at.since(moved))));
     assert!(marks(MarkKind::NewTerm).any(|mark| mark.number == 1 && mark.at < moved));
 }
 
@@ -172,15 +161,15 @@ fn a_request_takes_five_message_delays() {
     d.operate(NodeId(4), 0, &[0, 5, 0]);
     d.run_for(200 * MS);
     let five = Some(Milli::whole(50_000));
-    assert_eq!(measured(&*session, "answer-time"), (five, five));
+    let time = measure_of(&*session, "answer-time");
+    assert_eq!((time.value, time.theory), (five, five));
 }
 
 /// The same requests in another order are agreed on, and leave another state: the checkpoint tells.
 #[test]
 fn a_state_reached_out_of_order_differs_at_the_checkpoint() {
     let params = [("clients", 2), ("twin-out-of-order", 1), ("checkpoint-interval", 2), ("status-ms", 0)];
-    let params = params.map(|(id, value)| (id.to_owned(), value)).into();
-    let mut session = open(&Recipe { params, ..Recipe::new("pbft") }).unwrap();
+    let mut session = open(&recipe_with("pbft", &params)).unwrap();
     let mut d = Director::new(&mut *session);
     d.operate(NodeId(4), 2, &[0, 1, 0]);
     d.until("the pre-prepares", |frame| frame.flights.iter().any(|flight| flight.kind == 1));
@@ -202,8 +191,7 @@ fn a_request_whose_relay_is_lost_is_relayed_again() {
     for (status_ms, views) in
         [(200, ["0, active"; 4]), (800, ["0, active", "0, active", "1, waits for its new-view", "0, active"])]
     {
-        let recipe = Recipe { params: vec![("status-ms".into(), status_ms)], ..Recipe::new("pbft") };
-        let mut session = open(&recipe).unwrap();
+        let mut session = open(&recipe_with("pbft", &[("status-ms", status_ms)])).unwrap();
         let mut d = Director::new(&mut *session);
         let (n1, n3, c1) = (NodeId(0), NodeId(2), NodeId(4));
         d.operate(c1, 0, &[0, 7, 3]);

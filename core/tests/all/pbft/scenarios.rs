@@ -1,10 +1,9 @@
 //! The scenarios of PBFT: each plays, and ends as its caption says; and the messages of a request are counted.
 
-use super::frames::{broken, cells, certificates, fact, log, registers};
-use crate::support::Play;
+use super::frames::{broken, cells, certificates, log, registers};
+use crate::support::{Play, fact, recipe_with};
 use playground_core::id::NodeId;
 use playground_core::measure::Milli;
-use playground_core::recipe::Recipe;
 use playground_core::registry::{find, measure, open};
 use playground_core::scenario::Director;
 use playground_core::time::{MS, Time};
@@ -18,8 +17,7 @@ fn play(id: &str) -> Play {
 #[test]
 fn a_request_without_faults_takes_as_many_messages_as_the_formula_says() {
     for n in [4_u64, 5, 6, 7, 10, 31] {
-        let recipe = Recipe { params: vec![("n".into(), n)], ..Recipe::new("pbft") };
-        let mut session = open(&recipe).unwrap();
+        let mut session = open(&recipe_with("pbft", &[("n", n)])).unwrap();
         let client = NodeId(n as u16);
         Director::new(&mut *session).operate(client, 0, &[0, 5, 0]);
         session.run_until(Time(200 * MS), 1_000_000);
@@ -169,11 +167,7 @@ fn one_traitor_more_than_f_breaks_agreement() {
         _ => None,
     });
     assert_eq!(end.nodes[2].say(&told.unwrap().value), "2, more than f: nothing is promised (§3)");
-    let shared = end.nodes[2].view.panels.iter().find_map(|panel| match panel {
-        Panel::Facts { facts, .. } => facts.iter().find(|fact| fact.label == "two certificates share"),
-        _ => None,
-    });
-    assert_eq!(end.nodes[2].say(&shared.unwrap().value), "at least 2 replicas, perhaps none of them correct");
+    assert_eq!(fact(&end, 2, "two certificates share"), "at least 2 replicas, perhaps none of them correct");
     // Traitors are not compared with anybody.
     assert!([0, 1].iter().all(|traitor| cells(&end, *traitor).iter().all(|cell| cell.2 != betrayed)));
 }

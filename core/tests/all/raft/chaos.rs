@@ -1,17 +1,17 @@
 //! Raft under chaos: crashes, cuts, losses, copies, drift and impatient timers, for thousands of seeds. No property of
 //! the correct protocol breaks, and once all is healed the cluster agrees and goes on.
 
-use crate::support::LoopBound;
 use crate::support::seeds;
 use crate::support::storm::Storm;
+use crate::support::{LoopBound, run_clean};
 use playground_core::action::Command;
-use playground_core::chaos::{self, Plan};
+use playground_core::chaos::Plan;
 use playground_core::id::NodeId;
 use playground_core::protocol::Protocol;
 use playground_core::protocols::raft::Raft;
 use playground_core::protocols::raft::state::{Node, Role, Server};
 use playground_core::recipe::Recipe;
-use playground_core::registry::{find, measure, open};
+use playground_core::registry::{measure, open};
 use playground_core::time::{MS, S};
 use playground_core::view::OperationView;
 use std::collections::BTreeSet;
@@ -161,22 +161,13 @@ fn steered(recipe: &Recipe) -> [u64; 3] {
 
 #[test]
 fn snapshots_hand_overs_and_changes_of_members_break_nothing() {
-    let entry = find("raft").unwrap();
     let mut done = [0; 3];
     for seed in seeds(FEATURE_SEEDS) {
         let features = ALL_FEATURES[(seed % 6) as usize];
         let mut params = vec![("clients", 3), ("client-load-ms", 700)];
         params.extend(features);
         let plan = Plan { deeds: 100, gap_max_us: 250 * MS, ..Plan::default() };
-        let report = chaos::run(entry, &params, seed, &plan).unwrap();
-        assert!(
-            report.is_clean(),
-            "{features:?} seed {seed}: {:?} {:?} {:?}\n{}",
-            report.broken,
-            report.missed,
-            report.unexplained,
-            report.recipe.to_link()
-        );
+        let report = run_clean("raft", &params, seed, &plan);
         for (sum, own) in done.iter_mut().zip(steered(&report.recipe)) {
             *sum += own;
         }

@@ -1,14 +1,13 @@
 //! Raft's measures, beside what theory says.
 
-use crate::support::{recipe_with, scenario_at_end};
-use playground_core::registry::{self, open};
+use crate::support::{measure_of, recipe_with, scenario_at_end};
+use playground_core::registry::open;
 use playground_core::time::{S, Time};
 
 /// A measure at the end of a scenario, and what theory says, both in thousandths.
 fn measured(scenario: &str, measure: &str) -> (Option<u64>, Option<u64>) {
     let session = scenario_at_end("raft", scenario);
-    let values = registry::measure(&*session).unwrap().values;
-    let found = values.iter().find(|value| value.id == measure).unwrap();
+    let found = measure_of(&*session, measure);
     (found.value.map(|value| value.0), found.theory.map(|value| value.0))
 }
 
@@ -40,9 +39,8 @@ fn a_command_takes_a_message_to_each_follower_and_back() {
     ];
     let mut session = open(&recipe_with("raft", &params)).unwrap();
     session.run_until(Time(120 * S), 100_000);
-    let values = registry::measure(&*session).unwrap().values;
     let of = |id: &str| {
-        let found = values.iter().find(|value| value.id == id).unwrap();
+        let found = measure_of(&*session, id);
         (found.value.unwrap().0, found.theory.map(|value| value.0))
     };
     assert_eq!(of("messages-per-command"), (8_008, Some(8_024)), "and those of the no-op");

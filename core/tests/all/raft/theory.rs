@@ -2,12 +2,12 @@
 //! time out evenly within a range, the vote splits if the first c of them do so within l of each other, where
 //! c = s − ⌊n / 2⌋ + 1.
 
-use crate::support::{LoopBound, recipe_with};
+use crate::support::{LoopBound, measure_of, recipe_with};
 use playground_core::action::Command;
 use playground_core::kernel::{Latency, LinkProfile, Shape};
 use playground_core::measure::Milli;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{measure, open};
+use playground_core::registry::open;
 use playground_core::time::{MS, S, Time};
 use playground_core::view::{Lens, Rank};
 
@@ -39,8 +39,7 @@ fn splits(n: u64, delay_ms: u32, seed: u64) -> (bool, u64) {
         bound.count();
         assert!(session.step() && session.present() < 5_000);
     }
-    let values = measure(&*session).unwrap().values;
-    let measure = values.iter().find(|value| value.id == "split-votes").unwrap();
+    let measure = measure_of(&*session, "split-votes");
     (measure.value.unwrap().0 > 0, measure.theory.unwrap().0)
 }
 
@@ -92,8 +91,7 @@ fn time_to_elect(timeout_max_ms: u64, seed: u64) -> (u64, Option<u64>) {
     loop {
         bound.count();
         session.run_until(session.now().after(S), u64::MAX);
-        let values = measure(&*session).unwrap().values;
-        let measure = values.iter().find(|value| value.id == "takeover").unwrap();
+        let measure = measure_of(&*session, "takeover");
         if let Some(Milli(took)) = measure.value {
             return (took / 1_000, measure.theory.map(|Milli(theory)| theory / 1_000));
         }

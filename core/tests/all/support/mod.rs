@@ -18,7 +18,7 @@ pub(crate) use bound::LoopBound;
 pub(crate) use chance::Chance;
 pub(crate) use dice::Dice;
 pub(crate) use folders::{core_folder, protocol_folder, protocol_folders};
-pub(crate) use play::{Play, broken, log, role};
+pub(crate) use play::{Play, broken, fact, log, role};
 use playground_core::action::{Command, CutFate, DiskDeed, Ways};
 use playground_core::id::{MessageId, NodeId};
 use playground_core::kernel::{Latency, LinkProfile, Shape};
@@ -28,8 +28,8 @@ use playground_core::scenario::Scenario;
 use playground_core::view::Frame;
 pub(crate) use properties::{observe, protocol_with, world_with};
 pub(crate) use runs::{
-    assert_replays, backwards, explored, open_scenario, open_text, play_to_end, recipe_of, recipe_with,
-    scenario_at_end, search,
+    assert_replays, backwards, explored, measure_of, open_scenario, open_text, play_to_end, recipe_of,
+    recipe_with, run_clean, scenario_at_end, search,
 };
 pub(crate) use table::{check_table, number};
 

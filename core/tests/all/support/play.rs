@@ -1,7 +1,8 @@
 //! Reads the frames and explanations of a consensus protocol's scenario.
 
+use super::measure_of;
 use playground_core::measure::Milli;
-use playground_core::registry::{Opened, find, measure};
+use playground_core::registry::{Opened, find};
 use playground_core::session::Session;
 use playground_core::trace::MarkKind;
 use playground_core::view::{Frame, Lens, LogView, Panel, StepView, WhyView};
@@ -91,9 +92,17 @@ impl Play {
 
     /// Returns a measure's value at the current step, and its theoretical value.
     pub(crate) fn measure(&self, id: &str) -> (Option<Milli>, Option<Milli>) {
-        let values = measure(&*self.session).unwrap().values;
-        values.iter().find(|value| value.id == id).map(|value| (value.value, value.theory)).unwrap()
+        let found = measure_of(&*self.session, id);
+        (found.value, found.theory)
     }
+}
+
+/// Returns the value with this label in a node's panels. `node` is an index, so 0 for the first node.
+pub(crate) fn fact(frame: &Frame, node: usize, label: &str) -> String {
+    let panels = frame.nodes[node].view.panels.iter();
+    let facts =
+        panels.filter_map(|panel| if let Panel::Facts { facts, .. } = panel { Some(facts) } else { None });
+    frame.nodes[node].say(&facts.flatten().find(|fact| fact.label == label).unwrap().value)
 }
 
 /// Returns a server's log. `number` is 1 for n1.

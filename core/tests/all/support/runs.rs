@@ -1,11 +1,12 @@
 //! Opens and explores runs. Each function panics if the run is invalid.
 
+use playground_core::chaos::{self, Plan, Report};
 use playground_core::explore::{Bounds, Counterexample, Exploration, Job, Progress, explore};
 use playground_core::recipe::Recipe;
-use playground_core::registry::{find, open};
+use playground_core::registry::{find, measure, open};
 use playground_core::script::Script;
 use playground_core::session::Session;
-use playground_core::view::Lens;
+use playground_core::view::{Lens, MeasureView};
 
 /// Returns the recipe of an empty run with these parameters.
 pub(crate) fn recipe_with(slug: &str, params: &[(&str, u64)]) -> Recipe {
@@ -40,6 +41,27 @@ pub(crate) fn scenario_at_end(slug: &str, id: &str) -> Box<dyn Session> {
     let mut session = open_scenario(slug, id);
     session.seek(session.length());
     session
+}
+
+/// Returns a measure at the session's current step.
+pub(crate) fn measure_of(session: &dyn Session, id: &str) -> MeasureView {
+    let values = measure(session).unwrap().values;
+    values.into_iter().find(|value| value.id == id).unwrap_or_else(|| panic!("there is no measure {id}"))
+}
+
+/// Plays a run with random faults. Asserts that no property breaks, every goal is reached, and the history is linearizable.
+pub(crate) fn run_clean(slug: &str, params: &[(&str, u64)], seed: u64, plan: &Plan) -> Report {
+    let report = chaos::run(find(slug).unwrap(), params, seed, plan).unwrap();
+    assert!(
+        report.is_clean(),
+        "{slug} {params:?} seed {seed}: broken {:?}, missed {:?}, unexplained {:?}, unjudged {}\n#{}",
+        report.broken,
+        report.missed,
+        report.unexplained,
+        report.is_unjudged,
+        report.recipe.to_link(),
+    );
+    report
 }
 
 /// Runs the model checker from the end of a session's run, until the search ends.
