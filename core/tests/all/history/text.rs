@@ -2,7 +2,9 @@
 
 use super::support::{edn, history, random_history};
 use crate::support::Dice;
-use playground_core::history::{End, Format, INPUT_BYTES_MAX, Value, guess, read, read_value, write};
+use playground_core::history::{
+    DEPTH_MAX, End, Format, INPUT_BYTES_MAX, Value, guess, read, read_value, write,
+};
 use playground_core::linearizability::ModelKind;
 
 fn words(text: &str, format: Format) -> Vec<String> {
