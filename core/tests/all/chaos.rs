@@ -1,4 +1,4 @@
-//! Chaos over the whole catalogue: safety in the storm, liveness after it, and every twin caught.
+//! Random faults on every protocol in Rust: safety during the faults, liveness after them, and the shortening of failed runs.
 
 use crate::support::{entries, run_clean, seeds};
 use playground_core::action::Command;
@@ -22,8 +22,8 @@ fn the_correct_protocols_break_nothing_and_reach_their_goals_once_healed() {
     }
 }
 
-/// Other policies, algorithms, kinds of load: each word that a parameter may be. What clients saw is not judged: some designs, such as
-/// a primary that does not wait for its backups, promise them less.
+/// Tries every other value of each choice parameter. Linearizability is not required, because some designs, such as asynchronous
+/// replication, do not promise it.
 #[test]
 fn nor_does_any_other_design_that_can_be_chosen() {
     for entry in entries() {
@@ -82,7 +82,7 @@ fn chaos_finds_the_stale_read_of_a_leader_that_reads_locally() {
     assert!(matches!(stale, Some((_, "fresh-reads"))), "{stale:?}");
 }
 
-/// The first run of a twin that breaks something after six commands or more.
+/// Returns the broken property and the recipe of a twin's first failing random run that has at least six commands.
 fn first_failure(slug: &str, twin: &[(&str, u64)]) -> Option<(&'static str, Recipe)> {
     let entry = find(slug).unwrap();
     (0..2_000).find_map(|seed| {

@@ -1,4 +1,4 @@
-//! The lamp of linearizable histories against the slow way: every order of small histories, tried one by one.
+//! Compares the `linearizable-history` property with a brute-force check that tries every order of a small history.
 
 use crate::support::Dice;
 use playground_core::registry::find;

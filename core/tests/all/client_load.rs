@@ -1,4 +1,4 @@
-//! Clients for hire under closed and open load. Their servers answer at once, or slowly: what changes is how much they are asked.
+//! Generated client load, closed and open: how the number of commands changes when answers are slow.
 
 use crate::support::recipe_with;
 use playground_core::recipe::Recipe;
@@ -6,7 +6,7 @@ use playground_core::registry::open;
 use playground_core::script::play_on;
 use playground_core::time::{S, Time};
 
-/// The protocols that hire clients.
+/// The protocols that have the parameter `client-load`.
 const HIRE: [&str; 4] = ["raft", "multi-paxos", "primary-backup", "pbft"];
 
 /// Commands that a client thought of within ten seconds, one every 100 ms, how many of them it refused, and the longest time to an

@@ -7,10 +7,10 @@ use playground_core::recipe::Recipe;
 use playground_core::registry::{find, open};
 use playground_core::scenario::Director;
 
-/// The ways, by position.
+/// The values of the parameter `sends`, in order.
 const WAYS: [&str; 3] = ["whole copies", "deltas", "operations"];
 
-/// Crashes, cuts, losses, doubled and late messages: equal updates are equal copies at every step, and in the end all have all.
+/// Under random faults, replicas with equal updates have equal states at every step, and in the end every replica has every update.
 #[test]
 fn whatever_is_sent_all_copies_become_equal() {
     for (kind, way) in (0..9).flat_map(|kind| (0..3).map(move |way| (kind, way))) {

@@ -1,4 +1,4 @@
-//! Clients that ask while every future is searched.
+//! The model checker with `Bounds::commands`, which lets clients make requests during the search.
 
 use crate::support::{recipe_with, search};
 use playground_core::action::Command;
@@ -76,7 +76,7 @@ fn correct_protocols_break_nothing_when_they_are_asked() {
         assert_eq!((progress.ended, found), (Some(Ending::Complete), None), "{slug}");
         assert_eq!(progress.distinct, distinct, "{slug}");
     }
-    // Nor in the first part of what the page searches.
+    // No property breaks in the first 50,000 states of the page's default search either.
     for slug in ["raft", "paxos", "multi-paxos", "pbft"] {
         let (progress, found) =
             search(&recipe_with(slug, &[]), Bounds { states_max: 50_000, ..of_the_page() });

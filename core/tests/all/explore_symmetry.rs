@@ -18,8 +18,7 @@ fn symmetric(bounds: Bounds) -> Bounds {
     Bounds { symmetry: true, ..bounds }
 }
 
-/// Two-phase commit once more, as plain as can be: what the specification says of resource managers and of the messages
-/// to and from each. `Ord` so that sets of them are sets.
+/// A second, minimal model of two-phase commit, which shares no code with the model checker.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct Plain {
     decision: Option<Decision>,
@@ -45,7 +44,7 @@ struct Manager {
     stage: Stage,
     /// The transaction manager knows that this resource manager has prepared.
     is_known: bool,
-    /// Its message is in the network.
+    /// This resource manager's vote is in the network.
     has_sent: bool,
     /// The decision is in the network.
     told: Option<Decision>,
@@ -132,8 +131,7 @@ fn orders(count: usize) -> Vec<Vec<usize>> {
     orders(last).into_iter().flat_map(insert).collect()
 }
 
-/// How many states are left if those that are renamings of each other count once: each new one takes away all its
-/// variants.
+/// Returns the number of states, where states that are renamings of each other count once.
 fn orbits(states: &BTreeSet<Plain>, managers: usize) -> u64 {
     let orders = orders(managers);
     let (mut left, mut count) = (states.clone(), 0);
@@ -225,7 +223,7 @@ fn nodes_that_a_viewer_has_set_apart_are_not_interchangeable() {
     assert_eq!(renamings(&[Command::Pause(a1), Command::Pause(a2)]), 4);
     let cut = |from, to| Command::Cut { from, to, ways: Ways::Both, fate: CutFate::Lose };
     assert_eq!(renamings(&[cut(vec![p1], vec![a1])]), 4);
-    // A crash is a state like another: it can happen to any of them.
+    // A crash is part of the state, so a crashed node stays interchangeable.
     assert_eq!(renamings(&[Command::Crash(a1)]), 12);
 }
 
@@ -270,8 +268,9 @@ fn paxos_by_symmetry_is_complete_with_fewer_states() {
     }
 }
 
-/// Burnside's lemma: two acceptors leave half of the states and of those that their exchange leaves as they are. In these
-/// both have done the same, so that there are as many as with a single acceptor.
+/// Burnside's lemma: the number of orbits is the mean of the number of all states and the number of states that swapping the two
+/// acceptors leaves unchanged. In an unchanged state both acceptors have acted alike, so these states match the states of a single
+/// acceptor.
 #[test]
 fn two_acceptors_leave_as_many_states_as_burnside_says() {
     for timers in [1, 2, 3] {

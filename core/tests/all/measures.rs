@@ -14,7 +14,7 @@ use playground_core::time::{MS, S, Time};
 use playground_core::trace::{MarkKind, MarkSet};
 use playground_core::view::{Lens, MemberKind, Rank, StepView};
 
-/// A run in which every message takes 10 ms.
+/// Opens a run in which every message takes 10 ms.
 fn begin(slug: &str, params: &[(&str, u64)]) -> Box<dyn Session> {
     let mut session = open(&Recipe { seed: 3, ..recipe_with(slug, params) }).unwrap();
     let latency = Latency(vec![(1, Shape::Constant { us: 10_000 })]);
@@ -110,7 +110,8 @@ fn a_leader_that_is_cut_off_is_an_outage_and_its_return_is_none() {
     assert_eq!(both(&*session), [took; 2], "who led is a follower by now, and may fail");
 }
 
-/// A client asks for something every 50 ms unless it waits: from the beginning, when nobody leads yet. Then a majority crashes.
+/// From the start, before there is a leader, the client sends a command every 50 ms unless a command is outstanding. Then a majority
+/// crashes.
 #[test]
 fn availability_counts_what_is_answered_in_time_and_nothing_too_early() {
     let mut session = begin("raft", &[("clients", 1), ("client-load-ms", 50)]);
@@ -147,11 +148,11 @@ fn a_catalogue_lists_the_latencies_that_there_are() {
     assert_eq!(ids("pbft")[3..], ["read-latency-p50", "read-latency-p95", "read-latency-p99"]);
     assert_eq!(ids("paxos"), ["latency-p50", "latency-p95", "latency-p99"]);
     assert_eq!(ids("ping-pong"), [""; 0]);
-    // Its clients order by themselves: what somebody has asked for is but a few of all orders.
+    // The clients of `retry` place orders by themselves, so a user's operations are only a few of all orders.
     assert_eq!(ids("retry"), ["request-latency-p50", "request-latency-p95"]);
 }
 
-/// A measure's value, and the one that theory gives, in milliseconds.
+/// Returns a measure's value and its theoretical value, in milliseconds.
 fn both_ms(session: &dyn Session, id: &str) -> (Option<u64>, Option<u64>) {
     let found = measure_of(session, id);
     let ms = |value: Option<Milli>| {
@@ -163,7 +164,7 @@ fn both_ms(session: &dyn Session, id: &str) -> (Option<u64>, Option<u64>) {
     (ms(found.value), ms(found.theory))
 }
 
-/// Three commands, one after the other, where every message takes 10 ms.
+/// Returns a run that has answered three commands in turn. Every message takes 10 ms.
 fn served(slug: &str) -> Box<dyn Session> {
     let mut session = begin(slug, if slug == "pbft" { &[] } else { &[("clients", 1)] });
     run_for(&mut *session, S);
@@ -220,8 +221,8 @@ fn consensus_time_is_measured_where_something_is_proposed() {
     }
 }
 
-/// A leader proposes a command, and crashes once its followers have it: the next leader has it decided, and time has run since
-/// the first one proposed it. Raft's commits it by a no-op, Multi-Paxos' proposes it once more.
+/// A leader crashes once its followers have a command, and the next leader decides the command: Raft by committing a no-op,
+/// Multi-Paxos by proposing the command again. The consensus time counts from the first proposal.
 #[test]
 fn what_an_old_leader_proposed_is_timed_from_there() {
     for (slug, took) in [("raft", 239_908), ("multi-paxos", 283_358)] {
@@ -251,8 +252,8 @@ fn what_an_old_leader_proposed_is_timed_from_there() {
     }
 }
 
-/// A leader that is cut off from the other servers appends what it can't commit. The client turns to the next leader, which
-/// appends it anew: nobody has to wait for the first entry, which is overwritten.
+/// A partitioned leader appends a command that it cannot commit, and the client sends the command again to the next leader. The first
+/// entry is overwritten, so only the second entry is timed.
 #[test]
 fn what_nobody_agreed_to_is_not_timed() {
     let mut session = begin("raft", &[("clients", 1)]);
@@ -270,7 +271,7 @@ fn what_nobody_agreed_to_is_not_timed() {
     assert_eq!(both_ms(&*session, "commit-latency").0, Some(20));
 }
 
-/// Whatever goes to n4 takes half as long, so n4 knows first that a request is committed. If it lies, nobody knows by then.
+/// Messages to n4 take half as long, so n4 commits a request first. If n4 is Byzantine, its commit does not end the consensus time.
 #[test]
 fn nobody_knows_what_only_a_liar_knows() {
     let took = |behaviour: Option<u8>| {
@@ -288,8 +289,8 @@ fn nobody_knows_what_only_a_liar_knows() {
     assert_eq!(took(Some(5)), Some(25), "it lies to clients only");
 }
 
-/// The silent primary gave the request its number before anybody else did, so the wait for a view change is part of it. The
-/// equivocating one proposed in other numbers what the next view decides, which counts from that view's proposals.
+/// The silent primary assigned the sequence number that is decided, so the consensus time includes the view change. The equivocating
+/// primary assigned other numbers, so the time counts from the proposals of the next view.
 #[test]
 fn the_proposal_of_a_liar_counts_if_it_is_decided() {
     for (scenario, took) in [("silent-primary", 614_450), ("equivocating-primary", 43_971)] {
@@ -298,7 +299,7 @@ fn the_proposal_of_a_liar_counts_if_it_is_decided() {
     }
 }
 
-/// A leader that appends a command does nothing that somebody looks for in a run.
+/// Proposals are recorded for the measures, but they are too routine to be marked on the timeline.
 #[test]
 fn a_proposal_is_no_mark() {
     let mut session = begin("raft", &[("clients", 1)]);
@@ -332,7 +333,7 @@ fn a_thousand_nodes_hear_the_news_in_as_many_rounds_as_the_caption_says() {
     assert_eq!((whole("rain"), whole("thousand")), (8, 15));
 }
 
-/// A hand comes right after a step, such as a heartbeat, and not at any moment. That makes it 8 ms more than theory says.
+/// Each crash directly follows a step, such as a heartbeat, whereas theory assumes a random moment. So detection takes 8 ms longer.
 #[test]
 fn a_crash_is_noticed_when_theory_says() {
     let mut session = open(&Recipe::new("failure-detector")).unwrap();
@@ -352,7 +353,7 @@ fn a_crash_is_noticed_when_theory_says() {
     assert_eq!(found, [pair(185_127_075, 177_500_000), pair(197_877_075, 189_737_000)]);
 }
 
-/// Leaders crash at any moment of their leases, where the clock of a run stands at its last event. Microseconds.
+/// Leaders must crash at any moment of a lease, so `Wait` advances the clock beyond the last event. Times are in microseconds.
 #[test]
 fn the_next_leader_comes_when_a_lease_is_over_as_theory_says() {
     const RUNS: u64 = 200;

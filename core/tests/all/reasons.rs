@@ -21,17 +21,17 @@ use std::fs;
 const REFUSALS: [&str; 7] =
     [" refuses ", " ignores ", " rejects ", " would not ", " does not ", " turns ", " sends c1 on "];
 
-/// Guards that tell how matters stand, and decide nothing.
+/// Rules whose guards only describe the state and decide nothing, as a protocol's slug and a rule's id.
 const TELLING: [(&str, &str); 3] = [
     // A commit counts, whatever else is still missing.
     ("pbft", "count-commit"),
-    // The other replica may lack messages, and nothing that was executed.
+    // A replica also helps a peer that lacks only messages, and no executed request.
     ("pbft", "help"),
-    // That it is in order is a property, and a twin breaks it.
+    // Execution in order is a property, which a twin breaks.
     ("pbft", "execute"),
 ];
 
-/// How often a rule fired with all its guards, and with one that failed.
+/// For each protocol and rule: how often the rule fired with all guards holding, and how often with a failed guard.
 type Counts = BTreeMap<(&'static str, &'static str), [u64; 2]>;
 
 fn refuses(why: &WhyView) -> bool {
@@ -39,7 +39,7 @@ fn refuses(why: &WhyView) -> bool {
     why.rule.starts_with("refuse-") || REFUSALS.iter().any(|word| sentence.contains(word))
 }
 
-/// Whether a guard failed that somebody heeded.
+/// Returns whether a guard failed, unless the node ignored the guard or a timer was fired early.
 fn fails(guard: &GuardView) -> bool {
     !guard.holds && !guard.text.contains(" early") && !guard.text.ends_with("the node acts anyway")
 }
@@ -58,7 +58,7 @@ fn note(counts: &mut Counts, slug: &'static str, why: &WhyView) -> Result<(), St
     Ok(())
 }
 
-/// Rules that fired with all their guards and without.
+/// Returns the rules that fired both with all guards holding and with a failed guard.
 fn mixed(counts: &Counts) -> BTreeSet<(&'static str, &'static str)> {
     counts.iter().filter(|(_, [all, failed])| all.min(failed) > &0).map(|(rule, _)| *rule).collect()
 }
@@ -140,7 +140,7 @@ fn table(entry: &Entry) -> String {
     let steps = session.steps(1..head + 1);
     let is_routine = |step: &StepView| step.main_why().is_some_and(|why| why.weight == Weight::Background);
     for step in &steps {
-        // Routine that is lost is no news.
+        // Skips the loss of a message that a background rule sent.
         let sent = step.cause.filter(|_| step.kind == StepKind::Dropped);
         if sent.is_some_and(|sent| is_routine(&steps[sent as usize - 1])) {
             continue;

@@ -1,5 +1,5 @@
-//! Commands that can't be done are refused in a sentence that says why, in every protocol, and nothing changes.
-//! Operations that a protocol itself turns down are turned down in a sentence, too.
+//! In every protocol, an impossible command is refused with a reason and changes nothing. A protocol that rejects an operation also
+//! gives a reason.
 
 use crate::support::open_text;
 use playground_core::action::Command;
@@ -73,7 +73,7 @@ fn an_operation_with_arguments_it_does_not_take_says_which_it_takes() {
         };
         let mut too_many = vec![(defaults(spec), wants(0)), (vec![0; 5_000], wants(0))];
         too_many[0].0.push(0);
-        // Only the one that is out of bounds is spoken of, by its largest value as a reader knows it.
+        // The refusal names only the argument that is out of bounds, and shows its range as a user would write the values.
         let too_large = spec.args.iter().enumerate().map(|(at, arg)| {
             let mut args = defaults(spec);
             args[at] = arg.max + 1;
@@ -139,7 +139,7 @@ fn a_parameter_out_of_its_bounds_is_refused_by_name() {
     }
 }
 
-/// Somebody types it: less than nothing is refused, and so is nothing, unless the form says what comes of it.
+/// A duration that a user types must be a whole number within bounds. If 0 is allowed, the parameter's help must mention 0.
 #[test]
 fn a_time_below_nothing_is_refused_and_a_time_of_nothing_means_something() {
     for entry in catalogue() {
@@ -163,7 +163,7 @@ fn a_time_below_nothing_is_refused_and_a_time_of_nothing_means_something() {
     }
 }
 
-/// A run with these parameters to a time, after a text of the language for runs.
+/// Opens a run text, runs to the time `until`, and asserts that every property holds.
 fn played(text: &str, until: Time) -> Box<dyn Session> {
     let mut session = open_text(text);
     session.run_until(until, u64::MAX);
@@ -171,7 +171,7 @@ fn played(text: &str, until: Time) -> Box<dyn Session> {
     session
 }
 
-/// It is allowed: nobody ever leads, and whoever gets the lease says why.
+/// So short a lease is a valid parameter. No node ever leads, and a node that is granted the lease explains why.
 #[test]
 fn a_lease_shorter_than_the_way_to_the_store_and_back_comes_too_late_and_says_so() {
     let text = "protocol leader-election\nwith lease-ms 100\nlinks take 60 ms\n";
@@ -201,7 +201,7 @@ fn a_threshold_above_its_window_is_never_reached_and_says_so() {
     assert_eq!(opens_at(11), ("closed", "never: 11 failures in 10 calls".into()));
 }
 
-/// The whys of the step just taken, and how its operation ended.
+/// Returns the sentences that explain the last step.
 fn told(session: &dyn Session) -> Vec<String> {
     let last = frame(session).last.unwrap();
     last.whys.iter().map(|why| why.sentence.plain()).collect()
@@ -223,7 +223,7 @@ fn an_acceptor_and_a_learner_say_that_they_do_not_propose() {
     assert!(frame(&*session).nodes[2].view.headline.is_none());
 }
 
-/// A client has one command outstanding and keeps sixteen more; the next is turned down and fails.
+/// A client has one command outstanding and queues sixteen more, so the eighteenth command is refused.
 #[test]
 fn a_client_whose_queue_is_full_turns_the_next_command_down() {
     for (slug, client) in [("raft", NodeId(5)), ("multi-paxos", NodeId(3)), ("pbft", NodeId(4))] {
@@ -242,7 +242,7 @@ fn a_client_whose_queue_is_full_turns_the_next_command_down() {
     }
 }
 
-/// A server there is not, in an argument that any size of cluster takes.
+/// An argument's range is the same for every cluster size, so an argument can name a server that does not exist.
 #[test]
 fn a_server_there_is_not_is_asked_for_nothing() {
     let small = |slug: &str| Recipe { params: vec![("n".into(), 4)], seed: 1, ..Recipe::new(slug) };
@@ -257,7 +257,7 @@ fn a_server_there_is_not_is_asked_for_nothing() {
         );
     }
     let mut session = open(&small("raft")).unwrap();
-    // Hand over to, ask to change, reconfigure to servers that there are not.
+    // A leadership transfer, a membership change and a reconfiguration, each with servers that do not exist.
     for (operation, args, said) in [
         (5, vec![14], "n1 refuses to transfer leadership to n15"),
         (6, vec![1, 14], "n1 refuses the membership change for n15"),
@@ -268,7 +268,7 @@ fn a_server_there_is_not_is_asked_for_nothing() {
     }
 }
 
-/// Values that contradict each other are not refused, since links hold them: the bound is taken, of which the form tells.
+/// One parameter can bound another. Existing links may hold a value beyond that bound, so the value is clamped instead of refused.
 #[test]
 fn a_value_beyond_its_bound_is_taken_as_the_bound() {
     let mut bounds = 0;
@@ -279,7 +279,7 @@ fn a_value_beyond_its_bound_is_taken_as_the_bound() {
             bounds += 1;
             let other =
                 specs.iter().find(|other| other.id == bound.other()).expect("a parameter of the protocol");
-            // As far apart as they can be, the wrong way round.
+            // `limit` is the other parameter's value, and `far` is an extreme value on the wrong side of `limit`.
             let (far, limit) = match bound {
                 Bound::AtLeast(_) => (spec.bounds().0, other.bounds().1.min(spec.bounds().1)),
                 Bound::AtMost(_) => (spec.bounds().1, spec.bounds().1 - 1),

@@ -1,4 +1,4 @@
-//! The lists of scenarios, as somebody finds them who chooses one.
+//! The catalogue's scenarios: their groups, lengths, wording and key steps.
 
 use crate::support::{LoopBound, Play, all_systems, broken, open_scenario, recipe_of};
 use playground_core::registry::find;

@@ -21,7 +21,7 @@ fn scripts() -> Vec<PathBuf> {
     files
 }
 
-/// The runs of a file. What stands before the first is its comment.
+/// Splits a file into its runs. Lines before the first `protocol` line belong to the first run.
 fn runs(text: &str) -> Vec<String> {
     let mut runs = vec![String::new()];
     for line in text.lines() {

@@ -25,7 +25,7 @@ fn open(entry: &Entry, tour: &Tour, seed: u64) -> Box<dyn Session> {
     entry.open(&Recipe { seed, ..recipe_with(entry.meta.slug, tour.params) }).unwrap()
 }
 
-/// Tells a tour to its end. At each turn the viewer first does as `meddle` does.
+/// Plays a tour to its end, and returns its text and session. Calls `meddle` before each of the user's turns.
 pub(crate) fn tell(
     entry: &Entry,
     tour: &'static Tour,
@@ -58,7 +58,7 @@ pub(crate) fn tell(
             meddle(&mut *session);
             let frame = session.frame(&Lens::default());
             for command in progress.take_turn(&*session, &frame) {
-                // Somebody may have done it already.
+                // The command is refused if `meddle` has already had the same effect.
                 let _ = session.command(command);
             }
         }
@@ -109,14 +109,14 @@ fn each_tour_reads_as_it_is_written_down() {
         let properties = session.findings().properties.into_iter();
         let broken: Vec<&str> =
             properties.filter(|own| own.standing() == Standing::Broken).map(|own| own.id).collect();
-        // A tour that does without a rule is told for the sake of what breaks.
+        // A tour that enables a twin must break that twin's property, and no other property.
         let is_on = |twin: &&Twin| twin.params.iter().all(|param| tour.params.contains(param));
         let wanted: Vec<&str> = entry.meta.twins.iter().filter(is_on).map(|twin| twin.breaks).collect();
         assert_eq!(broken, wanted, "{}", entry.meta.slug);
     }
 }
 
-/// Seconds without a new sentence, and seconds that a whole tour takes whoever acts at once.
+/// The longest wait for a new sentence, and the longest tour for a user who acts at once, in seconds.
 const SILENCE_S: u64 = 10;
 const TALE_S: u64 = 120;
 

@@ -11,8 +11,8 @@ use playground_core::registry::open;
 use playground_core::scenario::Director;
 use playground_core::session::Session;
 
-/// n1 of three leads. c1 asked it, and it has proposed the command in slot 1. What c2 asks of a server, if it asks anything,
-/// is on its way. What the explorer is to decide begins here.
+/// Returns a run in which the leader n1 has proposed c1's command in slot 1. With `second_at`, a command of c2 is in flight to the
+/// server with that number.
 fn proposed(params: &[(&str, u64)], second_at: Option<u64>) -> Box<dyn Session> {
     let mut session = opened(params);
     let mut director = Director::new(&mut *session);
@@ -31,7 +31,7 @@ fn proposed(params: &[(&str, u64)], second_at: Option<u64>) -> Box<dyn Session> 
 
 const PUT: u8 = 0;
 
-/// The beginning, with messages that wait to be delivered.
+/// Opens a run in manual mode, where messages wait until the test delivers them.
 fn opened(params: &[(&str, u64)]) -> Box<dyn Session> {
     let mut session = open(&recipe_with("multi-paxos", params)).unwrap();
     session.command(Command::Manual(true)).unwrap();
@@ -43,7 +43,7 @@ fn bounds(timers: u8, crashes: u8) -> Bounds {
     Bounds { timers: Some(timers), crashes, states_max: 400_000, ..Bounds::default() }
 }
 
-/// Every future within bounds: how many states, and that none breaks a property.
+/// Asserts that the search is complete and finds no violation. Returns the number of distinct states.
 fn complete(session: &dyn Session, bounds: Bounds) -> u64 {
     let exploration = explored(session, bounds);
     let progress = exploration.progress();
@@ -81,7 +81,7 @@ fn each_twin_is_caught_in_the_fewest_moves_and_the_rule_in_place_is_not() {
         let (_, found) = search(&proposed(&[(twin, 1)], Some(second_at)).recipe(), bounds.clone());
         assert_eq!(found, Some((property, moves)), "{twin}");
 
-        // As far as the twin's counterexample lies, the correct protocol has none.
+        // The correct protocol has no counterexample within the same number of moves.
         let near = Bounds { depth_max: moves as u32, ..bounds };
         assert_eq!(explored(&*proposed(&[], Some(second_at)), near).counterexample(), None, "{twin}");
     }

@@ -107,7 +107,7 @@ fn what_is_chosen_stays_chosen_in_the_picture() {
         let both = |phases: [&str; 2]| {
             let (mine, theirs) = ("ballot 1.p1: apple", "ballot 1.p2: apple");
             let [of_p1, of_p2] = [format!("{mine}, {}", phases[0]), format!("{theirs}, {}", phases[1])];
-            // That of a proposer that is gone comes last.
+            // The ballot of a crashed proposer is listed last.
             if p1_crashes { vec![of_p2, of_p1] } else { vec![of_p1, of_p2] }
         };
         assert_eq!(shown(&d), both(["chosen", "accept"]));
@@ -155,7 +155,7 @@ fn a_duel_ends_only_with_back_off() {
     assert!(count(MarkKind::NewTerm) > 25, "{} ballots", count(MarkKind::NewTerm));
     assert_eq!(accepted(&without.end()), ["nothing", "nothing", "nothing"]);
     let mut with = play("duel-back-off");
-    // Three ballots of each come to nothing but p2's third, and p1's fourth finds what that has chosen.
+    // The first five ballots fail. p2's third ballot chooses a value, and p1's fourth ballot finds that value.
     let marked = |kind: MarkKind, marks: &[Mark]| -> Vec<_> {
         marks.iter().filter(|mark| mark.kind == kind && mark.node < Some(NodeId(2))).map(told_mark).collect()
     };
@@ -215,7 +215,7 @@ fn a_learner_that_believes_one_acceptor_takes_for_chosen_what_never_is() {
     let end = play.end();
     assert_eq!(accepted(&end), ["apple in 1.p1", "banana in 1.p2", "banana in 1.p2"]);
     assert_eq!(fact(&end, "l1", "learned"), "apple");
-    // Its ring is that of what it learned, not of what others chose meanwhile.
+    // The learner's ring counts the acceptances of apple, not of the value that was chosen.
     let learner = end.nodes.iter().find(|node| node.name == "l1").unwrap();
     assert_eq!(learner.view.quorum.as_ref().unwrap().told(), "1 of 3, 2 needed");
     assert_eq!(play.answer(1), Some("ok banana".into()));
@@ -245,7 +245,7 @@ fn each_twin_breaks_what_it_names_first_and_then_two_values_are_chosen() {
     assert_eq!(meta.twins.len(), 5);
 }
 
-/// A guard that holds is the paper's condition, whichever rule is off; and what a twin does not check is said to be missing.
+/// A guard always shows the paper's condition. If a twin skips the condition, the guard fails and says that the node acts anyway.
 #[test]
 fn what_a_twin_does_not_check_is_said_to_be_not_checked() {
     for scenario in find("paxos").unwrap().scenarios {

@@ -7,7 +7,7 @@ use playground_core::chaos::{self, Plan, Report};
 use playground_core::registry::find;
 use playground_core::time::MS;
 
-/// Each kind of trouble has seeds of its own.
+/// Returns a separate range of seeds for each `kind` of test.
 fn seeds(kind: u64) -> std::ops::Range<u64> {
     const KIND: u64 = 1_000_000_000;
     kind * KIND..kind * KIND + support::seeds(60).end.min(KIND)
@@ -17,7 +17,7 @@ fn run(params: &[(&str, u64)], seed: u64, plan: &Plan) -> Report {
     chaos::run(find("pbft").unwrap(), params, seed, plan).unwrap()
 }
 
-/// As many liars, who lie on when the rest has healed: liveness, too, is promised with them.
+/// Returns a plan whose Byzantine replicas keep lying after the other faults have ended. PBFT promises liveness with up to f liars.
 fn liars(byzantine_max: usize) -> Plan {
     Plan { byzantine_max, heal_liars: false, ..Plan::default() }
 }

@@ -1,4 +1,4 @@
-//! Runs of PBFT that no scenario shows: faults at the one moment where they matter, and what is seen of them.
+//! Runs of PBFT that no scenario shows: precisely timed faults, and the frames and measures that result.
 
 use super::frames::{broken, certificates, registers};
 use crate::support::{LoopBound, fact, measure_of, recipe_with};
@@ -13,7 +13,7 @@ use playground_core::time::{MS, Time};
 use playground_core::trace::MarkKind;
 use playground_core::view::{FlightFrame, Frame, Kept, Panel};
 
-/// §4.4: a timer is for one request. Whatever a primary executes of c2's does not help it if it never hears of c1's.
+/// §4.4: a backup's timer waits for one particular request. Executing c2's requests does not reset the timer for c1's request.
 #[test]
 fn a_primary_that_starves_one_client_and_serves_another_is_deposed() {
     let mut session = open(&recipe_with("pbft", &[("clients", 2)])).unwrap();
@@ -34,7 +34,7 @@ fn a_primary_that_starves_one_client_and_serves_another_is_deposed() {
         assert!(frame.now < Time(700 * MS), "n1 is still primary");
         d.step();
     }
-    // c1 asks everybody after 250 ms, and 300 ms later the backups have had enough; c2 was served all the time.
+    // c1 broadcasts its request after 250 ms, and the backups time out 300 ms later. c2 was served throughout.
     assert!(d.frame().now > Time(550 * MS) && gaps_us.len() == 8, "{gaps_us:?}");
     assert!(gaps_us.iter().all(|us| *us < 80 * MS), "{gaps_us:?}");
     d.until("c1's answer", |frame| fact(frame, 4, "last answer") == "x ← 7: ok");
@@ -58,7 +58,7 @@ fn certificates_are_shown_when_they_matter() {
     assert_eq!(lines, ["no pre-prepare here: 86aa prepared at 1 in view 0 (needs 3): 2", "?"]);
     let whole = "86aa prepared at 1 in view 0 (needs 3, n1’s is the pre-prepare): 3";
     assert_eq!(certificates(&d.frame(), 2)[0], whole);
-    // n3 moves to view 1, and then crashes: its view-change will tell of view 0.
+    // n3 moves to view 1, and then crashes. n3 keeps the certificate of view 0 for its view-change message.
     d.fire(NodeId(2), "view change");
     let was = "86aa was prepared at 1 in view 0, kept for view changes: 3";
     assert_eq!(certificates(&d.frame(), 2), ["view-changes to view 1: 1", was, "?"]);
@@ -77,7 +77,7 @@ fn certificates_are_shown_when_they_matter() {
     assert_eq!(certificates(&d.frame(), 1)[0], whole);
 }
 
-/// The phase of a request is that of the latest view that has begun, and no traitor's.
+/// A request's phase shows the progress of the correct replicas in the latest view that has begun.
 #[test]
 fn a_request_prepared_in_a_view_that_is_over_is_to_be_prepared_again() {
     let mut session = open(&recipe_with("pbft", &[("status-ms", 0)])).unwrap();
@@ -94,7 +94,7 @@ fn a_request_prepared_in_a_view_that_is_over_is_to_be_prepared_again() {
     assert_eq!(phase(&d), [2]);
     d.deliver(|flight| flight.kind == 2 && flight.to == NodeId(3));
     assert_eq!(phase(&d), [3]);
-    // n4 alone has prepared it. What a traitor holds is nobody's progress.
+    // Only n4 has prepared the request, and a Byzantine replica's progress does not count.
     d.command(Command::Byzantine { node: NodeId(3), behaviour: 1 });
     assert_eq!(phase(&d), [2]);
     d.deliver(|flight| flight.kind == 2 && flight.to == NodeId(2));
@@ -105,11 +105,11 @@ fn a_request_prepared_in_a_view_that_is_over_is_to_be_prepared_again() {
     }
     d.deliver(kind(6));
     d.deliver(kind(6));
-    // View 1 has begun at its primary, which proposes it there anew.
+    // View 1 has begun at its primary, which proposes the request again.
     assert_eq!(phase(&d), [1, 1]);
 }
 
-/// Checkpoint messages that nobody got must come again, or the window stays full.
+/// Lost checkpoint messages must be sent again, or the window stays full.
 #[test]
 fn a_full_window_empties_once_checkpoints_come_again() {
     const CHECKPOINT: u8 = 5;
@@ -117,7 +117,7 @@ fn a_full_window_empties_once_checkpoints_come_again() {
     let mut session = open(&recipe_with("pbft", &small)).unwrap();
     let mut d = Director::new(&mut *session);
     (1..=3).for_each(|value| d.operate(NodeId(4), 0, &[0, value, 0]));
-    // The client asks for the third when it has the second; n1 has no number left for it.
+    // The client sends its third request after the second answer, when n1's window has no sequence number left.
     let mut bound = LoopBound::default();
     while d.frame().now < Time(700 * MS) {
         bound.count();
@@ -133,8 +133,8 @@ fn a_full_window_empties_once_checkpoints_come_again() {
     assert!((0..4).all(|replica| fact(&d.frame(), replica, low) == "h = 2, H = 4"));
 }
 
-/// n1 leads from the start, so its crash is one of a leader. n2 is to lead view 1 and keeps silent: it leads nobody, though its
-/// honest code believes so.
+/// n1 is the primary from the start, so its crash begins an outage. n2, the primary of view 1, is Byzantine and silent, so view 1 does
+/// not end the outage.
 #[test]
 fn recovery_is_from_the_crash_of_the_first_primary_to_the_first_view_of_an_honest_one() {
     let mut session = open(&recipe_with("pbft", &[("n", 7)])).unwrap();
@@ -165,7 +165,7 @@ fn a_request_takes_five_message_delays() {
     assert_eq!((time.value, time.theory), (five, five));
 }
 
-/// The same requests in another order are agreed on, and leave another state: the checkpoint tells.
+/// n4 executes the agreed requests in another order, so its state differs at the checkpoint.
 #[test]
 fn a_state_reached_out_of_order_differs_at_the_checkpoint() {
     let params = [("clients", 2), ("twin-out-of-order", 1), ("checkpoint-interval", 2), ("status-ms", 0)];
@@ -185,7 +185,7 @@ fn a_state_reached_out_of_order_differs_at_the_checkpoint() {
     assert_eq!(broken(&d.frame()), ["in-order", "same-state"]);
 }
 
-/// A client asks one backup, is not heard of again, and neither is what the backup relays. The backup does not let go of it.
+/// A client sends a request to one backup and crashes. The backup's first relay to the primary is lost.
 #[test]
 fn a_request_whose_relay_is_lost_is_relayed_again() {
     for (status_ms, views) in
@@ -206,7 +206,7 @@ fn a_request_whose_relay_is_lost_is_relayed_again() {
     }
 }
 
-/// n1, n2 and n3 are three of six, and execute a request alone. What they did counts as long as they are correct.
+/// Three of six replicas, n1 to n3, execute a request alone. Agreement compares n4 only with replicas that are still correct.
 #[test]
 fn nobody_is_compared_with_a_replica_that_is_no_longer_correct() {
     let disagreement = |liars: u16| {

@@ -77,14 +77,14 @@ fn an_equivocating_primary_commits_nothing_and_the_next_view_everything_once() {
         "n2 proposes digest 980b at sequence number 1 again: its certificate, from view 0, is the latest reported for that number"
     );
     assert!(said.iter().all(|(is_main, line)| *is_main == line.starts_with("n2 starts")));
-    // Nor does a backup's first reason speak of what it gives up.
+    // A backup's main reason is also about the new view.
     let enters = play.session.steps(1..play.length + 1).into_iter().flat_map(|step| step.whys);
     let enters: Vec<_> = enters.filter(|why| why.is_main && why.rule.contains("view")).collect();
     assert!(
         enters.iter().any(|why| why.sentence.plain()
             == "n1 verifies the new-view from n2 and enters view 1, taking over 2 prepared requests and 0 null requests")
     );
-    // Counting is no failure: whoever waits for more says how many it has.
+    // A replica that waits for more votes reports its count, and shows no failed guard for the missing votes.
     assert!(play.count("and waits for more: besides the pre-prepare it has 1 of 2") > 0);
     for step in play.session.steps(1..play.length + 1) {
         let counts =
@@ -159,7 +159,7 @@ fn one_traitor_more_than_f_breaks_agreement() {
     let betrayed = CellState::Betrayed;
     assert_eq!(cells(&end, 2)[0], (1, "c1’s x ← 1 at n4, here c2’s x ← 10", betrayed));
     assert_eq!(cells(&end, 3)[0], (1, "c2’s x ← 10 at n3, here c1’s x ← 1", betrayed));
-    // Whoever looks for why hears that nothing was promised any more.
+    // The panel explains that nothing is guaranteed with more than f Byzantine replicas.
     let told = end.nodes[2].view.panels.iter().find_map(|panel| match panel {
         Panel::Facts { title: "Quorum size", facts, .. } => {
             facts.iter().find(|fact| fact.label.starts_with("Byzantine"))
@@ -183,7 +183,7 @@ fn a_log_entry_is_marked_as_betrayed_exactly_when_agreement_fails() {
     }
 }
 
-/// A guard that holds is the paper's condition, whichever rule is off; and what a twin does not check is said to be missing.
+/// A guard always shows the paper's condition. If a twin skips the condition, the guard fails and says that the node acts anyway.
 #[test]
 fn what_a_twin_does_not_check_is_said_to_be_not_checked() {
     let votes = ["committed", "count-commit", "count-prepare", "prepared"];
@@ -228,7 +228,7 @@ fn a_replica_that_is_ready_shows_the_certificate_that_made_it_so() {
             }
         }
     }
-    // There several requests are agreed on at once, and the ring is already that of the next.
+    // In this scenario several requests are in progress at once, so the ring already shows the next request.
     other.retain(|(id, _, word)| (*id, *word) != ("equivocating-primary", "committed"));
     assert!(ready > 50 && other.is_empty(), "{ready} ready, {other:?}");
 }

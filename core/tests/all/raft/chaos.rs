@@ -173,7 +173,7 @@ fn snapshots_hand_overs_and_changes_of_members_break_nothing() {
         }
     }
     if seeds(FEATURE_SEEDS).end == FEATURE_SEEDS {
-        // It was 96, 11 and 8,265 when servers were asked anywhere, and for members that there are not.
+        // Pins how often each feature was used, so that weaker random runs are noticed.
         assert_eq!(done, [438, 166, 9_023]);
     }
 }

@@ -45,7 +45,7 @@ fn splits(n: u64, delay_ms: u32, seed: u64) -> (bool, u64) {
 
 #[test]
 fn the_closed_form_is_the_thesis() {
-    // Its example: five servers of which four are up.
+    // The example of the thesis: five servers, of which four are up.
     for (l_tenths, percent) in [(1, "5.2"), (2, "18.1")] {
         assert_eq!(format!("{:.1}", 100.0 * closed_form(3, 4, l_tenths)), percent);
     }
@@ -98,7 +98,7 @@ fn time_to_elect(timeout_max_ms: u64, seed: u64) -> (u64, Option<u64>) {
     }
 }
 
-/// How long a message takes there.
+/// The delay of every message in `time_to_elect`.
 const DELAY_US: u32 = 15 * MS as u32;
 
 /// Elections for each range.

@@ -36,8 +36,7 @@ pub(crate) use table::{check_table, number};
 const DISK_DEEDS: [DiskDeed; 6] =
     [DiskDeed::Hang, DiskDeed::Forget, DiskDeed::Mend, DiskDeed::Wipe, DiskDeed::Copy, DiskDeed::Restore];
 
-/// Seeds that a search by chance goes through: a few, which tell within seconds whether a change broke something, or as many
-/// as `CHAOS_SEEDS=100000 cargo test --release -p playground-core-tests --test all chaos` says.
+/// Returns the seeds for a random test: `few` seeds, unless the environment sets a number, as in `CHAOS_SEEDS=100000`.
 pub(crate) fn seeds(few: u64) -> std::ops::Range<u64> {
     let wanted = std::env::var("CHAOS_SEEDS").ok().and_then(|seeds| seeds.parse().ok());
     0..wanted.unwrap_or(few)

@@ -140,8 +140,8 @@ impl<P: Protocol> Storm<P> {
         self.command(command);
     }
 
-    /// Whatever the protocol has: of servers, half the time one that leads; a member that there is, but for the one
-    /// that is asked; few values, so that what one command expects another has written, or many.
+    /// Returns a random operation. Half the time a leader is preferred as the target. Arguments name existing nodes, and `to` never
+    /// names the target. Half of the other arguments are small, so that a compare-and-set often finds its expected value.
     fn operation(&mut self) -> Command {
         let operation = self.chance.below(P::META.operations.len() as u64) as usize;
         let spec = &P::META.operations[operation];
