@@ -3,8 +3,7 @@
 use super::Subject;
 use crate::navigation::fragment::with_step;
 use crate::navigation::location;
-use crate::state::{Dispatcher, NoticeAction, RunAction, RunState};
-use crate::ui::dom;
+use crate::state::{Dispatcher, RunAction, RunState};
 use playground_engine::recipe::Recipe;
 use yew::prelude::*;
 
@@ -44,10 +43,13 @@ pub(super) fn verdict_box(kind: VerdictKind, headline: &str, details: Html) -> H
 pub(super) fn run_buttons(recipe: &Recipe, dispatcher: &Dispatcher, more_buttons: Html) -> Html {
     let (to_open, to_copy, copier) = (recipe.clone(), recipe.clone(), dispatcher.clone());
     let on_open = dispatcher.reform(move |_: MouseEvent| RunAction::OpenAnswer(fragment_at_end(&to_open)));
+    let on_copy = move |_| {
+        copier.copy_link(&format!("{}#{}", location::base_url(), fragment_at_end(&to_copy)), to_copy.length);
+    };
     html! {
         <div class="button-row">
             <button type="button" class="button primary find-open" onclick={on_open}>{ "Open this run" }</button>
-            <button type="button" class="button" onclick={move |_| copy_link(&to_copy, &copier)}>{ "Copy link" }</button>
+            <button type="button" class="button" onclick={on_copy}>{ "Copy link" }</button>
             { more_buttons }
         </div>
     }
@@ -91,17 +93,4 @@ pub(crate) fn later_actions_note(run: &RunState, step: u64) -> Html {
 /// Returns the fragment that opens a run at its last step.
 pub(super) fn fragment_at_end(recipe: &Recipe) -> String {
     with_step(&recipe.to_link(), recipe.length)
-}
-
-/// Copies a run's address. [`Dispatcher::copy_link`] does not fit: its fallback shows the link of the open run.
-fn copy_link(recipe: &Recipe, dispatcher: &Dispatcher) {
-    let copied = dom::copy_to_clipboard(&format!("{}#{}", location::base_url(), fragment_at_end(recipe)));
-    let (dispatcher, step) = (dispatcher.clone(), recipe.length);
-    wasm_bindgen_futures::spawn_local(async move {
-        dispatcher.send_background(NoticeAction::hint(if copied.await {
-            format!("Link copied. It opens at step {step}.")
-        } else {
-            "The browser blocked the clipboard. Open the run, and take its link from Share.".into()
-        }));
-    });
 }

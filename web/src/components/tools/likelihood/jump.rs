@@ -2,8 +2,8 @@
 
 use crate::components::tools::side_by_side::{RunPair, use_side_by_side};
 use crate::navigation::location;
-use crate::state::{Dispatcher, NoticeAction, RunAction, use_dispatcher};
-use crate::ui::{dom, focus};
+use crate::state::{Dispatcher, RunAction, use_dispatcher};
+use crate::ui::focus;
 use crate::worker::jobs::likelihood::{Explanation, StepText};
 use playground_service::likelihood::{Continuation, Report};
 use yew::prelude::*;
@@ -72,7 +72,11 @@ fn continuation(
     let fragment = own.address();
     let on_copy = {
         let (url, dispatcher) = (format!("{}#{fragment}", location::base_url()), dispatcher.clone());
-        move |_| copy_link(&url, &dispatcher)
+        let step = own.step;
+        move |_| {
+            focus::release_after_click();
+            dispatcher.copy_link(&url, step);
+        }
     };
     html! {
         <li {class}>
@@ -84,18 +88,4 @@ fn continuation(
             </button>
         </li>
     }
-}
-
-/// Copies the link of a run that is not open. [`Dispatcher::copy_link`] would fall back on the open run's link.
-fn copy_link(url: &str, dispatcher: &Dispatcher) {
-    focus::release_after_click();
-    let (dispatcher, copied) = (dispatcher.clone(), dom::copy_to_clipboard(url));
-    wasm_bindgen_futures::spawn_local(async move {
-        let hint = if copied.await {
-            "Link copied."
-        } else {
-            "The browser blocked the clipboard. Open the continuation, and share it from there."
-        };
-        dispatcher.send_background(NoticeAction::hint(hint));
-    });
 }
