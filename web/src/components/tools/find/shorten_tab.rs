@@ -121,7 +121,7 @@ fn shortened_box(
     let Report { headline, sentence, recipe, text, progress, .. } = report;
     let change = |before: u64, after: u64| format!("{} → {}", grouped(before), grouped(after));
     let runs = [("Original".into(), subject.run.to_link()), ("Shortened".into(), recipe.to_link())];
-    let onclick = on_compare.reform(move |_: MouseEvent| RunPair { runs: runs.clone(), step: None });
+    let onclick = on_compare.reform(move |_: MouseEvent| runs.clone());
     let compare = html! { <button type="button" class="button" {onclick}>{ "Side by side" }</button> };
     let details = html! {
         <>

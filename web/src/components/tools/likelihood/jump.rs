@@ -1,6 +1,6 @@
 //! What happened at the jump, and the two continuations from there.
 
-use crate::components::tools::side_by_side::{RunPair, use_side_by_side};
+use crate::components::tools::side_by_side::use_side_by_side;
 use crate::navigation::location;
 use crate::state::{Dispatcher, RunAction, use_dispatcher};
 use crate::ui::focus;
@@ -27,7 +27,7 @@ pub(super) fn JumpDetails(JumpDetailsProps { explanation, step, on_step }: &Jump
     let (Explanation { steps, report: Report { bad, good, .. } }, step) = (explanation, *step);
     let on_compare = bad.as_ref().zip(good.as_ref()).map(|(bad, good)| {
         let runs = [(BAD.to_owned(), bad.link.clone()), (GOOD.to_owned(), good.link.clone())];
-        side_by_side.reform(move |_: MouseEvent| RunPair { runs: runs.clone(), step: None })
+        side_by_side.reform(move |_: MouseEvent| runs.clone())
     });
     html! {
         <>

@@ -133,7 +133,7 @@ fn pair_with(run: &RunState, other: &Other) -> Result<RunPair, String> {
     };
     let [open_title, other_title] = titles;
     let open_link = run.session.borrow().recipe().to_link();
-    Ok(RunPair { runs: [(open_title, open_link), (other_title, link)], step: None })
+    Ok([(open_title, open_link), (other_title, link)])
 }
 
 /// Replays the open run without the parameters of some twins, and with others. Returns a note for its title, and its link.

@@ -46,18 +46,11 @@ pub(super) struct Snapshot {
 }
 
 impl Comparison {
-    /// Returns the index of the moment to open at.
+    /// Returns the index of the moment to open at: the first difference, or else the last moment that both runs have.
     pub(super) fn opening_moment(&self) -> usize {
-        match self.pair.step {
-            Some(step) => self.alignment.moment_of(step),
-            None => {
-                // Without a difference, the last moment that both runs have.
-                let Alignment { moments, difference, end_times: [first, second], .. } = &self.alignment;
-                let shared =
-                    moments.partition_point(|moment| moment.at <= *first.min(second)).saturating_sub(1);
-                difference.as_ref().map_or(shared, |difference| difference.moment)
-            }
-        }
+        let Alignment { moments, difference, end_times: [first, second], .. } = &self.alignment;
+        let shared = moments.partition_point(|moment| moment.at <= *first.min(second)).saturating_sub(1);
+        difference.as_ref().map_or(shared, |difference| difference.moment)
     }
 
     /// Returns the index of the last moment.
@@ -111,7 +104,7 @@ pub(super) fn use_comparison(pair: &Rc<RunPair>) -> Loading {
 /// Works for one slice. `paused` holds the task between slices. It runs in the page's thread, which then needs its sessions.
 fn work(pair: &Rc<RunPair>, paused: &mut Option<FirstDifference>) -> Result<Loading, String> {
     let start = || {
-        let runs = [read_link(&pair.runs[0].1)?, read_link(&pair.runs[1].1)?];
+        let runs = [read_link(&pair[0].1)?, read_link(&pair[1].1)?];
         FirstDifference::start(protocols::catalogue(), Request { runs })
     };
     let (mut task, start_ms) = (paused.take().map_or_else(start, Ok)?, dom::wall_ms());

@@ -17,14 +17,8 @@ use view::ComparisonView;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 
-/// Two runs to show side by side.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct RunPair {
-    /// The title and the link of each run, without a step.
-    pub runs: [(String, String); 2],
-    /// The step of the first run to open at; `None` for the first difference.
-    pub step: Option<u64>,
-}
+/// The title and the link of each of two runs to show side by side. The links have no step.
+pub type RunPair = [(String, String); 2];
 
 /// The callback that opens the dialog.
 #[derive(Clone, PartialEq)]

@@ -38,7 +38,7 @@ pub(super) struct SideProps {
 pub(super) fn Side(props: &SideProps) -> Html {
     let SideProps { comparison, side, snapshot, at, .. } = props;
     let (frame, letter) = (&snapshot.frame, LETTERS[*side]);
-    let (title, link) = &comparison.pair.runs[*side];
+    let (title, link) = &comparison.pair[*side];
     let scene = use_side_scene(props);
     let has_ended = *at > comparison.alignment.end_times[*side] || frame.step == frame.head;
     let position = format!("Step {} of {}, at {}", frame.step, frame.head, frame.now);
