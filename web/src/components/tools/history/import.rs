@@ -138,7 +138,7 @@ fn FileButton(FileButtonProps { send }: &FileButtonProps) -> Html {
     };
     html! {
         <>
-            <label class="button file">
+            <label class="button file-button">
                 { "Choose a file" }
                 <input type="file" id="history-file" accept=".edn,.jsonl,.json,.txt,.log,.gz" {onchange} />
             </label>
