@@ -60,10 +60,7 @@ pub struct NumberFieldProps {
 #[component]
 pub fn NumberField(props: &NumberFieldProps) -> Html {
     let node = use_node_ref();
-    // The page renders while a run plays, and must not overwrite what the user is typing.
-    let typed =
-        node.cast::<HtmlInputElement>().filter(|input| focus::active_element().as_ref() == Some(input));
-    let text = typed.map_or_else(|| props.value.to_string(), |input| input.value());
+    let text = text_being_typed(&node).unwrap_or_else(|| props.value.to_string());
     let (value, range) = (props.value, props.range.clone());
     let onchange = props
         .on_change
@@ -101,6 +98,13 @@ pub fn edit<Form: Clone + 'static, Input: 'static>(
         apply(&mut changed, input);
         changed
     })
+}
+
+/// Returns a field's text while the field has the focus. The page renders while a run plays, and must not overwrite that text.
+pub fn text_being_typed(field: &NodeRef) -> Option<String> {
+    let focused =
+        field.cast::<HtmlInputElement>().filter(|input| focus::active_element().as_ref() == Some(input));
+    focused.map(|input| input.value())
 }
 
 /// Returns the number in a field: the nearest one within `range`, or `previous` if the text is no whole number.

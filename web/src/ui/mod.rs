@@ -23,7 +23,9 @@ pub mod theme;
 pub use button::{Button, IconButton};
 pub use by_address::ByAddress;
 pub use dialog::Dialog;
-pub use fields::{Checkbox, CorrectionOutput, NumberField, edit, read_bounded, select_all_text};
+pub use fields::{
+    Checkbox, CorrectionOutput, NumberField, edit, read_bounded, select_all_text, text_being_typed,
+};
 pub use fold::Fold;
 pub use icons::{Icon, IconImage};
 pub use menu::{Menu, is_menu_open, menu_item};

@@ -2,7 +2,7 @@
 
 use super::state::HistoryAction;
 use crate::state::use_drafts;
-use crate::ui::{Checkbox, edit, focus};
+use crate::ui::{Checkbox, edit, text_being_typed};
 use crate::worker::jobs::history::{ImportOptions, NIL_READS};
 use playground_engine::linearizability::ModelKind;
 use playground_transactions::Model;
@@ -94,11 +94,7 @@ struct InitialFieldProps {
 #[component]
 fn InitialField(props: &InitialFieldProps) -> Html {
     let node = use_node_ref();
-    // A render must not overwrite what the user is typing.
-    let value = match node.cast::<HtmlInputElement>() {
-        Some(input) if focus::active_element().as_ref() == Some(&input) => input.value(),
-        _ => props.value.clone(),
-    };
+    let value = text_being_typed(&node).unwrap_or_else(|| props.value.clone());
     let onchange =
         props.on_change.reform(|event: Event| event.target_unchecked_into::<HtmlInputElement>().value());
     html! {

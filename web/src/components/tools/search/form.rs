@@ -1,6 +1,6 @@
 //! The form for the bounds of a search.
 
-use crate::ui::{CorrectionOutput, focus, read_bounded};
+use crate::ui::{CorrectionOutput, read_bounded, text_being_typed};
 use playground_engine::explore::{Bounds, NetworkKind, Order};
 use std::ops::RangeInclusive;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -211,11 +211,7 @@ fn LimitField(props: &LimitFieldProps) -> Html {
     let (limit, bounds) = (props.limit, props.bounds.clone());
     let ((id, label, title), range, value) = (limit.texts(), limit.range(), limit.value(&bounds));
     let node = use_node_ref();
-    // The page renders while a run plays, and must not overwrite what the user is typing.
-    let text = match node.cast::<HtmlInputElement>() {
-        Some(input) if focus::active_element().as_ref() == Some(&input) => input.value(),
-        _ => value.map(|value| value.to_string()).unwrap_or_default(),
-    };
+    let text = text_being_typed(&node).or(value.map(|value| value.to_string())).unwrap_or_default();
     let onchange = props.on_change.reform(move |event: Event| {
         let (input, range) = (event.target_unchecked_into::<HtmlInputElement>(), limit.range());
         let is_unlimited = limit.is_optional() && input.value().trim().is_empty();
