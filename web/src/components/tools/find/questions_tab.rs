@@ -8,6 +8,7 @@ use super::question_list::{FILTER_ID, QuestionList};
 use super::{TabContext, use_tab};
 use crate::state::{LayoutAction, RunAction, RunState, SearchTab, use_dispatcher, use_run, use_task_for};
 use crate::ui::focus;
+use crate::ui::hooks::use_change;
 use crate::worker::jobs::{Find, ListQuestions};
 use playground_engine::recipe::Recipe;
 use playground_service::find::{Bounds, Request};
@@ -45,7 +46,10 @@ pub fn QuestionsTab() -> Html {
     let list = use_task_for::<ListQuestions, _, _>(run.id, form.asked.is_none().then_some(slug), |slug| {
         Recipe::new(slug).to_link()
     });
-    use_focus_after_switch(form.asked.is_some());
+    // When the list and an answer replace each other, the pressed button is gone.
+    use_change(form.asked.is_some(), |&shows_answer| {
+        focus::focus_id(if shows_answer { HEADING_ID } else { FILTER_ID });
+    });
 
     let on_form = Callback::from(tab.form.setter());
     let on_ask = {
@@ -88,17 +92,6 @@ pub fn QuestionsTab() -> Html {
             }
         </div>
     }
-}
-
-/// Moves the focus when the list and an answer replace each other, since the pressed button is then gone.
-#[hook]
-fn use_focus_after_switch(shows_answer: bool) {
-    let showed_answer = use_mut_ref(|| shows_answer);
-    use_effect_with(shows_answer, move |&shows_answer| {
-        if showed_answer.replace(shows_answer) != shows_answer {
-            focus::focus_id(if shows_answer { HEADING_ID } else { FILTER_ID });
-        }
-    });
 }
 
 /// The controls around the answer to a question.
