@@ -1,6 +1,6 @@
 //! The fields for the bounds of a search for a run.
 
-use crate::ui::{Checkbox, CorrectionOutput, NumberField};
+use crate::ui::{Checkbox, CorrectionOutput, NumberField, edit};
 use playground_analysis::search::{FaultKind, FindQuery};
 use playground_service::find::Bounds;
 use std::ops::RangeInclusive;
@@ -44,12 +44,7 @@ pub(super) fn FindBounds(props: &FindBoundsProps) -> Html {
                  value: u64,
                  range: RangeInclusive<u64>,
                  set: fn(&mut Bounds, u64)| {
-        let bounds = props.bounds.clone();
-        let on_change = props.on_change.reform(move |value: u64| {
-            let mut bounds = bounds.clone();
-            set(&mut bounds, value);
-            bounds
-        });
+        let on_change = edit(&props.bounds, &props.on_change, set);
         html! {
             <div class="row">
                 <label for={id}>{ label }</label>

@@ -7,7 +7,7 @@ use super::find_answer::find_answer;
 use super::start::use_start_session;
 use super::{TabContext, use_tab};
 use crate::state::{RunAction, RunState, use_dispatcher, use_run};
-use crate::ui::focus;
+use crate::ui::{edit, focus};
 use crate::worker::jobs::Find;
 use playground_engine::script::{Aliases, Correction, Predicate};
 use playground_engine::session::Session;
@@ -65,10 +65,8 @@ pub fn FindTab() -> Html {
         }
     });
 
-    let on_bounds = {
-        let form = form.clone();
-        Callback::from(stored.setter()).reform(move |bounds| FindForm { bounds, ..form.clone() })
-    };
+    let on_bounds =
+        edit(&form, &Callback::from(stored.setter()), |form, bounds: Bounds| form.bounds = bounds);
     let on_condition = {
         let (form, task) = (form.clone(), task.clone());
         Callback::from(stored.setter()).reform(move |condition| {

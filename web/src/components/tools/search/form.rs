@@ -1,6 +1,6 @@
 //! The form for the bounds of a search.
 
-use crate::ui::{CorrectionOutput, read_bounded, text_being_typed};
+use crate::ui::{CorrectionOutput, edit, read_bounded, text_being_typed};
 use playground_engine::explore::{Bounds, NetworkKind, Order};
 use std::ops::RangeInclusive;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -54,13 +54,9 @@ pub(super) fn BoundsForm(BoundsFormProps { bounds, is_symmetric, on_change }: &B
             Bounds { network, ..bounds.clone() }
         })
     };
-    let on_symmetry = {
-        let bounds = bounds.clone();
-        on_change.reform(move |event: Event| Bounds {
-            symmetry: event.target_unchecked_into::<HtmlInputElement>().checked(),
-            ..bounds.clone()
-        })
-    };
+    let on_symmetry = edit(bounds, on_change, |bounds, event: Event| {
+        bounds.symmetry = event.target_unchecked_into::<HtmlInputElement>().checked();
+    });
     html! {
         <fieldset class="bounds">
             <legend>{ "At most" }</legend>

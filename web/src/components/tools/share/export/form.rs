@@ -1,7 +1,7 @@
 //! The choices of an export.
 
 use crate::state::{MainPicture, RunState};
-use crate::ui::{Checkbox, CorrectionOutput, NumberField, Select, SelectOption};
+use crate::ui::{Checkbox, CorrectionOutput, NumberField, Select, SelectOption, edit};
 use playground_export::{Format, Options, PICTURES_MAX, Steps, Subject, WIDTH};
 use yew::prelude::*;
 
@@ -113,12 +113,7 @@ pub(super) fn form(choices: &UseStateHandle<Choices>, run: &RunState) -> Html {
 
 /// Returns a callback that changes one choice.
 fn setter<T: 'static>(choices: &UseStateHandle<Choices>, set: fn(&mut Choices, T)) -> Callback<T> {
-    let choices = choices.clone();
-    Callback::from(move |value| {
-        let mut changed = *choices;
-        set(&mut changed, value);
-        choices.set(changed);
-    })
+    edit(&**choices, &Callback::from(choices.setter()), set)
 }
 
 fn select<T: Copy + PartialEq>(
