@@ -30,4 +30,4 @@ pub use fold::Fold;
 pub use icons::{Icon, IconImage};
 pub use menu::{Menu, is_menu_open, menu_item};
 pub use section::{Fact, Section};
-pub use select::{Select, SelectOption};
+pub use select::{Select, SelectOption, SelectProps};

@@ -29,6 +29,9 @@ impl SelectOption {
 pub struct SelectProps {
     /// The accessible name and the tooltip.
     pub label: AttrValue,
+    /// The element's id.
+    #[prop_or_default]
+    pub id: Option<AttrValue>,
     /// Classes of the element.
     #[prop_or_default]
     pub class: Classes,
@@ -40,9 +43,35 @@ pub struct SelectProps {
     pub on_change: Callback<String>,
 }
 
+impl SelectProps {
+    /// Returns the properties of a list of typed values, for `<Select ..props />`. Each value needs a text of its own.
+    pub fn of<T: Copy + PartialEq + 'static, Text: Into<AttrValue>>(
+        label: &'static str,
+        offered: impl IntoIterator<Item = (T, Text)>,
+        chosen: T,
+        on_change: Callback<T>,
+    ) -> Self {
+        let offered: Vec<(T, AttrValue)> =
+            offered.into_iter().map(|(value, text)| (value, text.into())).collect();
+        let options = offered.iter().map(|(_, text)| SelectOption::new(text.clone(), text.clone())).collect();
+        let value = offered.iter().find(|(value, _)| *value == chosen).map(|(_, text)| text.clone());
+        let on_change = on_change.reform(move |given: String| {
+            offered.iter().find(|(_, text)| text.as_str() == given).map_or(chosen, |(value, _)| *value)
+        });
+        Self {
+            label: label.into(),
+            id: None,
+            class: Classes::new(),
+            options,
+            value: value.unwrap_or_default(),
+            on_change,
+        }
+    }
+}
+
 /// A drop-down list that always shows its `value`: a choice that the parent rejects is undone.
 #[component]
-pub fn Select(SelectProps { label, class, options, value, on_change }: &SelectProps) -> Html {
+pub fn Select(SelectProps { label, id, class, options, value, on_change }: &SelectProps) -> Html {
     let node = use_node_ref();
     // The `selected` attribute counts only until the user has chosen, so the element's value is set directly.
     use_effect_with((node.clone(), value.clone(), options.clone()), |(node, value, _)| {
@@ -60,7 +89,7 @@ pub fn Select(SelectProps { label, class, options, value, on_change }: &SelectPr
         })
     };
     html! {
-        <select ref={node} class={class.clone()} aria-label={label} title={label} {onchange}>
+        <select ref={node} id={id.clone()} class={class.clone()} aria-label={label} title={label} {onchange}>
             for option in options {
                 <option value={&option.value} selected={option.value == *value}>{ &option.label }</option>
             }

@@ -34,8 +34,8 @@ async fn a_frame_has_the_main_buttons_and_a_clock_that_follows_the_painter() {
 #[wasm_bindgen_test]
 async fn the_cut_form_sends_the_chosen_side_direction_and_fate() {
     let page = mount("#raft/first-election@0", html! { <CutForm first={NodeId(0)} /> }).await;
-    page.enter("[aria-label='Direction']", "forth").await;
-    page.enter("[aria-label='Messages across the partition']", "hold").await;
+    page.enter("[aria-label='Direction']", "only from this side").await;
+    page.enter("[aria-label='Messages across the partition']", "messages are held").await;
     page.click_button("Create partition").await;
     let run = page.run();
     let to = (1..run.frame.nodes.len()).map(NodeId::at).collect();

@@ -1,11 +1,15 @@
 //! The form that partitions the network.
 
 use crate::state::{NoticeAction, RunAction, use_dispatcher, use_run};
-use crate::ui::{Checkbox, Select, SelectOption};
+use crate::ui::{Checkbox, Select, SelectProps};
 use playground_engine::action::{Command, CutFate, Ways};
 use playground_engine::id::NodeId;
 use std::collections::BTreeSet;
 use yew::prelude::*;
+
+const WAYS: [(Ways, &str); 2] = [(Ways::Both, "both directions"), (Ways::Forth, "only from this side")];
+const FATES: [(CutFate, &str); 2] =
+    [(CutFate::Lose, "messages are lost"), (CutFate::Hold, "messages are held")];
 
 /// Properties of [`CutForm`].
 #[derive(Properties, PartialEq)]
@@ -36,14 +40,8 @@ pub fn CutForm(&CutFormProps { first }: &CutFormProps) -> Html {
         };
         html! { <Checkbox label={node.name.clone()} {checked} {on_change} /> }
     });
-    let on_ways = {
-        let ways = ways.setter();
-        move |value: String| ways.set(if value == "forth" { Ways::Forth } else { Ways::Both })
-    };
-    let on_fate = {
-        let fate = fate.setter();
-        move |value: String| fate.set(if value == "hold" { CutFate::Hold } else { CutFate::Lose })
-    };
+    let directions = SelectProps::of("Direction", WAYS, *ways, Callback::from(ways.setter()));
+    let fates = SelectProps::of("Messages across the partition", FATES, *fate, Callback::from(fate.setter()));
     let (from, to): (Vec<_>, Vec<_>) =
         (0..run.frame.nodes.len()).map(NodeId::at).partition(|id| side.contains(id));
     let onclick = if from.is_empty() || to.is_empty() {
@@ -59,18 +57,8 @@ pub fn CutForm(&CutFormProps { first }: &CutFormProps) -> Html {
                 <legend>{ "Nodes on one side" }</legend>
                 { for checkboxes }
             </fieldset>
-            <Select
-                label="Direction"
-                options={vec![SelectOption::new("both", "both directions"), SelectOption::new("forth", "only from this side")]}
-                value={if *ways == Ways::Forth { "forth" } else { "both" }}
-                on_change={on_ways}
-            />
-            <Select
-                label="Messages across the partition"
-                options={vec![SelectOption::new("lose", "messages are lost"), SelectOption::new("hold", "messages are held")]}
-                value={if *fate == CutFate::Hold { "hold" } else { "lose" }}
-                on_change={on_fate}
-            />
+            <Select ..directions />
+            <Select ..fates />
             <button type="button" class="button" {onclick}>{ "Create partition" }</button>
         </div>
     }

@@ -2,11 +2,11 @@
 
 use super::state::HistoryAction;
 use crate::state::use_drafts;
-use crate::ui::{Checkbox, edit, text_being_typed};
+use crate::ui::{Checkbox, Select, SelectProps, edit, text_being_typed};
 use crate::worker::jobs::history::{ImportOptions, NIL_READS};
 use playground_engine::linearizability::ModelKind;
 use playground_transactions::Model;
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The name of the draft that holds the options.
@@ -33,19 +33,19 @@ pub(super) fn OptionsForm(OptionsFormProps { options, has_transactions, send }: 
     let on_order = edit(options, &set_options, |options, is_checked| options.ignores_times = is_checked);
     let on_initial = edit(options, &set_options, |options, text: String| options.initial = text);
     let on_input = send.reform(|_: InputEvent| HistoryAction::EditImport);
-    let data_types: Vec<_> = ModelKind::ALL.into_iter().map(ModelKind::id).chain(["transactions"]).collect();
+    let data_types = ModelKind::ALL.into_iter().map(ModelKind::id).chain(["transactions"]).enumerate();
+    let nil_reads = NIL_READS.into_iter().map(|(_, label)| label).enumerate();
     let data_type = if *has_transactions { ImportOptions::TRANSACTIONS } else { options.model };
     html! {
         <div class="history-options">
-            <Choice id="history-model" label="Data type" choices={data_types} selected={data_type} on_change={on_model} />
+            { labelled_select("history-model", SelectProps::of("Data type", data_types, data_type, on_model)) }
             if data_type == ImportOptions::TRANSACTIONS {
                 { isolation_fields(options, &set_options, on_input) }
             } else {
                 <InitialField id="history-initial" label="Initial value" size="6"
                     title="The object’s value before the first operation, such as 0" value={options.initial.clone()}
                     {on_input} on_change={on_initial} />
-                <Choice id="history-nil-reads" label="Reads of nil" choices={NIL_READS.map(|(_, label)| label).to_vec()}
-                    selected={options.nil_reads} on_change={on_nil_reads} />
+                { labelled_select("history-nil-reads", SelectProps::of("Reads of nil", nil_reads, options.nil_reads, on_nil_reads)) }
             }
             <Checkbox label="Order by lines, not timestamps" checked={options.ignores_times} on_change={on_order} />
         </div>
@@ -59,17 +59,14 @@ fn isolation_fields(
     on_input: Callback<InputEvent>,
 ) -> Html {
     let chosen = options.consistency.unwrap_or_default();
-    let selected = Model::ALL.iter().position(|model| *model == chosen).unwrap_or_default();
-    let on_model = edit(options, set_options, |options, index: usize| {
-        options.consistency = Model::ALL.get(index).copied()
-    });
+    let models = Model::ALL.map(|model| (model, model.name()));
+    let on_model = edit(options, set_options, |options, model| options.consistency = Some(model));
     let on_initial = edit(options, set_options, |options, text: String| options.initial_values = text);
     let on_assumption =
         edit(options, set_options, |options, is_checked| options.writes_follow_reads = is_checked);
     html! {
         <>
-            <Choice id="history-consistency" label="Consistency model" choices={Model::ALL.map(Model::name).to_vec()}
-                {selected} on_change={on_model} />
+            { labelled_select("history-consistency", SelectProps::of("Consistency model", models, chosen, on_model)) }
             <InitialField id="history-initial-values" label="Initial values" size="12"
                 title="One value for every key, such as 0, or a map such as {:x 5, :y 7}" value={options.initial_values.clone()}
                 {on_input} on_change={on_initial} />
@@ -106,39 +103,8 @@ fn InitialField(props: &InitialFieldProps) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct ChoiceProps {
-    id: &'static str,
-    label: &'static str,
-    choices: Vec<&'static str>,
-    selected: usize,
-    on_change: Callback<usize>,
-}
-
-/// A label, and a drop-down list that reports the index of the choice.
-#[component]
-fn Choice(ChoiceProps { id, label, choices, selected, on_change }: &ChoiceProps) -> Html {
-    let node = use_node_ref();
-    let (own, selected) = (node.clone(), *selected as i32);
-    // The `selected` attribute would count only until the user has chosen.
-    use_effect(move || {
-        if let Some(select) =
-            own.cast::<HtmlSelectElement>().filter(|select| select.selected_index() != selected)
-        {
-            select.set_selected_index(selected);
-        }
-    });
-    let onchange = on_change.reform(|event: Event| {
-        usize::try_from(event.target_unchecked_into::<HtmlSelectElement>().selected_index()).unwrap_or(0)
-    });
-    html! {
-        <div>
-            <label for={*id}>{ *label }</label>
-            <select ref={node} id={*id} {onchange}>
-                for choice in choices {
-                    <option>{ *choice }</option>
-                }
-            </select>
-        </div>
-    }
+/// Renders a drop-down list after its label.
+fn labelled_select(id: &'static str, list: SelectProps) -> Html {
+    let label = list.label.clone();
+    html! { <div><label for={id}>{ label }</label><Select {id} ..list /></div> }
 }

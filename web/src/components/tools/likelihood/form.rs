@@ -1,7 +1,7 @@
 //! The folded options of a measurement.
 
 use super::state::Options;
-use crate::ui::{Select, SelectOption, edit};
+use crate::ui::{Select, SelectProps, edit};
 use playground_analysis::search::LaterActions;
 use playground_scene::words::grouped;
 use playground_service::shorten::describe_outcome;
@@ -37,14 +37,12 @@ pub(super) fn OptionsForm(
     let on_condition =
         edit(options, on_change, move |own, event: InputEvent| own.condition = input(&event).value());
     let on_at_end = edit(options, on_change, move |own, event: Event| own.at_end = input(&event).checked());
-    let on_later = edit(options, on_change, |own, index: String| {
-        own.later = index.parse().ok().and_then(|index: usize| LATER_ACTIONS.get(index)?.0);
-    });
-    let on_samples =
-        edit(options, on_change, |own, count: String| own.samples = count.parse().unwrap_or(own.samples));
+    let on_later = edit(options, on_change, |own, later| own.later = later);
+    let on_samples = edit(options, on_change, |own, samples| own.samples = samples);
     let onsubmit = on_submit.reform(|event: SubmitEvent| event.prevent_default());
-    let later = LATER_ACTIONS.iter().position(|(later, _)| *later == options.later).unwrap_or(0);
-    let sample_counts = SAMPLES.map(|count| SelectOption::new(count.to_string(), grouped(count.into())));
+    let later = SelectProps::of("The run's later actions", LATER_ACTIONS, options.later, on_later);
+    let sample_counts = SAMPLES.map(|count| (count, grouped(count.into())));
+    let samples = SelectProps::of("Continuations", sample_counts, options.samples, on_samples);
     let outcome = options.outcome();
     html! {
         <details class="likelihood-options">
@@ -67,13 +65,11 @@ pub(super) fn OptionsForm(
                 </label>
                 <label class="likelihood-choice">
                     { "The run's later actions" }
-                    <Select label="The run's later actions" value={later.to_string()} on_change={on_later}
-                        options={SelectOption::numbered(LATER_ACTIONS.map(|(_, label)| label))} />
+                    <Select ..later />
                 </label>
                 <label class="likelihood-choice">
                     { "Continuations" }
-                    <Select label="Continuations" value={options.samples.to_string()} on_change={on_samples}
-                        options={sample_counts.to_vec()} />
+                    <Select ..samples />
                 </label>
             </form>
         </details>

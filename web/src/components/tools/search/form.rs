@@ -1,9 +1,9 @@
 //! The form for the bounds of a search.
 
-use crate::ui::{CorrectionOutput, edit, read_bounded, text_being_typed};
+use crate::ui::{CorrectionOutput, Select, SelectProps, edit, read_bounded, text_being_typed};
 use playground_engine::explore::{Bounds, NetworkKind, Order};
 use std::ops::RangeInclusive;
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// More states would take more memory than a browser gives.
@@ -46,14 +46,8 @@ pub(super) struct BoundsFormProps {
 /// A field for each bound.
 #[component]
 pub(super) fn BoundsForm(BoundsFormProps { bounds, is_symmetric, on_change }: &BoundsFormProps) -> Html {
-    let on_network = {
-        let bounds = bounds.clone();
-        on_change.reform(move |event: Event| {
-            let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
-            let network = NETWORKS.get(index as usize).map_or(bounds.network, |(network, _)| *network);
-            Bounds { network, ..bounds.clone() }
-        })
-    };
+    let on_network = edit(bounds, on_change, |bounds, network| bounds.network = network);
+    let networks = SelectProps::of("Messages arrive", NETWORKS, bounds.network, on_network);
     let on_symmetry = edit(bounds, on_change, |bounds, event: Event| {
         bounds.symmetry = event.target_unchecked_into::<HtmlInputElement>().checked();
     });
@@ -65,11 +59,7 @@ pub(super) fn BoundsForm(BoundsFormProps { bounds, is_symmetric, on_change }: &B
             }
             <div class="row">
                 <label for="bound-network">{ "Messages arrive" }</label>
-                <select id="bound-network" onchange={on_network}>
-                    for (network, label) in NETWORKS {
-                        <option selected={network == bounds.network}>{ label }</option>
-                    }
-                </select>
+                <Select id="bound-network" ..networks />
             </div>
             if *is_symmetric {
                 <label class="check" id="bound-symmetry"

@@ -1,7 +1,7 @@
 //! The format and the options of the embed code.
 
 use super::snippet::{Format, Snippet};
-use crate::ui::{Checkbox, Select, SelectOption, edit};
+use crate::ui::{Checkbox, Select, SelectOption, SelectProps, edit};
 use yew::prelude::*;
 
 /// The values of a query parameter, each with its label. The first is the default.
@@ -40,20 +40,11 @@ pub(super) fn SnippetForm(props: &SnippetFormProps) -> Html {
         let options: Vec<_> = choices.iter().map(|&(value, label)| SelectOption::new(value, label)).collect();
         html! { <Select {label} {options} value={value.to_owned()} on_change={props.setter(set)} /> }
     };
-    let format = Format::ALL.iter().position(|(format, _)| *format == snippet.format).unwrap_or(0);
-    let on_format = props.setter(|snippet, index: String| {
-        let chosen = index.parse().ok().and_then(|index: usize| Format::ALL.get(index).copied());
-        snippet.format = chosen.map_or(snippet.format, |(format, _)| format);
-    });
+    let on_format = props.setter::<Format>(|snippet, format| snippet.format = format);
+    let formats = SelectProps::of("Format", Format::ALL, snippet.format, on_format);
     html! {
         <div class="snippet-form" role="group" aria-label="Options of the embed code">
-            <Select
-                label="Format"
-                class="snippet-format"
-                options={SelectOption::numbered(Format::ALL.map(|(_, label)| label))}
-                value={format.to_string()}
-                on_change={on_format}
-            />
+            <Select class="snippet-format" ..formats />
             { select("Controls", CONTROLS, &snippet.controls, |snippet, value| snippet.controls = value) }
             { select("Panels", PANELS, &snippet.panel, |snippet, value| snippet.panel = value) }
             { select("Theme", THEMES, &snippet.theme, |snippet, value| snippet.theme = value) }

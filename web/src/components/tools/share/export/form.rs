@@ -1,7 +1,7 @@
 //! The choices of an export.
 
 use crate::state::{MainPicture, RunState};
-use crate::ui::{Checkbox, CorrectionOutput, NumberField, Select, SelectOption, edit};
+use crate::ui::{Checkbox, CorrectionOutput, NumberField, Select, SelectProps, edit};
 use playground_export::{Format, Options, PICTURES_MAX, Steps, Subject, WIDTH};
 use yew::prelude::*;
 
@@ -122,10 +122,6 @@ fn select<T: Copy + PartialEq>(
     chosen: T,
     on_choose: Callback<T>,
 ) -> Html {
-    let options: Vec<_> = offered.iter().map(|&(_, name)| SelectOption::new(name, name)).collect();
-    let value = offered.iter().find(|(value, _)| *value == chosen).map_or("", |(_, name)| name);
-    let on_change = on_choose.reform(move |given: String| {
-        offered.iter().find(|(_, name)| *name == given).map_or(chosen, |(value, _)| *value)
-    });
-    html! { <label>{ label }<Select {label} {options} {value} {on_change} /></label> }
+    let list = SelectProps::of(label, offered.iter().copied(), chosen, on_choose);
+    html! { <label>{ label }<Select ..list /></label> }
 }
