@@ -7,9 +7,8 @@ pub use runner::Phase;
 use crate::ui::focus;
 use crate::worker::messages::{Job, Request};
 use crate::worker::pool::WorkerPool;
-use runner::{Decoded, Runner, State, typed, use_runner};
-use std::any::Any;
-use std::marker::PhantomData;
+use runner::{Runner, State};
+use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -18,12 +17,12 @@ use yew::prelude::*;
 /// The worker starts with the first job, and ends when the component is unmounted.
 #[hook]
 pub fn use_task<J: Job>() -> TaskHandle<J> {
-    let runner = use_runner(|update| Decoded {
-        progress: update.progress::<J>().map(|progress| Rc::new(progress) as _),
-        report: update.report::<J>().map(|report| Rc::new(report) as _),
-    });
+    let render = use_force_update();
+    let runner = use_memo((), |()| Runner::<J> { state: RefCell::default(), render });
+    let own = runner.clone();
+    use_effect_with((), move |()| move || drop(own.state.take()));
     let version = runner.state.borrow().version;
-    TaskHandle { runner, version, job: PhantomData }
+    TaskHandle { runner, version }
 }
 
 /// Like [`use_task`], but keeps the result up to date: it starts a job whenever `key` has changed and the previous one has ended.
@@ -53,10 +52,9 @@ where
 }
 
 /// The current or last job of a component. Two handles are equal if the job has not changed between their renders.
-pub struct TaskHandle<J> {
-    runner: Rc<Runner>,
+pub struct TaskHandle<J: Job> {
+    runner: Rc<Runner<J>>,
     version: u64,
-    job: PhantomData<J>,
 }
 
 impl<J: Job> TaskHandle<J> {
@@ -67,22 +65,22 @@ impl<J: Job> TaskHandle<J> {
 
     /// Returns the job's request.
     pub fn request(&self) -> Option<Rc<J::Request>> {
-        typed(&self.runner.state.borrow().request)
+        self.runner.state.borrow().request.clone()
     }
 
     /// Returns the job's latest progress.
     pub fn progress(&self) -> Option<Rc<J::Progress>> {
-        typed(&self.runner.state.borrow().latest.progress)
+        self.runner.state.borrow().progress.clone()
     }
 
     /// Returns the job's latest report, which may be partial.
     pub fn report(&self) -> Option<Rc<J::Report>> {
-        typed(&self.runner.state.borrow().latest.report)
+        self.runner.state.borrow().report.clone()
     }
 
     /// Returns the job's final report. During a [refresh](Self::refresh_then), returns the previous job's report.
     pub fn result(&self) -> Option<Rc<J::Report>> {
-        typed(&self.runner.state.borrow().result)
+        self.runner.state.borrow().result.clone()
     }
 
     /// Returns the time that the job had worked at its latest progress, in milliseconds.
@@ -107,17 +105,14 @@ impl<J: Job> TaskHandle<J> {
         request: J::Request,
         on_end: impl Fn(Result<Rc<J::Report>, String>) + 'static,
     ) {
-        let on_end = move |end: Result<Rc<dyn Any>, String>| {
-            on_end(end.map(|report| report.downcast().expect("the report is of this job")));
-        };
-        self.runner.start(&Request::start::<J>(&request), Rc::new(request), Some(Rc::new(on_end)));
+        self.runner.start(Rc::new(request), Some(Rc::new(on_end)));
     }
 
     /// Starts the last job again.
     pub fn retry(&self) {
         if let Some(request) = self.request() {
             let on_end = self.runner.state.borrow().on_end.clone();
-            self.runner.start(&Request::start::<J>(&request), request, on_end);
+            self.runner.start(request, on_end);
         }
     }
 
@@ -157,7 +152,7 @@ impl<J: Job> TaskHandle<J> {
     }
 
     /// Takes over the worker of another job unless that worker is busy, to save loading a new worker.
-    pub fn take_worker_of<K>(&self, other: &TaskHandle<K>) {
+    pub fn take_worker_of<K: Job>(&self, other: &TaskHandle<K>) {
         if let Some(worker) = other.runner.take_idle_worker() {
             worker.redirect(self.runner.listener());
             self.runner.state.borrow_mut().worker.get_or_insert(worker);
@@ -174,13 +169,13 @@ impl<J: Job> TaskHandle<J> {
     }
 }
 
-impl<J> Clone for TaskHandle<J> {
+impl<J: Job> Clone for TaskHandle<J> {
     fn clone(&self) -> Self {
         Self { runner: self.runner.clone(), ..*self }
     }
 }
 
-impl<J> PartialEq for TaskHandle<J> {
+impl<J: Job> PartialEq for TaskHandle<J> {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.runner, &other.runner) && self.version == other.version
     }

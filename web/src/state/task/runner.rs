@@ -1,8 +1,7 @@
-//! Runs a job in a worker and records its state. The job's types are erased here, so that this is compiled once.
+//! Runs a job in a worker and records its state.
 
-use crate::worker::messages::{Request, Update};
+use crate::worker::messages::{Job, Request};
 use crate::worker::pool::{WorkerEvent, WorkerPool};
-use std::any::Any;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -55,35 +54,29 @@ impl Phase {
 }
 
 /// A component's worker, and the state of its job.
-pub(super) struct Runner {
-    pub(super) state: RefCell<State>,
-    decode: fn(&Update) -> Decoded,
-    render: UseForceUpdateHandle,
+pub(super) struct Runner<J: Job> {
+    pub(super) state: RefCell<State<J>>,
+    pub(super) render: UseForceUpdateHandle,
 }
 
-#[hook]
-pub(super) fn use_runner(decode: fn(&Update) -> Decoded) -> Rc<Runner> {
-    let render = use_force_update();
-    let runner = use_memo((), |()| Runner { state: RefCell::default(), decode, render });
-    let own = runner.clone();
-    use_effect_with((), move |()| move || drop(own.state.take()));
-    runner
-}
-
-impl Runner {
-    pub(super) fn change<T>(&self, change: impl FnOnce(&mut State) -> T) -> T {
+impl<J: Job> Runner<J> {
+    pub(super) fn change<T>(&self, change: impl FnOnce(&mut State<J>) -> T) -> T {
         let value = change(&mut self.state.borrow_mut());
         self.state.borrow_mut().version += 1;
         self.render.force_update();
         value
     }
 
-    pub(super) fn start(self: &Rc<Self>, message: &Request, request: Rc<dyn Any>, on_end: Option<OnEnd>) {
+    pub(super) fn start(self: &Rc<Self>, request: Rc<J::Request>, on_end: Option<OnEnd<J::Report>>) {
+        let message = Request::start::<J>(&request);
         self.change(|state| {
             state.cancel();
-            (state.request, state.on_end, state.latest) = (Some(request), on_end, Decoded::default());
+            state.request = Some(request);
+            state.on_end = on_end;
+            state.progress = None;
+            state.report = None;
         });
-        self.send(message, Phase::Running);
+        self.send(&message, Phase::Running);
     }
 
     pub(super) fn send(self: &Rc<Self>, message: &Request, phase: Phase) {
@@ -102,7 +95,7 @@ impl Runner {
         let runner = Rc::downgrade(self);
         Callback::from(move |event| {
             let Some(runner) = runner.upgrade() else { return };
-            let end = runner.change(|state| state.receive(event, runner.decode).zip(state.on_end.clone()));
+            let end = runner.change(|state| state.receive(event).zip(state.on_end.clone()));
             // The callback may use the handle, so the state must not be borrowed while it runs.
             if let Some((end, on_end)) = end {
                 on_end(end);
@@ -111,29 +104,39 @@ impl Runner {
     }
 }
 
-pub(super) type OnEnd = Rc<dyn Fn(Result<Rc<dyn Any>, String>)>;
+pub(super) type OnEnd<Report> = Rc<dyn Fn(Result<Rc<Report>, String>)>;
 
-#[derive(Default)]
-pub(super) struct Decoded {
-    pub(super) progress: Option<Rc<dyn Any>>,
-    pub(super) report: Option<Rc<dyn Any>>,
-}
-
-#[derive(Default)]
-pub(super) struct State {
+pub(super) struct State<J: Job> {
     /// The number of changes.
     pub(super) version: u64,
     pub(super) phase: Phase,
-    pub(super) request: Option<Rc<dyn Any>>,
-    pub(super) latest: Decoded,
-    pub(super) result: Option<Rc<dyn Any>>,
+    pub(super) request: Option<Rc<J::Request>>,
+    pub(super) progress: Option<Rc<J::Progress>>,
+    pub(super) report: Option<Rc<J::Report>>,
+    pub(super) result: Option<Rc<J::Report>>,
     pub(super) worked_ms: f64,
-    pub(super) on_end: Option<OnEnd>,
+    pub(super) on_end: Option<OnEnd<J::Report>>,
     /// An idle worker is kept, since another takes time to load.
     pub(super) worker: Option<WorkerPool>,
 }
 
-impl State {
+impl<J: Job> Default for State<J> {
+    fn default() -> Self {
+        Self {
+            version: 0,
+            phase: Phase::Idle,
+            request: None,
+            progress: None,
+            report: None,
+            result: None,
+            worked_ms: 0.0,
+            on_end: None,
+            worker: None,
+        }
+    }
+}
+
+impl<J: Job> State<J> {
     /// Ends a busy worker. So no reply to an earlier job can be taken for a reply to the next job.
     pub(super) fn cancel(&mut self) {
         if self.phase.is_busy() {
@@ -147,24 +150,21 @@ impl State {
     }
 
     /// Records an event of the worker. Returns the final report or the error if it ends the job.
-    fn receive(
-        &mut self,
-        event: WorkerEvent,
-        decode: fn(&Update) -> Decoded,
-    ) -> Option<Result<Rc<dyn Any>, String>> {
+    fn receive(&mut self, event: WorkerEvent) -> Option<Result<Rc<J::Report>, String>> {
         if matches!(event, WorkerEvent::Failed(_)) {
             self.worker = None;
         }
         self.phase = match event {
             _ if !self.phase.is_busy() => return None,
             WorkerEvent::Update(update) if update.report.is_none() && !update.is_final => {
-                self.latest.progress = decode(&update).progress;
+                self.progress = update.progress::<J>().map(Rc::new);
                 return None;
             }
             WorkerEvent::Update(update) => {
-                self.latest = decode(&update);
+                self.progress = update.progress::<J>().map(Rc::new);
+                self.report = update.report::<J>().map(Rc::new);
                 self.worked_ms = update.worked_ms;
-                match self.latest.report {
+                match self.report {
                     _ if !update.is_final => return None,
                     Some(_) => Phase::Finished,
                     None => Phase::Failed("the worker's report could not be read".into()),
@@ -176,36 +176,37 @@ impl State {
         if let Some(reason) = self.phase.error() {
             return Some(Err(reason));
         }
-        self.result.clone_from(&self.latest.report);
+        self.result.clone_from(&self.report);
         self.result.clone().map(Ok)
     }
-}
-
-/// Returns a value of the state as the type that the job gives it.
-pub(super) fn typed<T: 'static>(value: &Option<Rc<dyn Any>>) -> Option<Rc<T>> {
-    value.clone()?.downcast().ok()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::worker::messages::Update;
 
-    fn running() -> State {
+    struct Count;
+
+    impl Job for Count {
+        const NAME: &'static str = "Count";
+        type Request = ();
+        type Progress = ();
+        type Report = u8;
+    }
+
+    fn running() -> State<Count> {
         State { phase: Phase::Running, ..State::default() }
     }
 
     /// Receives a report of one byte, and returns whether that ended the job.
-    fn receive(state: &mut State, report: u8, is_final: bool) -> bool {
+    fn receive(state: &mut State<Count>, report: u8, is_final: bool) -> bool {
         let update = Update { report: Some(vec![report]), is_final, ..Update::default() };
-        let decode = |update: &Update| Decoded {
-            progress: None,
-            report: update.report.as_ref().map(|bytes| Rc::new(bytes[0]) as _),
-        };
-        state.receive(WorkerEvent::Update(update), decode).is_some()
+        state.receive(WorkerEvent::Update(update)).is_some()
     }
 
-    fn reports(state: &State) -> [Option<u8>; 2] {
-        [&state.latest.report, &state.result].map(|report| typed::<u8>(report).map(|report| *report))
+    fn reports(state: &State<Count>) -> [Option<u8>; 2] {
+        [&state.report, &state.result].map(|report| report.as_deref().copied())
     }
 
     #[test]
@@ -224,7 +225,7 @@ mod tests {
         let mut state = running();
         receive(&mut state, 1, false);
         // The progress of a part comes without a report.
-        state.receive(WorkerEvent::Update(Update::default()), |_| Decoded::default());
+        state.receive(WorkerEvent::Update(Update::default()));
         state.cancel();
         assert!(!receive(&mut state, 2, true));
         assert_eq!((reports(&state), &state.phase), ([Some(1), None], &Phase::Cancelled));
@@ -238,7 +239,7 @@ mod tests {
             [(WorkerEvent::Refused("why".into()), true), (WorkerEvent::Failed("why".into()), false)]
         {
             let mut state = running();
-            let end = state.receive(event, |_| Decoded::default());
+            let end = state.receive(event);
             assert_eq!((end.and_then(Result::err), state.phase.is_ready()), (Some("why".into()), is_ready));
         }
     }

@@ -32,20 +32,20 @@ use yew::html::ChildrenProps;
 use yew::prelude::*;
 
 /// A tab's form and its task.
-struct TabContext<Form, J> {
+struct TabContext<Form, J: Job> {
     form: UseStateHandle<Form>,
     task: TaskHandle<J>,
     /// The run that was open when the task was started.
     subject: UseStateHandle<Option<Rc<Subject>>>,
 }
 
-impl<Form, J> Clone for TabContext<Form, J> {
+impl<Form, J: Job> Clone for TabContext<Form, J> {
     fn clone(&self) -> Self {
         Self { form: self.form.clone(), task: self.task.clone(), subject: self.subject.clone() }
     }
 }
 
-impl<Form: PartialEq, J> PartialEq for TabContext<Form, J> {
+impl<Form: PartialEq, J: Job> PartialEq for TabContext<Form, J> {
     fn eq(&self, other: &Self) -> bool {
         (&self.form, &self.task, &self.subject) == (&other.form, &other.task, &other.subject)
     }
