@@ -90,11 +90,6 @@ impl Alignment {
     pub fn differing_nodes(&self, first: &Frame, second: &Frame) -> Vec<String> {
         self.presets.differing_nodes(first, second)
     }
-
-    /// Returns the index of the first moment at which the first run has reached a step, or else that of the last moment.
-    pub fn moment_of(&self, step: u64) -> usize {
-        self.moments.partition_point(|moment| moment.steps[0] < step).min(self.moments.len() - 1)
-    }
 }
 
 /// Why two runs cannot be compared.

@@ -2,6 +2,7 @@
 
 use crate::interpreter::{Exception, MEMORY_BYTES_MAX};
 use crate::spec;
+use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
@@ -11,7 +12,7 @@ const TEXT_CHARS_MAX: usize = 300;
 const SOURCE_NAME: &str = "<input>:";
 
 /// A mistake in a program.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ProgramError {
     /// The line of the source, from 1.
     pub line: Option<u32>,

@@ -22,7 +22,7 @@ fn what_busy_clients_see_is_linearizable_whatever_fails() {
 }
 
 #[test]
-fn clients_of_a_leader_that_applies_over_gaps_see_what_no_order_explains() {
+fn random_faults_expose_a_leader_that_applies_over_gaps() {
     let entry = find("multi-paxos").unwrap();
     let plan = Plan { deeds: 60, gap_max_us: 60 * MS, ..Plan::default() };
     let params = [("clients", 5), ("twin-apply-over-gap", 1)];

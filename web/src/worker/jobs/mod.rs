@@ -141,7 +141,7 @@ jobs! {
         /// Measures a run up to its last step.
         Measure(String) -> measure::RunMeasures, () = |link, _| measure::run(&link);
         /// Loads a program, and plays a run with it.
-        PlayProgram(program::Edit) -> Result<program::Replayed, program::Mistake>, () = |edit, _| program::play(edit);
+        PlayProgram(program::Edit) -> Result<program::Replayed, playground_program::ProgramError>, () = |edit, _| program::play(edit);
         /// Plays the scenario with a slug and an id. The report is its fragment.
         PlayScenario((String, String)) -> String, () = |(slug, id), _| program::scenario(&slug, &id);
         /// Plays a run text or an address. The progress is a step, and the address of the run up to there.

@@ -19,32 +19,17 @@ pub struct Edit {
     pub run: Option<(Recipe, u64)>,
 }
 
-/// What is wrong with a program.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Mistake {
-    /// The line of the mistake, from 1.
-    pub line: Option<u32>,
-    /// A clause.
-    pub text: String,
-}
-
-impl From<ProgramError> for Mistake {
-    fn from(error: ProgramError) -> Self {
-        Self { line: error.line, text: error.text }
-    }
-}
-
 /// Returns the run or the program's mistake. It fails only without an interpreter.
-pub(super) fn play(Edit { source, run }: Edit) -> Result<Result<Replayed, Mistake>, String> {
+pub(super) fn play(Edit { source, run }: Edit) -> Result<Result<Replayed, ProgramError>, String> {
     if source.len() <= playground_program::SOURCE_BYTES_MAX {
         protocols::catalogue().require_interpreter().map_err(|fault| fault.to_string())?;
     }
-    Ok(protocols::catalogue().load(&source).map_err(Mistake::from).and_then(|program| {
+    Ok(protocols::catalogue().load(&source).and_then(|program| {
         let played = match run {
             Some((recipe, step)) => edit::replay(protocols::catalogue(), &program.entry, &recipe, step),
             None => edit::first_run(&program.entry),
         };
-        played.map_err(|text| Mistake { line: program.line_of_scenarios(), text })
+        played.map_err(|text| ProgramError { line: program.line_of_scenarios(), text })
     }))
 }
 

@@ -7,14 +7,14 @@ use super::state::{ProgramState, use_program};
 use crate::components::draft::DraftAction;
 use crate::state::{LayoutAction, use_dispatcher, use_layout, use_run};
 use crate::ui::{Button, dom};
-use crate::worker::jobs::program::Mistake;
 use gloo_timers::callback::Timeout;
+use playground_program::ProgramError;
 use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct CodeEditorProps {
-    pub(super) mistake: Option<Mistake>,
+    pub(super) mistake: Option<ProgramError>,
     /// The line of the handler that has just run.
     pub(super) marked_line: Option<u32>,
     /// Whether the run is on screen.
@@ -42,7 +42,7 @@ pub(super) fn CodeEditor(CodeEditorProps { mistake, marked_line, shows_run }: &C
     });
     use_editor(&editor, text, |editor, text| editor.set_text(text));
     use_editor(&editor, mistake.clone(), |editor, mistake| match mistake {
-        Some(Mistake { line: Some(line), text }) => editor.set_error(*line, text),
+        Some(ProgramError { line: Some(line), text }) => editor.set_error(*line, text),
         _ => editor.set_error(0, ""),
     });
     use_editor(&editor, *marked_line, |editor, line| editor.mark_line(line.unwrap_or(0)));

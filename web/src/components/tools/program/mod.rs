@@ -26,10 +26,10 @@ use crate::state::{
 };
 use crate::ui::hooks::use_change;
 use crate::ui::{Button, Fold, Icon, IconButton, dom};
-use crate::worker::jobs::program::Mistake;
 use editor::CodeEditor;
 use files::FileButtons;
 use output::{handler_of_step, status, step_log};
+use playground_program::ProgramError;
 use playground_program::spec;
 use reference::Reference;
 use stages::{stage_list, stage_result};
@@ -43,7 +43,7 @@ pub fn ProgramTool() -> Html {
     let (state, run, layout, dispatcher) = (use_program(), use_run(), use_layout(), use_dispatcher());
     // The run's lines mean nothing in a text that has changed since.
     let program = run.program().filter(|_| state.is_current);
-    let mistake = state.mistake.clone().or_else(|| program?.error(&*run.session.borrow()).map(Mistake::from));
+    let mistake = state.mistake.clone().or_else(|| program?.error(&*run.session.borrow()));
     let shows_run = state.stages.is_none() || layout.shows_lab_run;
     let handler = program.filter(|_| shows_run).and_then(|program| handler_of_step(program, &run));
     let has_status = state.mistake.is_some() || has_news(&state, &run, shows_run);

@@ -4,7 +4,7 @@ use super::state::ProgramState;
 use crate::components::panel::WorkerFailure;
 use crate::state::{Dispatcher, LayoutAction, RunAction, RunState, TaskHandle};
 use crate::ui::Button;
-use crate::worker::jobs::program::Mistake;
+use playground_program::ProgramError;
 use playground_program::{Program, REPORT_RULE};
 use playground_service::check::{Report, Verdict};
 use playground_service::edit::first_failure;
@@ -34,7 +34,7 @@ pub(super) fn step_log((name, line): (&str, u32), run: &RunState, dispatcher: &D
 /// Renders the most urgent of a running test, a mistake, a test's verdict, and the result of the last replay.
 pub(super) fn status(
     state: &ProgramState,
-    mistake: Option<Mistake>,
+    mistake: Option<ProgramError>,
     run: &RunState,
     dispatcher: &Dispatcher,
 ) -> Html {
@@ -45,7 +45,7 @@ pub(super) fn status(
     let (class, content) = if test.phase().is_busy() {
         let has_failed = test.report().is_some_and(|report| report.failure.is_some());
         ("", if has_failed { "A run fails. Shortening it…" } else { "Testing…" }.into())
-    } else if let Some(Mistake { line, text }) = mistake {
+    } else if let Some(ProgramError { line, text }) = mistake {
         let place = line
             .map_or(html! { "Error" }, |line| line_button(format!("Error at line {line}"), line, dispatcher));
         let is_outdated = !state.is_current && run.program().is_some();

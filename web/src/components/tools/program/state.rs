@@ -20,10 +20,11 @@ use crate::state::{
 };
 use crate::ui::hooks::{use_change, use_latest};
 use crate::ui::storage::Storage;
-use crate::worker::jobs::program::{Edit, Mistake};
+use crate::worker::jobs::program::Edit;
 use crate::worker::jobs::{PlayProgram, TestProgram};
 use gloo_timers::callback::Timeout;
 use playground_engine::recipe::Recipe;
+use playground_program::ProgramError;
 use playground_program::{ProgramSource, spec};
 use playground_service::check::Request;
 use std::cell::RefCell;
@@ -49,7 +50,7 @@ pub(super) struct ProgramState {
     /// Whether the open run is the draft's.
     pub(super) is_current: bool,
     /// Why the draft cannot be played.
-    pub(super) mistake: Option<Mistake>,
+    pub(super) mistake: Option<ProgramError>,
     pub(super) play: TaskHandle<PlayProgram>,
     pub(super) test: TaskHandle<TestProgram>,
     pub(super) editor: EditorSlot,
