@@ -11,7 +11,8 @@ fn main() {
     divan::main();
 }
 
-/// Every program passes, so no test ends early. The programs' texts differ, so their tests share no work.
+/// Benchmarks grading a class's Raft lab submissions in the worst case: all pass, so no test ends early,
+/// and all sources differ, so no work is shared.
 #[divan::bench(sample_count = 1, sample_size = 1)]
 fn raft_submissions(bencher: Bencher) {
     let count: u32 =

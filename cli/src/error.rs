@@ -13,7 +13,7 @@ pub(crate) enum Status {
     Interrupted,
     /// `quorum maelstrom` has no verdict.
     Undecided,
-    /// The arguments or files of `quorum maelstrom` were unusable. Maelstrom has its own exit status for this case.
+    /// `quorum maelstrom` was given invalid arguments or files. Exits with 254, as Maelstrom does.
     Refused,
     /// A node of `quorum maelstrom` failed, or the command itself.
     Crashed,
@@ -49,7 +49,7 @@ impl<E: std::error::Error> From<E> for Error {
 
 pub(crate) type Result<T, E = Error> = std::result::Result<T, E>;
 
-/// Treats a closed standard output as success, for a command that must go on or must exit with its verdict.
+/// Converts `Error::ClosedPipe` to `Ok`, so that a command can continue, or exit with its verdict, after standard output is closed.
 pub(crate) fn ignore_closed_pipe(printed: Result<()>) -> Result<()> {
     match printed {
         Err(Error::ClosedPipe) => Ok(()),

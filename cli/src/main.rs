@@ -1,6 +1,6 @@
 //! The `quorum` command. See `docs/command-line.md`.
 
-/// Threads wait for each other in musl's own allocator.
+/// Replaces musl's default allocator, which suffers from lock contention between threads.
 #[cfg(target_env = "musl")]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

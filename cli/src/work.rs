@@ -47,7 +47,7 @@ impl Threads {
         self.threads.unwrap_or_else(|| std::thread::available_parallelism().map_or(1, usize::from))
     }
 
-    /// Like [`Self::count`], but at most twice the number of cores, because waiting for a core counts against a job's time limit.
+    /// Like [`Self::count`], but capped at twice the number of CPU cores, because time spent waiting for a core counts against a job's time limit.
     pub(crate) fn count_within_cores(&self) -> usize {
         self.count().min(2 * Self { threads: None }.count())
     }
@@ -100,9 +100,9 @@ pub(crate) fn status(partial: Option<Partial>) -> Status {
     if partial == Some(Partial::Interrupted) { Status::Interrupted } else { Status::Success }
 }
 
-/// Advances a task until it is finished, or until Ctrl-C or the time limit stops it. Returns why it was stopped.
+/// Runs `task` to completion and returns `None`, or returns the reason if Ctrl-C or the time limit stops it early.
 ///
-/// `advance` does one slice: [`Task::advance`], or a method that uses threads. `show` updates the progress bar after each slice.
+/// `advance` does one slice of work: [`Task::advance`] or a multi-threaded equivalent. `show` updates the progress bar after each slice.
 pub(crate) fn drive<T: Task>(
     task: &mut T,
     monitor: &Monitor,
@@ -127,7 +127,7 @@ pub(crate) fn run_jobs(jobs: Vec<Job<'_>>) {
     });
 }
 
-/// Returns a function like [`run_jobs`] that keeps its threads, so that each thread's interpreter and cache of calls are reused.
+/// Returns a version of [`run_jobs`] backed by a thread pool, so that each thread's JavaScript interpreter and call cache are reused.
 pub(crate) fn pooled_jobs(threads: usize) -> Result<impl Fn(Vec<Job<'_>>)> {
     let pool = rayon::ThreadPoolBuilder::new().num_threads(threads).build();
     let pool = pool.map_err(|error| error!("a thread can't be started: {error}; try fewer --threads"))?;

@@ -11,7 +11,7 @@ pub use playground_analysis::drawing::{COLUMN_US, COLUMNS, Drawn, ROWS, SLUG, Sp
 pub struct Drawing(drawing::Drawing);
 
 impl Drawing {
-    /// Returns an exercise for a seed: four messages and two local events.
+    /// Generates a practice diagram from `seed`, with four messages and two local events.
     pub fn exercise(seed: u64) -> Self {
         Self(drawing::Drawing::exercise(seed))
     }
@@ -21,15 +21,15 @@ impl Drawing {
         self.0.messages()
     }
 
-    /// Adds a local event, or removes the event at that position. Removing one end of a message removes the whole message.
+    /// Removes the event at `at`, or adds a local event if there is none. Removing a send or a receive removes the whole message.
     pub fn toggle(&mut self, at: Spot) {
         self.0.toggle(at);
     }
 
-    /// Adds a message, replacing any events at its two ends.
+    /// Adds a message sent at `from` and received at `to`, replacing any events at those positions.
     ///
     /// # Errors
-    /// Returns a message for the user if both ends are on one line, or if `to` is not later than `from`.
+    /// Returns a message for the user if both positions belong to the same process, or if `to` is not later than `from`.
     pub fn connect(&mut self, from: Spot, to: Spot) -> Result<(), &'static str> {
         self.0.connect(from, to)
     }
@@ -39,7 +39,7 @@ impl Drawing {
         self.0.events()
     }
 
-    /// Returns the recipe of a run with these events.
+    /// Plays the drawn events in the `clocks` protocol, and returns the run's recipe.
     ///
     /// # Errors
     /// Returns the reason if the simulator refuses a command.

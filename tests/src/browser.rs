@@ -18,7 +18,7 @@ use crate::visit::Visit;
 /// A browser engine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Browser {
-    /// Chromium or Chrome. Only this browser can emulate a phone or a network, download, and print.
+    /// Chromium or Chrome. The only browser in which tests can emulate a phone or network conditions, download files, and print.
     Chromium,
     /// WebKitGTK, which has Safari's engine.
     WebKit,
@@ -50,7 +50,7 @@ pub(crate) struct Service {
 }
 
 impl Service {
-    /// Starts the driver of a visit's browser. WebKit and Firefox get the visitor's preferences here, and cannot change them later.
+    /// Starts the WebDriver server for `visit.browser`. In WebKit and Firefox, preferences such as dark mode are fixed at this point.
     pub(crate) fn start(visit: &Visit) -> Result<Self> {
         match visit.browser {
             Browser::Chromium => chromium(),
@@ -60,9 +60,9 @@ impl Service {
     }
 }
 
-/// Chromium's flags: quiet, without network, and the same picture each time.
+/// Command-line flags that make Chromium run headless, make no background requests, and render reproducibly.
 ///
-/// With the debugging pipe, the browser ends when its driver does.
+/// `--remote-debugging-pipe` makes the browser exit when its driver does.
 const CHROMIUM_FLAGS: [&str; 14] = [
     "--headless",
     "--remote-debugging-pipe",
@@ -102,7 +102,7 @@ fn chromium() -> Result<Service> {
     Ok(Service { port, capabilities, _processes: vec![driver], _profile: None })
 }
 
-/// WebKitGTK has no headless mode, so it gets a virtual display. It makes no requests of its own.
+/// Starts WebKitGTK's driver on a virtual display, because WebKitGTK has no headless mode. This browser makes no background requests.
 fn webkit(visit: &Visit) -> Result<Service> {
     let arguments = ["-displayfd", "1", "-nolisten", "tcp", "-noreset", "-screen", "0", "2560x1600x24"];
     let mut display = Process::start("Xvfb", &arguments, &[])?;

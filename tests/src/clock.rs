@@ -44,10 +44,10 @@ impl Page {
         self.advance_at_most(ms, "return false").map(drop)
     }
 
-    /// Advances the page's manual clock frame by frame until `script`, a function's body, returns something true.
+    /// Advances the page's manual clock frame by frame until `script`, a JavaScript function body, returns a truthy value.
     ///
     /// # Errors
-    /// If the condition is still false after two minutes of the page's time.
+    /// If the result is still falsy after two minutes on that clock.
     pub fn advance_until(&self, script: &str) -> Result<()> {
         ensure!(self.advance_at_most(ADVANCE_MS_MAX, script)?, "the page's time passed without `{script}`");
         Ok(())

@@ -24,7 +24,7 @@ const STARTS_MAX: u32 = 3;
 /// Instances of Chromium that are free for the next test.
 static IDLE: Mutex<Vec<Driver>> = Mutex::new(Vec::new());
 
-/// A driver process and its browser, which has a separate profile. Dropping this value ends these two, and no other process.
+/// A WebDriver process and its browser, which has its own profile. Dropping this value terminates both, and no other process.
 #[derive(Debug)]
 pub struct Driver {
     pub(crate) browser: Browser,
@@ -46,7 +46,7 @@ impl Driver {
         idle.filter(|driver| driver.renew().is_ok()).map_or_else(|| Self::start(visit), Ok)
     }
 
-    /// Keeps a Chromium for the next test. Any other browser is ended.
+    /// Returns a Chromium instance to the idle pool for reuse by another test. Terminates any other browser.
     pub fn leave(self) {
         if self.browser == Browser::Chromium {
             IDLE.lock().unwrap_or_else(PoisonError::into_inner).push(self);
@@ -70,8 +70,7 @@ impl Driver {
 
     /// Starts a driver on a free port and opens a browser.
     ///
-    /// Chromedriver takes the port it was given for IPv4 on IPv6 too, and ends where another program has that one. So a
-    /// driver that does not start is started again.
+    /// Retries on failure, because chromedriver binds its IPv4 port number on IPv6 too, and exits if that port is in use there.
     ///
     /// # Errors
     /// If the driver or the browser is missing or does not start, three times in a row.
@@ -136,10 +135,10 @@ impl Driver {
         self.post("/execute/sync", &json!({ "script": script, "args": arguments }))
     }
 
-    /// Console messages since the last call. WebKit and Firefox give only the errors of the current document.
+    /// Returns the console messages logged since the last call. In WebKit and Firefox, returns only the current document's errors.
     ///
     /// # Errors
-    /// As [`Driver::post`].
+    /// See [`Driver::post`].
     pub fn console(&self) -> Result<Vec<ConsoleMessage>> {
         let log = match self.browser {
             Browser::Chromium => self.post("/se/log", &json!({ "type": "browser" }))?,

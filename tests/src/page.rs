@@ -45,7 +45,7 @@ impl Page {
         Ok(page)
     }
 
-    /// Closes the page, and leaves its browser to the next test.
+    /// Closes the page. If the browser is Chromium, it is kept for reuse by another test.
     pub fn close(self) {
         self.driver.leave();
     }
@@ -64,10 +64,10 @@ impl Page {
         Ok(())
     }
 
-    /// Directs all later commands to the frame that matches `selector`, or to the frame in the shadow tree of the match.
+    /// Directs all later WebDriver commands to the iframe that matches `selector`, or to the iframe in the matching element's shadow DOM.
     ///
     /// # Errors
-    /// If there is no such frame.
+    /// If there is no such iframe.
     pub fn enter_frame(&self, selector: &str) -> Result<()> {
         let frame = self.read(selector, "e.shadowRoot?.querySelector('iframe') ?? e", Value::Null)?;
         self.driver.post("/frame", &json!({ "id": frame }))?;
@@ -101,7 +101,7 @@ impl Page {
         Ok(())
     }
 
-    /// Accepts the console errors that contain any of these words, so that they do not fail the test.
+    /// Discards the console errors logged so far that contain any of `words`, so that they do not fail the test.
     ///
     /// # Errors
     /// If the console has no such error.
@@ -145,7 +145,7 @@ impl Page {
         Ok(())
     }
 
-    /// Runs `script`, a function's body, and returns what it returns; promises are awaited.
+    /// Runs `script` as a JavaScript function body in the page, and returns its result, awaiting it if it is a promise.
     ///
     /// # Errors
     /// If the script throws.
@@ -153,7 +153,7 @@ impl Page {
         self.driver.execute(script, &[])
     }
 
-    /// As [`Page::eval`], with values for `arguments[0]` and on.
+    /// Like [`Page::eval`], but passes `arguments` to the script as `arguments[0]`, `arguments[1]` and so on.
     ///
     /// # Errors
     /// If the script throws.
@@ -210,7 +210,7 @@ impl Page {
         Ok(self.poll(&script, &[json!(selector), argument])?[0].take())
     }
 
-    /// How many elements match.
+    /// Returns the number of elements that match `selector`.
     ///
     /// # Errors
     /// If the selector is invalid.
@@ -230,7 +230,7 @@ impl Page {
         Ok(text.as_str().unwrap_or_default().to_owned())
     }
 
-    /// Returns an attribute of the first match, or `None` if the element lacks that attribute.
+    /// Waits for an element that matches `selector`, and returns its attribute `name`, or `None` if it has no such attribute.
     ///
     /// # Errors
     /// If nothing matches before the wait times out.
@@ -358,7 +358,7 @@ impl Page {
         Ok(&self.console)
     }
 
-    /// Waits for the first match, and returns its WebDriver id.
+    /// Waits for an element that matches `selector`, and returns its WebDriver id.
     fn find(&self, selector: &str) -> Result<String> {
         let element = self.read(selector, "e", Value::Null)?;
         Ok(element[ELEMENT].as_str().context("no element id")?.to_owned())

@@ -10,10 +10,10 @@ const SKIP_TOUR: &str = "try { localStorage.setItem('quorum-playground.met', 'ye
 
 const EXPAND_ALL: &str = "try { for (const part of ['lanes', 'controls']) localStorage.setItem('quorum-playground.' + part, 'open') } catch {}";
 
-/// Hides the service worker API, as browsers do on an insecure origin.
+/// A script that removes the service worker API, as browsers do on an insecure origin.
 const REMOVE_SERVICE_WORKERS: &str = "delete Navigator.prototype.serviceWorker";
 
-/// Collects errors in the form of Chromium's log, for browsers whose driver has no log.
+/// A script that records errors in the format of Chromium's console log, for browsers whose driver provides no log.
 const RECORD_ERRORS: &str = "{
     window.recordedErrors = [];
     const record = message => recordedErrors.push({ level: 'SEVERE', message });
@@ -23,10 +23,10 @@ const RECORD_ERRORS: &str = "{
     addEventListener('securitypolicyviolation', e => record(`${e.violatedDirective} forbids ${e.blockedURI}`));
 }";
 
-/// Returns the errors that were collected, and forgets them.
+/// A script that returns and clears the errors recorded by `RECORD_ERRORS`.
 pub(crate) const TAKE_ERRORS: &str = "return window.recordedErrors?.splice(0)";
 
-/// Returns the script for a visit.
+/// Returns the setup script that applies the settings of `visit` to each document before the document's own scripts run.
 pub(crate) fn script(visit: &Visit) -> String {
     let parts = [
         (visit.browser != Browser::Chromium).then_some(RECORD_ERRORS),

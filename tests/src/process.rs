@@ -15,17 +15,17 @@ use anyhow::{Context, Result, bail};
 use crate::driver::target_folder;
 use crate::fonts;
 
-/// A running program. It ends, with the processes that it has started, when this value is dropped or this process ends.
+/// A child process. It and its descendants are terminated when this value is dropped or the current process exits.
 #[derive(Debug)]
 pub(crate) struct Process {
     child: Child,
-    /// Windows ends the processes of this job when its handle is closed.
+    /// The Windows job object that contains the child process. Closing its handle terminates all processes in it.
     #[cfg(windows)]
     job: Option<win32job::Job>,
 }
 
 impl Process {
-    /// Starts a program with fixed fonts, locale and time zone. Its errors go to `target/PROGRAM.log`.
+    /// Starts `program` with fixed fonts, locale and time zone. Its standard error is written to `target/PROGRAM.log`.
     pub(crate) fn start(
         program: impl AsRef<OsStr>,
         arguments: &[&str],
@@ -49,8 +49,8 @@ impl Process {
         )
     }
 
-    /// Runs the program in a new process group, under a POSIX shell. The shell kills that group at the end of its standard input,
-    /// which only this process holds open.
+    /// Builds a command that runs `program` in a new process group, under a POSIX shell.
+    /// The shell kills the group when its standard input closes, which happens at the latest when the current process exits.
     #[cfg(unix)]
     fn command(program: &Path) -> Command {
         use std::os::unix::process::CommandExt;
@@ -84,7 +84,7 @@ impl Process {
         Ok(Self { child, job: Some(job) })
     }
 
-    /// Reads the program's output until a line has these words, and returns the number that follows them.
+    /// Reads the process's standard output until a line contains `words`, and returns the number that follows them.
     pub(crate) fn read_number_after(&mut self, words: &str) -> Result<u16> {
         let stdout = self.child.stdout.take().context("its output is not piped")?;
         let mut lines = BufReader::new(stdout).lines().map_while(Result::ok);

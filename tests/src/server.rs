@@ -17,7 +17,7 @@ use anyhow::{Context, Result, ensure};
 use flate2::Compression;
 use flate2::write::GzEncoder;
 
-/// The path of the script of [`Server::add_prelude`].
+/// The URL path at which the script passed to [`Server::add_prelude`] is served.
 const PRELUDE_PATH: &str = "/test-prelude.js";
 
 /// A running server. Its threads end with the process: they hold nothing worth tidying.
@@ -30,7 +30,7 @@ pub struct Server {
 /// Headers that a host sends with its files, beyond their type.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Host {
-    /// Pages of every origin may read the files, as some hosts allow, even pages in sandboxed frames, which have no origin.
+    /// Whether CORS lets any origin read the files, as on some hosts. This includes sandboxed iframes, whose origin is `null`.
     pub is_shared: bool,
     /// Browsers may keep all of them but the page itself, without asking whether they have changed.
     pub is_kept: bool,
@@ -99,7 +99,7 @@ impl Server {
         self.site.mounts.lock().unwrap_or_else(PoisonError::into_inner).push((prefix.into(), folder.into()));
     }
 
-    /// Answers requests for a path, whatever their query, with this raw HTTP. An incomplete or empty response hangs the request.
+    /// Answers requests for `path`, with any query string, with the raw HTTP `response`. An incomplete or empty response makes the request hang.
     pub fn answer_with(&self, path: &str, response: &str) {
         let mut overrides = self.site.overrides.lock().unwrap_or_else(PoisonError::into_inner);
         overrides.insert(path.into(), response.into());
@@ -116,7 +116,7 @@ impl Server {
         self.site.outage().refused
     }
 
-    /// Serves the file at a path again, after [`Self::refuse`] or [`Self::answer_with`].
+    /// Resumes serving `path` normally, undoing [`Self::refuse`] or [`Self::answer_with`].
     pub fn restore(&self, path: &str) {
         self.site.overrides.lock().unwrap_or_else(PoisonError::into_inner).remove(path);
         *self.site.outage() = Outage::default();
@@ -147,18 +147,18 @@ impl Server {
     }
 }
 
-/// A URL path that the server answers with 503, and the counts of its requests.
+/// A simulated outage, during which requests for one URL path fail with status 503.
 #[derive(Debug, Default)]
 struct Outage {
     path: String,
-    /// The number of requests that still succeed.
+    /// The number of further requests that will succeed before the outage begins.
     spared: usize,
     /// The number of requests that have failed.
     refused: usize,
 }
 
 impl Outage {
-    /// Counts a request, and returns whether it fails.
+    /// Records a request for `path`, and returns whether the server should answer it with status 503.
     fn refuses(&mut self, path: &str) -> bool {
         if path != self.path {
             return false;
@@ -186,7 +186,7 @@ struct Site {
     /// The target of each request so far.
     requests: Mutex<Vec<String>>,
     outage: Mutex<Outage>,
-    /// Whether pages load [`PRELUDE_PATH`] first.
+    /// Whether to inject the script at [`PRELUDE_PATH`] into each HTML page, before the page's own scripts.
     has_prelude: AtomicBool,
     is_stopped: AtomicBool,
 }
@@ -244,7 +244,7 @@ impl Site {
         (head + "\r\n", body)
     }
 
-    /// Returns a file before compression.
+    /// Returns the uncompressed response body for the file at `path`. If `has_prelude` is set, injects the prelude script into HTML.
     fn content(&self, path: &Path) -> Result<Vec<u8>> {
         if self.has_prelude.load(Ordering::SeqCst) && content_type(path) == "text/html" {
             let tags = format!("<script src={PRELUDE_PATH}></script><script");

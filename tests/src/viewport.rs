@@ -11,17 +11,17 @@ use crate::browser::Browser;
 use crate::page::Page;
 use crate::visit::Visit;
 
-/// The narrowest window that every browser allows.
+/// The smallest window width that all tested browsers support, in pixels.
 const WINDOW_WIDTH_PX_MIN: u32 = 500;
 
 impl Page {
-    /// Takes on the viewport and the preferences of `visit`.
+    /// Applies the viewport size and the preferences of `visit`, such as dark mode, to the browser.
     ///
-    /// A window cannot be narrower than 500 px, and a phone is 390, so Chromium emulates the viewport. Other browsers only resize
-    /// their window.
+    /// Chromium emulates the viewport, because a phone is 390 px wide and a window cannot be narrower than 500 px.
+    /// Other browsers only resize their window.
     ///
     /// # Errors
-    /// If the browser refuses.
+    /// If the browser rejects the settings.
     pub fn become_viewer(&mut self, visit: &Visit) -> Result<()> {
         if self.driver.browser != Browser::Chromium {
             return self.resize_window(visit);
@@ -43,7 +43,7 @@ impl Page {
         Ok(())
     }
 
-    /// Saves what the viewport shows as a PNG; `is_full` takes the whole page below the fold too.
+    /// Saves a PNG screenshot of the viewport to `path`, or of the whole page if `is_full` is set.
     ///
     /// # Errors
     /// If the file cannot be written.
@@ -55,10 +55,10 @@ impl Page {
         fs::write(path, png).with_context(|| format!("cannot write {}", path.display()))
     }
 
-    /// Returns what [`Page::save_picture`] saves, in Base64.
+    /// Takes a screenshot like [`Page::save_picture`], and returns it as a Base64-encoded PNG.
     ///
     /// # Errors
-    /// If the browser refuses. Only Chromium takes the whole page.
+    /// If the browser cannot take the screenshot. Only Chromium supports `is_full`.
     pub fn capture(&self, is_full: bool) -> Result<String> {
         let picture = if is_full || self.driver.browser == Browser::Chromium {
             let params =

@@ -15,7 +15,7 @@ use crate::server::{Host, Server};
 /// A viewer: the size of their screen and what they asked their system for.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Visit {
-    /// The viewer's browser.
+    /// The browser in which the test runs.
     pub browser: Browser,
     /// Width of the viewport in CSS pixels.
     pub width_px: u32,
@@ -31,13 +31,13 @@ pub struct Visit {
     pub is_still: bool,
     /// Headers that the site's host sends.
     pub host: Host,
-    /// The viewer has never been here, so the page starts its tour.
+    /// Whether to simulate a first-time visitor, for whom the page starts its guided tour.
     pub is_new: bool,
-    /// The viewer has opened the space-time diagram and all controls before, which the page remembers.
+    /// Whether the page starts with the space-time diagram and all controls expanded, as if remembered from an earlier visit.
     pub is_expert: bool,
     /// The page's clock moves only by [`Page::advance`].
     pub has_manual_clock: bool,
-    /// The browser offers service workers. Most tests do without, since storing the site takes time and hides the server.
+    /// Whether service workers are available. Off in most tests, because caching the site takes time and keeps requests from reaching the server.
     pub has_service_worker: bool,
 }
 
@@ -131,17 +131,17 @@ impl Visit {
         self
     }
 
-    /// The same viewer in another browser.
+    /// Returns these settings with the browser changed to `browser`.
     #[must_use]
     pub const fn in_browser(mut self, browser: Browser) -> Self {
         self.browser = browser;
         self
     }
 
-    /// Serves a site for this viewer.
+    /// Starts a server, configured for this `Visit`, that serves the site in `folder` under the URL path `prefix`.
     ///
     /// # Errors
-    /// As [`Server::start`].
+    /// See [`Server::start`].
     pub fn serve(&self, folder: &Path, prefix: &str) -> Result<Server> {
         let server = Server::start_as(folder, prefix, self.host)?;
         if self.browser != Browser::Chromium {
@@ -222,7 +222,8 @@ impl Page {
     }
 }
 
-/// The folder of the built site. `cargo xtask test` names it; by hand, `PLAYGROUND_DIST=dist` does.
+/// Returns the built site's folder from the environment variable `PLAYGROUND_DIST`.
+/// `cargo xtask test` sets it; to run tests directly, set `PLAYGROUND_DIST=dist`.
 ///
 /// # Errors
 /// If `PLAYGROUND_DIST` is not set.

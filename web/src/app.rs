@@ -21,7 +21,7 @@ pub fn start() {
     });
 }
 
-/// Loads what the run in the address bar needs before it can open. Returns `false` if a download has failed.
+/// Loads the JavaScript interpreter and the stored sources if the URL refers to a program. Returns `false` if the download failed.
 async fn prepare() -> bool {
     if !fragment::names_program(&location::fragment()) {
         return true;
@@ -31,7 +31,8 @@ async fn prepare() -> bool {
     !location::needs_interpreter_download()
 }
 
-/// Shows the panel of `index.html` that offers to try again. The app would take the link for invalid, and open another run.
+/// Shows the load-failure panel in `index.html`, which offers a retry.
+/// If the app were started instead, it would treat the link as invalid and open another run.
 fn show_load_failure() {
     embed::post(&PageMessage::error(protocols::download_failure()));
     if let Some(body) = crate::ui::dom::document().body() {

@@ -9,13 +9,13 @@ use flate2::write::GzEncoder;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, System, ZipWriter};
 
-/// The time of every entry of a tar archive, in Unix seconds. `npm pack` uses the same time.
+/// The fixed modification time of every file in a tar archive, in Unix seconds. `npm pack` uses the same time.
 pub(crate) const MODIFIED: u64 = 499_162_500;
 
-/// The contents of files by their paths in an archive.
+/// A map from a file's path in an archive to its contents.
 pub(crate) type Files = BTreeMap<String, Vec<u8>>;
 
-/// Returns a compressed tar archive, in which at most one file is executable.
+/// Packs `files` into a `.tar.gz` archive. Only the file named by `executable`, if any, gets execute permission.
 pub(crate) fn tar_gz(files: &Files, executable: Option<&str>) -> Result<Vec<u8>> {
     let mut archive = tar::Builder::new(GzEncoder::new(Vec::new(), Compression::default()));
     for (name, bytes) in files {

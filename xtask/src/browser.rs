@@ -16,7 +16,7 @@ const MACOS_PATHS: [&str; 2] =
 const WINDOWS_PATHS: [&str; 2] =
     [r"Chromium\Application\chrome.exe", r"Google\Chrome\Application\chrome.exe"];
 
-/// Chromium or Chrome, and its driver.
+/// An installation of Chromium or Chrome, together with its `chromedriver`.
 #[derive(Debug)]
 pub(crate) struct Browser {
     /// The browser's program, or `None` if it is on `PATH`. Then the driver chooses it: Ubuntu's snap does not start otherwise.
@@ -39,13 +39,13 @@ impl Browser {
     }
 }
 
-/// Returns whether Firefox is where geckodriver looks for it.
+/// Returns whether Firefox is installed on `PATH` or in a standard location where geckodriver will find it.
 pub(crate) fn has_firefox() -> bool {
     let places = usual_places(&["Firefox.app/Contents/MacOS/firefox"], &[r"Mozilla Firefox\firefox.exe"]);
     is_on_path("firefox") || places.iter().any(|path| path.is_file())
 }
 
-/// Returns where this system's installers put a browser.
+/// Returns a browser's standard install locations on macOS or Windows, given its paths relative to the applications folder. Empty elsewhere.
 fn usual_places(macos_paths: &[&str], windows_paths: &[&str]) -> Vec<PathBuf> {
     let (folders, paths): (Vec<PathBuf>, _) = if cfg!(target_os = "macos") {
         let own = env::home_dir().map(|home| home.join("Applications"));

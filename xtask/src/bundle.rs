@@ -19,12 +19,12 @@ pub(crate) fn write(folder: &Path) -> Result<()> {
     Ok(fs::write(folder.join("quickjs.wasm"), fs::read(libraries.quickjs_wasm())?)?)
 }
 
-/// Writes `start-worker.js` into a folder.
+/// Bundles the script `start-worker.js` into `folder`.
 pub(crate) fn write_for_worker(folder: &Path) -> Result<()> {
     bundle(&Libraries::install()?, &["start-worker.js"], folder)
 }
 
-/// Builds `web/example-module` as `example.wasm` in a folder.
+/// Compiles `web/example-module` to `example.wasm` in `folder`.
 pub(crate) fn write_example_module(folder: &Path) -> Result<()> {
     fs::create_dir_all(folder)?;
     let path = std::path::absolute(folder)?.join("example.wasm");
@@ -42,7 +42,7 @@ fn bundle(libraries: &Libraries, scripts: &[&str], folder: &Path) -> Result<()> 
     run(esbuild.current_dir(&libraries.folder))
 }
 
-/// Returns the script of the interpreter, with the runtime of programs inside. So no wasm module holds the runtime.
+/// Returns `interpreter.js` with the JavaScript runtime for programs inlined, so that no wasm module has to embed the runtime.
 pub(crate) fn interpreter() -> Result<String> {
     const IMPORT: &str = r#"import RUNTIME from "./runtime.js";"#;
     let script = fs::read_to_string(root().join("static/programs/interpreter.js"))?;
@@ -57,7 +57,7 @@ pub(crate) fn systems() -> Result<String> {
     Ok(format!("export default {};\n", serde_json::to_string_pretty(&scripts("systems")?)?))
 }
 
-/// Returns the scripts in a folder of `core/program/`, by their names without the ending.
+/// Reads the `.js` files under `core/program/<folder>`, and returns their contents keyed by file stem.
 fn scripts(folder: &str) -> Result<BTreeMap<String, String>> {
     let mut sources = BTreeMap::new();
     for file in WalkDir::new(root().join("core/program").join(folder)).into_iter().flatten() {

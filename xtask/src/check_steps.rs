@@ -12,24 +12,24 @@ use crate::test_output::TestResults;
 use crate::tools::Toolbox;
 use crate::{imports, npm_package, site, size};
 
-/// The linters use the tests' profile too, and so share their build scripts and macros.
+/// The cargo profile for both tests and linters, so that they share compiled build scripts and procedural macros.
 const PROFILE: &str = "--profile=ci";
-/// Enables Wasmtime, for the linters only, because Wasmtime takes minutes to compile. A release's smoke test runs that engine.
+/// The cargo flag that enables Wasmtime. Only the linters use it, because Wasmtime takes minutes to compile; the release smoke test runs it.
 const WASMTIME: &str = "--features=quorum-cli/wasmtime";
-/// The options of all native tests but the quick ones.
+/// The cargo options for every native test run except the quick one.
 pub(crate) const FULL_TEST: [&str; 2] = [PROFILE, "--features=playground-core-tests/self-checks"];
 /// Selects every package whose tests run natively.
 const NATIVE_PACKAGES: [&str; 3] = ["--workspace", "--exclude", PAGE_TESTS];
 /// The package whose tests run as wasm, in Chromium.
 const PAGE_TESTS: &str = "playground-page-tests";
-/// Has each test program print the times of its tests. That option of libtest is unstable, and a runner unlocks it without also
-/// unlocking the compiler's unstable features.
+/// A cargo option that makes each test binary print the duration of every test. libtest's `--report-time` is unstable, so a runner sets
+/// `RUSTC_BOOTSTRAP` for the test binary alone, without enabling the compiler's unstable features.
 const TIMING_RUNNER: &str = r#"--config=target.'cfg(unix)'.runner = ['sh', '-c', 'RUSTC_BOOTSTRAP=1 exec "$0" "$@" -Zunstable-options --report-time']"#;
 
-/// The test programs of the core.
+/// The names of the core's integration test binaries.
 const CORE_TESTS: [&str; 3] = ["all", "portable", "released"];
 
-/// Parts of the names of the core's tests that search for long, or play the whole catalogue.
+/// Substrings for `--skip` that match the core's slow tests: long searches, and tests that play every system.
 const SLOW_TESTS: [&str; 10] = [
     "chaos",
     "random_faults",
@@ -48,7 +48,8 @@ pub(crate) fn formatting(_: &Toolbox, log: &Log) -> Result<Outcome> {
     Ok(Outcome::pass())
 }
 
-/// Lints the page natively too. Its code is the same for every target and every choice of protocols, as the tests below require.
+/// Runs Clippy on the workspace for the native target. This also covers the page,
+/// whose code is the same for every target and every choice of protocols, as a test below enforces.
 pub(crate) fn clippy(_: &Toolbox, log: &Log) -> Result<Outcome> {
     log.run(cargo().args([
         "clippy",
@@ -102,7 +103,7 @@ pub(crate) fn native_build(_: &Toolbox, log: &Log) -> Result<Outcome> {
     Ok(Outcome::pass())
 }
 
-/// Runs all tests that need no browser, with the doctests and the checks of the manual.
+/// Runs all tests that need no browser, including the doctests and the checks of the manual.
 pub(crate) fn native_tests(_: &Toolbox, log: &Log) -> Result<Outcome> {
     run_tests(&mut native_test(&FULL_TEST), log)
 }
@@ -174,7 +175,7 @@ pub(crate) fn in_firefox(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
     end_to_end(&[FIREFOX_TESTS], toolbox, log)
 }
 
-/// Runs the end-to-end tests that these arguments select.
+/// Runs the end-to-end tests selected by `filter`, which is passed to the test binary as arguments.
 fn end_to_end(filter: &[&str], toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
     let mut command = native_test(&FULL_TEST);
     command.args(["--test", "e2e", "--", "--include-ignored"]).args(filter);
@@ -184,7 +185,7 @@ fn end_to_end(filter: &[&str], toolbox: &Toolbox, log: &Log) -> Result<Outcome> 
     run_tests(toolbox.equip(&mut command), log)
 }
 
-/// Runs a command that runs tests, and counts their results.
+/// Runs the test command `command`, and parses its output into an `Outcome`.
 fn run_tests(command: &mut Command, log: &Log) -> Result<Outcome> {
     let is_success = log.capture(command)?.status()?.success();
     Ok(outcome_of(is_success, &TestResults::parse(&log.text()?)))
@@ -207,7 +208,7 @@ mod tests {
 
     use super::*;
 
-    /// Returns the sorted names of the test programs in a folder: `NAME.rs` and `NAME/main.rs`.
+    /// Returns the sorted names of the integration tests in `folder`, each of which is either `NAME.rs` or `NAME/main.rs`.
     fn test_programs(folder: &str) -> Vec<String> {
         let paths = fs::read_dir(root().join(folder)).unwrap().map(|entry| entry.unwrap().path());
         let programs =
@@ -223,7 +224,7 @@ mod tests {
         assert_eq!(test_programs("core/tests"), CORE_TESTS);
     }
 
-    /// Clippy runs natively and with all protocols, so it would not see code that only another build has.
+    /// Forbids conditional compilation: Clippy runs only natively and with all protocols, so it would miss code enabled only in other builds.
     #[test]
     fn every_build_of_the_page_and_the_npm_package_compiles_the_same_code() {
         for entry in ["web/src", "web/npm/src"].into_iter().flat_map(|name| WalkDir::new(root().join(name))) {
@@ -237,7 +238,8 @@ mod tests {
         }
     }
 
-    /// Otherwise an edit to a handler would recompile the page, and `--protocols` would compile all protocols.
+    /// Checks that only the site's binaries depend on protocol crates, and only on those selected.
+    /// Otherwise, editing a handler would recompile the page, and `--protocols` would still compile all protocols.
     #[test]
     fn only_the_sites_programs_depend_on_protocols() {
         let protocol_crates = |arguments: &[&str]| {

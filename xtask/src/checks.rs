@@ -24,11 +24,11 @@ pub(crate) struct Options {
     pub(crate) is_fast: bool,
     /// Whether to run one step at a time, for example to time the steps.
     pub(crate) is_sequential: bool,
-    /// The only part to run.
+    /// The group of checks to run; `None` runs all groups.
     pub(crate) part: Option<Part>,
 }
 
-/// A part of the checks that can be a job of its own in CI.
+/// A group of checks that can run as a separate CI job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Part {
     Lint,

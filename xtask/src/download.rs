@@ -11,10 +11,10 @@ use crate::command::program;
 use crate::hash::sha256;
 
 const DEFAULT_HOST: &str = "https://github.com";
-/// How long a pinned binary's host may be silent, in seconds. There are other sources.
+/// Timeout for an unresponsive server when downloading a pinned binary, in seconds. It is short because other sources can be tried next.
 const PATIENCE_S: u32 = 8;
 
-/// Returns the file at an address. It gives up if the host is silent for `patience_s`.
+/// Downloads `url` with curl. Fails if connecting takes, or the transfer stalls for, more than `patience_s` seconds.
 pub(crate) fn get(url: &str, patience_s: u32) -> Result<Vec<u8>> {
     let (mut curl, patience) = (program("curl"), patience_s.to_string());
     curl.args(["--fail", "--silent", "--show-error", "--location", "--url", url]);
@@ -31,7 +31,7 @@ pub(crate) fn get(url: &str, patience_s: u32) -> Result<Vec<u8>> {
     Ok(output.stdout)
 }
 
-/// Installs a tool's binary for this platform into a folder. Prints the reason if a pinned binary can't be installed.
+/// Installs into `folder` the prebuilt binary that `xtask/tools.toml` pins for this tool and platform. If installing fails, also prints why.
 pub(crate) fn install(name: &str, version: &str, folder: &Path) -> Result<()> {
     let platform = format!("{}-{}", env::consts::OS, env::consts::ARCH);
     let binary = Pinned::find(name, version, &platform).context("no binary is pinned")?;
@@ -39,9 +39,9 @@ pub(crate) fn install(name: &str, version: &str, folder: &Path) -> Result<()> {
     binary.install(&host, folder).inspect_err(|error| eprintln!("xtask: {error:#}; trying other sources"))
 }
 
-/// An archive of a release.
+/// A tool's release archive, pinned by its SHA-256 hash in `xtask/tools.toml`.
 struct Pinned {
-    /// The archive's address without the host.
+    /// The path of the archive's URL, relative to the download host.
     path: String,
     sha256: String,
 }
@@ -55,7 +55,7 @@ impl Pinned {
         Some(Self { path, sha256: archive[1].as_str()?.into() })
     }
 
-    /// Downloads and checks the archive, and unpacks it into an empty folder. A single folder around its files is left out.
+    /// Downloads the archive, verifies its hash, and unpacks it into the empty `folder`. A single top-level directory is stripped.
     fn install(&self, host: &str, folder: &Path) -> Result<()> {
         let url = format!("{}/{}", host.trim_end_matches('/'), self.path);
         let archive = get(&url, PATIENCE_S)?;
@@ -89,7 +89,7 @@ mod tests {
     use crate::archive::{self, Files};
     use crate::tools;
 
-    /// Starts a server that has one file, answers one request and ends. Returns its address.
+    /// Starts a local HTTP server that serves `file` at `path` and exits after one request. Returns its base URL.
     fn host_with(path: &str, file: Vec<u8>) -> String {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
         let (host, wanted) = (format!("http://{}", listener.local_addr().unwrap()), format!("GET /{path} "));

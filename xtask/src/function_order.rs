@@ -14,7 +14,7 @@ use wasmparser::{
     Payload, TypeRef,
 };
 
-/// Sorts the functions of a module's file in place.
+/// Rewrites the wasm module at `path` with its functions sorted.
 pub(crate) fn sort(path: &Path) -> Result<()> {
     let rewrite = || -> Result<()> { Ok(fs::write(path, sorted(&fs::read(path)?)?)?) };
     rewrite().with_context(|| format!("cannot sort {}", path.display()))
@@ -36,16 +36,16 @@ fn sorted(bytes: &[u8]) -> Result<Vec<u8>> {
     Ok(module.finish())
 }
 
-/// A function that a module defines.
+/// A function defined in a wasm module, as opposed to an imported one.
 struct Function<'a> {
     index: u32,
     type_index: u32,
-    /// The name that this function shares with the other instances of a generic function.
+    /// The function's name without its hash, so that all instantiations of a generic function have the same name.
     name: &'a str,
     body: FunctionBody<'a>,
 }
 
-/// Returns the number of imported functions, and the defined ones.
+/// Parses the wasm module in `bytes`, and returns the number of functions that it imports and the list of functions that it defines.
 fn read_functions(bytes: &[u8]) -> Result<(u32, Vec<Function<'_>>)> {
     let (mut imports, mut types, mut functions) = (0, Vec::<u32>::new(), vec![]);
     for payload in Parser::new(0).parse_all(bytes) {
@@ -83,7 +83,7 @@ fn read_functions(bytes: &[u8]) -> Result<(u32, Vec<Function<'_>>)> {
     Ok((imports, functions))
 }
 
-/// Removes the hash from a function's name, and also the type from the name of drop glue.
+/// Strips the `::h…` hash suffix from a function name. For `drop_in_place<T>`, also strips the type argument.
 fn generic_name(name: &str) -> &str {
     const DROP_GLUE: &str = "core::ptr::drop_in_place";
     if name.starts_with(DROP_GLUE) {
@@ -138,7 +138,8 @@ mod tests {
     use super::*;
     use wasm_encoder::{EntityType, ExportKind, ExportSection, ImportSection, NameMap, NameSection};
 
-    /// Returns a module that imports function 0 and exports one. Each other function is given as its type and its callees.
+    /// Builds a wasm module that imports function 0 and exports function `exported`.
+    /// `functions` gives each defined function as its type index and the indices of the functions that it calls.
     fn module(functions: &[(u32, &[u32])], exported: u32) -> Module {
         let (mut module, mut types, mut code) = (Module::new(), FunctionSection::new(), CodeSection::new());
         for (type_index, callees) in functions {

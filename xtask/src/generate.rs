@@ -12,12 +12,12 @@ use crate::check_steps::{FULL_TEST, native_test};
 use crate::command::{root, run};
 
 const SYSTEMS: &str = "core/program/systems";
-/// The engine's list of built-in programs. The engine's package cannot include files from outside its folder.
+/// Path of the generated list of built-in programs. It is inside the engine's crate, which cannot include files from outside its folder.
 const NAMES: &str = "core/engine/src/base/program_names.in";
 
-/// Tests that write files if `UPDATE_EXPECT` is set.
+/// A named group of tests that regenerate files when `UPDATE_EXPECT` is set.
 pub(crate) struct Part {
-    /// The name on the command line.
+    /// The name that selects this group in `cargo xtask generate`.
     pub(crate) name: &'static str,
     /// The options of `cargo test` that select the test programs.
     targets: &'static [&'static str],
@@ -25,7 +25,7 @@ pub(crate) struct Part {
     tests: &'static [&'static str],
 }
 
-/// The parts in their order. The docs come last, because their generator is compiled with the catalogue's thumbnails.
+/// The groups of generating tests, in the order they run. The docs come last, because their generator embeds the catalogue's thumbnails.
 pub(crate) const PARTS: [Part; 5] = [
     Part {
         name: "protocols",
@@ -85,7 +85,7 @@ pub(crate) const PARTS: [Part; 5] = [
     },
 ];
 
-/// Rewrites the files of the part with this name, or of all parts.
+/// Regenerates the files of the `Part` named `only`, or of every part if it is `None`.
 pub(crate) fn write(only: Option<&str>) -> Result<()> {
     let stored = fs::read_to_string(root().join(NAMES))?;
     let current = program_names(&stored)?;
@@ -100,12 +100,12 @@ pub(crate) fn write(only: Option<&str>) -> Result<()> {
     Ok(())
 }
 
-/// Returns where the source of a built-in program is.
+/// Returns the path to the source file of the built-in program `slug`.
 pub(crate) fn program_path(slug: &str) -> PathBuf {
     root().join(SYSTEMS).join(format!("{slug}.js"))
 }
 
-/// Returns the current text of [`NAMES`]. Programs keep their order in the `stored` text, and new programs go last.
+/// Generates up-to-date contents for [`NAMES`]. Programs already in `stored`, the old contents, keep their order; new ones go last.
 fn program_names(stored: &str) -> Result<String> {
     let mut slugs = vec![];
     for file in fs::read_dir(root().join(SYSTEMS))? {
@@ -151,7 +151,7 @@ mod tests {
         assert_eq!(first, [r#"("swim", "SWIM"),"#, r#"("chord", "Chord"),"#]);
     }
 
-    /// `cargo test` ignores a name that no test has.
+    /// Catches stale test names in `PARTS`, which `cargo test` would silently ignore.
     #[test]
     fn every_listed_test_exists() {
         let files =

@@ -38,7 +38,7 @@ pub(crate) fn check(log: &Log) -> Result<()> {
     Ok(())
 }
 
-/// Returns the libraries of [`CRATES`]. They are built together with the page, so that the release build's libraries are reused.
+/// Compiles [`CRATES`] for wasm and returns their `.rlib` paths. They are built with the page so that the release build's output is reused.
 fn compile(log: &Log) -> Result<Vec<PathBuf>> {
     let mut command = cargo();
     command.args([

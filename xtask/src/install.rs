@@ -90,7 +90,7 @@ pub(crate) fn announce(what: &str, why: &str, duration: &str) {
     eprintln!("xtask: installing {what} {why} (once, about {duration})");
 }
 
-/// Installs the standard library for a target of `quorum`, and the C compiler that it needs on Linux.
+/// Installs what building `quorum` for `target` needs, if missing: Rust's standard library and, on Linux, the musl or MinGW C compiler.
 pub(crate) fn ensure_target(target: &str) -> Result<()> {
     let why = "to build quorum";
     if !tools::has_target(target) {
@@ -139,13 +139,13 @@ fn rust_program(name: &str, version: &str, options: &[&str], why: &str, duration
     })
 }
 
-/// Installs a program of crates.io from the first source that has its binary, and returns whether any source had the binary.
+/// Tries to install a prebuilt binary of the crate `name` from a pinned download, cargo-binstall or conda-forge. Returns whether one worked.
 pub(crate) fn try_prebuilt(name: &str, version: &str) -> bool {
     let sources = [download::install, binstall, conda];
     sources.iter().any(|source| into_cache(name, version, |folder| source(name, version, folder)).is_ok())
 }
 
-/// Installs whichever of Firefox and its driver is missing. Debian has no package of the driver.
+/// Installs Firefox and geckodriver if they are missing. Debian does not package geckodriver, so it is installed as a Rust tool.
 fn firefox(sudo: Sudo) -> Result<()> {
     let why = "to test in Firefox";
     if !has_firefox() {
@@ -157,7 +157,7 @@ fn firefox(sudo: Sudo) -> Result<()> {
     Ok(())
 }
 
-/// Installs a native `wasm-opt` from its makers or conda-forge if possible, else the slower one from npm.
+/// Installs a native `wasm-opt` from the official Binaryen release or conda-forge, falling back to the slower npm build.
 fn wasm_opt() -> Result<()> {
     announce("wasm-opt", "to optimise the release", "twenty seconds");
     let version = tools::BINARYEN_VERSION;
@@ -223,7 +223,7 @@ pub(crate) fn into_cache(name: &str, version: &str, fill: impl FnOnce(&Path) -> 
     result
 }
 
-/// Installs packages of Debian or Ubuntu.
+/// Installs `packages` with `apt-get`. `why` tells the user what they are needed for.
 pub(crate) fn apt(packages: &[&str], why: &str, sudo: Sudo) -> Result<()> {
     ensure!(is_on_path("apt-get"), "this system has no apt");
     let is_root = output_of(program("id").arg("-u")).as_deref() == Some("0");

@@ -78,7 +78,7 @@ impl Package {
         Self { path: path.to_owned(), version, licence, integrity }
     }
 
-    /// Returns the package's name, with the scope.
+    /// Returns the npm package's name, including its scope, such as `@codemirror/view`.
     pub(crate) fn name(&self) -> &str {
         self.path.rsplit("node_modules/").next().unwrap_or_default()
     }

@@ -117,7 +117,7 @@ enum Task {
     Publish(publish::Options),
     ReleaseChecks(release_checks::Options),
     Size,
-    /// With the name of the only part to generate.
+    /// Regenerates the generated files: only the named group if one is given, otherwise all of them.
     Generate(Option<String>),
     Test(checks::Options),
     BenchPage,

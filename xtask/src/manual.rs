@@ -12,12 +12,12 @@ use crate::tools::{Tool, Toolbox};
 /// The manual's folder in the site.
 pub(crate) const FOLDER: &str = "manual";
 
-/// The pages at the top of the repository. In the book they lie beside those of `docs/`.
+/// The Markdown files in the repository root that belong to the manual, where they share one folder with the pages from `docs/`.
 const TOP_LEVEL_PAGES: [&str; 4] = ["ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md"];
-/// Stands for a page's description in `static/manual/book.toml`.
+/// The placeholder in `static/manual/book.toml` that is replaced by each page's own description.
 const DESCRIPTION: &str = "PAGE-DESCRIPTION";
 
-/// Writes the manual into a site. A development build has no manual if mdBook is not installed.
+/// Builds the manual into the `site` folder. A development build skips the manual if mdBook is not installed.
 pub(crate) fn write(site: &Path, is_release: bool) -> Result<()> {
     if !is_release && !Tool::MdBook.is_installed() {
         eprintln!("xtask: this site has no manual until `cargo xtask build` has compiled mdBook");
@@ -49,14 +49,14 @@ fn collect_sources(folder: &Path) -> Result<()> {
     edit_files(&pages, "md", with_links_in_one_folder)
 }
 
-/// Adapts the links between the top-level pages and those of `docs/`.
+/// Rewrites links between the repository's root pages and those in `docs/`, because the manual puts them all in one folder.
 fn with_links_in_one_folder(markdown: &str) -> String {
     TOP_LEVEL_PAGES.iter().fold(markdown.replace("](docs/", "]("), |text, name| {
         text.replace(&format!("](../{name}"), &format!("]({name}"))
     })
 }
 
-/// Restores the ending `.md` of the links to example lessons, which mdBook has changed.
+/// Changes links to example lessons back to `.md`, after mdBook has rewritten them to `.html`.
 fn with_links_to_lessons(page: &str) -> String {
     let restore = |part: &str| match part.strip_suffix(".html") {
         Some(name) if name.starts_with("examples/") => format!("{name}.md"),
@@ -65,7 +65,8 @@ fn with_links_to_lessons(page: &str) -> String {
     page.split('"').map(restore).collect::<Vec<_>>().join("\"")
 }
 
-/// Describes a page by its first paragraph, for search engines and link previews. mdBook has one description for all pages.
+/// Sets the meta description of the HTML `page` to its first paragraph, for search engines and link previews.
+/// mdBook itself supports only one description for all pages.
 fn with_description(page: &str) -> String {
     let paragraph = || page.split_once("<main>")?.1.split_once("<p>")?.1.split("</p>").next();
     // Text and tags alternate, since the text has its angle brackets escaped.

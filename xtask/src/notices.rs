@@ -37,7 +37,7 @@ pub(crate) fn of(package: &str, is_shipped: fn(&str) -> bool) -> Result<String> 
     write(&packages)
 }
 
-/// Returns the notices for `quorum`, with the site inside it.
+/// Returns the third-party licence notices for `quorum` on `target`, including those for the site that it embeds.
 pub(crate) fn of_quorum(target: &str) -> Result<String> {
     let (native, wasm) = (metadata(target)?, metadata(WASM_TARGET)?);
     let (libraries, quickjs) = (libraries(|_| true)?, quickjs(&wasm)?);

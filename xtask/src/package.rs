@@ -32,7 +32,7 @@ pub(crate) fn write_site(protocols: &site::Protocols) -> Result<PathBuf> {
     save(&format!("quorum-playground-{VERSION}.zip"), &bytes)
 }
 
-/// Writes a file into cargo's build folder, and returns its path. An equal file keeps its time, so that cargo rebuilds nothing.
+/// Writes the file `name` in cargo's target folder, and returns its path. An unchanged file is not rewritten, so that cargo rebuilds nothing.
 pub(crate) fn save(name: &str, bytes: &[u8]) -> Result<PathBuf> {
     let path = target_folder().join(name);
     if !fs::read(&path).is_ok_and(|old| old == bytes) {
@@ -41,7 +41,7 @@ pub(crate) fn save(name: &str, bytes: &[u8]) -> Result<PathBuf> {
     Ok(path)
 }
 
-/// Returns the project's licences and these third-party notices.
+/// Returns the project's licence files, plus a notices file that contains `third_party`.
 pub(crate) fn licences(third_party: &str) -> Result<Files> {
     let mut files = Files::from([(notices::FILE_NAME.into(), third_party.into())]);
     for name in LICENCES {

@@ -8,19 +8,19 @@ use anyhow::{Result, ensure};
 use crate::tools::Toolbox;
 use crate::{command, npm_package, package, quorum_package, site};
 
-/// The options of `package`. If none of the three archives is chosen, all are.
+/// The options of `cargo xtask package`. If no archive is selected, all three are built: the site, the npm package and `quorum`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Options {
     pub(crate) has_site: bool,
     pub(crate) has_npm: bool,
     pub(crate) has_quorum: bool,
-    /// The protocols of the site. The npm package and the commands of `quorum` always have all.
+    /// The protocols to include in the site. The npm package and the subcommands of `quorum` always include every protocol.
     pub(crate) protocols: site::Protocols,
     /// Whether the npm tarball is a development build.
     pub(crate) is_debug: bool,
-    /// The Rust target of `quorum`.
+    /// The target triple to build `quorum` for.
     pub(crate) target: Option<String>,
-    /// The site's zip archive, if it is built already.
+    /// Path to an existing zip archive of the site, to use instead of building one.
     pub(crate) site: Option<PathBuf>,
 }
 

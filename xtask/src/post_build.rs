@@ -31,9 +31,10 @@ const PROGRAMS_FOLDER: &str = "PROGRAMS-FOLDER";
 const BUILD_HASH: &str = "BUILD-HASH";
 /// Stands for the build's hash and files in `static/service-worker.js`.
 const EMPTY_BUILD: &str = r#"{ hash: "", files: {} }"#;
-/// How many digits of a file's hash the service worker lists. They detect a stale or damaged file; it trusts the server anyway.
+/// Number of hex digits of each file's hash in the service worker's file list.
+/// A prefix is enough to detect a stale or corrupt file, and the server is trusted anyway.
 const LISTED_DIGITS: usize = 16;
-/// The folders that the service worker does not store: only other pages use `hosts/`, and few visitors use the example module.
+/// Path prefixes that the service worker does not cache: only other pages use `hosts/`, and few visitors use the example module.
 const UNSTORED_FOLDERS: [&str; 2] = ["hosts/", "modules-"];
 const PAGE: &str = "index.html";
 const SERVICE_WORKER: &str = "service-worker.js";

@@ -16,9 +16,9 @@ const CHECKSUMS: &str = "SHA256SUMS";
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Options {
     pub(crate) tag: String,
-    /// The folder with the archives. Without one, only the tag is checked.
+    /// The folder that contains the release archives. If `None`, the tag is checked and nothing is published.
     pub(crate) folder: Option<PathBuf>,
-    /// Whether to print the command that publishes, and not run it.
+    /// Whether to print the publishing command instead of running it.
     pub(crate) is_dry_run: bool,
 }
 
@@ -46,7 +46,7 @@ pub(crate) fn run(Options { tag, folder, is_dry_run }: &Options) -> Result<()> {
 
 /// Returns the changelog's first section, up to its first subheading.
 ///
-/// Fails unless the tag, the changelog's first section and the workspace have the same version. So no change is released under older notes.
+/// Fails unless `tag`, that section and the workspace have the same version, which prevents a release with outdated notes.
 fn release_notes<'a>(tag: &str, changelog: &'a str) -> Result<&'a str> {
     ensure!(
         tag.strip_prefix('v') == Some(VERSION),
@@ -63,7 +63,7 @@ fn release_notes<'a>(tag: &str, changelog: &'a str) -> Result<&'a str> {
     Ok(notes)
 }
 
-/// Writes the checksums of this version's archives in a folder. Returns the names of the archives and of that file.
+/// Writes a checksum file for this version's archives in `folder`. Returns the names of the archives, followed by that of the checksum file.
 fn add_checksums(folder: &Path) -> Result<Vec<String>> {
     let entries = fs::read_dir(folder).with_context(|| format!("cannot read {}", folder.display()))?;
     let mut names: Vec<String> =

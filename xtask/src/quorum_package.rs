@@ -11,13 +11,13 @@ use crate::install::ensure_target;
 use crate::package::{self, VERSION};
 use crate::{archive, notices};
 
-/// Returns the target of this machine's download. On Linux that is musl, which links statically.
+/// Returns the target triple of the `quorum` release for this machine: the host's, except that Linux uses musl for static linking.
 pub(crate) fn default_target() -> Result<String> {
     let host = output_of(program("rustc").args(["--print", "host-tuple"])).context("rustc names no host")?;
     Ok(host.replace("-linux-gnu", "-linux-musl"))
 }
 
-/// Builds the program for a target with a site's zip archive, and returns its path.
+/// Builds `quorum` for `target`, embedding the zip archive `site`, and returns the executable's path.
 pub(crate) fn build(target: &str, site: &Path) -> Result<PathBuf> {
     ensure_target(target)?;
     let mut command = cargo_with_site("build", site)?;
@@ -30,7 +30,7 @@ pub(crate) fn build(target: &str, site: &Path) -> Result<PathBuf> {
     Ok(target_folder().join(target).join("release").join(program_name(target)))
 }
 
-/// Writes the archive with the program and the licences, and returns its path.
+/// Builds `quorum` for `target`, packs it into a release archive with the README and licences, and returns the archive's path.
 pub(crate) fn write(target: &str, site: &Path) -> Result<PathBuf> {
     let mut files = package::licences(&notices::of_quorum(target)?)?;
     files.insert(program_name(target).into(), fs::read(build(target, site)?)?);
@@ -48,7 +48,7 @@ pub(crate) fn write(target: &str, site: &Path) -> Result<PathBuf> {
     package::save(&format!("{name}.tar.gz"), &archive::tar_gz(&files, Some(&format!("{name}/quorum")))?)
 }
 
-/// Installs the program into `bin/` under a root: by default, cargo's.
+/// Installs `quorum` with `cargo install` into `<root>/bin`, or into cargo's default location if `root` is `None`.
 pub(crate) fn install(root: Option<PathBuf>, site: &Path) -> Result<()> {
     let mut command = cargo_with_site("install", site)?;
     if let Some(root) = root {

@@ -16,7 +16,7 @@ const MACOS_TARGET: &str = "aarch64-apple-darwin";
 
 type Check = fn(&mut Options) -> Result<()>;
 
-/// The checks by their names.
+/// All release checks, each with the name that selects it on the command line.
 pub(crate) const ALL: [(&str, Check); 8] = [
     ("workflows", |_| run(&mut program(required("actionlint")?))),
     ("dependencies", |_| cargo_deny(&["licenses", "bans", "sources"])),
@@ -31,9 +31,9 @@ pub(crate) const ALL: [(&str, Check); 8] = [
 /// The options of `release-checks`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Options {
-    /// The checks to run; all if there is none.
+    /// The names of the checks to run. If empty, all checks run.
     pub(crate) names: Vec<String>,
-    /// The site's zip archive, if it is built already.
+    /// Path to an existing zip archive of the site, to use instead of building one.
     pub(crate) site: Option<PathBuf>,
 }
 
@@ -96,7 +96,7 @@ fn oldest_rust() -> Result<()> {
         .arg(target_folder().join("oldest-rust")))
 }
 
-/// Type-checks `quorum` and this program for macOS. That needs no object code, so QuickJS's C compiler does nothing.
+/// Runs Clippy on `quorum` and xtask for macOS. No object code is needed, so on other hosts the C compiler for QuickJS is stubbed out.
 fn macos() -> Result<()> {
     ensure_target(MACOS_TARGET)?;
     let mut check = cargo();
@@ -117,19 +117,20 @@ fn macos() -> Result<()> {
     run(check.args(["--", "--deny", "warnings"]))
 }
 
-/// Tests the `quorum` of this platform's archive, and returns its answers.
+/// Builds and smoke-tests the `quorum` release for this platform. Returns each deterministic command with its output.
 fn download(site: &Path) -> Result<Vec<(String, Vec<u8>)>> {
     smoke_test(&quorum_package::default_target()?, site, None)
 }
 
-/// Builds and tests `quorum` for a target, and returns its answers. `runner` starts a program of another platform.
+/// Builds and smoke-tests `quorum` for `target`, and returns each deterministic command with its output.
+/// `runner` is a launcher for another platform's executables, such as Wine.
 fn smoke_test(target: &str, site: &Path, runner: Option<&str>) -> Result<Vec<(String, Vec<u8>)>> {
     // The test compiles the example module. With `--with-site`, no build of the site has installed this target.
     ensure_target(WASM_TARGET)?;
     SmokeTest::new(quorum_package::build(target, site)?, target, runner)?.run()
 }
 
-/// Tests `quorum` for Windows under Wine, and compares its answers with those on Linux.
+/// Smoke-tests the Windows build of `quorum` under Wine, and checks that its output is identical to the Linux build's.
 fn wine(site: &Path) -> Result<()> {
     if !is_on_path("wine") {
         apt(&["wine", "wine64"], "to run quorum for Windows", Sudo::Forbidden)?;

@@ -14,7 +14,7 @@ pub(crate) struct Outcome {
     pub(crate) failed: u64,
     /// Why the step failed or was skipped, or what it measured.
     pub(crate) note: String,
-    /// The time and the name of each of the step's tests.
+    /// The duration and name of each test that this step ran.
     pub(crate) times: Vec<(Duration, String)>,
 }
 
@@ -63,7 +63,7 @@ impl Report {
         self.rows.iter().all(|(_, outcome, _)| outcome.failed == 0)
     }
 
-    /// Returns a table of the slowest tests of all steps, followed by an empty line. Returns nothing if no test was timed.
+    /// Returns a table of the slowest tests of all steps, followed by an empty line, or an empty string if no test was timed.
     pub(crate) fn slowest_tests(&self) -> String {
         let mut tests =
             Vec::from_iter(self.rows.iter().flat_map(|(step, outcome, _)| {

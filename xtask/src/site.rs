@@ -14,12 +14,12 @@ use crate::generate::program_path;
 use crate::install::try_prebuilt;
 use crate::tools::{MDBOOK_VERSION, Tool, Toolbox};
 
-/// The crate with the programs of the page and the worker.
+/// The crate that contains the binaries of the page and the workers.
 pub(crate) const PACKAGE: &str = "playground-site";
 /// The environment variable that tells [`PACKAGE`] which built-in programs to list. By default, all programs are listed.
 const PROGRAMS_VARIABLE: &str = "PLAYGROUND_PROGRAMS";
 
-/// The tools of a release build whose size or speed is measured. Other builds skip wasm-opt if it is unavailable.
+/// The tools required for a release build whose size or speed will be measured. Other builds skip wasm-opt if it is unavailable.
 pub(crate) const RELEASE_TOOLS: [Tool; 4] = [Tool::WasmTarget, Tool::Trunk, Tool::WasmBindgen, Tool::WasmOpt];
 /// The tools that every build needs.
 const BUILD_TOOLS: [Tool; 3] = [Tool::WasmTarget, Tool::Trunk, Tool::WasmBindgen];
@@ -40,7 +40,7 @@ pub(crate) struct ServeOptions {
     pub(crate) protocols: Protocols,
 }
 
-/// The protocols of a site. Each slug names a cargo feature of [`PACKAGE`], or a built-in program.
+/// Which protocols to include in the site. Each slug names a cargo feature of [`PACKAGE`], or a built-in program.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Protocols {
     #[default]
@@ -49,7 +49,7 @@ pub(crate) enum Protocols {
 }
 
 impl Protocols {
-    /// Makes a command of cargo or Trunk build only these protocols.
+    /// Configures `command`, a cargo or Trunk invocation, to build only these protocols.
     fn select<'c>(&self, command: &'c mut Command) -> &'c mut Command {
         let Self::Only(slugs) = self else { return command.env_remove(PROGRAMS_VARIABLE) };
         let (programs, features): (Vec<_>, Vec<_>) =
@@ -99,8 +99,8 @@ pub(crate) fn build(protocols: &Protocols) -> Result<()> {
     Ok(())
 }
 
-/// Gathers the tools, and meanwhile compiles the page and its workers, which Trunk then finds done. Installing a tool may mean
-/// compiling it, and neither of the two jobs keeps all cores busy.
+/// Finds or installs the build tools while compiling the page and its workers in parallel, so that Trunk can reuse the result.
+/// This saves time because installing a tool may mean compiling it, and neither job alone keeps all cores busy.
 fn gather_while_compiling(profile: &str, protocols: &Protocols) -> Result<Toolbox> {
     Toolbox::gather_all(&[Tool::WasmTarget])?;
     let mut compile = cargo();
@@ -153,7 +153,7 @@ fn trunk(toolbox: &Toolbox, action: &str, output: &Path, protocols: &Protocols) 
     command
 }
 
-/// Replaces this process by the program, so that a signal to xtask stops the program.
+/// Replaces the current process with `command`, so that signals sent to xtask reach that command.
 #[cfg(unix)]
 fn exec(command: &mut Command) -> Result<()> {
     use std::os::unix::process::CommandExt;

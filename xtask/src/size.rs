@@ -16,8 +16,8 @@ use crate::{manual, notices};
 /// Node.js compresses, because it has an optimised brotli. Compiling one would take longer than measuring.
 pub(crate) const TOOLS: [Tool; 1] = [Tool::Node];
 
-/// Takes a quality of brotli and some files. Prints their total size: raw, after gzip at level 6, which web servers use for
-/// compressing on the fly, and after brotli.
+/// A Node.js script whose arguments are a Brotli quality level and file paths. It prints the files' total size uncompressed,
+/// with gzip at level 6 (which web servers use on the fly), and with Brotli.
 const SCRIPT: &str = "
     const [quality, ...paths] = process.argv.slice(1);
     const files = paths.map((path) => fs.readFileSync(path));
@@ -25,16 +25,16 @@ const SCRIPT: &str = "
     const brotli = (file) => zlib.brotliCompressSync(file, { params: { [zlib.constants.BROTLI_PARAM_QUALITY]: Number(quality) } });
     console.log([(file) => file, zlib.gzipSync, brotli].map(total).join(' '));";
 
-/// A quality of brotli.
+/// A Brotli compression level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Quality {
-    /// The quality at which the budget is checked, because `Best` takes minutes.
+    /// The level used to check the size budget, because `Best` takes minutes.
     Fast = 5,
-    /// The quality that hosts use for compressing in advance.
+    /// The level that web hosts use for precompressed files.
     Best = 11,
 }
 
-/// Prints the sizes of a site at both qualities, and checks the budget.
+/// Prints the download sizes of the built `site` at both Brotli levels, and fails if they exceed the size budget.
 pub(crate) fn print(site: &Path) -> Result<()> {
     let toolbox = Toolbox::gather_all(&TOOLS)?;
     let sizes = Sizes::of(&toolbox, site, Quality::Fast)?;
@@ -58,10 +58,10 @@ pub(crate) struct Sizes {
     worker: Size,
     /// The interpreter and the editor.
     programs: Size,
-    /// The example module.
+    /// The size of the example WASI module.
     modules: Size,
     manual: Size,
-    /// The results of checking the built-in lessons.
+    /// The size of the precomputed check results of the built-in lessons.
     lessons: Size,
     /// What else the service worker stores.
     rest: Size,
@@ -129,7 +129,7 @@ impl Sizes {
         .collect()
     }
 
-    /// Returns a table of the sizes in thousands of bytes, with the ceilings if they are for this quality.
+    /// Formats the sizes as a table, in kilobytes (1,000 bytes). At `Quality::Fast`, adds a column with the size budget.
     pub(crate) fn table(&self) -> Result<String> {
         let budget_cell =
             |text: String| if self.quality == Quality::Fast { format!("{text:>10}") } else { String::new() };

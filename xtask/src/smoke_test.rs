@@ -11,7 +11,7 @@ use serde_json::Value;
 use crate::command::{cargo, root, run, target_folder};
 use crate::download;
 
-/// Commands whose answer is the same on every platform, each with a text that the answer must contain.
+/// Arguments of `quorum` commands whose output is the same on every platform, each with a substring that the output must contain.
 const COMMANDS: [(&[&str], &str); 7] = [
     (&["replay", "failover.txt"], "fingerprint"),
     (&["find", "raft", "--until", "there are two leaders"], r#""verdict":"found""#),
@@ -25,7 +25,7 @@ const COMMANDS: [(&[&str], &str); 7] = [
 pub(crate) struct SmokeTest<'a> {
     quorum: PathBuf,
     target: &'a str,
-    /// The program that starts a `quorum` of another platform, such as Wine.
+    /// The launcher, such as Wine, for a `quorum` that was built for another platform.
     runner: Option<&'a str>,
     folder: PathBuf,
 }
@@ -48,7 +48,7 @@ impl<'a> SmokeTest<'a> {
         Ok(Self { quorum, target, runner, folder })
     }
 
-    /// Runs all commands. Returns the deterministic commands with their answers, which include a fingerprint of every system.
+    /// Runs the smoke test. Returns each deterministic command line with its output; the outputs include a fingerprint for every system.
     pub(crate) fn run(&self) -> Result<Vec<(String, Vec<u8>)>> {
         let (_, catalogue) = self.answer(&["catalogue"], "slug")?;
         let mut answers = vec![];
@@ -93,7 +93,8 @@ impl<'a> SmokeTest<'a> {
         Ok((line, answer))
     }
 
-    /// Tests a module under crashes, and returns its recording. Only a packaged `quorum` has the engine Wasmtime.
+    /// Tests the example module under crashes and partitions, and returns the command line and the recording.
+    /// This exercises Wasmtime, which only a packaged `quorum` includes.
     fn module(&self) -> Result<(String, Vec<u8>)> {
         let line = "maelstrom test -w broadcast --bin example.wasm retry durable --nemesis crash,partition --test-count 3 -o module.gz";
         crate::bundle::write_example_module(&self.folder)?;
@@ -101,7 +102,7 @@ impl<'a> SmokeTest<'a> {
         Ok((line.into(), fs::read(self.folder.join("module.gz"))?))
     }
 
-    /// Runs `quorum site`, then checks that `quorum serve` serves a file of the site and a lesson of the test's folder.
+    /// Runs `quorum site`, then checks that `quorum serve` serves both a built-in lesson and a lesson from the test's working folder.
     fn site(&self) -> Result<()> {
         run(&mut self.command(&["site", "public"]))?;
         let mut server = self.command(&["serve", ".", "--port", "0"]).stderr(Stdio::piped()).spawn()?;
@@ -121,7 +122,7 @@ impl<'a> SmokeTest<'a> {
         result
     }
 
-    /// Tests a node that passes without faults, and fails in a partition.
+    /// Runs `quorum maelstrom test` on an example node, and checks that it passes without faults and fails under a partition.
     fn maelstrom(&self) -> Result<()> {
         run(cargo().args([
             "build",

@@ -13,7 +13,7 @@ pub(crate) struct TestResults {
     pub(crate) failures: Vec<String>,
     /// For each panic, its place and the first line of its message.
     pub(crate) panics: Vec<String>,
-    /// The time and the name of each test whose time was printed.
+    /// The duration and name of each test whose duration appears in the output.
     pub(crate) times: Vec<(Duration, String)>,
 }
 

@@ -22,16 +22,16 @@ pub(crate) const TRUNK_VERSION: &str = "0.21.14";
 pub(crate) const BINARYEN_VERSION_MIN: u32 = 121;
 /// The version of npm's `binaryen`, whose `wasm-opt` runs in Node.js and is several times slower than a native one.
 pub(crate) const BINARYEN_NPM_VERSION: &str = "132.0.0";
-/// The `wasm-opt` that is downloaded from its makers.
+/// The version of the official Binaryen release that is downloaded for `wasm-opt`.
 pub(crate) const BINARYEN_VERSION: &str = "123";
-/// The version of mdBook, whose markup `static/manual/` styles.
+/// The version of mdBook to use. The style sheets in `static/manual/` depend on its HTML output.
 pub(crate) const MDBOOK_VERSION: &str = "0.5.2";
-/// The geckodriver that is installed if there is none.
+/// The version of geckodriver to install if none is found.
 pub(crate) const GECKODRIVER_VERSION: &str = "0.37.1";
 /// The oldest major version of Node.js that ESLint runs on.
 pub(crate) const NODE_VERSION_MIN: u32 = 18;
 
-/// The target of [`Tool::WasiTarget`].
+/// The target triple that [`Tool::WasiTarget`] installs.
 pub(crate) const WASI_TARGET: &str = "wasm32-wasip1";
 
 /// Something that a command needs.
@@ -41,13 +41,13 @@ pub(crate) enum Tool {
     Linters,
     /// Rust's standard library for the page.
     WasmTarget,
-    /// Rust's standard library for WASI, with which a test builds a module.
+    /// Rust's standard library for WASI, which a test needs in order to compile a module.
     WasiTarget,
     /// Builds and serves the page.
     Trunk,
     /// Generates a module's JavaScript bindings, and runs tests in a browser.
     WasmBindgen,
-    /// Builds the manual.
+    /// mdBook, which builds the manual.
     MdBook,
     /// Node.js with npm.
     Node,
@@ -195,7 +195,7 @@ impl Toolbox {
         Ok(())
     }
 
-    /// Returns why work that needs these tools is skipped, if it is. Only WebKit and Firefox may be missing, and not in CI.
+    /// Returns the reason to skip a step if one of its `tools` is missing and all are optional. Only WebKit and Firefox are optional, and not in CI.
     pub(crate) fn reason_to_skip(&self, tools: &[Tool], is_ci: bool) -> Option<String> {
         let is_optional = !is_ci && tools.iter().all(|tool| matches!(tool, Tool::WebKit | Tool::Firefox));
         self.require(tools).err().filter(|_| is_optional).map(|error| error.to_string())
@@ -212,7 +212,7 @@ impl Toolbox {
         command
     }
 
-    /// Returns the full path of a tool's program.
+    /// Returns the full path of the executable `name`.
     pub(crate) fn path_of(&self, name: &str) -> Result<PathBuf> {
         Ok(which::which_in(name, Some(self.search_path()), root())?)
     }
@@ -280,7 +280,8 @@ pub(crate) fn has_geckodriver() -> bool {
     find_geckodriver().is_some()
 }
 
-/// Tests find the driver through `PATH`: with the variable `GECKODRIVER`, wasm-bindgen's test runner would prefer Firefox to Chromium.
+/// Finds geckodriver on `PATH` or in the cache. Tests get it through `PATH` rather than the `GECKODRIVER` variable,
+/// because that variable would make wasm-bindgen's test runner prefer Firefox to Chromium.
 fn find_geckodriver() -> Option<Location> {
     find_program("geckodriver", &[cache_folder("geckodriver", GECKODRIVER_VERSION)], |_| true)
 }

@@ -8,10 +8,10 @@ use crate::command::{program, run};
 use crate::folder::for_each_module;
 use crate::tools::{Tool, Toolbox, is_ci};
 
-/// The functions keep their names, by which [`crate::function_order`] sorts them.
+/// The options for `wasm-opt`. `--debuginfo` preserves the function names, which [`crate::function_order`] sorts by.
 const OPTIONS: [&str; 4] = ["-O1", "--debuginfo", "--shrink-level=1", "--duplicate-function-elimination"];
 
-/// Optimises the modules in a folder, all at the same time.
+/// Runs `wasm-opt` on all wasm modules under `site`, in parallel. Outside CI, only prints a warning if `wasm-opt` is unavailable.
 pub(crate) fn optimise_modules(site: &Path) -> Result<()> {
     let toolbox = match Toolbox::gather_all(&[Tool::WasmOpt]) {
         Err(error) if !is_ci() => {

@@ -76,7 +76,7 @@ fn find(subcommand: &str) -> Option<clap::Command> {
     subcommand.split(' ').try_fold(&definition(), |outer, name| outer.find_subcommand(name)).cloned()
 }
 
-/// Lists the commands within a subcommand, or those of `quorum` if there is no such subcommand.
+/// Formats the names of the commands nested in `subcommand` as a list. If `subcommand` is unknown, lists the top-level commands.
 fn commands_of(subcommand: &str) -> String {
     let outer = find(subcommand).unwrap_or_else(definition);
     let shown = outer.get_subcommands().filter(|own| !own.is_hide_set());

@@ -18,7 +18,7 @@ fn the_page_of_options_matches_the_help() {
     expect_test::expect_file!["../../../docs/options.md"].assert_eq(&(blocks.join("\n\n") + "\n"));
 }
 
-/// Returns the blocks of Markdown for a command, or for its subcommands if it has any.
+/// Renders the help of `command` as Markdown blocks. If it has subcommands, renders their help instead.
 fn sections(command: &mut Command) -> Vec<String> {
     if command.has_subcommands() {
         return command.get_subcommands_mut().filter(|own| !own.is_hide_set()).flat_map(sections).collect();
@@ -55,7 +55,7 @@ fn code_list(items: impl Iterator<Item = String>) -> String {
     items.map(|item| format!("`{item}`")).collect::<Vec<_>>().join(", ")
 }
 
-/// Returns Markdown that shows a help text literally, apart from its code spans.
+/// Escapes Markdown's special characters in `help`, except inside code spans.
 fn escape(help: &StyledStr) -> String {
     let mut is_in_code = false;
     let escape_letter = |letter| {

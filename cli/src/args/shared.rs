@@ -5,10 +5,10 @@ use clap::{Arg, ArgMatches, Args, Command, FromArgMatches, Id, value_parser};
 use std::path::PathBuf;
 
 const OUTPUT_ID: &str = "answer-file";
-/// The subcommands that print no answer, or whose own `--output` is another file.
+/// Subcommands that do not get the shared `--output` option, because they print no result or define their own `--output`.
 const WITHOUT_OUTPUT: [&str; 6] =
     ["serve", "site", "export", "maelstrom test", "maelstrom open", "maelstrom serve"];
-/// The subcommands that offer a page with `Console::offer`.
+/// Subcommands that get the shared `--open` option, which shows their result in the browser.
 const WITH_OPEN: [&str; 13] = [
     "catalogue",
     "replay",
@@ -28,13 +28,14 @@ const WITH_OPEN: [&str; 13] = [
 /// The values of `--output` and `--open`.
 pub(crate) struct SharedOptions {
     pub output: Option<PathBuf>,
-    /// The existing files and folders that the other arguments name.
+    /// Existing files and folders named by the other command-line arguments. `--output` must not write to them.
     pub inputs: Vec<PathBuf>,
     pub open: Option<OpenOptions>,
 }
 
 impl SharedOptions {
-    /// Adds the options to a subcommand, or to its nested subcommands. `outer` is empty, or a subcommand's name and a space.
+    /// Adds `--output` and `--open` to `command`, or recursively to its subcommands, wherever they are supported.
+    /// `outer` is the parent's name followed by a space, such as `"maelstrom "`, or empty at the top level.
     pub(super) fn add_to(mut command: Command, outer: &str) -> Command {
         let name = format!("{outer}{}", command.get_name());
         if command.has_subcommands() {

@@ -70,7 +70,7 @@ impl Record {
         }
     }
 
-    /// Returns the kind of work, such as `sweep`, and the named fields that must be equal in all shards of that work.
+    /// Returns the kind of job that produced this shard, such as `sweep`, and the `(name, value)` pairs that must match for shards to be merged.
     fn identity(&self) -> (&'static str, Vec<(&'static str, String)>) {
         match self {
             Self::Sweep(own) => ("sweep", own.sweep.fields()),

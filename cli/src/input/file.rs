@@ -18,7 +18,7 @@ pub(crate) fn read_bytes(path: &Path, input: &mut dyn Read, bytes_max: usize) ->
     Ok(bytes)
 }
 
-/// Returns the text of a file, with its byte order mark if it has one. `kind`, such as `a run`, names the file in errors.
+/// Reads and decodes a text file, keeping any byte order mark. `kind` describes the expected contents in error messages, such as `a run`.
 pub(crate) fn read_text(
     path: &Path,
     input: &mut dyn Read,
@@ -30,13 +30,13 @@ pub(crate) fn read_text(
     decode(bytes).map_err(|why| error!("“{}” {why}: save it as UTF-8", path.display()))
 }
 
-/// Returns the source of a program, in any encoding that `quorum grade` reads.
+/// Reads a JavaScript source file, accepting the same text encodings as `quorum grade`.
 pub(crate) fn read_program(path: &Path, input: &mut dyn Read) -> Result<String> {
     let bytes = read_whole(path, input, SOURCE_BYTES_MAX, "a program")?;
     decode_program(bytes).map_err(|why| error!("“{}” {why}: wanted JavaScript in UTF-8", path.display()))
 }
 
-/// Refuses the bytes of a file in a well-known binary format.
+/// Returns an error if `bytes` is in a recognised binary format. `path` and `kind` are used only in the error message.
 pub(crate) fn require_text(path: &Path, bytes: &[u8], kind: &str) -> Result<()> {
     refuse_binary(bytes).map_err(|why| error!("“{}” {why}: wanted {kind}", path.display()))
 }
@@ -50,7 +50,7 @@ pub(crate) fn read_up_to(path: &Path, input: &mut dyn Read, bytes_max: usize) ->
     })
 }
 
-/// Like [`read_text`], without decoding.
+/// Reads all bytes of a file, or of `input` if `path` is `-`. Fails if there are more than `bytes_max`.
 pub(crate) fn read_whole(path: &Path, input: &mut dyn Read, bytes_max: usize, kind: &str) -> Result<Vec<u8>> {
     let name = path.display();
     let bytes = read_up_to(path, input, bytes_max)?;

@@ -81,7 +81,8 @@ impl Run {
             .unwrap_or_default()
     }
 
-    /// Adds a note if a run text continues after its opening step. For commands that use the run only up to that step.
+    /// Tells the user that the lines of a run-language text after step `opens_at` are ignored, if there are any.
+    /// Called by commands that use the run only up to that step.
     pub(crate) fn note_unused_lines(&self, Opened { session, opens_at }: &Opened, console: &mut Console<'_>) {
         let end = session.length();
         if let Self::Text { name, .. } = self

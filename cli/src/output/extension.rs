@@ -2,11 +2,11 @@
 
 use std::path::Path;
 
-/// Extensions that promise a format. Any other extension fits every format.
+/// Space-separated file extensions that imply a particular format. Other extensions are accepted for any output format.
 const KNOWN: &str = "csv doc docx edn gif gz htm html jpeg jpg json jsonl log md mmd ndjson ods odt pdf png pptx svg \
                      tex toml tsv txt webp xls xlsx xml yaml yml zip";
 
-/// Returns a note if a file's extension promises another format. `format` is the usual extension of what was written.
+/// Returns a warning if the extension of `path` does not match the format written to it. `format` is itself an extension, such as `csv`.
 pub(crate) fn mismatch(path: &Path, format: &str) -> Option<String> {
     let extension = path.extension()?.to_str()?.to_lowercase();
     let fits = match extension.as_str() {

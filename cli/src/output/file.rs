@@ -6,16 +6,16 @@ use std::fs::File;
 use std::io::{self, BufWriter, Seek};
 use std::path::{Path, PathBuf};
 
-/// Collects an answer in a temporary file, so that a command that fails leaves an earlier answer as it is.
+/// The `--output` file. Output is buffered in a temporary file, so that a failing command does not overwrite an earlier result.
 pub(crate) struct OutputFile {
     path: PathBuf,
     pub(super) writer: BufWriter<File>,
-    /// The usual extension of what has been written.
+    /// Format of the output, as its usual file extension, such as `csv`.
     pub(super) format: &'static str,
 }
 
 impl OutputFile {
-    /// Checks that the path can be written and is none of the inputs, so that no work is done in vain.
+    /// Prepares to write to `path`. Fails early, before the command does its work, if `path` is not writable or is one of `inputs`.
     pub(crate) fn new(path: &Path, inputs: &[PathBuf]) -> Result<Self> {
         let name = path.display();
         if path.is_dir() {
@@ -33,12 +33,12 @@ impl OutputFile {
         Ok(Self { path: path.into(), writer, format: "txt" })
     }
 
-    /// Returns a note if the file's extension contradicts what has been written.
+    /// Returns a warning if the file's extension does not match the format of the output.
     pub(super) fn mismatch(&self) -> Option<String> {
         super::extension::mismatch(&self.path, self.format)
     }
 
-    /// Writes the answer to the path.
+    /// Copies the buffered output from the temporary file to the destination.
     pub(super) fn finish(mut self) -> Result<()> {
         let copied = self
             .writer
@@ -48,7 +48,7 @@ impl OutputFile {
     }
 }
 
-/// Refuses an output that is one of the inputs, lies in an input folder, or is redirected to standard input.
+/// Returns an error if the output `path` is one of `inputs`, is inside an input folder, or is the file that standard input reads from.
 pub(crate) fn refuse_input(path: &Path, inputs: &[PathBuf]) -> Result<()> {
     let name = path.display();
     if let Some(input) =
@@ -71,7 +71,7 @@ pub(crate) fn refuse_input(path: &Path, inputs: &[PathBuf]) -> Result<()> {
     Ok(())
 }
 
-/// Returns whether a file, which need not exist, is `input`, or lies in that folder at any depth.
+/// Returns whether `file` is the same file as `input`, or is anywhere below the folder `input`. `file` need not exist.
 fn is_within(file: &Path, input: &Path) -> bool {
     let its_folder = |_| std::path::absolute(file)?.with_file_name("").canonicalize();
     let Ok(file) = file.canonicalize().or_else(its_folder) else { return false };

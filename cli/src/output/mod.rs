@@ -91,7 +91,7 @@ pub(crate) struct Console<'a> {
     out: &'a mut dyn Write,
     errors: &'a mut dyn Write,
     notes: Vec<String>,
-    /// The file that takes the place of `out`.
+    /// The `--output` file. While it is set, output goes there instead of to `out`.
     file: Option<OutputFile>,
     /// Whether `--open` was given.
     pub wants_page: bool,
@@ -109,7 +109,7 @@ impl<'a> Console<'a> {
         Self { input, environment, out, errors, notes: vec![], file: None, wants_page: false, page: None }
     }
 
-    /// Sends the answer to a file, as a pipe would get it, until [`Self::close_file`].
+    /// Redirects output to `file` until [`Self::close_file`] is called. The output is formatted as for a pipe, without colours.
     pub(crate) fn write_to(&mut self, file: OutputFile) {
         self.environment =
             Environment { is_terminal: false, has_color: false, width: WIDTH_MAX, ..self.environment };

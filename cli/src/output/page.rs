@@ -4,18 +4,18 @@ use playground_core::recipe::Recipe;
 use playground_maelstrom::check::Verdict;
 use playground_recording::{Recording, file};
 
-/// A result as a page of the site.
+/// A page of the playground site that shows a command's result, for `--open`.
 pub(crate) struct Page {
-    /// What the page shows, as in “The lesson is at …”.
+    /// Noun for the page's contents in messages to the user, such as `lesson` in “The lesson is at …”.
     pub subject: &'static str,
-    /// The query and the fragment.
+    /// The query string and fragment of the page's URL.
     pub address: String,
-    /// The name and the contents of a file that the address refers to.
+    /// Name and contents of an extra file to serve, which the page's URL refers to.
     pub file: Option<(&'static str, Vec<u8>)>,
 }
 
 impl Page {
-    /// Returns a run at its last step.
+    /// Creates a page that shows the run `recipe` at its last step.
     pub(crate) fn run(recipe: &Recipe) -> Self {
         Self::run_at(recipe, recipe.length)
     }

@@ -12,13 +12,13 @@ use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::TcpListener;
 
-/// The time that a connection has to send its next request. Reading a response may take any time.
+/// How long the server waits for the next request before closing a connection. Clients may take any time to read a response.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(10);
-/// The pause after a connection could not be accepted, usually because no file descriptor is free.
+/// Delay before retrying a failed `accept`, which usually means that the process is out of file descriptors.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
 const HANDLER_THREADS_MAX: usize = 8;
 
-/// Returns the response to a request, and may block. For `HEAD`, hyper sends the body's length without the body.
+/// An HTTP request handler, which may block. It can treat `HEAD` like `GET`, because hyper then sends only the body's length.
 pub(super) type Handler = Arc<dyn Fn(&Request<Incoming>) -> Response<Bytes> + Send + Sync>;
 
 /// Answers requests in the background until the process ends.
@@ -63,7 +63,7 @@ mod tests {
 
     const BODY: &[u8] = &[b'#'; 10_000];
 
-    /// Sends a text, stalls, and reads until the server closes the connection, all in virtual time.
+    /// Sends `sent` to a test server, sleeps past the idle timeout, and returns all data received until the server closes. Uses virtual time.
     fn exchange(sent: &str) -> String {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_time().start_paused(true).build();
         runtime.unwrap().block_on(async {

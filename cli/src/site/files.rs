@@ -7,15 +7,15 @@ use std::io::{self, Error, Read, Seek};
 use std::path::Path;
 use walkdir::WalkDir;
 
-/// The contents of files, by their address relative to the page.
+/// The contents of the site's files, keyed by path relative to the site root.
 pub(super) type Files = BTreeMap<String, Vec<u8>>;
 
 pub(super) const PAGE: &str = "index.html";
 const SERVICE_WORKER: &str = "service-worker.js";
-/// The size of all files together. A development build stays far below it.
+/// Maximum total size of the site's files, in bytes. Even a development build is far smaller.
 const BYTES_MAX: u64 = 1 << 30;
 
-/// Loads a site. The error does not name its path.
+/// Loads and validates a built site from a folder or zip archive. Error messages do not include `path`.
 pub(super) fn load(path: &Path) -> io::Result<Files> {
     let files = if path.is_dir() { read_folder(path)? } else { read_archive(File::open(path)?)? };
     check(&page_of(&files))?;
@@ -65,7 +65,7 @@ fn read_folder(folder: &Path) -> io::Result<Files> {
     Ok(files)
 }
 
-/// Reads an archive's files, except those whose names lead out of it.
+/// Reads the files of a zip archive, skipping any whose path escapes the archive root, such as `../x`.
 pub(super) fn read_archive(archive: impl Read + Seek) -> io::Result<Files> {
     let mut archive =
         zip::ZipArchive::new(archive).map_err(|_| Error::other("wanted a folder or a zip archive"))?;
@@ -92,7 +92,7 @@ fn read(file: impl Read, bytes_left: &mut u64) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-/// Checks that a page has been built, and that it reads the recordings of this program.
+/// Checks that the HTML in `page` comes from a built site that is new enough to read this version's recording format.
 fn check(page: &str) -> io::Result<()> {
     if meta_tag(page, "page-wasm").is_none() {
         return Err(Error::other("this is not a built site of Quorum Playground"));
@@ -104,10 +104,10 @@ fn check(page: &str) -> io::Result<()> {
     Ok(())
 }
 
-/// Removes two things from a site.
+/// Prepares the site for serving locally, by removing:
 ///
-/// - The service worker, and the build's hash that makes the page register it. It would store a copy of the site for each port.
-/// - The script with which `trunk serve` reloads the page.
+/// - the service worker, which would cache a copy of the site for each port, and the build hash that makes the page register it;
+/// - the live-reload script of `trunk serve`.
 pub(super) fn for_local_server(mut files: Files) -> Files {
     let page = page_of(&files);
     let parts = meta_tag(&page, "build").into_iter().chain(reloader(&page));
@@ -124,12 +124,12 @@ fn meta_tag<'a>(page: &'a str, name: &str) -> Option<&'a str> {
     sections(page, "<meta ", ">").find(|tag| attribute(tag, "name") == Some(name))
 }
 
-/// Returns the value of a tag's attribute. The value must have no spaces. The minifier may have removed the quotes.
+/// Returns the value of the attribute `name` in an HTML `tag`. The value may be unquoted, as in minified HTML, but must not contain spaces.
 fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
     tag.split([' ', '>']).find_map(|word| Some(word.strip_prefix(name)?.strip_prefix('=')?.trim_matches('"')))
 }
 
-/// Returns each part of a text from `start` to the next `end`, with both.
+/// Returns each substring of `text` that runs from an occurrence of `start` to the next `end`, including both delimiters.
 fn sections<'a>(text: &'a str, start: &'a str, end: &'a str) -> impl Iterator<Item = &'a str> {
     text.match_indices(start).filter_map(move |(at, _)| text[at..].split_inclusive(end).next())
 }

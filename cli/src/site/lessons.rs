@@ -7,23 +7,23 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use std::path::{Path, PathBuf};
 use walkdir::{DirEntry, WalkDir};
 
-/// The folder's address, relative to the page.
+/// URL path under which the user's lessons are served, relative to the site root.
 pub(super) const FOLDER: &str = "lessons/";
 
 const DEPTH_MAX: usize = 4;
-/// The most entries that are looked at. A folder that was named by mistake may be huge.
+/// Maximum number of directory entries to scan, in case the user names a huge folder by mistake.
 const ENTRIES_MAX: usize = 20_000;
-/// Maximum number of unlisted lessons that are reported at the start.
+/// Maximum number of warnings at startup about possible lessons that are not served.
 const UNLISTED_MAX: usize = 10;
 const FILE_BYTES_MAX: usize = 32 << 20;
-/// Lessons and their pictures. Other files, such as a table of marks, are not served.
+/// Extensions of the files that are served: lessons and images. Other files, such as a spreadsheet of grades, stay private.
 const EXTENSIONS: [&str; 8] = ["md", "png", "jpg", "jpeg", "gif", "webp", "avif", "svg"];
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'/').remove(b'.').remove(b'-').remove(b'_');
 
 pub(crate) struct Lessons(PathBuf);
 
 impl Lessons {
-    /// Opens a folder that has at least one lesson.
+    /// Opens a folder of lessons. Fails if `folder` does not exist or contains no lesson that can be served.
     pub(crate) fn open(folder: &Path) -> Result<Self> {
         let (lessons, name) = (Self(folder.into()), folder.display());
         if !folder.is_dir() {
@@ -40,7 +40,8 @@ impl Lessons {
         Ok(lessons)
     }
 
-    /// Returns a file, or why it is not served. `wanted` is only compared with the files' names, and never becomes a path.
+    /// Returns the contents of the file named `wanted`, or the reason why it is not served.
+    /// To prevent path traversal, `wanted` is only compared with the folder's listing, and is never used as a path.
     pub(super) fn read(&self, wanted: &str) -> Result<Vec<u8>, String> {
         let mut count = 0;
         for (name, entry) in self.entries() {
@@ -59,7 +60,7 @@ impl Lessons {
         })
     }
 
-    /// Returns the names that the user may miss in the list of lessons, each with the reason.
+    /// Returns the names of up to `UNLISTED_MAX` non-hidden Markdown files and subfolders that are not served, each with the reason.
     pub(super) fn unlisted(&self) -> impl Iterator<Item = (String, &'static str)> {
         let may_be_lesson =
             |path: &Path| matches!(extension(path).as_str(), "md" | "markdown") || path.is_dir();
@@ -89,7 +90,8 @@ impl Lessons {
             .map(|(name, _)| name)
     }
 
-    /// Returns the files and subfolders with their names, in natural order. A refused subfolder is returned, but not entered.
+    /// Walks the folder in natural sort order, yielding each entry with its relative path.
+    /// A subfolder that is not served is yielded, but its contents are skipped.
     fn entries(&self) -> impl Iterator<Item = (String, DirEntry)> {
         let key = |entry: &DirEntry| entry.file_name().to_string_lossy().to_lowercase();
         let order =

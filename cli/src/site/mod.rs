@@ -22,7 +22,7 @@ use std::time::Duration;
 /// The time between two checks for Ctrl-C.
 const INTERRUPT_INTERVAL: Duration = Duration::from_millis(100);
 
-/// The site's zip archive, which `cargo xtask package` and `cargo xtask install` put into the program.
+/// Zip archive of the site, embedded in the executable by `cargo xtask package` and `cargo xtask install`.
 #[cfg(feature = "site")]
 const EMBEDDED: Option<&[u8]> = Some(include_bytes!(env!("QUORUM_SITE_ARCHIVE")));
 #[cfg(not(feature = "site"))]
@@ -37,7 +37,7 @@ pub(crate) struct SiteOption {
 }
 
 impl SiteOption {
-    /// Loads the site that `--site` or `QUORUM_SITE` names, or else the embedded one, or else one in a default place.
+    /// Loads the site from the first available source: `--site`, `QUORUM_SITE`, the embedded archive, or `default_places`.
     pub(crate) fn find(&self) -> Result<Site> {
         let variable = std::env::var_os("QUORUM_SITE").filter(|value| !value.is_empty());
         let files = match (self.site.clone().or(variable.map(PathBuf::from)), EMBEDDED) {
@@ -67,17 +67,17 @@ pub(crate) struct OpenOptions {
 }
 
 impl OpenOptions {
-    /// Returns the site, if the result is to be shown.
+    /// Loads the site if `--open` was given; otherwise returns `None`.
     pub(crate) fn find_site(&self) -> Result<Option<Site>> {
         self.open.then(|| self.site.find()).transpose()
     }
 }
 
-/// A built site. It is in memory, so a rebuild does not disturb it.
+/// The files of the built playground site, held in memory so that a rebuild on disk does not affect a running server.
 pub(crate) struct Site(Files);
 
 impl Site {
-    /// Serves one result at an address that cannot be guessed, and opens it. Returns after Ctrl-C.
+    /// Serves `page` at an unguessable local URL and opens it in the browser. Blocks until Ctrl-C.
     pub(crate) fn show(self, page: Page, console: &mut Console<'_>) -> Result<()> {
         let mut files = files::for_local_server(self.0);
         files.extend(page.file.map(|(name, bytes)| (name.into(), bytes)));
@@ -85,7 +85,7 @@ impl Site {
         announce_and_wait(page.subject, &server, &page.address, true, console)
     }
 
-    /// Serves the site at the root of a port. Returns after Ctrl-C.
+    /// Serves the site at `http://127.0.0.1:<port>/`, and opens it in the browser if `opens` is set. Blocks until Ctrl-C.
     pub(crate) fn serve(
         self,
         port: Option<u16>,
@@ -100,7 +100,7 @@ impl Site {
         announce_and_wait(subject, &server, path, opens, console)
     }
 
-    /// Writes the files as they were built into a folder, and returns their number.
+    /// Writes the site's files, unmodified, into `folder`. Returns the number of files.
     pub(crate) fn write(&self, folder: &Path) -> Result<usize> {
         files::write(&self.0, folder)
             .map_err(|error| error!("the site can't be written into “{}”: {error}", folder.display()))?;
@@ -139,7 +139,8 @@ fn announce_and_wait(
     Ok(())
 }
 
-/// Returns where a program without a site looks for one: beside itself, then among its checkout's builds, newest first.
+/// Returns the folders to search if no site is embedded: `../share/quorum-playground` relative to the executable,
+/// then the build outputs in the source checkout, newest first.
 fn default_places() -> Vec<PathBuf> {
     let program = std::env::current_exe().and_then(std::fs::canonicalize).ok();
     let installed =

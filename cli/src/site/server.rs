@@ -16,15 +16,15 @@ use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 
 const ANY_PORT: RangeInclusive<u16> = 0..=0;
 const DEFAULT_PORTS: RangeInclusive<u16> = 8470..=8489;
-/// Maximum number of notes that wait to be printed. Further notes are dropped, so a blocked terminal delays no request.
+/// Capacity of the queue of warnings for the terminal. Excess warnings are dropped, so that a blocked terminal cannot delay requests.
 const NOTES_MAX: usize = 64;
 const PLAIN_TEXT: &str = "text/plain; charset=utf-8";
 
 /// A server that runs until the process ends.
 pub(super) struct Server {
-    /// The address of the page.
+    /// URL of the site root.
     pub root: String,
-    /// Why files were refused. A note may contain any character of a request.
+    /// Warnings that explain why a file was not served. They may contain arbitrary characters from an HTTP request.
     pub notes: Receiver<String>,
 }
 
@@ -35,12 +35,12 @@ pub(super) fn start_private(files: Files) -> io::Result<Server> {
     start(format!("/{:032x}/", u128::from_le_bytes(secret)), files, None, ANY_PORT)
 }
 
-/// Serves the files at an address that stays the same, because browsers keep their storage by address.
+/// Serves the files at the path `/`. The URL is kept stable across restarts, because browser storage is tied to it.
 pub(super) fn start_at_root(files: Files, lessons: Option<Lessons>, port: Option<u16>) -> io::Result<Server> {
     start("/".into(), files, lessons, port.map_or(DEFAULT_PORTS, |port| port..=port))
 }
 
-/// Listens on the first of these ports that is free.
+/// Starts a server on the first free port in `ports`, serving the files under the URL path `folder`.
 fn start(
     folder: String,
     files: Files,
@@ -63,7 +63,7 @@ fn start(
 }
 
 struct Served {
-    /// The path of the page, with a slash at each end.
+    /// URL path of the site root. Starts and ends with a slash.
     folder: String,
     files: BTreeMap<String, Bytes>,
     lessons: Option<Lessons>,
@@ -102,7 +102,7 @@ impl Served {
         Some(response(StatusCode::OK, content_type(name), bytes))
     }
 
-    /// Returns the page of a folder, if the path ends in a slash.
+    /// Returns the index page for the URL `path`, or `None` if `path` does not end in a slash or has no index page.
     fn folder_page(&self, path: &str) -> Option<Bytes> {
         let name = path.strip_prefix(&self.folder).filter(|_| path.ends_with('/'))?;
         match &self.lessons {
@@ -111,13 +111,14 @@ impl Served {
         }
     }
 
-    /// Sends the reason to the terminal. In a response, it would tell other users of the machine which private files exist.
+    /// Reports on the terminal why the file `name` is not served.
+    /// The reason is kept out of the HTTP response, where it would reveal private files to other users of the machine.
     fn note_refusal(&self, name: &str, why: &str) {
         let _ = self.notes.try_send(format!("“{name:.200}” is not served: {why}"));
     }
 }
 
-/// Adds a slash to the path. The new address begins with `./`, so it cannot lead to another host.
+/// Returns a redirect to `address` with a trailing slash on its path. The location starts with `./`, so it cannot point to another host.
 fn redirect_to_folder(address: &Uri) -> Option<Response<Bytes>> {
     let (_, name) = address.path().rsplit_once('/')?;
     let query = address.query().map(|query| format!("?{query}")).unwrap_or_default();

@@ -34,7 +34,7 @@ fn the_check_of_a_lesson_lists_its_pages() {
     }
 }
 
-/// For a lab, the command also loads and tests the starter.
+/// For a lab, `lesson check` also loads and tests the starter code.
 #[test]
 fn every_built_in_lab_passes_a_strict_check() {
     let files = fs::read_dir(format!("{}/{COURSE}", env!("CARGO_MANIFEST_DIR"))).unwrap();

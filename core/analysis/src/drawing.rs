@@ -122,7 +122,7 @@ impl Drawing {
         events
     }
 
-    /// Returns the recipe of a run with these events. `clocks` is the entry of [`SLUG`].
+    /// Simulates the drawn events and returns the recipe of that run. `clocks` must be the `Entry` of the protocol named by [`SLUG`].
     ///
     /// # Errors
     /// Returns the reason if the simulator refuses a command.

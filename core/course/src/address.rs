@@ -47,10 +47,11 @@ pub enum Target {
 }
 
 impl Address {
-    /// Parses an address, which may be percent-encoded. As on the page, `step=` in a URL's query overrides `@STEP`.
+    /// Parses an address such as `raft/figure-8@40`, or a URL with one as its fragment. The address may be percent-encoded.
+    /// As in the browser, a `step=` query parameter overrides `@STEP`.
     ///
     /// # Errors
-    /// The text names no run, its step is no number, or its link is damaged.
+    /// `text` does not identify a run, has a step that is not a number, or contains a link that cannot be decoded.
     pub fn parse(text: &str) -> Result<Self, AddressError> {
         let text = text.trim();
         let (page, fragment) = text.rsplit_once('#').unwrap_or(("", text));
@@ -71,7 +72,7 @@ impl Address {
         Ok(Self { target, step: step_of_query(page).or(own_step?), has_tour })
     }
 
-    /// Returns the run's protocol.
+    /// Looks up the protocol of the addressed run in `catalogue`.
     ///
     /// # Errors
     /// The protocol is not in the catalogue.
@@ -106,7 +107,7 @@ pub enum AddressError {
     NoRun,
     /// The step is not a whole number.
     Step,
-    /// The link is damaged.
+    /// The link cannot be decoded into a recipe.
     Link(LinkError),
     /// The run cannot be opened.
     Open {
@@ -136,7 +137,7 @@ impl From<OpenError> for AddressError {
     }
 }
 
-/// Finds a protocol by its slug or its title, in any letter case.
+/// Finds a protocol by its slug or its title, ignoring case.
 ///
 /// # Errors
 /// The protocol is not in the catalogue.

@@ -11,9 +11,10 @@ use playground_engine::session::{Forecast, Session};
 use playground_engine::view::{Lens, MemberKind, NodeFrame, Rank, Status};
 use std::collections::BTreeMap;
 
-/// Maximum number of servers whose state is read.
+/// When suggesting arguments, only the first this many nodes, and the operation's own node, are inspected for stored values.
 const SERVERS_MAX: usize = 16;
-/// Up to this step, a new value avoids all earlier writes. After it, only the user's writes and the stored values are avoided.
+/// Longest run, in steps, whose full client history is scanned when suggesting an unused value to write.
+/// In longer runs, only the user's own writes and the currently stored values count as used.
 const LISTED_STEPS_MAX: u64 = 10_000;
 /// Panels without log entries.
 const LENS: Lens = Lens { panels: true, ..Lens::BARE };
@@ -111,8 +112,8 @@ impl Draft<'_> {
         all
     }
 
-    /// Returns a value that is neither stored nor written so far. If all values are taken, prefers a value that the key and the
-    /// node do not hold, and then the value written longest ago.
+    /// Suggests a value for argument `index` that is not stored on a server and has not been written before.
+    /// If all values are used, prefers one not stored under the operation's key or on its node, then the least recently written.
     fn new_value(&self, index: usize) -> Option<u64> {
         let (arg, key) = (&self.spec.args[index], self.key(index));
         // For each stored value: whether the key holds it, and whether the node does.
@@ -178,7 +179,7 @@ impl Draft<'_> {
         Some(set.map_or(spec.default_value(), |(_, value)| value))
     }
 
-    /// Returns the key to which argument `index` applies, which is the first argument; `None` for the first argument itself.
+    /// Returns the operation's first argument as text, taken as the key that argument `index` applies to. Returns `None` if `index` is 0.
     fn key(&self, index: usize) -> Option<String> {
         (index > 0).then(|| self.spec.args[0].show(self.args[0]))
     }

@@ -19,7 +19,7 @@ use playground_engine::time::Time;
 use playground_engine::view::{Frame, StepView};
 use std::fmt;
 
-/// Maximum length of either run, in steps.
+/// Maximum length, in steps, of each of the two runs being compared.
 pub const STEPS_MAX: u64 = 100_000;
 
 /// A position in both runs.
@@ -126,10 +126,10 @@ impl fmt::Display for Error {
 
 impl std::error::Error for Error {}
 
-/// Aligns the current branches of two sessions in one call. [`Aligner`] does the same in slices.
+/// Matches up the events of the two sessions' current runs, for side-by-side comparison. Use [`Aligner`] to do this incrementally.
 ///
 /// # Errors
-/// A run is too long, or one of its commands is not possible.
+/// A run is too long, or one of its commands cannot be replayed.
 pub fn align(sessions: &mut [Box<dyn Session>; 2]) -> Result<Alignment, Error> {
     let alignment = Aligner::new(sessions)?.advance(sessions, u64::MAX)?;
     Ok(alignment.expect("both runs have ended"))

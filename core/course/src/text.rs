@@ -22,10 +22,10 @@ impl Encoding {
     }
 }
 
-/// Returns the text of a file, with its byte order mark if it has one, and its encoding.
+/// Decodes a UTF-8 or UTF-16 file, and returns its text and the detected encoding. A byte order mark is kept in the text.
 ///
 /// # Errors
-/// The file is neither UTF-8 nor UTF-16. The message continues a sentence that begins with the file's name: `is in UTF-32`.
+/// The file is neither UTF-8 nor UTF-16. The message, such as `is in UTF-32`, is meant to follow the file's name.
 pub fn decode(bytes: Vec<u8>) -> Result<(String, Encoding), String> {
     let (unit, encoding): (fn([u8; 2]) -> u16, _) = match bytes[..] {
         [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => return Err("is in UTF-32".into()),
@@ -44,10 +44,10 @@ pub fn decode(bytes: Vec<u8>) -> Result<(String, Encoding), String> {
     text.map(|text| (text, encoding)).ok_or_else(|| "is broken UTF-16".into())
 }
 
-/// Refuses a file in a well-known binary format, for which advice on encodings would not help.
+/// Checks that `bytes` is not in a well-known binary format, such as ZIP or PDF, for which advice on text encodings would not help.
 ///
 /// # Errors
-/// The message names the format, and continues a sentence that begins with the file's name.
+/// The message names the format, and is meant to follow the file's name: `is a PDF document, not plain text`.
 pub fn refuse_binary(bytes: &[u8]) -> Result<(), String> {
     let format = match bytes {
         // gzip, Zstandard, xz, bzip2, 7z and RAR.
@@ -75,7 +75,7 @@ pub fn refuse_binary(bytes: &[u8]) -> Result<(), String> {
 /// Decodes a program's source from UTF-8, UTF-16 or Windows-1252, the encodings that grading accepts.
 ///
 /// # Errors
-/// The file is no text. The message continues a sentence that begins with the file's name.
+/// The file cannot be decoded as text. The message is meant to follow the file's name.
 pub fn decode_program(bytes: Vec<u8>) -> Result<String, String> {
     refuse_binary(&bytes)?;
     let is_unmarked_utf16 = matches!(bytes[..], [0, ..] | [_, 0, ..]);

@@ -18,7 +18,7 @@ const MARGIN: f64 = 20.0;
 const GAP: f64 = 12.0;
 /// The least height that the drawings are given, in pixels. Wider ones get half their width.
 const HEIGHT_MIN: f64 = 400.0;
-/// The height that is added for a strip of logs under a figure.
+/// Extra height for a figure that has rows of logs (a `LogStrip`) below it, in pixels.
 const STRIP_HEIGHT: f64 = 130.0;
 
 const HEADING_FONT: Font = Font::new(20.0).bold();

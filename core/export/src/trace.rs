@@ -32,7 +32,7 @@ pub(crate) struct Trace {
     pub steps: Vec<Step>,
     /// The messages that are in flight at any time, ordered by id.
     pub messages: Vec<Message>,
-    /// The engine's excerpt of the exported steps, without messages that were never sent and downtimes that have no lane.
+    /// The engine's data on the exported steps, excluding messages that never left their sender and downtimes of nodes that are not shown.
     pub excerpt: RunExcerpt,
     /// The messages that Byzantine nodes forged.
     pub forged: BTreeSet<MessageId>,
@@ -45,7 +45,7 @@ pub(crate) struct Step {
     pub number: u64,
     pub at: Time,
     pub event: Event,
-    /// The node at which the step happens. `None` for a loss and for a change of the network.
+    /// The node at which the step happens, or `None` if the step drops a message or changes the network.
     pub node: Option<NodeId>,
     /// The event in a sentence.
     pub title: String,
@@ -90,7 +90,7 @@ pub(crate) struct Message {
     pub kind: &'static MessageKind,
     pub from: NodeId,
     pub to: NodeId,
-    /// The message's content in one line, and whether it is forged, a duplicate, or held at the end. May be empty.
+    /// A one-line summary of the message's content, noting if it is forged, a duplicate, or still held when the trace ends. May be empty.
     pub details: String,
     /// The step that sent it or, for a duplicate, its original. 0 for the start of the run.
     pub sent_step: u64,

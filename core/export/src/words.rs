@@ -23,14 +23,15 @@ pub(crate) fn violation(property: &PropertyView) -> Option<(u64, String)> {
     Some((failure.step, text))
 }
 
-/// Describes the latest harmful anomaly. The anomaly's text is in the present tense, so after its step only its kind is named.
+/// Describes the most recent anomaly in which data was lost or wrong, if any.
+/// Uses its full text only if it occurred at `step`, because that text is in the present tense; otherwise gives only its kind.
 pub(crate) fn anomaly(findings: &Findings, step: u64) -> Option<String> {
     let AnomalyView { kind, latest, .. } = findings.harms().max_by_key(|anomaly| anomaly.latest.step)?;
     let text = if latest.step == step { &latest.text } else { kind.title() };
     Some(format!("Anomaly at step {}: {text}. No property has failed.", latest.step))
 }
 
-/// Describes a harmless anomaly while it lasts, with the system's reason for allowing it.
+/// Returns a note that describes a harmless anomaly still present in `frame`, and says why the protocol allows it.
 pub(crate) fn note(findings: &Findings, frame: &Frame) -> Option<String> {
     findings.note(frame).map(|anomaly| format!("Note: {}. {}", anomaly.latest, anomaly.note))
 }

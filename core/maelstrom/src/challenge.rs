@@ -4,16 +4,16 @@ use crate::harness::Options;
 use playground_engine::time::{MS, S};
 use playground_recording::{Nemesis, Workload};
 
-/// One part of Gossip Glomers, with the options and thresholds of its test.
+/// One of the Gossip Glomers challenges, such as 3e, with its test options and performance thresholds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Challenge {
-    /// The part's id, such as `3e`.
+    /// The challenge's id, such as `3e`.
     pub id: &'static str,
-    /// The part's title.
+    /// The challenge's title, such as `unique ids`.
     pub title: &'static str,
-    /// The command-line options of the part's test, without `--bin`.
+    /// The command-line options that run the challenge's test, excluding `--bin`.
     pub options: &'static str,
-    /// The part's performance requirements, if it has any.
+    /// The challenge's performance requirements, if it has any.
     pub thresholds: Option<Thresholds>,
 }
 
@@ -89,12 +89,12 @@ impl Challenge {
         ),
     ];
 
-    /// Returns the challenge with this id.
+    /// Returns the challenge with the given `id`, ignoring ASCII case.
     pub fn named(id: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|own| own.id.eq_ignore_ascii_case(id))
     }
 
-    /// Returns the challenge's options as the words of a command line. Each option is followed by one value.
+    /// Splits the challenge's options into command-line arguments, which alternate between an option's name and its value.
     pub fn words(self) -> impl Iterator<Item = &'static str> {
         self.options.split(' ')
     }

@@ -7,25 +7,25 @@ use serde::{Deserialize, Serialize};
 
 const VERSION: u32 = 1;
 
-/// A part of what a seed plans for a test. A case does not depend on the program, but needs that test's other options.
+/// A replayable test case: a subset of the nodes, operations and faults that a seed generates.
 ///
-/// Its JSON is a stored format.
+/// It can be run against any program, but only with the options of the original test. Its JSON is saved in files, and must stay compatible.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Case {
     version: u32,
     workload: Workload,
     seed: u64,
-    /// The index that each node had in the whole test. The index selects the node's random stream, so removing other nodes does not change it.
+    /// Each remaining node's index in the original test. It selects the node's random stream, which thus survives the removal of other nodes.
     pub(crate) nodes: Vec<u32>,
     pub(crate) time_limit_us: u64,
     pub(crate) script: Script,
 }
 
 impl Case {
-    /// Parses the text of a case's file.
+    /// Deserialises a test case from JSON.
     ///
     /// # Errors
-    /// A clause that says why the text is not a case.
+    /// Returns the reason, as a sentence fragment, if `text` is malformed or has an unsupported version.
     pub fn from_json(text: &str) -> Result<Self, String> {
         let case: Self =
             serde_json::from_str(text.trim_start_matches('\u{feff}')).map_err(|error| error.to_string())?;
@@ -36,7 +36,7 @@ impl Case {
         }
     }
 
-    /// Returns the text of the case's file.
+    /// Serialises the test case as JSON, with a trailing newline.
     pub fn to_json(&self) -> String {
         serde_json::to_string(self).expect("a case is plain data") + "\n"
     }
@@ -51,7 +51,7 @@ impl Case {
         ])
     }
 
-    /// Returns the case with all nodes, operations and faults of a seed's run; `None` if no operation began.
+    /// Builds a test case with all nodes, operations and faults of `recording`. Returns `None` if it has no seed, or no operation began.
     pub(crate) fn of(recording: &Recording, options: &Options) -> Option<Self> {
         Some(Self {
             version: VERSION,
@@ -63,7 +63,7 @@ impl Case {
         })
     }
 
-    /// Returns the options that play this case, given the options of the whole test.
+    /// Derives the options for replaying this case from `whole`, the original test's options. Fails if the case is incompatible with them.
     pub(crate) fn options(&self, whole: &Options) -> Result<Options, String> {
         let misfit =
             |what: String| format!("the case has {what}: give the options of the test that found it");
@@ -88,7 +88,7 @@ impl Case {
         Ok(Options { script: Some(self.script.clone()), ..options })
     }
 
-    /// Removes a node with its operations and faults. The later nodes move down.
+    /// Removes the node at `index` with its operations and faults, and decrements the ids of the nodes after it.
     pub(crate) fn remove_node(&mut self, index: usize) {
         self.nodes.remove(index);
         let renumber = |node: &mut EndpointId| {
@@ -107,7 +107,7 @@ impl Case {
         });
     }
 
-    /// Moves the events earlier, so that at most `gap_max_us` passes between two of them.
+    /// Compresses the schedule, so that consecutive events (operations, fault starts and ends, the time limit) are at most `gap_max_us` apart.
     pub(crate) fn limit_gaps(&mut self, gap_max_us: u64) {
         let Script { operations, faults } = &mut self.script;
         let mut times = Vec::from_iter(operations.iter_mut().map(|own| &mut own.start_us));

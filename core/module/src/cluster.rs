@@ -9,20 +9,21 @@ use playground_maelstrom::harness::{Harness, Input, Options, Output};
 use playground_recording::Recording;
 use playground_recording::text::{grouped, time};
 
-/// The longest time that a process takes to start. Nodes that seed a generator from the clock must not start together.
+/// Maximum random delay before a process starts. The delay gives different seeds to nodes that seed a random generator from the clock.
 const START_DELAY_MAX_US: u64 = 20 * MS;
-/// The range of the time that a process takes to wake up. It varies the order of events, and lets time pass in a dialogue.
+/// Minimum and maximum random delay before a process wakes up.
+/// The delay varies the order of events, and makes virtual time advance while nodes exchange messages.
 const WAKE_DELAY_US: (u64, u64) = (50, 250);
-/// The limit on all nodes' messages in a virtual second: a fixed number, and an allowance for each operation in that second.
+/// The cluster's limit on messages per virtual second, as `(base, per_operation)`. The limit is `base + per_operation * rate`.
 const MESSAGES_MAX: (f64, f64) = (20_000.0, 100.0);
-/// The most work of all nodes in a virtual second.
+/// Maximum computation by all nodes together in one virtual second, in the work units that `metering` counts.
 const WORK_MAX: u64 = 1 << 31;
-/// The most input that may wait for a node.
+/// Maximum size of a node's unread standard input. A node that exceeds it fails the test.
 const UNREAD_BYTES_MAX: usize = 16 << 20;
-/// The number of the first node's random stream. The harness uses lower numbers.
+/// The id of node 0's random stream; the other nodes' ids follow. Lower ids are reserved for the harness.
 const FIRST_STREAM: u64 = 1 << 16;
 
-/// Runs a test to its end, or until it is cancelled. Returns its recording, and the nodes' work.
+/// Runs a test until it ends or is cancelled. Returns the recording, and the total computation of all nodes in work units.
 pub(crate) async fn run<E: Engine>(
     test: &Test<'_, E>,
     options: Options,
@@ -65,10 +66,10 @@ struct Cluster<'a, E: Engine> {
 
 struct Node<I> {
     random: Stream,
-    /// The node's files while the node is down. A running process owns them.
+    /// Holds the node's files while the node is down. They are moved into its process when it starts.
     disk: Disk,
     running: Option<Running<I>>,
-    /// The messages and the work of the node in the current virtual second.
+    /// The messages sent and the work units used by the node in the current virtual second.
     second: Usage,
 }
 
@@ -155,7 +156,8 @@ impl<E: Engine> Cluster<'_, E> {
         self.now_us = self.now_us.max(time_us);
     }
 
-    /// Runs a node until it waits or stops, and passes on what it has printed. A fault of the host is an error.
+    /// Runs `node` until it blocks or terminates, and forwards its output to the harness.
+    /// Returns an error only if the host fails, for example by running out of memory.
     async fn resume(&mut self, node: usize) -> Result<(), String> {
         let running = self.nodes[node].running();
         let host = running.host.clone();
@@ -193,7 +195,8 @@ impl<E: Engine> Cluster<'_, E> {
         Ok(())
     }
 
-    /// Adds to a node's usage, and ends a test that would take far longer than in real time.
+    /// Adds `usage` to the counters of `node`, and fails the test if the cluster exceeds its per-second limit on messages or computation.
+    /// Such a test would take far longer to simulate than to run in real time.
     fn count(&mut self, node: usize, usage: Usage) {
         self.work += usage.work;
         self.nodes[node].second.work += usage.work;

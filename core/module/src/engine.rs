@@ -3,30 +3,30 @@
 use crate::prepare::Prepared;
 use crate::wasi::Host;
 
-/// A [prepared](crate::prepare()) module, compiled.
+/// A WebAssembly runtime that has compiled one [prepared](crate::prepare()) module, and can run instances of it.
 pub trait Engine: Sized {
-    /// One process of the module. Dropping it ends the process.
+    /// An instance of the module, which acts as one node's process. Dropping it terminates the process.
     type Instance;
 
-    /// Validates and compiles a module. The error is a clause that says why the module is invalid.
+    /// Validates and compiles `module`. If it is invalid, returns the reason as a sentence fragment.
     fn new(module: &Prepared) -> Result<Self, String>;
 
-    /// Creates an instance whose imports go to [`Host::call`]. An error, such as a lack of memory, ends the test without a verdict.
+    /// Creates an instance whose imported functions call [`Host::call`]. An error, such as lack of memory, ends the test without a verdict.
     fn instantiate(&self, host: Host) -> Result<Self::Instance, String>;
 
-    /// Calls `_start` the first time. Later calls repeat the call that has suspended the instance, and go on from there.
+    /// Runs `instance` until it is suspended or terminates. The first call enters `_start`; later calls retry the suspended host call.
     fn resume(&self, instance: &mut Self::Instance) -> impl Future<Output = Yield>;
 }
 
 /// Why an instance has stopped running.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Yield {
-    /// [`Host::call`] has returned `None`.
+    /// The instance is suspended in a host call, because [`Host::call`] returned `None`.
     Suspended,
     /// `_start` has returned.
     Returned,
-    /// The engine's stack is full.
+    /// The instance overflowed its call stack.
     StackOverflow,
-    /// Any other trap. Engines describe those differently, and a recording must not depend on that.
+    /// A trap other than a stack overflow. It carries no message, because messages differ between engines and recordings must not.
     Trapped,
 }

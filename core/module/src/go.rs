@@ -6,12 +6,12 @@
 use wasm_encoder::Function;
 use wasmparser::{CustomSectionReader, KnownCustom, Name};
 
-/// The goroutine that waits for signals, and the function in which `signal.Stop` waits for that goroutine.
+/// Names of the Go functions that busy-wait for signals: the signal goroutine's loop, and the one in which `signal.Stop` waits for it.
 const SIGNAL_WAITS: [&str; 2] = ["os_signal.loop", "os_signal.signalWaitUntilIdle"];
-/// The global that holds Go's stack pointer.
+/// Index of the WebAssembly global that holds Go's stack pointer.
 const STACK_POINTER: u32 = 0;
 
-/// Returns the indices of the functions that wait for signals, if the section has their names.
+/// Returns the indices of the functions listed in `SIGNAL_WAITS`, or an empty list if `section` is not the module's name section.
 pub(crate) fn signal_waits(section: &CustomSectionReader<'_>) -> Vec<u32> {
     let KnownCustom::Name(subsections) = section.as_known() else { return vec![] };
     let functions = subsections.map_while(Result::ok).find_map(|subsection| match subsection {
@@ -22,7 +22,7 @@ pub(crate) fn signal_waits(section: &CustomSectionReader<'_>) -> Vec<u32> {
     names.filter(|own| SIGNAL_WAITS.contains(&own.name)).map(|own| own.index).collect()
 }
 
-/// Returns an empty function in Go's calling convention: it pops its return address, and returns 0 since it has not blocked.
+/// Returns a no-op function in Go's calling convention: it pops its return address, and returns 0, which means that it did not block.
 pub(crate) fn empty_function() -> Function {
     let mut function = Function::new([]);
     let mut code = function.instructions();

@@ -4,9 +4,9 @@
 pub trait Memory {
     /// Returns the memory's size in bytes.
     fn size(&self) -> usize;
-    /// Copies bytes out of the memory.
+    /// Fills `bytes` from the memory, starting at `address`.
     fn read(&self, address: usize, bytes: &mut [u8]);
-    /// Copies bytes into the memory.
+    /// Copies `bytes` into the memory, starting at `address`.
     fn write(&mut self, address: usize, bytes: &[u8]);
 }
 

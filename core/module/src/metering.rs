@@ -12,7 +12,7 @@ use wasm_encoder::{
 };
 use wasmparser::{Operator, Parser};
 
-/// The indices of the [hooks](Import::hooks), which precede all other functions.
+/// Function index of the hook that reports computation. The [hooks](Import::hooks) are imported before all other functions.
 const WORK_HOOK: u32 = 0;
 const GROW_HOOK: u32 = 1;
 const HOOK_COUNT: u32 = 2;
@@ -25,7 +25,8 @@ pub(crate) struct Counts {
     pub(crate) imports: u32,
 }
 
-/// Rewrites a module that has imports and exports, and empties its [waits for signals](go).
+/// Instruments the module `bytes` to report its computation and memory growth, and replaces the functions at `signal_waits` with
+/// [no-ops](go). The module must have import and export sections.
 pub(crate) fn add(bytes: &[u8], counts: Counts, signal_waits: Vec<u32>) -> Result<Vec<u8>, String> {
     let (mut module, mut metering) =
         (Module::new(), Metering { counts, signal_waits, has_added_globals: false });
@@ -45,14 +46,14 @@ struct Metering {
 type Rewritten<T = ()> = Result<T, Error<&'static str>>;
 
 impl Metering {
-    /// Adds the counter of work, and a global that holds the length of a bulk instruction.
+    /// Appends two globals: the counter of remaining work units, and a temporary for the length operand of a bulk instruction.
     fn add_globals(&mut self, globals: &mut GlobalSection) {
         let integer = GlobalType { val_type: ValType::I32, mutable: true, shared: false };
         globals.global(integer, &ConstExpr::i32_const(0)).global(integer, &ConstExpr::i32_const(0));
         self.has_added_globals = true;
     }
 
-    /// Emits code that charges as many units of work as the instructions in `amount` compute.
+    /// Emits code that subtracts the value computed by `amount` from the work counter, and calls the work hook if the counter becomes negative.
     fn charge(&self, function: &mut Function, amount: &[Instruction<'_>]) {
         let counter = self.counts.globals;
         function.instructions().global_get(counter);
@@ -65,7 +66,7 @@ impl Metering {
         code.global_get(counter).call(WORK_HOOK).global_set(counter).end();
     }
 
-    /// Emits code that charges `length >> shift` units of work, and leaves the length on the stack.
+    /// Emits code that charges `length >> shift` work units, where `length` is the value on top of the stack. The stack is left unchanged.
     fn charge_length(&self, function: &mut Function, shift: i32) {
         let length = self.counts.globals + 1;
         function.instructions().global_set(length).global_get(length);
@@ -83,7 +84,7 @@ impl Reencode for Metering {
         Ok(index.saturating_add(HOOK_COUNT))
     }
 
-    /// Refuses a global that the original module lacks. After the rewriting, that index could name the counter of work.
+    /// Rejects a global index that is out of range in the original module, since it could refer to the work counter that is added.
     fn global_index(&mut self, index: u32) -> Rewritten<u32> {
         if index < self.counts.globals {
             Ok(index)

@@ -6,15 +6,15 @@ use crate::wasi::Import;
 use playground_recording::text::excerpt;
 use wasmparser::{Encoding, ExternalKind, FuncType, Parser, Payload, TypeRef, ValType};
 
-/// The command that makes a module of a Go program.
+/// The shell command that compiles a Go program to a WASI module.
 pub const BUILD_COMMAND: &str = "GOOS=wasip1 GOARCH=wasm go build -o node.wasm .";
-/// The maximum size of a module's file.
+/// Maximum size of a `.wasm` file, in bytes.
 pub const BYTES_MAX: usize = 64 << 20;
 const TABLE_ELEMENTS_MAX: u64 = 1 << 20;
 const WASI: &str = "wasi_snapshot_preview1";
 const THREADS: &str = "it uses threads, which do not run in virtual time. Build it as a native program, and test that with quorum";
 
-/// A module that counts its work, and imports only what a [`Host`](crate::Host) answers.
+/// A WebAssembly module that is instrumented to meter its computation, and imports only functions that [`Host`](crate::Host) provides.
 pub struct Prepared {
     /// The rewritten module, for an engine to compile. It has not been validated.
     pub wasm: Vec<u8>,
@@ -22,19 +22,19 @@ pub struct Prepared {
     pub imports: Vec<Import>,
     /// The initial size of the module's memory, in pages of 64 KiB.
     pub(crate) pages: u64,
-    /// The limit that the module itself sets on its memory.
+    /// The maximum memory size that the module declares, if any, in pages of 64 KiB.
     pub(crate) pages_max: Option<u64>,
 }
 
-/// Returns whether a file begins like WebAssembly.
+/// Returns whether `bytes` starts with the WebAssembly magic number.
 pub fn is_module(bytes: &[u8]) -> bool {
     bytes.starts_with(b"\0asm")
 }
 
-/// Checks a file, and adds the metering.
+/// Checks that `bytes` is a supported WASI module, and instruments it to meter its computation and memory growth.
 ///
 /// # Errors
-/// A text that continues “This can't be tested: ”.
+/// Returns why the module is unsupported, worded to follow “This can't be tested: ”.
 pub fn prepare(bytes: &[u8]) -> Result<Prepared, String> {
     if bytes.len() > BYTES_MAX {
         return Err(format!("it is larger than {} MiB", BYTES_MAX >> 20));
@@ -60,7 +60,7 @@ pub fn prepare(bytes: &[u8]) -> Result<Prepared, String> {
     Ok(Prepared { wasm, imports: Import::hooks().chain(imports).collect(), pages, pages_max })
 }
 
-/// The declarations in the sections that have been read so far.
+/// A module's declarations, such as its types, imports and memory limits, collected while its sections are parsed.
 #[derive(Default)]
 struct Outline {
     types: Vec<FuncType>,
@@ -134,7 +134,7 @@ impl Outline {
     }
 }
 
-/// Returns a type in the notation of [`Import::signature`].
+/// Formats a function type in the notation of [`Import::signature`], such as `il:i` for `(i32, i64) -> i32`.
 fn signature(function: &FuncType) -> String {
     let letter = |own: &ValType| match own {
         ValType::I32 => 'i',

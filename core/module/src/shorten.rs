@@ -10,14 +10,14 @@ use playground_engine::time::{MS, S};
 use playground_maelstrom::check::{Finding, Verdict};
 use playground_maelstrom::harness::Script;
 
-/// Maximum number of runs for shortening one failure.
+/// Maximum number of test runs spent on minimising one failing case.
 const RUNS_MAX: u32 = 400;
-/// Maximum number of work units that the runs for one failure may use together.
+/// Maximum total computation spent on minimising one failing case, in the work units that `metering` counts.
 const WORK_MAX: u64 = 1 << 32;
-/// The limits on the time between two events of a case that shortening tries, in order.
+/// The values to try, in order, as the maximum gap between consecutive events when compressing a failing case's schedule.
 const GAPS_US: [u64; 3] = [100 * MS, S, 6 * S];
 
-/// A smaller case that fails like a seed's run.
+/// The result of minimising a failed run: a smaller test case that fails in the same way.
 pub struct Shortened {
     /// The nodes, operations and faults that remain.
     pub case: Case,
@@ -28,9 +28,9 @@ pub struct Shortened {
 }
 
 impl<E: Engine> Test<'_, E> {
-    /// Shortens the run of a seed, and reports each smaller case. Returns `None` if no smaller case fails.
+    /// Minimises the `failed` run, calling `on_progress` with each smaller case that still fails. Returns `None` if it finds none.
     ///
-    /// If the test is cancelled, the result is the smallest case so far.
+    /// If the test is cancelled, returns the smallest failing case found so far.
     pub async fn shorten(&self, failed: &Run, on_progress: &dyn Fn(&Case)) -> Option<Shortened> {
         let finding = match failed.report.verdict {
             Verdict::Error => None,
@@ -58,10 +58,10 @@ impl<E: Engine> Test<'_, E> {
 
 struct Search<'a, E> {
     test: &'a Test<'a, E>,
-    /// The failure to keep; `None` for a node's error.
+    /// The violation that a smaller case must reproduce, or `None` if the original run ended with a node error.
     finding: Option<&'a Finding>,
     on_progress: &'a dyn Fn(&Case),
-    /// The smallest case so far, which still fails.
+    /// The smallest failing test case found so far.
     case: Case,
     /// The run of `case`; `None` until a smaller case has failed.
     run: Option<Run>,
@@ -70,7 +70,7 @@ struct Search<'a, E> {
 }
 
 impl<E: Engine> Search<'_, E> {
-    /// Tries only the operations that the finding names, and then all operations up to the last named one.
+    /// Tries two quick reductions: keeping only the operations cited as evidence of the failure, and dropping those after the last cited one.
     async fn try_evidence(&mut self) {
         let Some(evidence) = self.finding.and_then(|own| own.evidence.as_ref()) else { return };
         let named = &evidence.operations;
@@ -92,7 +92,7 @@ impl<E: Engine> Search<'_, E> {
         }
     }
 
-    /// Removes the items of one of the case's lists that the failure does not need.
+    /// Uses delta debugging to remove the items that are not needed to reproduce the failure. `list` selects the operations or the faults.
     async fn remove_items<T>(&mut self, list: fn(&mut Script) -> &mut Vec<T>) {
         let mut removals = DeltaDebugging::new(list(&mut self.case.script).len());
         while let Some(range) = removals.proposal() {

@@ -11,65 +11,65 @@ use serde::{Deserialize, Serialize};
 
 /// How many seeds are tested, unless the user says otherwise.
 pub const DEFAULT_SEED_COUNT: u64 = 100;
-/// The warning in each recording of a module.
+/// A warning about the limitations of virtual time, added to the recording of every module test.
 pub const NOTICE: &str = "This test ran in virtual time, where goroutines are never preempted and computing takes no time. \
     It cannot find data races or slow code: for those, also test the native program.";
 const NODES_MAX: usize = 100;
-/// The maximum memory of one node, and of all nodes together.
+/// Maximum linear memory of one node, in bytes.
 const NODE_BYTES_MAX: u64 = 256 << 20;
 const CLUSTER_BYTES_MAX: u64 = 2 << 30;
 
-/// A module with the options of its test.
+/// Everything needed to test a WebAssembly module: the module, its engine, the test options and callbacks.
 pub struct Test<'a, E> {
-    /// The module.
+    /// The instrumented module under test.
     pub module: &'a Prepared,
-    /// The compiled module.
+    /// The engine that has compiled `module`.
     pub engine: &'a E,
-    /// The options. Their seed is ignored.
+    /// The harness options. The seed in them is ignored, because each run supplies its own.
     pub options: &'a Options,
-    /// The program's arguments.
+    /// The command-line arguments passed to each node's process.
     pub arguments: &'a [String],
-    /// Whether to interrupt the current run.
+    /// Polled during a run; returning `true` interrupts the run.
     pub is_cancelled: &'a dyn Fn() -> bool,
-    /// Called with the lines that the options ask to be logged.
+    /// Called with each log line that `options` enables, such as sent messages or the nodes' standard error.
     pub log: &'a dyn Fn(&str),
-    /// Called with each virtual second that a run reaches.
+    /// Called with the elapsed virtual time in seconds, whenever a run enters a new second.
     pub on_second: &'a dyn Fn(u64),
 }
 
-/// One run, judged.
+/// The result of one test run: its recording and the checker's report.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Run {
-    /// What happened.
+    /// The operations, messages, faults and logs of the run.
     pub recording: Recording,
-    /// The verdict.
+    /// The checker's verdict and findings for `recording`.
     pub report: Report,
-    /// The units of work that all nodes have done.
+    /// The total computation of all nodes, in the work units that `metering` counts.
     pub(crate) work: u64,
 }
 
 impl Run {
-    /// Returns whether the verdict is valid. A test of many seeds stops at any other verdict.
+    /// Returns whether the verdict is `Verdict::Valid`. A test of several seeds stops at the first run for which it is not.
     pub fn is_valid(&self) -> bool {
         self.report.verdict == Verdict::Valid
     }
 }
 
 impl<E: Engine> Test<'_, E> {
-    /// Runs the test with a seed.
+    /// Runs the test once with `seed`, and checks the result.
     ///
     /// # Errors
-    /// Why the test cannot be run, as a clause.
+    /// Returns the reason, as a sentence fragment, if the test could not be run.
     pub async fn run_seed(&self, seed: u64) -> Result<Run, String> {
         let mut options = self.options.clone();
         options.setup.seed = Some(seed);
         self.run(options, &Vec::from_iter(0..self.options.node_names.len() as u32), None).await
     }
 
-    /// Plays a case of this test.
+    /// Replays the nodes, operations and faults of `case`, and checks the result.
     ///
     /// # Errors
-    /// As for [`Self::run_seed`], or the case belongs to another test.
+    /// Fails like [`Self::run_seed`], and also if `case` is incompatible with this test's options.
     pub async fn run_case(&self, case: &Case) -> Result<Run, String> {
         let notice = format!("This is a shortened case with {}, and not the whole test.", case.size());
         let mut run = self.run(case.options(self.options)?, &case.nodes, Some(notice)).await?;

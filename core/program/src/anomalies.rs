@@ -6,7 +6,8 @@ use crate::protocol::Interpreted;
 use playground_engine::protocol::Observation;
 use serde_json::Value as Json;
 
-/// Describes the anomaly at `index`, if `step` shows that anomaly. If the program's detector fails, returns the error's text.
+/// Runs the `detect` function of the program's anomaly at `index` on `step`.
+/// Returns a description of what it found, an error message if it failed, or `None` if it found nothing.
 pub(crate) fn occurrence(step: &Observation<'_, Interpreted>, index: usize) -> Option<String> {
     let Interpreted { program, roster, .. } = step.protocol;
     let (definition, clients) = (program.definition, &step.ghost.clients);

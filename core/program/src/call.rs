@@ -25,7 +25,7 @@ const CACHE_BYTES_MAX: usize = 16 << 20;
 pub(crate) const DATA_BYTES_MAX: usize = 64 << 10;
 /// The [missing input](Handled::missing_input) of a handler that reads its clock.
 pub(crate) const CLOCK: u32 = 0;
-/// The value of [`Handled::missing_input`] when a handler uses a [hidden id](crate::call_ids).
+/// The value of [`Handled::missing_input`] when a handler reads a call id that was [removed from its input](crate::call_ids).
 pub(crate) const CALL_IDS: u32 = u32::MAX;
 /// Longer new values are left out of a step's sentence.
 const SUMMARY_BYTES_MAX: usize = 80;
@@ -101,7 +101,8 @@ pub(crate) fn call<T: Any + Send + Sync>(
     Ok(result?.downcast().expect("an input is always read as the same type"))
 }
 
-/// Calls the program's function at `path` with the arguments of a property. The keys of the object `more` are added to the run.
+/// Calls the function at `path` in the program's default export, passing it `nodes` and `run` as for a property.
+/// `seen` is the JSON from which these arguments are built, and `more` is a JSON object with extra fields for `run`.
 pub(crate) fn query(
     program: &'static Program,
     path: &[&str],
@@ -111,7 +112,7 @@ pub(crate) fn query(
     call_for_json(program, format!("query [{},{seen},{more}]", Json::from(path)))
 }
 
-/// Returns a program's output for an input, parsed.
+/// Calls `program` with `input`, and parses its output as JSON. The result is cached.
 pub(crate) fn call_for_json(program: &'static Program, input: String) -> Result<Arc<Json>, ProgramError> {
     call(program, input, |output| {
         serde_json::from_str(output).map_err(|_| "a text is not valid Unicode".into())
@@ -122,26 +123,27 @@ pub(crate) fn call_for_json(program: &'static Program, input: String) -> Result<
 #[derive(Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub(crate) struct Handled {
-    /// The runtime's input, with which the call can be repeated.
+    /// The text that was passed to the JavaScript runtime, kept so that the handler call can be repeated.
     #[serde(skip)]
     pub(crate) input: String,
-    /// The input that the handler needs to finish: [`CLOCK`], [`CALL_IDS`], or the number of options of a random choice.
+    /// Set if the handler stopped early because it needs another input: [`CLOCK`] for the time, [`CALL_IDS`] for the message's real ids,
+    /// or any other `n` for a random choice among `n` options.
     pub(crate) missing_input: Option<u32>,
-    /// The receiver, the type and the JSON of each message. The JSON may have a [placeholder](crate::call_ids).
+    /// The sent messages, as `(receiver, type, JSON)`. The JSON may contain a [placeholder](crate::call_ids) for a call id.
     pub(crate) sent: Vec<(String, String, String)>,
     pub(crate) timers: Vec<TimerRequest>,
     /// Number of times that the handler has used `node.call`.
     pub(crate) call_count: u64,
-    /// The JSON of the key of the timer that has fired, or of the call that has timed out.
+    /// The argument of a timer or timeout handler, as JSON: the key of the timer that fired, or the `node.call` that timed out.
     pub(crate) given: Option<String>,
-    /// The JSON of the context of the call that the received message answers.
+    /// If the handled message is a reply to a `node.call`: the context that was passed to that call, as JSON.
     pub(crate) context: Option<String>,
-    /// Whether the handler was skipped, because the message answers a call that has ended.
+    /// Whether the handler was skipped, because the message is a reply to a `node.call` that is no longer pending.
     pub(crate) is_late_reply: bool,
     pub(crate) logs: Vec<String>,
     /// The text, section and weight of each call of `node.why`.
     whys: Vec<(String, String, String)>,
-    /// The entries of `whys` as rules, each with the rest of its sentence.
+    /// The handler's `node.why` explanations, each as a sentence template and the text that completes the sentence.
     #[serde(skip)]
     pub(crate) reasons: Vec<(&'static Wording, Arc<str>)>,
     /// The exception that the handler has thrown, if any. Such a handler has no effect except its logs.
@@ -149,7 +151,7 @@ pub(crate) struct Handled {
     /// The new state: a line of JSON for each field.
     #[serde(skip)]
     pub(crate) fields: Arc<str>,
-    /// Hash of the names of the changed fields, and of the types of the messages.
+    /// Hash of the names of the state fields that the handler changed, and of the types of the messages that it sent.
     #[serde(skip)]
     pub(crate) effects: u64,
     /// The changed fields, as the end of a sentence.
@@ -158,13 +160,13 @@ pub(crate) struct Handled {
     /// The details of the step, as predicates of sentences.
     #[serde(skip)]
     pub(crate) reports: Vec<Arc<str>>,
-    /// Whether the handler has changed no field, logged nothing, and told no client anything, like most heartbeats.
+    /// Whether the handler changed no state, logged nothing and sent nothing to a client, as is typical of heartbeats.
     #[serde(skip)]
     pub(crate) is_routine: bool,
 }
 
 impl Handled {
-    /// Reads the output of a handler that began with the fields `before`.
+    /// Parses and validates a handler's `output`. `before` is the node's previous state, with the JSON of one field on each line.
     pub(crate) fn read(program: &Program, before: &str, output: &str) -> Result<Self, String> {
         let (effects, fields) = output.split_once('\n').unwrap_or((output, ""));
         let handled: Self =
@@ -229,7 +231,7 @@ impl Handled {
     }
 }
 
-/// Returns a new value as one short line. A long value begins shortly before its first difference from `old`.
+/// Formats `new` as one short line. If it shares a long prefix with `old`, its start is replaced by `…`, so that the change is visible.
 fn from_difference(old: &str, new: &str) -> String {
     let (old, new) = (&*readable(old), &*readable(new));
     let same_chars = old.chars().zip(new.chars()).take_while(|(old, new)| old == new).count();

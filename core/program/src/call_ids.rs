@@ -8,10 +8,10 @@ use serde::Deserialize;
 use serde_json::value::RawValue;
 use std::borrow::Cow;
 
-/// The prefix of a placeholder. The number of the handler's call follows, or 0 for the id of the received message.
+/// The prefix of a placeholder for a call id. It is followed by `n` for the handler's nth `node.call`, or by 0 for the received message's id.
 const PLACEHOLDER: &str = "\u{fdd0}#";
 
-/// The ids of calls in a message, as slices of its JSON, without their quotes.
+/// The call ids in a message's `msg_id` and `in_reply_to` fields, as unquoted slices of the message's JSON.
 #[derive(Default, Clone, Copy)]
 pub(crate) struct MessageIds<'a> {
     pub(crate) msg_id: Option<&'a str>,
@@ -38,7 +38,7 @@ impl<'a> MessageIds<'a> {
         }
     }
 
-    /// Returns `json` with each id emptied, and the names of the emptied fields. The ids must be slices of `json`.
+    /// Returns `json` with these ids replaced by empty strings, and the names of the affected fields. `self` must borrow from `json`.
     pub(crate) fn hide(self, json: &'a str) -> (Cow<'a, str>, Vec<&'static str>) {
         let mut ids = [("msg_id", self.msg_id), ("in_reply_to", self.in_reply_to)];
         // Removing the later id first leaves the earlier one in its place.
@@ -56,13 +56,13 @@ impl<'a> MessageIds<'a> {
     }
 }
 
-/// The ids for which the placeholders of one step stand.
+/// The data needed to replace the placeholders in a handler's output with real call ids, such as `n1#17`.
 pub(crate) struct Placeholders<'a> {
-    /// The name of the node.
+    /// The name of the node that ran the handler, which is the prefix of its call ids.
     pub(crate) node: &'a str,
-    /// The number of the node's calls before this step.
+    /// How many times the node used `node.call` before this step.
     pub(crate) call_count: u64,
-    /// The id of the call that the node has received.
+    /// The `msg_id` of the message being handled, if it is a call id.
     pub(crate) received: Option<&'a str>,
 }
 

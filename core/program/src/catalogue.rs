@@ -13,35 +13,35 @@ use playground_engine::internal::{ProgramSource, RunText, SOURCE_BYTES_MAX};
 use playground_engine::script::ScriptError;
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
-/// Finds protocols by their slugs.
+/// The available protocols, in Rust or JavaScript, which can be looked up by slug, such as `raft`.
 #[derive(Clone, Copy)]
 pub struct Catalogue {
-    /// The protocols in Rust.
+    /// The protocols that are implemented in Rust.
     pub protocols: &'static [Entry],
     programs: Option<&'static Programs>,
 }
 
 impl Catalogue {
-    /// Creates a catalogue that has no programs, and can load none.
+    /// Creates a catalogue with only the Rust `protocols`. It cannot load JavaScript programs.
     pub const fn without_programs(protocols: &'static [Entry]) -> Self {
         Self { protocols, programs: None }
     }
 
-    /// Creates a catalogue of protocols and programs.
+    /// Creates a catalogue with the Rust `protocols` and the JavaScript `programs`.
     pub const fn new(protocols: &'static [Entry], programs: &'static Programs) -> Self {
         Self { protocols, programs: Some(programs) }
     }
 
-    /// Returns the protocols in Rust, and then the built-in programs whose sources have been added.
+    /// Returns the Rust protocols, followed by those built-in JavaScript programs that can currently be loaded.
     pub fn all(self) -> impl Iterator<Item = &'static Entry> {
         let programs = PROGRAM_NAMES.iter().filter_map(move |(slug, _)| self.find(slug).ok());
         self.protocols.iter().chain(programs)
     }
 
-    /// Returns the protocol with a slug. A program is loaded on its first use.
+    /// Looks up a protocol by `slug`. A JavaScript program is loaded on first use.
     ///
     /// # Errors
-    /// There is no such protocol, or it is a program that cannot be loaded.
+    /// Fails if there is no such protocol, or if it is a program that cannot be loaded.
     pub fn find(self, slug: &str) -> Result<&'static Entry, OpenError> {
         if let Some(entry) = self.protocols.iter().find(|entry| entry.meta.slug == slug) {
             return Ok(entry);
@@ -56,7 +56,7 @@ impl Catalogue {
         Ok(&programs.load(source).map_err(why)?.entry)
     }
 
-    /// Parses a run text, whose protocol may be a program.
+    /// Parses `text` in the run language, looking up its protocol in this catalogue.
     ///
     /// # Errors
     /// Returns the first error, with its line and column.
@@ -64,18 +64,18 @@ impl Catalogue {
         RunText::parse(&|slug| self.find(slug), text, None)
     }
 
-    /// Returns the program with a slug, if its source is known and valid.
+    /// Looks up a JavaScript program by `slug`. Returns `None` if there is no such program, or it cannot be loaded.
     pub fn program(self, slug: &str) -> Option<&'static Program> {
         Program::of(self.find(slug).ok()?)
     }
 
-    /// Loads a user's program. A byte order mark and the kind of line ends make no difference.
+    /// Loads a user's program from `source`, ignoring a byte order mark and differences in line endings.
     ///
     /// # Errors
-    /// The source is too long, cannot be evaluated, or declares something invalid.
+    /// Fails if the source is too long, cannot be evaluated, or declares something invalid.
     ///
     /// # Panics
-    /// If there is no interpreter, which is no mistake of the program. [`Self::require_interpreter`] checks that.
+    /// Panics if there is no interpreter, since that is not the program's fault. Check first with [`Self::require_interpreter`].
     pub fn load(self, source: &str) -> Result<&'static Program, ProgramError> {
         let too_long = || ProgramError::new(format!("a program has at most {} KiB", SOURCE_BYTES_MAX >> 10));
         let source = ProgramSource::add(source).ok_or_else(too_long)?;
@@ -96,10 +96,10 @@ impl Catalogue {
     }
 }
 
-/// An interpreter, the sources of the built-in programs, and the programs that have been loaded.
+/// A registry of JavaScript programs. It holds the interpreter, the built-in programs' sources, and the programs loaded so far.
 #[derive(Default)]
 pub struct Programs {
-    /// The interpreter, and the template for each program's entry.
+    /// The interpreter, and the `Entry` that serves as a template for each loaded program's own `Entry`.
     interpreter: OnceLock<(Interpreter, Entry)>,
     contents: Mutex<Contents>,
 }
@@ -108,7 +108,7 @@ pub struct Programs {
 struct Contents {
     built_in: Vec<&'static ProgramSource>,
     loaded: Vec<&'static Program>,
-    /// Whether something has asked for the interpreter or a built-in source that is not there.
+    /// Whether a lookup has failed because the interpreter or a built-in program's source has not been downloaded yet.
     needs_download: bool,
 }
 
@@ -124,7 +124,7 @@ impl Programs {
         _ = self.interpreter.set((interpreter, Entry::of::<Interpreted>()));
     }
 
-    /// Like [`Self::set_interpreter`], but links no model checker.
+    /// Like [`Self::set_interpreter`], but without support for model checking, so that the checker's code can be left out of the binary.
     pub fn set_interpreter_without_checker(&self, interpreter: Interpreter) {
         _ = self.interpreter.set((interpreter, Entry::without_checker::<Interpreted>()));
     }
@@ -134,7 +134,7 @@ impl Programs {
         self.interpreter.get().is_some()
     }
 
-    /// Adds the source of a built-in program, or that of a user's program under its hash.
+    /// Registers `text` as the source of the built-in program `slug`. For any other `slug`, registers it as a user's program, keyed by its hash.
     pub fn add_source(&self, slug: &str, text: &str) {
         if !is_built_in_program(slug) {
             ProgramSource::add(text);
@@ -143,19 +143,19 @@ impl Programs {
         }
     }
 
-    /// Returns the source of the program with a slug.
+    /// Returns the source of the built-in or user program `slug`, if it has been registered.
     pub fn source(&self, slug: &str) -> Option<&'static ProgramSource> {
         let built_in = self.contents().built_in.iter().copied().find(|source| source.slug == slug);
         built_in.or_else(|| ProgramSource::find(slug))
     }
 
-    /// Returns the sources of the built-in programs, and then those of users.
+    /// Returns all registered sources: first the built-in programs, then users' programs.
     pub fn sources(&self) -> Vec<&'static ProgramSource> {
         [self.contents().built_in.clone(), ProgramSource::all()].concat()
     }
 
-    /// Runs `work`, and returns `None` if the work needed the interpreter or a built-in source that is not downloaded yet.
-    /// The work's result would then blame the user's input. A front end downloads the missing files, and repeats the work.
+    /// Runs `work` and returns its result, or `None` if it needed the interpreter or a built-in source that is not downloaded yet.
+    /// That result is discarded because it would wrongly blame the user's input. The caller should download the missing files and retry.
     pub fn if_downloaded<T>(&self, work: impl FnOnce() -> T) -> Option<T> {
         self.contents().needs_download = false;
         let result = work();

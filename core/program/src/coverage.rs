@@ -8,7 +8,7 @@ use playground_engine::fingerprint::Fingerprint;
 use playground_engine::internal::ProgramCoverage;
 use playground_engine::prelude::*;
 
-/// Returns the coverage of the last handler that `actor` has run; `None` if the node is down or has run no handler.
+/// Returns coverage data, used to guide searches, for the last handler that `actor` ran. `None` if the node is down or has run no handler.
 pub(crate) fn of(
     program: &'static Program,
     nodes: &Nodes<Interpreted>,

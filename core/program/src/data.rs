@@ -7,7 +7,7 @@ const TAG_START: char = '\u{fdd0}';
 const SET_TAG: &str = "\u{fdd0}Set";
 const MAP_TAG: &str = "\u{fdd0}Map";
 
-/// Parses JSON, with an array for each set and an object for each map; `None` if a text in it is not valid Unicode.
+/// Parses `json`, converting encoded JavaScript `Set`s to arrays and `Map`s to objects. Returns `None` if a string is not valid Unicode.
 pub(crate) fn parse(json: &str) -> Option<Json> {
     let mut value = serde_json::from_str(json).ok()?;
     if has_tags(json) {
@@ -16,12 +16,12 @@ pub(crate) fn parse(json: &str) -> Option<Json> {
     Some(value)
 }
 
-/// Returns whether JSON has a set or a map.
+/// Returns whether `json` contains the tag character that marks an encoded JavaScript `Set` or `Map`.
 pub(crate) fn has_tags(json: &str) -> bool {
     json.contains(TAG_START)
 }
 
-/// Returns a text in which each set is written as `Set [1,2]`, and each map as `Map [["a",1]]`.
+/// Rewrites the encoded JavaScript sets and maps in `text` for display, as `Set [1,2]` and `Map [["a",1]]`.
 pub(crate) fn readable(text: &str) -> Cow<'_, str> {
     if !has_tags(text) {
         return text.into();

@@ -16,20 +16,20 @@ use std::sync::{Mutex, PoisonError};
 /// The id of the rule for each detail of a step: its message, a logged line, a long value, or a reply to a client.
 pub const REPORT_RULE: &str = "report";
 
-/// Maximum number of distinct sections that reasons cite. The rule for each section is leaked.
+/// Maximum number of distinct `Wording`s created for the citations in `node.why` calls. It is bounded because each one is leaked.
 const REASONS_MAX: usize = 1_000;
 
 /// One of a program's handlers.
 pub(crate) struct Handler {
-    /// `on`, `timers`, `timeouts`, or empty for `start`.
+    /// The program key under which the handler is declared: `on`, `timers` or `timeouts`. Empty for the `start` handler.
     pub(crate) group: &'static str,
     pub(crate) name: &'static str,
     /// The display name of the handler's timer.
     pub(crate) label: &'static str,
     pub(crate) line: u32,
-    /// The rule that names the handler. The rule's id is the handler's path, such as `on.ping`.
+    /// The template of the explanation “n1 runs on.ping”. Its id is the handler's path, here `on.ping`.
     pub(crate) runs: Wording,
-    /// Like `runs`, for a routine step, which playback may skip.
+    /// The same template as `runs`, but with background weight, for unimportant steps that playback may skip.
     pub(crate) runs_routinely: Wording,
     /// The rule with the id [`REPORT_RULE`].
     pub(crate) reports: Wording,
@@ -91,7 +91,7 @@ pub(crate) fn meta(slug: &'static str, definition: &'static Definition) -> Meta 
     }
 }
 
-/// Returns the program's scenarios, or else a scenario without faults that makes each request of the workload.
+/// Returns the program's scenarios. If it declares none, generates a fault-free scenario that sends each kind of request once.
 pub(crate) fn scenarios(definition: &'static Definition) -> &'static [Scenario] {
     if !definition.scenarios.is_empty() {
         return &definition.scenarios;

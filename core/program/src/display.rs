@@ -8,14 +8,14 @@ use serde_json::Value as Json;
 use std::collections::BTreeSet;
 use std::sync::Mutex;
 
-/// The fields of a message that only route it.
+/// The names of the message fields that are used for routing and dispatch, as opposed to the payload.
 pub(crate) const ENVELOPE: [&str; 4] = ["type", "src", "msg_id", "in_reply_to"];
-/// Maximum number of distinct field names of messages that become labels. Each label is leaked.
+/// Maximum number of distinct message field names that are interned as labels. It is bounded because each one is leaked.
 const LABELS_MAX: usize = 10_000;
 /// Maximum length of a list or object that a message's summary shows in full, in characters.
 const NESTED_CHARS_MAX: usize = 16;
 
-/// Returns the fields of a message, without its type.
+/// Converts a message's JSON to labelled values for display, omitting its `type` field.
 pub(crate) fn message(json: &str, roster: &[Member]) -> Vec<Fact> {
     let facts = data::parse(json).and_then(|body| {
         let others = body.as_object()?.iter().filter(|(name, _)| *name != "type");
@@ -24,7 +24,8 @@ pub(crate) fn message(json: &str, roster: &[Member]) -> Vec<Fact> {
     facts.unwrap_or_else(|| vec![Fact::new("content", one_line(json))])
 }
 
-/// Returns the fields of a message in brief, without empty lists. Commas separate only fields, since a label breaks its lines there.
+/// Summarises a message's fields in one line, omitting `type` and empty lists, and abbreviating long lists and objects.
+/// `, ` occurs only between fields, because message labels wrap there.
 pub(crate) fn summary(json: &str, roster: &[Member]) -> String {
     data::parse(json).map_or_else(|| one_line(json), |body| summary_without(&body, &["type"], roster))
 }
@@ -56,7 +57,7 @@ pub(crate) fn label(name: &str) -> Option<&'static str> {
     labels.get(&*name).copied()
 }
 
-/// Converts JSON to a phrase. Numbers and nodes keep their types, so that conditions can compare them.
+/// Converts `value` to a displayable `Phrase`. Numbers and node names become typed values instead of text, so conditions can compare them.
 pub(crate) fn phrase(value: &Json, roster: &[Member]) -> Phrase {
     match value {
         Json::Number(number) => match (number.as_i64(), number.as_f64()) {

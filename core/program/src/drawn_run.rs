@@ -12,7 +12,8 @@ use playground_engine::view::Status;
 use serde_json::Value as Json;
 use std::sync::Arc;
 
-/// Calls the program's function at `path` with the nodes and the run. The run has steps, messages and crashes only if `sees_past`.
+/// Calls the program's drawing function at `path` with the arguments `nodes` and `run`.
+/// `run.steps`, `run.messages` and `run.crashes` are empty unless `sees_past` is true.
 pub(crate) fn query(
     protocol: &Interpreted,
     past: &Past<'_, Interpreted>,

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
-/// Maximum length of a text from a program, in characters. Longer texts are truncated.
+/// Maximum length of a displayed string that a program has produced, such as an error message, in characters. Longer ones are truncated.
 const TEXT_CHARS_MAX: usize = 300;
 /// What QuickJS calls the program's source in a stack trace.
 const SOURCE_NAME: &str = "<input>:";
@@ -25,7 +25,7 @@ impl ProgramError {
         Self { line: None, text: text.into() }
     }
 
-    /// Adds the name of the function in which the error happened. The function's `line` is used if the error has no line.
+    /// Prefixes the message with the `name` of the function that failed, and uses `line` if the error has no line number yet.
     pub(crate) fn within(self, name: &str, line: Option<u32>) -> Self {
         Self { line: self.line.or(line), text: format!("{name} fails: {}", self.text) }
     }

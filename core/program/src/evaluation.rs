@@ -17,7 +17,7 @@ pub(crate) enum Trigger<'a> {
     Start,
     /// A message, with its sender and its JSON.
     Message(&'a str, &'a str),
-    /// A timer, with its [slot](Timer::slot).
+    /// A timer has fired. The value is its [slot number](Timer::slot), or 0 for a timer without a key.
     Timer(u16),
 }
 
@@ -29,27 +29,28 @@ impl<'a> Trigger<'a> {
 
 /// The result of a handler in one step.
 pub(crate) struct Evaluation<'a> {
-    /// The handler's output, which all steps with the same input share.
+    /// The handler's output. It is cached, and shared by all steps with the same input.
     pub(crate) handled: Arc<Handled>,
-    /// The ids that replace the placeholders in the sent messages.
+    /// The data needed to replace the placeholders in the sent messages with real call ids.
     pub(crate) placeholders: Placeholders<'a>,
-    /// The node's keyed timers and open calls afterwards.
+    /// The node's keyed timers and unanswered `node.call`s after the handler has run.
     pub(crate) pending: Pending,
     pub(crate) timers: Vec<TimerChange>,
 }
 
-/// Sets or clears one of the simulator's timers.
+/// An instruction to set or clear one of the simulator's timers.
 #[derive(Clone, Copy)]
 pub(crate) struct TimerChange {
     pub(crate) timer: Timer,
     /// Minimum and maximum delay, in microseconds; `None` to clear the timer.
     pub(crate) delay_us: Option<(u64, u64)>,
-    /// Index in [`Handled::timers`] of the request for this change; `None` if a reply has ended a call.
+    /// Index in [`Handled::timers`] of the request that caused this change, or `None` if a reply is cancelling the timeout of a `node.call`.
     pub(crate) request: Option<usize>,
 }
 
 impl Interpreted {
-    /// Calls a handler again and again, with one more answer each time, until it has no [missing input](Handled::missing_input).
+    /// Runs `handler` to completion. Whenever it stops for a [missing input](Handled::missing_input), reruns it with that input added.
+    /// `answer` supplies clock readings and random choices.
     pub(crate) fn evaluate<'a>(
         &'a self,
         node: NodeId,
@@ -104,10 +105,10 @@ impl Interpreted {
         })
     }
 
-    /// Removes the keyed timer that has fired, or the call that a message answers.
+    /// Removes from `pending` the keyed timer that fired, or the `node.call` that the message replies to.
     ///
-    /// Returns the JSON of the handler's arguments after the node and the message, which is `null` for a reply to a call that has
-    /// ended. For a reply to an open call, also returns the change that clears the call's timeout.
+    /// Returns the handler's extra arguments (those after the node and the message) as a JSON array, or `null` for a reply to a call that
+    /// is no longer pending. For a reply to a pending call, also returns the change that cancels its timeout.
     fn take_arguments(
         &self,
         pending: &mut Pending,
@@ -131,7 +132,7 @@ impl Interpreted {
         Ok((arguments, Some(TimerChange { timer, delay_us: None, request: None })))
     }
 
-    /// Returns the index and the path of a timer's handler.
+    /// Looks up a timer handler by `path`, such as `timers.retry`. Returns its index, and the same path as a `'static` string.
     fn timer_handler(&self, path: &str) -> Result<(u8, &'static str), ProgramError> {
         let paths = self.program.timers.iter().map(|handler| handler.runs.id);
         let found = (0..=u8::MAX).zip(paths).find(|(_, own)| *own == path);

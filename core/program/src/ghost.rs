@@ -16,11 +16,12 @@ use serde_json::Value as Json;
 use std::borrow::Cow;
 use std::sync::Arc;
 
-/// The state that is kept beside the nodes for the checks: the results of properties, and the clients' calls.
+/// State that exists only for checking a run: the results of the program's properties, and the history of client requests.
 #[derive(Debug, Clone, Default, Hash)]
 pub(crate) struct Ghost {
-    /// The JSON that the properties have seen last. The properties are called again only when this JSON changes. The JSON lacks the
-    /// spans, which change only with the calls. `clients` hashes the spans, so the model checker keeps orders apart.
+    /// The JSON input of the last evaluation of the properties. They are evaluated again only when this input changes.
+    /// It omits the order of requests and replies (`Clients::spans`), which changes only when the calls in it do.
+    /// That order is part of the hash of `clients`, so the model checker still distinguishes states that differ only in it.
     seen: Arc<str>,
     /// The results of the “always” and then the “sometimes” properties.
     results: Arc<Vec<Evaluated>>,
@@ -30,7 +31,7 @@ pub(crate) struct Ghost {
     error: Option<ProgramError>,
     /// What is wrong with the first “eventually” property that did not hold although the run had settled.
     pub(crate) unmet: Option<String>,
-    /// Index of the unmet property among all properties.
+    /// Index, among all of the program's properties, of the failed `eventually` property that `unmet` describes.
     pub(crate) unmet_index: Shown<Option<usize>>,
     pub(crate) clients: Clients,
 }
@@ -39,7 +40,7 @@ pub(crate) struct Ghost {
 #[derive(Debug, Clone, Hash)]
 struct Evaluated {
     verdict: Verdict,
-    /// The JSON of the property's memory after the call.
+    /// The property's `memory` object after this evaluation, as JSON. A property uses it to keep data between evaluations.
     memory: String,
 }
 
@@ -77,12 +78,12 @@ impl Ghost {
         }
     }
 
-    /// Returns the error that has stopped a node, or else a property's error.
+    /// Returns the error of the first running node whose handler has failed, or else the error from evaluating a property, if any.
     pub(crate) fn error<'a>(&'a self, nodes: &'a Nodes<Interpreted>) -> Option<&'a ProgramError> {
         nodes.up().find_map(|(_, state)| state.error.as_ref()).or(self.error.as_ref())
     }
 
-    /// Returns the JSON of the memory with which the property at `index` is called next.
+    /// Returns the JSON of the `memory` object, in which the property at `index` keeps data between evaluations. Initially `{}`.
     pub(crate) fn memory(&self, index: usize) -> &str {
         self.results.get(index).map_or("{}", |own| &own.memory)
     }
@@ -95,18 +96,20 @@ impl Ghost {
         self.results.get(index).map_or(Ok(()), |own| own.verdict.clone())
     }
 
-    /// Returns the setup, the names of the fields, the nodes, the calls, the times of a timed program and the spans, as JSON.
+    /// Serialises the input of the program's properties as JSON: the run's configuration, the state field names, the nodes and, where
+    /// enabled, the client calls, the times, and the order of requests and replies.
     pub(crate) fn what_properties_see(&self, protocol: &Interpreted, nodes: &Nodes<Interpreted>) -> String {
         let definition = protocol.program.definition;
         self.with_spans(definition, &self.to_json(protocol, nodes, definition.spec_state.as_deref()))
     }
 
-    /// Like [`Self::what_properties_see`], but without the spans, and including the fields that no spec declares.
+    /// Serialises the input of the program's drawing functions as JSON. Unlike [`Self::what_properties_see`], it omits the order of
+    /// requests and replies, and includes all state fields, even those that a lab does not declare.
     pub(crate) fn what_pictures_see(&self, protocol: &Interpreted, nodes: &Nodes<Interpreted>) -> String {
         self.to_json(protocol, nodes, None)
     }
 
-    /// Appends the order of requests and replies to a result of [`Self::to_json`] that has calls.
+    /// Appends the order of client requests and replies to `seen`, a JSON array from [`Self::to_json`], if properties can read client calls.
     fn with_spans(&self, definition: &Definition, seen: &str) -> String {
         let Some(items) = seen.strip_suffix(']').filter(|_| has_calls(definition)) else {
             return seen.into();
@@ -150,12 +153,12 @@ impl Ghost {
     }
 }
 
-/// Returns whether a program's properties can read the calls.
+/// Returns whether the program's properties have access to the history of client requests and replies.
 pub(crate) const fn has_calls(definition: &Definition) -> bool {
     definition.sees_calls || matches!(definition.workload, Some(Workload::Own(_)))
 }
 
-/// Returns the true time and the error of each clock, as JSON.
+/// Returns a JSON object with the simulator's current time, and the offset of each node's clock from it, in milliseconds.
 fn times(nodes: &Nodes<Interpreted>) -> String {
     let errors = nodes.iter().map(|(id, _)| (nodes.say(id), nodes.clock_error_us(id) as f64 / 1e3));
     let (now, errors) = (milliseconds(nodes.now().unwrap_or(Time(0))), Json::from_iter(errors));
@@ -186,7 +189,8 @@ fn observed_step<'a>(
     }
 }
 
-/// Calls one property for each memory, starting at index `first`. Also returns the first error. A property that throws does not hold.
+/// Evaluates `memories.len()` consecutive properties from index `first` on the input `seen`, giving each its saved `memory` object.
+/// Returns their results and the first error. A property that throws counts as failed.
 fn evaluate(
     program: &'static Program,
     first: usize,

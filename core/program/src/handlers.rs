@@ -12,7 +12,7 @@ use playground_engine::prelude::*;
 use playground_engine::rule::Wording;
 use std::sync::Arc;
 
-/// A node that sends while more events than this are scheduled has flooded the network.
+/// Limit on the simulator's event queue, to detect message floods. A handler fails if it sends while more events than this are queued.
 const SCHEDULED_MAX: usize = 10_000;
 
 static STOPS: Wording = wording("stop", "{me} has stopped: ", "the program");
@@ -20,7 +20,7 @@ static IGNORES_REPLY: Wording =
     wording("ignore", "{me} ignores a reply to a call that has ended: ", "the program");
 
 impl Interpreted {
-    /// Runs a handler, unless the node has stopped.
+    /// Runs `handler` and applies its effects, unless an earlier error has stopped the node.
     pub(crate) fn run(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -72,7 +72,8 @@ impl Interpreted {
         }
     }
 
-    /// Records a handler's reasons. If a faulty variant has changed the step's effects, the reasons are attributed to that variant.
+    /// Records the handler's `node.why` explanations for this step.
+    /// They are attributed to a faulty variant if rerunning the handler without faulty variants gives different effects.
     fn give_reasons(&self, ctx: &mut Ctx<'_, Self>, state: &State, handled: &Handled) {
         let is_faulty =
             self.correct_setup.as_ref().filter(|_| !handled.reasons.is_empty()).is_some_and(|setup| {

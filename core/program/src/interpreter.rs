@@ -7,9 +7,10 @@ pub const MEMORY_BYTES_MAX: usize = 64 << 20;
 /// How often QuickJS may ask whether to stop one call. It asks after every 10,000 jumps and function calls.
 pub const POLLS_MAX: u32 = 100;
 
-/// A script that evaluates to a factory. Called with [`math`], the factory returns the function behind an [`Interpreter`].
+/// The source of the JavaScript runtime that loads and runs programs.
 ///
-/// The page and the npm package get the same text with their interpreter, from `xtask/src/bundle.rs`.
+/// It evaluates to a function that takes [`math`], and returns the entry point that an [`Interpreter`] calls.
+/// `xtask/src/bundle.rs` bundles the same source with the interpreter of the page and the npm package.
 pub const RUNTIME: &str = concat!(
     "(() => { 'use strict';",
     include_str!("../runtime/console.js"),
@@ -28,18 +29,18 @@ pub const RUNTIME: &str = concat!(
     "return start; })()",
 );
 
-/// Passes a text to the runtime, and returns its answer.
+/// A function that passes a request string to the JavaScript runtime, and returns the response.
 ///
-/// Behind this function is an instance of QuickJS for each thread, which has evaluated [`RUNTIME`] and has no access to its host but
-/// [`math`]. A call fails if it throws, or exceeds [`POLLS_MAX`] or [`MEMORY_BYTES_MAX`]. The instance may then forget its program.
+/// Each thread has its own QuickJS instance, which has evaluated [`RUNTIME`] and can call no host function except [`math`].
+/// A call fails if it throws, or exceeds [`POLLS_MAX`] or [`MEMORY_BYTES_MAX`]. The program may then have to be loaded again.
 pub type Interpreter = fn(&str) -> Result<String, CallError>;
 
-/// Why a call has no result.
+/// An error from a call into the JavaScript interpreter.
 #[derive(Debug, Clone)]
 pub enum CallError {
     /// The program has thrown an error, or has exceeded one of its limits.
     Thrown(Exception),
-    /// The host could not finish the call.
+    /// The browser, the machine or the interpreter failed, through no fault of the program.
     Host(HostFault),
 }
 
@@ -48,15 +49,15 @@ pub enum CallError {
 pub enum HostFault {
     /// The front end has supplied no interpreter, for example because its download has failed.
     NoInterpreter,
-    /// The interpreter has stopped, for example because the host has too little memory. The reason is a clause.
+    /// The interpreter has aborted, for example because the host ran out of memory. Holds the reason, as a sentence fragment.
     Stopped(String),
 }
 
 impl HostFault {
-    /// Ends the current work with a panic.
+    /// Panics with this fault's message, to abort the current task.
     ///
-    /// A handler cannot return this fault: whatever it returns becomes the node's state, which is cached and judged. Each front end
-    /// reports a panic as work that it could not do, and gives no verdict.
+    /// The fault cannot be returned as a handler's error, because that would be stored in the node's state, cached, and counted against
+    /// the program. Front ends report a panic as a task that could not be run, and give no verdict.
     pub(crate) fn abandon_work(self) -> ! {
         panic!("{self}")
     }

@@ -6,12 +6,12 @@ use playground_engine::prelude::Verdict;
 use playground_transactions::{Anomaly, Checker, Model, Options};
 use serde_json::Value as Json;
 
-/// Maximum number of transactions, and of steps in one transaction.
+/// Maximum number of transactions in a checked history, and of reads and writes in one transaction.
 const ITEMS_MAX: usize = 10_000;
 
 struct Transaction {
     name: String,
-    /// The steps as they were requested, without the results of reads.
+    /// The transaction's reads and writes as they were requested, without the values that the reads returned.
     request: Value,
     steps: Value,
     /// Whether the transaction has committed; `None` if that is unknown.
@@ -20,7 +20,7 @@ struct Transaction {
     end: f64,
 }
 
-/// Returns the checker's verdict, or an error if the history is malformed.
+/// Checks the `transactions` in `json` against the level in its `isolation` field. Returns the verdict, or an error if `json` is malformed.
 pub(crate) fn judge(json: &Json) -> Result<Verdict, String> {
     let own = Reader::new(json, "result");
     own.allow(&["isolation", "transactions"])?;
@@ -69,7 +69,8 @@ fn transaction(own: &Reader<'_>) -> Result<Transaction, String> {
     })
 }
 
-/// Returns a history with an operation for each transaction. `transactions` must be sorted by start. Equal times count as overlapping.
+/// Builds a `History` with one operation for each of `transactions`, which must be sorted by start time.
+/// A transaction that starts exactly when another ends is treated as concurrent with it.
 fn history(transactions: &[Transaction]) -> History {
     let mut history = History::default();
     let mut unended = Vec::from_iter(transactions.iter().enumerate());
@@ -104,7 +105,7 @@ fn describe(anomaly: &Anomaly, transactions: &[Transaction]) -> String {
     format!("the history has {} ({}): {}", anomaly.kind.meaning(), anomaly.kind, names.join(separator))
 }
 
-/// Converts the JSON of a transaction's step, or of a part of a step, to a value of a history.
+/// Converts the JSON of a transaction's read or write, or of a part of one, to a history `Value`. Strings become keywords.
 pub(crate) fn history_value(json: &Json) -> Value {
     match json {
         Json::Array(items) => Value::list(items.iter().map(history_value)),

@@ -1,20 +1,20 @@
 //! Splits JavaScript into tokens, far enough to find its strings and calls. The interpreter has already checked the syntax.
 
-/// Maximum nesting depth of brackets. Deeper brackets are read as [`Token::Sign`].
+/// Maximum nesting depth of brackets. A more deeply nested opening bracket is treated as plain punctuation ([`Token::Sign`]).
 const DEPTH_MAX: usize = 40;
 
 #[derive(PartialEq, Eq)]
 pub(crate) enum Token<'s> {
     /// An identifier, a keyword or a number.
     Word(&'s str),
-    /// The content of a string.
+    /// The content of a string literal, without its quotes.
     Text(String),
-    /// An opening bracket, and what it encloses. A template literal is the sum of its parts, in parentheses.
+    /// A bracketed group: the opening bracket, and the tokens inside. A template literal is represented as `("text" + expression + …)`.
     Group(char, Vec<Self>),
     Sign(char),
 }
 
-/// Consumes and returns the tokens up to the next closing bracket. At depth 0, consumes all of `rest`.
+/// Tokenises `rest` up to the first unmatched closing bracket, and advances `rest` past it. At `depth` 0, tokenises all of `rest`.
 pub(crate) fn read<'s>(rest: &mut &'s str, depth: usize) -> Vec<Token<'s>> {
     let is_in_word = |letter: char| letter.is_alphanumeric() || "_$".contains(letter);
     let mut tokens = vec![];
@@ -41,7 +41,7 @@ pub(crate) fn read<'s>(rest: &mut &'s str, depth: usize) -> Vec<Token<'s>> {
     }
 }
 
-/// Returns a source with a space for each byte of its comments, and a quote for each byte of its strings and regular expressions.
+/// Returns `source` with comments overwritten by spaces, and strings and regular expressions by `"` characters. Byte offsets are preserved.
 pub(crate) fn masked(source: &str) -> String {
     let (mut code, mut rest) = (String::new(), source);
     while let Some(first) = take(&mut rest) {
@@ -70,7 +70,7 @@ pub(crate) fn masked(source: &str) -> String {
     code
 }
 
-/// Consumes a comment after its first slash.
+/// Advances `rest` past a line or block comment whose first `/` has already been consumed.
 fn skip_comment(rest: &mut &str) {
     let end = if rest.starts_with('/') { "\n" } else { "*/" };
     *rest = rest[1..].split_once(end).map_or("", |(_, after)| after);
@@ -88,7 +88,8 @@ fn read_template<'s>(rest: &mut &'s str, depth: usize) -> Token<'s> {
     }
 }
 
-/// Consumes a string up to its closing quote, or a template literal up to `${`. Returns the content, and whether the string has ended.
+/// Consumes a string literal up to its closing `quote` or, in a template literal, up to the next `${`.
+/// Returns the text read, and whether the literal has ended (`false` at `${`).
 fn read_text(rest: &mut &str, quote: char) -> (String, bool) {
     let mut text = String::new();
     while let Some(letter) = take(rest).filter(|own| *own != quote && (*own != '\n' || quote == '`')) {

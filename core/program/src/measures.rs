@@ -49,7 +49,7 @@ pub(crate) fn complete(
     }
 }
 
-/// Returns, as JSON, the facts about the run that measures get and properties do not.
+/// Returns a JSON object with the extra data that a program's measures receive: message counts by type, crashes and lossy links.
 fn run_json(protocol: &Interpreted, evidence: &Evidence<'_>, lossy_links: Option<&[Json]>) -> String {
     let kinds = protocol.program.entry.meta.messages.iter();
     let sent = Json::from_iter(kinds.zip(evidence.sent).map(|(kind, count)| (kind.name, *count)));
@@ -61,7 +61,8 @@ fn run_json(protocol: &Interpreted, evidence: &Evidence<'_>, lossy_links: Option
     format!(r#"{{"sent":{sent},"crashes":{crashes},"lossyLinks":{links}}}"#)
 }
 
-/// Returns each directed link that loses messages. `None` if a link has been changed in another way, or after the first event.
+/// Returns `{ from, to, rate }` for each directed network link that is configured to lose messages.
+/// Returns `None` if any link setting other than loss was changed, or if a link was changed after the run's first event.
 fn lossy_links(evidence: &Evidence<'_>) -> Option<Vec<Json>> {
     let mut changes = vec![];
     for (commands_before, (steps_before, command)) in (0..).zip(evidence.commands) {

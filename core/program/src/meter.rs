@@ -36,23 +36,24 @@ impl Gauge {
         GAUGE.with(|own| _ = own.set(self));
     }
 
-    /// Makes the measured thread unwind when it next enters the interpreter.
+    /// Asks the monitored thread to stop. That thread unwinds its stack the next time it enters the interpreter.
     pub fn abandon(&self) {
         self.is_abandoned.store(true, Relaxed);
     }
 
-    /// Returns the measured thread's work so far, excluding a call that is still running.
+    /// Returns the work units that the monitored thread has used so far, excluding any interpreter call still in progress.
     pub fn work(&self) -> u64 {
         self.work.load(Relaxed)
     }
 
-    /// Returns whether the thread is in the interpreter.
+    /// Returns whether the monitored thread is currently executing JavaScript.
     pub fn is_interpreting(&self) -> bool {
         self.is_interpreting.load(Relaxed)
     }
 }
 
-/// Tells this thread's [`Gauge`] that the interpreter is entered or left. An abandoned thread unwinds instead of entering.
+/// Records in this thread's [`Gauge`] that the thread is entering (`true`) or leaving the interpreter.
+/// On entry, unwinds the stack instead if `Gauge::abandon` has been called.
 pub fn set_interpreting(is_interpreting: bool) {
     GAUGE.with(|own| {
         if let Some(gauge) = own.get() {
@@ -65,8 +66,8 @@ pub fn set_interpreting(is_interpreting: bool) {
     });
 }
 
-/// Runs an action, or returns `None` if it is cut off. The action's sessions must then be dropped. `should_stop` gets the thread's
-/// work so far, before each call into a program.
+/// Runs `action`, calling `should_stop` with the thread's total work units before each call into a program.
+/// If `should_stop` returns `true` or the thread is abandoned, aborts `action` and returns `None`. Any `Session` it used must then be dropped.
 pub fn watch<T>(should_stop: impl Fn(u64) -> bool + 'static, action: impl FnOnce() -> T) -> Option<T> {
     let outer = SHOULD_STOP.replace(Some(Box::new(should_stop)));
     let result = catch_unwind(AssertUnwindSafe(action));
@@ -82,7 +83,7 @@ pub fn add(work: u64) {
     WORK.set(WORK.get().saturating_add(work));
 }
 
-/// Counts a call, and unwinds to [`watch`] if its `should_stop` returns `true`.
+/// Charges the work for one call into a program with `input`, and unwinds to [`watch`] if its `should_stop` returns `true`.
 pub(crate) fn begin_call(input: &str) {
     add(CALL_WORK + BYTE_WORK * input.len() as u64);
     if SHOULD_STOP.with_borrow(|test| test.as_ref().is_some_and(|should_stop| should_stop(WORK.get()))) {

@@ -5,7 +5,7 @@
 use crate::lexer::masked;
 use std::ops::Range;
 
-/// The replacements of each operator and word. An operator comes before any operator that is its prefix.
+/// The tokens to mutate, each with its replacements. The first match is used, so `<=` must come before its prefix `<`.
 const REPLACEMENTS: [(&str, &[&str]); 26] = [
     ("===", &["!=="]),
     ("!==", &["==="]),
@@ -34,10 +34,10 @@ const REPLACEMENTS: [(&str, &[&str]); 26] = [
     ("true", &["false"]),
     ("false", &["true"]),
 ];
-/// Statements that begin with these words are not dropped: that would only break the program, or repeat another mutant.
+/// Keywords of the statements that no mutant deletes, because that would only make the program invalid or duplicate another mutant.
 const KEPT_STATEMENTS: [&str; 6] = ["const", "let", "var", "export", "if", "else"];
 
-/// One edit of a source.
+/// A small edit to a program's source, used for mutation testing.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Mutant {
     /// The byte range of the source to replace.
@@ -47,7 +47,7 @@ pub struct Mutant {
 }
 
 impl Mutant {
-    /// Returns the mutants of a source, in the order of their positions.
+    /// Returns all mutations of `source`, sorted by start offset.
     pub fn all(source: &str) -> Vec<Self> {
         let code = Code(masked(source));
         let (mut mutants, mut next) = (vec![], 0);
@@ -75,7 +75,7 @@ impl Mutant {
         mutants
     }
 
-    /// Returns the source with this edit.
+    /// Returns a copy of `source` with this edit applied.
     pub fn apply(&self, source: &str) -> String {
         [&source[..self.range.start], self.replacement, &source[self.range.end..]].concat()
     }
@@ -109,7 +109,7 @@ impl Mutant {
     }
 }
 
-/// A [masked] source.
+/// JavaScript source in which [`masked`] has blanked out comments, strings and regular expressions.
 struct Code(String);
 
 impl Code {
@@ -122,7 +122,8 @@ impl Code {
         })
     }
 
-    /// Returns the first of `positions` that is an unmatched bracket or satisfies `is_end`. Skips the content of nested brackets.
+    /// Returns the first byte offset in `positions` that holds an unmatched bracket, or satisfies `is_end` outside nested brackets.
+    /// `opening` lists the brackets that increase the nesting depth in the direction of the scan.
     fn scan(
         &self,
         positions: impl IntoIterator<Item = usize>,
@@ -150,14 +151,14 @@ impl Code {
         self.scan((0..from).rev(), b")]}", is_end)
     }
 
-    /// Returns the byte range inside the brackets, if `word` occurs at byte `at` and `bracket` follows.
+    /// If `word` is at byte offset `at` and is followed by `bracket`, returns the byte range inside the brackets, such as the `x` of `if (x)`.
     fn inside_after(&self, at: usize, word: &str, bracket: char) -> Option<Range<usize>> {
         let after = self.0.get(at + word.len()..).filter(|_| self.has(at, word))?;
         let start = self.0.len() - after.trim_start_matches([' ', ':']).strip_prefix(bracket)?.len();
         Some(start..self.scan_forward(start, |_| false)?)
     }
 
-    /// Returns the byte range of each item of a list of strings, with its comma.
+    /// Returns the byte range of each string in the comma-separated `list`, including its trailing comma.
     fn items(&self, list: Range<usize>) -> Vec<Range<usize>> {
         let mut end = list.start;
         let items = self.0[list].split_inclusive(',').filter_map(|item| {
@@ -167,8 +168,8 @@ impl Code {
         items.collect()
     }
 
-    /// Returns the range of the right operand of the `&&` or `||` at byte `at`, and of the left operand if that operand begins the
-    /// expression. Each range includes the operator.
+    /// Returns the byte ranges whose deletion removes one operand of the `&&` or `||` at offset `at`, together with the operator.
+    /// The left operand is included only if it is the first of the expression.
     fn operands(&self, at: usize) -> Vec<Range<usize>> {
         let is_logical = |at| self.has(at, "&&") || self.has(at, "||");
         let is_end = |at| {

@@ -6,30 +6,31 @@ use serde_json::Value as Json;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-/// Maximum number of keyed timers and open calls of a node.
+/// Maximum combined number of keyed timers and unanswered `node.call`s for one node.
 const ENTRIES_MAX: usize = 1_000;
-/// Maximum size of the JSON of a node's keyed timers and open calls, in bytes.
+/// Maximum total size of a node's keyed timers and unanswered `node.call`s, in bytes of JSON.
 pub(crate) const PENDING_BYTES_MAX: usize = 1 << 20;
 
-/// A node's keyed timers and open calls. The simulator knows each as a timer with a slot number.
+/// A node's keyed timers (those set with a key such as `{ peer }`) and unanswered `node.call`s.
+/// Each is backed by a simulator timer, which is identified by a slot number.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Pending {
-    /// The entry of each slot, from slot 1. The last element is never `None`.
+    /// `entries[i]` holds the timer or call in slot `i + 1`, or `None` if that slot is free. The last element is never `None`.
     entries: Vec<Option<Arc<Entry>>>,
-    /// The number of the node's calls so far.
+    /// How many times the node has used `node.call`. New call ids are generated from this count.
     pub(crate) call_count: u64,
 }
 
-/// A keyed timer or an open call.
+/// A running timer that was set with a key, or a `node.call` that is waiting for its reply.
 #[derive(Debug)]
 pub(crate) struct Entry {
     /// The path of the timer's handler, such as `timers.retry` or `timeouts.append`.
     pub(crate) path: &'static str,
-    /// The JSON of the timer's key, or the call's id.
+    /// For a timer, its key as JSON; for a `node.call`, its call id.
     id: String,
-    /// The JSON of the list of arguments that the timer's handler gets after the node.
+    /// The arguments to pass to the timer's handler after `node`, as a JSON array.
     pub(crate) values: String,
-    /// The JSON of the call's context.
+    /// The context that was passed to `node.call`, as JSON. The handler of the reply receives it.
     pub(crate) context: Option<String>,
 }
 
@@ -40,7 +41,8 @@ pub(crate) struct TimerRequest {
     pub(crate) path: String,
     /// Minimum and maximum delay, in microseconds; `None` to clear the timer.
     pub(crate) delay_us: Option<(u64, u64)>,
-    /// See [`Entry::id`]. `None` sets the timer without a key, or clears all timers of the handler.
+    /// The timer's key or the call's id, as in [`Entry::id`].
+    /// If `None`, a request to set affects the handler's unkeyed timer, and a request to clear affects all of the handler's timers.
     id: Option<String>,
     values: String,
     context: Option<String>,
@@ -49,29 +51,30 @@ pub(crate) struct TimerRequest {
 }
 
 impl Pending {
-    /// Returns what survives a crash: the number of calls, so that no id is used twice.
+    /// Returns the state after a crash: all timers and calls are dropped, but `call_count` is kept, so that no call id is reused.
     pub(crate) fn after_crash(&self) -> Self {
         Self { entries: vec![], call_count: self.call_count }
     }
 
-    /// Returns the size of the entries' JSON, in bytes.
+    /// Returns the total size of the ids and handler arguments of all pending timers and calls, in bytes.
     pub(crate) fn bytes(&self) -> usize {
         self.entries.iter().flatten().map(|entry| entry.id.len() + entry.values.len()).sum()
     }
 
-    /// Returns the slot of the open call with this id.
+    /// Returns the timer slot of the unanswered `node.call` with the given `id`, if any.
     pub(crate) fn slot_of_call(&self, id: &str) -> Option<u16> {
         self.slots(|entry| entry.id == id).next()
     }
 
-    /// Removes and returns the entry of a slot.
+    /// Removes and returns the timer or call in `slot`, if any.
     pub(crate) fn take(&mut self, slot: u16) -> Option<Arc<Entry>> {
         let entry = self.entries.get_mut(usize::from(slot).checked_sub(1)?)?.take();
         while self.entries.pop_if(|last| last.is_none()).is_some() {}
         entry
     }
 
-    /// Applies a request for the handler at `path`. Returns the slots of the timers to set or to clear.
+    /// Adds or removes timers of the handler at `path`, as `request` asks.
+    /// Returns the slots of the simulator timers to set or clear, where slot 0 is the handler's unkeyed timer.
     pub(crate) fn apply(
         &mut self,
         path: &'static str,
@@ -122,7 +125,7 @@ impl Pending {
     }
 }
 
-/// Released fingerprints hash the entries as this JSON.
+/// Hashes the timers and calls as JSON. The format must not change, so that state fingerprints match those of released versions.
 impl Hash for Pending {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         if self.entries.is_empty() && self.call_count == 0 {

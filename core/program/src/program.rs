@@ -22,23 +22,23 @@ use std::sync::{Mutex, OnceLock, PoisonError};
 
 /// A program that has been loaded. It stays for the life of the process.
 pub struct Program {
-    /// The program as a system. The slug is a hash of the source, by which every lookup of a protocol finds the program.
+    /// The program's catalogue entry. Its slug, the key for protocol lookups, is a hash of the source, or a built-in program's fixed name.
     pub entry: Entry,
     pub(crate) definition: &'static Definition,
     pub(crate) source: &'static ProgramSource,
     pub(crate) interpreter: Interpreter,
     pub(crate) start: Option<Handler>,
     pub(crate) on: &'static [Handler],
-    /// The handlers in `timers`, followed by the handlers in `timeouts`.
+    /// The handlers that the program declares under `timers`, followed by those under `timeouts`.
     pub(crate) timers: &'static [Handler],
     pub(crate) values: &'static [ValueSpec],
     pub(crate) words: ProgramWords,
-    /// Cache of the checks, by the list of skipped properties.
+    /// Cache of `Checks`, keyed by the names of the skipped properties.
     checks: Mutex<Vec<(Vec<&'static str>, &'static Checks)>>,
 }
 
 impl Program {
-    /// Evaluates a source and checks its declarations. `entry` is the template for the program's entry.
+    /// Evaluates `source` and validates its declarations. `entry` is the template from which the program's catalogue entry is built.
     pub(crate) fn load(
         interpreter: Interpreter,
         mut entry: Entry,
@@ -83,7 +83,7 @@ impl Program {
         }))
     }
 
-    /// Returns the program of an entry, or `None` for a protocol in Rust.
+    /// Returns the JavaScript program that implements `entry`, or `None` if the protocol is written in Rust.
     pub fn of(entry: &Entry) -> Option<&'static Self> {
         Self::defined_by(entry.definition)
     }
@@ -103,7 +103,7 @@ impl Program {
         checks
     }
 
-    /// Returns the JSON of the `questions` that the program declares. Only the service checks their content.
+    /// Returns the program's `questions` declaration as unvalidated JSON; the service crate validates it.
     pub fn questions(&self) -> Option<&'static str> {
         self.definition.questions.as_deref()
     }
@@ -131,7 +131,7 @@ impl Program {
         self.error(session).filter(|_| nodes.up().all(|(_, state)| state.error.is_none()))
     }
 
-    /// Returns whether the program's properties get the clients' calls.
+    /// Returns whether the history of client requests and replies is passed to the program's properties.
     pub const fn properties_see_calls(&self) -> bool {
         crate::ghost::has_calls(self.definition)
     }
@@ -151,7 +151,8 @@ impl Program {
         }
     }
 
-    /// Returns the parameter that a test sets, so that the ids of requests reveal no order; `None` if the program has no such parameter.
+    /// Returns the name and value of the parameter that tests set to shuffle request ids, so that a program cannot infer the order of
+    /// requests from their ids. Returns `None` if the program has no such parameter.
     pub fn test_param(&self) -> Option<(String, u64)> {
         self.definition.params.iter().find(|spec| MessageIds::is_param(spec)).map(|spec| (spec.id.into(), 1))
     }
@@ -162,7 +163,7 @@ impl Program {
         workload.is_some() || [always, sometimes, eventually].iter().any(|own| !own.is_empty())
     }
 
-    /// Returns the names of the “sometimes” properties that a test with a recipe's parameters must reach.
+    /// Returns the names of the “sometimes” properties that a test must satisfy, except those that the parameters in `recipe` disable.
     pub fn sometimes(&self, recipe: &Recipe) -> Vec<&'static str> {
         let params = params_of(recipe, self.definition.params);
         let skipped = params.map(|params| self.definition.skipped_properties(&params)).unwrap_or_default();

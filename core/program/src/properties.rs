@@ -124,7 +124,8 @@ fn properties(definition: &'static Definition, skipped: &[&str]) -> &'static [Pr
     properties.leak()
 }
 
-/// Returns the assumptions of `assumes` and `fifo`. By default, the properties with these ids depend on each assumption.
+/// Builds the assumptions that the program declares with `assumes` and `fifo`, except those in `skipped`.
+/// An assumption that names no properties applies to all properties in `ids`.
 fn declared_assumptions(
     definition: &Definition,
     ids: &'static [&'static str],

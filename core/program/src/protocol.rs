@@ -43,7 +43,7 @@ pub(crate) struct Interpreted {
     pub(crate) setup: Arc<str>,
     /// Like `setup`, with all faulty variants off; `None` if no faulty variant is on.
     pub(crate) correct_setup: Option<Arc<str>>,
-    /// Whether the run's links keep order.
+    /// Whether the network links deliver messages in FIFO order in this run.
     pub(crate) is_fifo: bool,
     /// The checks that apply with the run's parameters.
     pub(crate) checks: &'static Checks,
@@ -68,7 +68,7 @@ impl Interpreted {
         })
     }
 
-    /// Returns the request that a node's last handler got, if it got one.
+    /// Returns the JSON body of the client request that the node's most recent handler received, if any.
     pub(crate) fn request_of(&self, state: &State) -> Option<serde_json::Value> {
         let ClientEvent::Request(operation) = state.client_events.first()? else { return None };
         Some(self.program.definition.workload?.message(operation, self.ids))

@@ -5,7 +5,7 @@ use playground_engine::protocol::Tone;
 use playground_engine::script::did_you_mean;
 use serde_json::Value as Json;
 
-/// A value with its path. A missing value is `null`.
+/// A JSON value to validate, with its path (such as `show.label`) for error messages. A missing value is represented as `null`.
 pub(crate) struct Reader<'a> {
     pub(crate) json: &'a Json,
     path: String,
@@ -54,7 +54,7 @@ impl<'a> Reader<'a> {
         Ok(all)
     }
 
-    /// Returns the items of a list, which may be missing.
+    /// Returns a reader for each item of an array of at most `max` items. A missing value counts as an empty array.
     pub(crate) fn items(&self, max: usize) -> Result<Vec<Self>, String> {
         let items = self.json.as_array().map_or(&[][..], Vec::as_slice);
         let is_list = self.json.is_array() || !self.is_given();
@@ -77,7 +77,7 @@ impl<'a> Reader<'a> {
         self.json.as_str().ok_or_else(|| self.needs("a string"))
     }
 
-    /// Returns a string or a number as one short line, which is empty if the value is missing.
+    /// Reads a string or number as single-line text, truncated if long. A missing value gives an empty string.
     pub(crate) fn text(&self) -> Result<String, String> {
         match self.json {
             Json::Null => Ok(String::new()),
@@ -101,7 +101,7 @@ impl<'a> Reader<'a> {
             .ok_or_else(|| self.needs("true or false"))
     }
 
-    /// Returns a whole number within bounds. Without a default, the number must be given.
+    /// Reads an integer in `min..=max`. A missing value gives `default`, or an error if `default` is `None`.
     pub(crate) fn number(&self, min: u64, max: u64, default: Option<u64>) -> Result<u64, String> {
         let number = if self.is_given() { self.json.as_u64() } else { default };
         number
@@ -129,7 +129,7 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Collects items into a slice that lives as long as the process, as the engine's declarations must.
+/// Collects `items` into a leaked slice, because the engine requires `'static` declarations.
 pub(crate) fn leaked<T>(items: impl IntoIterator<Item = T>) -> &'static [T] {
     Vec::from_iter(items).leak()
 }

@@ -20,7 +20,7 @@ impl Recorder {
         }
     }
 
-    /// Returns the calls that an action causes.
+    /// Runs `action` and returns the handler calls made while it ran.
     pub(crate) fn during(&self, action: impl FnOnce()) -> Vec<HandlerCall> {
         *self.calls() = Some(vec![]);
         action();
@@ -36,12 +36,12 @@ impl Recorder {
 pub(crate) struct HandlerCall {
     pub(crate) node: NodeId,
     pub(crate) handler: &'static Handler,
-    /// The JSON of its message.
+    /// The JSON of the message that triggered the handler, if any.
     pub(crate) message: Option<String>,
-    /// The slot of its timer.
+    /// The `Timer::slot` of the timer that triggered the handler; 0 if the trigger was not a timer.
     pub(crate) slot: u16,
     pub(crate) handled: Arc<Handled>,
-    /// The receiver, the type and the JSON of each message that it sent.
+    /// The receiver, type and JSON body of each message that the handler sent.
     pub(crate) sent: Vec<(String, String, String)>,
     pub(crate) timers: Vec<TimerChange>,
 }
@@ -70,7 +70,7 @@ impl HandlerCall {
     }
 }
 
-/// The lines of one handler call, as `runtime/trace.js` reports them. A line is 0 if it is unknown.
+/// The source line numbers that one handler call executed, as reported by `runtime/trace.js`. 0 means that the line is unknown.
 #[derive(Default, Deserialize)]
 pub(crate) struct Lines {
     pub(crate) lines: Vec<u32>,
@@ -80,13 +80,13 @@ pub(crate) struct Lines {
 }
 
 impl Lines {
-    /// Returns the line of the [request](TimerChange::request) that has changed a timer.
+    /// Returns the source line that set or cleared a timer, given the index of that [request](TimerChange::request).
     pub(crate) fn of_timer(&self, request: Option<usize>) -> Option<u32> {
         self.timers.get(request?).copied().filter(|line| *line > 0)
     }
 
-    /// Repeats a handler's call with its lines. Returns `None` if the call then exceeds a limit or has another result, as a handler that reads its own
-    /// source would.
+    /// Reruns a handler call with line tracing. Returns `None` if the rerun exceeds a limit or produces a different state,
+    /// which can happen if the handler reads its own source.
     pub(crate) fn of(program: &'static Program, handled: &Handled) -> Option<Arc<Self>> {
         let read = |output: &str| {
             let mut parts = output.splitn(3, '\n');

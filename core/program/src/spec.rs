@@ -10,7 +10,7 @@ pub fn split(source: &str) -> (&str, &str) {
     source.split_at(source.find(MARKER).unwrap_or(source.len()))
 }
 
-/// Splits a text of [marked] specs, and returns the module of each spec.
+/// Splits concatenated [marked] specs (a lab's requirements), and returns the JavaScript source of each.
 pub fn modules(specs: &str) -> impl Iterator<Item = &str> {
     specs.split(MARKER).skip(1)
 }
@@ -20,7 +20,7 @@ pub fn marked(module: &str) -> String {
     [MARKER, module.trim_end()].concat()
 }
 
-/// Returns `source` with its specs replaced by the [marked] `specs`.
+/// Replaces the lab requirements appended to `source` with `specs`, which must already be [marked].
 pub fn apply(source: &str, specs: &str) -> String {
     let source = source.trim_end().replace("\r\n", "\n").replace('\r', "\n") + "\n";
     [split(&source).0.trim_end(), specs].concat()

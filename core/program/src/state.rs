@@ -13,16 +13,16 @@ use std::sync::Arc;
 /// The state of a node or a service. A disk holds a `State` too, in which only the durable parts differ from the initial state.
 #[derive(Debug, Clone, Default, Hash)]
 pub(crate) struct State {
-    /// A line of JSON for each of the program's fields.
+    /// The values of the program's state fields, as one line of JSON per field.
     pub(crate) fields: Arc<str>,
-    /// The data of a service.
+    /// The stored data, if this is the state of a service such as `lin-kv`.
     pub(crate) store: Store,
     /// The error that has stopped the node.
     pub(crate) error: Option<ProgramError>,
-    /// The requests and replies of the node's last handler, for the ghost.
+    /// The client requests received and the replies sent by the node's most recent handler. The ghost checks them.
     pub(crate) client_events: Vec<ClientEvent>,
     pub(crate) pending: Pending,
-    /// The result of the node's last handler, for searches.
+    /// The result of the node's most recent handler call, from which searches measure coverage.
     pub(crate) handled: Shown<Option<Arc<Handled>>>,
 }
 
@@ -40,14 +40,14 @@ impl Message for Msg {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Timer {
-    /// An index among the handlers of the program's timers.
+    /// The index of the timer's handler in `Program::timers`.
     pub(crate) handler: u8,
-    /// The timer's position among the [`Pending`] entries, from 1; 0 for a timer without a key.
+    /// The timer's 1-based index in the node's [`Pending`] table of keyed timers and open calls; 0 for a timer without a key.
     pub(crate) slot: u16,
 }
 
 impl Timer {
-    /// The timer at which `lww-kv` converges.
+    /// The timer that makes the `lww-kv` service converge when it fires.
     pub(crate) const CONVERGE: Self = Self { handler: u8::MAX, slot: 0 };
 }
 

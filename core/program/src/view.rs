@@ -10,17 +10,18 @@ use playground_engine::prelude::*;
 use playground_engine::view::{CellState, LogCell, LogView};
 use serde_json::Value as Json;
 
-/// The roles that give a node the rank of a leader.
+/// Role names that make a node count as a leader.
 const LEADING_ROLES: [&str; 3] = ["leader", "primary", "coordinator"];
 
-/// Returns whether a condition can speak of the leader of a program with these roles.
+/// Returns whether `roles` includes a leader role, so that conditions can refer to the leader.
 pub(crate) fn has_leader(roles: &[&str]) -> bool {
     roles
         .iter()
         .any(|role| *role == "leaders" || LEADING_ROLES.iter().any(|own| own.eq_ignore_ascii_case(role)))
 }
 
-/// Declares each field for conditions. Conditions see a long text truncated, as displayed, so no proof may depend on a field.
+/// Declares each state field as a value that conditions can read. Conditions see long strings truncated, as they are displayed,
+/// so a search must not claim a proof for a condition that reads a field.
 pub(crate) fn values(definition: &'static Definition) -> &'static [ValueSpec] {
     leaked(definition.state.iter().map(|(name, _)| {
         ValueSpec::fact(name, "{number}|{node}|true|false|null|{text}").reads(Reads::History)

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// The periods in which a busy machine delayed a test: an event was overdue, or a node waited for a CPU core.
+/// The time intervals in which load on the host delayed a test: an event was handled late, or a node waited for a CPU core.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Delays(Vec<(u64, u64)>);
 
@@ -10,7 +10,7 @@ impl Delays {
     /// Minimum length of a recorded delay. Shorter delays also happen on an idle machine.
     const LENGTH_MIN_US: u64 = 5_000;
 
-    /// Adds a period unless it is very short, and merges it with the periods that it overlaps or touches.
+    /// Records a delay from `start_us` to `end_us`, merging it with overlapping or adjacent delays. Ignores a delay shorter than 5 ms.
     pub fn add(&mut self, mut start_us: u64, mut end_us: u64) {
         if end_us.saturating_sub(start_us) < Self::LENGTH_MIN_US {
             return;

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 pub struct Fault {
     /// What the fault does.
     pub kind: FaultKind,
-    /// When the fault began.
+    /// When the fault began, in microseconds since the start of the test.
     pub start_us: u64,
     /// When the fault was repaired; `None` if it lasted to the end.
     pub end_us: Option<u64>,
@@ -32,14 +32,14 @@ pub enum FaultKind {
 }
 
 impl Fault {
-    /// Returns whether the fault is in effect at a time.
+    /// Returns whether the fault is in effect at `time_us`.
     pub fn is_active(&self, time_us: u64) -> bool {
         self.start_us <= time_us && self.end_us.is_none_or(|end_us| time_us < end_us)
     }
 }
 
 impl FaultKind {
-    /// Returns whether the fault cuts the link from one endpoint to another.
+    /// Returns whether the fault is a partition or one-way cut that blocks messages from `from` to `to`.
     pub fn cuts(&self, from: EndpointId, to: EndpointId) -> bool {
         match self {
             Self::Partition(pairs) => pairs.contains(&(from, to)) || pairs.contains(&(to, from)),
@@ -48,7 +48,7 @@ impl FaultKind {
         }
     }
 
-    /// Returns the nemesis that injects this kind of fault. The formats of recordings and cases do not store a fault's nemesis.
+    /// Infers which nemesis (fault injector) produces this kind of fault, since saved recordings and test cases do not store that.
     pub fn nemesis(&self) -> Nemesis {
         match self {
             // `partition` cuts three nodes in a one-way ring, in which each receiver is also a sender. `one-way` cuts the links from
@@ -85,7 +85,7 @@ pub enum Nemesis {
 }
 
 impl Nemesis {
-    /// All nemeses.
+    /// Every kind of nemesis (fault injector).
     pub const ALL: [Self; 6] =
         [Self::Partition, Self::OneWay, Self::Crash, Self::Pause, Self::Loss, Self::Duplicate];
 

@@ -10,15 +10,15 @@ pub struct Message {
     pub from: EndpointId,
     /// The receiver.
     pub to: EndpointId,
-    /// When the message was sent.
+    /// When the message was sent, in microseconds since the start of the test.
     pub sent_us: u64,
     /// The message's body, a JSON object.
     pub body: Json,
     /// Whether the body was reduced to its `type` and ids, to bound the recording's size.
     pub is_truncated: bool,
-    /// Whether this message is a copy that the network made of the previous message.
+    /// Whether the network created this message by duplicating the previous message in the recording.
     pub is_duplicate: bool,
-    /// What became of the message.
+    /// Whether the message was delivered, lost, or still in flight when the test ended.
     pub delivery: Delivery,
 }
 
@@ -51,6 +51,6 @@ pub enum LossCause {
     Random,
     /// The receiver was down.
     Crash,
-    /// Maelstrom's store has no receipt for the message, and no partition explains the loss.
+    /// The results imported from Maelstrom do not show the message being received, and no partition explains the loss.
     Unknown,
 }

@@ -44,7 +44,8 @@ pub enum Outcome {
     NoReply,
 }
 
-/// How long a value of `broadcast` or `g-set` took to spread: from its first acknowledgement or read to the last read that lacks it.
+/// The time that a `broadcast` or `g-set` value took to become visible everywhere: from when it was first acknowledged or read,
+/// until the last read that did not return it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StableLatency {
     /// When the value was first acknowledged or read.
@@ -53,6 +54,6 @@ pub struct StableLatency {
     pub length_us: u64,
     /// The value that was added to the set.
     pub value: i64,
-    /// The indices of the operation that first acknowledged or read the value, and of the last read that lacks it, if any read does.
+    /// The indices of two operations: the first to acknowledge or read the value, and the last read to miss it. `None` if no read missed it.
     pub operations: Option<[u32; 2]>,
 }

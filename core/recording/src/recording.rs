@@ -16,7 +16,7 @@ pub struct Recording {
     pub messages: Vec<Message>,
     /// The injected faults.
     pub faults: Vec<Fault>,
-    /// The periods in which a busy machine delayed the test. Recorded only for `broadcast`, the workload that can have thresholds.
+    /// The intervals in which load on the host delayed the test. Recorded only for `broadcast`, the only workload with performance thresholds.
     pub delays: Delays,
     /// The nodes' standard error.
     pub logs: Vec<LogLine>,
@@ -35,7 +35,7 @@ pub struct Setup {
     pub workload: Workload,
     /// The test's command line. It is only displayed.
     pub command: String,
-    /// The seed of the random operations and faults. Maelstrom's own runs have no seed.
+    /// The seed of the random operations and faults; `None` for a run imported from Maelstrom.
     pub seed: Option<u64>,
     /// The part of Gossip Glomers whose thresholds apply, such as `3e`.
     pub challenge: Option<String>,
@@ -86,7 +86,7 @@ pub enum EndpointKind {
 pub struct LogLine {
     /// The node that printed the line.
     pub node: EndpointId,
-    /// When the line was read. Maelstrom's stores do not record this time.
+    /// When the line was read from the node's output; `None` for a run imported from Maelstrom, which does not record this.
     pub time_us: Option<u64>,
     /// The line, without its end.
     pub text: Box<str>,
@@ -112,9 +112,9 @@ pub enum Ending {
 /// The parts of a recording that support a finding.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Evidence {
-    /// The moment that shows the finding best.
+    /// The time in the recording that best illustrates what the checker found, in microseconds.
     pub time_us: u64,
-    /// The nodes that the finding involves.
+    /// The nodes involved in what the checker found.
     pub nodes: Vec<EndpointId>,
     /// Indices in [`Recording::operations`].
     pub operations: Vec<u32>,
@@ -154,7 +154,7 @@ impl Recording {
         self.endpoints[id.index()].kind
     }
 
-    /// Returns the index in `logs` of the line that begins the failed node's Go or Rust panic, if the node printed a panic.
+    /// If the test ended because a node failed, returns the index in `logs` of the first line of that node's Go or Rust panic message.
     pub fn crash_line(&self) -> Option<usize> {
         let Ending::NodeError { node, .. } = self.ending else { return None };
         // Go and Rust print the reason first, and then any number of stack frames.

@@ -94,7 +94,7 @@ impl Arrow {
         self.at(fraction - 0.01).angle_to(self.at(fraction + 0.01))
     }
 
-    /// Returns the approximate length.
+    /// Returns the approximate length of the arrow's curve, in pixels.
     pub fn length(&self) -> f64 {
         self.from.distance(self.at(0.5)) + self.at(0.5).distance(self.to)
     }

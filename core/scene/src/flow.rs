@@ -3,7 +3,7 @@
 use crate::geometry::{Point, Rect};
 use crate::{Anchor, BoxStyle, Color, Font, Picture, Shape};
 
-/// The class of the group that holds a [`legend`].
+/// The CSS class of the SVG group that contains a [`legend`].
 pub const LEGEND_CLASS: &str = "picture-legend";
 
 /// Returns one line of text. An empty text takes no room.

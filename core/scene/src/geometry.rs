@@ -91,7 +91,7 @@ impl Rect {
             && other.y < self.y + self.h
     }
 
-    /// Returns whether a point lies inside.
+    /// Returns whether `at` lies inside the rectangle. The right and bottom edges are excluded.
     pub fn contains(&self, at: Point) -> bool {
         (self.x..self.right()).contains(&at.x) && (self.y..self.y + self.h).contains(&at.y)
     }

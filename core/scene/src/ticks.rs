@@ -15,7 +15,7 @@ const INTERVALS_MAX: f64 = 10.0;
 /// A mark on an axis.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Tick {
-    /// The tick's value, in the unit of the range that was given.
+    /// The tick's value on the axis, in the same unit as the axis range.
     pub value: i64,
     /// The value as text. All ticks of an axis use the same unit: `0`, `0.5 s`, `1 s`.
     pub label: String,

@@ -11,7 +11,7 @@ use playground_engine::session::{Ran, Session};
 use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
 
-/// Maximum number of steps by which a replay may exceed the original run.
+/// Maximum number of steps by which the replay with the edited program may be longer than the original run.
 const ADDED_STEPS_MAX: u64 = 20_000;
 /// How far a run that no longer fails is continued, in time and in steps.
 const LOOK_AHEAD_US: u64 = 60_000_000;
@@ -26,24 +26,25 @@ pub struct Replayed {
     pub step: u64,
     /// Whether a property fails.
     pub has_failed: bool,
-    /// The verdict, and what could not be repeated, in whole sentences.
+    /// A message for the user that says whether a property fails, and which parts of the original run could not be replayed.
     pub sentence: String,
 }
 
-/// Plays a program's first scenario.
+/// Plays the first scenario of the `edited` program.
 ///
 /// # Errors
-/// The scenario cannot be played. The error is a clause.
+/// The scenario cannot be played. The error is a sentence fragment, to be embedded in a message.
 pub fn first_run(edited: &Entry) -> Result<Replayed, String> {
     let mut opened = edited.scenario(edited.scenarios[0].id).map_err(|error| error.to_string())?;
     Ok(describe(&mut *opened.session, opened.opens_at, ""))
 }
 
-/// Replays `run`, which was shown at `step`, with the `edited` program. A scenario is played from its new text. In any other run,
-/// each command keeps its simulated time rather than its step, since the edited program may send other messages.
+/// Replays `run` with the `edited` program; `step` is the step that the user was viewing. If `run` is one of the program's scenarios,
+/// plays the edited version of that scenario. Otherwise reissues each command at its original simulated time rather than its step number,
+/// since the edited program may send different messages.
 ///
 /// # Errors
-/// The run cannot be opened, or the scenario cannot be played. The error is a clause.
+/// The run cannot be opened, or the scenario cannot be played. The error is a sentence fragment, to be embedded in a message.
 pub fn replay(catalogue: Catalogue, edited: &Entry, run: &Recipe, step: u64) -> Result<Replayed, String> {
     let earlier = catalogue.find(&run.protocol).map_err(|error| error.to_string())?;
     let mut original = earlier.open(run).map_err(|error| error.to_string())?;
@@ -80,7 +81,7 @@ pub fn replay(catalogue: Catalogue, edited: &Entry, run: &Recipe, step: u64) -> 
     Ok(replayed)
 }
 
-/// Repeats the commands of `original` with the edited program. Returns the new run, and sentences on what was left out.
+/// Replays the commands of `original` with the `edited` program. Returns the new run, and a message about anything that was skipped.
 fn repeat_commands(edited: &Entry, original: &mut dyn Session) -> (Box<dyn Session>, String) {
     let Recipe { params, seed, length, .. } = original.recipe();
     let (mut kept, mut remarks) = (Params::defaults(edited.meta.params), String::new());

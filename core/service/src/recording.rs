@@ -29,7 +29,7 @@ pub struct Report {
     pub recording: Recording,
     /// The result of its check.
     pub report: check::Report,
-    /// For each value added to a set, the time until reads stopped missing the value.
+    /// For each value added to a set, the time from its first acknowledgement or read to the last read that lacked it.
     pub stable_latencies: Vec<StableLatency>,
     /// Maelstrom's own verdict, if the run is from a store that has one.
     pub maelstrom_verdict: Option<Verdict>,

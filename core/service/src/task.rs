@@ -63,7 +63,7 @@ pub trait Parallel: Task {
     /// Returns the request from which a helper starts.
     fn helper_request(&self) -> Self::Request;
 
-    /// Returns the maximum number of workers that the task should use, including its own.
+    /// Returns the maximum number of workers to use, including the worker that runs the task itself.
     fn workers_max(&self) -> usize {
         usize::MAX
     }
@@ -75,7 +75,7 @@ pub trait Parallel: Task {
     /// Plays a part, in this task or in a helper.
     fn play(&mut self, part: Self::Part) -> Self::PartResult;
 
-    /// Like [`Self::play`], for a thread that must not block. A task overrides this method if its parts wait for the browser.
+    /// Asynchronous version of [`Self::play`], for threads that must not block. Override it if playing a part has to await a browser API.
     fn play_async(
         &mut self,
         part: Self::Part,

@@ -13,7 +13,7 @@ pub fn property_name(id: &str) -> String {
     format!("“{}”", id.replace('-', " "))
 }
 
-/// Returns a title such as `Raft with n=3, pre-vote=on`.
+/// Returns the protocol's title followed by its non-default parameters, such as `Raft with n=3, pre-vote=on`.
 pub fn system_title(entry: &Entry, params: &[(String, u64)]) -> String {
     let settings = entry.meta.params.iter().filter_map(|spec| {
         let (_, value) = params.iter().find(|(id, value)| id == spec.id && *value != spec.default_value())?;

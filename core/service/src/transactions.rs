@@ -120,7 +120,7 @@ impl Task for Check {
     }
 }
 
-/// Returns the file's history, the order that its events show, and the notes on reading it.
+/// Parses the file in `request`. Returns its history, the strongest ordering it records (such as real time), and the parser's notes.
 fn read(request: &Request) -> Result<(History, Order, Vec<Note>), Unreadable> {
     let limits = ImportLimits { bytes_max: BYTES_MAX, operations_max: TRANSACTIONS_MAX };
     let refusal = match import_within(&request.bytes, request.format, request.order, limits) {

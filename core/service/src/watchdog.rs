@@ -11,37 +11,38 @@ use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use std::time::Duration;
 
 const TICK: Duration = Duration::from_millis(50);
-/// How long work may take to end by itself after it has been told to stop.
+/// How long to wait for a thread's result after a stop request before abandoning the thread.
 const GRACE: Duration = Duration::from_millis(500);
-/// The time allowed per unit of metered work, in nanoseconds: a hundred times the usual time, for slow and busy machines.
+/// Time allowed per unit of interpreter work counted by `meter`, in nanoseconds.
+/// It is 100 times the typical cost, to allow for slow or busy machines.
 const UNIT_NS: u64 = 100;
 
-/// Returns whether work must stop. Once it has returned `true`, it must keep doing so.
+/// A callback that returns whether the work has been cancelled. Once it has returned `true`, it must keep doing so.
 pub type StopTest = Arc<dyn Fn() -> bool + Send + Sync>;
 
-/// Runs an action on its own thread, within time limits.
+/// Runs a closure on a separate thread, and abandons the thread if it exceeds a time limit.
 #[derive(Clone)]
 pub struct Watchdog {
     pub(crate) should_stop: StopTest,
-    /// Maximum time in the interpreter beyond the time allowed for the metered work.
+    /// How far the time spent in the interpreter may exceed its allowance of `UNIT_NS` per unit of counted work.
     pub(crate) unexplained_max: Duration,
-    /// Maximum total time.
+    /// Maximum total running time of the closure.
     pub(crate) total_max: Duration,
 }
 
-/// Why a watched action has no result.
+/// The reason why a closure run by a `Watchdog` produced no result.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Abandoned {
-    /// The action was told to stop, and did not return within the grace period.
+    /// A stop was requested, and the closure did not return within the grace period.
     Stopped,
-    /// The action reached a time limit.
+    /// The closure exceeded a time limit.
     TooSlow,
-    /// The action panicked, or its thread could not be started.
+    /// The closure panicked, or its thread could not be started.
     Broken,
 }
 
 impl Abandoned {
-    /// Returns what has happened to a test, as a clause.
+    /// Returns a phrase for error messages, such as “the test was stopped before its end”.
     pub(crate) const fn clause(self) -> &'static str {
         match self {
             Self::Stopped => "the test was stopped before its end",
@@ -57,10 +58,10 @@ impl Watchdog {
         Self { should_stop, unexplained_max: Duration::from_secs(5), total_max: Duration::MAX }
     }
 
-    /// Runs an action on a new thread, which has a new interpreter and an empty cache, and calls `on_tick` while it waits.
+    /// Runs `action` on a new thread with a fresh interpreter and an empty cache. Calls `on_tick` every 50 ms while waiting for the result.
     ///
     /// # Errors
-    /// The action did not stop when told to, timed out, panicked, or could not be started.
+    /// `action` did not stop when asked to, timed out, panicked, or could not be started.
     pub fn run<T: Send + 'static>(
         &self,
         action: impl FnOnce() -> T + Send + 'static,
@@ -83,12 +84,12 @@ impl Watchdog {
     }
 }
 
-/// Starts a detached thread. If the thread cannot start, the action's channels are closed, which [`wait`] reports.
+/// Runs `action` on a detached thread. If spawning fails, `action` is dropped with its channel senders, which [`wait`] reports as an error.
 pub(crate) fn spawn(action: impl FnOnce() + Send + 'static) {
     _ = std::thread::Builder::new().spawn(action);
 }
 
-/// Waits for another thread's result. At each tick, `is_late` gets the time waited so far and returns whether to give up.
+/// Waits for another thread's result. Every `TICK`, calls `is_late` with the time waited so far, and gives up if it returns `true`.
 pub(crate) fn wait<T>(
     result: &Receiver<T>,
     should_stop: &dyn Fn() -> bool,
@@ -110,7 +111,8 @@ pub(crate) fn wait<T>(
     }
 }
 
-/// Tracks how far a thread's time in the interpreter exceeds the time allowed for its metered work. Unused time is not carried over.
+/// Tracks how far a thread's time in the interpreter exceeds its allowance of `UNIT_NS` per unit of counted work.
+/// Unused allowance cannot be saved for later.
 #[derive(Default)]
 struct ExcessTime {
     work: u64,
@@ -118,7 +120,7 @@ struct ExcessTime {
 }
 
 impl ExcessTime {
-    /// Adds one tick, and returns the excess time so far. `work` is the thread's total metered work.
+    /// Records that one `TICK` has elapsed, and returns the excess time so far. `work` is the thread's cumulative count of work units.
     fn tick(&mut self, work: u64, is_interpreting: bool) -> Duration {
         let explained = Duration::from_nanos((work - self.work).saturating_mul(UNIT_NS));
         let spent = if is_interpreting { TICK } else { Duration::ZERO };

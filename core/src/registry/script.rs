@@ -10,7 +10,7 @@ use playground_engine::script::{Aliases, Doubts, Note, ScriptError, Watch};
 pub struct Script(RunText);
 
 impl Script {
-    /// Parses a run text, and checks its syntax and its names.
+    /// Parses a script in the run language, checking its syntax and the names that it uses.
     ///
     /// # Errors
     /// Returns the first error, with its line and column.
@@ -79,7 +79,7 @@ impl Script {
         self.0.play_with_aliases(steps_max)
     }
 
-    /// Like [`Script::play_with_aliases`], but stops without an error before a condition that cannot be used.
+    /// Like [`Script::play_with_aliases`], but an unusable condition is not an error: playing stops there, and `Doubts` holds the reason.
     #[doc(hidden)]
     pub fn play_stored(&self, steps_max: u64) -> Result<(Opened, Aliases, Doubts), ScriptError> {
         self.0.play_stored(steps_max)

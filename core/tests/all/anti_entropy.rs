@@ -9,7 +9,7 @@ use playground_core::scenario::Director;
 const KEYS: [&str; 8] = ["ada", "barbara", "donald", "frances", "ivan", "john", "nancy", "radia"];
 const OTHERS: [&str; 8] = ["alan", "butler", "edsger", "grace", "jim", "leslie", "niklaus", "tony"];
 
-/// Hashes and keys that one comparison sends where `differ` of eight ranges differ, in thousandths.
+/// Returns the numbers of hashes and of keys, each times 1,000, sent to compare two replicas that differ in `differ` of eight key ranges.
 fn cost(differ: usize) -> [u64; 2] {
     let params = ["compare-ms", "write-ms"].map(|id| (id.into(), 0)).to_vec();
     let mut session = open(&Recipe { params, ..Recipe::new("anti-entropy") }).unwrap();

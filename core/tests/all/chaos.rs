@@ -22,8 +22,8 @@ fn the_correct_protocols_break_nothing_and_reach_their_goals_once_healed() {
     }
 }
 
-/// Tries every other value of each choice parameter. Linearizability is not required, because some designs, such as asynchronous
-/// replication, do not promise it.
+/// Runs random faults against every non-default value of each multiple-choice parameter.
+/// Linearizability is not required, because some designs, such as asynchronous replication, do not promise it.
 #[test]
 fn nor_does_any_other_design_that_can_be_chosen() {
     for entry in entries() {
@@ -82,7 +82,8 @@ fn chaos_finds_the_stale_read_of_a_leader_that_reads_locally() {
     assert!(matches!(stale, Some((_, "fresh-reads"))), "{stale:?}");
 }
 
-/// Returns the broken property and the recipe of a twin's first failing random run that has at least six commands.
+/// Finds the first random run with the parameters `twin` that has at least six commands and breaks a property.
+/// Returns the property's id and the run's recipe.
 fn first_failure(slug: &str, twin: &[(&str, u64)]) -> Option<(&'static str, Recipe)> {
     let entry = find(slug).unwrap();
     (0..2_000).find_map(|seed| {

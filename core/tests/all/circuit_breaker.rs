@@ -16,7 +16,7 @@ fn every_breaker_has_a_phase_track() {
 const LIMITS: Limits =
     Limits { window: 4, failures: 2, successes: 2, trials: 1, forgets: true, counts_late: false };
 
-/// Makes one call for each outcome. Returns the breaker's change of state at the last call, if any.
+/// Passes one call through `breaker` per element of `outcomes` (`true` is success). Returns the state change caused by the last call, if any.
 fn calls(breaker: &mut Breaker, outcomes: &[bool]) -> Option<Change> {
     let mut call = |is_ok: &bool| {
         let term = breaker.pass();

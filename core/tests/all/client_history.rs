@@ -6,7 +6,7 @@ use playground_core::toolkit::client_history::{ClientHistory, ClientSeen};
 use playground_core::toolkit::registers::{Answer, Call};
 use playground_core::view::Lens;
 
-/// A command of a small history, with the times of its call and return, and its answer.
+/// A client operation in a test history, with its invocation time and, once answered, its return time and result.
 #[derive(Debug, Clone)]
 struct Asked {
     call: Call,
@@ -51,7 +51,8 @@ fn told(waits: Option<(u32, Call)>, answer: Option<Answer>) -> Option<ClientSeen
     Some(ClientSeen { waits, answer })
 }
 
-/// Plays a random history, and compares both checkers after each answer. Returns whether the history ends as not linearizable.
+/// Generates a random history, asserting after each answer that `ClientHistory` agrees with the brute-force `is_explained`.
+/// Returns `true` if the history turns out not to be linearizable.
 fn play(dice: &mut Dice) -> bool {
     let (mut history, mut all) = (ClientHistory::default(), Vec::<Asked>::new());
     let mut waits: [Option<usize>; CLIENTS] = [None; CLIENTS];

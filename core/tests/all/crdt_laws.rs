@@ -25,7 +25,7 @@ fn joined(a: &Data, b: &Data) -> Data {
     both
 }
 
-/// Three replicas of each type are changed and joined at random.
+/// Checks the join laws and the deltas of every CRDT type, by randomly updating and merging three replicas.
 #[test]
 fn every_type_keeps_the_laws_and_a_delta_tells_what_was_done() {
     for kind in Kind::ALL {

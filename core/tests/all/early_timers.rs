@@ -161,7 +161,8 @@ fn led_by_n1() -> Box<dyn Session> {
     session
 }
 
-/// Runs until `rule` explains a step, and returns the rule's last guard. If `is_early`, a command first fires the timer `label`.
+/// Steps until `rule` fires, and returns whether its last guard (precondition) holds, and the guard's text.
+/// If `is_early` is set, first forces the timer `label` to fire.
 fn last_guard(session: &mut dyn Session, label: &str, rule: &str, is_early: bool) -> (bool, String) {
     if is_early {
         let fire = timer_of(session, label);

@@ -18,7 +18,7 @@ fn symmetric(bounds: Bounds) -> Bounds {
     Bounds { symmetry: true, ..bounds }
 }
 
-/// A second, minimal model of two-phase commit, which shares no code with the model checker.
+/// A state in a minimal reference model of two-phase commit, which shares no code with the model checker.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct Plain {
     decision: Option<Decision>,
@@ -131,7 +131,7 @@ fn orders(count: usize) -> Vec<Vec<usize>> {
     orders(last).into_iter().flat_map(insert).collect()
 }
 
-/// Returns the number of states, where states that are renamings of each other count once.
+/// Counts `states` up to symmetry: states that differ only by a permutation of the resource managers count once.
 fn orbits(states: &BTreeSet<Plain>, managers: usize) -> u64 {
     let orders = orders(managers);
     let (mut left, mut count) = (states.clone(), 0);
@@ -268,9 +268,8 @@ fn paxos_by_symmetry_is_complete_with_fewer_states() {
     }
 }
 
-/// Burnside's lemma: the number of orbits is the mean of the number of all states and the number of states that swapping the two
-/// acceptors leaves unchanged. In an unchanged state both acceptors have acted alike, so these states match the states of a single
-/// acceptor.
+/// By Burnside's lemma, symmetry reduction leaves `(all + fixed) / 2` states, where `fixed` counts the states that are unchanged
+/// by swapping the two acceptors. In those states both acceptors have acted alike, so `fixed` is the state count with one acceptor.
 #[test]
 fn two_acceptors_leave_as_many_states_as_burnside_says() {
     for timers in [1, 2, 3] {

@@ -11,7 +11,7 @@ fn files_in(folder: &Path) -> Vec<PathBuf> {
     paths.flat_map(|path| if path.is_dir() { files_in(&path) } else { vec![path] }).collect()
 }
 
-/// Returns the Rust files of the workspace's libraries and programs that have `test = false`.
+/// Returns the Rust source files of the workspace's library and binary targets that set `test = false` in `Cargo.toml`.
 fn untested_sources() -> Vec<PathBuf> {
     let arguments = ["metadata", "--no-deps", "--offline", "--format-version=1"];
     let output = Command::new(env!("CARGO")).args(arguments).current_dir(core_folder()).output().unwrap();

@@ -110,8 +110,7 @@ fn a_leader_that_is_cut_off_is_an_outage_and_its_return_is_none() {
     assert_eq!(both(&*session), [took; 2], "who led is a follower by now, and may fail");
 }
 
-/// From the start, before there is a leader, the client sends a command every 50 ms unless a command is outstanding. Then a majority
-/// crashes.
+/// The client sends a command every 50 ms unless one is outstanding, starting before a leader is elected. Later, a majority of servers crash.
 #[test]
 fn availability_counts_what_is_answered_in_time_and_nothing_too_early() {
     let mut session = begin("raft", &[("clients", 1), ("client-load-ms", 50)]);
@@ -152,7 +151,7 @@ fn a_catalogue_lists_the_latencies_that_there_are() {
     assert_eq!(ids("retry"), ["request-latency-p50", "request-latency-p95"]);
 }
 
-/// Returns a measure's value and its theoretical value, in milliseconds.
+/// Returns the measured and the theoretically predicted value of the measure `id`, in milliseconds.
 fn both_ms(session: &dyn Session, id: &str) -> (Option<u64>, Option<u64>) {
     let found = measure_of(session, id);
     let ms = |value: Option<Milli>| {
@@ -164,7 +163,7 @@ fn both_ms(session: &dyn Session, id: &str) -> (Option<u64>, Option<u64>) {
     (ms(found.value), ms(found.theory))
 }
 
-/// Returns a run that has answered three commands in turn. Every message takes 10 ms.
+/// Returns a session in which a client has completed three consecutive writes. Every message takes 10 ms.
 fn served(slug: &str) -> Box<dyn Session> {
     let mut session = begin(slug, if slug == "pbft" { &[] } else { &[("clients", 1)] });
     run_for(&mut *session, S);
@@ -271,7 +270,7 @@ fn what_nobody_agreed_to_is_not_timed() {
     assert_eq!(both_ms(&*session, "commit-latency").0, Some(20));
 }
 
-/// Messages to n4 take half as long, so n4 commits a request first. If n4 is Byzantine, its commit does not end the consensus time.
+/// Messages to n4 take half as long, so n4 commits first. If n4 is Byzantine, consensus time is measured to a correct replica's commit instead.
 #[test]
 fn nobody_knows_what_only_a_liar_knows() {
     let took = |behaviour: Option<u8>| {
@@ -289,8 +288,8 @@ fn nobody_knows_what_only_a_liar_knows() {
     assert_eq!(took(Some(5)), Some(25), "it lies to clients only");
 }
 
-/// The silent primary assigned the sequence number that is decided, so the consensus time includes the view change. The equivocating
-/// primary assigned other numbers, so the time counts from the proposals of the next view.
+/// Consensus time is measured from the proposal that is eventually decided. The silent primary's proposal is decided, so the time includes
+/// the view change. The equivocating primary's sequence numbers are not kept, so the time starts at the next view's proposals.
 #[test]
 fn the_proposal_of_a_liar_counts_if_it_is_decided() {
     for (scenario, took) in [("silent-primary", 614_450), ("equivocating-primary", 43_971)] {
@@ -333,7 +332,8 @@ fn a_thousand_nodes_hear_the_news_in_as_many_rounds_as_the_caption_says() {
     assert_eq!((whole("rain"), whole("thousand")), (8, 15));
 }
 
-/// Each crash directly follows a step, such as a heartbeat, whereas theory assumes a random moment. So detection takes 8 ms longer.
+/// Detection takes about 8 ms longer than predicted: theory assumes a crash at a random time, but here each crash
+/// directly follows an event, such as a heartbeat.
 #[test]
 fn a_crash_is_noticed_when_theory_says() {
     let mut session = open(&Recipe::new("failure-detector")).unwrap();
@@ -353,7 +353,8 @@ fn a_crash_is_noticed_when_theory_says() {
     assert_eq!(found, [pair(185_127_075, 177_500_000), pair(197_877_075, 189_737_000)]);
 }
 
-/// Leaders must crash at any moment of a lease, so `Wait` advances the clock beyond the last event. Times are in microseconds.
+/// Theory assumes that the leader crashes at a random time within its lease, so the test uses `Wait` to crash it between events.
+/// Times are in microseconds.
 #[test]
 fn the_next_leader_comes_when_a_lease_is_over_as_theory_says() {
     const RUNS: u64 = 200;

@@ -129,7 +129,7 @@ fn busy_clients_of_the_abd_register_see_one_copy() {
     }
 }
 
-/// With simulated messages, reads are stale as often as the model predicts: less often, the longer they wait after a write.
+/// The simulated rate of stale reads matches the WARS model's prediction, and falls as the delay between write and read grows.
 #[test]
 fn reads_soon_after_a_write_are_as_old_as_the_wars_model_says() {
     let shares = [1, 5, 20, 60].map(|after_ms| {

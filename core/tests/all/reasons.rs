@@ -21,7 +21,7 @@ use std::fs;
 const REFUSALS: [&str; 7] =
     [" refuses ", " ignores ", " rejects ", " would not ", " does not ", " turns ", " sends c1 on "];
 
-/// Rules whose guards only describe the state and decide nothing, as a protocol's slug and a rule's id.
+/// The `(protocol slug, rule id)` of each rule whose guards are only informative, so that it may fire whether or not they hold.
 const TELLING: [(&str, &str); 3] = [
     // A commit counts, whatever else is still missing.
     ("pbft", "count-commit"),
@@ -39,12 +39,12 @@ fn refuses(why: &WhyView) -> bool {
     why.rule.starts_with("refuse-") || REFUSALS.iter().any(|word| sentence.contains(word))
 }
 
-/// Returns whether a guard failed, unless the node ignored the guard or a timer was fired early.
+/// Returns whether `guard` failed, not counting failures that the node deliberately ignored or that come from firing a timer early.
 fn fails(guard: &GuardView) -> bool {
     !guard.holds && !guard.text.contains(" early") && !guard.text.ends_with("the node acts anyway")
 }
 
-/// Adds a rule's explanation to `counts`. Returns an error if the rule refuses although all its guards hold.
+/// Counts the rule firing `why` in `counts`. Returns an error if it describes a refusal although all its guards (preconditions) hold.
 fn note(counts: &mut Counts, slug: &'static str, why: &WhyView) -> Result<(), String> {
     if why.guards.is_empty() {
         return Ok(());
@@ -58,17 +58,17 @@ fn note(counts: &mut Counts, slug: &'static str, why: &WhyView) -> Result<(), St
     Ok(())
 }
 
-/// Returns the rules that fired both with all guards holding and with a failed guard.
+/// Returns the rules that fired at least once with all guards holding, and at least once with a failed guard.
 fn mixed(counts: &Counts) -> BTreeSet<(&'static str, &'static str)> {
     counts.iter().filter(|(_, [all, failed])| all.min(failed) > &0).map(|(rule, _)| *rule).collect()
 }
 
-/// The reasons that one protocol has given in its runs.
+/// Counts how often each rule of a protocol fired with and without a failed guard (precondition), over several runs.
 #[derive(Default)]
 pub(crate) struct Reasons(Counts);
 
 impl Reasons {
-    /// Adds the reasons of a run, and checks that no rule refuses although all its guards hold.
+    /// Counts the rules that fired in `session`, and asserts that none describes a refusal although all its guards (preconditions) hold.
     pub(crate) fn add_run(&mut self, session: &mut dyn Session, name: &str) {
         let head = session.seek(session.length());
         for step in session.steps(1..head + 1) {
@@ -122,7 +122,7 @@ fn words(text: &str) -> playground_core::view::Sentence {
     playground_core::view::Sentence(vec![playground_core::view::Span::Text(text.into())])
 }
 
-/// Returns a protocol's rule texts and the explanations in its first scenario, for review.
+/// Returns the expected contents of a protocol's `rules_table.txt`: the texts of its rules, then the step explanations of its first scenario.
 fn table(entry: &Entry) -> String {
     let mut told = String::from("Each rule: its weight, the thought, the full reason.\n\n");
     for rule in entry.meta.rules.iter().copied().flatten() {

@@ -163,7 +163,7 @@ fn a_time_below_nothing_is_refused_and_a_time_of_nothing_means_something() {
     }
 }
 
-/// Opens a run text, runs to the time `until`, and asserts that every property holds.
+/// Plays the script `text`, continues to the time `until`, and asserts that every property holds.
 fn played(text: &str, until: Time) -> Box<dyn Session> {
     let mut session = open_text(text);
     session.run_until(until, u64::MAX);
@@ -171,7 +171,7 @@ fn played(text: &str, until: Time) -> Box<dyn Session> {
     session
 }
 
-/// So short a lease is a valid parameter. No node ever leads, and a node that is granted the lease explains why.
+/// A lease shorter than the round trip to the store is allowed. No node ever leads, and the explanation says that the grant came too late.
 #[test]
 fn a_lease_shorter_than_the_way_to_the_store_and_back_comes_too_late_and_says_so() {
     let text = "protocol leader-election\nwith lease-ms 100\nlinks take 60 ms\n";
@@ -207,7 +207,7 @@ fn told(session: &dyn Session) -> Vec<String> {
     last.whys.iter().map(|why| why.sentence.plain()).collect()
 }
 
-/// The kernel knows no roles, so a node that gets an operation for another role explains the refusal itself.
+/// The kernel does not know about roles, so a node must itself reject, with an explanation, an operation meant for another role.
 #[test]
 fn an_acceptor_and_a_learner_say_that_they_do_not_propose() {
     let mut session = open(&Recipe { seed: 1, ..Recipe::new("paxos") }).unwrap();

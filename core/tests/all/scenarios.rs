@@ -30,7 +30,7 @@ fn whoever_begins_finds_a_short_list() {
     }
 }
 
-/// Stricter than `every_protocol/scenarios.rs`, which allows a property to fail after a violated assumption.
+/// Unlike `every_protocol/scenarios.rs`, this test does not allow a property to fail even after one of its assumptions is violated.
 #[test]
 fn scenarios_of_replicated_logs_are_short_and_no_property_fails_without_a_twin() {
     for (slug, steps_max, after_opening_min) in

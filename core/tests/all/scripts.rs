@@ -21,7 +21,7 @@ fn scripts() -> Vec<PathBuf> {
     files
 }
 
-/// Splits a file into its runs. Lines before the first `protocol` line belong to the first run.
+/// Splits a script file into one script per `protocol` line. Any lines before the first such line belong to the first script.
 fn runs(text: &str) -> Vec<String> {
     let mut runs = vec![String::new()];
     for line in text.lines() {

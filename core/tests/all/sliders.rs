@@ -42,7 +42,7 @@ fn every_value_of_a_slider_is_read_back_and_can_be_undone() {
     assert!(seen > 60, "{seen}");
 }
 
-/// A slider shows no value if the links are set in a way that the slider cannot express.
+/// A slider shows no value if the network's latency settings match none of its positions.
 #[test]
 fn a_slider_does_not_speak_of_links_that_it_can_not_make() {
     let value = |session: &dyn Session| read(session, &session.meta().dials[0], NodeId(0));
@@ -54,8 +54,8 @@ fn a_slider_does_not_speak_of_links_that_it_can_not_make() {
     assert_eq!(value(&*play_to_end(&[sync, "links from n1 to s1 take 10 to 60 ms\n"].concat())), None);
 }
 
-/// How many nodes lead at most at one moment, while the clock of the first leader runs at `percent` % speed for five seconds. Messages are
-/// quick, so that little is left to chance.
+/// Returns the maximum number of simultaneous leaders in a five-second run in which the first leader's clock runs at `percent` % speed.
+/// Message latency is low, so that the result depends little on the seed.
 fn leaders_at_most(percent: u64, is_cut_off: bool, seed: u64) -> usize {
     let text = format!(
         "protocol leader-election\nseed {seed}\nlinks take 1 to 2 ms\nfire n1 ask again\nuntil n1 is leader\n"

@@ -25,7 +25,7 @@ fn open(entry: &Entry, tour: &Tour, seed: u64) -> Box<dyn Session> {
     entry.open(&Recipe { seed, ..recipe_with(entry.meta.slug, tour.params) }).unwrap()
 }
 
-/// Plays a tour to its end, and returns its text and session. Calls `meddle` before each of the user's turns.
+/// Plays a guided tour to its end, and returns its transcript and session. Calls `meddle` before each action that is asked of the user.
 pub(crate) fn tell(
     entry: &Entry,
     tour: &'static Tour,
@@ -116,7 +116,7 @@ fn each_tour_reads_as_it_is_written_down() {
     }
 }
 
-/// The longest wait for a new sentence, and the longest tour for a user who acts at once, in seconds.
+/// Maximum wait for a tour's next sentence, in seconds. `TALE_S` limits the whole tour, for a user who responds immediately.
 const SILENCE_S: u64 = 10;
 const TALE_S: u64 = 120;
 

@@ -35,8 +35,8 @@ pub struct Checker {
 pub struct Options {
     /// The models that must all hold. If there is none, strict serializability.
     pub models: Vec<Model>,
-    /// Whether to assume, as Maelstrom does, that a transaction's write of a register is newer than the version that it read
-    /// before. Read committed implies this. Under read uncommitted, G0 cannot be found in registers without this assumption.
+    /// Whether to assume, as Maelstrom does, that if a transaction reads a register and then writes it, the write is the newer version.
+    /// Read committed implies this. Under read uncommitted, write cycles (G0) on registers cannot be found without this assumption.
     pub writes_follow_reads: bool,
     /// What the keys held before the history began, in EDN or JSON: one value for every key, or a map from keys to values.
     pub initial: Option<String>,
@@ -52,7 +52,7 @@ pub struct Progress {
 }
 
 impl Checker {
-    /// Prepares the check.
+    /// Creates a checker for `history`.
     ///
     /// # Errors
     /// Fails if an operation is not a transaction, the history has both appends and writes, or the initial values are invalid.
@@ -183,7 +183,7 @@ impl Checker {
         }
     }
 
-    /// Checks monotonic atomic view, unless the models already in `ruled_out` determine the result.
+    /// Checks the history for violations of monotonic atomic view, unless the result follows from `ruled_out`, the models known to be violated.
     fn check_views(&mut self, ruled_out: &[Model]) {
         let views = std::mem::take(&mut self.views);
         // With lists, every OTV also shows as an anomaly that snapshot isolation forbids.

@@ -5,10 +5,10 @@ use crate::parse::has_steps;
 use playground_engine::history::{EventOrder, Format, History, Value};
 use playground_engine::internal::read_records;
 
-/// The fields that a completion without a type may have. Any other field might say that the transaction failed.
+/// The fields allowed in a record that has no `type` field. Any other field might indicate that the transaction failed.
 const PLAIN_FIELDS: [&str; 5] = ["process", "f", "value", "time", "index"];
 
-/// A history whose file has no invocations.
+/// A history read from a file that records only the completion of each transaction, not its invocation.
 pub struct Completions {
     /// The transactions, arranged as if they ran sequentially. This sequence is not their real-time order.
     pub history: History,
@@ -101,7 +101,7 @@ fn field<'a>(fields: &'a [(Value, Value)], wanted: &str) -> Option<&'a Value> {
     fields.iter().find(|(key, _)| name(key).is_some_and(|own| own == wanted)).map(|(_, value)| value)
 }
 
-/// Returns a keyword or a string in lower case, without a leading colon.
+/// Returns the text of a keyword or string, in lower case and without a leading colon; `None` for other values.
 fn name(value: &Value) -> Option<String> {
     let (Value::Keyword(name) | Value::Text(name)) = value else { return None };
     Some(name.trim_start_matches(':').to_ascii_lowercase())

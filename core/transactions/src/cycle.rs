@@ -14,11 +14,11 @@ pub struct Cycle {
 pub struct CycleStep {
     /// The transaction's index among the history's operations.
     pub operation: u32,
-    /// The transaction's name in sentences, such as `T1`.
+    /// The transaction's name in the explanation of the cycle, such as `T1`.
     pub name: String,
     /// The transaction's reads and writes in words, such as `append 3 to key 9`.
     pub micro_operations: Vec<String>,
-    /// The kind of the transaction's edge to the next transaction.
+    /// The kind of dependency edge from this transaction to the next one in the cycle.
     pub dependency: Dependency,
     /// The indices of the micro-operations that cause the edge, here and in the next transaction.
     pub cause: Option<(usize, usize)>,

@@ -45,7 +45,8 @@ pub(crate) enum Cause {
     NextAppend(u32),
     /// A list shows the first's append without the second's.
     UnseenAppend,
-    /// The target transaction read the source's write, then overwrote it. In `Views`, another transaction's reads may show this order.
+    /// The edge's target transaction read the source transaction's write, then overwrote it.
+    /// `Views` also uses this variant when a third transaction's reads imply the order of the two writes.
     Overwrote,
     /// The first read a list up to the second's append.
     MissedNext(u32),

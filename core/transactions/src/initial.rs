@@ -9,7 +9,7 @@ use playground_engine::linearizability::Misfit;
 use std::collections::{HashMap, HashSet};
 
 impl Initial {
-    /// Reads JSON or EDN: a map from keys to values, or one value for every key.
+    /// Parses initial values from JSON or EDN: either a map from keys to values, or a single value that applies to all keys.
     pub(crate) fn read(text: &str, all: &[Transaction], workload: Workload) -> Result<Self, Misfit> {
         let value = read_json(text).or_else(|_| read_value(text)).map_err(|error| {
             misfit(&format!("one value such as 0, or a map such as {{:x 5, :y 7}} ({error})"))
@@ -48,7 +48,7 @@ impl Initial {
     }
 }
 
-/// Returns `key`, followed by its forms as a string, a keyword and an integer. A JSON object can spell its keys only as strings.
+/// Returns `key` followed by its equivalents as a string, a keyword and, if possible, an integer, since JSON object keys are always strings.
 fn spellings(key: &Value) -> Vec<Value> {
     let name = match key {
         Value::Keyword(name) | Value::Text(name) => name.clone(),

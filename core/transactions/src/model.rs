@@ -34,7 +34,7 @@ pub enum Model {
     /// Serializable, in real-time order.
     #[default]
     StrictSerializable,
-    /// Read committed, and a transaction that has seen one write of another transaction then sees all its writes (Bailis et al. 2014).
+    /// Read committed, plus: once a transaction has seen one write of transaction T, it sees all of T's writes (Bailis et al. 2014).
     MonotonicAtomicView,
 }
 
@@ -57,7 +57,7 @@ impl Model {
         Self::StrictSerializable,
     ];
 
-    /// Returns the model's name in options, such as `read-committed`.
+    /// Returns the name by which users select this consistency model, such as `read-committed`.
     pub fn name(self) -> &'static str {
         self.definition().0
     }

@@ -9,7 +9,7 @@ use playground_engine::linearizability::Misfit;
 use std::collections::HashMap;
 
 impl Transactions {
-    /// Reads a history, and adds its mismatched replies to `findings`.
+    /// Parses the operations of `history` as transactions. Adds an anomaly to `findings` for each reply that does not match its request.
     pub(crate) fn read(
         history: &History,
         initial: Option<&str>,
@@ -49,13 +49,14 @@ impl Transaction {
     }
 }
 
-/// Returns whether an operation of the history is a transaction of several micro-operations.
+/// Returns whether any operation in `history` is a transaction with more than one read or write.
 pub fn is_transactional(history: &History) -> bool {
     let has_several = |value| steps(value, Action::UnansweredRead).is_some_and(|steps| steps.len() > 1);
     history.operations().iter().any(|operation| has_several(&operation.input))
 }
 
-/// Returns the indices of the operations between transactions that have no argument and return no micro-operations, such as `:init`.
+/// Returns the indices of non-transaction operations, such as `:init`, which have no argument and return no reads or writes.
+/// The result is empty if `history` contains no transactions.
 pub fn skipped_operations(history: &History) -> Vec<usize> {
     let operations = history.operations();
     if !operations.iter().any(|own| has_steps(&own.input)) {
@@ -67,12 +68,13 @@ pub fn skipped_operations(history: &History) -> Vec<usize> {
     others.map(|(index, _)| index).collect()
 }
 
-/// Returns whether a value is a list of at least one micro-operation.
+/// Returns whether `value` is a non-empty list of reads and writes, such as `[[:r :x nil] [:w :y 1]]`.
 pub(crate) fn has_steps(value: &Value) -> bool {
     steps(value, Action::UnansweredRead).is_some_and(|steps| !steps.is_empty())
 }
 
-/// Returns what an operation asked for. A final read of all keys may name them only in its reply.
+/// Returns the operation's input, or its reply if the input is nil and the reply contains only reads.
+/// A final read of all keys may list the keys only in its reply.
 fn request(operation: &Operation) -> &Value {
     let is_read_only = |reply: &&Value| {
         steps(reply, Action::Read).is_some_and(|steps| !steps.is_empty() && !steps.iter().any(Step::is_write))
@@ -114,7 +116,7 @@ fn transaction(id: u32, operation: &Operation, findings: &mut Findings) -> Resul
     Ok(Transaction::new(operation, outcome, own))
 }
 
-/// Returns the micro-operations of a request or a reply. Its reads get the action `read`.
+/// Parses a list of reads and writes, or returns `None` if `value` is not one. `read` is the `Action` to assign to each read.
 fn steps(value: &Value, read: Action) -> Option<Vec<Step>> {
     let step = |step: &Value| {
         let Value::List(parts) = step else { return None };
@@ -137,7 +139,7 @@ fn steps(value: &Value, read: Action) -> Option<Vec<Step>> {
     steps.iter().map(step).collect()
 }
 
-/// Tells the workload from the writes, or from the reads if there are none.
+/// Infers whether the keys hold lists or registers from the writes, or from the reads if nothing is written. Fails if appends and writes are mixed.
 fn workload(all: &[Transaction]) -> Result<Workload, Misfit> {
     let first = |test: fn(&Step) -> bool| all.iter().position(|own| own.steps.iter().any(test));
     match (first(|step| step.action == Action::Append), first(|step| step.action == Action::Write)) {
@@ -157,7 +159,7 @@ fn workload(all: &[Transaction]) -> Result<Workload, Misfit> {
     }
 }
 
-/// Returns whether no read returned nil, and one returned 0 before anybody began to write that to its key.
+/// Returns whether registers appear to start at 0: no read returned nil, and some read returned 0 before any write of 0 to its key began.
 fn begins_at_zero(all: &[Transaction]) -> bool {
     let steps = |action: Action, value: Value| {
         let steps = all.iter().flat_map(|own| own.steps.iter().map(move |step| (own, step)));

@@ -18,7 +18,8 @@ pub struct Report {
     pub anomalies: Vec<Anomaly>,
     /// The anomalies that only other models forbid.
     pub allowed: Vec<Anomaly>,
-    /// All consistency models that the history violates. An OTV counts here even if only a more general anomaly is listed.
+    /// All consistency models that the history violates.
+    /// This includes violations by OTV (observed transaction vanishes), even if the report lists only a more general anomaly.
     pub ruled_out: Vec<Model>,
 }
 
@@ -65,7 +66,7 @@ pub struct Anomaly {
     pub count: usize,
     /// The example in words, which calls its transactions `T1`, `T2` and so on.
     pub sentence: String,
-    /// The transactions that the anomaly's sentence names, in the order T1, T2 and so on.
+    /// The transactions that the anomaly's explanation calls T1, T2 and so on, in that order.
     pub transactions: Vec<Participant>,
     /// The example's cycle, if it is one.
     pub cycle: Option<Cycle>,
@@ -78,12 +79,12 @@ pub struct Anomaly {
 pub struct Participant {
     /// The transaction's index among the history's operations.
     pub operation: u32,
-    /// The transaction's name in the sentence.
+    /// The transaction's name in the anomaly's explanation, such as `T1`.
     pub name: String,
     /// The operation's source: in a file, the line of the invocation.
     pub line: u64,
     /// The name of the transaction's client.
     pub process: String,
-    /// The transaction's reads and writes in words, and its outcome unless it committed.
+    /// A description of the transaction's reads and writes, followed by its outcome if it is not known to have committed.
     pub text: String,
 }

@@ -87,7 +87,7 @@ pub(crate) fn cycle_anomaly(
     Anomaly { kind, count, sentence, transactions, cycle: Some(Cycle { steps }), is_search_cut_short }
 }
 
-/// Returns a text that lists the steps of the transactions `members` and says that no order explains their reads.
+/// Returns an explanation that lists the reads and writes of the transactions `members`, and states that no serial order fits their reads.
 pub(crate) fn no_order(all: &Transactions, kind: Kind, members: &[u32]) -> String {
     let mut sentence = String::new();
     for (number, &id) in (1..=TOLD_STEPS_MAX).zip(members) {

@@ -24,7 +24,7 @@ pub enum Form {
 }
 
 impl ReplyField {
-    /// Describes the field in a phrase that completes “answers without …”, such as `an array as “messages”`.
+    /// Describes the field for the error message about a reply that lacks it, for example `an array as “messages”`.
     pub fn description(self) -> String {
         match (self.form, self.name) {
             (Form::Any, "value") => "a “value”".into(),
@@ -50,7 +50,8 @@ impl Workload {
         }
     }
 
-    /// Returns the field that holds the result in the reply to a request of the type `kind`; `None` if the reply only acknowledges.
+    /// Returns the reply field that holds the result of a request of type `kind`.
+    /// Returns `None` for plain acknowledgements, and for the Kafka and transaction workloads.
     pub fn reply_field(self, kind: &str) -> Option<ReplyField> {
         let (name, form) = match (self, kind) {
             (Self::Echo, "echo") => ("echo", Form::Any),

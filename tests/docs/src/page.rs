@@ -137,7 +137,7 @@ pub(crate) fn docs_paths() -> Vec<String> {
     pages_in("docs")
 }
 
-/// Returns the sorted paths of the Markdown files directly in a folder.
+/// Returns the sorted paths of the Markdown files in `folder`, excluding subfolders.
 pub(crate) fn pages_in(folder: &str) -> Vec<String> {
     let entries = fs::read_dir(root().join(folder)).unwrap();
     let paths = entries.map(|entry| format!("{folder}/{}", entry.unwrap().file_name().display()));

@@ -13,7 +13,7 @@ const INTRODUCTION: &str = "\
 A [program](programs.md) exports one [`Program`](#program), and each of its handlers gets a [`Node`](#node). This page gives the types
 in TypeScript's notation, where `?` marks an optional field. The program itself is plain JavaScript.";
 
-/// The types that every program uses. They come first.
+/// The TypeScript types that every program uses, which the API reference lists first.
 const MAIN_TYPES: [&str; 5] = ["Node", "Actions", "Message", "Body", "Program"];
 
 #[test]

@@ -96,7 +96,7 @@ impl Mounted {
         self.find(selector).text_content().unwrap_or_default()
     }
 
-    /// Returns the value of the first field or list that matches.
+    /// Returns the `value` of the first form control that matches `selector`.
     pub(crate) fn value(&self, selector: &str) -> String {
         js_sys::Reflect::get(&self.find(selector), &"value".into()).unwrap().as_string().unwrap()
     }

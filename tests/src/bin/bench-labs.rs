@@ -11,7 +11,7 @@ use std::{env, fs};
 
 const SOLUTIONS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/labs");
 
-/// Opens the source `arguments[0]` in the editor.
+/// A script that loads the source code in `arguments[0]` into the program editor.
 const OPEN_SOURCE: &str = "const data = new DataTransfer(); data.items.add(new File([arguments[0]], 'a.js'));
     Object.assign(document.querySelector('#program-file'), { files: data.files }).dispatchEvent(new Event('change', { bubbles: true }))";
 

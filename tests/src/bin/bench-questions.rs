@@ -9,7 +9,7 @@ use serde_json::json;
 use std::env;
 use std::path::{Path, PathBuf};
 
-/// Asks the question with the index `arguments[0]`. Returns its id, its answer and the milliseconds until the answer is shown.
+/// A script that clicks the question at index `arguments[0]`, and returns its id, its answer and the time to answer in milliseconds.
 const ASK: &str = "const row = document.querySelectorAll('[data-question]')[arguments[0]]; return (async () => {
     const id = row.dataset.question, start = performance.now(), answer = () => document.querySelector('.find-verdict h3, .find-refused');
     row.click();

@@ -130,7 +130,7 @@ fn editing(server: &Server) -> Result<Value> {
     }))
 }
 
-/// Measures the time from navigation until an address is usable, with an empty cache.
+/// Measures the time from navigating to `address` until the page is usable, with an empty cache and a throttled network.
 fn load_time(server: &Server, address: &str) -> Result<Value> {
     let mut times_ms = Vec::new();
     for _ in 0..=LOADS {

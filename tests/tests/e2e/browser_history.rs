@@ -7,7 +7,7 @@ use crate::steps::{
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 
-/// What the page shows of a run that the user has changed.
+/// The step number and node labels displayed for a run that the user has modified.
 struct OwnRun {
     step: u64,
     labels: Vec<String>,
@@ -192,7 +192,8 @@ fn type_scenarios_with_and_without_a_step(page: &mut Page) -> Result<()> {
     Ok(())
 }
 
-/// The previous entry of the history must be the scenario "First election".
+/// Checks that entering an invalid link leaves the run and the browser history unchanged.
+/// The previous browser history entry must be the scenario "First election".
 fn type_an_invalid_link(page: &Page) -> Result<()> {
     let opened = step(page)?;
     page.eval("location.hash = 'v1.AAAA'")?;

@@ -166,7 +166,7 @@ const BAD_HISTORY: [(&str, &str); 3] = [
     ("#history-initial", "7"),
     ("#history-model", "cas-register"),
 ];
-/// The first parameter is the number of servers.
+/// `(selector, value)` pairs to enter in the sweep form. Option `1` selects the number of servers as the parameter to vary.
 const SWEEP: [(&str, &str); 2] =
     [(".sweep select[aria-label='Parameter to vary']", "1"), ("#sweep-value", "7")];
 
@@ -232,7 +232,7 @@ fn keep_a_run_text_through_an_error(page: &Page) -> Result<()> {
     until_value(page, "#run-text", BAD_RUN)
 }
 
-/// Opens each form, and leaves the run's text open.
+/// Reopens each form and checks that its unsubmitted input was kept. Leaves the editor of the run's script open.
 fn find_every_draft(page: &Page) -> Result<()> {
     open_check(page)?;
     until_value(page, "#bound-states", "1234")?;

@@ -11,10 +11,10 @@ use std::fs;
 use std::path::Path;
 
 const SAVE: &str = ".export-save button";
-/// The most steps in the range that the page suggests.
+/// Maximum number of steps in the export dialog's default range.
 const RANGE_STEPS_MAX: u64 = 200;
 
-/// Returns the error of Mermaid's parser, or `null`.
+/// A script that parses `arguments[0]` with Mermaid, and returns the error message, or `null` on success.
 const CHECK_MERMAID: &str = "return mermaid.parse(arguments[0]).then(() => null, String)";
 
 /// Returns the faults of a log by ShiViz's rules: its default pattern matches every line, a host's counter grows by 1, and a clock
@@ -51,7 +51,7 @@ fn open_exports(page: &Page) -> Result<()> {
     click_text(page, ".share-tabs button", "Export")
 }
 
-/// Returns the names of the system and the scenario, which are the heading of the page's exports.
+/// Returns the page's heading, which names the system and the scenario, and is also the title of exported files.
 fn run_title(page: &Page) -> Result<String> {
     Ok(serde_json::from_value(page.eval("return document.querySelector('.top h1').textContent")?)?)
 }
@@ -85,7 +85,7 @@ fn written_by_quorum(line: &str, name: &str) -> Result<Vec<u8>> {
     Ok(fs::read(path)?)
 }
 
-/// Returns what `quorum export` prints under a heading.
+/// Runs `quorum export` with the given `title` and the space-separated arguments in `line`, and returns its standard output.
 fn printed_by_quorum(line: &str, title: &str) -> Result<String> {
     let output = quorum(["export", "--title", title].into_iter().chain(line.split(' ')), None)?;
     ensure!(output.status.success(), "{line}: {}", String::from_utf8_lossy(&output.stderr));
@@ -227,7 +227,7 @@ fn load_mermaid(page: &Page) -> Result<()> {
     Ok(())
 }
 
-/// Checks the diagram that the page saves. `quorum` writes the other files, with the page's heading and range.
+/// Validates the space-time SVG downloaded from the page, then the Mermaid, ShiViz and cluster SVG output of `quorum export` for that run.
 fn check_exports(page: &Page, slug: &str, step: u64) -> Result<()> {
     open(page, slug, step)?;
     open_exports(page)?;

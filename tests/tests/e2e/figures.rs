@@ -4,7 +4,7 @@ use crate::steps::{at_step, axe, focus, open_run, step};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
-/// Each system's key step: the step of its first scenario that the tests look at. A built-in program need not be listed.
+/// For each system's slug, the step of its first scenario that the tests inspect. Built-in programs may be omitted.
 const KEY_STEPS: &[(&str, u64)] = &[
     ("raft", 174),
     ("paxos", 26),
@@ -40,7 +40,7 @@ const KEY_STEPS: &[(&str, u64)] = &[
     ("cache-leases", 12),
 ];
 
-/// Returns every system with its key step. The default for a built-in program is the end of its first scenario.
+/// Returns each system's slug and the step to inspect: the one in `KEY_STEPS`, or else the last step of the program's first scenario.
 pub(crate) fn key_steps() -> Vec<(&'static str, u64)> {
     let mut steps = KEY_STEPS.to_vec();
     // Each line is `SLUG/SCENARIO STEPS FINGERPRINT`.

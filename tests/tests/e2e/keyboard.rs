@@ -50,7 +50,7 @@ fn tab_from_a_node_to_its_links(page: &Page) -> Result<()> {
     until_focused(page, "link n2 → n1")
 }
 
-/// The first link of n2 must have the focus.
+/// Selects n1 and crashes it from its toolbar, using only the keyboard. The focus must start on n2's first network link.
 fn crash_n1_from_its_toolbar(page: &Page) -> Result<()> {
     page.key("Shift+Tab")?;
     page.key("ArrowUp")?;

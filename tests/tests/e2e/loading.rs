@@ -24,7 +24,7 @@ pub(crate) fn search(page: &mut Page, thousands: u32) -> Result<()> {
     ))
 }
 
-/// Opens a run of another system without loading the page again. The address begins with the system's slug.
+/// Switches to a run of another system without reloading the page. `address` must begin with the system's slug.
 pub(crate) fn switch_to(page: &Page, address: &str) -> Result<()> {
     page.eval_with("location.hash = arguments[0]", &[json!(address)])?;
     let slug = address.split(['/', '@']).next().unwrap_or_default();

@@ -4,8 +4,8 @@ use crate::steps::texts;
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
-/// From a system's page, follows every link and picture of the manual that stays in the site.
-/// Returns the broken addresses, and sets `visited`.
+/// A script that crawls the manual's same-origin links and images. It must run on a system's page of the manual.
+/// Returns the broken URLs, and stores the visited paths in `window.visited`.
 const CRAWL: &str = "return (async () => {
     const [pages, broken] = [new Map(), []];
     const load = async (path) => {

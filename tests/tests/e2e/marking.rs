@@ -74,7 +74,7 @@ fn leave_a_lab_to_the_command(page: &Page) -> Result<()> {
     says(page, "dialog [role=alert]", "quorum grade")
 }
 
-/// Returns the link to the first answer.
+/// Grades an uploaded file of answers, filters and downloads the results, and reopens the dialog. Returns the link to the first answer's run.
 fn grade_filter_save_and_reopen(page: &Page) -> Result<String> {
     upload(page, "#marking-answers", "answers.xlsx", "PK\u{3}\u{4}")?;
     grade(page)?;

@@ -20,7 +20,7 @@ fn open_example(page: &Page) -> Result<()> {
     says(page, ".module .recording-drop", "example.wasm")
 }
 
-/// Waits until the viewer shows the example's failure, and then opens the dialog again, whose status must have these words.
+/// Waits until the example module's failure is shown, reopens the test dialog, and waits until its status contains `words`.
 pub(crate) fn reopened_dialog_says(page: &Page, words: &str) -> Result<()> {
     says(page, ".recording-finding", "lost in the partition")?;
     click_text(page, ".top button", "Open")?;
@@ -34,7 +34,7 @@ fn find_the_failure(page: &Page) -> Result<()> {
     reopened_dialog_says(page, "shortened to 1 operation, 1 fault and 2 nodes")
 }
 
-/// Runs in WebKit and Firefox.
+/// Checks that the page tests a module if the browser supports JSPI, and shows an error otherwise. Runs in WebKit and Firefox.
 pub(crate) fn a_module_is_tested_or_the_page_says_why_not(visit: Visit, name: &str) {
     visit.run(name, "#recording", |page| {
         if page.eval("return 'Suspending' in WebAssembly")? == true {
@@ -45,7 +45,7 @@ pub(crate) fn a_module_is_tested_or_the_page_says_why_not(visit: Visit, name: &s
     });
 }
 
-/// Returns a recording's text without its command.
+/// Decompresses the recording at `path`, and returns its text with the `command` field removed.
 fn without_command(path: &Path) -> Result<String> {
     let text = std::io::read_to_string(flate2::read::GzDecoder::new(File::open(path)?))?;
     let (start, end) = text.find(r#""command":"#).zip(text.find(r#""seed":"#)).context("no command")?;

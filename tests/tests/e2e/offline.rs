@@ -146,7 +146,7 @@ fn an_update_is_stored_only_whole_an_open_page_keeps_its_build_and_the_site_is_r
     Ok(())
 }
 
-/// Publishes the retiring worker, which must remove itself and only its own caches.
+/// Replaces the site's service worker with `retire-service-worker.js`, and checks that it unregisters and deletes only this site's caches.
 fn retire_the_site(page: &mut Page, site: &Path) -> Result<()> {
     let [own, other] =
         ["", "copy/"].map(|folder| format!("quorum-playground lessons {}", page.server().url(folder)));

@@ -8,7 +8,7 @@ use anyhow::{Context, Result, ensure};
 use playground_tests::{Page, Visit};
 
 const TALL: Visit = Visit::phone().still();
-/// A phone's viewport without the height of the browser's toolbars.
+/// A phone viewport whose height is reduced by the browser's toolbars.
 const SHORT: Visit = TALL.sized(390, 664);
 
 #[test]

@@ -61,7 +61,7 @@ fn a_counterexample_is_found_stepped_through_and_shared_also_without_workers() {
     });
 }
 
-/// Opens [`FORGETFUL`] by way of another system, which discards the last result.
+/// Switches to another system and back to [`FORGETFUL`], to clear the previous search result.
 fn start_again(page: &Page) -> Result<()> {
     switch_to(page, "ping-pong")?;
     page.eval(&format!("location.hash = '{FORGETFUL}'"))?;

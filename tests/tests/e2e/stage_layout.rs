@@ -101,7 +101,7 @@ fn check_that_the_roles_of_paxos_stand_in_bands(page: &mut Page) -> Result<()> {
     Ok(())
 }
 
-/// Returns the vertical centre, in pixels, of each node's card whose name begins with `letter`.
+/// Returns the y coordinate, in pixels, of the centre of each node whose name begins with `letter`.
 fn heights(page: &Page, letter: &str) -> Result<Vec<f64>> {
     let script = "return [...document.querySelectorAll('.node')] \
         .filter(e => e.querySelector('.node-name').textContent.startsWith(arguments[0])) \
@@ -131,7 +131,7 @@ fn a_selection_moves_no_node_and_its_buttons_cover_none() {
     });
 }
 
-/// A script that returns whether the toolbar is shown and covers no node's card or epoch.
+/// A script that returns whether the toolbar is visible and overlaps no node's box or epoch label.
 const CLEAR: &str = "const of = e => e.getBoundingClientRect(); const row = of(document.querySelector('.toolbar')); \
     const things = document.querySelectorAll('.node .node-card, .node .epoch'); \
     return row.width > 0 && ![...things].some(e => { const r = of(e); return r.left < row.right - 1 \

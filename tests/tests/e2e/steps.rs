@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 /// The button that plays and pauses.
 pub(crate) const TOGGLE: &str = ".playback-buttons .primary";
 
-/// A promise that resolves when the page has rendered its state. Yew can postpone a render to a later task.
+/// A JavaScript expression for a promise that resolves after pending renders, which Yew may defer to a later event-loop task.
 const RENDERED: &str = "new Promise(done => setTimeout(() => setTimeout(() => setTimeout(done))))";
 
 /// Waits until the topology is drawn, or the figure that a narrow screen shows in its place.
@@ -15,9 +15,9 @@ pub(crate) fn ready(page: &Page) -> Result<()> {
     page.wait_for(".stage-svg .node, .stage-box:not(:has(.stage)) .drawing > *")
 }
 
-/// Types the name of a run, such as `raft/split-vote@7`, into the address bar, and waits for that run.
+/// Sets the URL fragment to `name`, such as `raft/split-vote@7`, and waits until that run is shown.
 ///
-/// The page does not load again. The run is new, and nothing is selected or has the focus. The side panel keeps its tab.
+/// The page is not reloaded. The run starts fresh, with nothing selected or focused, but the side panel stays on its current tab.
 pub(crate) fn open_run(page: &Page, name: &str) -> Result<()> {
     // The page replaces the name by a link when it has opened the run.
     let is_open = format!(
@@ -38,7 +38,7 @@ pub(crate) fn settle(page: &Page) -> Result<()> {
     page.eval(concat!(include_str!("settle.js"), "return settle()")).map(drop)
 }
 
-/// Changes the screen to that of `visit`, and waits for the new layout.
+/// Applies the viewport size and preferences of `visit`, and waits for the new layout.
 pub(crate) fn resize(page: &mut Page, visit: Visit) -> Result<()> {
     page.become_viewer(&visit)?;
     page.wait_until(&format!(
@@ -48,24 +48,24 @@ pub(crate) fn resize(page: &mut Page, visit: Visit) -> Result<()> {
     settle(page)
 }
 
-/// Waits until the text of the first match contains some words.
+/// Waits until the text of the first element that matches `selector` contains `words`.
 pub(crate) fn says(page: &Page, selector: &str, words: &str) -> Result<()> {
     let script = "return document.querySelector(arguments[0])?.textContent.includes(arguments[1])";
     page.wait_until_with(script, &[json!(selector), json!(words)])
 }
 
-/// Returns whether the first match takes up room.
+/// Returns whether the first element that matches `selector` exists and has a layout box.
 pub(crate) fn is_shown(page: &Page, selector: &str) -> Result<bool> {
     let script = "return !!document.querySelector(arguments[0])?.getClientRects().length";
     Ok(page.eval_with(script, &[json!(selector)])? == true)
 }
 
-/// Gives the first match the focus.
+/// Focuses the first element that matches `selector`.
 pub(crate) fn focus(page: &Page, selector: &str) -> Result<()> {
     page.eval_with("document.querySelector(arguments[0]).focus()", &[json!(selector)]).map(drop)
 }
 
-/// Types `text` over the content of a field, and presses Enter.
+/// Replaces the contents of the field that matches `selector` by typing `text`, and presses Enter.
 pub(crate) fn enter(page: &Page, selector: &str, text: &str) -> Result<()> {
     page.eval_with(
         "const e = document.querySelector(arguments[0]); e.focus(); e.select()",
@@ -75,14 +75,14 @@ pub(crate) fn enter(page: &Page, selector: &str, text: &str) -> Result<()> {
     page.key("Enter")
 }
 
-/// Sets the value of a list or a field.
+/// Sets the value of the form control that matches `selector`, fires `change`, and waits for the page to render.
 pub(crate) fn set_value(page: &Page, selector: &str, value: &str) -> Result<()> {
     let script = "const e = document.querySelector(arguments[0]); e.value = arguments[1]; \
                   e.dispatchEvent(new Event('change', {bubbles: true}))";
     page.eval_with(&format!("{script}; return {RENDERED}"), &[json!(selector), json!(value)]).map(drop)
 }
 
-/// Waits until the run plays, or is paused.
+/// Waits until playback is running if `is_playing` is `true`, or paused otherwise.
 pub(crate) fn until_playing(page: &Page, is_playing: bool) -> Result<()> {
     let word = if is_playing { "Pause" } else { "Play" };
     page.wait_until(&format!("return document.querySelector('{TOGGLE}').textContent === '{word}'"))
@@ -120,7 +120,7 @@ pub(crate) fn texts(page: &Page, script: &str) -> Result<Vec<String>> {
     Ok(list.iter().map(|text| text.as_str().unwrap_or_default().to_owned()).collect())
 }
 
-/// Waits until the label of the `at`-th node, counted from 0, contains `words`.
+/// Waits until the `aria-label` of the node with the zero-based index `at` contains `words`.
 pub(crate) fn until_label(page: &Page, at: usize, words: &str) -> Result<()> {
     let script = format!(
         "return document.querySelectorAll('.node > [role=button]')[{at}].getAttribute('aria-label').includes('{words}')"
@@ -206,14 +206,14 @@ pub(crate) fn press_until(page: &Page, key: &str, script: &str) -> Result<()> {
     bail!("{PRESSES_MAX} presses of {key} did not lead to `{script}`")
 }
 
-/// Fails if the page breaks an accessibility rule of axe.
+/// Runs the axe accessibility checker on the page, and fails if it reports a violation.
 pub(crate) fn axe(page: &Page) -> Result<()> {
     let broken = page.axe_violations()?;
     ensure!(broken.is_empty(), "accessibility: {broken:#?}");
     Ok(())
 }
 
-/// Returns the lines of the figures' text equivalent.
+/// Returns the lines of the figures' text description for screen readers.
 pub(crate) fn figure_lines(page: &Page) -> Result<Vec<String>> {
     page.wait_for(".figures .drawing > *")?;
     text_of_all(page, ".figures .hidden li")
@@ -236,7 +236,7 @@ pub(crate) fn fill(page: &Page, selector: &str, text: &str) -> Result<()> {
     Ok(())
 }
 
-/// Waits until the text of any match contains some words.
+/// Waits until the text of any element that matches `selector` contains `words`.
 pub(crate) fn any_says(page: &Page, selector: &str, words: &str) -> Result<()> {
     let script =
         "return [...document.querySelectorAll(arguments[0])].some(e => e.textContent.includes(arguments[1]))";
@@ -248,13 +248,13 @@ pub(crate) fn titled(page: &Page, words: &str) -> Result<()> {
     says(page, "h1", words)
 }
 
-/// Waits until the text of the first match equals `text`.
+/// Waits until the text of the first element that matches `selector` equals `text`.
 pub(crate) fn until_text(page: &Page, selector: &str, text: &str) -> Result<()> {
     let script = "return document.querySelector(arguments[0])?.textContent === arguments[1]";
     page.wait_until_with(script, &[selector.into(), text.into()])
 }
 
-/// Returns the text of every match.
+/// Returns the text of every element that matches `selector`.
 pub(crate) fn text_of_all(page: &Page, selector: &str) -> Result<Vec<String>> {
     texts(
         page,
@@ -262,7 +262,7 @@ pub(crate) fn text_of_all(page: &Page, selector: &str) -> Result<Vec<String>> {
     )
 }
 
-/// Puts a file into the file input that matches `input`, without waiting for that input. `content` is a text or bytes.
+/// Simulates choosing a file in the file input that matches `input`, which must already exist. `content` is a string or an array of bytes.
 pub(crate) fn upload(page: &Page, input: &str, name: &str, content: impl Into<Value>) -> Result<()> {
     let script = "const [selector, name, content] = arguments; const data = new DataTransfer(); \
                   data.items.add(new File([Array.isArray(content) ? new Uint8Array(content) : content], name)); \

@@ -38,7 +38,7 @@ fn label_says(words: &str) -> String {
     format!("return document.querySelector('.node > [role=button]').ariaLabel.includes({words:?})")
 }
 
-/// The open run must be playing.
+/// Checks that the explanation of an election win stays on screen while playback continues. The current run must be playing.
 fn read_a_turning_point_while_time_goes_on(page: &Page) -> Result<()> {
     page.click(TOGGLE)?;
     from_menu(page, "scenarios", "First election")?;
@@ -137,7 +137,7 @@ fn watch_the_time_between_two_events(page: &Page) -> Result<()> {
     page.advance_until(&format!("return document.querySelector('.readout b').textContent !== {}", first[0]))
 }
 
-/// The page draws less often after a late frame. A pause must not count as a late frame.
+/// Checks that playback advances after a pause. The page lowers its frame rate after a slow frame, and must not mistake a pause for one.
 fn pause_and_resume(page: &Page) -> Result<()> {
     page.click(TOGGLE)?;
     page.advance(300)?;

@@ -71,7 +71,7 @@ fn choose_the_check_for_transactions_of_one_step(page: &Page) -> Result<()> {
     Ok(())
 }
 
-/// Empties the text area, so that the example goes there, and lets the page recognise the data type again.
+/// Resets the import form: clears the text area so that an example can fill it, and re-enables detection of the history's data type.
 fn reset_the_import(page: &Page) -> Result<()> {
     click_text(page, ".history .button", "Paste text instead")?;
     until_gone(page, ".history-shown")?;

@@ -92,7 +92,8 @@ impl Node {
     }
 }
 
-/// Returns the JSON of a number or a name, or of the items of a flat array. The messages of this workload need no more of a parser.
+/// Returns the raw JSON value of the field `name` in `message`, without the brackets if it is an array.
+/// Handles only numbers, simple strings and flat arrays, which is all that this workload needs.
 fn field<'a>(message: &'a str, name: &str) -> &'a str {
     let (_, rest) = message.split_once(&format!("\"{name}\":")).unwrap_or_default();
     let split = match rest.strip_prefix('[') {

@@ -32,7 +32,7 @@ unsafe extern "C" {
     ) -> u32;
 }
 
-/// Returns all arguments as one text.
+/// Returns the command-line arguments as one string, each terminated by a NUL character.
 pub(crate) fn arguments() -> String {
     let (mut count, mut size) = (0, 0);
     assert_eq!(unsafe { args_sizes_get(&mut count, &mut size) }, 0);

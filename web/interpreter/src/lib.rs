@@ -16,7 +16,7 @@ fn is_connected() -> bool {
     ENTRY_POINT.with(|cell| cell.get().is_some())
 }
 
-/// Starts QuickJS with the host's function `loadInterpreter`, unless it runs already.
+/// Starts QuickJS by calling `load`, the JavaScript function `loadInterpreter`, unless QuickJS is already running.
 ///
 /// # Errors
 /// `load` fails.
@@ -31,7 +31,7 @@ pub async fn connect(load: &Function) -> Result<Interpreter, JsValue> {
     Ok(call)
 }
 
-/// Adds the built-in programs. `systems` is what `systems.js` exports: their sources, by slug.
+/// Adds the built-in programs' source code to `programs`. `systems` is the object exported by `systems.js`, which maps slugs to sources.
 pub fn add_sources(programs: &Programs, systems: &JsValue) {
     for &(slug, _) in PROGRAM_NAMES {
         if let Some(text) = Reflect::get(systems, &slug.into()).ok().and_then(|own| own.as_string()) {
@@ -40,10 +40,10 @@ pub fn add_sources(programs: &Programs, systems: &JsValue) {
     }
 }
 
-/// The [`Interpreter`] that [`connect`] has started.
+/// Passes `input` to QuickJS and returns its output. This is the [`Interpreter`] returned by [`connect`], which must be called first.
 ///
 /// # Errors
-/// The call throws, or exceeds a limit, or the host fails.
+/// The program throws or exceeds a limit, or the interpreter itself fails.
 pub fn call(input: &str) -> Result<String, CallError> {
     let output =
         ENTRY_POINT.with(|cell| cell.get().expect("it is connected").call1(&JsValue::NULL, &input.into()));

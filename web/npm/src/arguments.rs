@@ -115,7 +115,7 @@ impl<'de, const MIN: u64, const MAX: u64> Deserialize<'de> for Whole<MIN, MAX> {
 pub(crate) struct Callback(Function);
 
 impl Callback {
-    /// Calls the callback, and returns whether it cancels the work by returning `false`.
+    /// Calls the JavaScript callback with `progress`. Returns `true` if the callback returned `false`, which requests cancellation.
     pub(crate) fn cancels(&self, progress: &impl Serialize) -> Result<bool> {
         Ok(self.0.call1(&JsValue::UNDEFINED, &to_value(progress)?)?.as_bool() == Some(false))
     }

@@ -24,7 +24,8 @@ pub async fn connect_interpreter(load: Function, systems: JsValue) -> Result<()>
     Ok(())
 }
 
-/// Throws a fault of the host to JavaScript. The core would panic, which reaches JavaScript without its message.
+/// Calls the interpreter, and throws a JavaScript exception if the interpreter itself fails.
+/// Otherwise the core would panic, and a panic reaches JavaScript without its message.
 fn call_or_throw(input: &str) -> Result<String, CallError> {
     match playground_interpreter::call(input) {
         Err(CallError::Host(fault)) => wasm_bindgen::throw_val(Error::new(fault.to_string()).into()),

@@ -5,7 +5,7 @@
 use playground_engine::entry::Entry;
 use playground_web::protocols;
 
-/// Declares the lists of entries. Each protocol is given as its cargo feature, its crate and its module.
+/// Defines `with_checkers` and `without_checkers`, which list the enabled protocols. Each argument is `"cargo-feature" => crate_name::module`.
 macro_rules! included {
     ($($feature:literal => $package:ident :: $module:ident,)*) => {
         #[cfg(not(any($(feature = $feature),*)))]
@@ -43,17 +43,18 @@ included! {
     "ping-pong" => playground_coordination::ping_pong,
 }
 
-/// Returns whether the site lists a built-in program. `cargo xtask build --protocols` sets `PLAYGROUND_PROGRAMS`.
+/// Returns whether this build includes the built-in program `slug`.
+/// All are included unless `cargo xtask build --protocols` selects some through `PLAYGROUND_PROGRAMS`.
 fn lists_program(slug: &str) -> bool {
     option_env!("PLAYGROUND_PROGRAMS").is_none_or(|slugs| slugs.split(',').any(|own| own == slug))
 }
 
-/// Installs entries that play runs and refuse searches, so that the page's module links no model checker.
+/// Registers the protocols without their model checkers, so that no model checker is linked into the page's WebAssembly binary.
 pub fn install_for_page() {
     protocols::install(without_checkers(), lists_program);
 }
 
-/// Installs the entries with their model checkers.
+/// Registers the protocols together with their model checkers.
 pub fn install_for_worker() {
     protocols::install(with_checkers(), lists_program);
 }

@@ -22,7 +22,8 @@ pub struct OfferedCommand {
 /// How many of a node's timers get a button.
 const TIMERS_MAX: usize = 8;
 
-/// The offered delays of a message, in microseconds. The short delay lets other messages overtake; the long delay, a whole request.
+/// The shorter message delay that a user can choose, in microseconds. It lets other messages overtake the delayed one;
+/// `LONG_DELAY_US` lets a whole request overtake it.
 const SHORT_DELAY_US: u64 = 20_000;
 const LONG_DELAY_US: u64 = 500_000;
 
@@ -151,8 +152,8 @@ fn operations(scene: &Scene) -> impl Iterator<Item = (u8, &'static OperationSpec
     (0u8..).zip(scene.meta.operations)
 }
 
-/// Returns the title of an operation with its arguments, except the node that it is sent to: `Put x 1`. If the key is a number, the
-/// arguments are named: `Write key 0, value 1`.
+/// Returns a label such as `Put x 1`: the operation's title and its arguments, omitting the destination node.
+/// If the key is numeric, the label includes the argument names: `Write key 0, value 1`.
 fn operation_label(operation: &OperationSpec, args: &[u64]) -> String {
     let are_named = operation.args.iter().any(|arg| arg.id == "key" && arg.words.is_empty());
     let shown = operation.args.iter().zip(args).filter(|(arg, _)| arg.id != AT);

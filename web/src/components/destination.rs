@@ -5,7 +5,7 @@ use crate::navigation::{fragment, location};
 use crate::state::{DialogKind, Dispatcher, LayoutAction};
 use yew::prelude::*;
 
-/// A main part of the site.
+/// A top-level section of the site that the navigation links to.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Destination {
     Systems,
@@ -13,7 +13,7 @@ pub(super) enum Destination {
     Labs,
     Program,
     Maelstrom,
-    /// The way back from the viewer of recordings.
+    /// The simulator. This link is offered in the recording viewer, and leads back to the open run.
     Simulator,
     Manual,
 }

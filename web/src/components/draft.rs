@@ -10,7 +10,7 @@ use playground_program::ProgramSource;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Maximum number of earlier drafts kept per title. Opened files count separately, so that they push out no typed text.
+/// Maximum number of earlier drafts kept per title. Opened files are counted separately, so they never evict text that the user typed.
 const EARLIER_MAX: usize = 10;
 
 /// What one editor's drafts have in common.
@@ -29,7 +29,7 @@ pub(super) struct DraftKind {
 }
 
 impl DraftKind {
-    /// Returns the name under which the hashes of opened files are stored, separated by spaces.
+    /// Returns the storage key for the space-separated hashes of the files that the user has opened.
     fn opened_key(&self) -> String {
         format!("opened-files.{}", self.text_key)
     }
@@ -116,7 +116,7 @@ impl Reducible for Draft {
     }
 }
 
-/// Converts line ends as a text area would.
+/// Normalises line endings to `\n`, as a `<textarea>` does.
 fn with_unix_line_ends(text: &str) -> String {
     text.replace("\r\r\n", "\n").replace("\r\n", "\n").replace('\r', "\n")
 }

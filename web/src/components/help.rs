@@ -195,7 +195,8 @@ fn glossary(protocol_terms: &[Term]) -> Html {
     }
 }
 
-/// Renders a list such as [`SHORTCUTS`].
+/// Renders a table of keyboard shortcuts, given in the format of [`SHORTCUTS`].
+/// If `letter_keys` is false, single-character shortcuts are labelled as switched off.
 pub(super) fn shortcut_table(shortcuts: &[(&str, &str, bool)], letter_keys: bool) -> Html {
     let rows = shortcuts.iter().map(|&(label, description, is_letter_key)| {
         let is_off = is_letter_key && !letter_keys;

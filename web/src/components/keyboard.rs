@@ -114,7 +114,7 @@ impl Shortcut {
         })
     }
 
-    /// Returns whether the shortcut's key is a single character, which the user can switch off.
+    /// Returns whether this is a single-character shortcut. The user can disable such shortcuts.
     pub(super) fn is_letter_key(&self) -> bool {
         !matches!(self, Self::Playback(_) | Self::CloseTopmost)
     }
@@ -157,7 +157,7 @@ enum FocusKind {
     List,
     /// A slider or a grid.
     Slider,
-    /// A check box, a radio button, or an option of a prediction, which looks like a radio button.
+    /// A check box, a radio button, or an answer option of a lesson's prediction question (styled as a radio button).
     Choice,
     /// Anything in a dialog, and anything at all while a menu is open.
     Dialog,

@@ -51,7 +51,7 @@ impl ManualPage {
     }
 }
 
-/// Renders a line with links to some pages, for example under an error message.
+/// Renders an "In the manual:" line with links to `pages`, for example under an error message.
 pub(super) fn link_row(pages: &[ManualPage]) -> Html {
     html! {
         if INTRODUCTION.address().is_some() {
@@ -60,7 +60,7 @@ pub(super) fn link_row(pages: &[ManualPage]) -> Html {
     }
 }
 
-/// Renders a link to the page of a system of the catalogue.
+/// Renders a link to the manual page of the system `slug`.
 pub(super) fn system_link(slug: &str, label: &str, class: &'static str) -> Html {
     link(&format!("systems/{slug}"), label, class)
 }

@@ -50,7 +50,7 @@ pub fn WorkerFailure(WorkerFailureProps { reason, on_retry }: &WorkerFailureProp
     }
 }
 
-/// Renders a [`WorkerFailure`] that starts the same job again, if the job's worker has failed.
+/// If the worker of `task` has failed, renders a [`WorkerFailure`] whose retry button restarts the job.
 pub fn worker_failure<J: Job>(task: &TaskHandle<J>) -> Html {
     let Phase::Failed(reason) = task.phase() else { return Html::default() };
     html! { <WorkerFailure {reason} on_retry={task.callback::<()>(TaskHandle::retry)} /> }

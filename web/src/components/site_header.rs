@@ -8,25 +8,25 @@ use yew::prelude::*;
 /// Properties of [`SiteHeader`].
 #[derive(Properties, PartialEq)]
 pub(super) struct SiteHeaderProps {
-    /// The title.
+    /// The page title, shown in the middle of the header.
     pub children: Html,
     /// Text under the product's name.
     #[prop_or_default]
     pub tagline: Option<String>,
-    /// The page's own menu items.
+    /// Menu items that are specific to the current page.
     #[prop_or_default]
     pub tools: Option<Html>,
-    /// The label and the callback of each button at the end.
+    /// The label and click handler of each button at the right end of the header.
     pub buttons: Vec<(&'static str, Callback<MouseEvent>)>,
     /// Whether the buttons are in the menu even in a wide window.
     #[prop_or_default]
     pub folds_buttons: bool,
-    /// Whether to show only the title and the tools, as a frame does.
+    /// Whether the page is embedded in an iframe, in which case only the title and the `tools` menu are shown.
     #[prop_or_default]
     pub is_frame: bool,
 }
 
-/// The product's name, the title and the links. In a narrow window, one menu has all links and buttons.
+/// The site's header: the product name, the page title and navigation links. In a narrow window, links and buttons collapse into one menu.
 #[component]
 pub(super) fn SiteHeader(props: &SiteHeaderProps) -> Html {
     use Destination::{Course, Labs, Maelstrom, Manual, Program, Simulator, Systems};

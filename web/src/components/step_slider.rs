@@ -14,12 +14,12 @@ use yew::prelude::*;
 
 /// The space left and right of the track, in pixels.
 const MARGIN: f64 = 14.0;
-/// The y coordinates of the track and of the baseline of the marks' names above the track.
+/// The y coordinate of the slider's track, in pixels. `NAMES_Y` is the baseline of the labels above it.
 const TRACK_Y: f64 = 22.0;
 const NAMES_Y: f64 = 11.0;
-/// The least space between the names of two marks, in pixels.
+/// Minimum gap between the labels of two event markers, in pixels.
 const NAME_GAP: f64 = 8.0;
-/// The kinds of mark that are shown, in the order in which their names get room.
+/// The kinds of event that are marked on the slider. When labels would overlap, earlier kinds take priority.
 const KINDS: [MarkKind; 3] = [MarkKind::Violation, MarkKind::Fault, MarkKind::Elected];
 /// The width that one mark needs, in pixels.
 const MARK_WIDTH: f64 = 14.0;
@@ -36,7 +36,7 @@ pub(super) struct StepSliderProps {
     /// The current step's time, for screen readers.
     pub time: AttrValue,
     pub marks: Rc<Vec<Mark>>,
-    /// Returns a mark's name, in a word or two.
+    /// Returns the label for an event marker, in one or two words.
     pub name: Callback<Mark, &'static str>,
     /// Returns a mark's tooltip.
     pub describe: Callback<Mark, String>,
@@ -172,7 +172,7 @@ fn drawing(props: &StepSliderProps, track: Track, width: f64) -> Html {
     }
 }
 
-/// Returns the names that have room over their marks.
+/// Returns the text labels to draw above `marks`, omitting any that would overlap another label or exceed `width`.
 fn names(marks: &[(f64, Mark)], name: &Callback<Mark, &'static str>, width: f64) -> Vec<Shape> {
     let (mut shapes, mut taken) = (vec![], Vec::<(f64, f64)>::new());
     for kind in KINDS {

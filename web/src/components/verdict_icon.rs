@@ -9,11 +9,11 @@ use yew::prelude::*;
 pub enum Verdict {
     /// A green disc: the property holds.
     Holds,
-    /// A circle with an “i”: an anomaly that does no harm by itself.
+    /// An anomaly that is harmless by itself. Drawn as a circle with an “i”.
     Note,
     /// A hollow diamond with a dash: the run has violated an assumption of the property.
     NotGuaranteed,
-    /// A triangle: data was lost or wrong.
+    /// An anomaly in which data was lost or wrong. Drawn as a triangle.
     Anomaly,
     /// A hollow diamond with a cross: the property was not guaranteed, and has failed.
     Failed,
@@ -35,12 +35,12 @@ impl Verdict {
         }
     }
 
-    /// Returns the verdict on an anomaly.
+    /// Returns `Anomaly` if `kind` means that data was lost or wrong, and `Note` otherwise.
     pub const fn of_anomaly(kind: AnomalyKind) -> Self {
         if kind.is_harmful() { Self::Anomaly } else { Self::Note }
     }
 
-    /// Returns the most severe verdict of all properties and harmful anomalies.
+    /// Returns the most severe verdict in `findings`, considering all properties and any anomaly in which data was lost or wrong.
     pub fn worst(findings: &Findings) -> Self {
         let anomaly = findings.harms().next().map(|_| Self::Anomaly);
         findings.properties.iter().map(Self::of).chain(anomaly).max().unwrap_or(Self::Holds)

@@ -4,11 +4,11 @@ use crate::ui::dom;
 use js_sys::Array;
 use wasm_bindgen::{JsCast, JsValue};
 
-/// What a history entry showed. The entry's address is not enough,
-/// because the address names a lesson even after the student has left the lesson.
+/// What a browser history entry showed: a run, a lesson or a lab.
+/// The URL alone does not tell, because it still names a lesson after the student has left that lesson.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Screen {
-    /// Only the run.
+    /// A run, without a lesson or lab.
     Run,
     /// A page of a lesson.
     Lesson,
@@ -19,12 +19,12 @@ pub enum Screen {
 impl Screen {
     const ALL: [Self; 3] = [Self::Run, Self::Lesson, Self::Lab];
 
-    /// Returns the screen stored in the current history entry; `None` if the page has stored no screen.
+    /// Returns the `Screen` stored in the current browser history entry, if any.
     pub fn of_entry() -> Option<Self> {
         Self::ALL.get(state().get(SCREEN).as_f64()? as usize).copied()
     }
 
-    /// Stores this screen in the current history entry. `markdown` is the text of a lesson without an address.
+    /// Stores `self` in the current browser history entry. `markdown` is the lesson's source, given only if it has no URL to reload it from.
     pub fn store(self, markdown: Option<&str>) {
         if Self::of_entry() != Some(self) || stored_markdown().as_deref() != markdown {
             replace(&Array::of3(&state().get(ID), &(self as u8).into(), &markdown.into()));
@@ -39,27 +39,27 @@ const MARKDOWN: u32 = 2;
 const BEHIND_ID: u32 = 3;
 const BEHIND_FRAGMENT: u32 = 4;
 
-/// Returns the Markdown of the current entry's lesson, if the lesson has no address.
+/// Returns the lesson source stored in the current browser history entry. It is stored only for lessons that have no URL.
 pub fn stored_markdown() -> Option<String> {
     state().get(MARKDOWN).as_string()
 }
 
-/// Returns the id of the run that the current entry belongs to; `None` if the page has not written this entry.
+/// Returns the run id stored in the current browser history entry, if any.
 pub(super) fn id() -> Option<u32> {
     state().get(ID).as_f64().map(|id| id as u32)
 }
 
-/// Stores a run's id in the current entry, and leaves the address as it is.
+/// Stores a run's id in the current browser history entry, without changing the URL.
 pub(super) fn set_id(id: u32) {
     replace(&state_with_id(id));
 }
 
-/// Returns the id and the fragment of the run over which this history entry's catalogue or course dialog was opened.
+/// If the current browser history entry is for a dialog such as the catalogue, returns the id and URL fragment of the run behind the dialog.
 pub(super) fn run_behind() -> Option<(u32, String)> {
     Some((state().get(BEHIND_ID).as_f64()? as u32, state().get(BEHIND_FRAGMENT).as_string()?))
 }
 
-/// Stores a run's id and fragment in the history entry of a catalogue or course dialog that has just been opened.
+/// Records in the current browser history entry which run is behind the newly opened dialog, such as the catalogue.
 pub(super) fn set_run_behind(id: u32, fragment: &str) {
     let state = state();
     state.set(BEHIND_ID, id.into());
@@ -67,19 +67,19 @@ pub(super) fn set_run_behind(id: u32, fragment: &str) {
     replace(&state);
 }
 
-/// Returns the state of an entry with this id and the current entry's screen.
+/// Returns a `history.state` value with the run id `id`, and the `Screen` and lesson source of the current browser history entry.
 pub(super) fn state_with_id(id: u32) -> JsValue {
     let state = state();
     Array::of3(&id.into(), &state.get(SCREEN), &state.get(MARKDOWN)).into()
 }
 
-/// Returns the current entry's state. An older version of the page stored only the id, and a typed address has `null`.
+/// Returns `history.state` as an array. Other values are wrapped in one: older versions stored a bare id, and a typed URL has `null`.
 fn state() -> Array {
     let state = dom::window().history().and_then(|history| history.state()).unwrap_or_default();
     state.dyn_into().unwrap_or_else(|id| Array::of1(&id))
 }
 
-/// Replaces the current entry's state. A sandboxed frame may refuse.
+/// Replaces `history.state`. Errors are ignored, because a sandboxed iframe may forbid this.
 fn replace(state: &JsValue) {
     if let Ok(history) = dom::window().history() {
         let _ = history.replace_state(state, "");

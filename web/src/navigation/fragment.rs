@@ -13,10 +13,10 @@ pub const FRAGMENT_BYTES_MAX: usize = 32 * 1024;
 /// The longest name of a protocol or scenario. An error repeats an unknown name, so that must be short.
 const NAME_BYTES_MAX: usize = 64;
 
-/// Parses a fragment or a whole URL.
+/// Parses a URL fragment, or a whole URL, as an `Address`.
 ///
 /// # Errors
-/// The text is too long, or is not an address. The error is a clause.
+/// Fails if `text` is too long or is not a valid address. The message is worded to fit inside a sentence.
 pub fn parse(text: &str) -> Result<Address, String> {
     // The limit is that of a link, so the step does not count.
     let bytes = text.rsplit('#').next().and_then(|fragment| fragment.split('@').next()).map_or(0, str::len);

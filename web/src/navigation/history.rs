@@ -15,7 +15,7 @@ use yew::Callback;
 
 /// The most earlier runs that stay in memory.
 const KEPT_RUNS_MAX: usize = 8;
-/// About how many bytes the runs kept in memory may take together. The latest run is kept whatever its size.
+/// Approximate memory limit, in bytes, for all runs cached for Back and Forward. The most recent run is kept regardless of its size.
 const KEPT_BYTES_MAX: usize = 256 << 20;
 /// How often the address follows a run that plays.
 const PLAYING_INTERVAL_MS: f64 = 1_000.0;
@@ -47,13 +47,13 @@ pub struct BrowserHistory {
 pub struct EarlierRun {
     /// The id under which the run is kept in memory.
     pub id: u32,
-    /// The fragment that opens the run if the run is no longer in memory.
+    /// The URL fragment from which to reopen the run if it is no longer in memory.
     pub fragment: String,
 }
 
 /// What a new address in the address bar asks for.
 pub enum AddressChange {
-    /// The current run, with the step to go to if that step is not the current step.
+    /// The new URL names the run that is already open. Holds the step to seek to, if it differs from the current step.
     SameRun(Option<u64>),
     /// Another run.
     OtherRun {
@@ -143,7 +143,8 @@ impl BrowserHistory {
         self.push_entry(player);
     }
 
-    /// Gives an index a new history entry. With `None`, gives the run a new entry if the address names an index.
+    /// Pushes a browser history entry for `index`, a dialog with its own URL, unless the URL already names it.
+    /// If `index` is `None` and the URL still names such a dialog, pushes an entry for the open run instead.
     pub fn show_index(&mut self, player: &Player, index: Option<Index>) {
         match index {
             _ if index == Index::current() => {}
@@ -159,7 +160,8 @@ impl BrowserHistory {
         }
     }
 
-    /// Returns the run over which the current entry's catalogue or course dialog was opened, with its id, unless that is the current run.
+    /// If the current browser history entry is for a dialog such as the catalogue, returns the run that was behind the dialog, with its id.
+    /// Returns `None` if that run is already open.
     pub fn run_behind_index(&mut self) -> Option<(u32, Run)> {
         let (id, fragment) = entry::run_behind().filter(|(id, _)| *id != self.id)?;
         Some((id, self.take_kept(id).or_else(|| open_fragment(&fragment, None).ok()?)?))
@@ -230,7 +232,7 @@ impl BrowserHistory {
         earlier
     }
 
-    /// Replaces the player's run within the current entry, and drops the old run.
+    /// Replaces the player's run with `run` without adding a browser history entry. The old run is dropped.
     pub fn swap_run(&mut self, player: &mut Player, run: Run) {
         player.suspend();
         player.replace_run(run);

@@ -37,7 +37,7 @@ impl Index {
         Self::ALL.into_iter().find(|index| index.fragment() == fragment)
     }
 
-    /// Returns the fragment of this index's address, without the `#`.
+    /// Returns the URL fragment that opens this view, without the `#`.
     pub(super) const fn fragment(self) -> &'static str {
         match self {
             Self::Systems => "systems",

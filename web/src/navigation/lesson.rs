@@ -26,10 +26,10 @@ const QUESTION_BYTES_MAX: usize = 2_000;
 pub const IS_WEB_PAGE: &str =
     "is a web page, not a Markdown file. The server may show a login or error page in its place";
 
-/// Returns an address made absolute, if it belongs to this site.
+/// Resolves `address` to an absolute URL, which must have the same origin as this site.
 ///
 /// # Errors
-/// The address does not belong to this site. The message continues a sentence that begins with the address.
+/// Fails if `address` is invalid or on another site. The message is meant to follow the address, as in "… is not a valid address".
 pub fn resolve(address: &str) -> Result<Url, &'static str> {
     let base = location::base_url();
     let url = Url::new_with_base(address, &base).map_err(|_| "is not a valid address")?;
@@ -151,18 +151,19 @@ pub fn answers_url(state: &LessonState) -> String {
     url_with_student(state, query, &state.progress.answers().to_fragment())
 }
 
-/// Returns the link at which a student goes on with a lesson, if the lesson is a file of the site.
+/// Returns the URL at which the student can resume the lesson, including the active task; `None` unless the lesson is a file on this site.
 pub fn own_url(state: &LessonState) -> Option<String> {
     let task = state.active_task().map(|task| format!("&task={}", task.id)).unwrap_or_default();
     Some(file_url(&state.origin)? + &task)
 }
 
-/// Returns the link that opens a lesson, if the lesson is a file of the site.
+/// Returns the URL that opens the lesson; `None` unless the lesson is a file on this site.
 pub fn file_url(origin: &Origin) -> Option<String> {
     Some(format!("{}?lesson={}", location::base_url(), encoded(origin.file_address()?)))
 }
 
-/// Returns the answers in the address bar, if it holds a link for all tasks. The error says how the link is damaged.
+/// Parses the current URL fragment as a student's answers to a lesson's tasks.
+/// Returns `None` if it is another kind of link, and an error message if it is malformed.
 pub fn answers_in_address() -> Option<Result<Answers, String>> {
     Answers::parse(&location::fragment())
 }

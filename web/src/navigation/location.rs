@@ -23,7 +23,7 @@ pub fn site_of_saved_file() -> Option<String> {
     dom::document().query_selector("meta[name=site]").ok()??.get_attribute("content")
 }
 
-/// Returns whether the interpreter has yet to be downloaded. A saved file downloads nothing.
+/// Returns whether the JavaScript interpreter still has to be downloaded. Always false if the page was saved as a single file.
 pub fn needs_interpreter_download() -> bool {
     !PROGRAMS.has_interpreter() && site_of_saved_file().is_none()
 }

@@ -95,10 +95,10 @@ pub fn open_fragment(fragment: &str, step: Option<u64>) -> Result<Option<Run>, A
     run.map(Some).map_err(|error| invalid(error.to_string()))
 }
 
-/// Returns the protocol of an address.
+/// Looks up the protocol that `address` names.
 ///
 /// # Errors
-/// This build does not include the protocol. The error is a clause that lists the included protocols.
+/// Fails if this build does not include the protocol. The message lists the included protocols, and is worded to fit inside a sentence.
 pub fn protocol_of(address: &Address) -> Result<&'static Entry, String> {
     address.entry(protocols::catalogue()).map_err(|error| match error {
         address::AddressError::Open { error, suggestion } => protocols::describe(&error) + &suggestion,

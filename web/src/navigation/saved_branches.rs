@@ -11,7 +11,7 @@ use playground_engine::timeline::Graft;
 const KEY: &str = "branches";
 /// The most runs whose branches are saved.
 const RUNS_MAX: usize = 8;
-/// Maximum number of characters for all saved runs together. A tab's storage holds about five million.
+/// Maximum total size of all saved runs, in characters. A browser tab's session storage holds about five million.
 const CHARS_MAX: usize = 1 << 20;
 
 /// Saves the branches of a run, if it has more than one.

@@ -3,21 +3,21 @@
 use playground_engine::script::ScriptError;
 use serde::{Deserialize, Serialize};
 
-/// Why a text cannot be played.
+/// An error that prevents a source text, such as one in the run language, from being played.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TextError {
-    /// The whole message, for a reader.
+    /// The complete, human-readable error message.
     pub text: String,
-    /// The position of the mistake, if it has one.
+    /// The position of the error in the source text, if known.
     pub place: Option<Place>,
 }
 
 /// A position in a text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Place {
-    /// The line, from 1.
+    /// The line number, starting at 1.
     pub line: u32,
-    /// The column, from 1.
+    /// The column number, starting at 1.
     pub column: u32,
 }
 

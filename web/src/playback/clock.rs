@@ -5,10 +5,10 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use yew::Callback;
 
-/// The longest time that one animation frame may stand for, so that nothing jumps when a hidden tab is shown again.
+/// Upper limit on the elapsed time counted for one animation frame, in milliseconds, so that playback does not jump when a hidden tab reappears.
 const FRAME_MS_MAX: f64 = 100.0;
 
-/// Requests one animation frame at a time. Dropping the clock cancels the request.
+/// A wrapper for `requestAnimationFrame` with at most one pending request, which is cancelled on drop.
 pub struct FrameClock {
     on_frame: Closure<dyn Fn(f64)>,
     requested: Option<i32>,
@@ -20,18 +20,18 @@ impl FrameClock {
         Self { on_frame: Closure::new(move |wall_ms| on_frame.emit(wall_ms)), requested: None }
     }
 
-    /// Returns how many milliseconds an animation frame covers, given the wall time of the previous frame.
+    /// Returns the milliseconds from the previous animation frame (`last_ms`) to `wall_ms`, capped at `FRAME_MS_MAX`; 0 if there was none.
     pub fn elapsed_ms(last_ms: Option<f64>, wall_ms: f64) -> f64 {
         (wall_ms - last_ms.unwrap_or(wall_ms)).clamp(0.0, FRAME_MS_MAX)
     }
 
-    /// Requests the next frame.
+    /// Requests an animation frame, replacing any pending request.
     pub fn request(&mut self) {
         self.cancel();
         self.requested = dom::window().request_animation_frame(self.on_frame.as_ref().unchecked_ref()).ok();
     }
 
-    /// Cancels the request, if there is one.
+    /// Cancels the pending request for an animation frame, if any.
     pub fn cancel(&mut self) {
         if let Some(id) = self.requested.take() {
             let _ = dom::window().cancel_animation_frame(id);

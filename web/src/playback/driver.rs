@@ -64,7 +64,7 @@ enum Motion {
     },
     /// The run plays to a given step within a few seconds.
     Gliding(Glide),
-    /// The displayed time moves towards the time of the next step.
+    /// The displayed time is being animated towards the time of the next step.
     Tweening(Tween),
     Seeking {
         rendered_ms: f64,
@@ -95,9 +95,9 @@ impl Driver {
         }
     }
 
-    /// Returns the frame to summarise: during playback the last frame worth a sentence, and else the current frame.
+    /// Returns the frame that the step summary describes: during playback, the latest one chosen for narration; otherwise the current one.
     ///
-    /// If playback ends on a routine step, the last sentence stays.
+    /// If playback stops on a routine step, the last narrated frame is still returned.
     pub(super) fn narrated_frame(&self, run: &Run) -> Rc<Frame> {
         let keeps_sentence = match self.motion {
             Motion::Playing { .. } | Motion::Gliding(_) => true,

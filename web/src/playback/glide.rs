@@ -13,7 +13,7 @@ const DURATION_MS_MAX: f64 = 5_000.0;
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(super) struct Glide {
     steps: StepRange,
-    /// The wall time of the glide's first animation frame.
+    /// Wall-clock time of the first animation frame, in milliseconds; `None` until that frame.
     start_ms: Option<f64>,
 }
 

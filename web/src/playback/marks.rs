@@ -2,7 +2,8 @@
 
 use playground_engine::trace::{Mark, MarkKind};
 
-/// Returns the most important marks that are at least `pitch` apart, with their positions. Marks must be in ascending order.
+/// Thins out timeline markers so that their positions are at least `pitch` apart, keeping the more important of two that are too close.
+/// Returns each remaining marker with its position. `marks` must be sorted by position.
 pub fn thinned(marks: &[Mark], position: impl Fn(&Mark) -> f64, pitch: f64) -> Vec<(f64, Mark)> {
     let mut kept: Vec<(f64, Mark)> = Vec::new();
     for mark in marks {

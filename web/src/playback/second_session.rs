@@ -34,7 +34,7 @@ impl SecondSession {
         is_same
     }
 
-    /// Seeks towards the run for about `budget_ms`, and returns whether this session has reached the run's step.
+    /// Advances this session towards the displayed run's step for about `budget_ms`. Returns whether it has caught up.
     pub(super) fn catch_up(&mut self, budget_ms: f64) -> bool {
         let (Some(seek), Some(look_ahead)) = (&mut self.seek, &mut self.look_ahead) else { return true };
         // The run itself reports errors in the recipe.

@@ -2,7 +2,7 @@
 
 /// An animation frame that takes longer than this is late.
 const LATE_MS: f64 = 20.0;
-/// After a late render, the next render waits this many times as long as the late render took.
+/// After a slow render, the interval between renders is at least this multiple of the slow render's duration.
 const WAIT_FACTOR: f64 = 8.0;
 
 /// The timing of the last render. Reset it when playback pauses, or the pause counts as render time.

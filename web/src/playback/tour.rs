@@ -39,7 +39,7 @@ pub(super) struct Tour {
 /// A tour step that has been shown.
 struct ShownStep {
     progress: TourProgress,
-    /// The step of the run at which the tour step's sentence was read.
+    /// The step that the run was at when this tour step's text was shown.
     run_step: u64,
 }
 

@@ -15,11 +15,11 @@ static DESCRIBED: OnceLock<Vec<Listing>> = OnceLock::new();
 /// A system in an index.
 #[derive(Clone, Copy)]
 pub struct Listing {
-    /// The system's description. A program's description has only the names, the question, the problem and the summary.
+    /// The system's metadata. For a JavaScript program, only the names, the question, the problem and the summary are filled in.
     pub meta: &'static Meta,
-    /// The system's scenarios. A program's scenarios have only their ids, titles and captions.
+    /// The system's scenarios. For a JavaScript program, only their ids, titles and captions are filled in.
     pub scenarios: &'static [Scenario],
-    /// The terms under which a search finds the system.
+    /// Keywords that match this system when the user searches the catalogue.
     pub keywords: &'static [&'static str],
     /// Whether the system has a tour.
     pub has_tour: bool,
@@ -33,7 +33,7 @@ impl Listing {
         DESCRIBED.get().unwrap_or(&NAMED)
     }
 
-    /// Adds the descriptions of the programs from the text of their file, unless the text is not JSON.
+    /// Loads the descriptions of the built-in programs from the JSON in `text`. Does nothing if it is invalid or they are already loaded.
     pub fn describe_programs(text: &str) {
         if DESCRIBED.get().is_none()
             && let Ok(json) = serde_json::from_str(text)

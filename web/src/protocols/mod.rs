@@ -19,11 +19,11 @@ pub static PROGRAMS: Programs = Programs::new();
 
 struct Included {
     entries: Vec<Entry>,
-    /// Returns whether the indexes list the built-in program with a slug.
+    /// Returns whether the built-in program with the given slug is listed on this site.
     lists_program: fn(&str) -> bool,
 }
 
-/// Sets the protocols, and which built-in programs to list. An entry point calls this function first; later calls do nothing.
+/// Registers this build's protocols, and a filter for which built-in programs to list. Call it first at start-up; later calls do nothing.
 pub fn install(entries: Vec<Entry>, lists_program: fn(&str) -> bool) {
     INCLUDED.get_or_init(|| Included { entries, lists_program });
 }
@@ -37,20 +37,20 @@ fn included() -> &'static Included {
     INCLUDED.get().expect("the entry point has installed the protocols")
 }
 
-/// Returns the included protocols that are not programs, in the order of the catalogue. Only in the worker can they search.
+/// Returns this build's Rust protocols, in catalogue order. Their entries support model checking only in the worker.
 pub fn all() -> &'static [Entry] {
     &included().entries
 }
 
-/// Returns the included protocols, and the programs.
+/// Returns the catalogue of this build's Rust protocols and the JavaScript programs.
 pub fn catalogue() -> Catalogue {
     Catalogue::new(all(), &PROGRAMS)
 }
 
-/// Returns the protocol that opens when the address names none.
+/// Returns the default protocol, which opens when the URL does not name one.
 ///
 /// # Panics
-/// If none is installed.
+/// Panics if no protocol is installed.
 pub fn first() -> &'static Entry {
     all().first().expect("a site has at least one protocol")
 }
@@ -68,7 +68,7 @@ pub fn is_user_program(slug: &str) -> bool {
     slug.starts_with(PROGRAM_PREFIX)
 }
 
-/// Loads the interpreter and the built-in programs, so that [`find`] finds programs. If that fails, opening a program reports it.
+/// Loads the interpreter and the built-in programs, so that [`find`] can return programs. A failure is reported later, when one is opened.
 pub async fn enable_programs() {
     if let Some(interpreter) = load_interpreter().await {
         playground_interpreter::add_sources(&PROGRAMS, &from_loader("systems").unwrap_or_default());

@@ -12,7 +12,7 @@ use web_sys::Element;
 pub(super) struct FocusTracker {
     /// The layers that were open at the last render.
     open: Vec<Layer>,
-    /// The open layers that the user opened, in order, each with the element that had the focus then.
+    /// The selection, tool or tab layers that the user has opened, oldest first, each with the element that had the focus when it was opened.
     opened_by_user: Vec<(Layer, Option<Element>)>,
     /// The focus before the user's last action, until that action has been rendered.
     before_action: Option<FocusSnapshot>,

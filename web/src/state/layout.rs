@@ -89,7 +89,7 @@ pub enum Tool {
 /// A tab of the search panel.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum SearchTab {
-    /// The system's questions.
+    /// The list of predefined questions about the system.
     #[default]
     Questions,
     /// The model checker.
@@ -131,9 +131,9 @@ pub enum DialogKind {
     Catalogue,
     /// The lessons of the built-in course, and the ways to open another.
     Course,
-    /// The course dialog at its labs.
+    /// The course dialog, showing the labs.
     Labs,
-    /// The course dialog at the lecturers' tools.
+    /// The course dialog, showing the tools for lecturers.
     Teaching,
     /// The editor of lessons.
     LessonEditor,

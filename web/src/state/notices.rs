@@ -34,7 +34,7 @@ pub struct Notice {
 pub enum Severity {
     /// Until the user's next action, or for a few seconds.
     Hint,
-    /// The notice stays until the user closes it.
+    /// An error, which stays visible until the user closes it.
     Error,
 }
 
@@ -80,7 +80,7 @@ impl Notice {
         Self { severity: Severity::Error, ..Self::hint(text) }
     }
 
-    /// Creates the message of a failed download or worker, with a button that sends `action` again.
+    /// Creates an error notice for a failed download or worker, with a "Try again" button that dispatches `action`.
     pub fn failure(text: impl Into<String>, action: RunAction) -> Self {
         Self {
             offer: Some(Offer { label: "Try again", action, until_ms: f64::INFINITY }),

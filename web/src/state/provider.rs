@@ -33,7 +33,7 @@ struct Startup {
     host_reporter: Option<Rc<RefCell<HostReporter>>>,
     /// Taken by the run's reducer.
     opening: Cell<Option<Opening>>,
-    /// The dispatcher of the run's reducer, once the reducer exists. The reducer's own timers need it.
+    /// The dispatcher of the `RunState` reducer, set once the reducer exists. Timers that the reducer starts use it to send actions back.
     run_dispatcher: OnceCell<UseReducerDispatcher<RunState>>,
 }
 

@@ -14,9 +14,9 @@ use yew::prelude::*;
 pub struct Scene {
     /// The frame on the screen.
     pub frame: Rc<Frame>,
-    /// The labels of the topology and the phase ribbon for `frame`.
+    /// Extra display data for `frame`: the labels in the topology, and the protocol phases shown in the phase bar.
     pub annotations: Rc<Annotations>,
-    /// The frame whose step is summarised. During playback this is the last frame worth a sentence.
+    /// The frame that the step summary describes. During playback, this is the latest frame chosen for narration.
     pub narrated_frame: Rc<Frame>,
     /// The protocol's description.
     pub meta: &'static Meta,

@@ -86,7 +86,7 @@ pub fn CorrectionOutput() -> Html {
     html! { <output class="said" aria-live="polite" /> }
 }
 
-/// Returns the callback of a form's field: applies the field's input to a copy of `form`, and passes the copy to `on_change`.
+/// Returns an input callback for one field of `form`. It clones `form`, updates the clone with `apply`, and passes it to `on_change`.
 pub fn edit<Form: Clone + 'static, Input: 'static>(
     form: &Form,
     on_change: &Callback<Form>,
@@ -100,7 +100,7 @@ pub fn edit<Form: Clone + 'static, Input: 'static>(
     })
 }
 
-/// Returns a field's text while the field has the focus. The page renders while a run plays, and must not overwrite that text.
+/// Returns the text in the input `field` if it has the focus, so that re-rendering during playback does not overwrite what is being typed.
 pub fn text_being_typed(field: &NodeRef) -> Option<String> {
     let focused =
         field.cast::<HtmlInputElement>().filter(|input| focus::active_element().as_ref() == Some(input));

@@ -22,7 +22,7 @@ pub struct TextFileButtonProps {
     pub accept: AttrValue,
     /// The size above which a file is refused without being read, in bytes.
     pub bytes_max: usize,
-    /// Whether the file is a program, which may be in any encoding that grading accepts.
+    /// Whether the file is a program's source, in which case it may use any text encoding that the grader accepts.
     #[prop_or_default]
     pub is_program: bool,
     /// Called with the file's text, or with a sentence that says why it has none.
@@ -51,7 +51,7 @@ pub fn TextFileButton(props: &TextFileButtonProps) -> Html {
     }
 }
 
-/// Returns the files of a file input's `change` event. Clears the input, or choosing the same file again would fire no event.
+/// Returns the files from a file input's `change` event, and clears the input so that choosing the same file again fires another event.
 pub fn take_chosen(event: &Event) -> Vec<File> {
     let input: HtmlInputElement = event.target_unchecked_into();
     let files = input.files().as_ref().map(files_of).unwrap_or_default();

@@ -31,7 +31,7 @@ pub fn focus(element: &Element) -> bool {
     element.unchecked_ref::<HtmlElement>().focus().is_ok()
 }
 
-/// Focuses an element without scrolling to it. Scrolling back afterwards would not do, because WebKit scrolls a moment later.
+/// Focuses `element` without scrolling to it. Restoring the scroll position afterwards would not work, because WebKit scrolls asynchronously.
 pub fn focus_in_place(element: &Element) {
     let options = FocusOptions::new();
     options.set_prevent_scroll(true);
@@ -67,7 +67,7 @@ pub fn leave_text_field(field: &Element) {
     }
 }
 
-/// Moves the focus from a control that is about to disappear to the tool's panel around it, if there is such a panel.
+/// Moves the focus to the tool panel that contains the focused control, if any. Call this before removing that control.
 pub fn move_to_tool_panel() {
     if let Some(panel) = active_element().and_then(|active| active.closest("[data-tool-panel]").ok()?) {
         focus_in_place(&panel);

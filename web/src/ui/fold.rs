@@ -6,7 +6,7 @@ use yew::prelude::*;
 /// Properties of [`Fold`].
 #[derive(Properties, PartialEq)]
 pub struct FoldProps {
-    /// The line that opens the fold.
+    /// The summary line that the user clicks to expand or collapse the section.
     pub title: AttrValue,
     /// The content.
     pub children: Html,

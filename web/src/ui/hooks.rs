@@ -36,7 +36,7 @@ where
     });
 }
 
-/// Returns the reference for a container that takes the focus if a render removes the focused element inside it.
+/// Returns a `NodeRef` to attach to a container. If a render removes the focused element inside it, the container receives the focus.
 #[hook]
 pub fn use_focus_fallback() -> NodeRef {
     let node = use_node_ref();

@@ -13,14 +13,14 @@ pub struct MenuProps {
     pub label: Html,
     /// The button's tooltip, and the list's accessible name.
     pub title: AttrValue,
-    /// The selector of an element that the list must not cover, if the element is to the right of the button.
+    /// CSS selector of an element that the open menu must stay to the left of. Applies only if the element is to the right of the menu's button.
     #[prop_or_default]
     pub left_of: Option<&'static str>,
     /// The controls. They are rendered only while the list is open.
     pub children: Html,
 }
 
-/// A button with the browser's own popover, which closes on Escape or a click outside. A button or link inside closes it too.
+/// A button that opens a menu in a native popover. The menu closes on Escape, on a click outside, or when a button or link in it is clicked.
 #[component]
 pub fn Menu(MenuProps { id, label, title, left_of, children }: &MenuProps) -> Html {
     let (button, list, is_open) = (use_node_ref(), use_node_ref(), use_state_eq(|| false));

@@ -88,22 +88,22 @@ pub fn spacer(rows: u64) -> Html {
 
 /// A row of a list of events.
 pub struct EventRow {
-    /// The step to which the row leads.
+    /// The step that this row describes.
     pub step: u64,
     /// The step's number or time.
     pub label: String,
-    /// What happened.
+    /// A description of the event.
     pub text: String,
     /// The tooltip.
     pub tooltip: Option<String>,
-    /// Whether the step is a key event.
+    /// Whether to emphasise the row as a key event, such as a fault.
     pub is_marked: bool,
-    /// Goes to the step.
+    /// The click handler, which seeks to `step`.
     pub onclick: Callback<MouseEvent>,
 }
 
 impl EventRow {
-    /// Renders the row as past, current or ahead.
+    /// Renders the row, styled according to whether its step is before, at or after `current_step`.
     pub fn render(self, current_step: u64) -> Html {
         let class = match self.step.cmp(&current_step) {
             Ordering::Less => "event",

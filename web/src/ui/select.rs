@@ -44,7 +44,7 @@ pub struct SelectProps {
 }
 
 impl SelectProps {
-    /// Returns the properties of a list of typed values, for `<Select ..props />`. Each value needs a text of its own.
+    /// Builds the properties for `<Select ..props />` from `(value, text)` pairs. The texts must be unique, because they identify the options.
     pub fn of<T: Copy + PartialEq + 'static, Text: Into<AttrValue>>(
         label: &'static str,
         offered: impl IntoIterator<Item = (T, Text)>,

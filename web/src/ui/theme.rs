@@ -22,7 +22,7 @@ impl Theme {
     /// Every theme, in the order in which the button goes through them.
     pub const ALL: [Self; 5] = [Self::Auto, Self::Light, Self::Dark, Self::Projector, Self::Contrast];
 
-    /// Returns the theme's name in the address, in storage and on the button.
+    /// Returns the theme's name, as used in the URL, in browser storage and on the theme button.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Auto => "auto",

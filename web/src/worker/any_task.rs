@@ -7,7 +7,7 @@ use std::pin::Pin;
 
 pub(super) const UNREADABLE: &str = "the worker could not read the request";
 
-/// The future of a part's encoded result.
+/// A future that plays one part (a unit of work) of a parallel task, and yields its serialised result.
 type Playing = Pin<Box<dyn Future<Output = Vec<u8>>>>;
 
 /// A task whose data are encoded. The methods with a body are those of [`Parallel`], for a task that has no parts.
@@ -19,12 +19,12 @@ pub(super) trait AnyTask {
 
     fn update(&self) -> Update;
 
-    /// Returns whether the task has found something that the page should get before further parts are played.
+    /// Returns whether the task already has a finding to report to the page before it continues, in case the remaining work never ends.
     fn is_finishing(&self) -> bool {
         false
     }
 
-    /// Returns the request from which a helper starts, and the maximum number of workers.
+    /// For a parallel task, returns the serialised request that initialises each additional worker, and the maximum number of workers.
     fn helper_request(&self) -> Option<(Vec<u8>, usize)> {
         None
     }

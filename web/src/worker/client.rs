@@ -80,7 +80,7 @@ extern "C" {
     #[wasm_bindgen(catch, js_namespace = playgroundLoader, js_name = startWorker)]
     fn start_worker() -> Result<Worker, JsValue>;
 
-    /// Loads the worker's module into this thread, and has it serve `port`. Fails if the module does not load, or later panics.
+    /// Loads the worker's wasm module on the page's own thread, where it serves requests on `port`. Fails if it does not load, or later panics.
     #[wasm_bindgen(catch, js_namespace = playgroundLoader, js_name = serveInPage)]
     async fn serve_in_page(port: MessagePort) -> Result<JsValue, JsValue>;
 
@@ -211,7 +211,8 @@ fn on_message(state: &Rc<RefCell<State>>, event: &Event) {
     emit(state, Ok(reply));
 }
 
-/// Handles an error of the Web Worker. Its panic and its unexpected end are reported as errors too.
+/// Handles the Web Worker's `error` event, which also signals a panic or an unexpected exit.
+/// If the worker never loaded, falls back to running on the page's thread.
 fn on_error(state: &Rc<RefCell<State>>, event: &Event) {
     if state.borrow().is_loaded {
         let message = event.dyn_ref::<ErrorEvent>().map(ErrorEvent::message).unwrap_or_default();

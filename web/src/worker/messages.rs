@@ -20,11 +20,11 @@ pub trait Job: 'static {
 pub enum Request {
     /// Start the job with this name, for this encoded request.
     Start(String, #[serde(with = "serde_bytes")] Vec<u8>),
-    /// Start a job after [`Reply::WantsPrograms`], whether or not the programs could be loaded.
+    /// Retry a job that was answered with [`Reply::WantsPrograms`]. Sent even if the programs could not be loaded.
     Restart(String, Vec<u8>),
     /// Stop advancing the task, and send an update.
     Pause,
-    /// Advance the task again. A finished task goes on if it can: a search finds another run.
+    /// Resume a paused task, or continue a finished one if it supports that: for example, a search looks for another run.
     Resume,
     /// Become a helper of another worker's task: the job's name, and the encoded request.
     Join(String, #[serde(with = "serde_bytes")] Vec<u8>),
@@ -52,13 +52,13 @@ pub enum Reply {
     Defined(bool),
     /// A job has got further, or has finished.
     Update(Update),
-    /// The request of a job is invalid. The reason is a clause.
+    /// The job's request is invalid. Holds the reason, worded to fit inside a sentence.
     Refused(String),
     /// A job needs the interpreter or the built-in programs, and they could not be loaded.
     LacksPrograms,
-    /// The task that has started can use more workers. Holds the request for those workers, and the maximum number of workers.
+    /// The newly started task can run in parallel. Holds the request to send to each additional worker, and the maximum number of workers.
     WantsHelpers(Request, usize),
-    /// The job needs the interpreter or a built-in program, and has not started. The page sends the sources, then this request.
+    /// The job cannot start without the interpreter or a built-in program. The page should send the sources, and then the enclosed request.
     WantsPrograms(Request),
     /// The task waits for the results of these encoded parts.
     Parts(Vec<Vec<u8>>),
@@ -76,7 +76,7 @@ pub enum Reply {
 pub struct Update {
     /// The encoded progress.
     pub progress: Option<Vec<u8>>,
-    /// The encoded report, which is partial until the job has finished. With `None`, the previous report still holds.
+    /// The serialised report, which is partial until the job has finished. `None` means that the previous report is still current.
     pub report: Option<Vec<u8>>,
     /// Whether the job has finished.
     pub is_final: bool,

@@ -15,7 +15,7 @@ const WORKERS_MAX: usize = 6;
 const REQUESTS_PER_WORKER: usize = 2;
 /// The most parts in one request.
 const PARTS_MAX: usize = 32;
-/// The number of the worker that runs the job.
+/// The index of the main worker, which runs the job. Any other workers only help with parallel work.
 const FIRST: usize = 0;
 
 /// What a pool reports.
@@ -23,7 +23,7 @@ const FIRST: usize = 0;
 pub enum WorkerEvent {
     /// A job has got further, or has finished.
     Update(Update),
-    /// The request of a job is invalid. The reason is a clause.
+    /// The job's request is invalid. Holds the reason, worded to fit inside a sentence.
     Refused(String),
     /// A worker could not be loaded or has stopped. The reason is a clause, such as “the simulator could not be loaded”.
     Failed(String),
@@ -33,7 +33,7 @@ pub enum WorkerEvent {
 pub struct WorkerPool(Rc<RefCell<State>>);
 
 struct State {
-    /// The workers, numbered in the order of their start. A helper that has failed is removed, and is not replaced.
+    /// The workers, keyed by the order in which they were started. An additional worker that fails is removed and not replaced.
     workers: BTreeMap<usize, Worker>,
     /// The number of workers that have been started.
     started: usize,
@@ -44,7 +44,7 @@ struct State {
 
 struct Worker {
     client: WorkerClient,
-    /// The parts of each request to play that it has not answered, oldest first.
+    /// The serialised work items of each `Request::Play` that this worker has not yet answered, oldest first.
     requests: VecDeque<Vec<Vec<u8>>>,
 }
 
@@ -57,8 +57,8 @@ impl WorkerPool {
         pool
     }
 
-    /// Starts the helpers, unless they are running: up to one worker for each core, but none that would share the page's thread.
-    /// `workers_max` includes the first worker.
+    /// Starts additional workers, up to one per CPU core and `workers_max` in total, counting those already started.
+    /// Does nothing if the first worker runs on the page's own thread.
     pub fn start_helpers(&self, workers_max: usize) {
         let cores = web_sys::window().map_or(1, |window| window.navigator().hardware_concurrency() as usize);
         if self.0.borrow().workers[&FIRST].client.has_thread() {
@@ -128,7 +128,7 @@ impl State {
         None
     }
 
-    /// Fails the job if its first worker has failed. Any other worker is ended, and its parts wait again.
+    /// Handles the failure of worker `index`. If it is the main worker, the job fails; otherwise it is removed and its work is requeued.
     fn on_failure(&mut self, index: usize, reason: String) -> Option<WorkerEvent> {
         if index == FIRST {
             return Some(WorkerEvent::Failed(reason));

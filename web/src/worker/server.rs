@@ -16,7 +16,7 @@ use web_sys::MessagePort;
 
 /// The shortest time between two updates of a running task.
 const UPDATE_MS_MIN: f64 = 100.0;
-/// The shortest time between two reports of a part's progress. Painting them takes time from the workers.
+/// Minimum interval between progress updates for one work item, in milliseconds. Rendering the updates takes CPU time from the workers.
 const PART_PROGRESS_MS_MIN: f64 = 500.0;
 /// A task works at least this many times as long as its last update took, so that large partial reports do not slow it.
 const WORK_PER_UPDATE: f64 = 20.0;
@@ -32,7 +32,7 @@ pub struct Server {
     task: Option<Box<dyn AnyTask>>,
     schedule: Schedule,
     cache: Cache,
-    /// The parts of each unanswered [`Request::Play`], oldest first. The first entry is being played.
+    /// The serialised work items of each unanswered [`Request::Play`], oldest first. The request at the front is in progress.
     plays: VecDeque<Vec<Vec<u8>>>,
     /// The port's listener. It owns the server, until [`Server::stop`] removes it.
     listener: Option<EventListener>,
@@ -218,8 +218,8 @@ impl Server {
     }
 }
 
-/// Answers the oldest request to play: plays its parts, at least one, until the slice is over. Returns `None` if there is no
-/// request or no task.
+/// Runs the work items of the oldest `Request::Play` until the time slice ends, but at least one, and replies with the results
+/// and the remaining items. Returns `None` if there is no request or no task.
 async fn play(server: &RefCell<Server>) -> Option<()> {
     let mut parts = std::mem::take(server.borrow_mut().plays.front_mut()?);
     let port = server.borrow().port.clone();

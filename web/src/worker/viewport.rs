@@ -98,7 +98,7 @@ pub struct HighlightedEvent {
     pub text: String,
     /// The event's time, in microseconds.
     pub at_us: u64,
-    /// The event's causal order with the previously highlighted event; empty if no event was highlighted.
+    /// A sentence on how this event is causally related to the previously highlighted one; empty if there is no other event to compare with.
     pub compared: String,
     /// The number of possible causes before the viewport.
     pub earlier: usize,

@@ -5,7 +5,7 @@ use crate::protocols::catalogue;
 use playground_core::recipe::Recipe;
 use playground_program::trace::Trace;
 
-/// Adds the evidence of the failure at a run's last step to the report.
+/// Appends to `report` the evidence, if any, that explains the failure at the last step of `run`.
 pub(super) fn add(run: &Recipe, report: &mut Report) {
     let trace = Trace::of_tested_run(catalogue(), run, run.length, Some(run.length));
     let Some(evidence) = trace.ok().and_then(|trace| trace.evidence) else {

@@ -96,7 +96,7 @@ impl Check {
         })
     }
 
-    /// Returns the program's title, the report, and the reason if the report is partial.
+    /// Tests the program. Returns its title, the test report and, if the test was stopped early, the reason.
     fn test(
         &self,
         is_built_in: bool,

@@ -17,7 +17,7 @@ pub(super) fn numbered(path: &Path, count: usize) -> Vec<PathBuf> {
     file_numbers(count).map(named).collect()
 }
 
-/// Refuses a path in a missing folder, and any path or link to the file that the run was read from.
+/// Validates the output `path`: its folder must exist, and it must not be the file that `run` was read from, even through a symlink.
 pub(super) fn check(path: &Path, run: &Run) -> Result<()> {
     let name = path.display();
     if let Some(folder) = path.parent().filter(|folder| *folder != Path::new("") && !folder.is_dir()) {

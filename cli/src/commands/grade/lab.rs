@@ -43,7 +43,7 @@ pub(in crate::commands) struct ShardRecord {
 }
 
 impl ShardRecord {
-    /// Returns the names and values of the fields that must be equal in all shards of a grading.
+    /// Returns the `(name, value)` pairs that must match for shards of `quorum grade` to be merged.
     pub(in crate::commands) fn fields(&self) -> Vec<(&'static str, String)> {
         let hash = |value: Value| ProgramSource::slug_of(&value.to_string()).replace(PROGRAM_PREFIX, "");
         let LabGrading { stages, class, .. } = &self.grading;

@@ -11,9 +11,9 @@ use playground_recording::{Ending, EndpointId, Recording};
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::time::{Duration, Instant};
 
-/// The time between two checks of the processes' health, and two updates of the progress bar.
+/// Interval at which the node processes are checked for failures and the progress bar is updated, in microseconds.
 const INSPECTION_INTERVAL_US: u64 = 50_000;
-/// The time between two measurements of the waits for a core, which read files for each thread.
+/// Interval between measurements of how long the nodes wait for a CPU core, in microseconds. Each measurement reads a file per thread.
 const LOAD_INTERVAL_US: u64 = 250_000;
 /// While this many lines wait for the harness, nodes that print must wait too.
 const EVENTS_MAX: usize = 128;
@@ -68,7 +68,7 @@ struct Node {
 /// Something that a process has printed.
 struct Event {
     node: usize,
-    /// The value of [`Node::starts`] for the process that printed. It tells a restarted node from the node's earlier processes.
+    /// The value of [`Node::starts`] for the process that produced this output. Distinguishes output from before and after a restart.
     start: u32,
     read_at: Instant,
     printed: Printed,

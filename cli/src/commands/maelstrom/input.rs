@@ -19,7 +19,7 @@ pub(super) struct Input {
     pub note: Option<String>,
 }
 
-/// Reads the files of one run: the run that contains the file at `path`, or the newest run in the folder at `path`.
+/// Reads the files of one recorded test run. `path` is either one of those files, or a folder from which the newest run is taken.
 pub(super) fn files(path: &Path) -> Result<Input> {
     files_within(path, BYTES_MAX)
 }
@@ -61,7 +61,8 @@ fn link_target(path: &Path) -> Option<PathBuf> {
     Some(folder.join(text.trim()))
 }
 
-/// Lists a file. For a part of a Maelstrom run, such as `history.edn`, also lists the run's other needed files.
+/// Returns a map from file name to path that contains `path`. If `path` is part of a Maelstrom run, such as `history.edn`,
+/// the map also contains the other files needed to load that run.
 fn with_siblings(path: &Path) -> BTreeMap<String, PathBuf> {
     let folder = path.parent().filter(|_| store::is_run_file(&key(path)));
     let mut found = folder.and_then(|folder| list(folder, 0).ok()).unwrap_or_default();

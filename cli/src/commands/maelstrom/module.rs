@@ -157,12 +157,13 @@ fn read_case(path: &Path, console: &mut Console<'_>) -> Result<Case> {
     })
 }
 
-/// Returns the path of the case that belongs to a recording.
+/// Returns the path of the `.case.json` file (the shortened failing test case) for the recording at path `recording`.
 fn case_path(recording: &str) -> String {
     format!("{}.case.json", recording.trim_end_matches(SUFFIX))
 }
 
-/// Writes a case beside its recording, if the recording is a regular file. Returns the path of the case.
+/// Saves the shortened test case next to `recording` and returns its path.
+/// Returns `None` if `recording` is not a regular file, or if writing fails, which prints a warning.
 fn write_case(case: &Case, recording: &Path, console: &mut Console<'_>) -> Option<String> {
     let path = case_path(recording.to_str().filter(|_| recording.is_file())?);
     let written = std::fs::write(&path, case.to_json());

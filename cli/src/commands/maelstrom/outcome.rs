@@ -31,13 +31,13 @@ pub(super) struct Outcome {
     pub seeds: Option<Seeds>,
 }
 
-/// The result of a module's seeds, besides the run that is recorded.
+/// Summary of testing a WebAssembly module with a series of seeds.
 #[derive(Serialize)]
 pub(super) struct Seeds {
     /// The number of seeds that passed, before the first that did not.
     pub valid: usize,
     pub sentence: String,
-    /// The file of the shortened case.
+    /// Path of the file to which the shortened failing test case was saved, if any.
     pub case: Option<String>,
     pub replay_command: Option<String>,
 }
@@ -126,7 +126,7 @@ impl Outcome {
         ignore_closed_pipe(printed)
     }
 
-    /// Offers the recording for `--open`, and returns the exit status.
+    /// Sets the recording as the page that `--open` shows, unless the test was stopped early. Returns the exit status.
     pub(super) fn finish(self, console: &mut Console<'_>) -> Result<Status> {
         if console.wants_page && self.partial.is_none() {
             console.page = Some(Page::recording(&self.recording, self.maelstrom_verdict)?);

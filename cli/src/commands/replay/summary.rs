@@ -105,7 +105,7 @@ fn verdicts(report: &mut Report, findings: &Findings) {
     }
 }
 
-/// Returns a property's row, followed by rows for the violated assumption and the failure, if any.
+/// Returns the table rows for `property`: its status, followed by its violated assumption and its failure, if any.
 fn verdict(property: &PropertyView) -> Vec<[Cell; 2]> {
     let standing = match property.standing() {
         Standing::Holds => cell(GOOD, "holds"),

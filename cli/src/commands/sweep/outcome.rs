@@ -41,7 +41,7 @@ pub(crate) struct Identity {
 }
 
 impl Identity {
-    /// Returns the names and values of the fields that must be equal in all shards of a sweep.
+    /// Returns the `(name, value)` pairs that must match for shards of a sweep to be merged.
     pub(crate) fn fields(&self) -> Vec<(&'static str, String)> {
         vec![
             ("version of quorum", self.version.clone()),
@@ -62,7 +62,7 @@ pub(crate) struct ShardRecord {
 }
 
 impl ShardRecord {
-    /// Returns whether the shard's numbers could have come from `sweep`.
+    /// Returns whether the shard index is valid, and the run count lies between the number of measured values and the number of planned runs.
     pub(crate) fn is_consistent(&self) -> bool {
         self.part.is_valid()
             && (self.tally.values.len() as u64..=self.runs_planned()).contains(&self.tally.runs)
@@ -112,7 +112,7 @@ impl Outcome {
     }
 }
 
-/// Turns each whole number into a JSON integer, so that a program can still read `1000` where it would otherwise get `1000.0`.
+/// Recursively converts floats without a fractional part to integers, so that the JSON output has `1000` instead of `1000.0`.
 fn write_integers(value: &mut Value) {
     match value {
         Value::Array(items) => items.iter_mut().for_each(write_integers),

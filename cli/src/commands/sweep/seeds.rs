@@ -54,7 +54,7 @@ impl Shard {
         shard.filter(Self::is_valid).ok_or_else(|| format!("i/n with i from 1 to n, not “{text}”"))
     }
 
-    /// Returns whether the shard has the item at a position, counted from 0.
+    /// Returns whether the item at the zero-based `position` belongs to this shard. Items are assigned to shards round-robin.
     pub(crate) fn has(self, position: usize) -> bool {
         position as u64 % self.of + 1 == self.index
     }

@@ -11,7 +11,7 @@ use playground_service::sweep::{Grid, Statistics};
 
 /// The most rows of a histogram.
 const ROWS_MAX: u64 = 16;
-/// The most decimals to which a number is padded.
+/// Maximum number of decimal places to which a number is padded with zeros.
 const PADDING_MAX: usize = 6;
 /// The columns that a histogram leaves for its labels.
 const LABEL_WIDTH: usize = 40;
@@ -60,7 +60,7 @@ pub(super) fn write(report: &mut Report, outcome: &Outcome) {
     }
 }
 
-/// Draws the values in rows of equal, round width. A value on the border between two rows counts in the later one.
+/// Appends a histogram to `report`. Its bins have equal width, which is a round number; a value on a boundary goes in the higher bin.
 fn histogram(report: &mut Report, statistics: &Statistics, grid: Grid, scale: Scale) {
     let spread = statistics.on_grid(grid);
     let values = spread.values();
@@ -103,7 +103,7 @@ fn bar(eighths: u64) -> String {
 /// The unit in which all values of a summary are shown.
 #[derive(Clone, Copy)]
 struct Scale {
-    /// How many places the decimal point moves to the right, from the measure's unit to the shown unit.
+    /// Power of ten that converts the measure's unit to the display unit, such as -3 for microseconds to milliseconds.
     places: i32,
     suffix: &'static str,
 }
@@ -120,12 +120,12 @@ impl Scale {
         Self { places, suffix }
     }
 
-    /// Returns the least width of a histogram's row, in steps of its grid. A row of times spans at least 0.001 of the shown unit.
+    /// Returns the minimum width of a histogram bin, in `Grid` steps. For durations, a bin spans at least 0.001 of the display unit.
     fn resolution(self) -> u64 {
         10_u64.pow(self.places.min(0).unsigned_abs())
     }
 
-    /// Converts a statistic to the shown unit. The value is already rounded in the measure's unit, so only a larger unit drops digits.
+    /// Converts `value` to the display unit. `value` is already rounded, so it is rounded again only if the display unit is larger.
     fn rounded(self, value: f64) -> f64 {
         let shown = digits::shift(value, self.places);
         if self.places < 0 { digits::round(shown, DECIMALS) } else { shown }

@@ -13,7 +13,7 @@ pub(super) struct Recording {
     pub path: PathBuf,
     /// The text with `\n` line ends, and without invisible characters and colour codes.
     pub text: String,
-    /// The slug of the program that plays the file's runs, whichever protocol the runs name.
+    /// If set, the slug of a program that overrides the protocol named by each run in the file.
     program: Option<&'static str>,
     encoding: Encoding,
     has_byte_order_mark: bool,
@@ -44,7 +44,8 @@ impl Recording {
         })
     }
 
-    /// Whether the file is meant as a run. Recorded output counts too, so that a mistyped first line does not hide a test.
+    /// Returns whether the file contains the first line of a run, or recorded output.
+    /// Output is enough so that a test with a mistyped first line is not silently skipped.
     pub(super) fn looks_like_a_run(&self) -> bool {
         self.text.lines().any(begins_run) || has_output(&self.text)
     }
@@ -90,7 +91,8 @@ impl Recording {
         std::fs::write(&self.path, bytes).map_err(|error| error!("“{name}” can't be written: {error}"))
     }
 
-    /// Applies `apply` to each run. Text before the first run is part of that run. An error gets its line number in the file.
+    /// Splits the file into runs and calls `apply` on the text of each. Any leading text belongs to the first run.
+    /// Line numbers in errors are made relative to the whole file.
     fn map_runs<T>(&self, apply: impl Fn(&str) -> Result<T, ScriptError>) -> Result<Vec<T>, ScriptError> {
         let lines: Vec<&str> = self.text.split_inclusive('\n').collect();
         let later_starts = (0..lines.len()).filter(|at| begins_run(lines[*at])).skip(1);

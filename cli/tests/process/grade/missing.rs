@@ -5,7 +5,8 @@ use super::class::*;
 const MARKERS: &str = "#N/A|#NV|#DIV/0!|#¡VALOR!|#NAME?|#Н/Д|#ΤΙΜΗ!|'#REF!|#####|Err:502|Fehler:511|-1.#IND|n/a|N/A|NA|NaN|<NA>|NULL|\
                        None|\\N|k. A.|=SVERWEIS(A2)";
 
-/// Grades a list of `first_rows` and one row for each marker. Returns the totals, without those of the markers' empty rows.
+/// Grades a CSV file of `first_rows` plus one student row, built by `row`, for each `|`-separated missing-value placeholder in `markers`.
+/// Returns the students' totals as text, omitting the added students whose total is `null`.
 fn marks(name: &str, lesson: &str, first_rows: &str, markers: &str, row: impl Fn(&str) -> String) -> String {
     let folder = folder_with(name, lesson);
     let rows =

@@ -5,7 +5,7 @@ use crate::lab::{busy, lesson, solution};
 use playground_core::recipe::Recipe;
 use serde_json::{Value, json};
 
-/// One call of a built-in function that visits 2^60 arrays. No limit on work counts these visits.
+/// JavaScript that effectively hangs: a single `flat` call visits 2^60 arrays, which the interpreter's work limits do not count.
 pub(crate) const ENDLESS_CALL: &str = "let a = []; for (let i = 0; i < 60; i++) a = [a, a]; a.flat(99);";
 
 #[test]

@@ -50,7 +50,7 @@ pub struct Row {
     pub silence_us: Option<u64>,
     /// Id of a property that failed, if any.
     pub broken: Option<&'static str>,
-    /// Link to the run. If each command has its own run, the link is to the slowest run.
+    /// Link to the run. If each client command was measured in a separate run, links to the slowest of them.
     pub link: String,
 }
 

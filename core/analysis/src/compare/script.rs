@@ -17,8 +17,8 @@ pub struct Script {
     pub first_us: u64,
     /// Time between two commands, in microseconds.
     pub every_us: u64,
-    /// The faults, each with its time in microseconds, as lines of the run language ([`playground_engine::script`]). `LEADER` and `FOLLOWER`
-    /// are replaced with each system's terms for the current leader and for another server.
+    /// The faults to inject, as pairs of a time in microseconds and a line of the run language ([`playground_engine::script`]).
+    /// The placeholders `LEADER` and `FOLLOWER` are replaced with each system's words for the current leader and for another server.
     pub faults: &'static [(u64, &'static str)],
     /// End time, in microseconds.
     pub ends_us: u64,

@@ -14,7 +14,7 @@ use playground_engine::view::{DiskState, Frame, Lens, MemberKind, NodeFrame, Ran
 /// What to draw. A variant without a description is the command of that name, aimed at the generator's node or message.
 #[derive(Clone, Copy)]
 pub(super) enum Draw<'a> {
-    /// One of these draws, with a probability in proportion to its weight.
+    /// A weighted random choice among these `(weight, draw)` pairs.
     OneOf(&'a [(u32, Draw<'a>)]),
     /// Aims a draw at one of these nodes.
     AtNode(&'a [NodeId], &'a Draw<'a>),
@@ -45,7 +45,7 @@ pub(super) enum Draw<'a> {
     Isolate,
     /// A partition into any two sides. It may cut one direction only, or hold messages.
     Split,
-    /// A cut between the node and one other node. The cut may hold messages.
+    /// Cuts the link between the target node and a random other node. Half the time, messages are held back instead of dropped.
     CutLink,
     HealAll,
     Drop,
@@ -57,9 +57,9 @@ pub(super) enum Draw<'a> {
     LongDelay,
     /// Duplicates a message and delays the original as [`Draw::LongDelay`] does, so that much can happen between the two deliveries.
     LateCopy,
-    /// Sets the latency of the link from the node to one other node to a power of two from 32 ms to 1 s.
+    /// Sets the latency from the target node to a random other node to one of 32, 64, …, 1024 ms.
     SlowLink,
-    /// The link from the node to one other node loses all messages.
+    /// Makes the link from the target node to a random other node drop all messages.
     LossyLink,
     /// Any operation at any node, with arguments from their whole range.
     AnyOperation,
@@ -73,7 +73,7 @@ pub(super) struct Generator<'a> {
     /// The targets of the next draw.
     node: Option<NodeId>,
     message: Option<MessageId>,
-    /// One in this many arguments of operations gets a small value.
+    /// A random operation argument is limited to a small value with probability `1 / small_value_period`.
     small_value_period: u32,
 }
 
@@ -82,7 +82,7 @@ impl<'a> Generator<'a> {
         Self { meta, frame, random, node: None, message: None, small_value_period: 2 }
     }
 
-    /// Makes small values rare, so that most arguments differ if their range is wide enough.
+    /// Makes small operation arguments rarer (1 in 8 instead of 1 in 2), so that arguments with a wide range are mostly distinct.
     pub(super) const fn with_few_small_values(self) -> Self {
         Self { small_value_period: 8, ..self }
     }
@@ -171,7 +171,8 @@ impl<'a> Generator<'a> {
         Some(vec![command])
     }
 
-    /// Aims later draws at one of the given nodes. Half the time, chooses among the preferred nodes, if there are any.
+    /// Picks one of `nodes` at random as the target of subsequently generated commands, and returns it.
+    /// Half the time, the choice is limited to the nodes that satisfy `is_preferred`, if there are any.
     pub(super) fn aim_at_node(
         &mut self,
         nodes: &[NodeId],
@@ -189,7 +190,7 @@ impl<'a> Generator<'a> {
         self.message
     }
 
-    /// Aims later draws at a message that was sent after `step`, or else at any message.
+    /// Picks a random in-flight message as the target of subsequently generated commands, preferring those sent after `step`.
     pub(super) fn aim_at_message_sent_after(&mut self, step: u64) {
         let recent: Vec<MessageId> =
             self.frame.flights.iter().filter(|own| own.sent_step > step).map(|own| own.id).collect();
@@ -275,7 +276,7 @@ pub(super) fn heal(session: &mut dyn Session, heals_byzantine: bool) {
     }
 }
 
-/// Returns whether a program declares its own requests. Such requests all count as writes, whatever they do.
+/// Returns whether `meta` describes a program with custom request types. These are all classified as writes, even if they only read.
 pub(super) fn has_custom_requests(meta: &Meta) -> bool {
     meta.is_program() && meta.operations.iter().all(|operation| operation.kind != OperationKind::Read)
 }

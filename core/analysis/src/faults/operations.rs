@@ -10,7 +10,7 @@ use playground_engine::view::Status;
 const SMALL_VALUE_MAX: u64 = 3;
 
 impl Generator<'_> {
-    /// Returns a request for `operation`, with arguments from their whole range. Uses `node` if suitable, or else a random node.
+    /// Returns a command that invokes `operation` with random arguments: on `node` if it accepts the operation, otherwise on a random node.
     pub(crate) fn request(&mut self, operation: u8, node: Option<NodeId>) -> Option<Command> {
         let spec = self.meta.operations.get(usize::from(operation))?;
         let able = nodes_where(self.frame, &|node| node.kind == spec.on);
@@ -30,11 +30,11 @@ impl Generator<'_> {
         Some(Command::Operate { node, operation, args: args.collect() })
     }
 
-    /// Returns a random request for one of the given operations, after `earlier` other requests. An argument may take one of the
-    /// `named` values. The request goes to the `favourite` node, or through that node, where that is possible.
+    /// Returns a command that invokes a random one of `operations`, at or via the `favourite` node if possible.
+    /// `earlier` is the number of requests made so far, and `named` holds extra candidate values for the arguments.
     ///
-    /// Anomalies need a write and later reads of the same key. So the first operation is usually a write, a key usually has its
-    /// default, and each write has its own value.
+    /// Anomalies need a write and later reads of the same key. So the first operation is usually a write, the key is usually the
+    /// default key, and each write has a distinct value.
     pub(crate) fn operation_among(
         &mut self,
         operations: &[u8],
@@ -75,7 +75,8 @@ impl Generator<'_> {
         Some(Command::Operate { node, operation, args: args.collect() })
     }
 
-    /// If an argument names a node, returns the values that name an existing node. No node is asked to hand over to itself.
+    /// Returns the values of `arg` that identify an existing node, or `None` if `arg` does not take a node.
+    /// A `to` argument excludes `asked`, the recipient of the request, so that no node is asked to hand over to itself.
     fn members_for(&self, arg: &ArgSpec, asked: NodeId) -> Option<Vec<u64>> {
         let others = self.frame.nodes.iter().filter(|node| arg.id != TO || node.id != asked);
         arg.naming(&others.map(|node| node.name.as_str()).collect::<Vec<_>>())

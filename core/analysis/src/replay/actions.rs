@@ -12,7 +12,7 @@ use playground_engine::view::Lens;
 /// A command that can be repeated in another run.
 #[derive(Debug, Clone)]
 pub(crate) struct TimedAction {
-    /// The step that the command follows in the original run.
+    /// The step of the original run after which the command was given.
     pub(crate) step: u64,
     pub(crate) at: Time,
     /// Number of events that came before the command at the same simulated time.
@@ -40,7 +40,7 @@ pub(super) enum Target {
 /// The sender, the receiver and the kind of a message.
 type MessageSort = (NodeId, NodeId, u8);
 
-/// Returns the actions of a session's run from step `from` to its current step. Waiting is not an action.
+/// Returns the commands, other than `Command::Wait`, that were given between step `from` and the session's current step, with their times.
 pub(crate) fn actions_of(session: &mut dyn Session, from: u64) -> Vec<TimedAction> {
     let (end, commands) = (session.present(), session.recipe_here().commands);
     session.seek(from);

@@ -41,9 +41,10 @@ pub struct ByTime {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Ties {
-    /// After all of those events, unless the command directly followed another command. This suits a design that has other events.
+    /// Replays a command after all events with the same timestamp, unless it originally came directly after another command.
+    /// Suitable for replaying on a protocol variant whose events differ from the original's.
     After,
-    /// After as many events as in the original, so that a run which could be the same is the same.
+    /// Replays a command after as many events with the same timestamp as in the original, so that an unchanged protocol gives an identical run.
     Kept,
 }
 
@@ -90,7 +91,7 @@ pub fn by_time(
     Some(by_time_on(&mut *original, session, ties, steps_max)).filter(|own| own.session.present() < steps_max)
 }
 
-/// Like [`by_time`], on a new session, which may be of another version of a program. Stops at step `steps_max`.
+/// Like [`by_time`], but replays onto the fresh `session`, which may run a different version of the program. Stops at step `steps_max`.
 #[doc(hidden)]
 pub fn by_time_on(
     original: &mut dyn Session,

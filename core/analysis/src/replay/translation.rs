@@ -14,7 +14,7 @@ pub(super) struct Translation<'a> {
 
 /// The part of a command that the other run does not have.
 pub(super) enum Missing {
-    /// The command's kind of operation or message.
+    /// The other run lacks the operation or message type that the command refers to.
     Kind,
     Node(NodeId),
 }

@@ -9,7 +9,7 @@ use playground_engine::time::Time;
 /// How a [`Trial`] ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum TrialEnd {
-    /// The run has the outcome. The session is at the step that has the outcome.
+    /// The outcome being watched for occurred. The session is left at the step where it occurred.
     Reached,
     /// The time is up, or nothing can happen any more, without the outcome.
     Missed,
@@ -88,7 +88,7 @@ impl Attempt<'_> {
         })
     }
 
-    /// Takes at most `events_max` steps, as long as `is_due` accepts the time of the next step.
+    /// Takes up to `events_max` steps while `is_due` returns `true` for the next event's time. Returns `Some` if a step ends the trial.
     fn run_while(&mut self, events_max: u64, is_due: impl Fn(Time) -> bool) -> Option<TrialEnd> {
         for _ in 0..events_max {
             if !self.session.next_at().is_some_and(&is_due) || !self.session.step() {

@@ -2,8 +2,10 @@
 
 use playground_engine::session::Session;
 
-/// Returns the properties that failed after step `from`, each with the step of its failure. A property is omitted if the search
-/// itself violated one of its assumptions after `from`, since that is no counterexample. The run up to `from` is the user's choice.
+/// Returns the id and failure step of each property that failed after step `from`, where the search began.
+///
+/// Omits failures that are not counterexamples because the search had violated an assumption of the property. Violations up to
+/// `from` are the user's choice and are ignored, unless the assumption is one of the protocol's `algorithm_assumptions`.
 pub(super) fn broken_after(session: &dyn Session, from: u64) -> impl Iterator<Item = (&'static str, u64)> {
     session.findings().properties.into_iter().filter_map(move |property| {
         let step = property.failure.as_ref()?.step;
@@ -17,7 +19,7 @@ pub(super) fn broken_after(session: &dyn Session, from: u64) -> impl Iterator<It
     })
 }
 
-/// Returns the earliest failure of [`broken_after`].
+/// Returns the id and step of the earliest property failure that [`broken_after`] yields.
 pub(crate) fn first_broken(session: &dyn Session, from: u64) -> Option<(&'static str, u64)> {
     broken_after(session, from).min_by_key(|(_, step)| *step)
 }

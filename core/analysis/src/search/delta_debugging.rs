@@ -4,26 +4,26 @@
 
 use std::ops::Range;
 
-/// Proposes to remove halves of a list, then quarters and so on, and then single items until no item can be removed.
+/// Minimises a list by delta debugging: proposes removing halves, then quarters and so on, down to single items, until none can be removed.
 #[derive(Debug, Clone, Copy)]
 pub struct DeltaDebugging {
     /// Current length of the list.
     len: usize,
-    /// Number of consecutive items in each proposal of this pass over the list.
+    /// Number of consecutive items to try removing at once in the current pass over the list.
     width: usize,
-    /// Index of the first item of the current proposal.
+    /// Index of the first item currently proposed for removal.
     start: usize,
-    /// Whether a proposal of this pass was accepted.
+    /// Whether any items have been removed in the current pass over the list.
     has_removed: bool,
 }
 
 impl DeltaDebugging {
-    /// Starts with the halves of a list of `len` items.
+    /// Starts minimising a list of `len` items. The first pass tries removing each half.
     pub const fn new(len: usize) -> Self {
         Self { len, width: len.div_ceil(2), start: 0, has_removed: false }
     }
 
-    /// Starts with single items, for a list that has been shortened before.
+    /// Like `new`, but only tries removing single items. Intended for a list that has already been minimised once.
     pub(super) const fn of_single_items(len: usize) -> Self {
         Self { width: 1, ..Self::new(len) }
     }
@@ -33,8 +33,8 @@ impl DeltaDebugging {
         (self.start < self.len).then(|| self.start..self.len.min(self.start + self.width))
     }
 
-    /// Moves on to the next proposal. `new_len` is the list's length after the current proposal was accepted, or `None` if the
-    /// failure needs the proposed items.
+    /// Records the result of the proposed removal and moves to the next one.
+    /// `new_len` is the list's new length if the items were removed, or `None` if they are needed to reproduce the failure.
     pub const fn advance(&mut self, new_len: Option<usize>) {
         if let Some(len) = new_len {
             self.len = len;

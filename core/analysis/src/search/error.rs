@@ -18,7 +18,7 @@ pub enum SearchError {
     NothingBad,
     /// The run does not reach the condition.
     NotReached {
-        /// Whether the condition was wanted at the run's last step.
+        /// Whether the condition had to hold at the run's last step, rather than at any step.
         at_end: bool,
     },
     /// The run does not reach the condition, and at its end no node has a value with this label.

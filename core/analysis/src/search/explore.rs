@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 
 /// Maximum number of rejected model checker paths before the search moves on to random runs.
 const REJECTED_PATHS_MAX: u32 = 200;
-/// Number of faults, and of operations, that the first random runs may have. Later runs have more.
+/// Initial limit on the number of faults, and separately of client operations, in a random run. The limit grows for later runs.
 const FIRST_BUDGET: u8 = 12;
 
 /// An incremental search for a counterexample that continues a given run.
@@ -28,7 +28,7 @@ pub struct Search {
     /// The run that is searched. It is rewound to step `from` before each attempt.
     session: Box<dyn Session>,
     entry: Entry,
-    /// The random runs; `None` until the first run is needed.
+    /// Plans and plays the random runs. Created lazily, when the first random run is needed.
     sampling: Option<Sampling>,
     from: u64,
     random_runs_max: u32,
@@ -88,7 +88,8 @@ impl Search {
         self.run_on(states, 1, &|_| {})
     }
 
-    /// Like [`Search::run`], with model checking and random runs on several workers, and the same result: see [`playground_engine::explore::Explorer::run_on`].
+    /// Parallel version of [`Search::run`] that uses `workers` workers and gives the same result.
+    /// `each` executes a batch of jobs: see [`playground_engine::explore::Explorer::run_on`].
     pub fn run_on(&mut self, states: u64, workers: usize, each: &dyn Fn(Vec<Job<'_>>)) -> bool {
         if self.found.is_some() {
             return false;
@@ -155,7 +156,7 @@ impl Search {
         self.caveat_of(self.found.as_ref()?.property)
     }
 
-    /// Plays the next random run, or a round of runs on several workers. Starts to shorten the first run that breaks a property.
+    /// Plays the next random run, or a batch of them if there are several `workers`. Starts shortening the first run that breaks a property.
     fn play_random_runs(&mut self, workers: usize, each: &dyn Fn(Vec<Job<'_>>)) {
         let query = FindQuery { faults: FIRST_BUDGET, operations: FIRST_BUDGET, ..FindQuery::new("") };
         let options =

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 /// The default of [`Widening::runs`].
 const WIDER_RUNS: u32 = 30_000;
 
-/// The options of a search. By default a search stays within its query, and uses no operation that changes a setting.
+/// Options for a `Finder`. By default, it stays within the bounds of its query and uses no operation that changes a protocol setting.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct FindOptions {
@@ -13,7 +13,7 @@ pub struct FindOptions {
     pub settings: bool,
     /// What is tried if the query's random runs and the model checker find nothing.
     pub widening: Option<Widening>,
-    /// Whether the model checker tries further timeouts, one by one, while its proofs need only a few states.
+    /// Whether to strengthen a proof by raising the model checker's bound on timeouts one at a time, while the state space stays small.
     pub more_timers: bool,
     /// Which of the `shards` parts of the random runs to play, from 0. Only part 0 runs the model checker.
     pub shard: u32,
@@ -37,8 +37,8 @@ pub struct Widening {
     pub faults: bool,
     /// Whether the budget of operations grows.
     pub operations: bool,
-    /// Whether disk faults are added, if the condition is that a property is broken. A fault that violates the property's assumptions
-    /// does not count as breaking the property, so the answer cannot mislead.
+    /// Whether to inject disk faults too when searching for a broken property. This cannot give false counterexamples, because a
+    /// property does not count as broken once a fault has violated its assumptions.
     pub disks: bool,
     /// Whether half of the runs have a smaller cluster, if the search begins at step 0 with the default size.
     pub cluster: bool,

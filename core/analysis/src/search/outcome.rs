@@ -25,8 +25,8 @@ impl Outcome {
         Self { condition: condition.into(), at_end: false }
     }
 
-    /// Returns the most severe of the findings: the first broken property, or else an anomaly, or else the first property that failed
-    /// outside its assumptions. Anomalies rank as in [`AnomalyKind::ALL`], where a lost write comes first.
+    /// Returns the most severe of `findings`. In order of precedence, this is the earliest broken property, an anomaly (in the order of
+    /// [`AnomalyKind::ALL`], lost writes first), or the earliest property that failed after its assumptions were violated.
     pub fn worst_of(findings: &Findings) -> Option<Self> {
         let first = |standing| {
             let failed = findings.properties.iter().filter(|own| own.standing() == standing);
@@ -54,7 +54,7 @@ pub(super) struct BadRun {
 }
 
 impl BadRun {
-    /// Opens a run and finds the step of its outcome, which by default is the run's most severe finding.
+    /// Opens `recipe` and seeks to the step at which `outcome` occurs. If `outcome` is `None`, uses the run's most severe failure or anomaly.
     pub(super) fn open(
         entry: &Entry,
         recipe: &Recipe,

@@ -18,35 +18,36 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 /// The number of runs in a round.
 pub(super) const ROUND_RUNS: u32 = 64;
-/// Maximum growth of a budget beyond the query's bound. A budget that may grow does so by one in each round.
+/// Maximum amount by which a widened search raises the query's limit on faults, at one per batch of runs.
+/// The limit on operations grows half as fast.
 const GROWTH_MAX: u32 = 8;
-/// If both budgets may grow, one in this many runs beyond the query's bounds is a stress run, and three in four are dense.
+/// Once the search may exceed the query's limits on both faults and operations, one in this many runs uses `Style::Stress`.
 const STRESS_PERIOD: u32 = 32;
-/// After the first round, one in this many runs within the query's bounds is a race, if the bounds allow one.
+/// After the first batch, one in this many runs within the query's bounds uses `Style::Race`, if a delay and three operations are allowed.
 const RACE_PERIOD: u32 = 4;
 
 /// The random runs from one start.
 pub(super) struct Sampling {
     start: Start,
-    /// What the runs look for. Each run gets a copy, which has observed the start.
+    /// The goal of the search, in its state at the starting step. Each run gets a clone.
     goal: Goal,
     corpus: Corpus,
     /// One timeline for each thread.
     timelines: Vec<Timeline>,
     /// The kinds of fault that the system has, of those in the query.
     kinds: Arc<[FaultKind]>,
-    /// Like `kinds`, for runs beyond the query's bounds, which may add disk faults.
+    /// The fault kinds for runs beyond the query's bounds: `kinds`, plus disk faults if those are enabled.
     wider_kinds: Arc<[FaultKind]>,
     /// The runs of the current round that have not been played.
     planned: VecDeque<Plan>,
-    /// The results that other workers have sent for the first runs of `planned`, by the run's number.
+    /// Results of runs in `planned` that other workers have already played, keyed by `Plan::number`.
     received: BTreeMap<u64, Played>,
-    /// The runs of the round that have been played, and have not reached the goal.
+    /// Results of the runs in the current batch that did not reach the goal.
     missed: Vec<Played>,
 }
 
 impl Sampling {
-    /// Prepares runs that continue a session's current step, and look for `goal`.
+    /// Sets up a search for `goal` with random runs that start at the current step of `session`.
     pub(super) fn new(session: &dyn Session, goal: Goal, query: &FindQuery, options: &FindOptions) -> Self {
         let since = session.present();
         let is_possible =
@@ -66,7 +67,7 @@ impl Sampling {
         }
     }
 
-    /// Prepares runs that look for a condition. Their operations prefer the values that the condition names.
+    /// Sets up a search for a random run that satisfies `predicate`. Operation arguments favour the values that `predicate` mentions.
     pub(super) fn for_condition(
         session: &dyn Session,
         predicate: &Predicate,
@@ -87,8 +88,8 @@ impl Sampling {
         !self.planned.is_empty()
     }
 
-    /// Plans the next round: at most `count` runs, from index `first` of this shard's runs. `is_wider` allows early timeouts, bad
-    /// links, and the disk faults that widening adds.
+    /// Plans the next batch of at most `count` runs, starting at index `first` within this shard.
+    /// `is_wider` also allows early timeouts, slow or lossy links and, if enabled, disk faults.
     pub(super) fn plan(
         &mut self,
         (first, count): (u32, u32),
@@ -156,7 +157,7 @@ impl Sampling {
         }
     }
 
-    /// Plays the next run of the round. Returns the number of runs played, and the run if it has reached the goal.
+    /// Plays the next planned run, if any. Returns the number of runs played (0 or 1), and the run's recipe if it reached the goal.
     pub(super) fn play_one(&mut self) -> (u32, Option<Recipe>) {
         let Some(plan) = self.planned.front().cloned() else { return (0, None) };
         let played = self.received.remove(&plan.number).unwrap_or_else(|| self.play(&plan));
@@ -178,7 +179,7 @@ impl Sampling {
         self.received.insert(number, played);
     }
 
-    /// Like [`Sampling::play_one`], but several threads play the round's runs up to the first run that reaches the goal.
+    /// Parallel version of [`Sampling::play_one`]: with two or more `threads`, plays all planned runs up to the first that reaches the goal.
     pub(super) fn play_on(
         &mut self,
         threads: usize,
@@ -217,7 +218,8 @@ impl Sampling {
         self.take(results.into_iter().map(|(_, played)| played))
     }
 
-    /// Records the results of the round's next runs, until a run has reached the goal. Returns the number of results used, and that run.
+    /// Consumes the `results` of the next planned runs in order, stopping after the first that reached the goal.
+    /// Returns the number consumed, and that run's recipe, if any.
     fn take(&mut self, results: impl IntoIterator<Item = Played>) -> (u32, Option<Recipe>) {
         let mut count = 0;
         for played in results {
@@ -232,7 +234,7 @@ impl Sampling {
     }
 }
 
-/// Plays a run on a timeline that holds the start of the search. `goal` has observed that start.
+/// Rewinds `timeline` to the search's starting step and plays `plan`. `goal` must be in its state at that step.
 fn play(timeline: &mut Timeline, start: &Start, goal: &Goal, corpus: &Corpus, plan: &Plan) -> Played {
     timeline.rewind(start.since);
     random::play(timeline, start, goal.clone(), corpus, plan)

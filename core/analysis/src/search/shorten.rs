@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 const EXTRA_TIME_MIN_US: u64 = 500 * MS;
 /// A shorter run may take twice the original's steps, and this many more.
 const EXTRA_STEPS: u64 = 2_000;
-/// An attempt to shorten a failure may take twice the steps of the best run, and this many more.
+/// When shortening a failure, a candidate run is limited to `2 * best.length + FAILURE_EXTRA_STEPS` steps.
 const FAILURE_EXTRA_STEPS: u64 = 50;
 /// Maximum number of attempts to shorten a counterexample that a random run has found.
 const ATTEMPTS_MAX: u32 = 2_000;
@@ -26,13 +26,13 @@ const ATTEMPTS_MAX: u32 = 2_000;
 pub struct Shortened {
     /// The run. Its last step has the outcome.
     pub recipe: Recipe,
-    /// The outcome that the run keeps.
+    /// The outcome, such as a broken property, that the shortened run still reproduces.
     pub outcome: Outcome,
     /// The numbers of actions and attempts.
     pub progress: ShortenProgress,
 }
 
-/// How far a [`Shortener`] has come. Waiting is not an action.
+/// Progress of a [`Shortener`]. Its counts of actions exclude `Command::Wait`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ShortenProgress {
@@ -57,7 +57,7 @@ pub struct Shortener {
     best: Recipe,
     /// The actions of `best` after the trial's `since`.
     actions: Vec<TimedAction>,
-    /// The number of `actions` with which the session's run still begins.
+    /// Length of the prefix of `actions` that `session` has already played, and which the next attempt can therefore reuse.
     shared: usize,
     /// Whether actions may also move to earlier times.
     may_move: bool,
@@ -65,20 +65,20 @@ pub struct Shortener {
     progress: ShortenProgress,
 }
 
-/// How the next attempt changes the actions.
+/// The strategy that the next shortening attempt uses.
 #[derive(Clone, Copy)]
 enum Pass {
     /// Removes some actions.
     Remove(DeltaDebugging),
-    /// Halves the time before the action at `index`, to save steps. `has_moved` is whether an attempt of this pass has succeeded.
+    /// Halves the delay before the action at `index`, to save steps. `has_moved` records whether this pass has moved any action yet.
     MoveEarlier { index: usize, has_moved: bool },
 }
 
 impl Shortener {
-    /// Starts to shorten a run. Without an outcome, the shortener keeps [the most severe finding](Outcome::worst_of) in the run.
+    /// Starts shortening `recipe` while preserving `outcome`, which defaults to the run's [most severe failure](Outcome::worst_of).
     ///
     /// # Errors
-    /// The run cannot be opened or is too long, the condition is invalid, or the run does not have the outcome.
+    /// The run cannot be opened or is too long, the condition is invalid, or the outcome does not occur in the run.
     pub fn new(entry: &Entry, recipe: &Recipe, outcome: Option<Outcome>) -> Result<Self, SearchError> {
         Self::with_aliases(entry, recipe, outcome, &Aliases::default())
     }
@@ -166,7 +166,7 @@ impl Shortener {
         self.advance() && self.progress.attempts < ATTEMPTS_MAX
     }
 
-    /// Tries the proposed removal. Returns what to try next, if anything.
+    /// Replays the run without the actions that `removals` proposes, and keeps it if the outcome still occurs. Returns the next pass, if any.
     fn try_removal(&mut self, mut removals: DeltaDebugging) -> Option<Pass> {
         let range = removals.proposal()?;
         let candidate = [&self.actions[..range.start], &self.actions[range.end..]].concat();
@@ -181,7 +181,7 @@ impl Shortener {
         }
     }
 
-    /// Tries to halve the time before the action at `index`. Returns what to try next, if anything.
+    /// Tries halving the delay before the action at `index`, to reach the outcome in fewer steps. Returns the next pass, if any.
     fn try_move(&mut self, mut index: usize, mut has_moved: bool) -> Option<Pass> {
         let before = match self.actions[..index].last() {
             Some(previous) => previous.at,
@@ -202,7 +202,7 @@ impl Shortener {
         has_moved.then(|| Pass::Remove(DeltaDebugging::of_single_items(self.actions.len())))
     }
 
-    /// Makes the last attempt's run the best run.
+    /// Accepts the candidate that was just played as the best run so far.
     fn keep_attempt(&mut self) {
         self.best = self.session.recipe_here();
         self.actions = actions_of(&mut *self.session, self.trial.since);
@@ -214,7 +214,7 @@ impl Shortener {
         }
     }
 
-    /// Plays `candidate`, whose first `unchanged` actions are those of the best run. Returns whether the candidate reaches the outcome.
+    /// Plays the actions in `candidate` and returns whether the outcome occurs. The first `unchanged` of them must match the best run so far.
     fn attempt(&mut self, candidate: &[TimedAction], unchanged: usize) -> bool {
         self.progress.attempts += 1;
         let (kept, rest) = candidate.split_at(self.shared.min(unchanged));
@@ -228,7 +228,7 @@ impl Shortener {
         is_reached
     }
 
-    /// Returns the run of the last attempt, at its end.
+    /// Returns the session of the most recently tried candidate run, positioned at its last step.
     #[doc(hidden)]
     pub fn last_attempt(&self) -> &dyn Session {
         &*self.session

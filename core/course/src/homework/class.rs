@@ -43,12 +43,13 @@ pub enum HandedIn {
     },
     /// No file.
     Nothing,
-    /// No program could be chosen, so the teacher has to look. Holds the reason, as a clause.
+    /// The student's program could not be identified or read, so the teacher must check by hand. Holds the reason.
     Unclear(String),
 }
 
 impl Class {
-    /// Reads a folder or ZIP, and the roster. If a student has several programs, the file named `preferred` is chosen.
+    /// Reads a class's lab submissions from a folder or ZIP archive, along with the roster.
+    /// If a student submitted several programs, prefers the file named `preferred`.
     ///
     /// # Errors
     /// The input as a whole cannot be read.

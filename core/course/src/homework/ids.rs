@@ -14,7 +14,8 @@ use std::collections::{BTreeMap, HashMap};
 /// Minimum number of digits for an id to count as a student number.
 const NUMBER_DIGITS_MIN: usize = 3;
 
-/// Returns each submission's id, or why it has none. Records the chosen column in the list's notes and choices.
+/// Returns the student id of each submission, or the reason why it has none.
+/// The ids come from the column named `wanted`, or from an auto-detected column; the choice is recorded in `list`.
 pub(super) fn assign(
     list: &mut AnswerList,
     wanted: Option<&str>,
@@ -54,7 +55,7 @@ pub(super) fn assign(
     Ok(list.submissions.iter().map(id).collect())
 }
 
-/// Returns whether at least half of the ids in `column` and in the links are student numbers.
+/// Returns whether at least half of the student ids, in `column` and in the submitted links, have `NUMBER_DIGITS_MIN` or more digits.
 fn has_numbers(list: &AnswerList, column: usize) -> bool {
     let (mut numbers, mut all) = (0, 0);
     for id in list.submissions.iter().flat_map(|own| [id_in(own, column), claimed_id(own).cloned()]).flatten()
@@ -65,7 +66,8 @@ fn has_numbers(list: &AnswerList, column: usize) -> bool {
     2 * numbers >= all
 }
 
-/// Returns a submission's id, or `None` if the cell may not be an id. A wrong id selects the wrong variant, which costs all points.
+/// Returns the student id in `column` of `submission`, or `None` if it is doubtful that the cell holds one.
+/// A wrong id would select the wrong lesson variant, and cost the student all points.
 fn certain_id(submission: &Submission, column: usize, has_numbers: bool) -> Option<StudentId> {
     let (cell, claimed) = (submission.fields.get(column)?, claimed_id(submission));
     let is_claimed = |text: &str| claimed.is_some() && StudentId::parse(text).ok().as_ref() == claimed;
@@ -81,7 +83,7 @@ fn certain_id(submission: &Submission, column: usize, has_numbers: bool) -> Opti
     (claimed == Some(&id) || !is_doubtful).then_some(id)
 }
 
-/// Returns the id that a submission's links name.
+/// Returns the first student id embedded in the submission's links, if any.
 fn claimed_id(submission: &Submission) -> Option<&StudentId> {
     submission.links.iter().find_map(|link| link.student.as_ref())
 }

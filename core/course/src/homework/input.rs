@@ -4,7 +4,7 @@ use super::label::label;
 use super::{ARCHIVE_BYTES_MAX, ROWS_MAX};
 use serde::{Deserialize, Serialize};
 
-/// Maximum number of items that a sentence lists by name.
+/// Maximum number of items listed individually in a message.
 const NAMED_MAX: usize = 12;
 
 /// The answers of a class, and how to read them. A column is given by its number from 1, or by its heading.
@@ -50,7 +50,7 @@ impl Source {
 pub struct File {
     /// Its name. In a folder, its path with `/` between the parts.
     pub name: String,
-    /// The content. For an oversized file, one byte more than the limit is enough.
+    /// The file's contents. An oversized file may be truncated to the size limit plus one byte, which is enough to detect the excess.
     pub bytes: Vec<u8>,
 }
 
@@ -94,9 +94,9 @@ pub struct Column {
     pub number: usize,
     /// Its number and heading: `column 3 “Answer”`.
     pub name: String,
-    /// Why the column is a candidate: `links in 7 of 8 rows`.
+    /// Explains to the user why this column is a candidate, for example `links in 7 of 8 rows`.
     pub evidence: String,
-    /// Whether the column is used.
+    /// Whether this column was selected from among the candidates.
     pub is_chosen: bool,
 }
 
@@ -112,10 +112,10 @@ impl Choice {
     }
 }
 
-/// Checks a folder's number of files and total size in bytes.
+/// Checks that a folder of submissions is within the limits on the number of `files` and on total `bytes`.
 ///
 /// # Errors
-/// Either number exceeds its limit. The message continues a sentence that begins with the folder's name.
+/// A limit is exceeded. The message is meant to follow the folder's name, as in “… has more than N files”.
 pub fn check_folder_size(files: usize, bytes: usize) -> Result<(), String> {
     if files > ROWS_MAX {
         return Err(format!("has more than {ROWS_MAX} files, the most that are read"));
@@ -134,7 +134,7 @@ pub(super) fn column_name(headings: &[String], index: usize) -> String {
     }
 }
 
-/// Returns the numbers and headings of several columns, joined with commas.
+/// Formats the columns at `indices` as a comma-separated list for a message, giving the number and heading of each.
 pub(super) fn column_names(headings: &[String], indices: impl IntoIterator<Item = usize>) -> String {
     listed(indices.into_iter().map(|index| column_name(headings, index)))
 }

@@ -15,13 +15,15 @@ use playground_engine::recipe::{LinkError, Recipe};
 pub(super) const VERSION: &str = "v1.";
 /// The greatest number of lines over which a link is joined.
 pub(super) const PIECES_MAX: usize = 64;
-/// Maximum number of positions in a cell at which a link is decoded. Each position can cost hundreds of repair attempts.
+/// Maximum number of candidate links to try decoding in one cell. Each can take hundreds of attempts if it is corrupted.
 const STARTS_MAX: usize = 10 * ROW_LINKS_MAX;
-/// Minimum number of characters after [`VERSION`] in a damaged link without `#`. Shorter text is taken for a version number.
+/// Minimum number of characters after the [`VERSION`] prefix for undecodable text without a `#` to count as a damaged link.
+/// Shorter text, such as `v1.2`, is assumed to be a version number.
 const BARE_CHARS_MIN: usize = 8;
-/// Maximum number of stray characters removed from a link's end. Moodle's worksheet appends the next line, and RTF appends `\par`.
+/// Maximum number of trailing characters to strip from a link that fails to decode.
+/// Moodle's grading worksheet can join the next line onto a link, and RTF appends `\par`.
 const JOINED_CHARS_MAX: usize = 24;
-/// Maximum number of stray characters removed from the end of a multi-line link, such as a dash or Markdown's `__`.
+/// Maximum number of trailing characters, such as a dash or Markdown's `__`, to strip from a link that was wrapped over several lines.
 const JOINED_MARKS_MAX: usize = 3;
 /// How often an address may have been percent-encoded, once for each mail filter.
 const ENCODINGS_MAX: usize = 3;
@@ -142,7 +144,7 @@ pub(super) fn distinct<'a>(links: impl IntoIterator<Item = &'a Link>) -> Vec<Lin
     distinct
 }
 
-/// Returns the words of a cell before its first address, markup or link, or the whole cell if it has none of these.
+/// Returns the text of `cell` before its first URL, HTML markup or run link, or the whole cell if it has none of these.
 pub(super) fn text_before_link(cell: &str) -> &str {
     let starts = [
         "http:",

@@ -51,9 +51,9 @@ pub(super) struct Submission {
     pub(super) account: Option<(Platform, String)>,
     /// The student's numbers, user names and addresses, by which a roster's row is found.
     pub(super) aliases: Vec<String>,
-    /// The row's cells, one of which may be the id for variants. Cells in answer columns are empty.
+    /// The cells of the student's row, with the answer columns blanked. One of them may hold the student id that selects the lesson variant.
     pub(super) fields: Vec<String>,
-    /// The cells that precede the mark in the platform's import file; empty if the platform does not know the student.
+    /// The cells that go before the grade in this student's row of a Moodle or Canvas import file; empty if the student is unknown there.
     pub(super) record: Vec<String>,
     /// The different links.
     pub(super) links: Vec<Link>,

@@ -1,17 +1,18 @@
 //! Recognises the markers for a missing value that spreadsheets, databases and people write in a cell.
 
-/// Maximum length of a marker, in bytes.
+/// Maximum length, in bytes, of a cell that can be recognised as a missing-value placeholder such as `N/A`.
 const MARKER_BYTES_MAX: usize = 60;
-/// Markers that programs write. They are case-sensitive, since “Na”, “Nan” and “Null” are people's names.
+/// Missing-value placeholders written by software, separated by `|`. Matched case-sensitively, since “Na”, “Nan” and “Null” are people's names.
 const EXPORTED: &str = "NA|NaN|NAN|nan|NaT|NULL|null|None|NONE|nil|undefined|missing|Loading...";
-/// Markers that cannot be mistaken for a name. They are listed in lower case, without spaces or a final full stop.
+/// Missing-value placeholders that cannot be mistaken for a person's name. Listed in lower case, without spaces or a final full stop.
 const ABBREVIATIONS: &str = "n/a|n.a|<na>|\\n|-nan|(null)|<null>|[null]|(blank)|(empty)|(leer)|(vide)|#error|#n/a|\
                              k.a|n.v|n/v|n/d|n.d|s/o|s/d|n/b|n.v.t|н/д";
-/// Further markers for a missing id, spelled like [`ABBREVIATIONS`]. A spreadsheet's lookup of an empty cell gives 0.
+/// Additional placeholders for a missing student id, in the same format as [`ABBREVIATIONS`].
+/// Includes `0`, which a spreadsheet lookup returns for an empty cell.
 const ID_MARKERS: &str = "0|-1|-99|-999|-9999|na|nan|null|none|missing|unknown|tbd|error|false|anonymous";
 
-/// Returns whether a cell is a spreadsheet's error value. Error values are translated, so they are recognised by their form:
-/// `#N/A`, `#¡DIV/0!`, `#ЗНАЧ!`, the `###` of a narrow column, or LibreOffice's `Err:502`.
+/// Returns whether `cell` is a spreadsheet error such as `#N/A`, `#¡DIV/0!`, `#ЗНАЧ!`, `###` (column too narrow) or LibreOffice's
+/// `Err:502`. Error names are localised, so they are matched by pattern.
 pub(super) fn is_error(cell: &str) -> bool {
     let Some(cell) = marker_text(cell) else { return false };
     if let Some(name) = cell.trim_start_matches('-').trim_start_matches("1.").strip_prefix(['#', '＃']) {
@@ -26,7 +27,7 @@ pub(super) fn is_error(cell: &str) -> bool {
     })
 }
 
-/// Returns whether a cell is an error value, a marker for a missing value, or a formula that was not computed.
+/// Returns whether `cell` is a spreadsheet error, a missing-value placeholder such as `N/A`, or an unevaluated formula.
 pub(super) fn is_missing(cell: &str) -> bool {
     let function = cell.strip_prefix('=').and_then(|formula| formula.split_once('('));
     is_error(cell)
@@ -35,13 +36,13 @@ pub(super) fn is_missing(cell: &str) -> bool {
             .is_some_and(|cell| EXPORTED.split('|').any(|own| own == cell) || is_among(cell, ABBREVIATIONS))
 }
 
-/// Returns whether a cell stands for a missing id or address.
+/// Returns whether `cell` is a placeholder, such as `N/A` or `0`, for a missing student id or email address.
 pub(super) fn is_missing_id(cell: &str) -> bool {
     is_missing(cell)
         || marker_text(cell).is_some_and(|cell| is_among(cell, ID_MARKERS) || is_error(&cell.to_uppercase()))
 }
 
-/// Returns a cell without its quotes and leading `'` or `=`; `None` if the cell is too long to be a marker.
+/// Strips whitespace, quotes and any leading `'` or `=` from `cell`. Returns `None` if the rest is longer than `MARKER_BYTES_MAX`.
 fn marker_text(cell: &str) -> Option<&str> {
     let cell = cell.trim().trim_start_matches(['\'', '=']).trim_matches('"');
     (cell.len() <= MARKER_BYTES_MAX).then_some(cell)

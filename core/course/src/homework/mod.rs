@@ -63,5 +63,5 @@ pub const ARCHIVE_BYTES_MAX: usize = 64 * 1024 * 1024;
 pub const FILE_BYTES_MAX: usize = 1024 * 1024;
 /// Maximum number of students' rows in a list, and of files in a folder.
 pub const ROWS_MAX: usize = 10_000;
-/// Maximum number of distinct links that are read in one row. No lesson has more tasks.
+/// Maximum number of distinct links read from one student's row. A lesson cannot have more tasks than this.
 pub const ROW_LINKS_MAX: usize = crate::lesson::BLOCKS_MAX;

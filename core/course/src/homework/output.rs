@@ -82,8 +82,10 @@ pub(super) fn or_empty(value: Option<impl ToString>) -> String {
     value.map(|value| value.to_string()).unwrap_or_default()
 }
 
-/// Puts an apostrophe before whatever could begin a formula: at the start of the cell, and after a comma or a semicolon, where
-/// a spreadsheet that expects the other delimiter starts a new cell. A control character becomes a space.
+/// Escapes `cell` against CSV formula injection, and replaces control characters with spaces.
+///
+/// Inserts `'` before a formula character such as `=` at the start of the cell. Does the same after a comma or semicolon, where
+/// a spreadsheet that expects the other delimiter would start a new cell.
 fn as_text(cell: &str) -> String {
     let (mut text, mut is_at_start) = (String::with_capacity(cell.len()), true);
     for letter in cell.chars().filter(|letter| !is_directional(*letter)) {

@@ -31,7 +31,7 @@ pub struct Assignment {
     pub tasks: Vec<Task>,
     /// Its text, from which each student's variant is built.
     pub markdown: String,
-    /// The warnings that affect marks: [`Lesson::unplayed`], [`Lesson::vacuous_goals`] and [`Task::ungraded`].
+    /// The lesson's warnings that affect grading: [`Lesson::unplayed`], [`Lesson::vacuous_goals`] and [`Task::ungraded`].
     pub warnings: Vec<Diagnostic>,
     /// The id of the only task to grade.
     pub selected: Option<String>,
@@ -56,7 +56,8 @@ impl Assignment {
     }
 }
 
-/// The jobs needed to grade a list, and their results so far. A job builds a variant or replays a link. Equal links share a job.
+/// The jobs needed to grade a class's answers, and their results so far.
+/// Each job builds one student's variant of the lesson or replays one link. Identical links share a job.
 pub struct Plan {
     catalogue: Catalogue,
     pub(super) assignment: Assignment,
@@ -67,13 +68,13 @@ pub struct Plan {
     pub(super) work: Vec<Result<Work, String>>,
     pub(super) variants: Vec<Variant>,
     pub(super) replays: Vec<Replay>,
-    /// The indices of the replays, in the order of their jobs.
+    /// Indices into `replays`, in the order in which they are scheduled.
     order: Vec<usize>,
 }
 
 /// The jobs of one submission, as indices.
 pub(super) struct Work {
-    /// The index in [`Plan::variants`]; `None` if no graded task varies.
+    /// Index of the student's lesson variant in [`Plan::variants`]; `None` if the graded tasks are the same for all students.
     pub(super) variant: Option<usize>,
     /// For each link, its index in [`Plan::replays`]; `None` if the link is not a run or would exceed [`SUBMISSION_STEPS_MAX`].
     pub(super) replays: Vec<Option<usize>>,
@@ -97,7 +98,7 @@ pub(super) struct Replay {
 pub(super) struct Outcome {
     /// The index of each task that the run may answer, the likeliest first, with its grade.
     pub(super) grades: Vec<(usize, Grade)>,
-    /// The index of the task that the run answers, if that is not the task being graded.
+    /// If the run answers a different task from the one being graded, the index of that task.
     pub(super) other_task: Option<usize>,
 }
 
@@ -109,10 +110,11 @@ pub struct Replayer {
 }
 
 impl Plan {
-    /// Reads the answers, and plans their grading.
+    /// Reads the students' answers from `input`, and plans the jobs to grade them.
     ///
     /// # Errors
-    /// A file cannot be read, a column has to be chosen, the selected task does not exist, or a protocol is not in the catalogue.
+    /// A file cannot be read, the user must choose between ambiguous columns, the selected task does not exist, or a protocol is
+    /// not in the catalogue.
     pub fn new(catalogue: Catalogue, assignment: Assignment, input: &Input) -> Result<Self, Refusal> {
         let tasks = &assignment.tasks;
         let only_task = select(tasks, assignment.selected.as_deref())?;

@@ -4,7 +4,7 @@ use super::input::Choice;
 use super::list::{Gradebook, Student, Submission};
 use serde::{Deserialize, Serialize};
 
-/// Maximum number of other students named for an identical answer. A whole class may have found the same answer.
+/// Maximum number of other students to list when reporting an identical answer, since a whole class may have the same one.
 const NAMES_MAX: usize = 5;
 
 /// The results of a list.
@@ -31,7 +31,7 @@ pub struct Results {
 /// The result of one student for one task. A fact that could not be established is `None`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Answer {
-    /// The line on which the row begins, or the student's position in a folder, from 1; 0 if only the roster has the student.
+    /// One-based line number of the student's row, or the student's position in a folder of submissions; 0 if only on the roster.
     pub line: u32,
     /// The student who handed in the answer.
     pub student: Student,
@@ -47,11 +47,11 @@ pub struct Answer {
     pub goal_step: Option<u64>,
     /// The number of faults up to the goal, or else to the end.
     pub faults: Option<u32>,
-    /// Whether the run deviates from the task's starting run.
+    /// Whether the submitted run fails to begin with the steps that the task prescribes as its starting point.
     pub has_changed_start: Option<bool>,
     /// Whether the protocol, a parameter or the seed is not the task's.
     pub has_changed_settings: Option<bool>,
-    /// Every reason why the answer fails or is not graded, as clauses.
+    /// All reasons why the answer failed or was not graded, each as a sentence fragment.
     pub problems: Vec<String>,
     /// Remarks that do not affect the verdict, as clauses.
     pub notes: Vec<String>,
@@ -71,7 +71,7 @@ pub enum Verdict {
     /// The run misses the goal or breaks a rule, or there is no run to grade.
     #[default]
     Fail,
-    /// Grading was stopped before this answer, or something is missing that is not the student's fault.
+    /// The answer has no grade, because grading was interrupted or because of a problem that is not the student's fault.
     NotGraded,
 }
 
@@ -86,14 +86,14 @@ impl Verdict {
     }
 }
 
-/// The points of one student. Of several answers to a task, the best counts.
+/// The points awarded to one student. If the student answered a task more than once, the best answer counts.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mark {
     /// The student who gets the points.
     pub student: Student,
-    /// The points for each of [`Results::tasks`]; `None` if it was not graded.
+    /// The points for each task in [`Results::tasks`], in the same order; `None` for a task that was not graded.
     pub points: Vec<Option<u32>>,
-    /// The cells that identify the student in the platform's import file; empty if the platform does not know the student.
+    /// The cells that identify the student in a Moodle or Canvas grade import file; empty if the student is unknown there.
     pub(super) record: Vec<String>,
 }
 
@@ -125,13 +125,13 @@ impl Mark {
 pub struct Totals {
     /// All answers.
     pub answers: usize,
-    /// Answers that pass.
+    /// Number of answers that passed.
     pub passed: usize,
-    /// Answers that fail.
+    /// Number of answers that failed.
     pub failed: usize,
-    /// Answers that neither pass nor fail.
+    /// Number of answers that were not graded.
     pub not_graded: usize,
-    /// Answers that are identical to another student's.
+    /// Number of answers that are identical to another student's.
     pub identical: usize,
 }
 

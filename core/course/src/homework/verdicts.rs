@@ -32,7 +32,7 @@ struct Attempt<'a> {
     task: Option<usize>,
     other_task: Option<usize>,
     grade: Option<&'a Grade>,
-    /// Why the link is not an answer to this student's variant, as a clause.
+    /// If the link does not belong to this student's variant of the lesson, the reason.
     mismatch: Option<String>,
     /// Whether the task is [not graded](Task::ungraded).
     is_ungraded: bool,
@@ -267,7 +267,7 @@ impl<'a> Row<'a> {
         answer
     }
 
-    /// Returns why a student must not fail a task, as a clause: the task is not graded, or this variant may have no solution.
+    /// Returns the reason, if any, why failing the student on `task` would be unfair: it cannot be graded, or their variant may be unsolvable.
     fn reason_not_to_fail(&self, task: usize) -> Option<String> {
         if let Some(warning) = &self.tasks[task].ungraded {
             return Some(warning.text.clone());

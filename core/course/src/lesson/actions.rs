@@ -108,7 +108,8 @@ impl ActionKind {
         general.map(|(_, description, _)| (*description).into()).unwrap_or_default()
     }
 
-    /// Returns the kinds of action that do not count as faults, but can have a fault's effect or reconfigure the system.
+    /// Returns the kinds of action that could bypass a task's fault limit: they are not counted as faults, but can act like one or
+    /// reconfigure the system.
     pub(super) fn outside_budget(session: &dyn Session) -> Vec<Self> {
         let ids = [session.vocabulary().settings, &[busy_server::SLOW.id, busy_server::BREAK.id, "transfer"]]
             .concat();

@@ -4,24 +4,24 @@ use super::diagnostic::Position;
 use super::fence::BlockKind;
 use super::prose::Prose;
 
-/// A block, and the prose before it.
+/// A fenced lesson block, such as `run` or `task`, together with the Markdown prose that precedes it.
 pub(super) struct Block {
     pub(super) prose: Vec<Prose>,
     pub(super) kind: BlockKind,
     /// The position of the opening fence.
     pub(super) position: Position,
-    /// The lines between the fences, as they stand in the file, but with spaces for the `>` of enclosing quotes. JavaScript
-    /// is without that indentation.
+    /// The text between the fences, with the `>` of enclosing block quotes replaced by spaces.
+    /// In JavaScript blocks, that indentation is removed instead.
     pub(super) text: String,
 }
 
 impl Block {
-    /// Returns the position at which the text begins.
+    /// Returns the position in the file of the first line after the opening fence.
     pub(super) fn text_start(&self) -> Position {
         Position { line: self.position.line + 1, column: 1 }
     }
 
-    /// Returns the line after the closing fence.
+    /// Returns the number of the first line after the closing fence.
     pub(super) fn line_after(&self) -> u32 {
         self.position.line + self.text.lines().count() as u32 + 2
     }

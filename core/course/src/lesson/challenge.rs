@@ -13,14 +13,14 @@ use serde::{Deserialize, Serialize};
 
 /// A check gives up after this many runs that reach the goal against the task's rules.
 const FORBIDDEN_RUNS_MAX: u32 = 20;
-/// The reason reported if every run that reaches the goal breaks the task's rules.
+/// Explains why there is no proof when the search reaches the goal, but only with actions that the task forbids.
 const REACHED_OTHERWISE: &str = "the goal can still be reached with actions that this task does not allow";
 
-/// Maximum number of timeouts for the model checker. The bound rises from 0 for as long as each search ends in a proof.
+/// Highest bound on timeouts to model-check. The bound starts at 0 and is incremented after each successful proof.
 const TIMERS_MAX: u8 = 2;
-/// The model checker's state limit for a proof without timeouts, and for the search with the rule off.
+/// The model checker's state limit when no timeouts are allowed, and in the control search with the protecting rule disabled.
 const STATES_MAX: u64 = 1_000_000;
-/// The model checker's state limit for a proof with timeouts.
+/// The model checker's state limit when one or more timeouts are allowed.
 const DEEPER_STATES_MAX: u64 = 100_000;
 
 /// The kinds of fault that a search has, each with the action that permits it.
@@ -39,7 +39,7 @@ const FAULTS: [(FaultKind, ActionKind); 9] = [
 /// Whether a challenge can be won with its protecting rule switched on.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ProtectionVerdict {
-    /// Within the model checker's bounds, a play wins only with the rule off. Holds the bounds, in whole sentences.
+    /// Within the model checker's bounds, the goal is reachable only with the protecting rule disabled. Holds a description of the bounds.
     Proved(String),
     /// No play that was tried wins. Holds the reason why that is no proof.
     Sampled(String),
@@ -57,7 +57,7 @@ pub struct ProtectionCheck {
     query: FindQuery,
     finder: Finder,
     stage: Stage,
-    /// The numbers of random runs and of states in the earlier searches.
+    /// Total `(random runs, model-checker states)` of the searches that have already finished.
     done: (u32, u64),
     /// The number of runs found that the task's rules forbid.
     forbidden: u32,
@@ -66,18 +66,18 @@ pub struct ProtectionCheck {
 enum Stage {
     /// Random runs, and the model checker without timeouts.
     First,
-    /// The model checker with one more timeout than before. Holds the bounds of the last proof, if any.
+    /// Model checking with the bound on timeouts raised by one. Holds a description of the previous proof's bounds, if any.
     Deeper(Option<String>),
-    /// The model checker with the rule off and the last proof's bounds, which this variant holds. If no play wins here either,
-    /// the proof says nothing about the rule.
+    /// A control experiment: model checking within the last proof's bounds, described by the string, but with the protecting rule
+    /// disabled. If the goal is still unreachable, the proof says nothing about the rule.
     Control(String),
 }
 
 impl ProtectionCheck {
-    /// Starts the search, with the task's budget and kinds of fault.
+    /// Starts searching for a run that reaches the goal of `task` with its protecting rule enabled, using only the faults it allows.
     ///
     /// # Errors
-    /// The task has no protection, its protocol is not in the catalogue, or its goal does not apply with the rule on.
+    /// The task has no `protection:`, its protocol is not in the catalogue, or its goal is not valid with the rule enabled.
     pub fn new(catalogue: Catalogue, task: &Task) -> Result<Self, String> {
         let protection = task.protection.as_ref().ok_or("the task names no protecting rule")?;
         let entry = catalogue.find(&task.start.protocol).map_err(|error| error.to_string())?;

@@ -21,9 +21,9 @@ pub struct Progress {
     pub total: usize,
 }
 
-/// Reads a lesson, and plays its runs, stops, predictions and sample solutions. Its protocols must be in the catalogue.
+/// Parses a lesson and validates it by simulating its blocks and sample solutions. Its protocols must be in `catalogue`.
 ///
-/// After a mistake in a run, the blocks up to the next `run` block are not played. Each `vary:` variable takes its first value.
+/// After an error in a run, blocks are skipped up to the next `run` block. Each `vary:` variable takes its first value.
 pub fn check(catalogue: Catalogue, markdown: &str, on_progress: &mut dyn FnMut(Progress)) -> Checked {
     check_for(catalogue, markdown, None, on_progress)
 }
@@ -128,7 +128,7 @@ struct Compiler {
     pages: Vec<Page>,
     /// The prose of the page that is not yet finished.
     prose: Vec<Prose>,
-    /// The line at which the unfinished page begins.
+    /// The line of the Markdown file at which the lesson page currently being built begins.
     line: u32,
     /// The current run; `None` before the first `run` block, and after a mistake in the run.
     run: Option<LessonRun>,

@@ -4,7 +4,7 @@ use playground_engine::script::{Doubts, ScriptError};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// Maximum number of warnings about the prose. The same limit applies separately to doubts.
+/// Maximum number of warnings about a lesson's prose. Applies separately to warnings about mistyped blocks and exposed answers.
 pub(super) const WARNINGS_MAX: usize = 20;
 
 /// Whether a mistake keeps a lesson from opening.
@@ -23,7 +23,7 @@ pub struct Diagnostic {
     pub line: u32,
     /// The column, from 1, in characters.
     pub column: u32,
-    /// Whether the mistake keeps the lesson from opening.
+    /// Whether this is an error, which prevents the lesson from opening, or only a warning.
     pub severity: Severity,
     /// What is wrong and what was expected: a sentence without its full stop.
     pub text: String,
@@ -61,8 +61,8 @@ impl Position {
         Self { line: self.line + error.line - 1, column }.error(error.text)
     }
 
-    /// Adds `doubts` about the text at this position to `warnings`. If the text was refused, also returns the warning about the
-    /// refusal, prefixed with `consequence`.
+    /// Appends `doubts`, the problems found in conditions at this position, to `warnings`.
+    /// If a condition was rejected, its warning is prefixed with `consequence` and is also returned.
     pub(super) fn warn_of(
         self,
         doubts: Doubts,

@@ -38,11 +38,11 @@ pub(super) struct Document {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Braced {
     Played,
-    /// As ordinary code, which is how the release `2f9cfc85` reads such a block.
+    /// The block is displayed as ordinary code and not played, as in release `2f9cfc85`.
     ShownAsCode,
 }
 
-/// Splits a lesson's Markdown into prose and blocks.
+/// Splits a lesson's Markdown into prose and fenced lesson blocks, such as `run` and `task`.
 pub(super) fn split(markdown: &str, braced: Braced) -> Result<Document, Diagnostic> {
     if markdown.len() > LESSON_BYTES_MAX {
         let size = markdown.len();

@@ -41,9 +41,9 @@ struct Setting {
     kind: Discriminant<Command>,
     /// The sender and the receiver, or the clock's node twice; `None` for every node.
     ends: [Option<NodeId>; 2],
-    /// The current severity of each kind of harm, such as delay or loss. For several links, the lowest severity.
+    /// How degraded the clock or link is in each respect, such as delay or loss. For a setting that covers several links, the minimum over them.
     harm: [u64; 5],
-    /// Whether some harm has been reduced since the setting last counted as a fault.
+    /// Whether any value in `harm` has decreased since this setting was last counted as a fault.
     is_improved: bool,
 }
 

@@ -1,6 +1,6 @@
 //! Recognises the fence of a code block, and the kind of lesson block that it opens.
 
-/// The kind of a block, which is the language of its opening fence.
+/// The kind of a fenced lesson block, such as `run` or `task`, as given by the info string of its opening fence.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum BlockKind {
     Run,
@@ -22,7 +22,7 @@ pub(super) const KINDS: [(&str, BlockKind); 4] = [
 ];
 
 impl BlockKind {
-    /// Returns the kind that the text after an opening fence names.
+    /// Parses the block kind from a code fence's `info` string. Lab blocks, such as `stage`, are recognised only if `has_lab` is set.
     pub(super) fn of(info: &str, has_lab: bool) -> Option<Self> {
         Self::named(language_of(info)).or(Self::of_lab(info).filter(|_| has_lab))
     }
@@ -45,13 +45,13 @@ impl BlockKind {
         self.is_code() || self == Self::Stage
     }
 
-    /// Returns the kind with this name, ignoring case. The kinds of a lab are not matched.
+    /// Returns the block kind called `word`, ignoring case. Does not recognise lab blocks such as `stage`.
     pub(super) fn named(word: &str) -> Option<Self> {
         KINDS.iter().find(|(name, _)| name.eq_ignore_ascii_case(word)).map(|(_, kind)| *kind)
     }
 }
 
-/// Returns the language in the text after an opening fence: `task` for `task`, `{task}` and pandoc's `{#id .task}`.
+/// Extracts the language from a code fence's `info` string. For example, `task`, `{task}` and pandoc's `{#id .task}` all give `task`.
 pub(super) fn language_of(info: &str) -> &str {
     let mut words = info.split(|letter: char| letter.is_whitespace() || "{}".contains(letter));
     let word = words.find(|word| !word.is_empty() && !word.contains(['=', '"']) && !word.starts_with('#'));

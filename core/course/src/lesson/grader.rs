@@ -25,7 +25,7 @@ pub struct Grade {
     pub goal: GoalStatus,
     /// The student's own commands up to the goal, or else to the end, each with the step that it follows.
     pub actions: Vec<(u64, Command)>,
-    /// The number of faults in `actions`, plus the number of messages that were held back by hand.
+    /// Number of faults in `actions`, plus the number of messages that the student delayed by using manual delivery.
     pub faults: u32,
     /// Why the answer does not pass, besides the goal.
     pub problems: Vec<Problem>,
@@ -48,7 +48,7 @@ impl Grade {
 pub enum GoalStatus {
     /// The goal first holds at this step.
     Reached(u64),
-    /// The goal holds at no step of the run.
+    /// The run never reaches the goal.
     NotReached,
     /// The run was not replayed to its end. [`Grade::problems`] or [`Task::ungraded`] says why.
     Unknown,
@@ -59,7 +59,7 @@ pub enum GoalStatus {
 pub enum Problem {
     /// The protocol, a parameter or the seed is not the task's. Holds each difference: `n is 3, not 5`.
     ChangedSettings(Vec<String>),
-    /// The run deviates from the task's starting run at this step, or ends before this step.
+    /// The submitted run does not begin with the task's prescribed steps: it first differs at this step, or ends before it.
     ChangedStart(u64),
     /// More faults were used than the task allows.
     TooManyFaults {
@@ -201,7 +201,8 @@ impl Grader {
         scenarios.into_iter().find(|(_, run)| solves(self.grade(run))).map(|(address, _)| address)
     }
 
-    /// Returns why the goal is refused at the end of the last replay, if it is. A field that began as `null` may hold a list by then.
+    /// Validates the goal again in the final state of the last replay, and returns the problems if it is now rejected.
+    /// This can happen because a field that was initially `null` may hold a list by then.
     pub(super) fn late_refusal(&self) -> Option<Doubts> {
         let session = &*self.last.as_ref()?.session;
         let (goal, doubts) =

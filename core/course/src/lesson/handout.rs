@@ -16,10 +16,11 @@ use pulldown_cmark::{CodeBlockKind, Event, LinkType, Tag, TagEnd};
 use std::ops::Range;
 
 impl Checked {
-    /// Like [`without_solutions`], for the Markdown that was checked.
+    /// Returns the students' copy of the lesson, as [`without_solutions`] does. `markdown` must be the text that was checked.
     ///
     /// # Errors
-    /// As for [`without_solutions`], or the lesson has [unplayed blocks](super::Lesson::unplayed), which the copy would play.
+    /// Fails if [`without_solutions`] fails, or if the lesson has [blocks shown only as code](super::Lesson::unplayed), which
+    /// would become active in the copy.
     pub fn handout(&self, markdown: &str) -> Result<String, Diagnostic> {
         let unplayed = self.lesson.as_ref().and_then(|lesson| lesson.unplayed.clone());
         unplayed.map_or_else(|| without_solutions(markdown), Err)

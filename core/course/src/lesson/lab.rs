@@ -18,7 +18,7 @@ use std::ops::RangeInclusive;
 
 const DEFAULT_RUNS: u32 = 100;
 const RUNS_MAX: u32 = 10_000;
-/// Maximum number of requests in a burst. With more, a failing run might not fit in a link.
+/// Upper limit for a lab stage's `burst:`, the number of requests submitted at once. With more, a failing run might not fit in a link.
 const BURST_MAX: u32 = 1_500;
 const LAG_MAX: u32 = 500;
 const DEFAULT_STATES: u64 = 50_000;
@@ -65,16 +65,16 @@ pub struct Stage {
     pub explanations: Vec<(u32, String)>,
     /// The number of random runs, including `unscripted_runs`.
     pub runs: u32,
-    /// The number of random runs that skip the script. These runs come last.
+    /// Number of random runs that do not begin with the lab stage's script. These runs come last.
     #[serde(default)]
     pub unscripted_runs: u32,
     /// The nodes and values of the script that may be permuted from run to run.
     #[serde(default)]
     pub renamable: Renamable,
-    /// Maximum number of requests in a burst or a series.
+    /// Maximum number of requests that a stress run submits at once or back to back.
     #[serde(default)]
     pub burst: u16,
-    /// Maximum number of updates or retries that a minority of the nodes misses.
+    /// Maximum number of updates or retries by which a stress run makes a minority of the nodes fall behind.
     #[serde(default)]
     pub lag: u16,
     /// The duration of the longest random fault, in seconds.
@@ -91,7 +91,8 @@ pub struct Stage {
 }
 
 impl Stage {
-    /// Returns the stage's settings as lines such as `faults: crash, loss`, and the source of the specs above the stage's block.
+    /// Returns two texts: this lab stage's settings, as lines such as `faults: crash, loss`,
+    /// and the JavaScript source of the `spec` blocks that precede the stage in the lesson.
     pub fn settings_and_specs(&self) -> (String, String) {
         let mut specs = Vec::from_iter(spec::modules(&self.specs));
         let json = specs.pop().and_then(|own| own.strip_prefix("export default ")?.split(';').next());
@@ -206,7 +207,7 @@ fn explanations(block: &Block, fields: &Fields) -> Result<Vec<(u32, String)>, Di
     all.collect()
 }
 
-/// Returns the stage's fields that override a program's settings, as a JSON object.
+/// Parses the fields of a `stage` block that override the program's own settings, such as `nodes:` and `faults:`, into a JSON object.
 fn settings(fields: &Fields) -> Result<Value, Diagnostic> {
     type Read = fn(&Field) -> Result<Value, Diagnostic>;
     let keys: [(&str, &str, Read); 6] = [
@@ -258,7 +259,7 @@ fn faults(field: &Field) -> Result<Value, Diagnostic> {
     names.map(|name| Fault::named(&name).map(|_| name).map_err(|why| field.position.error(why))).collect()
 }
 
-/// Reads a list such as `nodes, values` or `n2, n3`.
+/// Parses the list of what may be permuted in a lab stage's script, such as `nodes, values` or `n2, n3`.
 fn renamable(field: &Field) -> Result<Renamable, Diagnostic> {
     let mut renamable = Renamable::default();
     for word in words(field) {

@@ -34,7 +34,7 @@ const CONNECTIVES: [&str; 18] = [
     "either",
 ];
 
-/// Returns one or two sentences on why the goal is false at the session's step. The goal counts only steps after `since`.
+/// Explains in one or two sentences why the goal of `task` is not met at the session's current step, considering only steps after `since`.
 pub(super) fn explain(task: &Task, session: &dyn Session, since: u64) -> String {
     let frame = session.frame(&Lens { panels: true, ..Lens::BARE });
     let attempt = Attempt { task, session, since, frame, operations: session.operations() };
@@ -62,7 +62,8 @@ struct Attempt<'a> {
 }
 
 impl Attempt<'_> {
-    /// Returns the first false part of a goal of the form `A and B`; `None` if the goal has another form.
+    /// Returns the first false operand of a goal such as `A and B`, or the whole goal if it is a single condition.
+    /// Returns `None` if the goal has parentheses or other connectives.
     fn first_false_part(&self) -> Option<&str> {
         let goal = self.task.goal.as_str();
         if goal.contains('(') || values::words(&goal.to_lowercase()).any(|word| CONNECTIVES.contains(&word)) {

@@ -109,11 +109,11 @@ pub struct Lesson {
     pub student: Option<StudentId>,
     /// Why the blocks with their kind in braces, such as `{.task}`, are only shown as code.
     pub unplayed: Option<Diagnostic>,
-    /// The warnings about goals that negate something that was never seen true. A student's variant has none.
+    /// Warnings about goals that contain a `not X` whose `X` was never true in any run tried. Always empty in a student's variant.
     pub vacuous_goals: Vec<Diagnostic>,
     /// The pages, at least one unless the lesson is only a lab. The last one's `next` is [`Next::End`].
     pub pages: Vec<Page>,
-    /// The programming task that follows the pages.
+    /// The programming lab at the end of the lesson, if any.
     pub lab: Option<Lab>,
 }
 

@@ -4,7 +4,7 @@ use super::Lesson;
 use playground_engine::fingerprint::Fingerprint;
 use serde::{Deserialize, Serialize};
 
-/// The result of checking a Markdown text. It is valid only for the version of the protocols that checked it.
+/// A cached result of checking a lesson's Markdown. Valid only with the version of the protocols that produced it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Prechecked {
     markdown_fingerprint: u64,

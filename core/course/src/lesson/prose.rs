@@ -121,7 +121,7 @@ impl ProseBuilder {
         std::mem::take(&mut self.finished)
     }
 
-    /// Adds a parser event, and returns its problem, if any. Unsupported content is added as plain text.
+    /// Adds a Markdown parser event to the prose tree, and returns any problem to report. Unsupported content is added as plain text.
     pub(super) fn push(&mut self, event: Event<'_>) -> Option<ProseProblem> {
         match event {
             Event::Start(_) if self.open.len() == DEPTH_MAX => return Some(ProseProblem::TooDeep),
@@ -236,7 +236,8 @@ fn join_lines(content: &mut [Prose]) {
     }
 }
 
-/// Converts a Markdown tag. The error says why only the element's content is shown.
+/// Converts a `pulldown_cmark` tag to a lesson `Tag`. For an unsupported element, of which only the content is shown,
+/// returns `Ok(None)`, or `Err` with a warning for the author.
 fn tag_of(tag: MarkdownTag<'_>) -> Result<Option<Tag>, &'static str> {
     Ok(Some(match tag {
         MarkdownTag::Paragraph | MarkdownTag::HtmlBlock => Tag::Paragraph,

@@ -11,7 +11,7 @@ use playground_engine::session::Session;
 use playground_engine::view::{FlightFate, Lens};
 use std::collections::BTreeSet;
 
-/// Maximum number of steps played ahead for one answer, to see whether its goal lasts.
+/// Maximum total number of extra steps simulated for one answer, to check that the goal stays true as long as `lasts:` requires.
 const LOOKAHEAD_STEPS_MAX: u64 = 10 * TASK_STEPS_MAX;
 /// Held messages are counted up to this many beyond the budget. Looking for them costs a frame for each step.
 const EXCESS_MESSAGES_MAX: usize = 100;
@@ -44,7 +44,7 @@ struct Lasting {
 }
 
 impl Replay {
-    /// Starts a replay at the session's current step, which must be `since`. Returns `None` if the goal does not apply to the session.
+    /// Starts a replay at the session's current step, which must be `since`. Returns `None` if the task's goal is not a valid condition there.
     pub(super) fn new(session: Box<dyn Session>, since: u64, task: &Task) -> Option<Self> {
         let evaluator = |text: &str| {
             Predicate::parse_stored(&*session, text, &task.aliases, true)

@@ -23,7 +23,7 @@ use playground_program::Catalogue;
 
 /// The condition of the option that is correct if no other is.
 const OTHERWISE: &str = "otherwise";
-/// The consequence that the warning about an unusable `until` condition states.
+/// Prefix of the warning shown when an `until` condition cannot be evaluated.
 const STOPPED: &str = "the run stops here, and its later tasks are not graded";
 
 /// A run, at the step that the lesson has reached. If it came from a scenario or a link, its later commands are still ahead.
@@ -31,7 +31,7 @@ pub(super) struct LessonRun {
     catalogue: Catalogue,
     session: Box<dyn Session>,
     aliases: Aliases,
-    /// The warning about an unusable `until` condition, if the run has stopped before such a line.
+    /// If the run was halted at an `until` condition that cannot be evaluated, the warning about that condition.
     pub(super) stopped: Option<Diagnostic>,
 }
 
@@ -92,7 +92,7 @@ impl LessonRun {
         self.check_result(block, fields, since, warnings)
     }
 
-    /// Plays a `predict` block, and finds the correct option. Returns `None` if an unusable condition leaves the answer unknown.
+    /// Plays a `predict` block and determines its correct option. Returns `None` if that depends on a condition that cannot be evaluated.
     pub(super) fn predict(
         &mut self,
         block: &Block,
@@ -146,7 +146,8 @@ impl LessonRun {
         Ok(Some(Prediction { line: block.position.line, question, options, correct }))
     }
 
-    /// Plays a block's lines, unless the run has stopped. If an unusable condition stops the run, the warning begins with `consequence`.
+    /// Plays the run-language lines of `block`, unless the run is already halted.
+    /// A condition that cannot be evaluated halts the run, and adds a warning prefixed with `consequence`.
     fn play_lines(
         &mut self,
         block: &Block,
@@ -193,7 +194,7 @@ impl LessonRun {
         Ok(())
     }
 
-    /// Returns whether a condition holds at the current step; `None`, with a warning, if the condition cannot be used.
+    /// Returns whether `condition` holds at the current step. If it cannot be evaluated, adds a warning and returns `None`.
     fn holds(
         &self,
         condition: &str,

@@ -21,7 +21,7 @@ use scan::{Edit, OPTIONS};
 
 /// A lesson's file, rewritten for the parser.
 pub(super) struct Source {
-    /// CommonMark without front matter and comments. It has [marks].
+    /// The lesson as CommonMark, with front matter and comments removed, and with placeholder characters ([marks]) inserted to guide the parser.
     pub(super) text: String,
     pub(super) front_matter: FrontMatter,
     /// The first comment whose end is not certain, and why.
@@ -89,7 +89,7 @@ impl Source {
     }
 }
 
-/// Returns whether a lesson has a starter and a stage. In any other lesson, the blocks of a lab are ordinary code.
+/// Returns whether the lesson has both a `starter` and a `stage` block. If it does not, lab blocks are treated as ordinary code blocks.
 pub(super) fn has_lab(source: &Source) -> bool {
     let kinds = Vec::from_iter(source.events().filter_map(|(event, _)| match event {
         Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => BlockKind::of_lab(&info),

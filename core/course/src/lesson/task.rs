@@ -40,7 +40,7 @@ pub struct Task {
     pub faults_max: Option<u32>,
     /// The actions that the student may take; `None` for all.
     pub allowed: Option<Vec<ActionKind>>,
-    /// Exceptions to `allowed`: the actions that would get round the budget of faults and that `allow:` does not name.
+    /// Actions that are forbidden despite `allowed`, because they could bypass the fault limit and are not explicitly listed in `allow:`.
     pub excluded: Vec<ActionKind>,
     /// Hints, to be shown one by one on request.
     pub hints: Vec<String>,
@@ -48,16 +48,16 @@ pub struct Task {
     pub protection: Option<Protection>,
     /// The sample solution, if the file has one.
     pub solution: Option<Solution>,
-    /// Why the task is not graded: its goal, or an `until` condition that leads to its start, cannot be used.
+    /// If the task cannot be graded, the warning that says why: its goal, or an earlier `until` condition of its run, cannot be evaluated.
     pub ungraded: Option<Diagnostic>,
 }
 
-/// The rule that protects against a task's goal.
+/// A protocol rule that, when enabled, should make a task's goal unreachable.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Protection {
-    /// The parameters that switch the rule on, as the lesson gives them.
+    /// The parameter settings that enable the protecting rule, as written in the lesson's `protection:` field.
     pub settings: String,
-    /// The task's start under those parameters.
+    /// The run up to the start of the task, replayed with `settings` applied.
     pub start: Recipe,
 }
 

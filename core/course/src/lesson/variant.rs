@@ -98,7 +98,7 @@ fn choose_value<'a>(field: &'a Field, student: Option<&StudentId>) -> Result<(&'
     Ok((name, value))
 }
 
-/// Returns the hash that selects a student's value of a variable. It must never change: links that were handed in depend on it.
+/// Returns the hash that selects the value of the `vary:` variable `name` for `student`. It must never change: submitted links depend on it.
 fn draw(student: &StudentId, name: &str) -> u64 {
     let mut hasher = Fingerprint::default();
     student.as_str().bytes().chain([0]).chain(name.bytes()).for_each(|byte| hasher.write_u8(byte));

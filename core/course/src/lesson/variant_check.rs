@@ -32,7 +32,7 @@ pub struct VariantCheck<'a> {
     students: usize,
     /// For each varied task, by its line: the result, and its variants so far by the link of their start.
     tasks: BTreeMap<u32, (TaskVariants, BTreeMap<String, Vec<Task>>)>,
-    /// For each line with an error: the first error, its student, and the number of students with an error in that line.
+    /// Maps a line number to the first error on that line, the student whose variant caused it, and the number of students with an error there.
     errors: BTreeMap<u32, (Diagnostic, StudentId, usize)>,
 }
 

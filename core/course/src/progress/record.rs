@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 pub struct Record {
     /// The index of the current page.
     pub(super) page: usize,
-    /// The pages of the lesson version that was saved last, then the pages with work from other versions, latest first.
+    /// Progress on each page of the most recently saved version of the lesson, followed by pages worked on in other versions, newest first.
     pub(super) pages: Vec<PageProgress>,
 }
 
@@ -27,7 +27,7 @@ impl Record {
         self.page = after.page;
     }
 
-    /// Adds the work of `other`. If both records have an answer or a current page, `self` wins.
+    /// Merges the progress in `other` into `self`. Where both have an answer or a current page, the one in `self` is kept.
     pub fn merge(&mut self, other: Self) {
         let places = self.places_of(&other.pages);
         for (index, (place, page)) in places.into_iter().zip(other.pages).enumerate() {
@@ -49,7 +49,7 @@ impl Record {
         Self { page: progress.page, pages: progress.pages }
     }
 
-    /// Like [`Record::only_solutions`], but keeps only the pages that ask the same as a page of `progress`.
+    /// Like [`Record::only_solutions`], but also drops each lesson page whose fingerprint matches no page in `progress`.
     pub fn solutions_for(mut self, progress: &Progress) -> Self {
         self.pages.retain(|page| progress.pages.iter().any(|own| own.fingerprint == page.fingerprint));
         self.only_solutions()

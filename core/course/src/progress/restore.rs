@@ -45,7 +45,7 @@ impl PageProgress {
             || self.solutions().chain(&self.attempt).any(|run| run.continuing(grader).is_some())
     }
 
-    /// Restores the work on a task from its stored `versions`, which are ordered with the closest match first.
+    /// Restores the student's progress on a task from `versions`: the progress saved for versions of its lesson page, best match first.
     fn restore<'a>(&mut self, grader: &mut Grader, versions: impl Iterator<Item = &'a Self> + Clone) {
         self.passed = versions.clone().flat_map(Self::solutions).find_map(|run| run.passing(grader));
         // Another task can have the same start. Its runs count only if they pass.

@@ -35,7 +35,7 @@ pub(super) struct Observed {
 pub(super) struct Presets(BTreeMap<(String, Label), [Option<String>; 2]>);
 
 impl Presets {
-    /// Collects the values that differ between two sessions at step 0.
+    /// Collects the node state fields whose values differ between the two `sessions`, which must both be at step 0.
     pub(super) fn new(sessions: &[Box<dyn Session>; 2]) -> Self {
         let frames = sessions.each_ref().map(|session| session.frame(&Lens::default()));
         let mut presets = BTreeMap::new();

@@ -18,7 +18,8 @@ use std::ops::Range;
 
 /// How far ahead the next marked step is looked for.
 const MARK_STEPS_MAX: u64 = 20_000;
-/// Replaces `MARK_STEPS_MAX` for a program, whose steps are slower. The page does not respond while these steps are played.
+/// How many steps to look ahead for the next significant event in a JavaScript program.
+/// Lower than `MARK_STEPS_MAX`, because a program's steps are slower and the page is blocked while they are played.
 const PROGRAM_MARK_STEPS_MAX: u64 = 2_000;
 /// The longest stretch without a mark that is replayed to find its named phases.
 const NAMED_PHASE_STEPS_MAX: u64 = 1_000;

@@ -13,7 +13,7 @@ pub(super) const SYSTEMS: [&str; 7] =
 
 /// A round of messages that one rule sends.
 pub(super) struct Phase {
-    /// The last step in which a node joins this phase before the next phase begins.
+    /// The last step at which a node sends messages of this protocol phase, before the next phase begins.
     pub(super) step: u64,
     /// The nodes that have joined it, each with the guards of its rule.
     members: Vec<(String, Vec<String>)>,
@@ -48,14 +48,16 @@ fn is_marked(step: &StepView) -> bool {
     !step.marks.is_empty() || step.whys.iter().any(|why| why.weight == Weight::TurningPoint)
 }
 
-/// Returns whether `step` answers `marked`. The first phase may answer indirectly, or resume what a fault has interrupted.
+/// Returns whether `step` is a direct response to the significant step `marked`.
+/// For the first phase (`is_first`), an indirect response also counts, and so does any step if `marked` is a fault or a message loss.
 fn answers(step: &StepView, marked: &StepView, is_first: bool) -> bool {
     let is_fault = matches!(marked.kind, StepKind::Fault | StepKind::Dropped);
     step.cause == Some(marked.step) || is_first && (is_fault || step.cause > Some(marked.step))
 }
 
 impl Phase {
-    /// Returns the earlier members with the same guards as the last member. This excludes a backup that accepted another digest.
+    /// Returns the names of the other nodes that entered this phase under the same guard conditions as the last node to enter it.
+    /// This excludes, for example, a PBFT backup that accepted a different digest.
     pub(super) fn others(mut self) -> Vec<String> {
         let Some((_, last)) = self.members.pop() else { return vec![] };
         self.members.into_iter().filter(|(_, guards)| *guards == last).map(|(node, _)| node).collect()

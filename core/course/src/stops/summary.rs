@@ -10,7 +10,7 @@ use playground_engine::view::{Sentence, Span, StepKind, StepView, breaks_rule, m
 pub struct StepSummary {
     /// The simulated time of the step, in microseconds.
     pub at_us: f64,
-    /// The send time of the message that the step delivers or loses, in microseconds; otherwise `at_us`.
+    /// When the message delivered or lost in this step was sent, in microseconds. Equals `at_us` if there is no known send time.
     pub sent_us: f64,
     /// The id of the main rule; without one, the step's title without node names.
     pub rule: String,
@@ -24,7 +24,7 @@ pub struct StepSummary {
     pub is_background: bool,
     /// The name of the node that acts.
     pub node: String,
-    /// The step's sentence without the acting node's name.
+    /// The step's one-sentence narration without the acting node's name at its start. Empty if it does not start with that name.
     pub action: String,
     /// Whether the sentence names another node.
     pub names_another: bool,
@@ -78,9 +78,9 @@ impl StepSummary {
     }
 }
 
-/// Maximum number of steps between two repetitions of an action that are narrated as a group.
+/// Maximum distance, in steps, at which the same action by different nodes is still narrated in one sentence.
 pub const GROUP_STEPS_MAX: u64 = 48;
-/// Maximum simulated time between two repetitions in a group, in microseconds.
+/// Maximum simulated time, in microseconds, within which the same action by different nodes is narrated in one sentence.
 const GROUP_US_MAX: f64 = 100_000.0;
 
 /// Returns whether `later` is the same action as `first`, by another node and soon after.

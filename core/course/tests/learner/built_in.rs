@@ -16,7 +16,7 @@ use std::{env, fs};
 
 const PRECHECKED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/prechecked");
 
-/// What `index.json` says about a lesson.
+/// A lesson's entry in the course's `index.json`.
 #[derive(Deserialize)]
 struct Listing {
     file: String,
@@ -28,7 +28,7 @@ struct Listing {
 }
 
 impl Listing {
-    /// Returns all listings, sorted by file.
+    /// Reads all entries of `index.json`, sorted by file name.
     fn all() -> Vec<Self> {
         let mut all: Vec<Self> =
             serde_json::from_slice(&fs::read(format!("{COURSE}/index.json")).unwrap()).unwrap();
@@ -105,7 +105,7 @@ fn check_listing(listing: &Listing, lesson: &Lesson) {
     assert_eq!(BTreeSet::from_iter(systems), listing.systems, "{file}");
 }
 
-/// Returns what a task reports as missing at the start, the middle and the last but one step of its sample solution.
+/// Grades the task's sample solution truncated at its first, middle and second-to-last step, and returns the feedback on what is missing.
 fn missing_until_solved(file: &str, task: &Task) -> String {
     let mut text = format!("# {file}: {}\n", task.goal);
     let mut grader = Grader::new(catalogue(), task).unwrap();

@@ -57,7 +57,7 @@ pub(crate) fn handout(markdown: &str) -> String {
     handout_playing_as(markdown, &played(markdown))
 }
 
-/// Like [`handout`], for a lesson that has already been played.
+/// Returns the handout (`markdown` without solutions), and asserts that it leaks no solution and gives the same lesson as `original`.
 pub(crate) fn handout_playing_as(markdown: &str, original: &Lesson) -> String {
     let handout = without_solutions(markdown).unwrap_or_else(|error| panic!("{markdown}\n{error}"));
     assert!(!handout.contains("LEAK") && !handout.contains("\nsolution:"), "{handout}");

@@ -15,7 +15,7 @@ fn markdown(blocks: &[&str]) -> String {
     format!("# T\n```{}\n```\n", blocks.join("\n```\n```").replace("; ", "\n"))
 }
 
-/// Returns a lesson, and the lines of its warnings.
+/// Builds a lesson from `blocks`, and returns it with the line numbers of its warnings.
 fn opened(blocks: &[&str]) -> (Lesson, Vec<u32>) {
     let checked = check(catalogue(), &markdown(blocks), &mut |_| ());
     let lesson = checked.lesson.unwrap_or_else(|| panic!("{:?}", checked.diagnostics));

@@ -47,7 +47,7 @@ fn checked(markdown: &str) -> Checked {
     check(catalogue(), markdown, &mut |_| ())
 }
 
-/// Grades the attempt that plays `lines` from the start of `task`.
+/// Plays the run-language `lines` from the start of `task`, and grades the resulting run.
 fn grade(task: &Task, lines: &str) -> Grade {
     Grader::new(catalogue(), task).unwrap().grade_and_explain(&attempt(task, lines).recipe())
 }

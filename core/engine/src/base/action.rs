@@ -171,7 +171,7 @@ pub enum Ways {
 pub enum CutFate {
     /// The message is lost, as in a network that drops packets.
     Lose,
-    /// The message waits and arrives after healing, as on a connection that retransmits.
+    /// The message is held until the link heals and then delivered, as on a connection that retransmits.
     Hold,
 }
 

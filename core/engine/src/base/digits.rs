@@ -3,12 +3,12 @@
 //! A number has a fixed count of decimals, unless that would hide what matters. Below 0.1 it keeps four significant digits, and
 //! between 0.99 and 1 its distance from 1 does. So only 0 is written as 0, and no share below 1 as 100 %.
 
-/// Number of decimal places for a number that is neither near 0 nor just below 1.
+/// Default number of decimal places when rounding. Numbers near 0 or just below 1 get more.
 pub const DECIMALS: i32 = 3;
-/// Number of significant digits that a small number keeps.
+/// Number of significant digits kept when rounding a number whose magnitude is below 0.1.
 const SIGNIFICANT_DIGITS: i32 = 4;
 
-/// Moves the decimal point to the right. Unlike a multiplication, this keeps the digits: 1.005 becomes 1005, not 1004.99….
+/// Moves the decimal point `places` digits to the right. This avoids the rounding error of multiplying: 1.005 becomes 1005, not 1004.99….
 pub fn shift(number: f64, places: i32) -> f64 {
     format!("{number}e{places}").parse().unwrap_or(number)
 }
@@ -18,7 +18,8 @@ pub fn exponent(number: f64) -> i32 {
     format!("{number:e}").split_once('e').and_then(|(_, exponent)| exponent.parse().ok()).unwrap_or(0)
 }
 
-/// Rounds to `decimals` decimals, or to more for a number near 0 or just below 1.
+/// Rounds `number` to `decimals` decimal places. A magnitude below 0.1 instead keeps four significant digits, and one in `0.99..1.0`
+/// keeps four significant digits of its distance from 1.
 pub fn round(number: f64, decimals: i32) -> f64 {
     let decimals = match number.abs() {
         size @ ..0.1 => SIGNIFICANT_DIGITS - 1 - exponent(size),
@@ -30,7 +31,7 @@ pub fn round(number: f64, decimals: i32) -> f64 {
     if scaled.abs() >= 1e15 { number } else { shift(scaled.round(), -decimals) }
 }
 
-/// Writes all digits of a number, with an exponent where JavaScript uses one: `0.0002428`, `1e-9`.
+/// Formats `number` without rounding, using scientific notation where JavaScript would: `0.0002428`, `1e-9`.
 pub fn text(number: f64) -> String {
     match exponent(number) {
         ..-6 => format!("{number:e}"),
@@ -39,12 +40,12 @@ pub fn text(number: f64) -> String {
     }
 }
 
-/// Rounds a share and writes it in per cent, without the % sign: `33.3`, `0.02428`.
+/// Formats the fraction `share` as a rounded percentage, without the % sign: `33.3` for 1/3.
 pub fn percent(share: f64) -> String {
     text(shift(round(share, DECIMALS), 2))
 }
 
-/// Returns a number in thousandths, if that loses no digit.
+/// Returns `number` × 1000 as an integer, or `None` if the result has a fractional part or more than 15 digits.
 pub(crate) fn whole_thousandths(number: f64) -> Option<i64> {
     let thousandths = shift(number, 3);
     (thousandths.fract() == 0.0 && thousandths.abs() < 1e15).then_some(thousandths as i64)

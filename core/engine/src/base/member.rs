@@ -32,8 +32,8 @@ impl Member {
 /// The kind of a member, which decides how and where it is drawn.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum MemberKind {
-    /// Runs the protocol.
+    /// A node that runs the protocol.
     Server,
-    /// Uses the service. Drawn smaller, at the edge.
+    /// A node that sends requests to the servers. It is drawn smaller, at the edge of the picture.
     Client,
 }

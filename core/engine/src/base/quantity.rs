@@ -13,12 +13,12 @@ impl Milli {
         Self(value.saturating_mul(1_000))
     }
 
-    /// Converts a number, rounding down.
+    /// Converts `number` to thousandths, rounding down.
     pub fn floor(number: f64) -> Self {
         Self(shift(number, 3) as u64)
     }
 
-    /// Returns the number: 8.25 for `Milli(8_250)`.
+    /// Converts to a float: `Milli(8_250)` gives 8.25.
     pub fn to_f64(self) -> f64 {
         self.0 as f64 / 1_000.0
     }

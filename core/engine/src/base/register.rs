@@ -38,7 +38,7 @@ pub enum Call {
     Cas {
         /// Index in [`KEYS`].
         key: u8,
-        /// The value the register must hold.
+        /// The value that the register must hold for the compare-and-swap to succeed.
         expected: u32,
         /// The new value.
         value: u32,

@@ -36,7 +36,7 @@ pub enum Value {
 }
 
 impl Value {
-    /// Returns the value if it is a natural number.
+    /// Returns the value as a `u64` if it is a non-negative integer.
     pub fn natural(self) -> Option<u64> {
         match self {
             Self::Number(number) => number.try_into().ok(),
@@ -124,10 +124,10 @@ pub enum Phrase {
 }
 
 impl Phrase {
-    /// Returns a number that is displayed rounded, and that conditions compare exactly.
+    /// Creates a phrase for `number`. It is displayed rounded, but conditions compare its exact value.
     ///
-    /// The released [`Value`] has no variant for a number that is finer than thousandths. Such a number is held as its digits,
-    /// after an empty list of parts that tells it from text.
+    /// [`Value`] is a released API and has no variant for more than three decimal places. Such a number is therefore stored as a string,
+    /// preceded by an empty `Parts` that distinguishes it from ordinary text.
     #[doc(hidden)]
     pub fn real(number: f64) -> Self {
         match digits::whole_thousandths(number) {
@@ -136,7 +136,7 @@ impl Phrase {
         }
     }
 
-    /// Returns the number that [`Phrase::real`] holds as digits.
+    /// Returns the number if [`Phrase::real`] stored it as a string because thousandths could not represent it; otherwise `None`.
     pub(crate) fn as_real(&self) -> Option<f64> {
         self.real_digits()?.parse().ok()
     }

@@ -50,7 +50,7 @@ pub trait Enumeration {
     fn omissions(&self) -> Omissions;
 }
 
-/// A function that starts an enumeration from a run's current step, for one protocol.
+/// A protocol-specific function that starts enumerating the state transitions reachable from a run's current step.
 pub(crate) type Enumerate = fn(&Timeline, Bounds, Question) -> Box<dyn Enumeration>;
 
 /// Starts an enumeration. It uses no symmetry, because a condition may name nodes.

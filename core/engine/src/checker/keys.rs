@@ -7,17 +7,18 @@ use super::parts::{EnvelopeId, GhostId};
 use super::state::{Spent, State, ghost_share};
 use super::symmetry::{Renamed, RenamedHash};
 
-/// The hashes of a state and of one successor under each renaming.
+/// The hashes of a state and of one of its successors, under each permutation of node ids that symmetry reduction tries.
 #[derive(Default)]
 pub(super) struct Keys {
-    /// The state's sums. They include the network only for a multiset, where they can be updated message by message.
+    /// The state's hash under each node permutation, as the sum of its parts' hashes. In-flight messages are included only if the
+    /// network is a multiset, because only then can the sum be updated one message at a time.
     state: Vec<u64>,
-    /// The successor's sums.
+    /// The successor state's hash under each node permutation.
     next: Vec<u64>,
 }
 
 impl Keys {
-    /// Returns a state's key in the set of seen states.
+    /// Returns the hash that identifies `state` in the set of visited states. Symmetric states get the same hash.
     pub(super) fn key_of(state: &State, known: &Known) -> u64 {
         let mut keys = Self::default();
         keys.begin(state, known);
@@ -28,7 +29,7 @@ impl Keys {
         keys.least(state.spent)
     }
 
-    /// Computes the sums of a state.
+    /// Computes and stores the hash of `state` under each node permutation, as the starting point for hashing its successors.
     pub(super) fn begin(&mut self, state: &State, known: &Known) {
         let renamed = &known.table.parts.renamed;
         self.next.clear();
@@ -41,7 +42,7 @@ impl Keys {
         std::mem::swap(&mut self.state, &mut self.next);
     }
 
-    /// Resets the successor's sums to those of the state.
+    /// Starts hashing a new successor by copying the hashes of its parent state.
     pub(super) fn begin_successor(&mut self) {
         self.next.clone_from(&self.state);
     }
@@ -59,7 +60,8 @@ impl Keys {
         self.add(after);
     }
 
-    /// Replaces the ghost's shares. `after` is the new ghost's id; if it has none yet, `hash` computes its shares.
+    /// Updates the successor's hashes for a change of ghost state from `before` to `after`.
+    /// If the new ghost has no id yet, `after` is `None` and `hash` is called to hash it.
     pub(super) fn exchange_ghost(
         &mut self,
         renamed: &Renamed,
@@ -76,7 +78,7 @@ impl Keys {
         }
     }
 
-    /// Adds a whole network.
+    /// Adds the hashes of all in-flight messages in `net` to the successor's hashes.
     pub(super) fn add_network(&mut self, net: &[EnvelopeId], known: &Known) {
         let (kind, parts) = (known.bounds.network, &known.table.parts);
         if kind != NetworkKind::Fifo {
@@ -88,7 +90,7 @@ impl Keys {
         }
     }
 
-    /// Returns the least sum plus the share of the budgets, which no renaming changes.
+    /// Returns the successor's key: its smallest hash over all node permutations, plus the hash of `spent`, which no permutation changes.
     pub(super) fn least(&self, spent: Spent) -> u64 {
         self.next.iter().copied().min().unwrap_or(0).wrapping_add(spent.share())
     }

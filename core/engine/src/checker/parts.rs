@@ -27,7 +27,7 @@ impl Hasher for Mixed {
 
 pub(super) type Keyed<V> = HashMap<u64, V, BuildHasherDefault<Mixed>>;
 
-/// Fingerprints of the states found.
+/// The set of fingerprints of the states that the search has discovered.
 pub(super) type Seen = HashSet<u64, BuildHasherDefault<Mixed>>;
 
 /// Id of an interned local state.

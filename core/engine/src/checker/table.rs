@@ -43,7 +43,7 @@ pub(super) struct Outcome {
     pub(super) sent_share: u64,
     /// Whether the handler changes nothing and sends nothing.
     pub(super) is_idle: bool,
-    /// Answers to the handler's choices.
+    /// The option taken at each of the handler's nondeterministic choices.
     pub(super) answers: Box<[u32]>,
 }
 

@@ -9,41 +9,42 @@ use crate::run::session::Session;
 use crate::spec::param::{ParamGroup, ParamKind, ParamSpec};
 use crate::view::{AssumptionView, PropertyView};
 
-/// Maximum number of combinations of modes. Further parameters keep their given values.
+/// Maximum number of modes (combinations of parameter values) to examine. A parameter that would exceed this limit is not varied.
 const MODES_MAX: usize = 64;
 
-/// A property, across the modes of its system.
+/// A property, with the modes (combinations of parameter values) in which the system guarantees it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Guarantee {
     /// The property's id.
     pub id: &'static str,
     /// The modes that guarantee the property, such as `mode fifo or lamport`; `None` if all modes do.
     pub modes: Option<String>,
-    /// One case for each group of modes that share a text and assumptions.
+    /// The property's description and assumptions, once for each group of modes in which they are identical.
     pub cases: Vec<GuaranteeCase>,
 }
 
-/// What a property says and assumes in some modes.
+/// A property's description and assumptions, for the modes (combinations of parameter values) that share them.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct GuaranteeCase {
-    /// The modes of this case, such as `mode fifo or lamport`; `None` for all modes.
+    /// The modes to which this case applies, such as `mode fifo or lamport`; `None` if it applies to all modes.
     pub modes: Option<String>,
-    /// The property's text in these modes.
+    /// The description of the property in the modes that this case covers.
     pub text: &'static str,
-    /// The assumptions of these modes, at step 0.
+    /// The assumptions that the property relies on in this case, with their status at step 0.
     pub assumptions: Vec<AssumptionView>,
 }
 
-/// A value for each parameter that selects a mode.
+/// One combination of values for the parameters that affect a system's guarantees.
 type Mode = Vec<(&'static ParamSpec, u64)>;
 
-/// Returns the ids of the assumptions that matter under a session's parameters.
+/// Returns the ids of the assumptions that apply with the parameter values of `session`.
 pub fn needed_assumptions(session: &dyn Session) -> Vec<&'static str> {
     let all = session.timeline().any_world().assumptions();
     all.into_iter().filter(|own| own.is_needed).map(|own| own.id).collect()
 }
 
-/// Returns the guarantees of all modes. The parameters that select no mode have the values in `params`, or their defaults.
+/// Returns each property of the protocol, with the modes (combinations of multiple-choice parameter values) that guarantee it.
+/// Parameters that are not varied take their values from `params`, or else their defaults.
 pub fn guarantees(entry: &Entry, params: &[(String, u64)]) -> Vec<Guarantee> {
     let starts =
         Vec::from_iter(modes(entry, params).into_iter().filter_map(|mode| Start::open(entry, params, mode)));
@@ -56,7 +57,7 @@ pub fn guarantees(entry: &Entry, params: &[(String, u64)]) -> Vec<Guarantee> {
     all
 }
 
-/// The properties of one mode at step 0, where only parameters can violate an assumption.
+/// The status of the properties at step 0 for one combination of parameter values. At that step, only parameters can violate an assumption.
 struct Start {
     mode: Mode,
     properties: Vec<PropertyView>,
@@ -76,7 +77,7 @@ impl Start {
     }
 }
 
-/// Returns every combination of the choices that change the guarantees.
+/// Returns the combinations of values of the multiple-choice parameters that affect the guarantees, at most `MODES_MAX` of them.
 fn modes(entry: &Entry, params: &[(String, u64)]) -> Vec<Mode> {
     let declared =
         |mode| Start::open(entry, params, mode).map(|own| (own.properties, own.needed_assumptions));
@@ -129,7 +130,7 @@ fn guarantee(id: &'static str, starts: &[Start]) -> Guarantee {
     Guarantee { id, modes: label(&holding), cases: cases.collect() }
 }
 
-/// Returns a list of modes in words: `mode reliable, fifo or lamport`.
+/// Formats `modes` as an English list, such as `mode reliable, fifo or lamport`.
 fn describe(modes: &[&Mode]) -> String {
     let names = modes.iter().enumerate().map(|(index, mode)| match mode[..] {
         [(spec, value)] if index > 0 => spec.show(value),

@@ -24,7 +24,7 @@ use std::sync::OnceLock;
 #[doc(hidden)]
 pub type Find<'a> = &'a (dyn Fn(&str) -> Result<&'static Entry, OpenError> + Sync);
 
-/// The function with which the released lookups, which take no catalogue, find a program. No front end sets this function.
+/// A global hook that finds a JavaScript program by slug, for released API functions that take no `Catalogue`. No front end sets it.
 #[doc(hidden)]
 pub static RELEASED_FIND_PROGRAM: OnceLock<Find<'static>> = OnceLock::new();
 
@@ -55,7 +55,7 @@ pub struct Entry {
 
 /// Opens a recipe at step 0.
 type Begin = fn(&Recipe, RunTimeDefinition) -> Result<Timeline, OpenError>;
-/// A function that starts a search from a run's current step.
+/// A function that starts the model checker from a run's current step.
 type Explore = fn(&Timeline, Bounds) -> Result<Box<dyn Exploration>, OpenError>;
 
 impl Entry {
@@ -206,7 +206,7 @@ pub fn find_among(entries: &'static [Entry], slug: &str) -> Result<&'static Entr
     }
 }
 
-/// Returns the error for a slug that a lookup has not found.
+/// Returns the error to report when no protocol is found for `slug`.
 #[doc(hidden)]
 pub fn unknown_protocol(slug: &str) -> OpenError {
     if ProgramSource::find(slug).is_some() {
@@ -233,7 +233,7 @@ macro_rules! entries {
             )*
         }
 
-        /// The entry of each protocol, without its model checker. The page's module uses these entries, because only its worker searches.
+        /// An `Entry` for each protocol, without its model checker. The page's main wasm module uses these, because searches run only in the worker.
         pub mod entries_without_checker {
             $(
                 /// Returns the entry of this protocol.

@@ -21,7 +21,7 @@ pub struct RunText {
 }
 
 impl RunText {
-    /// Parses a run text, and looks up its protocol with `find`. `begins` replaces the seed and parameters of the text's header.
+    /// Parses a script in the run language, and looks up its protocol with `find`. If given, `begins` overrides the header's seed and parameters.
     pub fn parse(find: Find<'_>, text: &str, begins: Option<Recipe>) -> Result<Self, ScriptError> {
         let text = cleaned(text)?;
         let mut lines = lines_of(&text);
@@ -50,7 +50,7 @@ impl RunText {
         self.play_with(watch, Some(notes.collect()), |player, line, since| player.note_vacuity(line, since))
     }
 
-    /// Plays the text. `after_line` gets each line that was played, and the step at which it began.
+    /// Plays the script, calling `after_line` after each line with that line and the step at which it started.
     fn play_with(
         &self,
         watch: &mut Watch<'_>,
@@ -81,9 +81,9 @@ impl RunText {
         Ok((Opened { session, opens_at }, notes, aliases))
     }
 
-    /// Plays the text, for a run of at most `steps_max` steps. Also returns the names that the text has given with `call`,
-    /// for playing further lines. Without `open here`, the run opens at its last step. Stops before a condition that
-    /// cannot be used.
+    /// Plays the script for at most `steps_max` steps, and returns the run, the aliases defined with `call` (for playing further lines)
+    /// and any problems with its conditions. An unusable condition stops the script, and is reported in `Doubts` rather than as an error.
+    /// The run is positioned at the `open here` line, or else at its last step.
     pub fn play_stored(&self, steps_max: u64) -> Result<(Opened, Aliases, Doubts), ScriptError> {
         let mut session = self.open()?;
         let mut aliases = Aliases::default();

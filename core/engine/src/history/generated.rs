@@ -20,7 +20,7 @@ struct Open {
     at: usize,
     f: &'static str,
     input: Value,
-    /// The answer, once the operation took effect.
+    /// The operation's result; `None` until the operation has taken effect.
     answer: Option<Value>,
 }
 

@@ -112,10 +112,10 @@ pub fn read_edn_forms(
     }
 }
 
-/// Calls `visit` with each record of a file that [`import()`] would take for a map of events, and the line on which the record begins.
+/// Parses a history file as [`import()`] does, but passes each raw EDN or JSON record to `visit`, with the number of its first line.
 ///
 /// # Errors
-/// Fails at the first record that is malformed, or for which `visit` returns `false`, and at the events of a log.
+/// Fails at the first record that is malformed or for which `visit` returns `false`. Also fails if events are given as log lines.
 pub fn read_records(
     bytes: &[u8],
     format: Option<Format>,

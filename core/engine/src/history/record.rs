@@ -99,7 +99,7 @@ pub(super) struct Event {
     pub(super) error: Value,
     pub(super) time: Option<Timestamp>,
     pub(super) index: Option<Timestamp>,
-    /// Whether the event is one end of an interval. Both ends have the same place.
+    /// Whether the event comes from a record that holds both the call and the return of an operation. The two events share one `place`.
     pub(super) is_interval: bool,
 }
 

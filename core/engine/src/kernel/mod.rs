@@ -174,12 +174,12 @@ impl Kernel {
         self.network.is_fifo.0 = true;
     }
 
-    /// Returns whether a link delivers in the order of sending.
+    /// Returns whether the link from `from` to `to` delivers messages in the order they were sent (FIFO).
     pub(crate) fn keeps_order(&self, from: NodeId, to: NodeId) -> bool {
         self.network.is_ordered(from, to)
     }
 
-    /// Returns the link on which this step has delivered a message before an earlier message.
+    /// Returns `(sender, receiver)` if the message delivered in this step overtook an earlier one that is still in flight on that link.
     pub(crate) fn overtaken_link(&self) -> Option<(NodeId, NodeId)> {
         let record = self.log().record.as_ref()?;
         let trace::Trigger::Delivered { message, from, .. } = record.trigger else { return None };

@@ -36,7 +36,7 @@ impl Why {
         self.rule.id == rule.words.id
     }
 
-    /// Returns the value that the rule declares under this name.
+    /// Returns the value that the rule's placeholder `name` had when the rule fired, or `None` if the rule has no such placeholder.
     pub fn value(&self, name: &str) -> Option<Value> {
         self.values.get(self.rule.values.iter().position(|own| *own == name)?).copied()
     }

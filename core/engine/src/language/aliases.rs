@@ -43,7 +43,7 @@ impl Aliases {
         doubts.refusal.map_or(Ok(opens_at), Err)
     }
 
-    /// Like [`Aliases::play`], but stops without an error before a condition that cannot be used.
+    /// Like [`Aliases::play`], but an unusable condition stops the script and is reported in `Doubts` rather than as an error.
     #[doc(hidden)]
     pub fn play_stored(
         &mut self,

@@ -7,9 +7,9 @@ use super::{ConditionErrorKind, ScriptError};
 pub(crate) struct ParseError {
     pub(super) kind: ConditionErrorKind,
     pub(super) place: Place,
-    /// The message: a sentence without its full stop, and without the suggestions.
+    /// The error message, without a final full stop and without the suggestions.
     pub(super) text: String,
-    /// The words that a suggestion replaces; empty for the whole condition.
+    /// The part of the input that the suggestions replace; empty if they replace the whole condition.
     pub(super) typed: String,
     /// The suggested replacements for `typed`, best first.
     pub(super) suggestions: Vec<Suggestion>,
@@ -19,7 +19,7 @@ pub(crate) struct ParseError {
 #[derive(Debug, Clone)]
 pub(super) struct Suggestion {
     pub(super) meant: String,
-    /// The user's words that the suggestion drops or weakens.
+    /// The words of the user's input whose meaning the suggestion omits or weakens.
     pub(super) left_out: Vec<String>,
 }
 
@@ -32,7 +32,7 @@ impl ParseError {
         Self { kind, ..self }
     }
 
-    /// Returns whether the words have several interpretations. The parser must not go on to try one of them.
+    /// Returns whether the error reports ambiguous input. If so, the parser must not backtrack and pick one interpretation.
     pub(super) fn is_ambiguous(&self) -> bool {
         self.kind == ConditionErrorKind::Ambiguous
     }
@@ -43,7 +43,7 @@ impl ParseError {
         self
     }
 
-    /// Suggests `meant` in place of the words `typed`, or of the whole condition if that is empty.
+    /// Adds `meant`, if given, as a suggested replacement for `typed`. An empty `typed` means the whole condition.
     pub(super) fn suggesting(mut self, typed: &str, meant: Option<&str>) -> Self {
         self.typed = typed.into();
         self.suggestions.extend(meant.map(|meant| Suggestion { meant: meant.into(), left_out: vec![] }));
@@ -51,7 +51,7 @@ impl ParseError {
     }
 }
 
-/// The text ends with the best suggestion, or with every reading of an ambiguous word.
+/// Appends the best suggestion to the error message, or all interpretations if the input was ambiguous.
 impl From<ParseError> for ScriptError {
     fn from(ParseError { kind, place, mut text, mut suggestions, .. }: ParseError) -> Self {
         if kind != ConditionErrorKind::Ambiguous {

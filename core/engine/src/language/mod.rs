@@ -71,7 +71,7 @@ pub struct ScriptError {
 }
 
 impl ScriptError {
-    /// Returns the words that the error's text suggests, if any. For a condition, [`Predicate::read`] returns suggestions as data.
+    /// Extracts the “did you mean” suggestion from the error message, if any. For conditions, [`Predicate::read`] returns structured suggestions.
     pub fn suggestion(&self) -> Option<&str> {
         Some(self.text.rsplit_once(" (did you mean “")?.1.rsplit_once("”?")?.0)
     }
@@ -106,8 +106,8 @@ pub fn play_within(
     Ok(player.opens_at)
 }
 
-/// Like [`play_on`], with other nodes and values. The name at each index of the roster means the node at that index of
-/// `name_owners`, and `value_of` replaces each argument of an operation. An error uses the names of the text.
+/// Like [`play_on`], but substitutes nodes and values: the name of node `i` refers to `name_owners[i]`, and operation arguments are
+/// mapped through `value_of`. Error messages use the names as written in `text`.
 pub fn play_renamed(
     session: &mut dyn Session,
     text: &str,

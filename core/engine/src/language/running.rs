@@ -71,9 +71,9 @@ impl Player<'_> {
         Ok(())
     }
 
-    /// Adds a note if a line has waited from step `since` for a condition that depends on an action which the run never shows.
+    /// Adds a warning if the `until` in `line`, which started at step `since`, held only because it negates an action that the run never performs.
     pub(crate) fn note_vacuity(&mut self, line: &super::Line, since: u64) {
-        /// The run goes on by itself for this many steps, in which the action may follow.
+        /// Number of further steps simulated, without commands, to see whether the negated action happens later.
         const LATER_STEPS: u64 = 500;
         let super::Statement::Until(until) = &line.statement else { return };
         let predicate = super::Predicate::new(until.clone(), &self.aliases.cast(self.session), &self.aliases);
@@ -85,8 +85,8 @@ impl Player<'_> {
         });
     }
 
-    /// Runs until a condition holds. A condition that a search would refuse only gets a warning, if it has an exact meaning and comes
-    /// true.
+    /// Advances the run until the condition holds. If the condition fails validation but is well defined and does become true,
+    /// this records a warning instead of returning an error.
     pub(super) fn wait(&mut self, until: &Until) -> Done {
         until.check_anomalies(self.session)?;
         let (since, was_sound) = (self.session.present(), until.check(self.session).is_ok());

@@ -99,7 +99,7 @@ pub(super) enum SelectorItem {
     Others(Option<MemberKind>),
     /// Nodes that currently have a role. An empty role is `nobody`.
     Role(String, Pick),
-    /// The nodes in a role that the line does not name elsewhere.
+    /// The nodes with this role, except those named elsewhere on the same line of the script.
     OthersInRole(String),
     /// Some of the nodes of a kind, or of all nodes.
     OfKind(Option<MemberKind>, Pick),

@@ -16,7 +16,7 @@ pub(crate) struct Line {
     /// When to play the line; `None` for immediately.
     pub(super) moment: Option<Moment>,
     pub(crate) statement: Statement,
-    /// Whether the line's output is the resulting logs, rather than the effect of each message.
+    /// Whether the annotated script shows only the nodes' logs after this line, rather than the effect of each message.
     pub(crate) is_quiet: bool,
 }
 
@@ -93,7 +93,8 @@ pub(crate) enum Statement {
     Steps(u64),
     StepTo(u64),
     Until(Until),
-    /// An `until` without an exact meaning. The line fails only when played, so that a lesson can show the run up to that line.
+    /// An `until` whose condition is ambiguous or orders an unordered value. The error is deferred until the line is played, so that a
+    /// lesson can show the run up to that line.
     Inexact(ParseError),
     /// Delivers messages, oldest first, until none is in flight.
     Settle,

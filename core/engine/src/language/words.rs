@@ -20,7 +20,7 @@ impl Place {
 #[derive(Debug, Clone, Copy)]
 struct Word<'a> {
     text: &'a str,
-    /// Start of the word's byte range `from..to` in the line, including quotes.
+    /// The byte offset in the line at which the word starts, including any opening quote.
     from: usize,
     to: usize,
     is_quoted: bool,
@@ -55,7 +55,7 @@ impl<'a> Words<'a> {
         Ok(this)
     }
 
-    /// Returns the place of a `#` that starts a comment inside what looks like one word, as in `p1#2`.
+    /// Returns the position of a `#` that starts a comment but looks like part of a word, as in `p1#2`.
     pub(super) fn comment_in_word(&self) -> Option<Place> {
         let end = self.words.last().filter(|word| !word.is_quoted)?.to;
         let comment = self.source[end..].strip_prefix('#')?;
@@ -312,7 +312,7 @@ impl<'a> Words<'a> {
         self.place().error(format!("wanted {what}, not {found}"))
     }
 
-    /// Like [`Self::wanted`], as a full sentence for users who type a question.
+    /// Returns an error saying that `what` was expected next. Like [`Self::wanted`], but worded as a full sentence for users who type a condition.
     pub(super) fn missing(&self, what: &str) -> ParseError {
         self.place().error(if self.is_at_end() {
             format!("the condition must go on with {what}")

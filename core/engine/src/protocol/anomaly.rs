@@ -7,7 +7,7 @@ use crate::view::AnomalyKind;
 ///
 /// An anomaly is reported wherever it happens, also where the design allows it. It never counts as a broken property.
 pub struct Anomaly<P: Protocol> {
-    /// What the detector detects. A protocol has at most one detector of each kind.
+    /// The kind of anomaly detected. A protocol has at most one detector of each kind.
     pub kind: AnomalyKind,
     /// One or two sentences on which guarantee the system does or does not give here. They explain how the anomaly can occur
     /// while the properties hold.

@@ -15,8 +15,8 @@ pub struct Declarations<P: Protocol> {
     pub assumptions: &'static [Assumption<P>],
     /// The detectors of anomalies.
     pub anomalies: &'static [Anomaly<P>],
-    /// Whether a node can lead.
+    /// Whether the protocol has a leader role.
     pub has_leader: bool,
-    /// The words found in a program's source. `Protocol` has no constant for these words.
+    /// The strings and identifiers found in a JavaScript program's source. No `Protocol` constant corresponds to this field.
     pub program: ProgramWords,
 }

@@ -67,7 +67,7 @@ use declarations::Declarations;
 use std::fmt::Debug;
 use std::hash::Hash;
 
-/// The loaded program that an entry runs, with its type erased. It is `()` for a protocol in Rust.
+/// A type-erased reference to the loaded JavaScript program behind an `Entry`, or to `()` for a protocol in Rust.
 #[doc(hidden)]
 pub type RunTimeDefinition = &'static (dyn std::any::Any + Send + Sync + std::panic::RefUnwindSafe);
 
@@ -104,8 +104,8 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     /// The ids of the assumptions that name the algorithm which a property is about. With another algorithm, the property's failure
     /// is expected, so the search for counterexamples does not report it.
     const ALGORITHM_ASSUMPTIONS: &'static [&'static str] = &[];
-    /// The ids of the assumptions that only the user's settings or operations can violate, although the violation shows at a later
-    /// step. An example is R + W > N. A search does not avoid runs that violate these assumptions.
+    /// The ids of assumptions, such as R + W > N, that only the user's settings or operations can violate, even if the violation is
+    /// detected at a later step. Searches do not exclude runs that violate these assumptions.
     const SETTING_ASSUMPTIONS: &'static [&'static str] = &[];
     /// Detectors of the anomalies that can happen in this protocol, under any parameters and faults.
     const ANOMALIES: &'static [Anomaly<Self>] = &[];
@@ -116,13 +116,13 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     const VALUES: &'static [ValueSpec] = &[];
     /// What a node's role and rank depend on.
     const ROLE_READS: Reads = Reads::AllNodes;
-    /// Whether a node can have the rank of a leader. If not, a condition on “the leader” is refused.
+    /// Whether the protocol has a leader role. If not, conditions that mention “the leader” are rejected.
     const HAS_LEADER: bool = true;
-    /// The kinds of mark that the protocol never sets. A condition on such an event is refused.
+    /// The kinds of event (`MarkKind`) that the protocol never reports. Conditions that wait for one are rejected.
     const UNUSED_MARKS: &'static [MarkKind] = &[];
     /// Nouns for the nodes whose names have a prefix, whatever their role: `("participant", "r")`. Conditions can use them.
     const NOUNS: &'static [(&'static str, &'static str)] = &[];
-    /// Facts that conditions on actions need, and that the sentences of the rules do not state.
+    /// Extra information for parsing conditions about what nodes do, such as synonyms for rules and which nodes send which messages.
     const ACTIONS: &'static [ActionSpec] = &[];
     /// A sentence for the answer to a condition that combines several roles, values or actions, if that is easily misread.
     const CONDITION_CAVEAT: Option<&'static str> = None;
@@ -158,8 +158,8 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     /// Creates the protocol from its parameters, which are already validated.
     fn open(params: &Params) -> Self;
 
-    /// Creates the protocol of a recipe, and returns it with its parameters. A type that stands for several protocols tells
-    /// them apart by the definition.
+    /// Creates the protocol instance for `recipe`, and returns it with its parameters. A type that implements several protocols, such as
+    /// the JavaScript adapter, uses the `RunTimeDefinition` to select one.
     #[doc(hidden)]
     fn open_for_recipe(recipe: &Recipe, _: RunTimeDefinition) -> Result<(Self, Params), OpenError> {
         params_of(recipe, Self::META.params).map(|params| (Self::open(&params), params))
@@ -177,19 +177,19 @@ pub trait Protocol: Clone + Send + Sync + 'static {
         false
     }
 
-    /// Returns whether the assumption with this id matters under the run's parameters. An assumption of another mode is not shown
-    /// with the guarantees, and its detector must never report a violation.
+    /// Returns whether the assumption with this id applies with the run's parameters. If not, it is omitted from the displayed
+    /// guarantees, and its detector must never report a violation.
     fn needs_assumption(&self, _id: &str) -> bool {
         true
     }
 
-    /// Returns the coverage of a node's last handler, if the protocol is a program.
+    /// Returns coverage data for the node's most recent handler call; `None` unless the protocol is a JavaScript program.
     #[doc(hidden)]
     fn program_coverage(&self, _: &Nodes<Self>, _: NodeId) -> Option<ProgramCoverage> {
         None
     }
 
-    /// The functions of the measures for which thousandths are too coarse, such as probabilities.
+    /// Full-precision functions for the measures that need more than three decimal places, such as probabilities.
     const EXACT_MEASURES: &'static [Exact] = &[];
 
     /// Fills in the measures that are defined at run time.
@@ -333,21 +333,20 @@ pub trait Protocol: Clone + Send + Sync + 'static {
         None
     }
 
-    /// Returns the request, round or operation that the current step's sentence is about ([`Past::reason`]). Figures and annotations
-    /// read the subject from [`Past::subject`], and either show that subject or say which other subject they show.
+    /// Returns the request, round or operation that the current step's main rule ([`Past::reason`]) concerns. Figures and annotations
+    /// receive it as [`Past::subject`], and must either show it or state which other one they show.
     fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
         let _ = past;
         StepSubject::default()
     }
 
-    /// Edits what the topology and the phase strip say. `annotations` starts as [`Annotations::of`] the frame. Not called for a
-    /// cluster of more than [`Annotations::NODES_MAX`] nodes.
+    /// Customises the labels in the cluster diagram and in the display of protocol phases. `annotations` initially holds the defaults from
+    /// [`Annotations::of`]. Not called for a cluster of more than [`Annotations::NODES_MAX`] nodes.
     fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
         let _ = (past, annotations);
     }
 
-    /// Returns a message's name and value in about 16 characters, for pictures: `vote yes`, `write 25`. With `None`, pictures show
-    /// the name of the message's kind.
+    /// Returns a label of about 16 characters for `msg` in diagrams, such as `vote yes` or `write 25`. If `None`, the name of its kind is shown.
     fn message_label(&self, msg: &Self::Msg, roster: &[Member]) -> Option<String> {
         let _ = (msg, roster);
         None
@@ -359,8 +358,8 @@ pub trait Protocol: Clone + Send + Sync + 'static {
         Vec::new()
     }
 
-    /// Returns how many of the last steps [`Protocol::figures`] needs. Each step is replayed, and keeps a copy of one node's state. A
-    /// cluster that is annotated gets at least the current step.
+    /// Returns how many recent steps [`Protocol::figures`] needs. Each costs a replay and a copy of one node's state.
+    /// If `annotate` is called, at least the current step is provided.
     fn figure_steps(&self) -> u64 {
         0
     }

@@ -32,9 +32,9 @@ pub struct Past<'a, P: Protocol> {
     pub steps: &'a [PastStep<P>],
     /// The messages sent in these steps, oldest first. While the steps reach back to the start, those sent at the start are included.
     pub messages: Vec<PastMessage<P::Msg>>,
-    /// The rule that the current step's sentence states, with its values.
+    /// The fired rule that the narration gives as the main reason for the current step, with its values.
     pub reason: Option<Why>,
-    /// What the current step is about, as [`Protocol::subject`] has named it.
+    /// The request, round or operation that the current step concerns, as returned by [`Protocol::subject`].
     pub subject: StepSubject,
 }
 
@@ -93,7 +93,7 @@ pub struct PastStep<P: Protocol> {
     pub rules: Vec<&'static str>,
     /// The rules that fired in the step, with their values.
     pub reasons: Vec<Why>,
-    /// The step's marks.
+    /// The kinds of notable event, such as an election or a fault, that the step is tagged with.
     pub marks: Vec<MarkKind>,
     /// How far each node's clock is ahead of true time after the step, in microseconds. Empty unless [`Protocol::SEES_CLOCKS`].
     pub clock_errors_us: Vec<i64>,
@@ -114,7 +114,7 @@ pub struct StateChange<P: Protocol> {
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct PastMessage<M> {
-    /// The message's number.
+    /// The message's id.
     pub id: MessageId,
     /// The sender.
     pub from: NodeId,
@@ -130,7 +130,7 @@ pub struct PastMessage<M> {
     pub sent_step: u64,
     /// When the message was sent.
     pub sent_at: Time,
-    /// How the message has ended; `None` while it is in flight.
+    /// The message's delivery or loss; `None` while it is in flight.
     pub end: Option<MessageEnd>,
 }
 

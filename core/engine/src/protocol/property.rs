@@ -23,7 +23,7 @@ pub struct Goal<P: Protocol> {
     pub id: &'static str,
     /// In prose: `Once faults have ended, a leader is elected and all logs become equal.`
     pub text: &'static str,
-    /// How long the goal may take after everything has healed, in microseconds of simulated time.
+    /// The time allowed for reaching the goal after all faults have been repaired, in microseconds of simulated time.
     pub within_us: u64,
     /// Returns whether the cluster has reached the goal.
     pub is_reached: fn(&P, &Nodes<P>) -> bool,

@@ -112,14 +112,15 @@ impl Meta {
             || self.roles.iter().any(|own| own.eq_ignore_ascii_case(role))
     }
 
-    /// Returns whether this is a program, built in or a user's. A program is interpreted, its fields may hold any JSON, and its names
-    /// may be words of the run language.
+    /// Returns whether the protocol is a JavaScript program, built in or user-written. A program is interpreted, its fields may hold any JSON,
+    /// and the names that it defines may clash with keywords of the run language.
     #[doc(hidden)]
     pub fn is_program(&self) -> bool {
         self.slug.starts_with(PROGRAM_PREFIX) || is_built_in_program(self.slug)
     }
 
-    /// Returns the role that a program declares under this name. `running`, which a program without roles shows, is a status.
+    /// Looks up `name` among the roles that a JavaScript program declares, ignoring case.
+    /// The default role `running`, shown by a program that declares none, is a status and does not count.
     pub(crate) fn own_role(&self, name: &str) -> Option<&'static str> {
         let role = self.roles.iter().copied().find(|own| own.eq_ignore_ascii_case(name));
         role.filter(|_| self.is_program() && !matches!(self.roles, ["running"] | ["running", "service"]))

@@ -29,7 +29,7 @@ impl ProgramSource {
         (text.len() <= SOURCE_BYTES_MAX).then(|| Self::new(text).register())
     }
 
-    /// Returns the source of a built-in program. The program has a stable slug, and no link carries its source.
+    /// Creates the source of a built-in program. It has the fixed `slug` instead of a hash, and is not embedded in links.
     pub fn built_in(slug: &str, text: &str) -> Self {
         Self { slug: slug.into(), ..Self::new(text) }
     }

@@ -157,7 +157,7 @@ impl dyn Session + '_ {
         self.timeline_mut().figures()
     }
 
-    /// Returns the current step's figures, and the annotations of the topology and the phase strip. `frame` must be the current frame.
+    /// Returns the current step's figures, and the labels for the cluster diagram and the protocol's phases. `frame` must be the current frame.
     pub fn illustrate(&mut self, frame: &Frame) -> (Vec<Figure>, Annotations) {
         self.timeline_mut().illustrate(frame)
     }
@@ -183,7 +183,7 @@ impl dyn Session + '_ {
         self.timeline().all_measures()
     }
 
-    /// Returns the measures of the run up to the current step, with the significant digits of small numbers.
+    /// Returns the run's metrics up to the current step. Small values keep their significant digits rather than only three decimal places.
     pub fn readings(&self) -> Vec<super::measure::Reading> {
         self.timeline().readings(self.meta().measures)
     }

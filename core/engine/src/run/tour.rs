@@ -20,7 +20,7 @@ pub struct Tour {
     pub seed: u64,
     /// Playback speed between two tour steps, in simulated milliseconds per second.
     pub tempo: u64,
-    /// Not used: counters say what they count, so a tour shows all of them. Released code sets this field.
+    /// Ignored, and kept only because code written for the released API sets it. Tours show all quorum counters, since each has a label.
     pub shows_ring: fn(&NodeFrame, &QuorumView) -> bool,
     /// The tour steps, in order.
     pub beats: &'static [TourStep],

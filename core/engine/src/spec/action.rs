@@ -1,42 +1,42 @@
 //! Facts that conditions on actions need, and that the sentences of a protocol's rules do not state.
 
-/// The id of the rule under which a program's own sentences are recorded.
+/// The rule id used to record the explanations that a JavaScript program passes to `node.why`.
 pub const SENTENCE_RULE: &str = "why";
 
-/// A fact about what a protocol's nodes do.
+/// A declaration that helps to parse conditions about what nodes do, such as a synonym for a rule or the senders of a message kind.
 #[derive(Debug, Clone, Copy)]
 #[non_exhaustive]
 pub enum ActionSpec {
-    /// A verb phrase that describes some rules, although their sentences use other words.
+    /// An extra verb phrase that matches the given rules in a condition, although their descriptions use other words.
     Implied {
-        /// A template, as in a rule: `votes for {me}`.
+        /// The verb phrase, with placeholders as in a rule's description: `votes for {me}`.
         phrase: &'static str,
-        /// The ids of the rules.
+        /// The ids of the rules that `phrase` matches.
         rules: &'static [&'static str],
     },
-    /// Like `Implied`, for rules that advance many entries of a log at once, and name only the last entry.
+    /// Like `Implied`, for rules that change the status of several log entries at once, as by committing them, but mention only the last.
     Advances {
-        /// A template in which `{}` is the index of any advanced entry.
+        /// The verb phrase, in which `{}` matches the index of any affected log entry.
         phrase: &'static str,
-        /// The ids of the rules.
+        /// The ids of the rules that `phrase` matches.
         rules: &'static [&'static str],
-        /// The stage that the entries reach: `committed`.
+        /// The status that the log entries reach, such as `committed`.
         stage: &'static str,
     },
-    /// Only some nodes exchange these kinds of message.
+    /// Declares which nodes can send and receive the given kinds of message.
     Route {
-        /// The first letters of the senders' names.
+        /// The initial letters of the nodes that can send these messages: `p` allows `p1`, `p2` and so on.
         from: &'static str,
-        /// The first letters of the receivers' names.
+        /// The initial letters of the nodes that can receive these messages: `p` allows `p1`, `p2` and so on.
         to: &'static str,
         /// The names of the kinds of message.
         kinds: &'static [&'static str],
     },
-    /// One kind of message is a special case of another.
+    /// Declares that the message kind `kind` is a special case of `of`, so that conditions on `of` match it too.
     Subkind {
-        /// The name of the special kind.
+        /// The name of the more specific message kind.
         kind: &'static str,
-        /// The name of the general kind.
+        /// The name of the more general message kind.
         of: &'static str,
     },
 }
@@ -46,9 +46,9 @@ pub enum ActionSpec {
 pub struct ProgramWords {
     /// The texts that the program passes to `node.why`, with `…` for each computed part.
     pub sentences: &'static [String],
-    /// The program's one-word strings, which a computed part of a sentence may contain.
+    /// The program's single-word string literals, which may be interpolated into its `node.why` texts.
     pub words: &'static [String],
-    /// The subset of `words` that the program compares a value with. Many other words only describe the program.
+    /// The subset of `words` that the source uses in comparisons. Many of the other strings are only descriptive metadata.
     pub compared: &'static [String],
     /// The program's identifiers, including the keys of its objects.
     pub identifiers: &'static [String],

@@ -253,7 +253,7 @@ pub struct MessageKind {
     pub name: &'static str,
     /// One to four letters: `AE`.
     pub code: &'static str,
-    /// The kind's colour. A request and its reply share one.
+    /// The colour of messages of this kind. A request and its reply have the same colour.
     pub tone: Tone,
     /// Whether the message is a reply. Replies are drawn hollow, requests filled.
     pub reply: bool,

@@ -16,13 +16,13 @@ pub struct Wording {
     pub id: &'static str,
     /// The rule's importance in the narration.
     pub weight: Weight,
-    /// The names of the rule's values.
+    /// The names of the values that the rule's text templates can insert, such as `candidate` for `{candidate}`.
     pub values: &'static [&'static str],
     /// A one-clause summary in everyday words: `{me} votes for {candidate}`.
     pub thought: &'static str,
     /// The full explanation, in the source's terms: `{me} grants its vote to {candidate} in term {term}`.
     pub says: &'static str,
-    /// The rule's guards.
+    /// The preconditions that the rule checks, each with a text for passing and one for failing.
     pub guards: &'static [Guard],
     /// The citation: `Raft §5.4.1`.
     pub section: &'static str,

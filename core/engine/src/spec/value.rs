@@ -23,7 +23,7 @@ pub struct ValueSpec {
     pub forms: &'static str,
     /// What the value depends on.
     pub reads: Reads,
-    /// Whether conditions may compare the value by size: see [`Self::ordered`].
+    /// Whether the value is explicitly declared to allow ordering comparisons, such as `is at least`. See [`Self::ordered`].
     pub(crate) is_ordered: bool,
 }
 
@@ -55,8 +55,8 @@ impl ValueSpec {
         Self { reads, ..self }
     }
 
-    /// Lets conditions compare the value by size, as its first typed number, time or ballot. Otherwise a comparison by size is
-    /// allowed only if one of the value's forms begins with `{number}` or `{time}`.
+    /// Allows ordering comparisons, such as `is at least`, which then use the first number, time or ballot in the value (not digits in text).
+    /// Without this, they are allowed only if one of the value's formats begins with `{number}` or `{time}`.
     #[must_use]
     pub const fn ordered(self) -> Self {
         Self { is_ordered: true, ..self }

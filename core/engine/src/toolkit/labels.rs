@@ -3,7 +3,7 @@
 use crate::toolkit::client::{Answered, Client, ClientReply, ReplyOutcome};
 use crate::toolkit::registers::{Answer, Call, KEYS, Machine, value_text};
 
-/// Maximum length of the value on a node's card, in characters.
+/// Maximum number of characters of register values shown on a node in the cluster diagram.
 const LETTERS_MAX: usize = 16;
 
 /// Returns the label of a request: `write x ← 3`.
@@ -24,7 +24,7 @@ pub fn reply(reply: ClientReply) -> String {
     }
 }
 
-/// Returns a client's pending command, or else its last result.
+/// Returns a label for the client's pending command, such as `reading x…`, or else for its last result.
 pub fn client(client: &Client) -> String {
     match (client.outstanding.map(|pending| pending.call), client.answered) {
         (Some(call @ Call::Get { .. }), _) => format!("reading {}…", key(call)),
@@ -39,7 +39,7 @@ pub fn client(client: &Client) -> String {
     }
 }
 
-/// Returns the registers that are not 0, as far as they fit a card: `x=1, y=2`.
+/// Formats the non-zero registers as `x=1, y=2`, truncated with `…` to fit on a node in the cluster diagram.
 pub fn registers(machine: &Machine) -> String {
     let mut text = String::new();
     for (key, value) in machine.values().filter(|(_, value)| *value != 0) {

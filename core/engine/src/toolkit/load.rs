@@ -12,7 +12,7 @@ use std::hash::{Hash, Hasher};
 
 pub use crate::spec::load::Load;
 
-/// The label of the curve of answers that came in time.
+/// The chart label for goodput, which counts the replies that arrived in time.
 pub const GOODPUT: &str = "goodput";
 
 /// Interval at which a server samples its load, in microseconds.
@@ -173,7 +173,7 @@ fn success_share(run: &Evidence<'_>) -> Option<f64> {
     Exact::ratio(passed(run, MilestoneKind::Decided), passed(run, MilestoneKind::Proposed))
 }
 
-/// The functions that compute [`MEASURES`] without rounding to thousandths.
+/// Full-precision functions for those [`MEASURES`] that need more than three decimal places.
 pub const EXACT_MEASURES: &[Exact] = &[Exact::Value("success-share", success_share)];
 
 /// The measures of load. Clients must record each request as a proposed milestone, and its answer as a decided one.

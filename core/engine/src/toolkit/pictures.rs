@@ -5,10 +5,10 @@ use crate::protocol::{Past, PastStep};
 use crate::toolkit::busy_server::{BusyServer, Defence, Msg, Trouble};
 use crate::view::NodeCard;
 
-/// Maximum number of characters in a line of a card, or in the label of a message.
+/// Maximum number of characters in one line of a node's or a message's label in the cluster diagram.
 const LETTERS_MAX: usize = 18;
 
-/// Returns the node that a value names.
+/// Returns the node id if `value` is a `Value::Node`.
 pub const fn as_node(value: Option<Value>) -> Option<NodeId> {
     match value {
         Some(Value::Node(node)) => Some(node),
@@ -16,12 +16,12 @@ pub const fn as_node(value: Option<Value>) -> Option<NodeId> {
     }
 }
 
-/// Returns the first value with this name among the rules that fired in a step.
+/// Returns the value called `name` from the first rule fired in `step` that has one.
 pub fn value_in<P: Protocol>(step: &PastStep<P>, name: &str) -> Option<Value> {
     step.reasons.iter().find_map(|why| why.value(name))
 }
 
-/// Returns `text` if it fits in a line of a card or in a message's label.
+/// Returns `text` if it is short enough for one line of a node's or a message's label.
 pub fn fitting(text: String) -> Option<String> {
     (text.chars().count() <= LETTERS_MAX).then_some(text)
 }
@@ -32,7 +32,7 @@ pub fn violation<P: Protocol>(protocol: &P, past: &Past<'_, P>, node: NodeId) ->
     P::PROPERTIES.iter().find_map(check).map(|witness| format!("Violation: {witness}."))
 }
 
-/// Returns the card of a server with a queue.
+/// Returns the labels for `server` in the cluster diagram: its health and its queue length.
 pub fn server_card(server: &BusyServer) -> NodeCard {
     let mut card = NodeCard::new(match server.trouble {
         Trouble::Well => "server",

@@ -62,7 +62,7 @@ struct Write<V> {
     holders: u16,
     /// Whether a replica other than its writer has ever held it.
     is_replicated: bool,
-    /// Whether the write can no longer be lost: a later write replaced it, or its loss has been reported.
+    /// Whether the write no longer needs checking for loss, because a later write replaced it or its loss was already reported.
     is_settled: bool,
 }
 

@@ -3,30 +3,30 @@
 use super::{Answer, Frame, NodeFrame, PhaseTrack, QuorumView, Rank, StepSubject, Threshold, Tone};
 use crate::base::id::{MessageId, NodeId};
 
-/// The words and counts that are drawn with a [`Frame`].
+/// The labels, counters and layout hints that are drawn with a [`Frame`].
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 #[non_exhaustive]
 pub struct Annotations {
-    /// What the step is about.
+    /// The request, round or operation that the current step concerns.
     pub subject: StepSubject,
-    /// The phases of the subject, which the title names; `None` if the subject has no phases.
+    /// The protocol phases of the request, round or operation in `subject`, with a title that names it; `None` if it has no phases.
     pub phases: Option<PhaseTrack>,
-    /// How the servers are placed. The arrangement must be the same at every step of a run.
+    /// The layout of the servers in the cluster diagram. It must be the same at every step of a run.
     pub arrangement: Arrangement,
-    /// The links that are part of the architecture, such as those from each server of a chain to its successor.
+    /// The links that make up the system's structure, such as from each server to its successor in chain replication.
     pub links: Vec<(NodeId, NodeId)>,
-    /// A card for each node, in roster order. Empty for a cluster of more than [`Annotations::NODES_MAX`] nodes.
+    /// The labels of each node, indexed by node id. Empty for a cluster of more than [`Annotations::NODES_MAX`] nodes.
     pub cards: Vec<NodeCard>,
-    /// The labels of the frame's messages, in their order. Empty if there are no cards.
+    /// A label for each of the frame's messages, in the same order. Empty if `cards` is empty.
     pub message_labels: Vec<String>,
     /// The message that the step delivered or lost.
     pub step_message: Option<StepMessage>,
-    /// The timer or command of the step, if nothing else shows it: `timer: heartbeat`, `restarted`, `user: put x 3`.
+    /// A label for the timer or command that caused the step, unless the diagram already shows it: `timer: heartbeat`, `user: put x 3`.
     pub step_cause: Option<String>,
 }
 
 impl Annotations {
-    /// Maximum number of nodes in a cluster whose nodes get cards.
+    /// Maximum cluster size for which each node gets a `NodeCard` with its labels.
     pub const NODES_MAX: usize = 200;
 
     /// Returns the default annotations, which follow from `frame` alone. A protocol then edits these defaults.
@@ -39,29 +39,29 @@ impl Annotations {
         }
     }
 
-    /// Returns the card of a node.
+    /// Returns a mutable reference to the labels of `node`.
     ///
     /// # Panics
-    /// If the node has none. In `Protocol::annotate`, every node has one.
+    /// If `cards` has no element for `node`. In `Protocol::annotate`, it has one for every node.
     pub fn card(&mut self, node: NodeId) -> &mut NodeCard {
         &mut self.cards[node.index()]
     }
 }
 
-/// How the servers are placed. Clients stand in a row of their own.
+/// The layout of the servers in the cluster diagram. Clients are drawn in a separate row.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 #[non_exhaustive]
 pub enum Arrangement {
-    /// Around a ring, in roster order. If the servers have several bands, each band is a row, with the first at the top.
+    /// In a ring, ordered by node id. If the servers form several layout groups (`Member::band`), each group is a row instead, first at the top.
     #[default]
     Ring,
-    /// In a straight line, in roster order.
+    /// In a straight line, ordered by node id.
     Line,
-    /// This server stands above the others, as a coordinator above its participants.
+    /// The given server is drawn above the others, like a coordinator above its participants.
     Above(NodeId),
 }
 
-/// What the topology says about a node, besides its name and whether it runs.
+/// The information shown on a node in the cluster diagram, besides its name and whether it is running.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct NodeCard {
@@ -73,17 +73,17 @@ pub struct NodeCard {
     pub epoch: Option<Epoch>,
     /// The node's most important value, with a word that names it, in about 16 characters: `x = 25`, `read 20`. May be empty.
     pub value: String,
-    /// The colour of `value` in the system's figure, if any. The card is tinted with this colour.
+    /// The colour that the system's figure uses for `value`, if any. The node is tinted to match.
     pub tone: Option<Tone>,
-    /// The answers that the node is collecting: one counter, or two for a joint majority. A full counter is shown only in the step
-    /// that filled it.
+    /// The node's progress towards a quorum: one counter, or two for a joint majority.
+    /// A counter that has reached its threshold is shown only in the step that reached it.
     pub counters: Vec<Counter>,
     /// Whether the node is Byzantine.
     pub is_byzantine: bool,
 }
 
 impl NodeCard {
-    /// Creates a card that has only a role.
+    /// Creates a `NodeCard` that shows only `role`.
     pub fn new(role: impl Into<String>) -> Self {
         let (value, counters) = Default::default();
         Self {
@@ -134,7 +134,7 @@ impl Epoch {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Counter {
-    /// What is counted, as a plural of about 9 letters: `commits`.
+    /// What is counted, as a plural noun of about 9 characters, such as `commits`.
     pub what: String,
     /// The current count.
     pub count: usize,
@@ -144,18 +144,18 @@ pub struct Counter {
     pub voters: Vec<NodeId>,
     /// The colour of the messages that are counted, if they have one.
     pub tone: Option<Tone>,
-    /// The request, round or operation that the count belongs to. The topology names this subject if the step has another subject.
+    /// The request, round or operation that the count belongs to. The cluster diagram names it if the current step concerns a different one.
     pub subject: StepSubject,
 }
 
 impl Counter {
-    /// Creates a counter of nodes.
+    /// Creates a counter labelled `what`, whose count is the number of `voters` and whose threshold is `needed`.
     pub fn new(what: &str, voters: Vec<NodeId>, needed: usize) -> Self {
         let subject = StepSubject::default();
         Self { what: what.to_owned(), count: voters.len(), needed, voters, tone: None, subject }
     }
 
-    /// Returns the counter of a quorum, or the two of a joint quorum.
+    /// Returns one counter for a simple quorum, or two (old and new configuration) for a joint quorum.
     pub fn of(what: &str, quorum: &QuorumView) -> Vec<Self> {
         match quorum.threshold {
             Threshold::Of(needed) => {
@@ -168,14 +168,14 @@ impl Counter {
         }
     }
 
-    /// Sets the subject and the colour.
+    /// Sets the request, round or operation that the count belongs to, and the counter's colour.
     #[must_use]
     pub fn about(self, subject: StepSubject, tone: Tone) -> Self {
         Self { subject, tone: Some(tone), ..self }
     }
 }
 
-/// Writes `commits 2 of 3`.
+/// Formats the counter like `commits 2 of 3`.
 impl std::fmt::Display for Counter {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "{} {} of {}", self.what, self.count, self.needed)
@@ -196,7 +196,7 @@ pub struct StepMessage {
     pub kind: u8,
     /// The message's name, and its value if that is short: `write 25`.
     pub label: String,
-    /// Whether a Byzantine sender substituted it for the correct message.
+    /// Whether a Byzantine sender sent this message in place of the correct one.
     pub is_forged: bool,
     /// Whether the message was lost.
     pub is_lost: bool,

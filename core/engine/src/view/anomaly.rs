@@ -68,7 +68,7 @@ impl AnomalyKind {
         }
     }
 
-    /// Returns why the anomaly does no harm by itself, as a clause that follows its title. `None` if data is lost or wrong.
+    /// Returns a clause, shown after the anomaly's title, on why it is not unsafe by itself. `None` if the anomaly means lost or wrong data.
     pub const fn why_harmless(self) -> Option<&'static str> {
         match self {
             Self::LostWrite | Self::StaleRead | Self::ResurrectedKey | Self::DuplicateEffect => None,
@@ -80,7 +80,7 @@ impl AnomalyKind {
         }
     }
 
-    /// Returns whether data is lost or wrong. Only such an anomaly is drawn in the colour of a violation.
+    /// Returns whether this kind of anomaly means lost or wrong data. Only such anomalies are drawn in the colour of a violation.
     pub const fn is_harmful(self) -> bool {
         self.why_harmless().is_none()
     }

@@ -34,7 +34,7 @@ pub struct ExcerptStep {
     pub node: Option<NodeId>,
     /// The step's kind.
     pub kind: StepKind,
-    /// The step's most important mark, if it has one.
+    /// The most important kind of event, such as an election or a fault, that the step is tagged with, if any.
     pub mark: Option<MarkKind>,
 }
 
@@ -58,9 +58,9 @@ pub struct ExcerptMessage {
     pub sent_step: u64,
     /// Whether the message is a duplicate of another message.
     pub is_duplicate: bool,
-    /// Whether the message was held at some step: in manual mode, at a cut link, at a paused receiver or by its sender's disk.
+    /// Whether the message was ever held back: by manual delivery mode, a cut link, a paused receiver or a wait for the sender's disk.
     pub was_held: bool,
-    /// The message's outcome by the last step of the excerpt.
+    /// What has happened to the message as of the excerpt's last step.
     pub end: StrokeEnd,
 }
 

@@ -28,9 +28,10 @@ impl Findings {
         self.anomalies.iter().filter(|anomaly| anomaly.kind.is_harmful())
     }
 
-    /// Returns the latest harmless anomaly that is present in `frame`, which must be the frame of the findings' step.
+    /// Returns the most recent harmless anomaly that is still present in `frame`, for display as a note.
     ///
-    /// Returns `None` after a failure or a harmful anomaly, where such a note would be falsely reassuring.
+    /// `frame` must belong to the same step as `self`. Returns `None` if a property has failed or a harmful anomaly has occurred,
+    /// because the note would then be falsely reassuring.
     pub fn note(&self, frame: &Frame) -> Option<&AnomalyView> {
         if self.harms().next().is_some() || self.properties.iter().any(|property| property.failure.is_some())
         {

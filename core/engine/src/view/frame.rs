@@ -93,7 +93,7 @@ pub struct NodeFrame {
     pub name: String,
     /// Server or client.
     pub kind: MemberKind,
-    /// The node's layout group: servers of different bands are drawn apart.
+    /// The group in which the node is laid out. Servers with different values are drawn in separate groups.
     pub band: u8,
     /// Up, paused or crashed.
     pub status: Status,
@@ -105,11 +105,11 @@ pub struct NodeFrame {
     pub timers: Vec<TimerFrame>,
     /// The node's own clock minus true time, in microseconds.
     pub clock_error_us: i64,
-    /// The node's clock's drift, in parts per million: positive if it runs fast, negative if slow.
+    /// The drift of the node's clock, in parts per million: positive if the clock runs fast, negative if it runs slow.
     pub clock_drift_ppm: i32,
-    /// The condition of the node's disk.
+    /// Whether the node's disk works, hangs or loses writes in a crash.
     pub disk: DiskState,
-    /// The node's state, as the protocol shows it.
+    /// The protocol's description of the node's state, for display.
     pub view: NodeView,
     /// All members of the cluster, for formatting node ids in its state.
     pub roster: Arc<[Member]>,
@@ -168,7 +168,7 @@ pub struct TimerFrame {
     pub label: &'static str,
     /// When the timer was set.
     pub set_at: Time,
-    /// When the timer fires: [`Time::NEVER`] or later while the node's clock is stopped.
+    /// The time at which the timer will fire. While the node's clock is stopped, this is at least [`Time::NEVER`].
     pub due: Time,
 }
 
@@ -177,16 +177,16 @@ pub struct TimerFrame {
 pub struct NodeView {
     /// The paper's word for its role: `leader`, `follower`, `candidate`, `client`.
     pub role: &'static str,
-    /// Whether the node leads.
+    /// Whether the node is a leader, is trying to become one, or neither.
     pub rank: Rank,
     /// The node's most important value: `term 3`. `None` for clients.
     pub headline: Option<Fact>,
-    /// The answers that the node is collecting, if any.
+    /// The node's progress towards a quorum, if it is collecting replies such as votes.
     pub quorum: Option<QuorumView>,
     /// What the node wrongly believes about itself, such as being leader or holding the lock; `None` if nothing.
     pub belief: Option<Belief>,
-    /// The rest of the node's state, in reading order. A frame always has the logs, and the other panels when the node is inspected
-    /// ([`Lens::panels`]).
+    /// Panels that show the rest of the node's state, in display order.
+    /// Log panels are always included; the others only if [`Lens::panels`] selects this node.
     pub panels: Vec<Panel>,
 }
 
@@ -205,7 +205,7 @@ impl NodeView {
         Self { role, rank: Rank::Plain, headline: None, quorum: None, belief: None, panels: vec![] }
     }
 
-    /// Sets the rank.
+    /// Returns this view with its leadership status set to `rank`.
     #[must_use]
     pub fn ranked(self, rank: Rank) -> Self {
         Self { rank, ..self }
@@ -223,7 +223,7 @@ impl NodeView {
         Self { belief: Some(Belief { thinks: thinks.phrase(), truth: truth.phrase() }), ..self }
     }
 
-    /// Appends a panel. A quorum panel also becomes [`NodeView::quorum`].
+    /// Appends `panel` to the view. If it is a `Panel::Quorum`, also stores a copy in [`NodeView::quorum`].
     #[must_use]
     pub fn with(mut self, panel: Panel) -> Self {
         if let Panel::Quorum(quorum) = &panel {
@@ -234,12 +234,12 @@ impl NodeView {
     }
 }
 
-/// Whether a node leads.
+/// A node's leadership status, independent of the protocol's own role names.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Rank {
-    /// The node leads.
+    /// The node acts as a leader.
     Leads,
-    /// The node is trying to lead, or is between two roles.
+    /// The node is trying to become a leader, or is changing from one role to another.
     Tries,
     /// The node neither leads nor is trying to lead.
     Plain,

@@ -38,6 +38,6 @@ pub struct GaugeView {
     pub title: &'static str,
     /// The gauge's unit.
     pub unit: Unit,
-    /// The gauge's curves. The x coordinate is time, in thousandths of a microsecond.
+    /// The curves that plot the gauge's values over time. The x coordinate is in thousandths of a microsecond.
     pub curves: Vec<Curve>,
 }

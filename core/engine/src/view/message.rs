@@ -19,7 +19,7 @@ pub struct FlightFrame {
     pub summary: String,
     /// When the message was sent.
     pub sent_at: Time,
-    /// When the message arrives, or would arrive if it were not lost. A front end computes its position from this.
+    /// When the message arrives, or would arrive if it were not lost. Front ends use this to position the message along its path.
     pub arrives_at: Time,
     /// What will happen to it.
     pub fate: FlightFate,
@@ -46,11 +46,11 @@ pub enum FlightFate {
     },
     /// The message waits for the user to deliver it, in manual mode.
     HeldByHand,
-    /// The message is held at a cut link, or will be.
+    /// The message's network link is cut, so the message is being held there, or will be once it reaches the cut.
     HeldAtCut,
     /// The message is queued at a paused receiver.
     HeldAtDoor,
-    /// The message has not left its sender, whose disk has not completed an earlier write.
+    /// The message cannot leave its sender until the sender's disk completes an earlier write.
     HeldAtDisk,
 }
 
@@ -65,7 +65,7 @@ pub struct MessageView {
     pub to: NodeId,
     /// Index into the protocol's message kinds.
     pub kind: u8,
-    /// The message's fields, named as in the paper.
+    /// The message's fields, with the names used in the protocol's paper.
     pub fields: Vec<Fact>,
     /// When the message was sent.
     pub sent_at: Time,
@@ -73,7 +73,7 @@ pub struct MessageView {
     pub sent_step: u64,
     /// Why the message was sent.
     pub why: Option<WhyView>,
-    /// The message's outcome so far.
+    /// What has happened to the message so far, such as delivery or loss.
     pub end: StrokeEnd,
 }
 
@@ -105,7 +105,7 @@ pub struct Stroke {
     pub sent_at: Time,
     /// The step that sent it.
     pub sent_step: u64,
-    /// The message's outcome so far.
+    /// What has happened to the message so far, such as delivery or loss.
     pub end: StrokeEnd,
 }
 
@@ -140,7 +140,7 @@ pub enum StrokeEnd {
 pub enum Loss {
     /// The network dropped the message at random.
     Chance,
-    /// The message's link was cut.
+    /// The network link from the sender to the receiver was cut.
     Cut,
     /// The message's receiver was down.
     Down,

@@ -18,7 +18,7 @@ pub enum Kept {
 pub struct Fact {
     /// The name of the value: `votedFor`.
     pub label: &'static str,
-    /// The fact's value.
+    /// The value that is displayed beside the label.
     pub value: Phrase,
 }
 
@@ -168,7 +168,7 @@ pub struct LogView {
     pub title: &'static str,
     /// Durable or volatile.
     pub kept: Kept,
-    /// The name of the number in each entry: `term`, `ballot`.
+    /// What the protocol calls `LogCell::term`, such as `term` or `ballot`.
     pub number: &'static str,
     /// The word for an entry that is decided: `committed`, `chosen`.
     pub done: &'static str,
@@ -181,7 +181,7 @@ pub struct LogView {
 }
 
 impl LogView {
-    /// Returns the index up to which the node knows that entries are decided, if a flag shows it.
+    /// Returns the log index marked by the `commit` or `chosen` flag, or `None` if the log has neither flag.
     pub fn commit_index(&self) -> Option<u64> {
         self.flags
             .iter()
@@ -214,22 +214,22 @@ pub struct LogFlag {
 }
 
 impl LogFlag {
-    /// The flag at the last committed entry.
+    /// Label of the flag that marks the last committed log entry.
     pub const COMMIT: &'static str = "commit";
-    /// The flag at the last chosen entry: Paxos's term for [`Self::COMMIT`].
+    /// Label of the flag that marks the last chosen log entry. This is the Paxos equivalent of [`Self::COMMIT`].
     pub const CHOSEN: &'static str = "chosen";
-    /// The flag at the last request that PBFT has executed.
+    /// Label of the flag that marks the last request that a PBFT replica has executed.
     pub const EXECUTED: &'static str = "executed";
-    /// The flag at the last entry of a snapshot. It is the only flag that a log may lack at first.
+    /// Label of the flag that marks the last log entry covered by a snapshot. Unlike other flags, it may be absent at the start of a run.
     pub const SNAPSHOT: &'static str = "snapshot";
 }
 
 /// One entry of a log.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LogCell {
-    /// The entry's index, from 1.
+    /// The entry's 1-based index in the log.
     pub index: u64,
-    /// The entry's term or ballot. Meaningless for a gap.
+    /// The log entry's term or ballot. Meaningless if the cell represents a gap in the log.
     pub term: u64,
     /// The entry's content: `x ← 3`, `no-op`.
     pub text: String,
@@ -357,7 +357,7 @@ impl QuorumView {
 pub struct Notch {
     /// The voter.
     pub node: NodeId,
-    /// The node's answer.
+    /// How this node has answered the node that is collecting the quorum.
     pub answer: Answer,
 }
 

@@ -35,7 +35,7 @@ pub struct StepView {
     pub cause: Option<u64>,
     /// The message delivered or lost.
     pub message: Option<MessageId>,
-    /// Messages the step sent.
+    /// The ids of the messages sent during this step.
     pub sent: Vec<MessageId>,
     /// The step's marks.
     pub marks: Vec<MarkKind>,
@@ -49,11 +49,11 @@ impl StepView {
     }
 }
 
-/// Returns the reason that a step's sentence states.
+/// Returns the most important rule that fired in `step`, which is the one used to summarise the step.
 ///
-/// A rule that fired in spite of a failed guard comes first, then the rule with the greatest weight, then a rule with guards. A tie
-/// goes to the first rule, which caused the others. Among rules that mark the step, a tie goes to the last rule: a leader steps down,
-/// and so an entry is lost.
+/// Rules are compared by `breaks_rule`, then by `weight`, then by `is_main`, then by whether they have guards.
+/// In a tie the first rule wins, because it caused the others. Among `is_main` rules, however, the last one wins, because it states
+/// the outcome: for example, a leader steps down, and as a result a log entry is lost.
 #[doc(hidden)]
 pub fn main_reason(step: &StepView) -> Option<&WhyView> {
     let rank = |(index, why): &(isize, &WhyView)| {
@@ -63,7 +63,7 @@ pub fn main_reason(step: &StepView) -> Option<&WhyView> {
     (0..).zip(&step.whys).max_by_key(rank).map(|(_, why)| why)
 }
 
-/// Returns whether a reason is a Byzantine node's lie, or a rule that fired although a guard failed.
+/// Returns whether `why` describes a deviation from the protocol: a Byzantine node's lie, or a rule that fired despite a failed guard.
 #[doc(hidden)]
 pub fn breaks_rule(why: &WhyView) -> bool {
     // Protocols that were written for a release have the second ending.
@@ -139,7 +139,7 @@ pub struct GoalView {
     pub id: &'static str,
     /// The goal in prose.
     pub text: &'static str,
-    /// How long the goal may take after everything has healed, in microseconds.
+    /// The time allowed for reaching the goal after all faults have been repaired, in microseconds.
     pub within_us: u64,
     /// Whether the goal is reached at this step.
     pub reached: bool,

@@ -3,34 +3,34 @@
 use crate::base::member::Member;
 use crate::base::value::{Say, Value};
 
-/// A request, round or operation, identified by labelled values: `view 0, sequence number 2`.
+/// Identifies the request, round or operation that a step concerns, by labelled values such as `view 0, sequence number 2`.
 ///
-/// A label is the word that the protocol's sentences put before the value. The default subject is empty, and stands for the
-/// whole system.
+/// Each label is the word that precedes the value in the protocol's explanations. The default has no values, and means that the step
+/// concerns the whole system.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct StepSubject {
     parts: Vec<(&'static str, Value)>,
 }
 
 impl StepSubject {
-    /// Creates a subject with one value: `StepSubject::new("term", 3_u64)`.
+    /// Creates a `StepSubject` with one labelled value, as in `StepSubject::new("term", 3_u64)`.
     pub fn new(label: &'static str, value: impl Into<Value>) -> Self {
         Self::default().and(label, value)
     }
 
-    /// Adds a value.
+    /// Appends another labelled value, and returns `self` for chaining.
     #[must_use]
     pub fn and(mut self, label: &'static str, value: impl Into<Value>) -> Self {
         self.parts.push((label, value.into()));
         self
     }
 
-    /// Returns the labels and values.
+    /// Returns the `(label, value)` pairs, in the order in which they were added.
     pub fn parts(&self) -> &[(&'static str, Value)] {
         &self.parts
     }
 
-    /// Returns whether the subject has no values.
+    /// Returns whether there are no labelled values, which means that the step concerns the whole system.
     pub fn is_empty(&self) -> bool {
         self.parts.is_empty()
     }
@@ -45,7 +45,7 @@ impl StepSubject {
         self.value(label)?.natural()
     }
 
-    /// Returns the values for which `other` has the same label and another value. The result is empty if the two subjects agree.
+    /// Returns the labelled values of `self` for which `other` has a different value. Labels that `other` lacks are ignored.
     #[must_use]
     pub fn differences(&self, other: &Self) -> Self {
         let differs =
@@ -53,7 +53,7 @@ impl StepSubject {
         Self { parts: self.parts.iter().copied().filter(differs).collect() }
     }
 
-    /// Formats the subject, with node ids as names.
+    /// Formats the labelled values as in `view 0, sequence number 2`, replacing node ids with their names from `roster`.
     pub fn say(&self, roster: &[Member]) -> String {
         let parts = self.parts.iter().map(|(label, value)| format!("{label} {}", value.say(roster)));
         parts.collect::<Vec<_>>().join(", ")

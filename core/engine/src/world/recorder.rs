@@ -18,7 +18,7 @@ pub(super) struct Recorder<P: Protocol> {
     steps: Vec<PastStep<P>>,
     /// In the order of their ids.
     messages: Vec<PastMessage<P::Msg>>,
-    /// The number and the trigger of each step.
+    /// For each recorded step, its step number and the event or command that caused it.
     triggers: Vec<(u64, Trigger)>,
     /// The ids of all messages in flight after the last recorded step.
     in_flight: BTreeSet<MessageId>,
@@ -44,7 +44,7 @@ impl<P: Protocol> Recorder<P> {
         self.triggers.iter().rfind(|(own, _)| *own == step).map(|(_, trigger)| trigger)
     }
 
-    /// Returns the message that a step delivered or lost.
+    /// Returns the message that was delivered or dropped at step number `step`, if that message was recorded.
     fn message_of(&self, step: u64) -> Option<&PastMessage<P::Msg>> {
         let (Trigger::Delivered { message: id, .. } | Trigger::Dropped { message: id, .. }) =
             self.trigger_of(step)?
@@ -83,7 +83,7 @@ impl<P: Protocol> Recorder<P> {
 }
 
 impl<P: Protocol> World<P> {
-    /// Returns the words that pictures show for a message.
+    /// Returns the display label of `msg`: the protocol's custom label if there is one, or else the name of the message's kind.
     pub(super) fn label(&self, msg: &P::Msg) -> String {
         let kind = AnyWorld::meta(self).messages.get(usize::from(self.protocol.kind(msg)));
         self.protocol

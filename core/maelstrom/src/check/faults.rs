@@ -6,7 +6,7 @@ use playground_recording::{
     Delivery, EndpointId, EndpointKind, Fault, FaultKind, LossCause, Message, Nemesis, Operation, Recording,
 };
 
-/// Returns a warning for each requested nemesis whose faults had no effect on the run.
+/// Returns a warning for each requested nemesis (kind of fault) that had, or may have had, no effect on the run.
 pub(super) fn warnings(recording: &Recording) -> impl Iterator<Item = String> {
     recording.setup.nemeses.iter().filter_map(|nemesis| {
         let reason = why_untested(recording, *nemesis)?;
@@ -29,7 +29,8 @@ pub(super) fn cut_of<'a>(recording: &'a Recording, message: &Message) -> Option<
     recording.faults.iter().find(|fault| fault.kind.nemesis() != Nemesis::Loss && has_dropped(fault, message))
 }
 
-/// The only reason that gives “may have tested nothing”: an earlier update may still have been spreading during the fault.
+/// The reason given when no update overlapped a nemesis's faults.
+/// Its warning says “may have tested nothing” instead of “tested nothing”, because an earlier update may still have been spreading.
 const NO_UPDATE: &str = "no update ran during its faults";
 
 fn why_untested(recording: &Recording, nemesis: Nemesis) -> Option<&'static str> {

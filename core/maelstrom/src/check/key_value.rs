@@ -11,7 +11,7 @@ use playground_workload::rules::key_value;
 const SLICE_STEPS: u64 = 50_000;
 /// Search steps after which the check gives up.
 const STEPS_MAX: u64 = 200_000_000;
-/// Maximum number of earlier operations that a finding names.
+/// Maximum number of preceding operations on the same key that are listed as context for a linearizability violation.
 const CONTEXT_OPERATIONS_MAX: usize = 3;
 
 pub(super) struct Check {

@@ -12,15 +12,16 @@ use playground_recording::follow::{delivered_us, is_between_servers};
 use playground_recording::{Delays, Recording};
 use std::collections::BTreeSet;
 
-/// A gap between operations is late beyond this multiple of the mean gap. Planned gaps reach twice the mean; the rest is a margin.
+/// A gap between operations counts as a delay once it exceeds this multiple of the mean gap.
+/// Scheduled gaps are at most twice the mean, so this leaves a safety margin.
 const GAP_FACTOR: u64 = 3;
-/// An operation must be later than this to count as a stall, because the clients catch up after a shorter delay.
+/// How late an operation must start to count as a stall. Shorter delays are ignored, because the clients catch up afterwards.
 const STALL_MIN_US: u64 = 100 * MS;
 
 /// The delays and skipped operations that a busy machine caused in a run without faults.
 pub(super) struct Load {
     pub delays: Delays,
-    /// The fraction of the planned operations that were left out.
+    /// The estimated fraction of scheduled operations that were skipped because the test stalled.
     pub skipped_share: f64,
 }
 
@@ -46,7 +47,8 @@ impl Load {
         }
     }
 
-    /// Adds the long gaps in which a client was free, and still no operation began.
+    /// Finds the stalls, which are long periods in which no operation began although a client was idle, and adds them to `delays` and
+    /// `skipped_share`.
     fn add_stalls(&mut self, recording: &Recording) {
         let count = recording.operations.iter().take_while(|own| !own.is_final).count();
         let operations @ [first, .., last] = &recording.operations[..count] else { return };

@@ -71,7 +71,7 @@ impl Checker {
         self.report.clone()
     }
 
-    /// Returns how long each value of `broadcast` or `g-set` took to reach all reads. Empty until the check has finished.
+    /// Returns how long each value of a `broadcast` or `g-set` test took to become visible to all reads. Empty until the check has finished.
     pub fn stable_latencies(&self) -> &[StableLatency] {
         &self.latencies
     }
@@ -155,12 +155,12 @@ trait SlicedCheck {
 struct Judgement {
     /// What is certainly wrong, even if the run ended early.
     findings: Vec<Finding>,
-    /// The sentence that says what held, which the report shows if the run is valid.
+    /// A sentence that states which guarantees were verified. The report shows it if the run is valid.
     held: String,
-    /// A sentence that says why the verdict is unknown, unless there is a finding.
+    /// Why the check was inconclusive, if it was. This makes the verdict `Unknown` unless a violation was found.
     undecided: Option<String>,
     warnings: Vec<String>,
-    /// How long each value of `broadcast` or `g-set` took to reach all reads.
+    /// How long each value of a `broadcast` or `g-set` test took to become visible to all reads.
     latencies: Vec<StableLatency>,
 }
 

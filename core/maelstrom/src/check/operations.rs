@@ -43,7 +43,7 @@ pub(super) fn overlaps(operation: &Operation, fault: &Fault) -> bool {
         || (operation.invoked_us..=end_us(operation)).contains(&fault.start_us)
 }
 
-/// Parses JSON for comparison. A value that is too deep or too large to parse is compared as text.
+/// Parses `json` into a comparable value. Falls back to the raw text if parsing fails, as it does for very deep or large values.
 pub(super) fn value(json: &str) -> Value {
     read_json(json).unwrap_or_else(|_| Value::Keyword(json.into()))
 }
@@ -109,7 +109,7 @@ pub(super) fn answer(recording: &Recording, operation: &Operation) -> String {
     }
 }
 
-/// Returns a sentence that says that an operation does not fit the recording's workload.
+/// Returns an error message which says that `operation` is not valid for the recording's workload.
 pub(super) fn misfit(recording: &Recording, operation: &Operation) -> String {
     format!(
         "The operation “{}” at {} does not fit the workload {}.",

@@ -34,7 +34,7 @@ pub enum Verdict {
 }
 
 impl Verdict {
-    /// Returns the verdict as a heading.
+    /// Returns the verdict's capitalised name for use as a heading, such as `Node error`.
     pub const fn title(self) -> &'static str {
         match self {
             Self::Valid => "Valid",
@@ -58,7 +58,7 @@ pub struct Finding {
     pub sentence: String,
     /// Where the example is. A finding about the whole run has none.
     pub evidence: Option<Evidence>,
-    /// The dependency cycle among the example's transactions, if there is a cycle.
+    /// The cycle of dependencies between transactions that demonstrates this finding, if there is one.
     pub cycle: Option<Cycle>,
 }
 
@@ -84,7 +84,7 @@ pub struct Statistics {
     pub unknown: usize,
     /// Messages among nodes and services, if messages were recorded.
     pub server_messages: Option<usize>,
-    /// The three commonest types of server message, each with its count.
+    /// The three most frequent types of message among nodes and services, each with its count.
     pub commonest_messages: Vec<(String, usize)>,
     /// The number of server messages, divided by the number of operations.
     pub messages_per_operation: Option<f64>,

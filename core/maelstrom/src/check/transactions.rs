@@ -49,7 +49,8 @@ impl SlicedCheck for Check {
     }
 }
 
-/// Returns a sentence, with a leading space, that lists the anomalies that the chosen models allow. Empty if there are none.
+/// Returns a sentence that lists the `allowed` anomalies, which occurred but do not violate the chosen consistency models.
+/// The sentence starts with a space. Returns an empty string if `allowed` is empty.
 fn allowed_sentence(allowed: &[Anomaly]) -> String {
     if allowed.is_empty() {
         return String::new();

@@ -11,7 +11,7 @@ use playground_recording::{EndpointId, Operation, Outcome, Workload};
 use playground_workload::{Object, error};
 use std::collections::BTreeSet;
 
-/// How long a client waits after a failed final operation before it tries again.
+/// How long a client waits before retrying a failed operation in the test's final phase, such as a final read.
 const FINAL_RETRY_US: u64 = S;
 
 pub(super) struct Clients {
@@ -25,7 +25,7 @@ pub(super) struct Clients {
     schedule: Stream,
     pace: Pace,
     timeout_us: u64,
-    /// The time after which no final operation begins.
+    /// The deadline for starting operations of the test's final phase, such as final reads.
     final_end_us: u64,
     /// The endpoints of the clients that were replaced after an operation of unknown outcome.
     replaced: BTreeSet<EndpointId>,
@@ -34,12 +34,12 @@ pub(super) struct Clients {
 struct Client {
     node: EndpointId,
     process: u32,
-    /// The client's endpoint, once the client has sent a message.
+    /// The client's network address, or `None` until it sends its first message.
     endpoint: Option<EndpointId>,
     last_msg_id: u64,
-    /// The index of the client's open operation.
+    /// The index in the recording of the operation that the client has in progress, if any.
     operation: Option<usize>,
-    /// Whether the client's final operations have ended.
+    /// Whether the client has finished its operations of the test's final phase.
     is_done: bool,
 }
 
@@ -72,7 +72,8 @@ impl Clients {
         self.generator.has_final_reads()
     }
 
-    /// Returns whether Maelstrom would have closed this client. Maelstrom closes replaced clients only in workloads with final reads.
+    /// Returns whether the original Maelstrom would have closed `client` by now.
+    /// It closes a client that was replaced after an operation of unknown outcome, but only in workloads with final reads.
     pub(super) fn is_closed_in_maelstrom(&self, client: EndpointId) -> bool {
         self.has_final_reads() && self.replaced.contains(&client)
     }

@@ -11,7 +11,7 @@ pub enum Input<'a> {
         node: usize,
         /// The line, with or without its end.
         line: &'a str,
-        /// When the line was read from the pipe. The time since then counts as a delay that the machine has caused.
+        /// When the line was read from the node's pipe. The time from then until it is handled is attributed to machine load.
         read_us: u64,
     },
     /// A node has printed a line to its standard error. This is recorded even after the test has finished.
@@ -21,7 +21,7 @@ pub enum Input<'a> {
         /// The line, with or without its end.
         line: &'a str,
     },
-    /// A node's process was ready to run, but had to wait for a core.
+    /// A node's process was ready to run, but had to wait for a CPU core.
     Starved {
         /// The node's index.
         node: usize,
@@ -62,7 +62,7 @@ pub enum Output {
 /// How far a test is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Progress {
-    /// The current phase.
+    /// The phase that the test is in.
     pub phase: Phase,
     /// The time since all nodes were ready.
     pub elapsed_us: u64,

@@ -6,13 +6,13 @@ use playground_recording::text::{counted, time};
 use playground_recording::{Ending, EndpointId, Outcome};
 
 const MB: usize = 1_000_000;
-/// The memory that is counted for each pending message or operation, in addition to its text.
+/// Estimated memory overhead of a pending message or a recorded operation, added to its text size when enforcing memory limits.
 const OVERHEAD_BYTES: usize = 200;
-/// Maximum size of a body that is recorded in full once half of the budget for bodies is used.
+/// Once half of the memory budget for recorded message bodies is used, bodies larger than this are recorded truncated.
 const SMALL_BODY_BYTES: usize = 256;
 /// How many messages a node may send for each that it receives.
 const SENDS_PER_DELIVERY: u64 = 100;
-/// A node may send one message per interval of this length, in addition to its allowance for received messages.
+/// Rate limit for detecting floods: a node may send one message per this interval, plus `SENDS_PER_DELIVERY` per message it receives.
 const SEND_INTERVAL_US: u64 = 200;
 /// A full recording with more messages than this for each operation is a flood.
 const MESSAGES_PER_OPERATION_MAX: usize = 2_000;
@@ -89,7 +89,8 @@ impl Usage {
 }
 
 impl Harness {
-    /// Returns the truncated body to record, or `None` if the budget allows the whole body.
+    /// Charges `body` to the memory budget for recorded messages, or returns a truncated copy to record if it does not fit.
+    /// Returns `None` if the whole body should be recorded.
     pub(super) fn truncate_if_over_budget(&mut self, body: &str) -> Option<String> {
         let budget = self.usage.limits.body_bytes / if body.len() > SMALL_BODY_BYTES { 2 } else { 1 };
         if self.usage.body_bytes + body.len() <= budget {

@@ -8,7 +8,7 @@ use std::collections::VecDeque;
 /// The last lines of a node that are always kept: enough for a stack trace.
 const TAIL_LINES: usize = 200;
 const LINE_BYTES_MAX: usize = 2_000;
-/// The memory that is counted for each line, in addition to its text.
+/// Estimated memory overhead of a log line, added to its text size when charging it to the node's log budget.
 const LINE_OVERHEAD_BYTES: usize = 64;
 
 pub(super) struct Logs {
@@ -19,7 +19,7 @@ pub(super) struct Logs {
 #[derive(Clone)]
 struct NodeLog {
     head: Vec<LogLine>,
-    /// The number of bytes that still fit in `head`.
+    /// The remaining budget for `head`, which holds the node's first log lines, in bytes.
     free_bytes: usize,
     tail: VecDeque<LogLine>,
 }

@@ -31,7 +31,7 @@ use playground_engine::time::{MS, S};
 use playground_recording::{Ending, EndpointId, Nemesis, Recording, Workload};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// The length of the period after the recovery in which final operations may begin.
+/// How long clients may keep starting final operations, such as final reads, after the recovery period has ended.
 const FINAL_READS_US: u64 = 10 * S;
 /// Maximum number of periods in [`Recording::delays`].
 const DELAYS_MAX: usize = 100_000;
@@ -41,7 +41,7 @@ pub struct Harness {
     options: Options,
     recording: Recording,
     phase: Phase,
-    /// The current time. It never decreases, and may be a few [ticks](Self::tick) ahead of the driver's time.
+    /// The current time, which never decreases. It may be slightly ahead of the caller's clock, because [`Self::tick`] adds a microsecond.
     now_us: u64,
     /// When all nodes were first ready.
     started_us: Option<u64>,
@@ -52,7 +52,7 @@ pub struct Harness {
     /// The open request of each client that has one.
     requests: BTreeMap<EndpointId, requests::Request>,
     clients: clients::Clients,
-    /// The random stream from which each nemesis draws its faults and their times.
+    /// A separate random stream for each nemesis, used to choose its faults and their timing.
     nemeses: BTreeMap<Nemesis, Stream>,
     /// For each nemesis with an active fault, that fault's index in the recording.
     active: BTreeMap<Nemesis, usize>,
@@ -68,9 +68,9 @@ enum Timer {
     TimeLimit,
     /// When a fault begins or ends.
     Nemesis(Nemesis),
-    /// When the scripted fault of this nemesis is repaired.
+    /// Fires when it is time to repair this nemesis's scripted fault.
     ScriptedRepair(Nemesis),
-    /// When the fault at this index of [`Script::faults`] begins.
+    /// Fires when it is time to inject the fault at this index of [`Script::faults`].
     ScriptedFault(usize),
     /// When the message with this index arrives.
     Arrival(usize),

@@ -53,7 +53,8 @@ impl Harness {
         self.nemeses.insert(nemesis, random);
     }
 
-    /// Repairs any active fault of the same nemesis, and injects the script's fault at `index` unless its node is down or paused.
+    /// Injects the script's fault at `index`, after repairing any active fault of the same nemesis.
+    /// A crash or pause is skipped if its node is already down or paused.
     pub(super) fn on_scripted_fault(&mut self, index: usize) {
         let kind =
             self.options.script.as_ref().expect("a script has set the timer").faults[index].kind.clone();
@@ -111,9 +112,10 @@ impl Harness {
     }
 }
 
-/// Returns a random partition in one of Jepsen's four shapes. If there are too few nodes for the shape, one node is isolated.
+/// Returns a random partition of one of Jepsen's four kinds: halves, a minority third, a ring, or one isolated node.
+/// Falls back to isolating one node if there are too few nodes for the chosen kind.
 ///
-/// A test's first partition may be its only partition. So it is never the ring, in which messages can go around every cut.
+/// If `is_first`, the ring is never chosen: this may be the test's only partition, and in a ring messages can be relayed around every cut.
 fn partition(nodes: &[EndpointId], is_first: bool, random: &mut Stream) -> FaultKind {
     FaultKind::Partition(match (random.below(4), nodes) {
         (0, _) => split(nodes, nodes.len() / 2),

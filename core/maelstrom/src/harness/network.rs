@@ -28,11 +28,11 @@ pub(super) struct Network {
 #[derive(Clone)]
 pub(super) struct Packet {
     pub(super) from: EndpointId,
-    /// The sender that the message names. A node that forwards a request may name the client.
+    /// The message's `src` field. It may differ from the real sender: a node that forwards a request may keep the client as `src`.
     src: EndpointId,
     to: EndpointId,
     pub(super) body: String,
-    /// How long the message waited in the driver before the harness handled it.
+    /// The time between reading the message from the node's output and handling it in the harness.
     waited_us: u64,
 }
 
@@ -243,7 +243,7 @@ impl Harness {
         self.send(Packet::new(packet.to, packet.src, answer.body(&request)));
     }
 
-    /// Warns if a node may rely on something that Maelstrom's service does not provide.
+    /// Warns if `answer` relies on a guarantee that our key-value service gives, but the original Maelstrom's does not.
     fn warn_of_stricter_service(&mut self, service: Service, request: &Object, answer: &Answer) {
         let (kind, sentence) = match (service, answer) {
             (Service::Sequential, Answer::Swapped)

@@ -19,11 +19,11 @@ const NOTABLE_WAIT_US: u64 = 5 * S;
 pub(super) struct Node {
     state: State,
     is_paused: bool,
-    /// How long the node has waited for a CPU core during its last `init` or `topology`.
+    /// How long the node has waited for a CPU core while its latest `init` or `topology` request was pending.
     starved_us: u64,
-    /// Whether the node has just started, and may not yet be able to handle messages of nodes and services.
+    /// Whether messages from nodes and services are held back, because this node has just started and may not be able to handle them yet.
     is_disconnected: bool,
-    /// The indices of the messages that have arrived and wait for the node, oldest first.
+    /// The indices of the messages that are held back while the node is paused or starting, oldest first.
     pub(super) held: Vec<usize>,
 }
 
@@ -31,7 +31,7 @@ pub(super) struct Node {
 enum State {
     #[default]
     Down,
-    /// The node has yet to answer `init` or `topology` from this client.
+    /// The node has not yet replied to the `init` or `topology` request that the given client endpoint sent.
     Starting(EndpointId),
     Ready,
 }
@@ -50,7 +50,7 @@ impl Node {
         !self.is_down() && !self.is_paused
     }
 
-    /// Returns `waited 7 s for a core, …` with advice, if a busy machine has notably delayed the node's start.
+    /// Returns a message such as `waited 7 s for a core, …` if the starting node waited at least `NOTABLE_WAIT_US` for a CPU core.
     fn overload_text(&self) -> Option<String> {
         (self.starved_us >= NOTABLE_WAIT_US).then(|| {
             let seconds = self.starved_us / S;
@@ -91,7 +91,8 @@ impl Harness {
         self.send_request(Caller::Setup, client, node, body, self.now_us.max(healed_us) + SETUP_TIMEOUT_US);
     }
 
-    /// Returns whether the driver should report a node's [waits for a core](super::Input::Starved): during its start, or with thresholds.
+    /// Returns whether the caller should report [time spent waiting for a CPU core](super::Input::Starved) for `node`.
+    /// This is the case while the node is not ready, and throughout a test with performance thresholds.
     pub fn is_sensitive_to_load(&self, node: usize) -> bool {
         !self.nodes[node].is_ready() || self.has_thresholds()
     }
@@ -161,7 +162,8 @@ impl Harness {
         self.fail(node, &predicate);
     }
 
-    /// Lets a restarted node receive all messages, once the node is ready or has sent a message whose reply it may need to get ready.
+    /// Stops holding back messages for a newly started `node`, and delivers those held so far.
+    /// Called once the node is ready, or once it sends a message, since it may need the reply to finish starting.
     pub(super) fn reconnect(&mut self, node: EndpointId) {
         if std::mem::take(&mut self.nodes[node.index()].is_disconnected) {
             self.deliver_held(node);

@@ -34,7 +34,7 @@ pub struct Options {
     pub txn_length_max: u32,
     /// After how many writes a key of a transaction or log is replaced.
     pub writes_per_key_max: u32,
-    /// The operations and faults to play instead of random ones. The script must [fit](Script::check) the other options.
+    /// Fixed operations and faults to use instead of random ones. The script must pass [`Script::check`] with these options.
     pub script: Option<Script>,
     /// Whether each message is logged when it is sent.
     pub log_net_send: bool,

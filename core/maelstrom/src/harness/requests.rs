@@ -61,7 +61,7 @@ impl Harness {
         request
     }
 
-    /// Handles a message to a client. Any node may reply, and a late or second reply is ignored.
+    /// Handles a message from a node to `client`. A reply is accepted from any node; late and duplicate replies are ignored.
     pub(super) fn on_reply(&mut self, from: EndpointId, client: EndpointId, body: &str) {
         if self.clients.is_closed_in_maelstrom(client) {
             let sentence = format!(

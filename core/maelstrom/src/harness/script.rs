@@ -4,10 +4,10 @@ use super::{Harness, Options, Timer};
 use playground_recording::{EndpointId, Fault, FaultKind, Recording};
 use serde::{Deserialize, Serialize};
 
-/// Upper bound on [`ScriptedOperation::number`]. No recording has more operations.
+/// Exclusive upper bound on [`ScriptedOperation::number`]. A recording cannot hold more operations than this.
 const NUMBER_MAX: u32 = 2_000_000;
 
-/// A fixed list of operations and faults for a test to play, in order of time. Times count from when all nodes are ready.
+/// A fixed schedule of operations and faults for a test, sorted by time. Times are relative to the moment when all nodes are ready.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Script {
     /// The operations to play. The final reads are not listed, because the harness adds them.
@@ -30,7 +30,7 @@ pub struct ScriptedOperation {
 }
 
 impl Script {
-    /// Returns the script that repeats a recorded random test; `None` if no operation began.
+    /// Builds a script that replays the operations and faults of a recorded random test. Returns `None` if no operation began.
     pub fn of(recording: &Recording, options: &Options) -> Option<Self> {
         let planned = || recording.operations.iter().take_while(|own| !own.is_final);
         let origin_us = planned().next()?.invoked_us;

@@ -4,7 +4,7 @@ use super::{MS, S};
 use playground_engine::internal::Stream;
 use playground_recording::text::{duration, grouped};
 
-/// Maximum delay that the clients make up for. Catching up on more would cause a burst that the test did not ask for.
+/// The furthest that clients may fall behind schedule and still catch up. Catching up on more would cause an unintended burst of requests.
 const BACKLOG_MAX_US: u64 = 100 * MS;
 
 /// The times of operations. As in Jepsen, a gap is uniform between 0 and twice the mean.
@@ -14,13 +14,13 @@ pub(super) struct Pace {
     started_us: u64,
     /// When the next operation is due.
     due_us: u64,
-    /// The total length of the periods whose operations were skipped because of delays.
+    /// The total time that was dropped from the schedule of operations because the clients fell too far behind.
     skipped_us: u64,
     /// Since when an operation has been waiting for a free client.
     blocked_since_us: Option<u64>,
     /// The total time for which operations have waited for a free client.
     blocked_us: u64,
-    /// Whether any request has timed out. If so, the warning about a low rate does not advise more clients, which would only wait too.
+    /// Whether any request has timed out. If so, the low-rate warning does not suggest adding clients, since they would be stuck waiting too.
     pub(super) has_timeouts: bool,
 }
 
@@ -47,7 +47,7 @@ impl Pace {
         self.blocked_since_us = Some(now_us);
     }
 
-    /// Ends the wait for a free client, and returns whether an operation was waiting.
+    /// Records that a client is available again, adding any wait to `blocked_us`. Returns whether an operation was waiting for a client.
     pub(super) fn unblock(&mut self, now_us: u64) -> bool {
         let Some(since_us) = self.blocked_since_us.take() else { return false };
         self.blocked_us += now_us.saturating_sub(since_us);

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 /// An arrangement of the nodes. It is advice: any node can send to any other.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Topology {
-    /// The smallest square that holds all nodes, filled row by row.
+    /// The nodes are placed row by row in the smallest square grid that holds them all.
     Grid,
     /// One row.
     Line,

@@ -12,7 +12,7 @@ use playground_recording::{Ending, EndpointId, LogLine, Outcome, Recording};
 
 /// Maximum number of log lines. Each node has an equal share.
 const LOG_LINES_MAX: usize = 500_000;
-/// Maximum size of the logs, in bytes. Each node has an equal share.
+/// Maximum total size of the imported node logs, in bytes, divided equally among the nodes.
 const LOG_BYTES_MAX: usize = 32 << 20;
 
 pub(super) fn recording(folder: &Folder<'_>, overrides: &Overrides) -> Result<Recording, Error> {
@@ -120,7 +120,7 @@ fn add_journal(recording: &mut Recording, journal: Journal) -> Result<(), String
     Ok(())
 }
 
-/// Adds each node's standard error. Only the end of a long log is kept, because a crash would be there.
+/// Adds each node's standard error log to `recording`. Only the tail of a long log is kept, since that is where a crash is reported.
 fn add_logs(recording: &mut Recording, folder: &Folder<'_>) {
     let nodes: Vec<_> = recording.nodes().collect();
     let mut is_shortened = false;

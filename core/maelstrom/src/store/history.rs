@@ -24,7 +24,7 @@ pub(super) struct History {
     pub retired_us: BTreeMap<u32, u64>,
     /// Whether the times are made up.
     pub is_untimed: bool,
-    /// The number of operations that `results.edn` counts, but the history lacks.
+    /// The number of operations that are counted in Maelstrom's `results.edn`, but are missing from the history.
     pub missing_count: usize,
     /// Whether the history reaches the end of the test.
     pub is_complete: bool,
@@ -145,7 +145,8 @@ impl History {
         }
     }
 
-    /// Advances the clock to an event's time. Each event is made later than the last, because Maelstrom's checkers use their order.
+    /// Advances `end_us` to the event time `time_ns`, or by a fixed step if the event has no time.
+    /// Times are made strictly increasing to preserve the order of events, which Maelstrom's checkers rely on.
     fn advance_clock(&mut self, time_ns: &Value) -> Result<(), String> {
         let time_us = if *time_ns == Value::Nil {
             self.is_untimed = true;

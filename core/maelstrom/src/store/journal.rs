@@ -109,7 +109,7 @@ impl Journal {
         self.sends.iter_mut().map(|sent| &mut sent.stamp).chain(self.receipts.values_mut())
     }
 
-    /// Drops the events after the first missing event, since a message without a receipt may then have arrived after all.
+    /// Truncates the journal at the first gap in its event numbers. Otherwise a message whose receive event is missing would appear lost.
     fn cut_at_gap(&mut self) {
         let mut numbers: Vec<_> = self.stamps().map(|stamp| stamp.number).collect();
         numbers.sort_unstable();

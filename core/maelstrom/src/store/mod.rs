@@ -29,7 +29,7 @@ use std::fmt;
 /// A file that the user gave.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct File {
-    /// The file's path, with `/` between the parts.
+    /// The file's path, with `/` as the separator.
     pub path: String,
     /// The file's content.
     pub bytes: Vec<u8>,
@@ -148,7 +148,8 @@ pub fn is_archive(bytes: &[u8]) -> bool {
         .any(|(offset, signature)| bytes.get(*offset..).is_some_and(|rest| rest.starts_with(signature)))
 }
 
-/// Returns whether a file's content or name is that of a recording. The name counts so that a damaged recording gets the right error.
+/// Returns whether `file` looks like a recording, by its content or its extension.
+/// The extension is enough, so that a corrupt recording is reported as corrupt.
 fn is_recording(file: &File) -> bool {
     let has_name = [file::SUFFIX, ".recording", ".jsonl"].iter().any(|end| file.path.ends_with(end));
     !folder::is_lfs_pointer(file) && (has_name || file::is_recording(&file.bytes))

@@ -56,7 +56,7 @@ pub(super) fn lacks_poll_result(operation: &Operation) -> bool {
     matches!(&operation.outcome, Outcome::Ok(value) if &**value == r#"[["poll"]]"#)
 }
 
-/// Fills in the missing results of polls, and the assigned keys, from another copy of the history.
+/// Fills in missing poll results and the keys of `assign` operations from `copies`, which are the same operations from another source.
 pub(super) fn restore_polls(operations: &mut [Operation], copies: Vec<Operation>) {
     for (operation, copy) in operations.iter_mut().zip(copies) {
         if (operation.process, &operation.function) != (copy.process, &copy.function) {
@@ -82,7 +82,7 @@ pub(super) fn worker_count(history: &History) -> Option<usize> {
     (1..=NODES_MAX as u32).find(fits).map(|count| count as usize)
 }
 
-/// Marks the final operations, unless Maelstrom has already marked them.
+/// Infers which operations belong to the test's final phase and sets their `is_final`, unless Maelstrom has already flagged any.
 pub(super) fn mark_final(history: &mut History, workload: Workload, worker_count: usize) {
     use Workload::{Broadcast, GCounter, GSet, Kafka, PnCounter};
     let operations = &mut history.operations;

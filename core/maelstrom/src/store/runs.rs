@@ -11,7 +11,7 @@ const RUN_FILES: [&str; 5] = [HISTORY_EDN, TEST, RESULTS, LOG, HISTORY_TXT];
 /// One run of a store.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Run {
-    /// The path of the run's folder, or of its only file.
+    /// The path of the run's folder, or of the file if the run is a single file.
     pub path: String,
     /// The paths of the files to read, most important first.
     pub files: Vec<String>,

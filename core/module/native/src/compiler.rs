@@ -7,10 +7,10 @@ use std::pin::{Pin, pin};
 use std::task::{self, Poll, Waker};
 use wasmtime::{Config, Extern, Func, FuncType, Memory, Module, Store, Trap, Val};
 
-/// The stack for the host's calls.
+/// Stack space reserved for host functions, in addition to the WebAssembly stack.
 const HOST_STACK_BYTES: usize = 1 << 20;
 
-/// A module as machine code. Compiling a Go program takes some seconds.
+/// An engine that uses Wasmtime to compile a module to machine code. Compiling a Go program takes a few seconds.
 pub struct Compiler {
     module: Module,
     imports: Vec<Import>,

@@ -9,7 +9,7 @@ use wasmi::{
 
 const RECURSION_DEPTH_MAX: usize = 200_000;
 
-/// A module for wasmi, which starts at once but runs slowly.
+/// An engine that interprets a module with wasmi. It starts immediately, but runs more slowly than compiled code.
 pub struct Interpreter {
     module: Module,
     imports: Vec<Import>,
@@ -24,7 +24,7 @@ pub struct Instance {
 struct Context {
     host: Host,
     memory: Option<Memory>,
-    /// The last call, with its arguments.
+    /// The imported function that the instance called last, and its arguments, kept so that a suspended call can be retried.
     call: Option<(Import, Vec<u64>)>,
 }
 
@@ -79,7 +79,7 @@ fn function(store: &mut Store<Context>, ty: FuncType, import: Import) -> Extern 
     }))
 }
 
-/// Passes the last call to the host.
+/// Executes the instance's most recent import call on the host. Returns its result, or `None` if the instance must be suspended.
 fn answer(mut store: impl AsContextMut<Data = Context>) -> Option<Val> {
     let memory = store.as_context().data().memory.expect("a prepared module exports its memory");
     let (mut bytes, Context { host, call, .. }) = memory.data_and_store_mut(store.as_context_mut());

@@ -8,14 +8,14 @@ mod interpreter;
 pub use compiler::Compiler;
 pub use interpreter::Interpreter;
 
-/// The fastest engine of this build.
+/// The fastest WebAssembly engine available: Wasmtime, because the `wasmtime` feature is enabled.
 #[cfg(feature = "wasmtime")]
 pub type NativeEngine = Compiler;
-/// The fastest engine of this build.
+/// The fastest WebAssembly engine available: wasmi, because the `wasmtime` feature is disabled.
 #[cfg(not(feature = "wasmtime"))]
 pub type NativeEngine = Interpreter;
 
-/// The size of an instance's stack.
+/// Maximum stack size of a WebAssembly instance.
 const STACK_BYTES: usize = 16 << 20;
 
 fn invalid(error: impl std::fmt::Display) -> String {

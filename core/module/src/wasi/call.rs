@@ -2,7 +2,7 @@
 
 use crate::memory::Memory;
 
-/// The most buffers of a read or write, and the most subscriptions of a poll.
+/// Maximum number of buffers (iovecs) in one read or write, and of subscriptions in one `poll_oneoff`.
 const ITEMS_MAX: usize = 1_024;
 
 pub(super) type Answer<T = ()> = Result<T, Failure>;
@@ -10,7 +10,7 @@ pub(super) type Answer<T = ()> = Result<T, Failure>;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Failure {
     Errno(u16),
-    /// The process waits, or has stopped. The call is repeated if the process resumes.
+    /// The process must be suspended, because it is blocked or has terminated. The call is retried if the process resumes.
     Suspend,
 }
 
@@ -32,7 +32,7 @@ pub(super) const SPIPE: Failure = Failure::Errno(70);
 pub(super) struct Call<'a> {
     arguments: &'a [u64],
     memory: &'a mut dyn Memory,
-    /// The value that the call returns unless it fails. Only the hooks return anything but 0.
+    /// The call's return value on success. This is 0 for all WASI functions; only the metering hooks set another value.
     pub(super) result: i32,
     pub(super) moved_bytes: u64,
 }
@@ -42,12 +42,12 @@ impl<'a> Call<'a> {
         Self { arguments, memory, result: 0, moved_bytes: 0 }
     }
 
-    /// Returns the first arguments, each as an unsigned 32-bit number.
+    /// Returns the first `N` arguments, each interpreted as an unsigned 32-bit integer.
     pub(super) fn arguments<const N: usize>(&self) -> [usize; N] {
         std::array::from_fn(|index| self.arguments[index] as u32 as usize)
     }
 
-    /// Returns a 64-bit argument.
+    /// Returns the argument at `index` as a 64-bit integer.
     pub(super) fn long(&self, index: usize) -> u64 {
         self.arguments[index]
     }
@@ -68,7 +68,7 @@ impl<'a> Call<'a> {
         Ok(bytes)
     }
 
-    /// Reads an array of records, each of `N` 64-bit words.
+    /// Reads `count` records from the instance's memory at `address`. Each record consists of `N` little-endian 64-bit words.
     pub(super) fn read_records<const N: usize>(
         &mut self,
         address: usize,

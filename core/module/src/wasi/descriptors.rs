@@ -5,10 +5,10 @@ use super::disk::{Disk, Entry};
 use super::process::Process;
 use std::collections::BTreeMap;
 
-/// The descriptor of the only directory that is open from the start.
+/// The file descriptor of the root directory, which is the only preopened directory.
 const ROOT: usize = 3;
 const DESCRIPTORS_MAX: usize = 1_024;
-/// The flags of a descriptor.
+/// The bit in WASI's `fdflags` that makes writes append to the file.
 pub(super) const APPEND: usize = 1;
 pub(super) const NONBLOCK: usize = 4;
 const ALL_RIGHTS: u64 = (1 << 30) - 1;
@@ -51,7 +51,7 @@ impl Descriptors {
         Ok(number)
     }
 
-    /// Returns the inode of a regular file.
+    /// Returns the inode of the regular file that is open as descriptor `number`. Fails for a read-only descriptor if `must_be_writable`.
     pub(super) fn file(&mut self, number: usize, must_be_writable: bool) -> Answer<u64> {
         match self.get(number)?.target {
             Target::File { inode, is_writable } if is_writable || !must_be_writable => Ok(inode),
@@ -61,13 +61,13 @@ impl Descriptors {
     }
 }
 
-/// Returns WASI's number for the type of an entry. `None` stands for a pipe.
+/// Returns the WASI `filetype` code of a file or directory. Pass `None` for a pipe, whose type is reported as unknown.
 pub(super) fn file_type(entry: Option<Entry>) -> u64 {
     entry.map_or(0, |entry| if entry.is_directory { 3 } else { 4 })
 }
 
 impl Process {
-    /// Closes all files, and takes the disk for the node's next process.
+    /// Closes all descriptors and moves the file system out of this process, so that the node keeps its files across a restart.
     pub(crate) fn take_disk(&mut self) -> Disk {
         while let Some((_, descriptor)) = self.descriptors.0.pop_first() {
             self.close(&descriptor);
@@ -89,13 +89,14 @@ impl Process {
         }
     }
 
-    /// Returns the device, inode, type, links, size and three times of an entry. `None` stands for a pipe.
+    /// Returns the WASI `filestat` of a file or directory: device, inode, type, link count, size and three timestamps. Pass `None` for a pipe.
     pub(super) fn status(&self, entry: Option<Entry>) -> [u64; 8] {
         let inode = entry.map_or(0, |entry| entry.inode);
         [1, inode, file_type(entry), 1, self.disk.content(inode).len() as u64, 0, 0, 0]
     }
 
-    /// Answers a call that has nothing to do. A crash ends only the process, so every write is durable without a sync.
+    /// Implements calls such as `fd_sync` as no-ops that only validate the descriptor.
+    /// A simulated crash kills only the process, so every write is durable without a sync.
     pub(super) fn check_descriptor(&mut self, call: &mut Call<'_>) -> Answer {
         let [number] = call.arguments();
         self.descriptors.get(number).map(drop)

@@ -3,14 +3,14 @@
 use super::call::{Answer, EXIST, INVAL, ISDIR, NOENT, NOSPC, NOTDIR, NOTEMPTY};
 use std::collections::BTreeMap;
 
-/// The most bytes in all files.
+/// Maximum total size of a node's files, in bytes.
 const BYTES_MAX: u64 = 16 << 20;
-/// The most files and directories.
+/// Maximum number of files and directories on a node's disk.
 const ENTRIES_MAX: usize = 4_096;
 
 pub(crate) struct Disk {
     entries: BTreeMap<String, Entry>,
-    /// The contents by inode. A removed file stays here while it is open.
+    /// The files, keyed by inode. A deleted file stays in this map for as long as it is open.
     files: BTreeMap<u64, File>,
     last_inode: u64,
     bytes: u64,
@@ -41,7 +41,7 @@ impl Disk {
         self.entries.get(path).copied().ok_or(NOENT)
     }
 
-    /// Returns everything under a directory, with the paths relative to it.
+    /// Returns all files and directories below `directory`, recursively, with their paths relative to it.
     pub(super) fn under(&self, directory: &str) -> impl Iterator<Item = (&str, Entry)> + use<'_> {
         let prefix = format!("{directory}/");
         self.entries
@@ -99,7 +99,7 @@ impl Disk {
         Ok(())
     }
 
-    /// Returns a file's content. A directory's is empty.
+    /// Returns the content of the file `inode`, or an empty slice for a directory.
     pub(super) fn content(&self, inode: u64) -> &[u8] {
         self.files.get(&inode).map_or(&[], |file| &file.content)
     }
@@ -122,7 +122,7 @@ impl Disk {
         Ok(())
     }
 
-    /// Adds a reference to a file, which keeps the file's content until the reference is [released](Self::release).
+    /// Increments the reference count of the file `inode`, keeping its content alive until a matching [`Self::release`].
     pub(super) fn retain(&mut self, inode: u64) {
         self.file(inode).references += 1;
     }

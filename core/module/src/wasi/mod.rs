@@ -16,10 +16,10 @@ use crate::memory::Memory;
 use call::{Answer, Call, Failure, NOTSUP};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-/// The units of work that a call counts for, besides the bytes that it moves.
+/// The fixed cost of a host call, in work units. Each byte that the call copies costs one more unit.
 const CALL_WORK: u64 = 200;
 
-/// Answers the calls that one instance makes to its imports. Clones share the same process.
+/// Implements the imported functions (WASI and the metering hooks) for one WebAssembly instance. Clones share the same process state.
 #[derive(Clone)]
 pub struct Host(Arc<Mutex<Process>>);
 
@@ -32,7 +32,8 @@ impl Host {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Returns the result of a call, or `None` if the engine must suspend the instance. An `i32` argument may be sign-extended or zero-extended.
+    /// Executes the imported function `import`. Returns its result, or `None` if the engine must suspend the instance.
+    /// An `i32` in `arguments` may be either sign-extended or zero-extended.
     pub fn call(&self, import: Import, arguments: &[u64], memory: &mut dyn Memory) -> Option<i32> {
         let (mut process, mut call) = (self.process(), Call::new(arguments, memory));
         process.check_growth(&call);
@@ -49,16 +50,16 @@ impl Host {
 #[derive(Clone, Copy)]
 pub struct Import(&'static Definition);
 
-/// A name, a [signature](Import::signature) and an implementation.
+/// A host function's name, [signature](Import::signature) and implementation.
 type Definition = (&'static str, &'static str, fn(&mut Process, &mut Call<'_>) -> Answer);
 
 impl Import {
-    /// Returns the function of WASI with a name.
+    /// Looks up a WASI function by name.
     pub(crate) fn named(name: &str) -> Option<Self> {
         FUNCTIONS.iter().map(Self).find(|own| own.name() == name)
     }
 
-    /// Returns the functions that the metering calls.
+    /// Returns the host functions that an instrumented module calls to report its computation and memory growth.
     pub(crate) fn hooks() -> impl Iterator<Item = Self> {
         HOOKS.iter().map(Self)
     }
@@ -67,7 +68,7 @@ impl Import {
         self.0.0
     }
 
-    /// Returns the function's parameters, a colon and its results, with `i` for `i32` and `l` for `i64`.
+    /// Returns the function's type as `parameters:results`, with `i` for `i32` and `l` for `i64`. For example, `il:i` is `(i32, i64) -> i32`.
     pub(crate) fn signature(self) -> &'static str {
         self.0.1
     }

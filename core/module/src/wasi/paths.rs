@@ -6,7 +6,7 @@ use super::disk::Entry;
 use super::process::Process;
 
 const PATH_BYTES_MAX: usize = 1_024;
-/// The flags of `path_open`.
+/// The bit in the `oflags` of `path_open` that creates the file if it does not exist.
 const CREATE: usize = 1;
 const DIRECTORY: usize = 2;
 const EXCLUSIVE: usize = 4;
@@ -63,7 +63,7 @@ impl Process {
         self.disk.rename(&from, &to)
     }
 
-    /// Lists a directory in the order of inodes. WASI's cookie is the inode, so removing entries between calls skips no other entry.
+    /// Lists a directory, sorted by inode. The inode serves as the continuation cookie, so deleting files between calls skips no other file.
     pub(super) fn fd_readdir(&mut self, call: &mut Call<'_>) -> Answer {
         let ([number, address, length, _, result], cookie) = (call.arguments(), call.long(3));
         let directory = self.directory(number)?;
@@ -88,7 +88,7 @@ impl Process {
         }
     }
 
-    /// Reads a path that is relative to a descriptor, and makes it absolute.
+    /// Reads a path from the instance's memory, and resolves it against the descriptor `directory` into a normalised absolute path.
     fn resolve(&mut self, call: &mut Call<'_>, [directory, address, length]: [usize; 3]) -> Answer<String> {
         let mut path = self.directory(directory)?;
         if length.saturating_add(path.len()) > PATH_BYTES_MAX {

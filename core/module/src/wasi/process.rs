@@ -8,9 +8,9 @@ use playground_engine::internal::Stream;
 use playground_recording::text::excerpt;
 use std::collections::VecDeque;
 
-/// The units of work between two calls of the metering's hook.
+/// The number of work units that an instance may use before it must call the metering hook again.
 const WORK_SLICE: i32 = 1 << 16;
-/// The most work between two waits.
+/// Maximum number of work units that a process may use without blocking or reading input. A process that exceeds it is stopped.
 const BURST_WORK_MAX: u64 = 1 << 28;
 const PAGE_BYTES: u64 = 1 << 16;
 
@@ -22,26 +22,26 @@ pub(crate) struct Process {
     pub(crate) disk: Disk,
     /// What the process waits for, while it is suspended.
     pub(crate) wait: Wait,
-    /// Why the process has stopped, as a sentence without its subject.
+    /// Why the process has terminated, if it has. The text is worded to follow the node's name, as in `exited with status 1.`
     pub(crate) ending: Option<String>,
-    /// The units of work since the process was last resumed.
+    /// The computation done since the process was last resumed, in work units.
     pub(crate) work: u64,
-    /// The units of work since the process last waited or read input.
+    /// The computation done since the process last blocked or read input, in work units.
     burst_work: u64,
-    /// The time since which the process has been spinning while input waits.
+    /// When the process began to busy-wait despite having unread input, or `None` if it is not doing so.
     pub(super) ignores_input_since_us: Option<u64>,
     pub(super) arguments: Vec<String>,
     pub(super) random: Stream,
     pub(super) clock: Clock,
     pub(super) descriptors: Descriptors,
-    /// The unfinished lines of standard output and standard error.
+    /// The bytes written since the last newline to standard output (index 0) and standard error (index 1).
     pub(super) partial_lines: [Vec<u8>; 2],
-    /// The bytes of the last write, if it went to a file. A program that logs to a file gives no other reason for its exit.
+    /// The data of the most recent write if it went to a file, and otherwise empty. Used to explain the exit of a program that logs to a file.
     pub(super) last_file_write: Vec<u8>,
     memory_bytes_max: u64,
-    /// The size to which the memory was about to grow at the last host call.
+    /// The total memory size requested by a `memory.grow`, kept until the next host call checks whether the growth succeeded.
     requested_bytes: Option<u64>,
-    /// The size to which the engine has refused to grow the memory, although that size was within the limit.
+    /// The total memory size requested by a `memory.grow` that the engine refused, even though it was within `memory_bytes_max`.
     pub(crate) refused_bytes: Option<u64>,
 }
 
@@ -50,7 +50,7 @@ pub(crate) struct Printed {
     pub(crate) line: String,
 }
 
-/// The events that a process waits for. The first of them ends the wait.
+/// The events that a suspended process is waiting for. It wakes up as soon as any of them occurs.
 #[derive(Default, Clone, Copy)]
 pub(crate) struct Wait {
     pub(crate) until_us: Option<u64>,
@@ -85,7 +85,8 @@ impl Process {
         self.clock.advance_to(now_us);
     }
 
-    /// Notes that the process waits or reads input. Reading the clock does not count, since Go's garbage collector does that in any loop.
+    /// Resets the detection of endless loops, because the process has blocked or read input.
+    /// Reading the clock must not reset it, since Go's garbage collector reads the clock even during an endless loop.
     pub(super) fn end_burst(&mut self) {
         (self.burst_work, self.ignores_input_since_us) = (0, None);
         self.clock.on_progress();
@@ -112,13 +113,15 @@ impl Process {
         self.stop(predicate.into())
     }
 
-    /// The hook for work. Takes the metering's counter, which is negative, and returns its new value.
+    /// The metering hook that the instance calls when its work counter becomes negative.
+    /// Charges the work done, and gives the instance `WORK_SLICE` as the counter's new value.
     pub(super) fn on_work(&mut self, call: &mut Call<'_>) -> Answer {
         call.result = WORK_SLICE;
         self.add_work(WORK_SLICE.abs_diff(call.long(0) as i32).into())
     }
 
-    /// The hook before `memory.grow`. Takes and returns the number of pages by which the memory is about to grow.
+    /// The metering hook that runs before `memory.grow`. Stops the process if it would exceed its memory limit, and otherwise passes the
+    /// requested page count through unchanged.
     pub(super) fn on_grow(&mut self, call: &mut Call<'_>) -> Answer {
         let [pages] = call.arguments();
         call.result = pages as i32;

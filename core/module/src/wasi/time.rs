@@ -7,18 +7,19 @@ use super::call::{Answer, Call, INVAL};
 use super::process::{Process, Wait};
 use playground_engine::internal::Stream;
 
-/// The real-time clock when a test begins: 2025-01-01.
+/// The wall-clock time at which every test begins, 2025-01-01 UTC, in nanoseconds since the Unix epoch.
 const EPOCH_NS: u64 = 1_735_689_600_000_000_000;
 const REAL_TIME_CLOCK: u32 = 0;
-/// After this many readings of the clock without input, output or a wait, each reading takes a microsecond longer than the last.
+/// The number of clock reads without I/O or blocking after which a process is assumed to be busy-waiting.
+/// Each further read advances its clock by one microsecond more than the previous read did.
 const SPIN_READINGS: u64 = 200;
-/// The maximum time that one reading of the clock takes, and the maximum lead of a process's clock over the cluster's.
+/// The most that one clock read advances a process's clock. A process that gets this far ahead of the cluster's clock is suspended.
 const LEAD_MAX_US: u64 = 1_000;
-/// How long a process may spin while input waits. Go looks for input only when no goroutine can run. This ends the test before a
-/// request times out, which would be blamed on the algorithm.
+/// How long a process may busy-wait with unread input before it is stopped. Go polls for input only when no goroutine can run.
+/// The limit ends the test before a request times out, since a timeout would be blamed on the algorithm.
 const SPIN_MAX_US: u64 = 4_000_000;
 
-/// The kinds of subscription in `poll_oneoff`. WASI's third kind waits until a descriptor is writable.
+/// The WASI `eventtype` of a `poll_oneoff` subscription that waits for a timeout. Types 1 and 2 wait for a readable or writable descriptor.
 const CLOCK: u8 = 0;
 const READ: u8 = 1;
 const IS_ABSOLUTE: u64 = 1;
@@ -26,10 +27,10 @@ const IS_ABSOLUTE: u64 = 1;
 pub(super) struct Clock {
     now_us: u64,
     cluster_us: u64,
-    /// The nanoseconds that are added to each reading. Programs make ids and seeds from the clock, so this value differs between processes.
+    /// An offset added to every clock reading, in nanoseconds. It differs between processes, because programs derive ids and seeds from the clock.
     fraction_ns: u64,
     idle_readings: u64,
-    /// When the poll that is suspended began.
+    /// The start time of the `poll_oneoff` call in which the process is blocked, if any.
     poll_start_us: Option<u64>,
 }
 
@@ -48,7 +49,7 @@ impl Clock {
         (self.now_us, self.cluster_us) = (self.now_us.max(cluster_us), cluster_us);
     }
 
-    /// Notes that the process is not spinning.
+    /// Resets the count of consecutive clock reads, which is used to detect busy-waiting.
     pub(super) fn on_progress(&mut self) {
         self.idle_readings = 0;
     }
@@ -59,7 +60,8 @@ impl Clock {
 }
 
 impl Process {
-    /// Lets time pass for a call that a process may repeat until something happens.
+    /// Advances the process's clock during a call that may be part of a busy-wait loop, such as a clock read.
+    /// Suspends the process if it is too far ahead of the cluster's clock, and stops it if it has ignored its input for too long.
     pub(super) fn tick(&mut self) -> Answer {
         let Clock { now_us, cluster_us, idle_readings, .. } = self.clock;
         if now_us >= cluster_us + LEAD_MAX_US {

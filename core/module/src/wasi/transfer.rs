@@ -7,7 +7,7 @@ use super::process::{Printed, Process, Wait};
 /// The maximum number of bytes that one call writes. The program must write the rest with another call.
 const WRITE_BYTES_MAX: usize = 1 << 20;
 const LINE_BYTES_MAX: usize = 16 << 20;
-/// The units of work that a printed line counts for. This bounds the lines that wait for the harness.
+/// The cost of printing one line, in work units. This bounds the number of lines that can queue up for the harness.
 const LINE_WORK: u64 = 1_000;
 
 impl Process {
@@ -52,7 +52,7 @@ impl Process {
         call.write_size(result, bytes.len())
     }
 
-    /// Ends the last line of standard error, which may be the reason why the process has stopped.
+    /// Flushes an unterminated last line of standard error, since it may explain why the process stopped.
     pub(crate) fn flush_errors(&mut self) {
         if !self.partial_lines[1].is_empty() {
             self.end_line(true);
@@ -99,7 +99,7 @@ impl Process {
     }
 }
 
-/// Returns the address and the length of each buffer of a read or write.
+/// Reads the iovec array of a read or write call, and returns each buffer's address and length.
 fn buffers(call: &mut Call<'_>) -> Answer<impl Iterator<Item = (usize, usize)> + use<>> {
     let [_, address, count] = call.arguments();
     Ok(call
@@ -116,7 +116,7 @@ fn gather(call: &mut Call<'_>) -> Answer<Vec<u8>> {
     Ok(bytes)
 }
 
-/// Fills the buffers, and returns how many bytes they have taken.
+/// Copies as much of `bytes` as fits into the call's buffers (iovecs), and returns the number of bytes copied.
 fn scatter(call: &mut Call<'_>, bytes: &[u8]) -> Answer<usize> {
     let mut count = 0;
     for (address, length) in buffers(call)? {

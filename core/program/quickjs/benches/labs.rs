@@ -12,7 +12,7 @@ use playground_service::lab::{StageResult, Tester};
 use std::sync::Mutex;
 
 const LABS: &str = "echo,unique-ids,exactly-once,broadcast,counter,register,paxos,raft";
-/// The distance between two tested seeds. The runs of a stage use consecutive seeds.
+/// The spacing between the base seeds that are tested. It is large because the runs of a lab stage use consecutive seeds.
 const SEED_STEP: u64 = 48_150;
 
 fn main() {
@@ -66,7 +66,8 @@ fn report_marks(name: &str, lab: &Lab, seeds: u64) {
     );
 }
 
-/// Tests each source under each seed, on all cores, and returns the results. The first seed is the seed that students get.
+/// Tests each of `sources` against `lab` with `seeds` different seeds, in parallel. The result is indexed as `[source][seed][stage]`.
+/// The first seed is the one used to test students' programs.
 fn test_all(lab: &Lab, sources: &[String], seeds: u64) -> Vec<Vec<Vec<StageResult>>> {
     let mut results = vec![vec![vec![]; seeds as usize]; sources.len()];
     let tests = sources

@@ -81,13 +81,13 @@ fn pass_raft() {
     assert_eq!(test(RAFT), Verdict::Passed);
 }
 
-/// Returns the files of the Raft lab's solutions: the reference, a solution with `node.call`, and any file that `SOLUTION` names.
+/// Returns the file names of the Raft solutions to benchmark: the reference, one that uses `node.call`, and `$SOLUTION` if it is set.
 fn raft_solutions() -> Vec<String> {
     let own = ["solution.js", "other-calls-doubling-backup.js"].map(String::from);
     own.into_iter().chain(std::env::var("SOLUTION")).collect()
 }
 
-/// Measures a test of the solution in `file` against all stages of the Raft lab.
+/// Benchmarks testing the solution in `file` against all stages of the Raft lab.
 #[divan::bench(args = raft_solutions(), sample_count = 1)]
 fn raft_lab(bencher: Bencher, file: &str) {
     let catalogue = playground_quickjs::catalogue(&[]);
@@ -103,7 +103,7 @@ fn raft_lab(bencher: Bencher, file: &str) {
     });
 }
 
-/// Measures the first 64 random runs of a search, starting with no cached call of the interpreter.
+/// Benchmarks the first 64 random runs of a search, starting with an empty cache of interpreter results.
 #[divan::bench(args = PROGRAM_NAMES.iter().map(|(slug, _)| *slug), sample_count = 1)]
 fn random_runs(bencher: Bencher, slug: &str) {
     const RUNS: u32 = 64;

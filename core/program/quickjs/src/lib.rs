@@ -45,15 +45,16 @@ pub fn catalogue(protocols: &'static [Entry]) -> Catalogue {
     Catalogue::new(protocols, &PROGRAMS)
 }
 
-/// Lets the released lookups of `playground-core`, which take no catalogue, find programs too.
+/// Registers a global lookup, so that the functions of `playground-core` that take no `Catalogue` can also find JavaScript programs.
 pub fn install() {
     _ = RELEASED_FIND_PROGRAM.set(&|slug| catalogue(&[]).find(slug));
 }
 
-/// The [`Interpreter`](playground_program::interpreter::Interpreter).
+/// Passes `input` to the JavaScript runtime in this thread's QuickJS instance, and returns its output.
+/// This is the native [`Interpreter`](playground_program::interpreter::Interpreter).
 ///
 /// # Errors
-/// The call throws, or exceeds a limit, or the machine has too little memory.
+/// Fails if the program throws or exceeds a limit, or if the machine runs out of memory.
 pub fn call(input: &str) -> Result<String, CallError> {
     thread_local!(static INSTANCE: Cell<Option<QuickJs>> = const { Cell::new(None) });
     // An error drops the instance, because its garbage would count towards the next call's memory.
@@ -97,7 +98,8 @@ fn evaluate_runtime(ctx: &Ctx<'_>) -> rquickjs::Result<Persistent<Function<'stat
     Ok(Persistent::save(ctx, entry_point))
 }
 
-/// Attributes an exception to the program, or to the host if memory ran out and the machine cannot supply `MEMORY_BYTES_MAX`.
+/// Classifies `exception` as a host failure if it is “out of memory” and the machine cannot allocate `MEMORY_BYTES_MAX`.
+/// Any other exception is the program's own error.
 fn blame(exception: Exception) -> CallError {
     let has_memory = || black_box(&mut Vec::<u8>::new()).try_reserve(MEMORY_BYTES_MAX).is_ok();
     if exception.message == OUT_OF_MEMORY && !has_memory() {

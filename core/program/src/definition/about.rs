@@ -7,7 +7,7 @@ use playground_engine::param::ParamSpec;
 use playground_engine::protocol::Source;
 use playground_engine::scenario::Scenario;
 
-/// Maximum length of each of the lists of sources, simplifications and keywords.
+/// Maximum number of items in each of a program's lists of cited sources, simplifications and keywords.
 const TEXTS_MAX: usize = 32;
 
 /// The texts that a built-in protocol declares under the same names.
@@ -21,7 +21,7 @@ pub(crate) struct About {
     pub(crate) keywords: &'static [&'static str],
     /// Names under `always` and `sometimes`, each with its sentence.
     pub(crate) properties: Vec<(String, &'static str)>,
-    /// Names that conditions can use, each with the condition that it stands for.
+    /// The program's aliases for use in the condition language, as `(name, condition)` pairs.
     pub(crate) conditions: Vec<(String, &'static str)>,
 }
 
@@ -88,7 +88,7 @@ fn source(own: &Reader<'_>) -> Result<Source, String> {
     Ok(Source { title: own.field("title").prose_or(url)?, url })
 }
 
-/// Reads a scenario: a run text, or an object that contains a run text.
+/// Parses a scenario, given either as a run-language string or as an object with such a string in its `run` field.
 pub(crate) fn scenario(
     id: &'static str,
     own: &Reader<'static>,
@@ -111,7 +111,7 @@ pub(crate) fn scenario(
     })
 }
 
-/// Returns the JSON of `questions`, if it is given. In each text, line breaks and their indentation become single spaces.
+/// Serialises the program's `questions` list as JSON, collapsing whitespace in its string fields. Returns `None` if the key is absent.
 pub(crate) fn questions(all: &Reader<'_>) -> Result<Option<String>, String> {
     const QUESTIONS_MAX: usize = 32;
     let questions = all.list(QUESTIONS_MAX, |own| {

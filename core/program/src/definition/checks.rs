@@ -4,28 +4,28 @@ use crate::error::one_line;
 use crate::reader::Reader;
 use playground_engine::view::AnomalyKind;
 
-/// The id of the property that no handler or property throws or exceeds a limit.
+/// Id of the built-in property that fails when one of the program's handlers or properties throws or exceeds a limit.
 pub const NO_ERRORS: &str = "no-errors";
-/// The id of the assumption that the checker of replies does not give up.
+/// Id of the built-in assumption that the client history is small enough for its replies to be checked.
 pub const SMALL_HISTORY: &str = "small-history";
-/// The text of the assumption that `fifo` adds.
+/// Description of the assumption that is added when a program sets the `fifo` key.
 pub(crate) const FIFO_LINKS: &str = "each link delivers in order";
 pub(crate) const VALID_REPLIES: &str = "valid-replies";
 pub(crate) const LIVENESS: &str = "liveness";
 pub(crate) const LATENCY: &str = "latency";
 pub(crate) const BUILT_IN_IDS: [&str; 4] = [NO_ERRORS, VALID_REPLIES, LIVENESS, LATENCY];
-/// Maximum number of properties of each kind.
+/// Maximum number of properties of each kind, such as `always`, that a program may declare. Also limits its assumptions.
 pub(crate) const PROPERTIES_MAX: usize = 12;
-/// The faults that an assumption can exclude with `never`.
+/// The fault names allowed in an assumption's `never` list, which states the faults that are assumed not to occur.
 pub(crate) const FAULTS: [&str; 7] =
     ["crash", "loss", "duplication", "clock", "drift", "loss from a running node", "early timer"];
 
-/// An entry of `assumes`.
+/// An assumption that a program declares under its `assumes` key.
 pub(crate) struct Assumed {
     pub(crate) text: &'static str,
-    /// The ids of the properties that depend on the assumption; empty for all.
+    /// The ids of the properties that depend on this assumption. An empty list means that all properties do.
     pub(crate) properties: &'static [&'static str],
-    /// The excluded faults, as indices into [`FAULTS`].
+    /// The faults that are assumed never to occur, as indices into [`FAULTS`].
     pub(crate) never: Vec<usize>,
     pub(crate) has_function: bool,
 }
@@ -42,7 +42,7 @@ impl Assumed {
     }
 }
 
-/// An entry of `anomalies`.
+/// An anomaly detector that a program declares under its `anomalies` key.
 pub(crate) struct Detected {
     pub(crate) kind: AnomalyKind,
     pub(crate) note: &'static str,
@@ -59,7 +59,7 @@ impl Detected {
     }
 }
 
-/// Returns the id of the property with this name.
+/// Converts a property's name to its kebab-case id: `One leader` becomes `one-leader`.
 pub(crate) fn id_of(name: &str) -> String {
     let words = name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
     Vec::from_iter(words).join("-").to_lowercase()

@@ -11,10 +11,10 @@ use playground_transactions::Model;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
-/// Maximum number of fields of a request.
+/// Maximum number of fields in a client request that a program declares.
 const ARGUMENTS_MAX: usize = 4;
 
-/// The keys of the default export.
+/// A reader for the object that a program exports by default, which tracks the keys that have not been read yet.
 pub(super) struct Keys<'a> {
     pub(super) unread: Map<String, Value>,
     pub(super) known: Vec<&'static str>,
@@ -32,7 +32,7 @@ impl Keys<'_> {
         value.map_err(|_| self.error(key, &format!("“{key}” needs {wanted}")))
     }
 
-    /// Reads the value of a key. The result is leaked.
+    /// Removes `key`, and parses its value (`null` if absent) with `read`. The JSON is leaked, so that the result can borrow it for `'static`.
     pub(super) fn read<T>(
         &mut self,
         key: &'static str,
@@ -113,7 +113,7 @@ impl Keys<'_> {
     }
 }
 
-/// Returns the number of the first line that begins with `key`, or else of the first line that contains `key`.
+/// Returns the 1-based number of the line that declares `key`, as `key:` or `key(`. A declaration at the start of a line is preferred.
 pub(crate) fn line_of_key(source: &str, key: &str) -> Option<u32> {
     let source = spec::split(source).0;
     let declares =

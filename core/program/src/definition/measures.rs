@@ -3,7 +3,7 @@
 use crate::reader::Reader;
 use playground_engine::measure::{Measure, Milli, Theory, Unit};
 
-/// The measure that every program has.
+/// The built-in measure that counts sent messages. It is added to every program's measures.
 const MESSAGES: Measure = Measure {
     id: "messages",
     title: "Messages",
@@ -13,11 +13,11 @@ const MESSAGES: Measure = Measure {
     theory: None,
 };
 
-/// The measures of a program.
+/// The metrics that are reported for a program's runs, such as the number of messages.
 pub(crate) struct Measures {
-    /// The program's own measures, whose values are computed later, and then [`MESSAGES`].
+    /// The measures that the program declares, followed by [`MESSAGES`]. The values of the declared ones are computed separately, in JavaScript.
     pub(crate) all: &'static [Measure],
-    /// The ids of the measures whose theory allows for links that lose messages.
+    /// The ids of the measures that set `allowsLoss`, meaning that their theoretical value also applies when links lose messages.
     pub(crate) allowing_loss: Vec<&'static str>,
 }
 

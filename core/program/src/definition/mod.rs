@@ -24,17 +24,17 @@ use playground_engine::scenario::Scenario;
 use playground_engine::script::did_you_mean;
 use show::{FigureKind, Show};
 
-/// The role of each node of a program without roles.
+/// The role given to every node if the program declares no roles.
 pub(crate) const PLAIN_ROLE: &str = "running";
 pub(crate) const SERVICE_ROLE: &str = "service";
-/// Maximum number of nodes with one prefix.
+/// Maximum number of nodes in one group, which is the nodes that share a name prefix, such as `n1`, `n2` and `n3`.
 pub(crate) const NODES_MAX: u64 = 32;
 /// The largest value of a numeric parameter.
 pub(crate) const PARAM_MAX: u64 = 1_000_000;
-/// Maximum number of fields, of timers, of parameters, of roles and of scenarios.
+/// Maximum number of state fields that a program may declare. The same limit applies to its timers, parameters, roles and scenarios.
 const NAMES_MAX: usize = 32;
 const NAME_CHARS_MAX: usize = 40;
-/// Maximum number of steps that a program's own figure can see.
+/// Maximum value of `show.steps`, the number of recent steps passed to a program's `figure` function.
 const FIGURE_STEPS_MAX: u64 = 400;
 const SHOW_NEEDS: &str = "the names of fields under headline, log or commit; fields, logs or timeline under figure; ring, line or hub under arrangement; functions under label and topology; and a number under steps";
 
@@ -45,11 +45,11 @@ type Entries<T> = Vec<(String, T)>;
 pub(crate) struct Definition {
     pub(crate) title: String,
     pub(crate) nodes: Entries<u64>,
-    /// The numbers of the last group's nodes, if they are not 1, 2, 3 and so on.
+    /// Custom numbers for the node names of the last group in `nodes`: `[4, 9]` gives `n4` and `n9`. If empty, nodes are numbered from 1.
     pub(crate) numbers: Vec<u64>,
     /// The name prefix of the nodes that receive requests; `None` if all nodes do.
     pub(crate) clients: Option<String>,
-    /// The parameter `n`, followed by the program's own parameters.
+    /// The parameter `n` (the size of the last group of nodes), followed by the parameters that the program declares.
     pub(crate) params: &'static [ParamSpec],
     pub(crate) twins: &'static [Twin],
     /// The initial value of each field, as JSON.
@@ -62,13 +62,14 @@ pub(crate) struct Definition {
     pub(crate) always: Entries<u32>,
     pub(crate) sometimes: Entries<u32>,
     pub(crate) eventually: Entries<u32>,
-    /// The properties and assumptions that apply only with some values of parameters.
+    /// The names of conditional properties and assumptions, each with the parameter values for which it applies.
     only: Vec<(&'static str, params::Requirement)>,
-    /// Whether the program's properties see times.
+    /// Whether the program sets `timed`, which gives its properties access to the current time, clock errors and the times of requests.
     pub(crate) is_timed: bool,
-    /// Whether the program's properties see the calls of a built-in workload.
+    /// Whether the program sets `calls`, which gives its properties access to the client requests and replies of a built-in workload.
     pub(crate) sees_calls: bool,
-    /// The fields that the specs declare; `None` without specs. The specs' properties see no other fields.
+    /// The state fields that a lab's specs (its requirements) declare, with their initial values; `None` if there are no specs.
+    /// The specs' properties can read only these fields.
     pub(crate) spec_state: Option<Entries<String>>,
     pub(crate) workload: Option<Workload>,
     pub(crate) services: Vec<Service>,
@@ -81,7 +82,7 @@ pub(crate) struct Definition {
     pub(crate) show: Show,
     pub(crate) scenarios: Vec<Scenario>,
     pub(crate) about: About,
-    /// Whether the program's links keep order, at least under some parameters.
+    /// Whether the program's network links deliver in FIFO order, for at least some parameter values.
     pub(crate) has_fifo: bool,
     pub(crate) assumes: Vec<Assumed>,
     pub(crate) measures: measures::Measures,
@@ -165,12 +166,12 @@ impl Definition {
         names(&self.state).iter().position(|own| *own == name)
     }
 
-    /// Returns the field that is drawn inside a node: by default the first field other than `role`.
+    /// Returns the name of the state field whose value is drawn inside a node: `show.headline`, or else the first field other than `role`.
     pub(crate) fn headline(&self) -> Option<&String> {
         self.show.headline.as_ref().or(self.state.iter().map(|(name, _)| name).find(|name| *name != "role"))
     }
 
-    /// Returns the name of the headline field, if `node` shows a headline.
+    /// Returns the name of the state field whose value is drawn inside `node`, or `None` if that node shows no field.
     pub(crate) fn headline_at(&self, node: &str) -> Option<&String> {
         let prefix = node.trim_end_matches(char::is_numeric);
         self.headline().filter(|_| self.show.headline_of.as_deref().is_none_or(|own| own == prefix))
@@ -307,7 +308,7 @@ pub(crate) fn names<T>(entries: &Entries<T>) -> Vec<&str> {
     entries.iter().map(|(name, _)| name.as_str()).collect()
 }
 
-/// Returns a program's nodes. The last group has `last_count` nodes.
+/// Returns the nodes that `definition` declares, using `last_count` as the size of its last group of nodes.
 pub(crate) fn members(definition: &Definition, last_count: u64) -> Vec<Member> {
     let mut members = vec![];
     for (index, (prefix, count)) in definition.nodes.iter().enumerate() {

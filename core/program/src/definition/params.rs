@@ -8,10 +8,11 @@ use playground_engine::protocol::Twin;
 use serde_json::Value as Json;
 
 const WORDS_MAX: usize = 1_000;
-/// Maximum number in a node's name.
+/// The largest numeric suffix allowed in a node's name, as in `n999`.
 const NUMBER_MAX: u64 = 999;
 
-/// Returns `n`, the number of nodes with the last prefix, and then the program's own parameters; and the twins.
+/// Parses a program's `params` key, and returns its parameters and its faulty variants.
+/// The first parameter is always `n`, the size of the last group in `nodes`.
 pub(crate) fn read(
     all: &Reader<'static>,
     nodes: &[(String, u64)],
@@ -42,7 +43,7 @@ pub(crate) fn read(
     Ok((specs, twins.leak()))
 }
 
-/// Reads `numbers`, which may be missing.
+/// Parses the optional `numbers` key, which gives each node of the last group a distinct numeric suffix for its name.
 pub(crate) fn numbers(all: &Reader<'_>, nodes: &[(String, u64)]) -> Result<Vec<u64>, String> {
     let numbers = all.list(NODES_MAX as usize, |own| own.number(0, NUMBER_MAX, None))?;
     let (prefix, count) = nodes.last().expect("the nodes have been checked");
@@ -52,7 +53,7 @@ pub(crate) fn numbers(all: &Reader<'_>, nodes: &[(String, u64)]) -> Result<Vec<u
     Ok(numbers)
 }
 
-/// Reads an object with values of parameters, which may be missing.
+/// Parses an optional object that maps parameter ids to values, and validates it against `specs`.
 pub(crate) fn values(
     all: &Reader<'_>,
     specs: &'static [ParamSpec],
@@ -64,7 +65,7 @@ pub(crate) fn values(
     Ok(values)
 }
 
-/// An entry of `only`: some parameters, each with the values that it may have.
+/// A condition from a program's `only` key: the values that each listed parameter must have for a property or assumption to apply.
 pub(crate) struct Requirement(Vec<(&'static str, Vec<u64>)>);
 
 impl Requirement {
@@ -81,7 +82,7 @@ impl Requirement {
     }
 }
 
-/// Returns the parameters that are keys of an object. Any other key is an error.
+/// Returns the parameters in `specs` whose ids are keys of the object `all`. Fails if the object has any other key.
 fn named(all: &Reader<'_>, specs: &'static [ParamSpec]) -> Result<Vec<&'static ParamSpec>, String> {
     all.allow(&Vec::from_iter(specs.iter().map(|spec| spec.id)))?;
     Ok(specs.iter().filter(|spec| all.json.get(spec.id).is_some()).collect())
@@ -124,7 +125,7 @@ fn kind(own: &Reader<'static>) -> Result<ParamKind, String> {
     }
 }
 
-/// Reads the bounds of a number, which may narrow `min` and `max`.
+/// Parses a numeric parameter's optional `min` and `max` fields. Their range must lie within `min..=max`, and include `default`.
 fn number(own: &Reader<'_>, default: u64, min: u64, max: u64) -> Result<ParamKind, String> {
     let min = own.field("min").number(min, default, Some(min))?;
     let max = own.field("max").number(default, max, Some(max))?;

@@ -7,14 +7,14 @@ use serde::Deserialize;
 #[serde(deny_unknown_fields)]
 pub(crate) struct Show {
     pub(crate) headline: Option<String>,
-    /// The prefix of the nodes that show the headline; by default all do.
+    /// The name prefix of the nodes that are drawn with the value of the `headline` state field inside them. `None` means all nodes.
     #[serde(rename = "headlineOf")]
     pub(crate) headline_of: Option<String>,
     pub(crate) log: Option<String>,
     pub(crate) commit: Option<String>,
     #[serde(default)]
     pub(crate) figure: FigureKind,
-    /// How many of the last steps the program's own figure sees.
+    /// The number of recent steps that are passed to the program's `figure` function.
     #[serde(default)]
     pub(crate) steps: u64,
     pub(crate) arrangement: Option<ArrangementKind>,
@@ -24,7 +24,7 @@ pub(crate) struct Show {
     pub(crate) topology: Option<bool>,
 }
 
-/// The values of `show.figure`.
+/// The built-in figures that a program can select with `show.figure`.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub(crate) enum FigureKind {
@@ -35,7 +35,7 @@ pub(crate) enum FigureKind {
 }
 
 impl FigureKind {
-    /// Returns how many of the last steps this kind of figure shows.
+    /// Returns the number of recent steps needed to draw this kind of figure.
     pub(crate) const fn steps(self) -> u64 {
         match self {
             Self::Fields => 1,
@@ -45,7 +45,7 @@ impl FigureKind {
     }
 }
 
-/// The values of `show.arrangement`.
+/// The node layouts that a program can select with `show.arrangement`.
 #[derive(Debug, Clone, Copy, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub(crate) enum ArrangementKind {

@@ -9,7 +9,7 @@ use playground_engine::toolkit::timeline::Timeline;
 use playground_engine::view::figure::grid::{GridCell, Look};
 use playground_engine::view::figure::intervals::{Band, Bar, BarKind, Intervals, Mark, Row};
 
-/// Maximum time in a figure, in milliseconds.
+/// The largest timestamp that a program may use in a figure, in milliseconds.
 const TIME_MS_MAX: f64 = 1e12;
 
 pub(super) fn read(
@@ -80,7 +80,7 @@ fn optional_time(own: &Reader<'_>) -> Result<Option<Time>, String> {
     own.is_given().then(|| time(own)).transpose()
 }
 
-/// Reads milliseconds. A time before the start of the run is moved to the start.
+/// Parses a number of milliseconds as a `Time`. Negative values are clamped to zero.
 fn time(own: &Reader<'_>) -> Result<Time, String> {
     let ms = own.json.as_f64().filter(|ms| *ms <= TIME_MS_MAX);
     Ok(Time((ms.ok_or_else(|| own.needs("a time in milliseconds"))? * 1e3).round() as u64))

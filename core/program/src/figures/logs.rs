@@ -35,7 +35,7 @@ pub(super) fn draw(protocol: &Interpreted, past: &Past<'_, Interpreted>, nodes: 
     Figure::new("The log of each node", FigureBody::Grid(grid))
 }
 
-/// Returns an entry's cell. An entry with a term is drawn as its term, as in the Raft paper.
+/// Returns the grid cell for a log entry, filled if it is committed. An entry with a `term` field shows only its term, as in the Raft paper.
 fn cell(entry: &Json, is_committed: bool) -> GridCell {
     let label = entry.get("term").map_or_else(|| text(entry), |term| format!("term {}", text(term)));
     GridCell::new(if is_committed { Look::Solid } else { Look::Outline }, label)

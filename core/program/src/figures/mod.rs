@@ -20,14 +20,15 @@ use playground_engine::view::figure::forest::Forest;
 use playground_engine::view::figure::{Figure, FigureBody};
 use serde_json::Value as Json;
 
-/// Maximum number of nodes in a figure.
+/// Maximum number of nodes shown in a built-in figure. Further nodes are omitted.
 const NODES_MAX: usize = 9;
 /// Maximum length of a drawn value, in characters. The inspector shows longer values in full.
 const VALUE_CHARS_MAX: usize = 40;
 
 type NodeState = Cell<State, Option<State>>;
 
-/// Returns a program's figure, or a figure that reports an error in its drawing code. `None` without a `figure` and without fields.
+/// Draws the program's custom or built-in figure, or an error figure if its drawing code fails.
+/// Returns `None` if the program has neither a `figure` function nor state fields.
 pub(crate) fn draw(protocol: &Interpreted, past: &Past<'_, Interpreted>) -> Option<Figure> {
     let definition = protocol.program.definition;
     if let Err(error) = topology::check(protocol, past) {
@@ -71,7 +72,7 @@ pub(crate) fn field(protocol: &Interpreted, node: &NodeState, name: &str) -> Opt
     Some(crate::data::parse(json).unwrap_or_else(|| json.into()))
 }
 
-/// Returns a node's role, or why the node takes no steps. The text may be empty.
+/// Returns a node's status text: `crashed`, or a comma-separated list of whichever apply of `error`, `paused` and its role. May be empty.
 fn status(protocol: &Interpreted, past: &Past<'_, Interpreted>, id: NodeId) -> String {
     let Some(state) = past.nodes.state(id) else { return "crashed".into() };
     let role = protocol.program.definition.role(&Vec::from_iter(state.fields.lines())).ok().flatten();

@@ -13,11 +13,11 @@ use playground_engine::view::figure::ring::{POSITIONS, Ring};
 use playground_engine::view::figure::stamped::{Arrival, Stamped, StampedEvent, StampedMessage};
 use playground_engine::view::figure::{Figure, FigureBody};
 
-/// Maximum number of rows, columns, and entries of a legend.
+/// Maximum number of rows in a program's custom figure. The same limit applies to similar lists, such as columns and legend items.
 pub(super) const ROWS_MAX: usize = 32;
-/// Maximum number of trees, and children of one node.
+/// Maximum number of trees in a custom figure, and of children of each tree node.
 const BRANCHES_MAX: usize = 12;
-/// Maximum number of arcs, items, events and messages.
+/// Maximum length of each list of drawn elements in a custom figure, such as its arcs, edges, events or messages.
 pub(super) const PARTS_MAX: usize = 400;
 
 pub(super) fn draw(protocol: &Interpreted, past: &Past<'_, Interpreted>) -> Result<Figure, String> {
@@ -86,7 +86,7 @@ fn grid(own: &Reader<'_>, legend: Vec<GridCell>) -> Result<Grid, String> {
     Ok(grid)
 }
 
-/// Reads a fraction of a circle as one of its [`POSITIONS`].
+/// Parses a position on a ring, given as a fraction in `0.0..1.0`, and scales it to an integer below [`POSITIONS`].
 pub(super) fn position(own: &Reader<'_>) -> Result<u32, String> {
     match own.json.as_f64() {
         Some(at @ 0.0..1.0) => Ok((at * f64::from(POSITIONS)) as u32),

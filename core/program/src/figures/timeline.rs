@@ -7,7 +7,7 @@ use playground_engine::protocol::Past;
 use playground_engine::view::figure::intervals::{Bar, BarKind, Intervals, Row};
 use playground_engine::view::figure::{Figure, FigureBody};
 
-/// The axis ends at a multiple of this duration, so that it does not move at every step.
+/// The end of the time axis is rounded up to a multiple of this duration, so that the axis does not change at every step.
 const AXIS_STEP_US: u64 = 200_000;
 
 pub(super) fn draw(protocol: &Interpreted, past: &Past<'_, Interpreted>, nodes: &[NodeId]) -> Figure {

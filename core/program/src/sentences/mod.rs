@@ -7,26 +7,26 @@ use crate::lexer;
 use crate::lexer::Token::{self, Group, Sign, Text, Word};
 use playground_engine::internal::ProgramWords;
 
-/// Stands for a part of a text that is computed.
+/// Placeholder for a part of a string that is known only at run time.
 const COMPUTED: &str = "…";
-/// Maximum number of texts that are kept for one expression.
+/// Maximum number of possible string values kept for one expression.
 const ALTERNATIVES_MAX: usize = 16;
-/// Maximum number of sentences of a program, and of variables that hold parts of sentences.
+/// Maximum number of sentence templates extracted from a program's source. Also limits the variables tracked as possible parts of them.
 const SENTENCES_MAX: usize = 256;
 
 #[derive(Default)]
 struct Scan<'s> {
     sentences: Vec<String>,
-    /// The texts of several words that are passed to other functions, returned or assigned.
+    /// Strings that look like parts of sentences, found in assignments, return values and the arguments of other functions.
     other_texts: Vec<String>,
-    /// The variables seen so far that may hold part of a sentence, each with its possible texts.
+    /// The variables seen so far that may hold part of a sentence, each with its possible string values.
     variables: Vec<(&'s str, Vec<String>)>,
     words: Vec<String>,
     compared: Vec<String>,
     identifiers: Vec<String>,
 }
 
-/// Returns the sentences, words and identifiers in `source`. The lists are leaked.
+/// Scans JavaScript `source` for the sentence templates, words and identifiers that conditions may refer to. The lists are leaked.
 pub(crate) fn words_of(mut source: &str) -> ProgramWords {
     let mut scan = Scan::default();
     scan.visit(&lexer::read(&mut source, 0), false);
@@ -74,7 +74,7 @@ impl<'s> Scan<'s> {
         }
     }
 
-    /// Keeps the texts of the next expression, if they may be part of a sentence.
+    /// Records the possible strings of the first expression in `tokens`, and binds them to `variable`, if any looks like part of a sentence.
     fn note(&mut self, variable: Option<&'s str>, tokens: &[Token<'s>]) {
         let texts = self.texts(expression(tokens));
         let is_phrase = |text: &String| {
@@ -87,7 +87,7 @@ impl<'s> Scan<'s> {
         }
     }
 
-    /// Returns the texts that an expression can give: those of each branch of `?:`, and of each side of `??` and `||`.
+    /// Returns the strings that an expression may evaluate to, following both branches of `?:` and both sides of `??` and `||`.
     fn texts(&self, tokens: &[Token<'_>]) -> Vec<String> {
         let (mut all, mut start, mut at) = (vec![], 0, 0);
         // The number of texts before the current branch, which may turn out to be the condition of a `?:`.
@@ -132,7 +132,7 @@ impl<'s> Scan<'s> {
     }
 }
 
-/// Returns the tokens of the first expression. Without a semicolon, the expression ends where a word follows a value.
+/// Returns the prefix of `tokens` that forms one expression. It ends before `,` or `;`, or where an identifier or keyword follows a value.
 fn expression<'t, 's>(tokens: &'t [Token<'s>]) -> &'t [Token<'s>] {
     const TOKENS_MAX: usize = 100;
     let is_end =

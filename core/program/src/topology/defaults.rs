@@ -9,7 +9,7 @@ use playground_engine::protocol::Past;
 use playground_engine::view::NodeCard;
 use serde_json::Value as Json;
 
-/// Sets the role and the headline on a node's card. A crashed node shows only the fields that have survived the crash.
+/// Sets the role and the main state value that the topology view shows for a node. A crashed node shows only its durable fields.
 pub(super) fn complete_card(
     protocol: &Interpreted,
     past: &Past<'_, Interpreted>,
@@ -24,7 +24,7 @@ pub(super) fn complete_card(
     card.value = headline.and_then(|name| Some(named_value(name, &value(name)?))).unwrap_or_default();
 }
 
-/// Returns `term = 3`, or `messages: 7 items` for a long array or object.
+/// Formats a field as `term = 3`, or as `messages: 7 items` if it is an array or object that is too long to show.
 fn named_value(name: &str, value: &Json) -> String {
     let whole = format!("{name} = {}", text(value));
     let count = value.as_array().map(Vec::len).or(value.as_object().map(serde_json::Map::len));
@@ -35,7 +35,7 @@ fn named_value(name: &str, value: &Json) -> String {
     })
 }
 
-/// Returns a message's type in words, with its value if that fits.
+/// Returns the default label of a message: its type as separate words, followed by the value of its main field if that fits.
 pub(super) fn label(kind: &str, json: &str) -> String {
     let (kind, body) = (words(kind), crate::data::parse(json).unwrap_or_default());
     let with_value = main_field(&body).map(|(name, value, is_only)| match value {
@@ -69,7 +69,7 @@ fn main_field(body: &Json) -> Option<(&str, &Json, bool)> {
     Some((name, value, fields.len() == 1))
 }
 
-/// Returns `request vote` for `request_vote` and `requestVote`.
+/// Converts an identifier to lowercase words: `request_vote` and `requestVote` both become `request vote`.
 fn words(name: &str) -> String {
     let (mut words, mut before) = (String::new(), ' ');
     for letter in name.chars() {

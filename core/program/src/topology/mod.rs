@@ -13,7 +13,7 @@ use playground_engine::prelude::*;
 use playground_engine::protocol::Past;
 use playground_engine::view::{Annotations, Arrangement, StepSubject};
 
-/// Maximum number of characters in a line of a card, and in a message's label.
+/// Maximum number of characters in a message label, or in one line of a node's `NodeCard`.
 const LINE_CHARS_MAX: usize = 20;
 
 pub(crate) fn subject(protocol: &Interpreted, past: &Past<'_, Interpreted>) -> StepSubject {
@@ -43,7 +43,8 @@ pub(crate) fn label(protocol: &Interpreted, msg: &Msg) -> String {
     own::label(protocol, msg).ok().flatten().unwrap_or_else(|| defaults::label(kind, &msg.json))
 }
 
-/// Checks what `show` returns for the current step and its messages. After an error, the functions above keep the defaults.
+/// Validates the results of the program's `show.topology` and `show.label` at the current step.
+/// Drawing ignores such errors and falls back to the defaults.
 pub(crate) fn check(protocol: &Interpreted, past: &Past<'_, Interpreted>) -> Result<(), String> {
     own::topology(protocol, past, &Annotations::default())?;
     let sent = past.messages.iter().filter(|own| own.sent_step == past.step).map(|own| &own.msg);

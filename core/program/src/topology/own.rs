@@ -11,12 +11,12 @@ use playground_engine::protocol::Past;
 use playground_engine::view::{Annotations, Counter, Epoch, NodeCard, StepSubject};
 
 const LINKS_MAX: usize = 400;
-/// Maximum value of a counter.
+/// Maximum `count` and `needed` of the progress counter shown on a node.
 const COUNT_MAX: u64 = 999;
-/// Maximum number of values in a step's subject.
+/// Maximum number of keys in a `subject`, the object that says what a step concerns, such as `{ term: 3 }`.
 const SUBJECT_PARTS_MAX: usize = 3;
 
-/// Returns the program's label for a message, if it gives one.
+/// Returns the label that the program's `show.label` gives `msg`, if any.
 pub(super) fn label(protocol: &Interpreted, msg: &Msg) -> Result<Option<String>, String> {
     if protocol.program.definition.show.label.is_none() {
         return Ok(None);
@@ -26,7 +26,8 @@ pub(super) fn label(protocol: &Interpreted, msg: &Msg) -> Result<Option<String>,
     Ok(line(&Reader::new(&json, "show.label"))?.filter(|text| !text.is_empty()))
 }
 
-/// Returns `defaults`, overridden by `show.topology` for the current step. A card that `defaults` lacks is validated, but not added.
+/// Returns `defaults`, overridden by the result of `show.topology` at the current step.
+/// An item of its `cards` with no counterpart in `defaults` is validated but not added.
 pub(super) fn topology(
     protocol: &Interpreted,
     past: &Past<'_, Interpreted>,
@@ -61,7 +62,7 @@ pub(super) fn topology(
     Ok(all)
 }
 
-/// Reads an object such as `{ term: 3, candidate: "n2" }`, which may be missing.
+/// Parses the optional object that says what a step concerns, such as `{ term: 3, candidate: "n2" }`.
 pub(crate) fn read_subject(protocol: &Interpreted, own: &Reader<'_>) -> Result<StepSubject, String> {
     let is_small = own.json.as_object().is_some_and(|parts| parts.len() <= SUBJECT_PARTS_MAX);
     own.require(is_small || !own.is_given(), &format!("an object with at most {SUBJECT_PARTS_MAX} keys"))?;
@@ -118,7 +119,7 @@ fn counter(own: &Reader<'_>, names: &[&str]) -> Result<Option<Counter>, String> 
     Ok(Some(counter))
 }
 
-/// Reads a list of different nodes.
+/// Parses a list of node names, rejecting duplicates.
 fn nodes(own: &Reader<'_>, names: &[&str]) -> Result<Vec<NodeId>, String> {
     let mut nodes = vec![];
     for item in own.items(names.len())? {

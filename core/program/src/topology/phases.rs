@@ -5,12 +5,12 @@ use crate::reader::Reader;
 use playground_engine::view::PhaseTrack;
 use std::sync::Mutex;
 
-/// Maximum number of phases in a strip.
+/// Maximum number of phase names in `show.topology.phases`.
 const PHASES_MAX: usize = 6;
 /// Maximum number of distinct lists of phase names. Each list is leaked.
 const LISTS_MAX: usize = 1_000;
 
-/// Reads `{ title, names, current }`, which may be missing.
+/// Parses the optional `phases` object of `show.topology`: `{ title, names, current }`.
 pub(super) fn read(own: &Reader<'_>) -> Result<Option<PhaseTrack>, String> {
     if !own.is_given() {
         return Ok(None);
@@ -32,7 +32,7 @@ pub(super) fn read(own: &Reader<'_>) -> Result<Option<PhaseTrack>, String> {
     }))
 }
 
-/// Returns the one static copy of a list, or `None` if there are too many lists.
+/// Interns `names` as a static slice. Returns `None` if the list is new and `LISTS_MAX` lists are already interned.
 fn interned(names: Vec<String>) -> Option<&'static [&'static str]> {
     static LISTS: Mutex<Vec<&[&str]>> = Mutex::new(vec![]);
     let mut lists = LISTS.lock().ok()?;

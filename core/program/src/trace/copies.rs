@@ -12,7 +12,7 @@ use playground_engine::prelude::Say;
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
 
-/// A node's copy after one of its steps; `null` if it has none.
+/// A node's stored value for one key after a step. `copy` is `null` if the node has no value for the key.
 struct Held {
     step: u64,
     node: NodeId,
@@ -20,7 +20,7 @@ struct Held {
     is_changed: bool,
 }
 
-/// Adds the copies of a key at the failure, and what happened to them during the evidence's calls.
+/// Adds to `evidence` each replica's value for `key` at the failure, and the updates applied or rejected since its timeline begins.
 pub(super) fn add(evidence: &mut Evidence, played: &Played, trace: &Trace, key: u64) {
     let since = evidence.rows.iter().flat_map(|row| &row.spans).map(|span| span.from).min().unwrap_or(0);
     for (field, (name, _)) in trace.fields.iter().enumerate() {
@@ -47,7 +47,7 @@ pub(super) fn add(evidence: &mut Evidence, played: &Played, trace: &Trace, key: 
     }
 }
 
-/// Returns a field's entry for a key after each step up to `until`; `None` if the field is no part of the store.
+/// Returns the acting node's value of `field[key]` after each step up to `until`; `None` if `field` does not look like a key-value store.
 fn history(played: &Played, field: usize, key: u64, until: u64) -> Option<Vec<Held>> {
     let calls = &played.world().ghost().clients.calls;
     let keys = BTreeSet::from_iter(calls.iter().map(|call| call.operation.args[0].to_string()));
@@ -67,7 +67,7 @@ fn history(played: &Played, field: usize, key: u64, until: u64) -> Option<Vec<He
     history.iter().any(|held| !held.copy.is_null()).then_some(history)
 }
 
-/// Describes a handler's step that changes a copy, or that keeps it although a request offers another.
+/// Describes a step in which a replica changes its value for `key`, or keeps it although a request carries a different one.
 fn event(
     played: &Played,
     name: &str,
@@ -90,7 +90,8 @@ fn event(
     Some(Event { step: *step, is_background: *is_changed, text })
 }
 
-/// Returns the part of a message that has the same fields as a copy, unless that part belongs to another key.
+/// Searches `message` recursively for an object that has all the fields of `copy`, and returns those fields.
+/// Skips objects that concern a key other than `key`.
 fn copy_in(message: &Json, key: u64, copy: &Json) -> Option<Json> {
     if message.get("key").is_some_and(|other| *other != key) {
         return None;

@@ -12,12 +12,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Maximum number of steps of one node that are listed as leading to a failure.
 const LAST_STEPS_MAX: usize = 6;
-/// Maximum number of steps that are listed for the sender of the message that shows a failure.
+/// Maximum number of steps listed for the node that sent the message received in the failing step.
 const SENDER_STEPS_MAX: usize = 3;
-/// A step's description gives a field's value if its JSON has at most this many bytes.
+/// Maximum JSON size, in bytes, of a field value that is included in a step's description.
 const SHORT_BYTES_MAX: usize = 32;
 
-/// Returns the last steps of the node that acts at a step. If the node receives a request, adds the sender's last steps.
+/// Describes the most recent steps of the node that acts at `step`, and also those of the sender if `step` delivers a request.
 pub(super) fn leading_to(played: &Played, step: u64, focus: &Focus<'_>) -> Vec<Event> {
     let Some((view, node)) = played.view(step).and_then(|view| Some((view, view.node?))) else {
         return vec![];
@@ -44,7 +44,7 @@ pub(super) fn leading_to(played: &Played, step: u64, focus: &Focus<'_>) -> Vec<E
         .collect()
 }
 
-/// Returns the last steps up to `until` in which a node's handler has changed something, and that step in any case.
+/// Returns up to `count` steps in which `node` ran a handler, going back from `until`. Skips routine steps, except `until` itself.
 fn last_steps(played: &Played, node: NodeId, until: u64, count: usize) -> Vec<&StepView> {
     let matters = |view: &&StepView| {
         played
@@ -55,7 +55,7 @@ fn last_steps(played: &Played, node: NodeId, until: u64, count: usize) -> Vec<&S
     views.filter(matters).take(count).collect()
 }
 
-/// Returns the steps up to `until` that have added a number in focus to a list in a node's state.
+/// Describes the steps up to `until` that added one of the numbers in `focus` to the array in the given node's field.
 pub(super) fn additions(
     played: &Played,
     (node, field): (usize, usize),
@@ -79,8 +79,8 @@ pub(super) fn additions(
     events
 }
 
-/// Returns the steps that an unanswered request has led to, and that have themselves led to no step by the step `until`. The last step
-/// at the request's own node is always among them.
+/// Describes where an unanswered request stalled: the last step, up to `until`, of each causal chain that starts at the request.
+/// Always includes the last step that the request caused at `node`.
 pub(super) fn last_effects(
     played: &Played,
     (node, request): (NodeId, u64),
@@ -103,7 +103,7 @@ pub(super) fn last_effects(
     last_of_each(played, effects.difference(&causes).filter_map(|step| played.view(*step)), focus)
 }
 
-/// Returns the last delivery or loss of each kind of message from each sender to a node.
+/// Describes the latest delivery and loss of messages to `node` up to step `until`, for each sender and message type.
 pub(super) fn messages_to(played: &Played, node: NodeId, until: u64, focus: &Focus<'_>) -> Vec<Event> {
     let is_to_node = |view: &&StepView| {
         view.step <= until && played.message_of(view).is_some_and(|message| message.to == node)
@@ -111,7 +111,7 @@ pub(super) fn messages_to(played: &Played, node: NodeId, until: u64, focus: &Foc
     last_of_each(played, played.views.iter().filter(is_to_node), focus)
 }
 
-/// Returns the last delivery or loss of each kind of message, on each link, that has a number in focus as an item of a list.
+/// Describes the latest delivery and loss, for each link and message type, of messages in which an array contains a number in `focus`.
 pub(super) fn messages_in_focus(played: &Played, until: u64, focus: &Focus<'_>) -> Vec<Event> {
     let is_in_focus = |view: &&StepView| {
         let body = played.message_of(view).and_then(|message| data::parse(played.content(message)?.0));
@@ -138,7 +138,7 @@ pub(super) fn fault(played: &Played, view: &StepView) -> Event {
     Event { step: view.step, is_background: true, text }
 }
 
-/// Returns a field's name, with its value if that is short.
+/// Formats a field as `name = value`, or just `name` if the value is long.
 fn assignment(name: &str, json: &str) -> String {
     match data::parse(json).filter(|_| json.len() <= SHORT_BYTES_MAX) {
         Some(value) => format!("{name} = {}", Focus::of("").excerpt(&value)),
@@ -146,7 +146,7 @@ fn assignment(name: &str, json: &str) -> String {
     }
 }
 
-/// Returns a sentence on the fields that a step's handler has changed, after a full stop.
+/// Returns a suffix such as `. Sets term = 3` that lists the fields changed by the step's handler; `None` if no field changed.
 fn changes(played: &Played, view: &StepView) -> Option<String> {
     let (call, _) = played.call_at(view.step, view.node?)?;
     let values = played.state_before(view.step, call.node)?.fields.lines().zip(call.handled.fields.lines());
@@ -156,7 +156,7 @@ fn changes(played: &Played, view: &StepView) -> Option<String> {
     (!list.is_empty()).then(|| format!(". Sets {list}"))
 }
 
-/// Describes the latest of each group of steps with the same title, since retries repeat their steps.
+/// Groups `views` by title and describes only the last step of each group, so that retries are listed once.
 fn last_of_each<'a>(
     played: &Played,
     views: impl Iterator<Item = &'a StepView>,
@@ -181,7 +181,7 @@ fn last_of_each<'a>(
     events.collect()
 }
 
-/// Describes a step. For a delivery, adds the fields of the message, the context of its call, and the step that sent it.
+/// Describes a step, followed by `remark`. For a delivery, includes the message's fields, the step that sent it, and any RPC context.
 fn describe(played: &Played, view: &StepView, focus: &Focus<'_>, remark: &str) -> Event {
     let mut text = view.title.plain();
     if let Some(message) = played.message_of(view)

@@ -8,63 +8,63 @@ use serde::{Deserialize, Serialize};
 pub struct Evidence {
     /// The step at which the property fails.
     pub step: u64,
-    /// The index of the node whose request is unanswered, if one is.
+    /// The index of the node that has not answered a client's request, if any.
     pub waiting_node: Option<usize>,
     /// The heading, such as “What the property read”.
     pub title: String,
-    /// The rows of a time line.
+    /// The rows of a timeline chart of client calls and node states.
     pub rows: Vec<Row>,
-    /// The fields that the failure is about, node by node.
+    /// The state fields relevant to the failure, sorted by node.
     pub fields: Vec<FieldValue>,
-    /// The remaining fields of the node that fails or waits. Only [`Evidence::lines`] lists them, because the debugger shows that
-    /// node's whole state.
+    /// The other state fields of the node that failed or did not reply. Only [`Evidence::lines`] lists them, because the debugger
+    /// already shows that node's whole state.
     pub other_fields: Vec<FieldValue>,
-    /// If something has not happened in time: a sentence without a full stop for each timer that is running.
+    /// Descriptions of the running timers, without full stops, for failures in which something did not happen in time.
     pub timers: Vec<String>,
     /// The faults before the failure, and the steps that help to explain it, in order.
     pub events: Vec<Event>,
-    /// What to conclude, in whole sentences.
+    /// Sentences that explain how to interpret the evidence.
     pub explanation: String,
-    /// Whether the failure also depends on what is not shown: on earlier calls, or on a property's memory.
+    /// Whether the failure also depends on data that is not shown, such as earlier calls or the state that a property keeps between steps.
     pub is_partial: bool,
 }
 
-/// A row of a time line.
+/// One row of the timeline chart that explains a failure.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Row {
     /// The label at the start of the row.
     pub name: String,
-    /// Its intervals, in order and without overlap.
+    /// The row's step intervals, sorted and non-overlapping.
     pub spans: Vec<Span>,
 }
 
-/// An interval of steps.
+/// An interval of steps in the timeline chart, during which a client call was open or a node was in one state.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Span {
-    /// Its first step.
+    /// The first step of the interval.
     pub from: u64,
-    /// Its last step; `None` if it has not ended by the failure.
+    /// The last step of the interval; `None` if it is still open at the failure.
     pub to: Option<u64>,
-    /// The call or the state, in words.
+    /// A description of the client call or node state that the span represents.
     pub text: String,
     /// Whether the span is a client's call. Otherwise the span is a node's state, which begins at `from`.
     pub is_call: bool,
-    /// Whether the span is a state in which the node has the missing value.
+    /// Whether, during this span, the node holds the value that the failing read omitted.
     pub has_value: bool,
-    /// Whether the failure is about this span.
+    /// Whether this span is blamed for the failure.
     pub is_wrong: bool,
 }
 
-/// A field of a node.
+/// The value of one of a node's state fields at the failure.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FieldValue {
-    /// The name of its node.
+    /// The name of the node that holds the field.
     pub node: String,
     /// The field's name.
     pub field: String,
     /// The field's value at the failure. A long value is cut down to the parts that the failure is about.
     pub value: String,
-    /// The field's last change.
+    /// The step and source line that last changed the field.
     pub origin: Origin,
 }
 
@@ -73,14 +73,14 @@ pub struct FieldValue {
 pub struct Event {
     /// The step's number.
     pub step: u64,
-    /// Whether the step only leads up to the failure, as a fault or an earlier step of the failing node does.
+    /// Whether the step is only context for the failure, such as a fault or an earlier step of the failing node.
     pub is_background: bool,
     /// What happened, without a full stop.
     pub text: String,
 }
 
 impl Evidence {
-    /// Returns the evidence in words: a line for each interval, node, event and timer, without the title and the explanation.
+    /// Formats the evidence as text, with one line per span, node, event and timer. Omits `title` and `explanation`.
     pub fn lines(&self) -> Vec<String> {
         let mut spans = Vec::from_iter(
             self.rows.iter().flat_map(|row| row.spans.iter().map(move |span| (&row.name, span))),

@@ -12,12 +12,12 @@ use std::collections::BTreeSet;
 const WHOLE_CHARS_MAX: usize = 90;
 /// Maximum length of an excerpt, in characters.
 const CHARS_MAX: usize = 360;
-/// A number that matches more items than this is ignored.
+/// Maximum number of items that one number from the failure message may select. A number that matches more selects none of them.
 const MATCHES_MAX: usize = 3;
 /// An object with up to this many fields keeps them all. A larger object is shortened like a list.
 const RECORD_FIELDS_MAX: usize = 8;
 
-/// The numbers in a sentence, each with the word before it.
+/// The numbers mentioned in a failure message, each with the preceding word, such as `("term", 2)`. They select which data to show.
 pub(super) struct Focus<'a>(Vec<(&'a str, u64)>);
 
 impl<'a> Focus<'a> {
@@ -31,7 +31,7 @@ impl<'a> Focus<'a> {
         self.0.iter().any(|(_, own)| *own == number)
     }
 
-    /// Returns whether a list anywhere in a value has a number in focus as an item.
+    /// Returns whether any array in `value`, at any depth, contains one of these numbers.
     pub(super) fn is_listed_in(&self, value: &Json) -> bool {
         match value {
             Json::Array(items) => items
@@ -42,7 +42,7 @@ impl<'a> Focus<'a> {
         }
     }
 
-    /// Returns a value as text. A long list or table keeps its last item and those in focus, and says how many others it has.
+    /// Formats `value`. A long array or object is abridged to its last item and the items that match these numbers, with counts for the gaps.
     pub(super) fn excerpt(&self, value: &Json) -> String {
         let whole = phrase(value, &[]).say(&[]);
         let text = match value {
@@ -64,7 +64,8 @@ impl<'a> Focus<'a> {
         format!("{text:.CHARS_MAX$}{cut}")
     }
 
-    /// Returns the indices of the items in focus. In “entry 10 of term 2”, 2 is the value of a field, and 10 is a position.
+    /// Returns the indices of the `items` that these numbers refer to, by value or by position.
+    /// For example, in “entry 10 of term 2”, 2 matches an item's `term` field and 10 is a position.
     fn in_list(&self, items: &[Json]) -> BTreeSet<usize> {
         let mut indices = BTreeSet::new();
         for &(word, number) in &self.0 {
@@ -79,7 +80,7 @@ impl<'a> Focus<'a> {
         indices
     }
 
-    /// Returns the indices of the fields to show.
+    /// Returns the indices of the `fields` to show: all of them for a small object, otherwise those that match these numbers.
     fn in_object(&self, fields: &[(&String, &Json)]) -> BTreeSet<usize> {
         if fields.len() <= RECORD_FIELDS_MAX {
             return (0..fields.len()).collect();
@@ -91,14 +92,14 @@ impl<'a> Focus<'a> {
     }
 }
 
-/// Returns the indices of the matches, unless there are too many.
+/// Returns the indices at which `matches` is `true`, or an empty list if there are more than `MATCHES_MAX`.
 fn few(matches: impl Iterator<Item = bool>) -> Vec<usize> {
     let indices =
         Vec::from_iter(matches.enumerate().filter_map(|(index, is_match)| is_match.then_some(index)));
     if indices.len() > MATCHES_MAX { vec![] } else { indices }
 }
 
-/// Lists the last of `count` items and those at some indices, with the size of each gap of several items.
+/// Formats a list of `count` items, showing those at `indices` and the last. Each gap of two or more items becomes `… N more …`.
 fn abridge(count: usize, mut indices: BTreeSet<usize>, show: impl Fn(usize) -> String) -> String {
     indices.extend(count.checked_sub(1));
     let (mut parts, mut next) = (vec![], 0);

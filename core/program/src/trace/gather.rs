@@ -59,7 +59,7 @@ impl Gatherer<'_> {
         self.add_last_steps();
     }
 
-    /// Shows a run that fails a stage although no property fails.
+    /// Adds the final state as evidence, for a run that fails a lab stage without violating a property.
     fn add_final_state(&mut self) {
         self.evidence.title = "How the run ends".into();
         self.evidence.is_partial = true;
@@ -117,7 +117,7 @@ impl Gatherer<'_> {
         }
     }
 
-    /// Adds each replica's copy of a key. If the store has no known form, or a log holds the versions, adds the other fields too.
+    /// Adds each replica's value for `key`. If no field looks like a key-value store, or the program shows a log, adds its state fields too.
     fn add_store(&mut self, key: u64) {
         copies::add(&mut self.evidence, self.played, self.trace, key);
         if self.evidence.fields.is_empty() || self.played.protocol.program.definition.show.log.is_some() {
@@ -125,7 +125,7 @@ impl Gatherer<'_> {
         }
     }
 
-    /// Adds the fields that a lab's specs prescribe, or else all fields.
+    /// Adds the state fields that the lab requires, or all fields if it requires none, for the first `NODES_MAX` nodes.
     fn add_visible_fields(&mut self) {
         let prescribed = self.played.protocol.program.definition.spec_state.as_deref().unwrap_or_default();
         for node in 0..self.trace.nodes.len().min(NODES_MAX) {
@@ -137,7 +137,8 @@ impl Gatherer<'_> {
         }
     }
 
-    /// Adds the last steps that an unanswered call led to, and its node's timers. Without a call, adds the timers of all nodes.
+    /// Adds the steps at which the unanswered `call` stalled, and its node's timers and state.
+    /// If `call` is `None`, adds the messages relevant to the failure or, failing that, the nodes' timers and the last steps.
     fn add_waiting(&mut self, call: Option<&Arc<Call>>) {
         let Some((node, (request, _))) = call.and_then(|call| Some((call.node, self.steps_of(call)?))) else {
             // If a value has not spread, its messages say more than the timers do.
@@ -180,7 +181,7 @@ impl Gatherer<'_> {
         self.evidence.other_fields = all.filter(|value| !is_shown(value)).collect();
     }
 
-    /// Writes a table of a number for each peer, such as `matchIndex`, with the step since which each entry has had its value.
+    /// Formats a map from peers to numbers, such as `matchIndex`, as `{n2: 3 since step 40, …}`. Returns `None` for other kinds of field.
     fn dated_entries(&self, node: NodeId, field: usize) -> Option<String> {
         let history = Vec::from_iter(self.played.values_of(node, field, self.evidence.step));
         let table = history.last()?.1.as_object().filter(|table| (2..=NODES_MAX).contains(&table.len()))?;
@@ -193,7 +194,7 @@ impl Gatherer<'_> {
         Some(format!("{{{}}}", entries.collect::<Option<Vec<_>>>()?.join(", ")))
     }
 
-    /// Returns a node's field at the failure.
+    /// Returns the value and last change of a node's state field as of the failing step.
     fn field(&self, node: usize, field: usize) -> Option<FieldValue> {
         let (origin, change) = self.trace.last_change(node, field, self.evidence.step)?;
         let (_, state, _) = self.played.state_of(NodeId::at(node))?;
@@ -209,20 +210,20 @@ impl Gatherer<'_> {
         })
     }
 
-    /// Returns the index and the description of some calls.
+    /// Returns the index and description of each client call that satisfies `is_wanted`.
     fn described_calls(&self, is_wanted: impl Fn(&Call) -> bool) -> Vec<(usize, String)> {
         let workload = self.played.protocol.program.definition.workload;
         let wanted = self.calls.iter().enumerate().filter(|(_, call)| is_wanted(call));
         wanted.filter_map(|(index, call)| Some((index, workload?.describe(call)))).collect()
     }
 
-    /// Returns the steps of a call's request and reply.
+    /// Returns the step at which `call` was invoked and the step at which it was answered, if it was.
     fn steps_of(&self, call: &Call) -> Option<(u64, Option<u64>)> {
         let operation = self.operations.iter().find(|operation| operation.id == call.operation.id)?;
         Some((operation.invoked_step, operation.returned.as_ref().map(|(_, step, _)| *step)))
     }
 
-    /// Adds calls, each with its index and its description. The calls of one node share a row unless they overlap.
+    /// Adds `calls`, given as (index, description), to the timeline chart. Calls to the same node share a row unless they overlap.
     fn add_calls(&mut self, mut calls: Vec<(usize, String)>, blamed: Option<usize>) {
         if calls.len() > ITEMS_MAX {
             self.evidence.is_partial = true;
@@ -254,7 +255,7 @@ impl Gatherer<'_> {
         }
     }
 
-    /// Adds the faults, and puts the fields and the events in order.
+    /// Adds the faults, sorts the fields and events, and returns the finished evidence.
     fn finish(self) -> Evidence {
         let Self { mut evidence, played, .. } = self;
         let faults =

@@ -14,14 +14,16 @@ use playground_engine::id::NodeId;
 use playground_engine::view::{ExcerptMessage, StepKind, StepView};
 use serde_json::Value as Json;
 
-/// Maximum number of rows, and of intervals in a row. The latest intervals are kept.
+/// Maximum number of nodes that get a row in the timeline chart.
 const ROWS_MAX: usize = 6;
+/// Maximum number of intervals in a row. The latest intervals are kept.
 const SPANS_MAX: usize = 5;
 
-/// What a read at a node would return from a step on.
+/// What a read at one node would return over time, as (first step, result) pairs.
 type Results = Vec<(u64, Json)>;
 
-/// Adds a row for each node to the evidence about a wrong read, unless the program cannot answer a read at once.
+/// Explains an incorrect `read` with one timeline row per node, showing what the read would have returned there at each step.
+/// If the program cannot answer reads immediately, lists the lost messages that contained `missing` instead.
 pub(super) fn add(
     evidence: &mut Evidence,
     played: &Played,
@@ -65,7 +67,7 @@ pub(super) fn add(
     }
 }
 
-/// Adds the lost messages with a value, for a program whose nodes cannot be asked what they have.
+/// Lists the lost messages that contained `value`. This is the fallback for programs that cannot answer reads immediately.
 fn add_lost_messages(evidence: &mut Evidence, played: &Played, value: u64) {
     evidence.title = format!("A read without {value}");
     let lost = played.views.iter().filter(|own| own.kind == StepKind::Dropped && own.step <= evidence.step);
@@ -120,7 +122,7 @@ fn spans(results: &Results, missing: Option<u64>, is_reader: bool) -> Vec<Span> 
     spans.skip(results.len().saturating_sub(SPANS_MAX)).collect()
 }
 
-/// Adds the steps at which a node lost a value, and the steps at which a message failed to bring the value to the reader.
+/// Adds the steps at which `value` stopped spreading towards `reader`: a node lost it, or a message with it was dropped or ignored.
 fn add_stops(evidence: &mut Evidence, played: &Played, results: &[Results], reader: NodeId, value: u64) {
     let has = |node: NodeId, step| {
         let mut own = results.get(node.index()).into_iter().flatten().rev();
@@ -166,7 +168,7 @@ fn add_stops(evidence: &mut Evidence, played: &Played, results: &[Results], read
     }
 }
 
-/// Returns whether a message has a number anywhere but in its ids, also as a key.
+/// Returns whether `number` occurs in `json` as a value or an object key, ignoring envelope fields such as `msg_id`.
 fn mentions(json: &Json, number: u64) -> bool {
     match json {
         Json::Array(items) => items.iter().any(|item| mentions(item, number)),

@@ -25,43 +25,43 @@ use std::fmt;
 /// Maximum number of steps in a trace.
 pub const STEPS_MAX: u64 = 2_000;
 
-/// Consecutive steps of a program's run.
+/// A step-by-step record of a program's run, for the debugger.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Trace {
     /// The names of the nodes, without the services.
     pub nodes: Vec<String>,
     /// The name of each field, and whether it is durable.
     pub fields: Vec<(String, bool)>,
-    /// The steps. The first step has an entry for each node, which lists all of that node's fields as changed.
+    /// The steps in order. The first step appears once per node, with all of that node's fields listed as changed.
     pub steps: Vec<TracedStep>,
     /// The evidence of the run's first failure, if the failure is among these steps.
     pub evidence: Option<Evidence>,
 }
 
-/// One step at one node.
+/// What one node did in one step of a traced run.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TracedStep {
     /// The step's number.
     pub step: u64,
-    /// The index of its node; `None` for a step of the network or of a service.
+    /// The index of the node that acted; `None` for a step of the network or of a service.
     pub node: Option<usize>,
     /// What happened, without a full stop.
     pub title: String,
-    /// The path and the line of the handler that ran.
+    /// The name, such as `timers.retry`, and the source line of the handler that ran.
     pub handler: Option<(String, u32)>,
-    /// The message, timer key or call that the handler got.
+    /// The handler's argument, formatted for display: a message, a timer key or a timed-out call.
     pub input: Option<String>,
-    /// The context of the call that the message answers.
+    /// If the handler received an RPC reply, the context value that the program attached to the call.
     pub context: Option<String>,
-    /// Where that message was sent, or that timer set.
+    /// The step and source line that sent the message or set the timer that triggered this step.
     pub cause: Option<Origin>,
-    /// The lines that ran, in the order in which each first did.
+    /// The source lines that ran, in order of first execution.
     pub lines: Vec<u32>,
     /// The fields that changed.
     pub changes: Vec<Change>,
     /// The messages and replies that the handler sent.
     pub sent: Vec<Sent>,
-    /// What the handler did to timers, such as `clears timers.retry`, each once and with its line.
+    /// The handler's distinct timer operations, such as `clears timers.retry`, each with its source line.
     pub timer_changes: Vec<(String, Option<u32>)>,
     /// The names of the node's timers that are running afterwards.
     pub timers: Vec<String>,
@@ -72,25 +72,25 @@ pub struct TracedStep {
 }
 
 impl TracedStep {
-    /// Returns this step and its node, with a line.
+    /// Returns an `Origin` that points to source line `line` in this step.
     pub fn origin(&self, line: Option<u32>) -> Origin {
         Origin { step: self.step, node: self.node, line }
     }
 }
 
-/// A step, and the line in it that had an effect.
+/// The step, node and source line that caused an effect, such as a field change or a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Origin {
     /// The step's number.
     pub step: u64,
-    /// The index of its node, unless that is a service.
+    /// The index of the node that acted; `None` if no node of the program did, as in a service's step.
     pub node: Option<usize>,
-    /// The line; `None` if no line of the program had the effect.
+    /// The source line; `None` if the effect was not caused by a line of the program.
     pub line: Option<u32>,
 }
 
 impl Origin {
-    /// Returns a step without a node or a line.
+    /// Creates an `Origin` at `step`, with no node or source line.
     pub fn at(step: u64) -> Self {
         Self { step, node: None, line: None }
     }
@@ -103,14 +103,15 @@ impl fmt::Display for Origin {
     }
 }
 
-/// A new value of a field.
+/// A change to one of a node's state fields.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Change {
-    /// The field's index.
+    /// The field's index in `Trace::fields`.
     pub field: usize,
-    /// The value, as it is displayed.
+    /// The new value, formatted for display.
     pub value: String,
-    /// The step's last line that changed the field. For a lost value, the line that declares `durable`, or else `state`.
+    /// The last source line that changed the field in this step. If a crash reset the field, this is the line of the program's `durable`
+    /// declaration, or of `state` if there is none.
     pub line: Option<u32>,
     /// Whether a crash has reset the field.
     pub is_lost: bool,
@@ -132,15 +133,15 @@ pub struct Sent {
 }
 
 impl Trace {
-    /// Traces a run up to the step `until`, which may lie beyond its recipe. The trace keeps only the last [`STEPS_MAX`] steps.
+    /// Replays and traces a run up to step `until`, which may exceed the recipe's length. Keeps only the last [`STEPS_MAX`] steps.
     ///
     /// # Errors
-    /// The run cannot be opened, or is not that of a program. The error is a clause.
+    /// Fails if the run cannot be opened or its protocol is not a JavaScript program. The message is a clause to embed in a sentence.
     pub fn of(catalogue: Catalogue, recipe: &Recipe, until: u64) -> Result<Self, String> {
         Self::of_tested_run(catalogue, recipe, until, None)
     }
 
-    /// Like [`Trace::of`]. If a test has failed the run at the step `failed_at`, the trace has evidence even if no property fails.
+    /// Like [`Trace::of`], but also gathers evidence for a test failure at step `failed_at`, even if no property is violated.
     ///
     /// # Errors
     /// See [`Trace::of`].
@@ -170,7 +171,7 @@ impl Trace {
         Ok(trace)
     }
 
-    /// Returns the evidence if the run has failed by a step.
+    /// Returns the evidence if the run failed at or before `step`.
     pub fn evidence_by(&self, step: u64) -> Option<&Evidence> {
         self.evidence.as_ref().filter(|evidence| evidence.step <= step)
     }
@@ -180,7 +181,7 @@ impl Trace {
         self.steps.iter().rev().filter(move |own| own.step <= step && own.node == Some(node))
     }
 
-    /// Returns the last change of a node's field up to a step.
+    /// Returns the last change to `field` of `node` at or before `step`.
     pub fn last_change(&self, node: usize, field: usize, step: u64) -> Option<(Origin, &Change)> {
         self.steps_back_from(node, step).find_map(|own| {
             let change = own.changes.iter().find(|change| change.field == field)?;

@@ -23,23 +23,23 @@ use std::sync::Arc;
 
 /// Maximum length of a displayed value, in characters.
 const VALUE_CHARS_MAX: usize = 2_000;
-/// After this many calls that could not be traced, no more are tried: each costs a new interpreter.
+/// Number of failures to trace a handler call after which line tracing stops, because each failure requires a new interpreter.
 const UNTRACED_CALLS_MAX: usize = 3;
 
-/// A run that has been played.
+/// A replayed run, with the per-step records from which a `Trace` is built.
 pub(super) struct Played {
     pub(super) protocol: Interpreted,
     pub(super) session: Box<dyn Session>,
-    /// The first step that has records.
+    /// The step at which `records` begins.
     pub(super) since: u64,
     /// A record for each node at the step `since`, and then a record for each later step.
     pub(super) records: Vec<Record>,
-    /// The steps after `since`.
+    /// The engine's description of each step after `since`.
     pub(super) views: Vec<StepView>,
     pub(super) messages: Vec<ExcerptMessage>,
 }
 
-/// What a step has done to a node.
+/// The handler call made in one step, if any, and the resulting node state.
 pub(super) struct Record {
     pub(super) step: u64,
     /// The node, with its state and its running timers afterwards; `None` for a step of the network or of a service.
@@ -47,10 +47,10 @@ pub(super) struct Record {
     pub(super) call: Option<(HandlerCall, Arc<Lines>)>,
 }
 
-/// The first violation of a property, or the end of a run that a test has failed.
+/// The first property violation in a run, or the step at which a test declared the run failed.
 pub(super) struct Failure {
     pub(super) property: Option<&'static str>,
-    /// What the property says is wrong.
+    /// The violated property's failure message; empty if no property is violated.
     pub(super) witness: String,
     pub(super) step: u64,
 }
@@ -123,7 +123,7 @@ impl Played {
         self.session.recipe().commands.contains(&(step - 1, Command::Crash(node)))
     }
 
-    /// Returns each step of a node up to `until`, with the value of a field after it.
+    /// Returns (step, value of `field` after that step) for each step of `node` up to `until`.
     pub(super) fn values_of(
         &self,
         node: NodeId,
@@ -136,7 +136,7 @@ impl Played {
         })
     }
 
-    /// Returns the run's first failure, if that is among the records.
+    /// Returns the run's first failure, if it lies within the recorded steps. `failed_at` is the step at which a test failed, if any.
     pub(super) fn failure(&self, failed_at: Option<u64>) -> Option<Failure> {
         let properties = self.session.findings().properties.into_iter();
         let failures = properties.filter_map(|property| {
@@ -166,7 +166,7 @@ impl Played {
         calls.find(|(call, _)| call.node == node)
     }
 
-    /// Returns the JSON of a message, and the line that has sent it.
+    /// Returns the JSON body of `message` and the source line that sent it.
     pub(super) fn content(&self, message: &ExcerptMessage) -> Option<(&str, Option<u32>)> {
         let (call, lines) = self.call_at(message.sent_step, message.from)?;
         let route = |own: &ExcerptMessage| (own.sent_step, own.from, own.to, own.kind);
@@ -242,7 +242,8 @@ impl Played {
         step
     }
 
-    /// Notes how each message has ended. A step's messages to one node have their ids in the order of sending.
+    /// Fills in when each message sent in `steps` was delivered or lost.
+    /// Relies on the messages from one step to one receiver having their ids in sending order.
     fn add_ends(&self, steps: &mut [TracedStep]) {
         let mut originals = Vec::from_iter(self.messages.iter().filter(|own| !own.is_duplicate));
         originals.sort_by_key(|own| own.sent_step);
@@ -300,7 +301,7 @@ impl Played {
         changes.collect()
     }
 
-    /// Returns a message as its type and its other fields.
+    /// Formats a JSON message for display: its `type`, followed by its other fields.
     fn display_message(&self, json: &str) -> String {
         let Some(Json::Object(mut fields)) = data::parse(json) else { return one_line(json) };
         let Some(kind) = fields.get("type").and_then(Json::as_str).map(one_line) else {

@@ -5,15 +5,15 @@ use super::player::{Failure, Played};
 use crate::call::call_for_json;
 use crate::definition::checks::{LIVENESS, id_of};
 
-/// What a property read.
+/// The data that a failing property accessed while it was evaluated.
 pub(super) struct Reads {
-    /// The indices of a node and of its field.
+    /// The state fields that the property read, as (node index, field index).
     pub(super) fields: Vec<(usize, usize)>,
     pub(super) has_calls: bool,
     pub(super) has_memory: bool,
 }
 
-/// Calls the failed property again. Returns `None` if it is a built-in one.
+/// Re-evaluates the failed property to find out which data it reads. Returns `None` for a built-in property.
 pub(super) fn of_failure(played: &mut Played, trace: &Trace, failure: &Failure) -> Option<Reads> {
     let property = failure.property?;
     let program = played.protocol.program;

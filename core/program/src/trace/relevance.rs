@@ -9,7 +9,7 @@ use super::{Evidence, Trace};
 use crate::definition::checks::{LATENCY, LIVENESS};
 use playground_engine::view::StepKind;
 
-/// Sets `is_relevant` in each step.
+/// Sets each step's `is_relevant` to whether the step can have affected `failure`.
 pub(super) fn mark(trace: &mut Trace, played: &Played, failure: &Failure, evidence: &Evidence) {
     let mut needs_all = evidence.is_partial || matches!(failure.property, Some(LIVENESS | LATENCY));
     // For each node, the last step that the failure depends on.

@@ -7,7 +7,7 @@ use playground_engine::view::{Status, TimerFrame};
 /// Maximum number of timers that are listed for a node. The timers that are due first are kept.
 const TIMERS_MAX: usize = 3;
 
-/// Returns a sentence without a full stop for each timer that runs at a node at the session's step, or a sentence that no timer runs.
+/// Describes up to `TIMERS_MAX` timers that are running at `node`, or says that none is. The sentences have no full stop.
 pub(super) fn describe(played: &Played, node: NodeId) -> Vec<String> {
     let Some(frame) = played.session.node(node, &Lens::BARE).filter(|frame| frame.status == Status::Up)
     else {
@@ -37,7 +37,7 @@ pub(super) fn describe(played: &Played, node: NodeId) -> Vec<String> {
     sentences.chain(total).collect()
 }
 
-/// Returns the step and the line that have set a timer, in brackets.
+/// Returns where `timer` was set, as a suffix such as ` (step 12, line 30)`.
 fn origin(played: &Played, node: NodeId, timer: &TimerFrame) -> Option<String> {
     let steps =
         played.views.iter().filter(|view| view.at == timer.set_at && view.step <= played.session.present());

@@ -21,7 +21,7 @@ const CONTEXT_CALLS_MAX: usize = 3;
 pub(super) enum Problem {
     /// No correct system gives this reply.
     Invalid(Phrase),
-    /// The reply is stale or an error, which is allowed only until the run has settled.
+    /// The reply is stale or an error. This is a failure only once the run has had time to recover from faults.
     Behind(Phrase),
     /// The check has given up.
     Undecided,
@@ -244,7 +244,7 @@ pub(super) fn history_of(calls: &[&Call]) -> History {
     history
 }
 
-/// Returns the requests and replies of calls in their order, each with the index of its call.
+/// Returns the requests (`None`) and replies (`Some`) of `calls` in chronological order, each with its index in `calls`.
 pub(super) fn events_of<'a>(
     calls: &[&'a Call],
 ) -> impl Iterator<Item = (usize, Option<&'a Reply>)> + use<'a> {

@@ -21,7 +21,7 @@ pub(crate) enum ClientEvent {
     Reply(Reply),
 }
 
-/// What the checks of the clients need to know about the current step of the run.
+/// The information about the current step that is needed to check client requests and replies.
 pub(crate) struct ObservedStep<'a> {
     pub(crate) node: NodeId,
     pub(crate) roster: &'a [Member],
@@ -31,7 +31,7 @@ pub(crate) struct ObservedStep<'a> {
     pub(crate) settle_us: u64,
     /// The time within which each request must succeed, despite faults.
     pub(crate) reply_us: Option<u64>,
-    /// The number of the nodes that take requests and are not crashed.
+    /// The number of nodes that accept client requests and have not crashed.
     pub(crate) up_count: usize,
 }
 
@@ -50,13 +50,14 @@ pub(crate) struct Call {
     pub(crate) reply: Option<(u64, Reply)>,
     /// If the run had settled at the request: the step at which its recovery began, and the time by which the reply is due.
     pub(super) settled: Option<(u64, Time)>,
-    /// Whether an error or a stale reply is a failure: the run had settled and, for a read, the last update had had time to spread.
+    /// Whether an error or stale reply to this call is a failure. This holds if the run had recovered from faults when the call began
+    /// and, for a read, the last update was old enough to have propagated.
     must_succeed: bool,
     /// The time by which the call must succeed despite faults.
     deadline: Option<Time>,
     /// Whether the call's node has crashed before replying.
     is_lost: bool,
-    /// Whether the call has the run's first invalid reply.
+    /// Whether this call's reply is the first invalid reply of the run.
     is_invalid: Shown<bool>,
     /// The times of the request and of the reply.
     times: Shown<(Time, Option<Time>)>,
@@ -68,7 +69,7 @@ impl Call {
         self.reply.is_none() && !self.is_lost
     }
 
-    /// Returns whether the reply is an error that says nothing about the data, unlike a missing key or a failed comparison.
+    /// Returns whether the reply is an error, other than one that reports on the data (a missing key or a failed compare-and-swap).
     pub(super) fn is_rejected(&self) -> bool {
         self.reply.as_ref().is_some_and(|(_, reply)| {
             reply.is_error()
@@ -89,7 +90,7 @@ pub(crate) struct Clients {
     pub(crate) overdue: Option<String>,
     /// The first request that has missed its deadline.
     pub(crate) late: Option<String>,
-    /// The index of the call that caused the first failure in `invalid`, `overdue` or `late`.
+    /// The index in `calls` of the first call that got an invalid, overdue or late reply.
     pub(crate) blamed: Shown<Option<usize>>,
     /// Whether a check has given up.
     pub(crate) is_undecided: bool,
@@ -138,7 +139,7 @@ impl Clients {
         }
     }
 
-    /// Returns whether the run has no fault, and either nothing is pending or `settleMs` have passed since the last fault and update.
+    /// Returns whether no fault is active, and either no event is pending or `settleMs` has elapsed since the last fault and the last update.
     pub(crate) fn has_settled(&self, observed: &ObservedStep<'_>) -> bool {
         let is_past =
             |since: Time| observed.now >= since.max(Time(self.updated_us)).after(observed.settle_us);
@@ -173,7 +174,8 @@ impl Clients {
         format!("[{}]", Vec::from_iter(spans).join(","))
     }
 
-    /// Finds a request that is late or refused. Replies up to the position `checked_events` were checked in earlier steps.
+    /// Records in `self.late` the first request that has missed its deadline or was rejected.
+    /// Skips replies up to history position `checked_events`, which earlier steps checked.
     fn check_deadlines(&mut self, observed: &ObservedStep<'_>, is_idle: bool, checked_events: u64) {
         let Some(reply_us) = observed.reply_us.filter(|_| self.late.is_none()) else { return };
         self.late = self.calls.iter().enumerate().find_map(|(index, call)| {
@@ -272,7 +274,7 @@ impl Clients {
     }
 }
 
-/// Returns a time in milliseconds, as JSON.
+/// Formats `time` as a JSON number of milliseconds, such as `12.345`.
 pub(crate) fn milliseconds(time: Time) -> String {
     format!("{}.{:03}", time.us() / 1_000, time.us() % 1_000)
 }

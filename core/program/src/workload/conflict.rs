@@ -7,7 +7,7 @@ use crate::display::{ENVELOPE, summary_without};
 use serde_json::Value;
 use std::sync::Arc;
 
-/// The calls that show a failure.
+/// The client calls that together demonstrate a workload violation.
 pub(crate) struct Conflict {
     /// A heading for the calls, such as “Replies with the same id”.
     pub(crate) title: String,
@@ -19,7 +19,7 @@ pub(crate) struct Conflict {
     pub(crate) missing: Option<u64>,
 }
 
-/// Returns the calls that show what is wrong with `calls[index]`.
+/// Returns the calls that explain why the reply to `calls[index]` is wrong or missing.
 pub(crate) fn conflict(workload: Workload, calls: &[Arc<Call>], index: usize) -> Conflict {
     let blamed = &calls[index];
     let blamed_and = |is_involved: &dyn Fn(&Call) -> bool| {
@@ -125,7 +125,7 @@ fn anomaly(workload: Workload, calls: &[Arc<Call>], blamed: usize) -> Option<Con
 }
 
 impl Workload {
-    /// Returns a call's request and reply in brief: `add delta 3 → ok`.
+    /// Summarises a call's request and reply, such as `add delta 3 → ok`.
     pub(crate) fn describe(self, call: &Call) -> String {
         let brief = |body: &Value| summary_without(body, &ENVELOPE, &[]);
         let request = self.request(&call.operation);

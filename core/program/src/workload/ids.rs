@@ -14,7 +14,8 @@ const PARAM: ParamSpec = ParamSpec {
     group: ParamGroup::Feature,
     bound: None,
 };
-/// Ids are shuffled within blocks of this prime size, by multiplying with `FACTORS.0`. `FACTORS.1` is its inverse modulo `BLOCK`.
+/// The block size for shuffling message ids, a prime. Within a block, ids are permuted by multiplying by `FACTORS.0` modulo `BLOCK`;
+/// multiplying by `FACTORS.1` undoes this.
 const BLOCK: u64 = 997;
 const FACTORS: (u64, u64) = (616, 717);
 

@@ -78,15 +78,15 @@ pub(crate) enum Workload {
     LinKv,
     /// `lin-kv` without compare-and-swap, which would need consensus.
     Register,
-    /// Transactions on lists, which must keep an isolation level.
+    /// List-append transactions, checked against the given isolation level.
     TxnListAppend(Model),
-    /// Transactions on registers, which must keep an isolation level.
+    /// Read-write register transactions, checked against the given isolation level.
     TxnRwRegister(Model),
-    /// The requests that a program declares. The program's own properties judge the replies.
+    /// Custom request types declared by the program, whose own properties check the replies.
     Own(&'static [OperationSpec]),
 }
 
-/// The allowed values of a field in a request that a program declares: numbers up to a maximum, or a list of words.
+/// The allowed values of a field in a custom request type: integers up to a maximum, or one of a list of strings.
 #[derive(Deserialize)]
 #[serde(untagged)]
 pub(crate) enum Argument {
@@ -105,7 +105,7 @@ impl Argument {
 }
 
 impl Workload {
-    /// Returns the built-in workload with a name.
+    /// Looks up a built-in workload by name.
     pub(crate) fn named(name: &str) -> Option<Self> {
         use Workload::*;
         let [lists, registers] = [TxnListAppend, TxnRwRegister].map(|with| with(Model::default()));
@@ -161,7 +161,7 @@ impl Workload {
         }
     }
 
-    /// Returns the workload's operations. Links store their indices.
+    /// Returns the workload's operations. Their order must not change, because links to runs refer to operations by index.
     pub(crate) const fn operations(self) -> &'static [OperationSpec] {
         match self {
             Self::Echo => ECHO,

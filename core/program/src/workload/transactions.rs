@@ -12,7 +12,7 @@ use playground_workload::rules::transaction::check_steps;
 use serde_json::{Value, json};
 
 const KEYS: u64 = 3;
-/// The steps that a transaction can have: a read or a write of each key, or none.
+/// The possible micro-operations of a transaction: `r0` reads key 0, `w0` writes it, and `none` does nothing.
 const STEPS: &[&str] = &["r0", "w0", "r1", "w1", "r2", "w2", "none"];
 
 const fn step(id: &'static str, default: u64) -> ArgSpec {
@@ -29,7 +29,7 @@ pub(super) const OPERATIONS: &[OperationSpec] = &[
     query("read", "Read all keys", &[]),
 ];
 
-/// Returns the steps of a transaction. No two writes have the same value, which the checker relies on.
+/// Returns a transaction's micro-operations as JSON, such as `[["r", 0, null]]`. Written values are unique, as the checker requires.
 pub(super) fn steps(workload: Workload, Operation { id, args, .. }: &Operation) -> Value {
     let write = if matches!(workload, Workload::TxnListAppend(_)) { "append" } else { "w" };
     let codes = if args.is_empty() { (0..KEYS).map(|key| 2 * key).collect() } else { args.clone() };
@@ -85,7 +85,7 @@ pub(super) fn first_anomaly(
     }
 }
 
-/// Returns whether a reply repeats the steps of its request, with a result of the right form for each read.
+/// Returns whether `reply` has the same micro-operations as `request`, with a result of the right type for each read.
 pub(super) fn is_well_formed(workload: Workload, request: &Value, reply: &Value) -> bool {
     let has_lists = matches!(workload, Workload::TxnListAppend(_));
     let has_only_integers = |step: &Value| match &step[2] {

@@ -30,7 +30,7 @@ pub const NODES_MAX: usize = 1_000;
 pub const DURATION_MAX_US: u64 = 30 * 24 * 3_600 * 1_000_000;
 
 const FORMAT: &str = "quorum-recording";
-/// The newest version of the file format. A recording without delays is written as version 1, which older releases read too.
+/// The latest file format version. A recording whose `delays` is empty is written as version 1, so that older releases can read it.
 pub const VERSION: u64 = 2;
 
 /// Why a file cannot be read.

@@ -38,15 +38,15 @@ pub(super) struct Fields {
 /// How an element came to a node that returned it.
 #[derive(Clone, Copy)]
 struct Arrival {
-    /// The end time of the node's first read that contains the element.
+    /// The completion time of the first read at this node that returned the set element.
     returned_us: u64,
-    /// The fields in which the node had received the element by `returned_us`.
+    /// The message fields in which the node had received the set element by `returned_us`.
     fields: FieldSet,
 }
 
 /// What one pass over the messages collects.
 struct Survey {
-    /// How each element reached each node, by endpoint and element. Elements that a client gave to the node are left out.
+    /// How each set element reached each node, indexed as `[endpoint][element]`. Omits elements that a client added at that node.
     arrivals: Vec<Vec<Option<Arrival>>>,
     /// The fields that have held each element.
     held: Vec<FieldSet>,

@@ -24,7 +24,7 @@ use scan::{Path, scan};
 pub struct Trail {
     /// The indices of the messages that carry the value, in ascending order.
     pub messages: Vec<u32>,
-    /// The indices of further messages that have the value in a field of unknown meaning.
+    /// The indices of other messages that contain the value in a field of unknown meaning, so that the match may be a coincidence.
     pub uncertain_messages: Vec<u32>,
     /// The indices of the operations that have the value in their input or result, in ascending order.
     pub operations: Vec<u32>,
@@ -120,7 +120,7 @@ pub fn follow(recording: &Recording, typed: &str) -> Trail {
     Follower::new(recording).follow(recording, typed)
 }
 
-/// Returns a note for the user on how reliable a value's [`Trail`] is.
+/// Returns a note for the user on how reliably the value entered as `typed` can be traced through the messages of `workload`.
 pub fn caveat(workload: Workload, typed: &str) -> &'static str {
     if KeyedValue::parse(workload, typed).is_some() {
         "A message counts only if it has the value beside its key, so a node may have had it earlier than shown."

@@ -7,9 +7,9 @@ use crate::{EndpointId, FaultKind, LossCause, Operation, Outcome, Recording};
 use playground_workload::error;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Maximum number of characters of a value in a sentence.
+/// Maximum number of characters of a value quoted in a sentence; longer values are truncated.
 const EXCERPT_CHARS_MAX: usize = 80;
-/// Maximum number of names in a list.
+/// Maximum number of items in a list of endpoint names; a longer list ends with a count, such as “and 3 others”.
 const NAMES_MAX: usize = 6;
 
 /// Returns a moment of a run, to the millisecond: `3.2 s`.

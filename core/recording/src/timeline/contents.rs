@@ -5,17 +5,17 @@ use crate::{Operation, Outcome, Workload};
 use playground_workload::Object;
 use serde_json::value::RawValue;
 
-/// Maximum number of characters that are shown of a message's type.
+/// Maximum number of characters displayed for a message's `type` field.
 const NAME_CHARS_MAX: usize = 40;
-/// Maximum number of values of one operation that the user is offered to follow.
+/// Maximum number of an operation's values that are offered to the user for tracing through the messages.
 const VALUES_MAX: usize = 8;
 
 /// What kind of message a body is.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Heading {
-    /// The body's `type`, or `(no type)`.
+    /// The `type` field of the message body, or `(no type)` if it is missing.
     pub name: String,
-    /// Whether the body has an `in_reply_to`.
+    /// Whether the message body has an `in_reply_to` field.
     pub is_reply: bool,
 }
 

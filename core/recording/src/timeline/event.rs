@@ -7,7 +7,7 @@ use crate::{Delivery, EndpointId, EndpointKind, Evidence, Recording};
 pub struct Event {
     /// When the event happened.
     pub time_us: u64,
-    /// The message, operation or other item that begins or ends.
+    /// The message, operation, fault or other item whose start or end this event represents.
     pub item: Item,
     /// Whether a message arrives or is lost, an operation ends, or a fault is repaired.
     pub is_end: bool,
@@ -57,9 +57,10 @@ impl Event {
 }
 
 impl Item {
-    /// Returns the events at which the item begins and ends. Each is `None` unless it is a step of the timeline.
+    /// Returns the item's `[start, end]` events, with `None` for an event that is not a step of the timeline.
     ///
-    /// A client's messages take no time, so each has only the event at its node. The request stands for its operation's beginning.
+    /// A message delivered to or from a client is instantaneous, so it has only the event at the node. If the recording has messages,
+    /// an operation has no start event, because its request message marks the start.
     pub fn events(self, recording: &Recording) -> [Option<Event>; 2] {
         let (start_us, end_us) = match self {
             Self::Start => (Some(0), None),

@@ -28,7 +28,7 @@ pub struct Timeline {
     /// For each step, the nearest earlier one with a later arrival; 0 if there is none. A search skips all steps in between.
     outlasted_by: Vec<usize>,
     completions: Vec<usize>,
-    /// The cached heading of each message. A body is parsed only when it is first shown.
+    /// A cache of each message's type name and reply flag. A message body is parsed only when the message is first shown.
     headings: Vec<OnceCell<Heading>>,
 }
 

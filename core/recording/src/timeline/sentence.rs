@@ -5,7 +5,7 @@ use super::operation::{operation_text, request_text};
 use super::{Event, Item, Timeline};
 use crate::{Delivery, Ending, EndpointKind, FaultKind, Operation, Outcome, Workload, text};
 
-/// Maximum number of characters of an operation and its values in a sentence.
+/// Maximum number of characters used to quote an operation and its values in the description of a step.
 const VALUES_CHARS_MAX: usize = 48;
 
 impl Timeline {

@@ -19,7 +19,7 @@ struct Sizes {
     text: Font,
     gap: f64,
     divider: f64,
-    /// Minimum height of a card, in pixels, so that the card does not grow with every item.
+    /// Minimum height of a card (the box for one replica or side), in pixels, so that it is not resized whenever an item is added.
     height_min: f64,
 }
 

@@ -11,7 +11,7 @@ use playground_engine::view::figure::forest::{Forest, Tree};
 const GAP: f64 = 22.0;
 const BRANCH_WIDTH_MIN: f64 = 54.0;
 const BRANCH_WIDTH_MAX: f64 = 104.0;
-/// The width that a branch of a tree needs in addition to the width of its note, in pixels.
+/// The padding added to the width of the widest note text to get the width of a tree branch, in pixels.
 const NOTE_MARGIN: f64 = 9.0;
 const ROOT_WIDTH: f64 = 156.0;
 const LEAF_HEIGHT: f64 = 25.0;

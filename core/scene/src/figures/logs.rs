@@ -10,12 +10,12 @@ use playground_engine::view::figure::logs::{LogRow, Logs};
 use std::ops::Range;
 
 const RULER_HEIGHT: f64 = 20.0;
-/// The least height of a row, which holds two lines of the smallest text.
+/// Minimum height of a row, in pixels: enough for two lines in the smallest font.
 const ROW_HEIGHT_MIN: f64 = 30.0;
 const ROW_HEIGHT_MAX: f64 = 84.0;
 /// Minimum canvas height for the full legend, in pixels. A shorter canvas explains only the commit index and `nextIndex`.
 const TALL: f64 = 210.0;
-/// Short logs get this many columns if they fit, so that entries keep their size while the logs grow.
+/// Minimum number of log entry columns to reserve, if they fit, so that entries are not resized while a short log grows.
 const COLUMNS_MIN: u64 = 5;
 /// The horizontal gap on each side of the log entries, in pixels.
 const GAP: f64 = 8.0;
@@ -33,7 +33,7 @@ pub(super) fn draw(logs: &Logs, canvas: &Canvas<'_>) -> Picture {
 /// The layout of the logs on a canvas. All lengths are in pixels.
 struct Table<'a> {
     logs: &'a Logs,
-    /// The indices that are drawn.
+    /// The range of log indices that are visible.
     shown: Range<u64>,
     heading_width: f64,
     column_width: f64,
@@ -85,18 +85,18 @@ impl<'a> Table<'a> {
         }
     }
 
-    /// Returns the x of the left edge of a log index's column. An index that is not shown is clamped to the visible range.
+    /// Returns the x coordinate of the left edge of the column for log index `index`, which is clamped to the visible range.
     fn x(&self, index: u64) -> f64 {
         let column = index.clamp(self.shown.start, self.shown.end) - self.shown.start;
         self.heading_width + GAP + column as f64 * self.column_width
     }
 
-    /// Returns the x of the left edge of a column of facts, which are the values shown to the right of each log.
+    /// Returns the x coordinate of the left edge of `column`, one of the columns of per-node values to the right of the logs.
     fn fact_x(&self, column: usize) -> f64 {
         self.x(self.shown.end) + GAP + column as f64 * self.fact_width
     }
 
-    /// Returns the top of a row.
+    /// Returns the y coordinate of the top edge of `row`.
     fn y(&self, row: usize) -> f64 {
         RULER_HEIGHT + row as f64 * self.row_height
     }
@@ -182,7 +182,7 @@ fn text_width(text: &str, note: &str) -> f64 {
     Font::SMALL.bold().width(text).max(Font::SMALL.width(note))
 }
 
-/// Returns the style of a cell's box, or `None` for plain text. Uncommitted entries also show their term's colour.
+/// Returns the box style for `cell`, or `None` if it is plain text. Uncommitted log entries are dashed, and tinted in their term's colour.
 fn style(cell: &GridCell) -> Option<BoxStyle> {
     match cell.look {
         Look::Text => None,
@@ -192,7 +192,7 @@ fn style(cell: &GridCell) -> Option<BoxStyle> {
     }
 }
 
-/// Draws a cell's text above its note.
+/// Draws `cell` in `area`: an optional box, the main text at font size `size`, and the note below it.
 fn tile(cell: &GridCell, style: Option<BoxStyle>, area: Rect, size: f64) -> Shape {
     let (center, color) = (area.center(), style.map_or(Color::Ink, |style| style.text));
     let shift = if cell.note.is_empty() { 0.0 } else { (area.h * 0.22).min(size * 0.62) };
@@ -223,7 +223,7 @@ fn next_mark(tip: Point, height: f64) -> Shape {
     Shape::path(PathData::polyline(&[left, tip, right]).0).fill(Color::Ink2)
 }
 
-/// Draws the legend, which is empty while the logs are empty. Rare entry styles are listed only while an entry uses them.
+/// Draws the legend, or nothing if all logs are empty. Styles other than committed and uncommitted are listed only while in use.
 fn legend(logs: &Logs, canvas: &Canvas<'_>) -> Picture {
     let entries = || logs.rows.iter().flat_map(|row| &row.entries);
     if entries().next().is_none() {

@@ -8,11 +8,11 @@ use crate::scale::Scale;
 use crate::{Anchor, Color, Picture, Shape, ticks};
 use playground_engine::view::figure::ranges::Ranges;
 
-/// The greatest distance between two rows.
+/// Maximum vertical distance between the centres of adjacent rows, in pixels.
 const PITCH_MAX: f64 = 34.0;
-/// The distance between the bars and the texts on either side.
+/// The horizontal gap that separates the bars from the row names on the left and the notes on the right, in pixels.
 const GAP: f64 = 14.0;
-/// The width of the bar of a very short range.
+/// Minimum width of a bar, in pixels, so that a very short range stays visible.
 const BAR_WIDTH_MIN: f64 = 8.0;
 
 pub(super) fn draw(figure: &Ranges, canvas: &Canvas<'_>) -> Picture {

@@ -15,7 +15,7 @@ const MARGIN: f64 = 36.0;
 const LABELLED_ITEMS_MAX: usize = 32;
 /// Minimum radius of a ring whose items are labelled, in pixels. A smaller ring draws its items as dots.
 const LABELLED_RADIUS_MIN: f64 = 120.0;
-/// Maximum number of arcs for which spokes and arrowheads are drawn.
+/// Maximum number of arcs in a ring that is drawn with radial dividing lines and arrowheads.
 const SECTORS_MAX: usize = 10;
 
 pub(super) fn draw(ring: &Ring, canvas: &Canvas<'_>) -> Picture {
@@ -63,7 +63,7 @@ impl Circle {
         (2..=SECTORS_MAX).contains(&arcs.len()).then(|| Shape::path(path.0).stroke(Color::Edge, 1.0))
     }
 
-    /// Returns an arrowhead that points clockwise at a position.
+    /// Returns a clockwise arrowhead, `length` pixels long, whose tip is at `position` on the ring.
     fn arrowhead(&self, position: u32, length: f64) -> Shape {
         let base =
             position + POSITIONS - (length / (TAU * self.radius) * f64::from(POSITIONS)) as u32 % POSITIONS;

@@ -14,11 +14,11 @@ const ROW_HEIGHT: f64 = 22.0;
 /// The horizontal padding of a text in its box, and the gap between the parts of a row, in pixels.
 const PADDING: f64 = 10.0;
 const COLUMN_WIDTH_MAX: f64 = 160.0;
-/// Minimum fraction of the width reserved for the narrow columns: on a narrow canvas, and on a wide canvas.
+/// Minimum fraction of the width reserved for the compressed columns of sequence numbers, as `(narrow canvas, wide canvas)`.
 const COMPRESSED_SHARES: (f64, f64) = (0.12, 0.3);
-/// Minimum column width, in pixels, at which the sequence numbers in a log's window are drawn separately.
+/// Minimum column width, in pixels, at which each sequence number between a log's watermarks is drawn as a separate slot.
 const DIVIDED_WIDTH_MIN: f64 = 5.0;
-/// Canvas height in pixels below which the strip is omitted if it would show only one sequence number and no harm.
+/// On a canvas shorter than this, in pixels, the logs are hidden unless they go beyond sequence number 1 or show a violation.
 const TALL: f64 = 340.0;
 
 pub(super) fn draw(strip: &LogStrip, canvas: &Canvas<'_>) -> Picture {
@@ -47,11 +47,11 @@ pub(super) fn draw(strip: &LogStrip, canvas: &Canvas<'_>) -> Picture {
 /// Maps sequence numbers to x coordinates.
 #[derive(Clone, Copy)]
 struct Ruler {
-    /// The x at which the rows begin, after their names.
+    /// The x coordinate at which the logs begin, to the right of the row names.
     left: f64,
-    /// The x at which the text of each row's state begins, to the right of the log.
+    /// The x coordinate of the state text, such as `x = 7`, to the right of each log.
     right: f64,
-    /// The lowest watermark, and its x.
+    /// The smallest low watermark of all logs, and its x coordinate.
     origin: (u64, f64),
     /// The highest sequence number that has an entry or has been discarded.
     last_used: u64,
@@ -90,7 +90,7 @@ impl Ruler {
         Self { left, right, origin, last_used, wide: (last - count, last), wide_width, narrow_width }
     }
 
-    /// Returns the x of the right edge of a sequence number's column.
+    /// Returns the x coordinate of the right edge of the column for sequence number `number`.
     fn x(self, number: u64) -> f64 {
         let wide = number.clamp(self.wide.0, self.wide.1) - self.wide.0;
         let narrow = number.saturating_sub(self.origin.0) - wide;
@@ -101,7 +101,7 @@ impl Ruler {
 struct Drawing<'a> {
     ruler: Ruler,
     shapes: Vec<Shape>,
-    /// The cells whose notes did not fit, and which the legend therefore explains.
+    /// The cells to explain in the legend, because their note text did not fit inside them.
     keys: Vec<&'a GridCell>,
 }
 
@@ -158,7 +158,7 @@ impl<'a> Drawing<'a> {
         self.text(ruler.right, y, FONT, Color::Ink, &FONT.shorten(&row.state, ruler.right / 2.0));
     }
 
-    /// Draws a cell with as much of its text and note as fits.
+    /// Draws a log entry in `area`. Its text is omitted if it does not fit, and a note that does not fit is moved to the legend.
     fn cell(&mut self, cell: &'a GridCell, area: Rect) {
         let (style, center, room) = (style(cell), area.center(), area.w - PADDING + 0.1);
         self.shapes.push(style.paint(Shape::rect(area.inset((area.w / 8.0).min(3.0), 1.0), 3.0)));
@@ -187,7 +187,7 @@ fn bar(left: f64, right: f64, y: f64) -> Rect {
     Rect::around(Point::new(left.midpoint(right), y), right - left, ROW_HEIGHT - 3.0)
 }
 
-/// Draws square brackets at the two ends of a log's window of sequence numbers.
+/// Draws the square brackets that mark a log's low and high watermarks, at `left` and `right`.
 fn brackets(left: f64, right: f64, y: f64) -> Shape {
     let [left, right, top] = [left + 4.0, right - 4.0, y - 9.0].map(px);
     Shape::path(format!("M{left} {top}h-4v18h4M{right} {top}h4v18h-4")).stroke(Color::Ink, 2.0)

@@ -256,7 +256,7 @@ fn draw_key(entry: &LeafEntry, at: Point, width: f64) -> Option<Shape> {
     is_shown.then(|| Shape::label(at, Anchor::Middle, Font::SMALL, &Font::SMALL.shorten(&entry.key, width)))
 }
 
-/// Draws a value, or only its first word if it does not fit.
+/// Draws `entry.values[side]` centred on `at`. A value wider than `width` is reduced to its first word, and truncated if necessary.
 fn draw_value(entry: &LeafEntry, side: usize, at: Point, width: f64) -> Shape {
     let font = Font::SMALL.bold();
     let value = entry.values[side].as_deref().unwrap_or(if entry.differs { "missing" } else { "" });

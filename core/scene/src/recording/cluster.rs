@@ -15,7 +15,7 @@ const BOX_SIZE: (f64, f64) = (66.0, 34.0);
 const COLUMN_WIDTH: f64 = 130.0;
 const ROW_HEIGHT: f64 = 56.0;
 const NODE_RADIUS_MAX: f64 = 42.0;
-/// The margin around the nodes.
+/// The margin around the nodes, in pixels.
 const MARGIN: f64 = 8.0;
 
 /// The positions of all places.

@@ -8,15 +8,15 @@ use crate::{Anchor, Color, Font, Shape, Subject};
 use playground_engine::id::NodeId;
 use playground_recording::FaultKind;
 
-/// Maximum number of single cut links that are all drawn. With more cuts, only the cuts of one node are drawn.
+/// Maximum number of cut links to draw individually. Above this limit, only the cut links of one node are drawn.
 const CUTS_MAX: usize = 12;
 
 /// The links that are cut at a moment.
 pub(super) struct Cuts {
     pub sides: Sides,
-    /// The cuts that no partition line shows, as in overlapping majorities, and whether each cut is one-way.
+    /// The cut links to draw individually, as `(from, to, is_one_way)`, because no partition line shows them (as with overlapping majorities).
     pub single: Vec<(NodeId, NodeId, bool)>,
-    /// The only node whose cuts are drawn, if there are too many cuts: the selected node, or the node of the current step.
+    /// If there are too many cut links to draw, the node whose cut links are still drawn: the selected node, or else the current step's node.
     pub limited_to: Option<NodeId>,
 }
 
@@ -69,7 +69,8 @@ pub(super) fn draw_network(
     Shape::group(shapes)
 }
 
-/// Draws a partition of a grid or a tree, which no single line can show: each node gets its side's letter, and each cut link a mark.
+/// Draws a network partition in a grid or tree layout, where no single line can separate the sides.
+/// Labels each node with a letter for its side, and draws a cross on each cut link.
 fn draw_sides(moment: &Moment<'_>, cluster: &Cluster, sides: &Sides) -> Vec<Shape> {
     let mut shapes = vec![];
     for (node, (side, spot)) in sides.of.iter().flatten().zip(&cluster.places.spots).enumerate() {

@@ -8,7 +8,7 @@ use crate::{Anchor, Color, Font, Picture, Shape, ticks};
 use playground_engine::measure::Unit;
 use playground_recording::{Outcome, Recording, StableLatency, text};
 
-/// The margins around a panel, which hold its title and axes, in pixels.
+/// The left margin of the plot, in pixels. This and the following margins leave room for the titles and axis labels.
 const LEFT: f64 = 64.0;
 const RIGHT: f64 = 24.0;
 const TOP: f64 = 34.0;
@@ -18,10 +18,10 @@ const LATENCY_MIN_US: u64 = 10;
 /// Maximum distance between a click and the point that the click selects, in pixels.
 const REACH: f64 = 24.0;
 
-/// The operation or value whose latency a point of the plot shows.
+/// What a point in the latency plot represents: an operation, or a value added to a set.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Sample {
-    /// The operation with this index.
+    /// An operation, given by its index in `Recording::operations`.
     Operation(u32),
     /// A value that a client added to the replicated set.
     Value(i64),
@@ -30,7 +30,7 @@ pub enum Sample {
 /// The label and style of one category of points, such as errors.
 struct Series {
     label: &'static str,
-    /// The SVG path data of the symbol, relative to the point's centre.
+    /// The SVG path data of the marker drawn at each point, relative to the point's centre.
     symbol: &'static str,
     color: Color,
     stroke_width: f64,
@@ -56,18 +56,18 @@ impl Series {
 
 /// A scatter plot of a recording's latencies. Only its [cursor](Self::cursor) depends on the current step.
 pub struct LatencyPlot {
-    /// The axes, the faults and the points.
+    /// The shapes of the axes, the shaded fault intervals and the data points.
     pub shapes: Vec<Shape>,
-    /// The symbols that occur, each with its meaning.
+    /// The legend: a sample and a label for each symbol used in the plot.
     pub legend: Vec<(Picture, String)>,
     points: Vec<(Point, &'static Series, Sample)>,
-    /// The area of all panels.
+    /// The bounding box of all subplots, excluding the outer margins.
     area: Rect,
     duration_us: u64,
 }
 
 impl LatencyPlot {
-    /// Draws the plot.
+    /// Plots the reply latencies of `recording` in `width` by `height` pixels, with a second subplot for `values` unless that is empty.
     pub fn new(recording: &Recording, values: &[StableLatency], width: f64, height: f64) -> Self {
         let area = Rect { x: LEFT, y: TOP, w: width - LEFT - RIGHT, h: height - TOP - BOTTOM };
         let duration_us = recording.duration_us.max(1);
@@ -92,7 +92,7 @@ impl LatencyPlot {
         plot
     }
 
-    /// Returns the line that marks a time.
+    /// Returns a vertical line across the plot at `time_us`.
     pub fn cursor(&self, time_us: u64) -> Shape {
         let top = Point::new(self.x(time_us), self.area.y);
         Shape::line(top, Point { y: top.y + self.area.h, ..top }).stroke(Color::Accent, 1.5)
@@ -108,7 +108,7 @@ impl LatencyPlot {
         self.area.x + self.area.w * time_us as f64 / self.duration_us as f64
     }
 
-    /// Adds the panel of reply latencies. Its axis is logarithmic, because a timeout is thousands of times as long as a reply.
+    /// Adds the subplot of reply latencies. Its y axis is logarithmic, because a timeout takes thousands of times as long as a reply.
     fn add_replies(&mut self, recording: &Recording, panel: Rect) {
         let ended = recording.operations.iter().zip(0..).filter_map(|(operation, index)| {
             let length_us = operation.completed_us?.saturating_sub(operation.invoked_us);

@@ -75,7 +75,7 @@ fn draw_place(moment: &Moment<'_>, place: usize, spot: &Spot, faults: &[&Fault])
     .translate(spot.center)
 }
 
-/// Returns the accessible name of a node.
+/// Returns a node's label for screen readers, such as `n1, crashed`.
 fn describe(card: &Card<'_>) -> String {
     let notes = [
         (card.status == Status::Crashed, ", crashed"),

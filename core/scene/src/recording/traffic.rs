@@ -22,7 +22,7 @@ const FLIGHT: (f64, f64) = (0.15, 0.85);
 /// An area that cuts no arrow.
 pub(super) const UNBOUNDED: Rect = Rect { x: f64::MIN / 2.0, y: 0.0, w: f64::MAX, h: 0.0 };
 
-/// Returns the arrows, which lie under the nodes, and the labels, which lie over them.
+/// Draws the messages as two layers: `[arrows, labels]`. The arrows belong behind the nodes, and the labels in front.
 pub(super) fn draw_traffic(moment: &Moment<'_>, cluster: &Cluster, fences: &Fences) -> [Shape; 2] {
     let mut traffic = Traffic {
         moment,

@@ -9,7 +9,7 @@ use playground_engine::view::{MarkKind, Relation};
 /// An event at its position.
 #[derive(Debug, Clone)]
 pub struct Event {
-    /// The event's centre.
+    /// The centre of the event's symbol in the diagram.
     pub at: Point,
     /// How it is drawn.
     pub sign: Sign,

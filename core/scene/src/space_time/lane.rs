@@ -18,7 +18,7 @@ const NOTE_HEIGHT: f64 = 16.0;
 /// The line of a node, or of a group of nodes.
 #[derive(Debug, Clone, Default)]
 pub struct Lane {
-    /// The y coordinate of the lane.
+    /// The y coordinate of the node's horizontal timeline.
     pub y: f64,
     /// The node's name, role and fault.
     pub row: Row,
@@ -96,9 +96,9 @@ impl Lane {
 /// An interval: a bar on one lane, a band across all, or a heading over them.
 #[derive(Debug, Clone)]
 pub struct Span {
-    /// The span's area, before it is cut at the diagram's edges.
+    /// The rectangle that the time interval covers, before clipping to the diagram.
     pub area: Rect,
-    /// What the span stands for.
+    /// What the time interval represents, such as a protocol phase, a crash or a partition.
     pub kind: SpanKind,
 }
 

@@ -18,21 +18,21 @@ pub(super) const DUPLICATE: &str = "M-2-2v-3h7v7h-3M-5-2h7v7h-7Z";
 /// A message at its position.
 #[derive(Debug, Clone)]
 pub struct Message {
-    /// The arrow's course, before it is cut at the diagram's edges.
+    /// The arrow's path, before clipping to the diagram.
     pub arrow: Arrow,
     /// What has become of it.
     pub end: End,
     /// The arrow's colour.
     pub color: Color,
-    /// The dashes of the arrow's shaft.
+    /// The dash pattern of the arrow's line; empty for a solid line.
     pub dashes: &'static [f64],
-    /// The width of the arrow's shaft.
+    /// The stroke width of the arrow's line, in pixels.
     pub width: f64,
     /// Whether the message is a reply, which is drawn with a hollow arrowhead.
     pub is_reply: bool,
     /// Whether a Byzantine node sent it in place of the correct one. Its second half then zigzags.
     pub is_forged: bool,
-    /// Whether the message was held on its way.
+    /// Whether delivery was held back at some step, for example at a cut link or a paused receiver.
     pub was_held: bool,
     /// Whether the message is a duplicate of another message.
     pub is_duplicate: bool,
@@ -168,7 +168,7 @@ pub(super) fn dashes(rank: usize) -> &'static [f64] {
     DASHES[rank % DASHES.len()]
 }
 
-/// Returns the fraction of the arrow from lane `from` to lane `to` that is drawn for a message that has not arrived.
+/// Returns the fraction of an undelivered message's arrow to draw, so that it stops short of the receiver. `from` and `to` are row indices.
 pub(crate) fn short_share(from: usize, to: usize) -> f64 {
     1.0 - SHORT_BY / from.abs_diff(to).max(1) as f64
 }

@@ -15,7 +15,7 @@ use playground_engine::view::figure::stamped::{Arrival, Stamped, StampedEvent, S
 const LARGE_SIZE: (f64, f64) = (520.0, 170.0);
 /// The greatest distance between two lanes.
 const LANE_PITCH_MAX: f64 = 150.0;
-/// The length by which the line of a cut extends above its first process and below its last process, in pixels.
+/// How far the line of a cut (a global snapshot) extends above its first process and below its last process, in pixels.
 const CUT_OVERHANG: f64 = 24.0;
 
 /// Draws events with their clocks, over the key and the formulas.
@@ -99,7 +99,7 @@ pub fn stamped(figure: &Stamped, canvas: &Canvas<'_>) -> Picture {
     flow::column([picture, notes], 0.0, Anchor::Start)
 }
 
-/// Draws the line of the cut, and shades the area before the cut. The line is pale, so that overlapping arrows stay visible.
+/// Draws the line of the cut (a global snapshot), and shades its past. The line is translucent, so that overlapping arrows stay visible.
 fn cut(figure: &Stamped, diagram: &Diagram, centers: &[Point], distance: f64) -> Vec<Shape> {
     let parts = cut_parts(figure, diagram, centers, distance).into_iter().map(|mut points| {
         let line = Shape::path(PathData::polyline(&points).0).stroke(Color::Accent, 8.0).opacity(0.35);
@@ -109,8 +109,8 @@ fn cut(figure: &Stamped, diagram: &Diagram, centers: &[Point], distance: f64) ->
     parts.collect()
 }
 
-/// Returns a polyline for each group of adjacent rows that the cut has reached. The polyline crosses a row at the event on
-/// the cut, or else `distance` pixels before the row's first event after the cut.
+/// Returns the line of the cut (a global snapshot), as one polyline for each group of adjacent process rows that it includes.
+/// In each row, the line passes through the event marked `is_on_cut`, or else `distance` pixels left of the first event after the cut.
 fn cut_parts(figure: &Stamped, diagram: &Diagram, centers: &[Point], distance: f64) -> Vec<Vec<Point>> {
     let (area, mut parts, mut points) = (diagram.area, vec![], vec![]);
     let is_cut = |row: usize| row < figure.cut.len() && !figure.uncut_rows.contains(&row);
@@ -130,8 +130,8 @@ fn cut_parts(figure: &Stamped, diagram: &Diagram, centers: &[Point], distance: f
     parts
 }
 
-/// Returns the column of each event. An event starts a new column if the current column already has an event of the same
-/// row, or the sending of a message that the event receives or that was lost on the way to the event's row.
+/// Returns the column index of each event. Consecutive events share a column where possible, but an event is always to the right of
+/// its process's earlier events, and of the earlier send event of any message that it receives or that was lost on the way to its process.
 fn columns(figure: &Stamped) -> Vec<usize> {
     let (mut column, mut first, mut columns) = (0, 0, vec![]);
     for (index, event) in figure.events.iter().enumerate() {

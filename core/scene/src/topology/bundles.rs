@@ -24,13 +24,13 @@ pub(super) struct Bundle {
     pub kind: u8,
     /// The index of the first message in the frame.
     pub first: usize,
-    /// When the bundle was sent, in microseconds.
+    /// When this group of messages was sent, in microseconds.
     sent_us: f64,
     /// When the last message arrives, in microseconds.
     lands_us: f64,
     /// The sum of the receivers' positions.
     sum: Point,
-    /// The fraction of the path at which a network cut stops the bundle; 1 if the link is not cut.
+    /// The fraction of the path at which a cut link stops this group of messages; 1 if the link is not cut.
     stop: f64,
 }
 

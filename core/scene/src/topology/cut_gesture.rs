@@ -201,7 +201,7 @@ fn is_between(from: &[NodeId], to: &[NodeId], (a, b): &(NodeId, NodeId)) -> bool
     from.contains(a) && to.contains(b) || from.contains(b) && to.contains(a)
 }
 
-/// Draws the line along which the user's stroke would cut the network, and the number of links that it would cut.
+/// Draws a preview while the user drags to cut the network: the cutting line, the affected links, and a label with their number.
 pub fn draw_cut_preview(stroke: &Stroke, frame: &Frame, geometry: &Geometry) -> Shape {
     let (sides, pairs) = stroke.effect(frame, geometry);
     let label: String = match pairs.len() {

@@ -9,7 +9,7 @@ use playground_engine::view::Frame;
 /// The path of a hand that points at the origin.
 const FINGER: &str = "M-3 18V3a3 3 0 0 1 6 0v9l11 3q3 1 2 5l-2 11H-1L-10 19q2-5 7 1Z";
 
-/// Draws the partition line of a suggested cut, given the frame after the cut.
+/// Draws a dotted line and a finger icon that show the user where to drag to partition the network. `frame` is the state after that cut.
 pub fn draw_guide(frame: &Frame, geometry: &Geometry) -> Shape {
     let mut parts = vec![];
     for fence in Fences::of(frame, geometry).lines {

@@ -19,7 +19,7 @@ pub fn heal_command(frame: &Frame, subject: Subject) -> Option<Command> {
 }
 
 impl Fences {
-    /// Returns the command that heals `subject`: all links between two sides of a partition, or a single cut link.
+    /// Returns the command that heals the partition or cut link identified by `subject`; `None` if `subject` is anything else.
     pub(super) fn heal(&self, subject: Subject) -> Option<Command> {
         let (from, to, ways) = match subject {
             Subject::Partition(a, b) => (self.sides.members(a), self.sides.members(b), Ways::Both),
@@ -50,7 +50,7 @@ impl Fences {
     }
 }
 
-/// Shades the area of each side of a partition. The area around a client that reaches several sides stays unshaded.
+/// Shades the background of each side of a network partition, except around clients that can reach more than one side.
 pub(crate) fn draw_side_areas(fences: &Fences, geometry: &Geometry) -> Shape {
     let side_areas = fences.side_areas.iter().enumerate().filter(|(_, data)| !data.is_empty());
     let side_areas = side_areas.map(|(side, data)| {
@@ -83,7 +83,7 @@ impl PartitionLine {
     }
 }
 
-/// Draws a cut link as a line with a cross in a gap. If only one direction is cut, an arrow points at the cross.
+/// Draws a cut link as a line interrupted by a cross. If `is_one_way`, an arrowhead shows the blocked direction.
 pub(crate) fn cut_link(line: Arrow, is_one_way: bool) -> Shape {
     cut_link_at(line, is_one_way, CutMark::AT)
 }
@@ -99,7 +99,7 @@ fn cut_link_at(line: Arrow, is_one_way: bool, at: f64) -> Shape {
     ])
 }
 
-/// Draws the partition lines and the single cut links.
+/// Draws the network's partition lines, and the cut links that are not part of a partition.
 pub(super) fn draw_cuts(fences: &Fences, frame: &Frame) -> Shape {
     let piece = |subject: Subject, parts: Vec<Shape>| {
         let tooltip = Shape::tooltip(fences.heal_label(subject, frame));

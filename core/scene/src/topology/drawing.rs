@@ -13,7 +13,7 @@ use playground_engine::protocol::Meta;
 use playground_engine::view::{Annotations, FlightFrame, Frame};
 use std::rc::Rc;
 
-/// Maximum number of messages in flight at which each broadcast has its own label. With more messages, equal labels are merged.
+/// Maximum number of in-flight messages for which each broadcast gets its own label. Above it, older messages with equal text share a label.
 const UNCROWDED_MAX: usize = 6;
 
 /// The positions of everything in one frame.
@@ -24,9 +24,9 @@ pub struct Drawing {
     pub fences: Rc<Fences>,
     /// The routes of the messages that are in no bundle.
     pub routes: Vec<Route>,
-    /// The messages and bundles that are drawn without an arrow, because there are too many.
+    /// The messages, or groups of messages, that are drawn as dots because there are too many to draw as arrows.
     pub dots: Vec<Dot>,
-    /// The timer that expires next.
+    /// The countdown bar of the timer that expires next in the cluster, if it is shown.
     pub timer: Option<TimerBar>,
     pub(super) flights: Vec<Flight>,
     pub(super) step_arrow: Option<StepArrow>,
@@ -132,7 +132,7 @@ fn cause_label(
     Some(Shape::group(leader_line.into_iter().chain([label.shape().translate(at)])))
 }
 
-/// Returns `label` with “lie: ” in front if the message is forged, and “ (copy)” behind if it is a duplicate.
+/// Returns `label`, prefixed with “lie: ” if the message is forged and suffixed with “ (copy)” if it is a duplicate.
 fn qualified(label: &str, flight: &FlightFrame) -> String {
     [if flight.forged { "lie: " } else { "" }, label, if flight.copy_of.is_some() { " (copy)" } else { "" }]
         .concat()
@@ -141,7 +141,7 @@ fn qualified(label: &str, flight: &FlightFrame) -> String {
 /// A message among many, or a bundle of them.
 #[derive(Debug, Clone, Copy)]
 pub struct Dot {
-    /// Where the dot is at each time.
+    /// The path and timing of the dot's movement.
     pub route: Route,
     /// The kind of the messages.
     pub kind: u8,
@@ -150,7 +150,7 @@ pub struct Dot {
 }
 
 impl Dot {
-    /// Returns the dot's path around the origin. It depends only on the kind, and on whether this is a bundle.
+    /// Returns the dot's shape, centred on the origin. It depends only on the message kind and on whether the dot represents several messages.
     pub fn shape(&self, meta: &Meta) -> Shape {
         const DOT: &str = "M-5 0A5 5 0 1 0 5 0A5 5 0 1 0 -5 0Z";
         Shape::path(if self.count > 1 { BUNDLE } else { DOT }).fill(kind_color(meta, self.kind))
@@ -164,7 +164,7 @@ pub(super) struct Flight {
     pub route: Route,
     pub path: SampledPath,
     pub label: MessageLabel,
-    /// The index in `Drawing::flights` of the first message of this broadcast. A broadcast's messages share one label.
+    /// The index in `Drawing::flights` of the first message in the same broadcast. All messages of a broadcast share one label.
     pub broadcast: usize,
     /// Whether the current step sent the message.
     pub is_new: bool,

@@ -10,18 +10,20 @@ use playground_engine::view::{FlightFrame, Frame, MarkKind, NodeCard, NodeFrame,
 /// How a node is filled.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Fill {
-    /// The node has the spreading value. Its role is the protocol's word for [`MarkKind::Decided`].
+    /// The node has received the value being disseminated, such as a rumour.
+    /// Applies if the node's role name equals the protocol's name for [`MarkKind::Decided`].
     Reached,
-    /// The node has the spreading value, but no longer passes it on. Its role is the protocol's word for [`MarkKind::Lost`].
+    /// The node has received the value being disseminated, but no longer forwards it.
+    /// Applies if the node's role name equals the protocol's name for [`MarkKind::Lost`].
     Spent,
-    /// The node holds a value, which is shown in this colour.
+    /// The node is tinted in this colour, which identifies the value that it holds.
     Value(Color),
     /// The node is a client that waits, backs off or has given up.
     Activity(Activity),
 }
 
 impl Fill {
-    /// Returns the fill of a node that a spreading value, such as a rumour, has reached. `None` for other nodes and crashed nodes.
+    /// Returns `Reached` or `Spent` if `node` has received the value being disseminated, such as a rumour; `None` if not, or if it has crashed.
     pub(super) fn of(meta: &Meta, node: &NodeFrame) -> Option<Self> {
         let (kind, _) = meta.marks.iter().find(|(_, words)| words[0] == node.view.role)?;
         match kind {
@@ -33,7 +35,7 @@ impl Fill {
         }
     }
 
-    /// Returns the fill of a node's card.
+    /// Chooses the fill style of a node's box: by its client activity, else by whether a disseminated value has reached it, else by `card.tone`.
     pub(super) fn of_card(meta: &Meta, node: &NodeFrame, card: &NodeCard) -> Option<Self> {
         let activity = meta
             .activities
@@ -46,7 +48,7 @@ impl Fill {
             .or_else(|| card.tone.map(|tone| Self::Value(tone.into())))
     }
 
-    /// Paints the outline of a node.
+    /// Applies this style's fill and stroke to `outline`, the shape of a node.
     pub(crate) fn paint(self, outline: Shape) -> Shape {
         match self {
             Self::Reached => outline.fill(Color::ToneA).stroke(Color::ToneA, 2.0),

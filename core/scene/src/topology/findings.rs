@@ -3,9 +3,10 @@
 use playground_engine::id::NodeId;
 use playground_engine::view::{AnomalyKind, AnomalyView, Findings, Frame};
 
-/// Returns the nodes named in the latest violation or, without a violation, in the latest harmful anomaly.
+/// Returns the nodes named in the text of the latest property violation. Without a violation, uses the latest harmful anomaly
+/// that is a lost write or that occurred at the frame's step.
 ///
-/// If that finding names no node and happened in the frame's step, returns the node that took the step.
+/// If that text names no node and the violation or anomaly occurred at the frame's step, returns the node that took the step.
 pub fn concerned_nodes(findings: &Findings, frame: &Frame) -> Vec<NodeId> {
     let failures = findings.properties.iter().rev().filter_map(|property| property.failure.as_ref());
     // Lost data stays lost. Other harm is over, and its nodes would look broken for the rest of the run.

@@ -5,14 +5,14 @@ use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect, clamp_or_low};
 use std::f64::consts::{FRAC_PI_2, TAU};
 
-/// The length of an arrowhead in flight, in pixels.
+/// The length of an in-flight message's arrowhead, in pixels.
 pub(crate) const HEAD: f64 = 14.0;
 /// The distance between candidate positions for a label along a message's path, in pixels.
 const LABEL_PITCH: f64 = 6.0;
 /// The number of candidate positions for a label on each side of its preferred position.
 const LABEL_PLACES: u8 = 20;
-/// The sideways offsets to try between a label and its message's path: on the path, touching the path, and clear of the
-/// arrowhead. Each pair is a multiple of half the label's extent, and an additional gap in pixels.
+/// Sideways offsets of a label from its message's path, in order of preference: on the path, touching it, and clear of the arrowhead.
+/// Each `(factor, gap)` gives `factor * half_extent + gap` pixels, where the label's extent is measured across the path.
 const OFFSETS: [(f64, f64); 5] = [(0.0, 0.0), (0.6, 0.0), (-0.6, 0.0), (1.0, HEAD), (-1.0, -HEAD)];
 
 /// Points sampled along a message's path, used to test whether a label would cover the path.
@@ -33,7 +33,8 @@ pub(crate) fn head_area(at: Point) -> Rect {
     Rect::around(at, HEAD - 2.0, HEAD - 2.0)
 }
 
-/// Returns a centre that `is_free` accepts for a label of `size`, on or beside `lane` and close to the fraction `near` of the lane.
+/// Finds a position that `is_free` accepts for a label of `size`, on or beside the message path `lane`, and returns its centre.
+/// The search starts at `near`, a fraction of the path from 0 to 1.
 pub(crate) fn label_place(
     size: Rect,
     lane: &Arrow,
@@ -59,7 +60,7 @@ pub(crate) fn label_place(
     None
 }
 
-/// Returns the point nearest to `at` at which a rectangle of the size of `area` can be centred and stay inside the drawing.
+/// Clamps `at` so that a rectangle of the size of `area`, centred there, stays inside the drawing.
 pub(super) fn inside(area: Rect, at: Point, geometry: &Geometry) -> Point {
     let (x, y) = (area.w / 2.0 + 4.0, area.h / 2.0 + 4.0);
     Point::new(clamp_or_low(at.x, x, geometry.w - x), clamp_or_low(at.y, y, geometry.h - y))

@@ -7,7 +7,7 @@ use playground_engine::view::{
     Annotations, FlightFate, FlightFrame, Frame, LogView, NodeFrame, Panel, Status,
 };
 
-/// Returns a node's first log.
+/// Returns the log in the first `Panel::Log` of the node's view, if there is one.
 fn log(node: &NodeFrame) -> Option<&LogView> {
     node.view.panels.iter().find_map(|panel| match panel {
         Panel::Log(log) => Some(log),

@@ -11,7 +11,7 @@ use super::step_arrow::StepArrow;
 use crate::Shape;
 
 impl View<'_> {
-    /// Returns the layers, from back to front. Their number and order never change.
+    /// Draws the cluster as a list of layers, from back to front. The number and order of the layers are the same for every frame.
     pub fn layers(&self) -> Vec<Shape> {
         let Self { meta, frame, drawing, .. } = *self;
         let dots_at =

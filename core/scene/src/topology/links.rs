@@ -8,7 +8,7 @@ use playground_engine::id::NodeId;
 /// Maximum number of nodes in a cluster whose links can be selected with the pointer.
 const LINKED_NODES_MAX: usize = 9;
 
-/// Draws the system's fixed links, and the selected link or the links of the selected node. Other links appear only on hover.
+/// Draws the links of the protocol's fixed topology, and the selected link or the selected node's links. Other links appear only on hover.
 pub(super) fn draw_links(view: &View<'_>) -> Shape {
     let geometry = &view.drawing.geometry;
     let mut parts = Vec::new();

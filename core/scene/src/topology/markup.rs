@@ -2,12 +2,12 @@
 
 use crate::{Shape, Subject};
 
-/// Returns a group that screen readers skip.
+/// Wraps `shapes` in an SVG group with the CSS class `class`, hidden from screen readers.
 pub(crate) fn decoration(class: &'static str, shapes: impl IntoIterator<Item = Shape>) -> Shape {
     Shape::group(shapes).class(class).attribute("aria-hidden", "true")
 }
 
-/// Makes a shape a toggle button with an accessible name.
+/// Adds the ARIA attributes that make `shape` a toggle button named `label`.
 pub(crate) fn button(shape: Shape, label: String, is_tab_stop: bool, is_pressed: bool) -> Shape {
     shape
         .attribute("role", "button")
@@ -16,7 +16,7 @@ pub(crate) fn button(shape: Shape, label: String, is_tab_stop: bool, is_pressed:
         .attribute("aria-pressed", if is_pressed { "true" } else { "false" })
 }
 
-/// Returns a group that shows a subject.
+/// Wraps `shapes` in an SVG group whose `data-lit` attribute identifies what it depicts, such as a node, a message or a link.
 pub(crate) fn subject_group(subject: Subject, shapes: impl IntoIterator<Item = Shape>) -> Shape {
     Shape::group(shapes).attribute("data-lit", subject.attribute())
 }

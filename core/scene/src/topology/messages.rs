@@ -7,7 +7,7 @@ use super::symbols::arrowhead;
 use super::{ORIGIN, Pose, View, labels};
 use crate::{Color, Shape, Subject};
 
-/// Maximum number of arrows for which every message's path is drawn. With more arrows, only new or selected messages show a path.
+/// Maximum number of message arrows for which all dotted paths are drawn. Above it, only newly sent or selected messages show their path.
 const LANES_MAX: usize = 12;
 
 /// Draws the paths of the messages in flight as dotted lines from sender to receiver.
@@ -26,7 +26,7 @@ pub(super) fn draw_lanes(view: &View<'_>) -> Shape {
     decoration("message-lanes", shown.map(lane))
 }
 
-/// Draws the shafts of the message arrows. If `poses` is empty, the paths are left empty for the page to animate.
+/// Draws the lines of the message arrows, without their heads. If `poses` is empty, the SVG paths are left empty for the page to animate.
 pub(super) fn draw_shafts(view: &View<'_>, poses: &[Pose]) -> Shape {
     let shafts = view.drawing.flights.iter().enumerate().map(|(index, flight)| {
         let width = if flight.is_new { 3.0 } else { 2.0 };
@@ -80,7 +80,7 @@ fn draw_flight(view: &View<'_>, flight: &Flight, pose: Option<&Pose>, is_tab_sto
         .translate(pose.map_or(ORIGIN, |pose| pose.at))
 }
 
-/// Returns the opacity of a message's arrow. Messages from earlier steps are fainter, especially in a crowded frame.
+/// Returns the opacity of a message's arrow. Messages sent in earlier steps are fainter, especially when many are in flight.
 fn opacity(view: &View<'_>, flight: &Flight) -> f64 {
     match view.drawing.flights.len() {
         _ if flight.is_new => 1.0,

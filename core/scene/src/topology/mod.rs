@@ -67,7 +67,7 @@ use crate::geometry::Point;
 /// How the nodes are placed on the stage.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Placement {
-    /// The arrangement that the system declares, which is a ring by default.
+    /// Places the nodes as the protocol declares, which is in a ring unless it asks for another arrangement.
     #[default]
     Ring,
     /// Side by side.

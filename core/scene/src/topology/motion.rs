@@ -36,7 +36,7 @@ impl Drawing {
         self.place(now_us, selected).0
     }
 
-    /// Returns the areas that arrowheads, labels and the marks of network cuts cover at `now_us`.
+    /// Returns the rectangles covered at `now_us` by arrowheads, labels, and the symbols of partitions and cut links.
     pub fn occupied(&self, now_us: f64, selected: Option<Subject>) -> Vec<Rect> {
         self.place(now_us, selected).1
     }
@@ -64,7 +64,8 @@ impl Drawing {
         (poses, taken)
     }
 
-    /// Returns a free position for a message's label, if possible away from the paths of messages with a different label.
+    /// Returns a free position for the centre of a message's label along its path, preferably clear of differently labelled messages' paths.
+    /// If `is_far`, searches outwards from the arrowhead instead.
     fn label_center(&self, flight: &Flight, now_us: f64, is_far: bool, taken: &[Rect]) -> Option<Point> {
         let (Flight { route, label, .. }, regions) = (flight, &self.fences.regions);
         // Beyond a cut, the label would suggest that the message had passed it.

@@ -23,7 +23,7 @@ pub struct TimerBar {
 }
 
 impl TimerBar {
-    /// Returns the bar of the timer that expires next; `None` if no timer runs, or its card has no room.
+    /// Returns the countdown bar for the cluster's next timer to expire; `None` if no timer is running, or its node has no room for the bar.
     pub(super) fn of(
         meta: &Meta,
         frame: &Frame,
@@ -155,7 +155,7 @@ fn class(card: &Card<'_>, is_selected: bool) -> String {
     ["node ", rank, " ", status, lying, if is_selected { " is-selected" } else { "" }].concat()
 }
 
-/// Returns the node that took the step, if it is drawn as a dot. Other dots show their names only on hover or focus.
+/// Returns the node that took the current step if it is drawn as a dot, so that it gets a name label. Other dots are named only on hover or focus.
 pub(super) fn named_dot(frame: &Frame, geometry: &Geometry) -> Option<NodeId> {
     frame.last.as_ref()?.node.filter(|id| geometry.spots[id.index()].size.is_dot())
 }

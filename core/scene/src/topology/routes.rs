@@ -22,7 +22,7 @@ pub struct Route {
     end_us: f64,
     /// The fraction of the path that it would cover by then; less than 1 if it is lost on the way.
     covers: f64,
-    /// The fraction of the path at which the message is held, or stopped by a network cut.
+    /// How far the message moves before it is held or blocked by a cut link, as a fraction of its path.
     pub stop: f64,
     /// The fraction of the path that the message can travel before a network cut blocks it.
     pub(super) open: f64,
@@ -84,9 +84,9 @@ pub(super) fn routes(
     (frame.flights.iter().enumerate().map(route).collect(), Vec::new())
 }
 
-/// The distance between messages on one link that fly side by side or wait in a queue, in pixels.
+/// The spacing between messages on the same link, whether they are drawn side by side or queued, in pixels.
 pub(super) const PITCH: f64 = 18.0;
-/// The length of an arrow that has just been sent, in pixels.
+/// The initial length of a message's arrow at the moment of sending, in pixels.
 const START_LENGTH: f64 = 30.0;
 
 /// Returns whether a message ever overlaps an earlier one on the same link.
@@ -144,7 +144,7 @@ const ARROWS_PAUSED_MAX: usize = 40;
 /// The most messages that are unfolded because their node is hovered, focused or selected.
 const ARROWS_ATTENDED_MAX: usize = 16;
 
-/// A node or message that is hovered, focused or selected. The messages concerned are drawn as arrows even in a crowded frame.
+/// A node or message that is hovered, focused or selected. That message, or that node's messages, stay arrows when others become dots.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Attention {
     /// The node, if it is one.
@@ -164,7 +164,7 @@ impl Attention {
     }
 }
 
-/// Returns, for each message in flight, whether it is drawn as an arrow (`true`) or, in a crowded frame, as a dot.
+/// Returns, for each in-flight message, `true` to draw it as an arrow, or `false` to draw it as a dot because there are too many messages.
 pub fn unfolded(frame: &Frame, playing: bool, attended: &[Attention]) -> Vec<bool> {
     let flights = &frame.flights;
     let most = if playing { ARROWS_PLAYING_MAX } else { ARROWS_PAUSED_MAX };

@@ -80,7 +80,7 @@ impl StepArrow {
         arrow
     }
 
-    /// Returns the fraction of the lane at which the arrowhead or the cross has its centre.
+    /// Returns the position of the arrowhead's centre, or of the cross for a lost message, as a fraction of the message's path.
     fn end(&self) -> f64 {
         self.lost_at.unwrap_or((1.0 - HEAD / 2.0 / self.lane.length().max(1.0)).max(0.5))
     }

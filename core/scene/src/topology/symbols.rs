@@ -8,7 +8,7 @@ use playground_engine::protocol::Meta;
 
 /// The path of a bundle's mark. It is no arrowhead, because the messages go in several directions.
 pub(super) const BUNDLE: &str = "M-6 0L0-6L6 0L0 6Z";
-/// The greatest width of a message's label, as a multiple of its font size.
+/// Maximum width of a message's label, as a multiple of its font size.
 const LABEL_WIDTH_MAX: f64 = 15.0;
 
 /// Returns the colour of one of a protocol's message kinds.
@@ -31,7 +31,7 @@ impl MessageLabel {
         Self::within(LABEL_WIDTH_MAX * font.size, text, color, font)
     }
 
-    /// Creates a label whose text is shortened to `width` pixels. A label with a bold font is filled with `color`.
+    /// Creates a label with `text` truncated to `width` pixels. If `font` is bold, the label's background is filled with `color`.
     pub(super) fn within(width: f64, text: &str, color: Color, font: Font) -> Self {
         Self { text: font.shorten(text, width), color, font }
     }
@@ -57,12 +57,12 @@ pub fn sample(symbol: Shape, width: f64, height: f64) -> Picture {
     Picture::new(width, height, [symbol.translate(Point::new(width / 2.0, height / 2.0))])
 }
 
-/// Returns a short arrow that stands for messages of one colour.
+/// Returns a short arrow in `color`, which is the legend's symbol for a message.
 pub fn message(color: Color) -> Shape {
     Shape::path("M-9 0H2V-3.5L9 0L2 3.5V0").fill(color).stroke(color, 2.0)
 }
 
-/// Returns a polygon whose points are given in twentieths of `size`.
+/// Returns a closed polygon through `points`, scaled by `size / 20`.
 fn polygon(points: &[(i8, i8)], size: f64) -> Shape {
     let points: Vec<Point> = points
         .iter()
@@ -81,7 +81,7 @@ pub fn crown(size: f64) -> Shape {
     polygon(&[(-8, 7), (-10, -6), (-4, 0), (0, -8), (4, 0), (10, -6), (8, 7)], size).class("crown")
 }
 
-/// Returns the raised hand of a candidate.
+/// Returns the raised-hand icon that marks a candidate for leadership.
 pub fn raised_hand(size: f64) -> Shape {
     let (unit, mut fingers) = (size / 20.0, PathData::default());
     for (root, x, y) in
@@ -93,7 +93,7 @@ pub fn raised_hand(size: f64) -> Shape {
     Shape::group([Shape::path(fingers.0).stroke(Color::Ink, 2.5 * unit).round_caps(), palm])
 }
 
-/// Returns the mask of a Byzantine node.
+/// Returns the face-mask icon that marks a Byzantine node.
 pub fn mask() -> Shape {
     let mask = Shape::path("M-13-7Q0-3 13-7Q15 8 5 7L0 3L-5 7Q-15 8-13-7Z")
         .fill(Color::Ink)
@@ -101,13 +101,13 @@ pub fn mask() -> Shape {
     Shape::group([mask, Shape::path("M-10-2L-2.5 0Q-8 6-10-2M10-2L2.5 0Q8 6 10-2").fill(Color::Page)])
 }
 
-/// Returns the sign of a paused node.
+/// Returns the icon that marks a paused node.
 pub fn pause_sign() -> Shape {
     let circle = Shape::circle(ORIGIN, 11.0).fill(Color::Ink).stroke(Color::Page, 1.5);
     Shape::group([circle, Shape::path("M-3.2-5.5V5.5M3.2-5.5V5.5").stroke(Color::Page, 3.5)])
 }
 
-/// Returns the cross of a lost message or a cut link.
+/// Returns the × icon that marks a lost message or a cut link.
 pub fn cross() -> Shape {
     let cross = Shape::path("M-6-6L6 6M6-6L-6 6").round_caps();
     Shape::group([cross.clone().stroke(Color::Page, 9.0), cross.stroke(Color::Ink, 3.0)])
@@ -124,7 +124,7 @@ pub fn warning() -> Shape {
     .class("finding-mark")
 }
 
-/// Returns the diagonal lines that fill a crashed node.
+/// Returns diagonal hatching that fills `area`, used to mark a crashed node.
 pub fn hatching(area: Rect) -> Shape {
     const PITCH: f64 = 8.0;
     let mut data = PathData::default();

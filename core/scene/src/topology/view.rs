@@ -32,7 +32,7 @@ pub struct Interaction {
     pub selected: Option<Subject>,
     /// The node at which Tab stops.
     pub tab_stop: NodeId,
-    /// Whether playback passes this step without narrating it. The step's node and delivered message are then not highlighted.
+    /// Whether playback moves through this step without explaining it. If so, the acting node and the delivered message are not highlighted.
     pub is_passing: bool,
 }
 

@@ -4,7 +4,7 @@ use playground_core::registry::find;
 use playground_core::view::{AnomalyKind, Lens};
 use playground_scene::topology::concerned_nodes;
 
-/// Returns the note at a step of a scenario, and whether any node is marked.
+/// Seeks to `step` of `scenario`. Returns the kind of anomaly that is reported to the user there, and whether any node gets a warning icon.
 fn shown(slug: &str, scenario: &str, step: u64) -> (Option<AnomalyKind>, bool) {
     let mut session = find(slug).unwrap().scenario(scenario).unwrap().session;
     session.seek(step);

@@ -11,11 +11,11 @@ use playground_scene::space_time::{Columns, Ordered, RunPage, Stamps};
 use playground_scene::{Form, Picture, Shape, flow, svg};
 
 const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/catalogue/thumbnails.svg");
-/// The width at which a figure is laid out, in pixels, before the card scales the figure down.
+/// The width at which a figure is laid out before it is scaled down to a thumbnail, in pixels.
 const WIDTH: f64 = 360.0;
 const HEIGHT: f64 = 220.0;
 
-/// The step of each system's first scenario that its thumbnail shows. An unlisted system is shown at the end of that scenario.
+/// For each system, the step of its first scenario to show in its thumbnail. Systems that are not listed use the last step.
 const STEPS: &[(&str, u64)] = &[
     ("raft", 174),
     ("paxos", 26),
@@ -42,7 +42,7 @@ const STEPS: &[(&str, u64)] = &[
     ("nakamoto", 16),
 ];
 
-/// Returns a system's main figure, or else its first chart, or else its space-time diagram.
+/// Draws a system's thumbnail: its main figure if it has one, else its first chart, else its space-time diagram.
 fn picture(entry: &Entry) -> Picture {
     let mut session = entry.scenario(entry.scenarios[0].id).unwrap().session;
     let chosen = STEPS.iter().find(|(slug, _)| *slug == entry.meta.slug);
@@ -68,7 +68,7 @@ fn picture(entry: &Entry) -> Picture {
     page.backdrop
 }
 
-/// The SVG elements of a picture without its legend, in whole pixels, which keeps the file small.
+/// The SVG markup of a thumbnail. The legend is omitted and coordinates are rounded, to keep the file small.
 struct Symbol {
     elements: String,
     height: f64,
@@ -115,7 +115,7 @@ fn is_geometry(attribute: &str) -> bool {
     ["x", "y", "width", "height", "cx", "cy", "d", "transform"].contains(&attribute)
 }
 
-/// Moves the offset of a rectangle, a circle or a text into the shape's coordinates.
+/// Adds `shape.offset` to the coordinates of a rectangle, circle or text, and resets the offset to zero. Other shapes are unchanged.
 fn apply_offset(shape: &mut Shape) {
     let (x, y) = match &mut shape.form {
         Form::Rect(Rect { x, y, .. }, _) | Form::Circle(Point { x, y }, _) => (x, y),
@@ -126,7 +126,7 @@ fn apply_offset(shape: &mut Shape) {
     (*x, *y) = (*x + offset.x, *y + offset.y);
 }
 
-/// Rounds the numbers in a text. Numbers under 10 keep their decimals, since small symbols need that precision.
+/// Rounds each number in `text` to an integer, except numbers below 10, since small symbols need the precision.
 fn rounded(text: &str) -> String {
     let is_separator = |letter: char| !letter.is_ascii_digit() && letter != '.';
     let round = |part: &str| {

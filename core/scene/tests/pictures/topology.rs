@@ -56,7 +56,7 @@ fn with_class(shapes: &[Shape], class: &str) -> Vec<Shape> {
     found
 }
 
-/// Returns the texts inside the shapes of a class.
+/// Returns all strings drawn inside the shapes that have the CSS class `class`.
 fn words(picture: &Picture, class: &str) -> Vec<String> {
     texts(&Picture::new(0.0, 0.0, with_class(&picture.shapes, class)))
         .iter()
@@ -64,7 +64,7 @@ fn words(picture: &Picture, class: &str) -> Vec<String> {
         .collect()
 }
 
-/// Returns a line for each card or label that is at the edge or touches another.
+/// Returns an error message for each node box or label that is too close to the picture's edge or overlaps another.
 fn shape_faults(name: &str, picture: &Picture, (width, height): (f64, f64)) -> Vec<String> {
     let (mut faults, mut seen) = (vec![], Vec::<(&str, Rect)>::new());
     for (class, margin) in [("node-card", 6.0), ("label-plate", 2.0)] {

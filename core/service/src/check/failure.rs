@@ -8,26 +8,26 @@ use playground_engine::view::PropertyView;
 use playground_program::{Catalogue, NO_ERRORS};
 use serde::{Deserialize, Serialize};
 
-/// A run in which a property fails.
+/// A failing test run, with what failed and why.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Failure {
-    /// The property's id.
+    /// The id of the violated property, or the kind of another failure in a lab stage, such as `script` or `messages`.
     pub property: String,
-    /// What is wrong, without a full stop.
+    /// A description of the failure for the user, without a final full stop.
     pub witness: String,
-    /// The run. The property fails at its last step.
+    /// The recipe that reproduces the run. The failure occurs at its last step.
     pub recipe: Recipe,
 }
 
 impl Failure {
-    /// Returns the run in the run language.
+    /// Returns the failing run as a script in the run language.
     pub fn text(&self, catalogue: Catalogue) -> String {
         let entry = catalogue.find(&self.recipe.protocol).expect("the test has loaded this program");
         script::write(entry, &self.recipe, self.recipe.length).expect("the test has played this run")
     }
 }
 
-/// Returns the property that has failed first up to the current step, with its step and its witness.
+/// Returns the earliest property violation up to the session's current step, as `(property id, step, description)`.
 pub(crate) fn first_violation(session: &dyn Session) -> Option<(&'static str, u64, String)> {
     let properties = session.findings().properties;
     let failures =
@@ -35,7 +35,7 @@ pub(crate) fn first_violation(session: &dyn Session) -> Option<(&'static str, u6
     failures.min_by_key(|(_, step, _)| *step)
 }
 
-/// Returns how a property has failed, and the assumption that the run has violated before, if any.
+/// Describes the violation of `property`, with a caveat if the run had already broken one of its assumptions. `None` if it has not failed.
 pub(super) fn witness_of(property: &PropertyView) -> Option<String> {
     let mut text = property.failure.as_ref()?.text.trim_end_matches('.').to_owned();
     text.extend(property.caveat().map(|caveat| format!(". It is not guaranteed here: {caveat}")));

@@ -23,21 +23,21 @@ use serde::{Deserialize, Serialize};
 use shortening::FailedRun;
 use std::collections::{BTreeMap, VecDeque};
 
-/// Minimum number of runs in a test, unless the user gives a number.
+/// Minimum number of random runs in a test, unless the user specifies the number of runs.
 pub const RUNS_MIN: u64 = 200;
-/// After [`RUNS_MIN`] runs, the test continues until its [work](Progress::work) reaches this many steps.
+/// A test's default budget: after [`RUNS_MIN`] runs, it continues until its [estimated cost](Progress::work) reaches this many steps.
 const WORK_MAX: u64 = 250_000;
-/// The cost of starting a run, in steps. `REQUEST_WORK` is the cost of making and checking a request.
+/// The estimated cost of starting a run, expressed in simulation steps. `REQUEST_WORK` is that of making and checking a client request.
 const RUN_WORK: u64 = 10;
 const REQUEST_WORK: u64 = 10;
 /// A test stops after this many runs reach the step limit, since such runs are slow. A lab's stage stops after the first such run.
 const ENDLESS_RUNS_MAX: u64 = 5;
-/// Minimum and maximum number of runs in a round. A round depends only on earlier rounds, so workers can play its runs in
-/// parallel. A failure is then reported only when the whole round has ended, so the first rounds are short.
+/// The `(minimum, maximum)` number of runs in a batch. Each batch is planned from earlier batches only, so its runs can execute in parallel.
+/// In that case a failure is reported only when the whole batch has finished, so the first batches are small.
 const ROUND_RUNS: (u64, u64) = (4, 24);
-/// Version of the generated tests. Raise it when an unchanged stage gets different runs, to invalidate stored results.
+/// The version of the test generator. Increment it whenever the same lab stage would get different runs, to invalidate stored results.
 pub const TESTS_VERSION: u32 = 5;
-/// The value of [`Failure::property`] if a line of a stage's script cannot be played and has no `otherwise:`.
+/// The value of [`Failure::property`] when a line of a lab stage's script cannot be executed and has no `otherwise:` failure message.
 pub(crate) const UNPLAYABLE: &str = "unplayable line";
 
 /// What to test.
@@ -45,7 +45,7 @@ pub(crate) const UNPLAYABLE: &str = "unplayable line";
 pub struct Request {
     /// The program, its parameters and the first seed. The commands are not used.
     pub start: Recipe,
-    /// The number of runs, which use consecutive seeds; `None` for as many runs as a fixed amount of work allows.
+    /// The number of runs, which use consecutive seeds; `None` to keep running until the default cost budget is spent.
     pub runs: Option<u64>,
     /// The kinds of fault; `None` for the program's own.
     pub faults: Option<Vec<Fault>>,
@@ -58,7 +58,7 @@ pub struct Progress {
     pub runs: u64,
     /// The number of steps in all runs.
     pub steps: u64,
-    /// The number of requests in all runs.
+    /// The total number of client requests in all runs so far.
     pub requests: u64,
     /// The number of faults injected in all runs.
     pub faults: u64,
@@ -70,7 +70,7 @@ impl Progress {
         if self.runs < RUNS_MIN { RUNS_MIN } else { self.runs.max(self.runs * WORK_MAX / self.work()) }
     }
 
-    /// Returns the cost of the runs so far, in steps. Unlike a time, it is the same on every machine.
+    /// Returns the estimated cost of the runs so far, expressed in simulation steps. Unlike elapsed time, it is the same on every machine.
     const fn work(self) -> u64 {
         self.steps + RUN_WORK * self.runs + REQUEST_WORK * self.requests
     }
@@ -81,7 +81,7 @@ pub struct Check {
     program: &'static Program,
     request: Request,
     planner: Planner,
-    /// The runs of the current round that have not been played or given to a worker.
+    /// The runs in the current batch that have not yet been executed or handed to a worker.
     planned: VecDeque<Run>,
     /// The lab stage under test, if any.
     stage: Option<Stage>,
@@ -90,12 +90,12 @@ pub struct Check {
     unreached: Vec<String>,
     /// The ids of the operations that have not succeeded yet.
     unanswered: Vec<String>,
-    /// The runs that reached the limit of steps.
+    /// The runs that neither passed nor failed because they reached the step limit.
     endless: Unjudged,
-    /// The runs that violated an assumption.
+    /// The runs that neither passed nor failed because they violated one of the program's assumptions.
     outside_assumptions: Unjudged,
     failed: Option<FailedRun>,
-    /// Results that arrived out of order and wait for earlier runs, by run index.
+    /// Results that arrived out of order, keyed by run index and buffered until the results of all earlier runs have arrived.
     out_of_order: BTreeMap<u64, Played>,
 }
 
@@ -103,7 +103,7 @@ pub struct Check {
 #[derive(Default)]
 struct Unjudged {
     count: u64,
-    /// The description of the first such run.
+    /// An explanation of why the first of the counted runs neither passed nor failed.
     first: Option<String>,
 }
 
@@ -218,7 +218,7 @@ impl Check {
         self.failed.is_none() && self.has_runs_left() && self.endless.count < endless_max
     }
 
-    /// Returns the queue of planned runs. If the queue is empty and the test needs more runs, plans the next round first.
+    /// Returns the queue of planned runs, first refilling it with the next batch if it is empty. Clears it if the test needs no more runs.
     fn round(&mut self) -> &mut VecDeque<Run> {
         if !self.needs_runs() {
             self.planned.clear();

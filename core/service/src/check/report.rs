@@ -23,11 +23,11 @@ pub struct Report {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
-    /// No run fails, every operation has succeeded, and every “sometimes” property has held. This is not a proof.
+    /// No run failed, each kind of operation succeeded at least once, and each “sometimes” property held at least once. This is not a proof.
     Passed,
     /// A run fails.
     Failed,
-    /// No run fails, but the runs cover too little, or the test was stopped.
+    /// No run failed, but the test was stopped early or its coverage was insufficient, for example because an operation never succeeded.
     Inconclusive,
 }
 
@@ -52,7 +52,7 @@ impl Report {
     }
 }
 
-/// Returns why a test without a failure is inconclusive, as a clause; `None` if the test passes.
+/// For a test in which no run failed, returns the reason why it is inconclusive, as a sentence fragment; `None` if the test passes.
 fn doubt(check: &Check) -> Option<String> {
     let runs = counted(check.progress.runs, "run");
     let stop = check.has_runs_left().then(|| format!("the test was stopped after {runs}"));

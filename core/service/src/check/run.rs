@@ -11,19 +11,19 @@ use playground_program::SMALL_HISTORY;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// A run to play.
+/// One planned random run of a test, which can be sent to a worker.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Run {
     pub(super) test: PlannedTest,
-    /// The “sometimes” properties to look for.
+    /// The names of the “sometimes” properties (those that must hold in at least one run) that have not held yet.
     pub(super) unreached: Vec<String>,
 }
 
-/// A run that has been played.
+/// The result of executing one `Run` of a test.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Played {
     pub(super) index: u64,
-    /// This run's contribution to the test's progress.
+    /// This run's counts of steps, requests and faults, to be added to the test's totals.
     pub(super) progress: Progress,
     pub(super) outcome: Outcome,
 }
@@ -32,9 +32,9 @@ pub struct Played {
 pub(super) enum Outcome {
     /// A property fails at the recipe's last step.
     Violation(Failure),
-    /// The run as a whole is wrong, although no property fails.
+    /// No property was violated, but the run failed the lab stage's script or exceeded its message limit.
     Failure(Failure),
-    /// The run reached the step limit. Holds a clause that says so.
+    /// The run reached the step limit without ending. Contains an explanation for the user, as a sentence fragment.
     Endless(String),
     /// The run violates an assumption of the program. Holds a description of the violation.
     OutsideAssumptions(String),
@@ -88,7 +88,7 @@ impl Run {
     }
 }
 
-/// If a run exceeds its stage's message limit, seeks to the first step over the limit and returns a description of the excess.
+/// If the run exceeds the lab stage's limit on messages per request, seeks to the first step over the limit and returns a failure message.
 fn excess_of_messages(check: &Check, session: &mut dyn Session) -> Option<String> {
     let (limit, requests) = (check.stage.as_ref()?.messages_max?, session.operations().len() as u64);
     let (sent, allowed) = (session.timeline().messages_sent(), u64::from(limit) * requests);
@@ -128,7 +128,7 @@ fn coverage(
     Outcome::Passed { reached, answered, discoveries }
 }
 
-/// Plays the lines with which a stage's runs begin. The error is the kind of failure, and its witness.
+/// Executes the script with which a lab stage's runs begin. If a line fails, returns the kind of failure and a message for the user.
 fn play_script(session: &mut dyn Session, stage: &Stage, index: u64) -> Result<(), (&'static str, String)> {
     let renaming = Renaming::new(session, &stage.renamable, index);
     let Err(error) = renaming.play(session, &stage.script) else { return Ok(()) };
@@ -147,10 +147,10 @@ fn play_script(session: &mut dyn Session, stage: &Stage, index: u64) -> Result<(
     Err((kind, witness))
 }
 
-/// Seeks back to the last step after the last command at which a node does something new, if that removes more than half of the
-/// steps after the command. Returns whether the run was cut.
+/// Trims the repetitive tail of a run by seeking back to the last step at which a node did something new. Considers only the steps after
+/// the last command, and trims only if that removes more than half of them. Returns whether the run was trimmed.
 ///
-/// The usual shortening does not apply: without one of the script's lines, a correct program could fail too.
+/// Ordinary shortening cannot be used here: if a line of the lab stage's script were removed, a correct program could fail too.
 fn cut_repetitions(session: &mut dyn Session) -> bool {
     let (end, commands) = (session.present(), session.recipe_here().commands);
     let last_command = commands.iter().rfind(|(_, command)| !matches!(command, Command::Wait { .. }));

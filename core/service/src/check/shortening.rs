@@ -7,23 +7,23 @@ use playground_engine::id::NodeId;
 use playground_engine::session::Session;
 use playground_program::Program;
 
-/// Maximum total [work](work_of) of the attempts to shorten a run.
+/// The budget for shortening a failing run: the maximum total [cost](work_of) of all attempts.
 const WORK_MAX: u64 = 60_000;
-/// Estimated number of uncached steps per command. Other steps, such as heartbeats, repeat and come from the cache.
+/// Estimated number of steps per command that miss the cache of handler results. Repetitive steps, such as heartbeats, hit the cache.
 const NEW_STEPS_PER_COMMAND: u64 = 5;
-/// The bytes of state and requests that add one unit of work to an uncached step.
+/// A step that misses the cache of handler results costs one extra unit per this many bytes of node state and client requests.
 const BYTES_PER_WEIGHT: usize = 600;
 /// The usual size of a request with its reply, in bytes.
 const REQUEST_BYTES: usize = 100;
 
 pub(super) struct FailedRun {
-    /// The shortest failure so far.
+    /// The shortest failing run found so far.
     pub(super) failure: Failure,
     shortening: Shortening,
 }
 
 enum Shortening {
-    /// No property fails: the run as a whole is wrong, and none of its actions can be left out.
+    /// The run cannot be shortened, because it failed a lab stage's script or message limit rather than a property.
     Impossible,
     NotStarted,
     Running {
@@ -34,12 +34,12 @@ enum Shortening {
 }
 
 impl FailedRun {
-    /// Wraps the failure of a property. Its run can be shortened.
+    /// Creates a `FailedRun` for a property violation. Such a run can be shortened.
     pub(super) const fn of_violation(failure: Failure) -> Self {
         Self { failure, shortening: Shortening::NotStarted }
     }
 
-    /// Wraps a failure of a stage's script or message limit. Its run cannot be shortened.
+    /// Creates a `FailedRun` for a run that failed a lab stage's script or message limit. Such a run cannot be shortened.
     pub(super) const fn of_whole_run(failure: Failure) -> Self {
         Self { failure, shortening: Shortening::Impossible }
     }
@@ -52,7 +52,7 @@ impl FailedRun {
         }
     }
 
-    /// Does one slice of the shortening.
+    /// Advances the search for a shorter failing run by at most one attempt. Call it repeatedly until it returns `Status::Finished`.
     pub(super) fn shorten(&mut self, program: &Program) -> Status {
         let Failure { property, witness, recipe } = &mut self.failure;
         match &mut self.shortening {

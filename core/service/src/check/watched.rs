@@ -8,7 +8,7 @@ use playground_program::meter;
 use std::sync::mpsc::{Sender, channel};
 
 impl Check {
-    /// Runs a test until it finishes, is stopped or is abandoned. Returns the last report, and whether the test finished.
+    /// Runs a test until it finishes, the caller stops it, or `watchdog` abandons it. Returns the latest report, and whether the test finished.
     ///
     /// # Errors
     /// The test cannot be started.
@@ -38,7 +38,7 @@ impl Check {
         })
     }
 
-    /// Runs to the end, and sends a report before each slice.
+    /// Runs the test to completion, sending an interim report to `reports` before each call to `advance`.
     fn run_reporting(&mut self, reports: &Sender<Report>) {
         loop {
             _ = reports.send(self.report());

@@ -109,11 +109,11 @@ impl Report {
 pub enum Verdict {
     /// The runs differ. Holds the first difference.
     Different(Difference),
-    /// The runs agree for as long as both last.
+    /// The two runs have the same events, up to the end of the shorter run.
     Same,
-    /// The runs have not been played to their ends.
+    /// No difference has been found yet, but the comparison has not finished.
     Unfinished,
-    /// A run cannot be played. Holds the reason, as a clause.
+    /// One of the runs could not be replayed. Contains the reason, as a sentence fragment.
     Failed(String),
 }
 
@@ -145,7 +145,7 @@ pub struct Event {
     pub at: Time,
     /// What happens, without a full stop.
     pub text: String,
-    /// The event's effect, if the runs differ in their effects.
+    /// A description of the event's effect in this run; set only if both runs have the same event but with different effects.
     pub effect: Option<String>,
 }
 

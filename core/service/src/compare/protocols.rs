@@ -72,7 +72,7 @@ impl Task for CompareProtocols {
     }
 }
 
-/// Returns the systems that are compared: those whose protocol is in the catalogue.
+/// Returns the systems to compare: each of `CONTESTANTS` whose protocol is in `catalogue`, paired with its catalogue entry.
 pub fn systems(catalogue: Catalogue) -> impl Iterator<Item = (&'static Entry, &'static Contestant)> {
     CONTESTANTS.iter().filter_map(move |system| Some((catalogue.find(system.slug).ok()?, system)))
 }
@@ -95,9 +95,9 @@ pub struct Report {
 pub enum Verdict {
     /// Every system has been measured.
     Complete,
-    /// Some systems are still to be played.
+    /// Some systems have not been measured yet.
     Unfinished,
-    /// A system could not be played.
+    /// One of the systems could not be simulated.
     Failed,
 }
 
@@ -116,7 +116,7 @@ pub struct Row {
     pub in_time_milli: Option<u64>,
     /// Messages per answered command, in thousandths.
     pub messages_milli: Option<u64>,
-    /// Like `messages_milli`, without the messages that an idle cluster sends.
+    /// Messages per answered command, in thousandths, excluding the background messages that an idle cluster also sends.
     pub own_messages_milli: Option<u64>,
     /// The median latency, in microseconds.
     pub latency_p50_us: Option<u64>,

@@ -9,13 +9,13 @@ pub struct Bounds {
     pub faults: Option<u8>,
     /// See [`FindQuery::kinds`].
     pub kinds: Option<Vec<FaultKind>>,
-    /// Whether the search keeps to the system's assumptions. The default is `true` unless `kinds` is given.
+    /// Whether to search only runs that satisfy the system's assumptions. Defaults to `true` if `kinds` is `None`, and to `false` otherwise.
     pub assumptions: Option<bool>,
     /// See [`FindQuery::operations`].
     pub operations: Option<u8>,
     /// See [`FindQuery::timers`].
     pub timers: Option<u8>,
-    /// The number of random runs. If it is given, `wider_runs` defaults to 0.
+    /// The number of random runs to try. If set, `wider_runs` (extra runs beyond the default bounds) defaults to 0.
     pub runs: Option<u32>,
     /// The number of random runs beyond the default bounds.
     pub wider_runs: Option<u32>,
@@ -52,13 +52,13 @@ impl Bounds {
         self.options().widening.is_some()
     }
 
-    /// Returns these bounds with [widening](Self::widens) switched on or off.
+    /// Enables or disables [widening](Self::widens): extra random runs that may exceed the bounds that were left at their defaults.
     #[must_use]
     pub fn with_widening(self, widens: bool) -> Self {
         Self { wider_runs: Some(if widens { Widening::default().runs } else { 0 }), ..self }
     }
 
-    /// Returns whether the search keeps to the system's assumptions.
+    /// Returns whether the search is restricted to runs that satisfy the system's assumptions.
     pub fn keeps_assumptions(&self) -> bool {
         self.assumptions.unwrap_or(self.kinds.is_none())
     }

@@ -59,7 +59,7 @@ impl Request {
         }
     }
 
-    /// Returns a request for one run within a user's bounds. Bounds that are not given have their defaults, and may be widened.
+    /// Creates a request to find one run that satisfies `condition` within `bounds`. Unset bounds take defaults, which the search may exceed.
     pub fn within(start: Recipe, condition: &str, bounds: &Bounds) -> Self {
         Self {
             options: bounds.options(),
@@ -121,7 +121,7 @@ impl Find {
         }
     }
 
-    /// Returns the one-sentence answer for a found run. `session` must be at the run's last step.
+    /// Returns the one-sentence answer to show when the search has found a run. `session` must be at that run's last step.
     fn answer(
         &self,
         session: &mut dyn Session,
@@ -151,7 +151,7 @@ impl Find {
         }
     }
 
-    /// Returns sentences on why finding no run does not prove that none exists.
+    /// Returns a message that explains why the search, having found no run, has not proved that none exists.
     fn caveat(&self, why: NoProof) -> String {
         match &self.finder.unseen_parts()[..] {
             [] if self.request.question.is_some() => format!("This is no proof: {}.", why.reason()),
@@ -162,7 +162,7 @@ impl Find {
         }
     }
 
-    /// Returns a sentence with the start and the bounds of a predefined question, which the user has not chosen.
+    /// For a predefined question, describes how the searched runs begin and their limits on faults and operations, which the user did not choose.
     fn scope(&self) -> Option<String> {
         let Request { question, query, options, .. } = &self.request;
         let start = match &question.as_ref().filter(|_| options.widening.is_none())?.start[..] {
@@ -188,7 +188,7 @@ impl Find {
         self.has_assumptions && !keeps_assumptions && question.is_none() && query.faults > 0
     }
 
-    /// Returns sentences that list the assumptions that the search has kept to, if any.
+    /// Returns a message that lists the system's assumptions to which the search was restricted; `None` if there were none.
     fn assumptions_note(&self) -> Option<String> {
         let texts = Some(self.finder.assumptions()).filter(|texts| !texts.is_empty())?;
         Some(format!(

@@ -6,7 +6,7 @@ use playground_engine::script::Predicate;
 use playground_engine::session::Session;
 use playground_engine::view::{AssumptionView, PropertyView, StepKind, main_reason};
 
-/// Returns the text of an anomaly or property failure that the condition names and that occurs at the session's current step.
+/// Returns the description of an anomaly or property violation at the session's current step, if `predicate` refers to it.
 pub(super) fn named_finding(session: &dyn Session, predicate: &Predicate) -> Option<String> {
     let (step, (kinds, _)) = (session.present(), predicate.named_findings());
     let anomalies = session.findings().anomalies.into_iter();
@@ -15,21 +15,21 @@ pub(super) fn named_finding(session: &dyn Session, predicate: &Predicate) -> Opt
     anomalies.chain(failures).find(|own| own.step == step).map(|own| own.text)
 }
 
-/// Returns the sentence of the session's current step; `None` for a [`StepKind::Hand`] step, such as a wait.
+/// Returns a one-sentence description of the session's current step; `None` for a [`StepKind::Hand`] step, such as a wait.
 pub(super) fn last_step(session: &mut dyn Session) -> Option<String> {
     let step = session.present();
     let last = session.steps(step..step + 1).pop().filter(|last| last.kind != StepKind::Hand)?;
     Some(main_reason(&last).map_or(&last.title, |why| &why.sentence).plain())
 }
 
-/// Returns a caveat if a property that the condition names has failed in a run that violates the property's assumptions.
+/// Returns a warning if a property that `predicate` refers to has failed, but was not guaranteed because the run violates its assumptions.
 pub(super) fn violated_assumption(session: &dyn Session, predicate: &Predicate) -> Option<String> {
     let mut failed = named_properties(session, predicate).filter(|own| own.failure.is_some());
     failed
         .find_map(|own| Some(format!("{} is not guaranteed here: {}.", property_name(own.id), own.caveat()?)))
 }
 
-/// Returns a sentence on how an assumption was violated, if it was.
+/// Returns a sentence that states `assumption` and how the run violated it; `None` if it was not violated.
 pub(super) fn violation(assumption: &AssumptionView) -> Option<String> {
     Some(format!("The system assumes that {}, but {}.", assumption.text, assumption.violation.as_ref()?))
 }
@@ -42,12 +42,12 @@ fn named_properties(
     session.findings().properties.into_iter().filter(move |own| is_named(&ids, &own.id))
 }
 
-/// Returns whether `names` contains this finding. `None` matches any finding.
+/// Returns whether `names` contains `Some(own)` or the wildcard `None`.
 fn is_named<T: PartialEq>(names: &[Option<T>], own: &T) -> bool {
     names.iter().any(|name| name.as_ref().is_none_or(|name| name == own))
 }
 
-/// Returns the operations, faults and repairs of a session's run, each as its step and a sentence.
+/// Returns `(step, description)` for each client operation, fault and repair in the session's run.
 pub(super) fn actions(session: &mut dyn Session) -> Vec<(u64, String)> {
     let is_listed = |command: &Command| {
         command.injects_fault()

@@ -15,32 +15,33 @@ pub(super) const BEYOND_ASSUMPTIONS: &str =
 pub struct Report {
     /// The system's predefined question that was asked, if any.
     pub question: Option<Question>,
-    /// The condition as the parser understood it.
+    /// The search condition, restated to show the user how it was parsed.
     #[serde(default)]
     pub reading: String,
-    /// Whether a run reaches the condition.
+    /// Whether a run that satisfies the condition was found, was proved not to exist, or neither.
     pub verdict: Verdict,
     /// How the search ended, in a few words and without a full stop.
     pub headline: String,
-    /// What follows the headline: the last run found, the bounds of the proof, or why there is no proof.
+    /// The details shown after `headline`: a summary of the last run found, the bounds within which the proof holds, or why there is no proof.
     pub sentence: String,
     /// Explanations of how ambiguous words in the condition were interpreted.
     pub meanings: Vec<String>,
-    /// If nothing was found and nothing proved: what to try next, in whole sentences.
+    /// Suggestions for what the user can try next, if the search neither found a run nor proved that none exists.
     pub advice: Option<String>,
-    /// If nothing was found or proved: the start and bounds of a predefined question, or the assumptions that the search kept to.
+    /// A description of what was searched, if the search neither found a run nor proved that none exists:
+    /// a predefined question's initial commands and bounds, or the assumptions to which the search was restricted.
     pub scope: Option<String>,
-    /// Whether nothing was found although the user has allowed faults without regard to the system's assumptions.
+    /// Whether no run was found even though the user allowed faults that may violate the system's assumptions.
     #[serde(default)]
     pub is_beyond_assumptions: bool,
     /// If fewer runs were found than requested: why the search does not prove that no further run exists.
     pub no_proof: Option<NoProof>,
-    /// The parts of the condition that were never true, if that is why there is no verdict.
+    /// The subexpressions of the condition that were never true during the search, if that is why it is inconclusive.
     #[serde(default)]
     pub unseen: Vec<String>,
     /// The runs found, in the order of discovery.
     pub found: Vec<FoundRun>,
-    /// The work done.
+    /// Counts of the search's work so far, such as the number of random runs tried.
     pub progress: FindProgress,
 }
 
@@ -59,7 +60,7 @@ impl Report {
         self.progress = progress;
     }
 
-    /// Returns the answer in one sentence: `Yes: n1 leads term 1 while n3 leads term 2.`
+    /// Returns a short answer for the user, such as `Yes: n1 leads term 1 while n3 leads term 2.`
     pub fn answer(&self) -> String {
         match self.found.last() {
             Some(run) => run.answer(),
@@ -79,7 +80,8 @@ impl Report {
         }
     }
 
-    /// Returns the predefined question's explanation of the verdict; `None` if the search was stopped or has no verdict.
+    /// For a predefined question, returns its author's explanation of the “yes” or “no” answer.
+    /// Returns `None` if no run was found and the search was stopped, or a part of the condition was never true.
     pub fn explanation(&self) -> Option<&str> {
         let question = self.question.as_ref()?;
         match self.verdict {
@@ -93,32 +95,32 @@ impl Report {
         matches!(self.no_proof, Some(NoProof::UnseenNegation | NoProof::UnseenPart))
     }
 
-    /// Returns the bounds of the proof in words, if the condition was proved impossible.
+    /// If the condition was proved impossible, returns a description of the search bounds within which that proof holds.
     pub fn proof_bounds(&self) -> Option<&str> {
         (self.verdict == Verdict::Impossible).then_some(&self.sentence)
     }
 }
 
-/// Whether a run reaches the condition. Its JSON is `found`, `impossible` or `not-found`.
+/// Whether some run satisfies the search condition. Serialised as `found`, `impossible` or `not-found`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
-    /// At least one run reaches the condition.
+    /// The search found at least one run that satisfies the condition.
     Found,
-    /// It is proved that no run within the bounds reaches the condition.
+    /// The search proved that no run within its bounds satisfies the condition.
     Impossible,
-    /// No run was found, but such a run may exist.
+    /// The search found no run that satisfies the condition, but did not prove that none exists.
     NotFound,
 }
 
-/// A run that reaches the condition, shortened.
+/// A run that satisfies the search condition, after unnecessary commands have been removed from it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FoundRun {
     /// The run. The condition holds at its last step.
     pub recipe: Recipe,
-    /// The run in the run language. It opens at the step where the search began.
+    /// The run as a script in the run language. When opened, it is positioned at the step from which the search began.
     pub text: String,
-    /// The number of faults that the search added, without early timers.
+    /// The number of faults that the search injected, not counting timers fired before they were due.
     pub faults: u32,
     /// The number of timers that the search fired before they were due.
     pub early_timers: u32,
@@ -128,18 +130,18 @@ pub struct FoundRun {
     pub smaller_cluster: Option<u64>,
     /// A summary such as `Found at step 40: 1 fault, 2 operations.`
     pub sentence: String,
-    /// See [`FoundRun::answer`]. Empty if the run was read from a shard that an earlier release wrote.
+    /// The text that [`FoundRun::answer`] returns. Empty if deserialised from a search shard's report written by an older release.
     #[serde(default)]
     pub(super) answer: String,
-    /// A sentence that names an assumption that the run violates, if the answer may depend on the violation.
+    /// A warning that the run violates one of the system's assumptions, if that violation may affect the answer.
     pub caveat: Option<String>,
-    /// The run's operations, faults and repairs, each as its step and a sentence.
+    /// The `(step, description)` of each client operation, fault and repair in the run.
     #[serde(default)]
     pub actions: Vec<(u64, String)>,
 }
 
 impl FoundRun {
-    /// Returns the answer that this run gives, in one sentence.
+    /// Returns a one-sentence answer to the user's question, based on this run, such as `This can happen: …`.
     pub fn answer(&self) -> String {
         if self.answer.is_empty() { "This can happen.".into() } else { self.answer.clone() }
     }

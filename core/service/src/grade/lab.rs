@@ -22,7 +22,7 @@ pub struct LabGrading {
     has_solution: bool,
     /// The grade of each of the class's sources in each stage; `None` until it has been tested.
     grades: Vec<Vec<Option<StageGrade>>>,
-    /// The indices of the sources that were being tested when the grading was stopped.
+    /// The indices in `class.sources` of the student programs that were still being tested when grading was stopped.
     #[serde(skip)]
     interrupted: Vec<usize>,
 }
@@ -30,7 +30,7 @@ pub struct LabGrading {
 /// One student's result in one stage.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StageGrade {
-    /// Whether the student gets the stage's points.
+    /// The verdict for this lab stage, which decides whether the student earns its points.
     pub verdict: Verdict,
     /// The reason.
     pub sentence: String,
@@ -58,10 +58,10 @@ impl LabGrading {
         Ok(Self { title, stages, class, has_solution: lab.solution.is_some(), grades, interrupted: vec![] })
     }
 
-    /// Tests the sources whose indices are selected. `run_jobs` must run up to `workers` jobs, in parallel if it can.
-    /// `on_progress` gets the number of finished tests and the total.
+    /// Tests each student program whose index `is_selected` accepts. `run_jobs` receives up to `workers` jobs and must run them all,
+    /// in parallel if it can. `on_progress` receives the number of finished stage tests and the total.
     ///
-    /// One job tests all stages of a program, so that a slow program occupies only one worker.
+    /// One job tests all lab stages of a program, so that a slow program occupies only one worker.
     pub fn test<T>(
         &mut self,
         tester: &Tester,
@@ -96,7 +96,7 @@ impl LabGrading {
         self.grades.iter().enumerate().all(|(index, grades)| !is_selected(index) || !grades.contains(&None))
     }
 
-    /// Returns whether the grades match the stages and the students' programs. A grading that was read from a file may not.
+    /// Returns whether `grades` has a slot for every submitted program and lab stage. This may be false for data loaded from a file.
     pub fn is_consistent(&self) -> bool {
         let is_unknown = |own: &Member| matches!(own.handed_in, HandedIn::Program { source, .. } if source >= self.grades.len());
         self.grades.iter().all(|own| own.len() == self.stages.len())
@@ -154,7 +154,7 @@ impl LabGrading {
         results
     }
 
-    /// Returns a sentence that names a student whose program may have held up the grading.
+    /// Returns a warning that names the student if their program timed out, or was still being tested when grading was stopped.
     fn note_on_time(&self, member: &Member) -> Option<String> {
         let HandedIn::Program { source, .. } = member.handed_in else { return None };
         let name = member.student.label();

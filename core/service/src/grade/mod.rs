@@ -15,7 +15,7 @@ use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::time::Duration;
 
-/// The time after which [`Grading::jobs`] abandons a replay. A replay usually takes milliseconds.
+/// The timeout in [`Grading::jobs`] for replaying the run in a student's answer. A replay usually takes milliseconds.
 const REPLAY_TIME_MAX: Duration = Duration::from_secs(30);
 
 /// What to grade.
@@ -64,8 +64,8 @@ pub struct Grading {
 }
 
 impl Grading {
-    /// Returns up to `workers` jobs that share the remaining work, to be run in parallel. A job asks `should_stop` before each
-    /// replay and during it. A replay that takes too long or panics leaves its answer not graded.
+    /// Returns up to `workers` jobs that share the remaining grading, to be run in parallel. Each polls `should_stop` before and while
+    /// replaying a student's answer. If a replay times out or panics, that answer is left ungraded.
     pub fn jobs<'a>(
         &'a self,
         workers: usize,
@@ -136,13 +136,13 @@ struct Queue {
 }
 
 impl Queue {
-    /// Takes the next job, if one is left.
+    /// Atomically claims the next grading job, and returns the plan and the job's index; `None` if no job is left.
     fn take(&self) -> Option<(&Arc<Plan>, usize)> {
         let (plan, index) = (self.plan.as_ref().ok()?, self.taken.fetch_add(1, Relaxed));
         (index < plan.job_count()).then_some((plan, index))
     }
 
-    /// Does the next job on this thread.
+    /// Runs the next grading job, if any, on the calling thread.
     fn do_next(&self, replayer: &mut Replayer) {
         if let Some((plan, index)) = self.take() {
             plan.run_job(index, replayer);
@@ -173,7 +173,7 @@ impl Queue {
     }
 }
 
-/// Starts a thread that receives the indices of jobs, and reports the end of each.
+/// Spawns a worker thread for the jobs of `plan`. Returns a sender for job indices, and a receiver that is signalled after each job.
 fn start_worker(plan: Arc<Plan>) -> (Sender<usize>, Receiver<()>) {
     let ((jobs, indices), (ended, ends)) = (channel(), channel());
     watchdog::spawn(move || {

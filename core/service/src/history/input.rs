@@ -89,7 +89,8 @@ impl Input {
         Self { history, spec, notes: vec![] }
     }
 
-    /// Returns a protocol's own model, if it has any. A program's history holds only operations on a key-value store.
+    /// Returns the sequential specification against which a protocol's histories are checked, if it declares one.
+    /// A JavaScript program defaults to a key-value store, since its history contains only such operations.
     pub fn own_spec(meta: &Meta) -> Option<Spec> {
         let Some(objects) = meta.objects else { return meta.is_program().then(|| Spec::new(ModelKind::Kv)) };
         Some(Spec { initial: Some(Value::Int(objects.initial)), ..Spec::new(objects.model) })

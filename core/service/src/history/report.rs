@@ -94,11 +94,11 @@ impl Verdict {
 /// Why a search has no verdict.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum NoVerdict {
-    /// The search was stopped before its end.
+    /// The search for a linearization was stopped before it finished.
     Unfinished,
-    /// The search reached its step limit.
+    /// The search for a linearization reached its step limit.
     Steps,
-    /// The search reached its memory limit.
+    /// The search for a linearization reached its memory limit.
     Memory,
 }
 
@@ -128,7 +128,7 @@ pub struct Violation {
     pub key: Option<String>,
     /// The key as JSON, in the history's own spelling, or `null`.
     pub key_json: String,
-    /// A valid order of the object's operations before the unexplained operation.
+    /// A valid linearization of operations on the same object, up to the point at which `operation` cannot be linearized.
     pub order: Vec<Placed>,
     /// The state of the object after `order`.
     pub state: String,
@@ -139,7 +139,7 @@ pub struct Violation {
 /// A possible cause of a violation other than a faulty system.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Hint {
-    /// The kind of cause, from which a front end chooses the option to suggest.
+    /// The category of the violation's suspected cause. A front end uses it to suggest which of its options to change.
     pub kind: HintKind,
     /// The hint as a sentence, which may begin in lower case.
     pub text: String,

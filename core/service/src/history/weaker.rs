@@ -16,8 +16,8 @@ pub struct WeakerModel {
 }
 
 impl Check {
-    /// Returns the strongest verdict in a few words, and the weaker models if the history is not linearizable. Sequential
-    /// consistency needs a separate search, which gets a quarter of the step limit.
+    /// Returns a short title for the verdict and, if the history is not linearizable, the results for weaker consistency models.
+    /// Checking sequential consistency takes a separate search, which gets a quarter of the step limit.
     pub fn title_and_weaker_models(&self) -> (&'static str, Vec<WeakerModel>) {
         let verdict = self.verdict();
         if verdict.violation().is_none() {

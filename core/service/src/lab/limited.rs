@@ -12,11 +12,12 @@ use std::sync::Arc;
 use std::sync::mpsc::{Sender, channel};
 use std::time::Duration;
 
-/// A stage's base limit on work, in [`meter`] units. Each run adds `RUN_WORK`, and each model-checked state `STATE_WORK`.
+/// The base computation budget for testing one lab stage, in [`meter`] units.
+/// The budget grows by `RUN_WORK` per run, and by `STATE_WORK` per state that the model checker may visit.
 const STAGE_WORK: u64 = 20_000_000_000;
 const RUN_WORK: u64 = 400_000_000;
 const STATE_WORK: u64 = 500_000;
-/// A stage's time limit per unit of its work limit, in nanoseconds.
+/// The wall-clock time allowed per unit of a lab stage's computation budget, in nanoseconds.
 const UNIT_NS_MAX: u64 = 5;
 
 /// How stages are tested.
@@ -26,11 +27,11 @@ pub struct Tester {
     pub catalogue: Catalogue,
     /// The seed of each stage's first run.
     pub seed: u64,
-    /// The limit on a stage's work, as a percentage of the default limit.
+    /// The computation budget for each lab stage, as a percentage of the default budget.
     pub work_percent: u32,
-    /// Whether a failing run is shortened.
+    /// Whether to minimise a failing run before reporting it.
     pub shortens: bool,
-    /// Returns whether to stop. Called before each call into a program. Once it has returned `true`, it must keep doing so.
+    /// A cancellation check, polled before each call into the program under test. Once it has returned `true`, it must keep doing so.
     pub should_stop: Arc<dyn Fn() -> bool + Send + Sync>,
 }
 
@@ -39,7 +40,7 @@ pub struct Tester {
 pub enum Undecided {
     /// The test was stopped, or has not begun.
     Stopped,
-    /// The test reached its work limit.
+    /// The test exceeded its computation budget, which is counted independently of the machine's speed.
     TooMuchWork,
     /// The [`Watchdog`] abandoned the test at a time limit.
     TooSlow,
@@ -50,7 +51,7 @@ pub enum Undecided {
         /// The result that a student sees.
         result: Box<StageResult>,
     },
-    /// The test itself panicked, or its thread could not be started.
+    /// The test harness itself panicked, or its thread could not be spawned.
     Broken,
 }
 
@@ -80,12 +81,12 @@ impl Tester {
         Self { catalogue, seed: 1, work_percent: 100, shortens: true, should_stop: Arc::new(|| false) }
     }
 
-    /// Tests a program against a stage.
+    /// Tests the program `source` against one lab stage.
     ///
-    /// A new thread has a new interpreter and an empty cache, so the counted work does not depend on earlier tests.
+    /// Runs on a new thread, with a fresh interpreter and an empty cache, so that the metered cost does not depend on earlier tests.
     ///
     /// # Errors
-    /// The test ended without a verdict that can be used for a mark.
+    /// The test ended without a verdict that can be used for grading.
     pub fn test(&self, source: &str, stage: &Stage) -> Result<StageResult, Undecided> {
         if (self.should_stop)() {
             return Err(Undecided::Stopped);
@@ -129,7 +130,7 @@ impl Tester {
         })
     }
 
-    /// Tests a stage on this thread. Sends the failure when it is found, and after each attempt to shorten it.
+    /// Tests `source` against a lab stage on the calling thread. While a failing run is being shortened, sends each interim result to `failures`.
     fn test_here(
         &self,
         source: &str,
@@ -153,7 +154,8 @@ impl Tester {
         self.unless_spec_throws(result)
     }
 
-    /// Returns `result`, or an error if a property throws in the failing run. The run has finished before, so its replay needs no limits.
+    /// Returns `result`, or `Undecided::SpecThrows` if a property's own code throws an exception in the failing run.
+    /// Replays that run without limits, which is safe because it has already terminated once.
     fn unless_spec_throws(&self, result: StageResult) -> Result<StageResult, Undecided> {
         match result.failure.as_ref().and_then(|run| error_of_property(self.catalogue, run)) {
             Some(error) => Err(Undecided::SpecThrows { error, result: result.into() }),
@@ -162,7 +164,7 @@ impl Tester {
     }
 }
 
-/// Returns a percentage of the usual limit on a stage's work.
+/// Returns the computation budget for testing `stage`, in `meter` units, scaled to `percent` per cent of the default.
 fn work_max(stage: &Stage, percent: u32) -> u64 {
     let states = stage.bounds.as_ref().map_or(0, |own| own.states_max);
     let usual = STAGE_WORK + RUN_WORK * u64::from(stage.runs) + STATE_WORK * states;

@@ -43,7 +43,7 @@ pub struct Progress {
 pub struct Report {
     /// The result of each stage that has ended, in the order of the request.
     pub stages: Vec<StageResult>,
-    /// The current stage's shortest failure so far, during shortening. It becomes the stage's result if the test is stopped now.
+    /// While the current lab stage's failing run is being shortened, the shortest version so far. Used as its result if the test is stopped.
     pub failure_so_far: Option<StageResult>,
     /// Whether every stage of the request has passed.
     pub has_passed: bool,
@@ -62,7 +62,7 @@ pub struct StageResult {
     pub sentence: String,
     /// The run that fails at its last step. Its program is the source with the stage's specs.
     pub failure: Option<Recipe>,
-    /// Whether the failing run ends at a script line that cannot be played, which may be a mistake in the stage.
+    /// Whether the run failed because a line of the lab stage's script could not be executed, which may be the lab author's mistake.
     pub is_unplayable: bool,
 }
 
@@ -72,7 +72,7 @@ pub struct TestLab {
     request: Request,
     results: Vec<StageResult>,
     current: StageTest,
-    /// The index and the test of the stage for which [`Parallel::play`] was last called, kept for the next call.
+    /// The lab stage index and `StageTest` from the last call to [`Parallel::play`], cached for the next call.
     played: Option<(usize, StageTest)>,
 }
 
@@ -111,7 +111,7 @@ impl Task for TestLab {
 }
 
 impl Parallel for TestLab {
-    /// The index of a stage, and one of its random runs.
+    /// A unit of work for a worker: the index of a lab stage, and one of that stage's random runs.
     type Part = (usize, check::Run);
     type PartResult = check::Played;
 
@@ -141,7 +141,7 @@ impl Parallel for TestLab {
 }
 
 impl Report {
-    /// Creates a report from the results so far, which belong to the first of `stages`.
+    /// Creates a report in which `results[i]` belongs to `stages[i]`; the remaining stages are untested.
     pub fn new(stages: &[Stage], results: Vec<StageResult>) -> Self {
         let has_passed =
             |index| results.get(index).is_some_and(|own: &StageResult| own.verdict == Verdict::Passed);
@@ -158,7 +158,7 @@ impl Report {
     }
 }
 
-/// Returns a sentence with the number of passed stages and the points earned. `has_passed` gets a stage's index.
+/// Returns a summary such as `Passed 2 of 3 stages, for 20 of 30 points.` `has_passed(i)` says whether `stages[i]` was passed.
 pub fn score_sentence(stages: &[Stage], has_passed: impl Fn(usize) -> bool) -> String {
     let earned = Vec::from_iter(
         (0..stages.len()).filter(|index| has_passed(*index)).map(|index| stages[index].points),

@@ -13,28 +13,28 @@ use serde::Serialize;
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use std::sync::{Mutex, PoisonError};
 
-/// Default for [`Measurement::factor`].
+/// Default for [`Measurement::factor`]: mutants that pass the lab are retested with this many times as many runs.
 pub const DEFAULT_FACTOR: u32 = 100;
-/// Offset of the longer search's first seed, so that the search repeats none of the lab's runs.
+/// Added to the seed when retesting the mutants that passed the lab, so that the retest repeats none of the lab's runs.
 const SEED_OFFSET: u64 = 1 << 32;
 
-/// The mutants of one solution, with their results so far.
+/// A mutation test of a lab: the mutants (slightly edited copies) of a correct solution, with their test results so far.
 #[derive(Debug, Clone)]
 pub struct Measurement {
-    /// The multiplier for each stage's number of runs in the longer search on mutants that pass the lab; 0 skips that search.
+    /// Mutants that pass the lab are retested with this many times as many runs per stage; 0 disables the retest.
     pub factor: u32,
-    /// The mutants that load, in the order of the source.
+    /// The mutants that load without an error, ordered by the position of their edit in the source.
     pub mutants: Vec<MutantResult>,
     solution: String,
     stages: Vec<Stage>,
 }
 
-/// One mutant and its result.
+/// A mutant (the solution with one small edit), and the result of testing it.
 #[derive(Debug, Clone, Serialize)]
 pub struct MutantResult {
-    /// The line of its edit in the solution, from 1.
+    /// The 1-based number of the line in the solution that the mutation changes.
     pub line: u32,
-    /// What the edit does.
+    /// A description of the mutation, for the user.
     pub change: String,
     /// The byte range of the solution that the edit replaces. The end is exclusive.
     pub bytes: [usize; 2],
@@ -42,9 +42,9 @@ pub struct MutantResult {
     pub replacement: &'static str,
     /// The result of testing the mutant.
     pub result: Fate,
-    /// The number of the first stage that the mutant did not pass, from 1.
+    /// The 1-based number of the first lab stage that the mutant did not pass, if any.
     pub stage: Option<usize>,
-    /// The verdict of `stage`, with its reason.
+    /// A message that explains why the mutant did not pass the lab stage numbered `stage`.
     pub sentence: Option<String>,
 }
 
@@ -56,16 +56,16 @@ pub enum Fate {
     Untested,
     /// The mutant does not pass the lab.
     Caught,
-    /// The mutant passes the lab, and the longer search was skipped or has not finished.
+    /// The mutant passes the lab, and the retest with more runs was skipped or has not finished.
     Passed,
-    /// The mutant passes the lab, but the longer search finds a failure.
+    /// The mutant passes the lab but fails the retest with more runs, so the lab's tests miss a real bug.
     Missed,
-    /// The mutant passes the lab and the longer search. It may be correct.
+    /// The mutant passes both the lab and the retest with more runs, so it may be correct.
     Survived,
 }
 
 impl Measurement {
-    /// Generates the mutants of `solution`, which must pass the stages. Mutants that do not load are left out.
+    /// Generates the mutants of `solution`, without testing them, and discards those that fail to load. `solution` itself must pass `stages`.
     pub fn new(solution: &str, stages: &[Stage], factor: u32, tester: &Tester) -> Self {
         let specs = stages.first().map_or("", |stage| &stage.specs);
         let loads =
@@ -82,8 +82,9 @@ impl Measurement {
         Self { factor, mutants: mutants.collect(), solution: solution.into(), stages: stages.into() }
     }
 
-    /// Runs the lab on each mutant, and then the longer search on the mutants that passed. `run_jobs` must run up to `workers`
-    /// jobs, in parallel if it can. `on_progress` gets the number of finished mutants and the total, both for the current phase.
+    /// Tests each mutant against the lab, and then retests those that passed with `factor` times as many runs.
+    /// `run_jobs` receives up to `workers` jobs and must run them all, in parallel if it can.
+    /// `on_progress` receives the number of finished mutants and the total, both for the current phase.
     pub fn run(
         &mut self,
         tester: &Tester,
@@ -118,7 +119,7 @@ impl Measurement {
         self.mutants.iter().filter(|own| own.result == result).count() as u64
     }
 
-    /// Returns a summary of the results, in whole sentences.
+    /// Returns a summary for the user: how many mutants were shown to be wrong, and how many of those the lab catches.
     pub fn sentence(&self) -> String {
         let (caught, wrong) = (self.count(Fate::Caught), self.count(Fate::Caught) + self.count(Fate::Missed));
         let mut sentence = format!(

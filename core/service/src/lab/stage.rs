@@ -79,7 +79,7 @@ impl StageTest {
         })
     }
 
-    /// Returns the check that plays the stage's random runs; `None` before and after that phase.
+    /// Returns the `Check` that is executing the lab stage's random runs; `None` if the test is in any other phase.
     pub(super) fn random_runs(&mut self) -> Option<&mut Check> {
         if let Self::Running { check, .. } = self { Some(check) } else { None }
     }

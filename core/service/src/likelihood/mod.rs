@@ -52,7 +52,7 @@ pub struct Likelihood {
     /// A report replays two continuations. That moves the sampler's session, but changes none of its results.
     sampler: RefCell<Sampler>,
     estimator: Estimator,
-    /// How the outcome was parsed. Computed on the first report, so helper tasks, which never report, skip the cost.
+    /// How the condition being measured was parsed. Computed lazily for the first report, so that parallel workers, which never report, skip it.
     understanding: OnceCell<Understanding>,
 }
 

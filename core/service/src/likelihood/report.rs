@@ -11,11 +11,11 @@ use serde::{Deserialize, Serialize};
 pub struct Report {
     /// Whether the curve rises clearly.
     pub verdict: Verdict,
-    /// A sentence on where the curve rises most.
+    /// A sentence that says at which steps the estimated probability of the outcome rises most steeply.
     pub sentence: String,
-    /// Warnings about negated parts of the outcome that were never true, and about continuations that reached the step limit.
+    /// Warnings that a negated part of the outcome's condition was never true, or that some sampled runs reached the step limit.
     pub caveat: Option<String>,
-    /// The outcome as the parser understood it.
+    /// The condition whose probability is estimated, restated to show the user how it was parsed.
     pub reading: Outcome,
     /// What was measured.
     pub experiment: Experiment,
@@ -25,16 +25,16 @@ pub struct Report {
     pub times: Vec<Time>,
     /// A continuation from the jump that has the outcome.
     pub bad: Option<Continuation>,
-    /// A continuation from the jump that ends without the outcome.
+    /// An example run that branches off where the outcome's probability jumps, and in which the outcome does not occur.
     pub good: Option<Continuation>,
 }
 
 /// Whether a curve rises clearly.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Verdict {
-    /// The curve rises clearly at [`Curve::jump`].
+    /// The estimated probability of the outcome rises clearly at [`Curve::jump`].
     Jump,
-    /// The curve has no clear rise.
+    /// There is no step at which the estimated probability of the outcome rises clearly.
     NoJump,
     /// Some continuations have not been played, so a jump may still appear or move.
     Unfinished,
@@ -77,12 +77,12 @@ pub fn describe_exact(curve: &Curve) -> Option<String> {
     Some(format!("Counted as bad without playing: {continuations} from step {step}, which has the outcome."))
 }
 
-/// Formats a share from 0 to 1 as a whole percentage, or with more digits below 1 % and above 99 %.
+/// Formats a fraction from 0 to 1 as a percentage, such as `42 %`. Uses decimals only below 1 % and above 99 %.
 pub fn percent(share: f64) -> String {
     percent_number(share) + " %"
 }
 
-/// Returns an interval of shares, each written as by [`percent`]: `9 to 18 %`.
+/// Formats a range of fractions as percentages, rounded as in [`percent`]: `(0.09, 0.18)` gives `9 to 18 %`.
 pub fn percent_range((low, high): (f64, f64)) -> String {
     format!("{} to {}", percent_number(low), percent(high))
 }

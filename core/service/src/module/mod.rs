@@ -24,40 +24,42 @@ use std::pin::Pin;
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use std::sync::{Arc, Mutex};
 
-/// The maximum number of seeds that are handed out together.
+/// Maximum number of seeds in one batch of runs for the workers.
 const ROUND_SEEDS_MAX: usize = 24;
-/// The maximum number of nodes in all workers together. A browser reserves gigabytes of addresses for each node, and limits their total.
+/// Maximum total number of nodes across all workers.
+/// A browser reserves gigabytes of address space for each node's WebAssembly instance, and limits the total.
 const WORKER_NODES_MAX: usize = 50;
 
-/// The test of a module on the engine `E`. Each error is a clause that continues “This can't be tested: ”.
+/// A task that tests a WebAssembly module on the runtime `E`. Its error strings are worded to follow the prefix “This can't be tested: ”.
 pub struct TestModule<E> {
-    /// The module's file, for the helpers.
+    /// The WebAssembly binary, kept so that it can be sent to parallel workers.
     wasm: Vec<u8>,
     player: Arc<Player<E>>,
     schedule: Schedule,
 }
 
-/// A module and its test.
+/// A request to test a WebAssembly module: the binary, the test options and the runs to execute.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Request {
-    /// The module's file.
+    /// The contents of the module's `.wasm` file.
     #[serde(with = "serde_bytes")]
     pub wasm: Vec<u8>,
-    /// The program's arguments.
+    /// The command-line arguments passed to the module.
     pub arguments: Vec<String>,
-    /// The options of the test. Their seed is ignored.
+    /// The test options. Their seed is ignored, because `plan` determines the runs.
     pub options: Options,
     /// The runs to play.
     pub plan: Plan,
 }
 
 impl<E: Engine + Sync> TestModule<E> {
-    /// Plays all parts on threads that share the compiled module. `on_progress` also gets the number of seeds that have passed.
+    /// Runs the test to completion on `threads` threads that share the compiled module.
+    /// The first argument of `on_progress` is the number of seeds that have passed.
     ///
-    /// Once `should_stop` returns `true`, the outcome is the interrupted run, or the shortest failure so far.
+    /// If `should_stop` returns `true`, returns early with the interrupted run, or with the shortest failing run found so far.
     ///
     /// # Errors
-    /// A run could not be played.
+    /// A run could not be executed.
     pub fn finish_on(
         &mut self,
         threads: usize,
@@ -90,10 +92,10 @@ impl<E: Engine + Sync> TestModule<E> {
         })
     }
 
-    /// Plays a run again, and passes the lines that the options ask for to `log`.
+    /// Repeats the run given by `input`, and calls `log` with each log line that the test options enable.
     ///
     /// # Errors
-    /// The run could not be played.
+    /// The run could not be executed.
     pub fn log(
         &self,
         input: &Input,
@@ -108,7 +110,7 @@ impl<E: Engine + 'static> Task for TestModule<E> {
     type Request = Request;
     type Error = String;
     type Progress = Progress;
-    /// An error means that a run could not be played. It is no verdict on the module.
+    /// The test's report, or an error if a run could not be executed. An error does not mean that the module failed the test.
     type Report = Result<Report, String>;
 
     fn start(_: Catalogue, Request { wasm, arguments, options, plan }: Request) -> Result<Self, String> {
@@ -158,7 +160,7 @@ impl<E: Engine + 'static> Parallel for TestModule<E> {
         (WORKER_NODES_MAX / self.player.options.node_names.len()).min(self.schedule.end()).max(1)
     }
 
-    /// The rounds start small, because most wrong programs fail one of the first seeds.
+    /// Returns the next batch of work for the workers. Batches start small, because most incorrect programs fail on one of the first seeds.
     fn next_parts(&mut self) -> Vec<Part> {
         let count = ROUND_SEEDS_MAX.min(self.schedule.valid_count() + 1);
         std::iter::from_fn(|| self.schedule.next_part()).take(count).collect()

@@ -4,7 +4,7 @@ use playground_maelstrom::harness::Options;
 use playground_module::{Case, Engine, Prepared, Run, Shortened, Test};
 use serde::{Deserialize, Serialize};
 
-/// A compiled module with the options of its test.
+/// Executes test runs of a compiled WebAssembly module, with fixed options and arguments.
 pub(super) struct Player<E> {
     pub module: Prepared,
     pub engine: E,
@@ -46,12 +46,12 @@ impl<E: Engine> Player<E> {
     }
 }
 
-/// What decides the operations and faults of a run.
+/// The source of a run's client operations and faults: a random seed, or an explicit test case.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Input {
-    /// A seed, from which they are drawn.
+    /// Operations and faults are generated randomly from this seed.
     Seed(u64),
-    /// A case, which lists them.
+    /// Operations and faults are listed explicitly in this test case.
     Case(Case),
 }
 
@@ -71,28 +71,28 @@ impl Input {
     }
 }
 
-/// What a module's test is doing.
+/// The current activity of a WebAssembly module's test, for progress displays.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Progress {
-    /// Running a seed.
+    /// Executing a random run generated from a seed.
     Seed {
-        /// The seed.
+        /// The seed of the run in progress.
         seed: u64,
-        /// The virtual second that the run has reached.
+        /// The virtual time that has elapsed in the run, in whole seconds.
         second: u64,
     },
-    /// Playing a case.
+    /// Executing a test case, which is an explicit list of operations and faults.
     Case,
-    /// Shortening a failure. The text is the size of the smallest case, once one has been found.
+    /// Minimising a failing run. The string describes the size of the smallest failing test case so far, if one has been found.
     Shortening(Option<String>),
-    /// Nothing: no run is left.
+    /// The test has finished: no runs are left.
     Finished,
 }
 
-/// One run, or the shortening of a failed run.
+/// A unit of work for a worker: executing one run, or minimising a failed run.
 #[derive(Serialize, Deserialize)]
 pub struct Part {
-    /// The run's position in the plan.
+    /// The index of the run among the test's planned runs.
     pub(super) index: usize,
     pub(super) work: Work,
 }
@@ -112,7 +112,7 @@ pub struct PartResult {
 
 #[derive(Serialize, Deserialize)]
 pub(super) enum Played {
-    /// Recordings are large, so a valid run is included only if it is the last of the plan.
+    /// The run passed. Contains its input and recording only if it is the test's last planned run, because recordings are large.
     Valid(Option<(Input, Run)>),
     NotValid {
         input: Input,
@@ -125,6 +125,6 @@ pub(super) enum Played {
         sentence: String,
     },
     NotShortened,
-    /// The run could not be played.
+    /// The run could not be executed. Contains the reason.
     Error(String),
 }

@@ -9,40 +9,40 @@ use serde::{Deserialize, Serialize};
 /// The result of a module's test, small enough to send to the page.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Report {
-    /// The number of seeds that have passed, before the first that has not.
+    /// The number of consecutive seeds that have passed, counting from the first seed.
     pub valid_count: usize,
-    /// Says how many seeds have passed, which seed has failed, and how far its failure was shortened.
+    /// A summary for the user: how many seeds passed, which seed failed, and how much the failing run was shortened.
     pub sentence: String,
     /// The failed run, or the last run if all have passed. `None` until there is a verdict.
     pub run: Option<RunSummary>,
 }
 
-/// Like a final [`Report`], with the whole run instead of its summary.
+/// The final result of a module's test. Unlike a [`Report`], it contains the full run rather than a summary.
 pub struct Outcome {
-    /// See [`Report::valid_count`].
+    /// The number of consecutive seeds that have passed, counting from the first seed.
     pub valid_count: usize,
-    /// See [`Report::sentence`].
+    /// A summary for the user: how many seeds passed, which seed failed, and how much the failing run was shortened.
     pub sentence: String,
-    /// The seed or the case that plays the run again.
+    /// The seed or test case that reproduces `run`.
     pub input: Input,
     /// The failed run, or the last run if all have passed.
     pub run: Run,
 }
 
-/// The verdict on a run, with its recording as a file.
+/// The verdict on one run, together with its serialised recording.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct RunSummary {
-    /// The verdict, which is also that of the whole test.
+    /// The verdict on this run, which is also the verdict of the whole test.
     pub verdict: Verdict,
-    /// The most important finding, or else the sentence that states the verdict.
+    /// A description of the most important problem that the checker found or, if there is none, a sentence that states the verdict.
     pub sentence: String,
-    /// The run's warnings, without the notice on virtual time that every run has.
+    /// The checker's warnings about the run, excluding the standard notice that the run used virtual time.
     pub warnings: Vec<String>,
-    /// The seed or the case that plays the run again.
+    /// The seed or test case that reproduces the run.
     pub input: Input,
-    /// A name for the recording's file.
+    /// A suggested file name for saving the recording.
     pub file_name: String,
-    /// The recording's file.
+    /// The serialised recording, ready to be saved as a file.
     #[serde(with = "serde_bytes")]
     pub file: Vec<u8>,
 }

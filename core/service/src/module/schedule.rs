@@ -5,17 +5,17 @@ use playground_module::Run;
 use playground_recording::text::counted;
 use serde::{Deserialize, Serialize};
 
-/// The runs of a module's test.
+/// Which runs to play when testing a WebAssembly module.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Plan {
-    /// Test seeds, up to the first that is not valid.
+    /// Play one run per seed, and stop at the first run that does not pass.
     Seeds {
-        /// The seeds, in order.
+        /// The seeds, in the order in which they are played.
         seeds: Vec<u64>,
-        /// Whether to shorten the failure.
+        /// Whether to shrink a failing run to a smaller counterexample.
         should_shorten: bool,
     },
-    /// Play only the run of an earlier failure.
+    /// Replay a single run that failed in an earlier test.
     Replay(Input),
 }
 
@@ -35,20 +35,20 @@ impl Plan {
 
 pub(super) struct Schedule {
     plan: Plan,
-    /// The index of the next run to hand out.
+    /// The index in the plan of the next run to give to a worker.
     next: usize,
-    /// The index after the last run that is needed. A failure or an error lowers it.
+    /// The exclusive upper bound on the indices of the runs to play. A failure or an error in run `i` lowers it to `i + 1`.
     end: usize,
-    /// The indices of the parts that are being played, in ascending order.
+    /// The sorted indices of the runs that workers are currently playing or shortening.
     pending: Vec<usize>,
-    /// The earliest run that is not valid, or else the last run of the plan.
+    /// The run to report, with its input: the earliest run that did not pass, or else the plan's last run.
     recorded: Option<(Input, Run)>,
-    /// The seed of the recorded run, if that run has failed without being cancelled.
+    /// The seed of the run in `recorded`, if that run failed and was not cancelled.
     failed_seed: Option<u64>,
-    /// Whether a failure has yet to be handed out for shortening.
+    /// Whether shortening of a failing run was requested and has not started yet.
     should_shorten: bool,
     shortening_sentence: Option<String>,
-    /// Why the run before `end` could not be played.
+    /// The error message, if the run with index `end - 1` could not be played.
     error: Option<String>,
 }
 
@@ -67,7 +67,8 @@ impl Schedule {
         }
     }
 
-    /// Returns the next run. The shortening follows when all runs have ended, because an earlier seed could still fail.
+    /// Returns the next job for a worker, if one is ready: playing a run, or shortening the failing run.
+    /// Shortening starts only after all runs have ended, because an earlier seed could still fail.
     pub(super) fn next_part(&mut self) -> Option<Part> {
         if self.next < self.end {
             let index = self.next;
@@ -118,7 +119,8 @@ impl Schedule {
         self.recorded.as_ref().is_some_and(|(_, run)| !run.is_valid())
     }
 
-    /// Returns the run that gives the test its verdict. A failure counts at once, but a valid run only when all runs have passed.
+    /// Returns the run that decides the verdict: the earliest failing run so far, or the last run once all have passed.
+    /// Returns an error if no run has failed but one could not be played.
     pub(super) fn recorded_run(&self) -> Result<Option<&(Input, Run)>, String> {
         match &self.error {
             _ if self.has_failure() => Ok(self.recorded.as_ref()),
@@ -127,7 +129,7 @@ impl Schedule {
         }
     }
 
-    /// Returns the number of runs that have passed, without those after a failure.
+    /// Returns the number of runs that have passed, not counting runs that come after a failure or an error in the plan.
     pub(super) fn valid_count(&self) -> usize {
         let end = if self.has_failure() || self.error.is_some() { self.end - 1 } else { self.next };
         end - self.pending.partition_point(|index| *index < end)
@@ -141,7 +143,7 @@ impl Schedule {
         }
     }
 
-    /// Says how many seeds have passed, which seed has failed, and how far its failure was shortened.
+    /// Returns a summary of how many seeds passed, which seed failed, and how much the failing run was shortened.
     pub(super) fn sentence(&self) -> String {
         let mut sentence = match (self.valid_count(), self.failed_seed) {
             _ if matches!(self.plan, Plan::Replay(_)) => {

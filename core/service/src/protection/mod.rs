@@ -13,7 +13,8 @@ use serde::{Deserialize, Serialize};
 pub struct CheckProtection {
     check: ProtectionCheck,
     verdict: Option<ProtectionVerdict>,
-    /// The protocol's title, if it is a consensus protocol and no faulty variant remains with the rule on.
+    /// The protocol's title, used to refer to its published safety proof.
+    /// `None` unless it is a consensus protocol and the search runs it without any faulty variant.
     published: Option<&'static str>,
 }
 
@@ -58,7 +59,8 @@ impl Task for CheckProtection {
     }
 }
 
-/// Returns the question that the search answers; `None` unless the task is a challenge on a protocol of the catalogue.
+/// Returns the question that the search answers, such as “Can this challenge also be won against the correct protocol?”.
+/// Returns `None` if `challenge` has no `protection`, or its protocol is not in `catalogue`.
 pub fn question(catalogue: Catalogue, challenge: &lesson::Task) -> Option<String> {
     let meta = catalogue.find(&challenge.start.protocol).ok()?.meta;
     let protected = &challenge.protection.as_ref()?.start;
@@ -84,7 +86,8 @@ fn is_faulty(meta: &Meta, run: &Recipe) -> bool {
     meta.params.iter().any(|spec| spec.group == ParamGroup::Twin && value(spec, run) != spec.default_value())
 }
 
-/// Returns the explanation of a search without a proof, worded so that it casts no doubt on the protocol.
+/// Returns the text for a search that found no way to win the challenge but, because of `reason`, did not prove that none exists.
+/// The wording avoids casting doubt on the protocol. `published` is the protocol's title, if it has a published safety proof.
 fn sampled_sentence(reason: &str, published: Option<&str>) -> String {
     let proof = published
         .map(|title| format!(" The safety of {title} rests on its published proof, not on this search."));

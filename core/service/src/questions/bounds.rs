@@ -4,8 +4,8 @@ use crate::find::Bounds;
 use playground_analysis::search::FaultKind;
 use serde::{Deserialize, Serialize};
 
-/// The bounds of a question's search, named as in the npm package's `find`. The defaults are smaller than `find`'s, and the
-/// search never widens them, so that the answer takes seconds.
+/// Limits on the search that answers a question. The fields are named like the options of the npm package's `find`.
+/// The defaults are lower than those of `find`, and the search never raises them, so that an answer takes only seconds.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct QuestionBounds {

@@ -1,6 +1,6 @@
 //! The files with the questions of the systems that are written in Rust.
 
-/// Returns the JSON of a system's questions.
+/// Returns the predefined questions about the system `slug` as JSON text, or `None` if there is no such file.
 pub(super) fn json(slug: &str) -> Option<&'static str> {
     Some(match slug {
         "raft" => include_str!("../../questions/raft.json"),

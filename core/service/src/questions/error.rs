@@ -4,30 +4,30 @@ use playground_engine::entry::OpenError;
 use playground_engine::script::ScriptError;
 use std::fmt;
 
-/// Why a question cannot be listed or asked.
+/// An error in loading, looking up or preparing a predefined question about a system.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum QuestionError {
-    /// A program's `questions` is not an array.
+    /// The `questions` field of a JavaScript program is not an array.
     NotAList,
     /// A question has a missing, unknown or mistyped field.
     Malformed {
-        /// The question's index in the array.
+        /// The question's index in the `questions` array.
         index: usize,
         /// What is wrong with the question.
         why: String,
     },
-    /// A field is not valid in the run language.
+    /// A question's `with`, `start` or `condition` field contains invalid run language.
     Invalid {
         /// The question's id.
         id: String,
         /// The field's name.
         field: &'static str,
-        /// The error, with its position in that field.
+        /// The error, with its line and column within the field's text.
         error: ScriptError,
     },
-    /// The system refuses the question's parameters.
+    /// The system cannot be started with the question's parameters.
     Open(OpenError),
-    /// No question has this id or text.
+    /// No question has the requested id or text.
     Unknown {
         /// The id or text that was asked for.
         name: String,

@@ -3,25 +3,25 @@
 use super::Question;
 use playground_engine::internal::stem;
 
-/// Words that say nothing about which question is meant.
+/// Space-separated common words that are ignored when matching a search query against questions.
 const STOP_WORDS: &str = "a an the can could will would may might must should do does did is has it its this that there they \
     them their i my we you if of in on to at by for from with and or but as so what why how when who which happen possible ever \
     still even just really then than some any up make s t node";
-/// Maximum number of questions shown if no question has all the typed words.
+/// Maximum number of partial matches shown when no question matches every word of the query.
 const CLOSEST_MAX: usize = 6;
 
-/// The questions to show for a typed text.
+/// The result of filtering the list of questions by a search query.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Matches {
     /// The indices of the matching questions, best match first.
     pub indices: Vec<usize>,
-    /// A notice for the user if no question matches all the typed words.
+    /// A notice to show when no question matches every word of the query.
     pub notice: Option<String>,
 }
 
 impl Matches {
-    /// Returns the questions that have all or most of the typed words or their synonyms. Falls back to the closest questions,
-    /// then to all.
+    /// Returns the questions that contain all or most words of the query `typed`, or synonyms of them.
+    /// If there are none, returns the best partial matches, or failing that, all questions.
     pub fn of(questions: &[Question], typed: &str) -> Self {
         let texts: Vec<_> =
             questions.iter().map(|own| [words(&own.question), words(&own.keywords)]).collect();
@@ -72,17 +72,17 @@ struct Word {
     stem: String,
 }
 
-/// A typed word.
+/// One word of the user's search query.
 struct Term {
     word: Word,
-    /// The stems of related words.
+    /// The stems of this word's synonyms and related words.
     related: Vec<String>,
-    /// Whether the word may be incomplete, because the typed text ends with it.
+    /// Whether this word also matches as a prefix, because it ends the query and the user may still be typing it.
     is_prefix: bool,
 }
 
 impl Term {
-    /// Returns how well a question matches this word, from 0 (not at all) to 4 (its text has the word).
+    /// Scores how well a question matches this search term, from 0 (no match) to 4 (the question's text contains the term).
     fn weight(&self, question: &[Word], keywords: &[Word]) -> usize {
         let is_same = |own: &Word| {
             own.stem == self.word.stem || self.is_prefix && own.text.starts_with(&self.word.text)
@@ -102,7 +102,7 @@ fn words(text: &str) -> Vec<Word> {
     all.map(str::to_lowercase).map(|text| Word { stem: stem(spelled_out(&text)), text }).collect()
 }
 
-/// Returns the word for a digit, or else the text itself.
+/// Spells out a single digit, so `2` becomes `two`. Returns any other text unchanged.
 fn spelled_out(text: &str) -> &str {
     const NUMBERS: [&str; 10] =
         ["zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];

@@ -19,49 +19,50 @@ use playground_engine::script::{Aliases, Predicate, set_params};
 use playground_program::Program;
 use serde::{Deserialize, Serialize};
 
-/// Maximum length of the run that [`Question::start`] plays, in steps.
+/// Maximum number of steps that the setup lines in [`Question::start`] may play.
 const START_STEPS_MAX: u64 = 5_000;
 
-/// A question that can be answered with yes or no.
+/// A predefined yes-or-no question about a system, answered by searching for a run that satisfies a condition.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Question {
-    /// The question's name on the command line: `two-leaders`.
+    /// The question's name on the command line, such as `two-leaders`.
     pub id: String,
-    /// The question's text: `Can two servers lead at once?`
+    /// The question's text, such as `Can two servers lead at once?`
     pub question: String,
     /// Additional words that match this question when the list is filtered.
     #[serde(default)]
     pub keywords: String,
-    /// The parameters, as after `with` in a run text. All other parameters have their defaults.
+    /// Parameter settings in the syntax of the run language's `with` line, such as `n 3`. Other parameters keep their defaults.
     #[serde(default)]
     pub with: String,
-    /// Lines of the run language that lead to the step at which the search begins.
+    /// Setup lines in the run language. The search begins in the state that they reach.
     #[serde(default)]
     pub start: Vec<String>,
-    /// The condition that a run must reach for the answer “yes”.
+    /// The condition to search for. The answer is “yes” if some run satisfies it.
     pub condition: String,
     /// The bounds of the search.
     #[serde(default)]
     pub bounds: QuestionBounds,
-    /// A clause that says what a found run shows, in place of the run's own description.
+    /// A phrase that describes what happens in a run that the search finds. If set, it replaces the generated description.
     pub outcome: Option<String>,
-    /// The reason to give if a run is found, in whole sentences.
+    /// The explanation shown if the search finds a run that satisfies the condition, in full sentences.
     pub yes: Option<String>,
-    /// The reason to give if the search finishes without finding a run.
+    /// The explanation shown if the search finishes without finding a run that satisfies the condition.
     pub no: Option<String>,
 }
 
 impl Question {
-    /// Returns the search that answers the question.
+    /// Builds the request for the search that answers this question.
     ///
     /// # Errors
-    /// The parameters, the start or the condition are invalid.
+    /// The `with`, `start` or `condition` field is invalid.
     pub fn request(&self, entry: &Entry) -> Result<Request, QuestionError> {
         self.request_within(entry, &self.bounds.clone().into())
     }
 
-    /// Like [`Question::request`], with custom bounds. If they differ from the question's bounds, `outcome`, `yes` and `no` are dropped.
+    /// Like [`Question::request`], but searches within `bounds`.
+    /// If they differ from the question's own bounds, the prewritten texts `outcome`, `yes` and `no` are not used.
     ///
     /// # Errors
     /// See [`Question::request`].
@@ -87,19 +88,19 @@ impl Question {
     }
 }
 
-/// Returns the questions of a system or a loaded program, the most common first.
+/// Returns the predefined questions about a system or a loaded program, the most commonly asked first.
 ///
 /// # Errors
-/// A program's declaration is invalid.
+/// The program's `questions` field is invalid.
 pub fn list(entry: &Entry) -> Result<Vec<Question>, QuestionError> {
     let json = built_in::json(entry.meta.slug).or_else(|| Program::of(entry)?.questions());
     json.map_or(Ok(vec![]), parse)
 }
 
-/// Returns the question with this id or this whole text.
+/// Returns the question whose id or full text is `name`. Texts are compared ignoring case and a trailing `?`.
 ///
 /// # Errors
-/// No question has this id or text, or a program's declaration is invalid. A merely similar question does not match.
+/// No question matches (a merely similar text is not enough), or the program's `questions` field is invalid.
 pub fn named(entry: &Entry, name: &str) -> Result<Question, QuestionError> {
     let all = list(entry)?;
     let plain = |text: &str| text.trim().trim_end_matches('?').to_lowercase();

@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 pub struct Request {
     /// The whole run.
     pub run: Recipe,
-    /// The outcome that the shortened run must keep; `None` for the worst finding in the run.
+    /// The condition that the shortened run must still satisfy. If `None`, the most serious problem found in the run is preserved.
     pub outcome: Option<Outcome>,
     /// The names that the outcome may use for nodes.
     pub aliases: Aliases,
@@ -97,11 +97,12 @@ pub struct Report {
     pub recipe: Recipe,
     /// The run in the run language.
     pub text: String,
-    /// The outcome that the shortened run keeps.
+    /// The condition that the shortened run still satisfies.
     pub outcome: Outcome,
-    /// `outcome` as the parser understood it.
+    /// `outcome` with its condition restated by the parser, to show the user how it was interpreted.
     pub reading: Outcome,
-    /// A warning if the outcome negates a part that was never seen true. `sentence` ends with this warning too.
+    /// A warning that the condition may hold vacuously, because it negates a subcondition that was never true in the runs tried.
+    /// The warning is also appended to `sentence`.
     pub caveat: Option<String>,
     /// The length of the original run, in steps.
     pub steps_before: u64,
@@ -112,9 +113,9 @@ pub struct Report {
 /// Whether a further action can be removed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Verdict {
-    /// No single action can be removed.
+    /// Removing any single action from the run would lose the outcome.
     Minimal,
-    /// Some removals have not been tried.
+    /// Shortening has not tried every removal, so the run may not be minimal.
     Unfinished,
 }
 

@@ -5,17 +5,18 @@ use playground_engine::entry::Entry;
 use playground_engine::recipe::Recipe;
 use playground_engine::script::{Aliases, Predicate};
 
-/// The parser's reading of an outcome, and a warning if the outcome may be vacuous.
+/// How the parser interpreted the condition of an `Outcome`, with a warning if the condition may hold vacuously.
 #[derive(Clone)]
 pub(crate) struct Understanding {
-    /// The outcome, with its condition as the parser understood it.
+    /// The `Outcome` with its condition restated by the parser.
     pub(crate) reading: Outcome,
-    /// A sentence that names the negated parts that were never seen true, if there are any.
+    /// A warning that lists the negated subconditions that were never true in the runs tried; `None` if there are none.
     pub(crate) caveat: Option<String>,
 }
 
 impl Understanding {
-    /// Parses `outcome`, and looks for negated parts that are never true. Panics if the run does not open or the condition is invalid.
+    /// Parses the condition of `outcome`, and looks for negated subconditions that are never true in the runs tried.
+    /// Panics if `run` cannot be opened or the condition is invalid.
     pub(crate) fn of(entry: &Entry, run: &Recipe, outcome: &Outcome, aliases: &Aliases) -> Self {
         let session = entry.open(run).expect("the task has opened this run");
         let predicate = Predicate::parse_with(&*session, &outcome.condition, aliases)

@@ -67,30 +67,30 @@ impl Plan {
 
 /// What happens in each run.
 pub struct Source {
-    /// The name of the run text in notes; empty for other sources.
+    /// The name by which notes refer to the run-language script being played; empty if this source is not a script.
     name: String,
     // A closure rather than an enum, because playing a run text links every protocol into the program.
     play: Box<Play>,
 }
 
-/// Plays one run, starting from a recipe without commands. An error is a clause.
+/// A function that plays one run of a sweep, starting from a recipe without commands. Its error is a phrase to embed in a sentence.
 type Play = dyn Fn(&Entry, Recipe) -> Result<(Played, Vec<Note>), String> + Send + Sync;
 
 impl Source {
-    /// Returns a source in which the protocol runs by itself for ten seconds.
+    /// Creates a `Source` whose runs last ten simulated seconds and contain no commands.
     pub fn idle() -> Self {
         Self::repeating(Interventions::none())
     }
 
-    /// Returns a source that repeats the commands of a run: see [`Interventions`].
+    /// Creates a `Source` that repeats the commands of `run` for each seed: see [`Interventions`].
     ///
     /// # Errors
-    /// The run cannot be opened.
+    /// `run` cannot be opened.
     pub fn commands(entry: &Entry, run: &Recipe) -> Result<Self, String> {
         Interventions::of(entry, run).map(Self::repeating).map_err(|error| error.to_string())
     }
 
-    /// Returns a source that plays a run text as written. `name` identifies the text in errors and notes.
+    /// Creates a `Source` that plays the run-language script `text` for each seed. `name` identifies the script in errors and notes.
     pub fn text(catalogue: Catalogue, text: String, name: String) -> Self {
         let own_name = name.clone();
         let play = move |_: &Entry, start: Recipe| {

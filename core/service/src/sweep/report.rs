@@ -16,7 +16,7 @@ pub struct Report {
     pub runs: u64,
     /// The measures, in the protocol's order.
     pub measures: Vec<Measure>,
-    /// For each line of a run text that has a note: the lowest seed that produced a note, and that note.
+    /// Warnings about script lines that did not take full effect, by line number. Each holds the lowest affected seed and its message.
     notes: BTreeMap<u32, (u64, String)>,
     /// The least seed that could not be played, and why.
     failure: Option<(u64, String)>,
@@ -44,7 +44,7 @@ impl Report {
         }
     }
 
-    /// Returns why the lowest unplayable seed could not be played, as a clause.
+    /// Returns the error for the lowest seed that could not be played, if any, as a phrase to embed in a sentence.
     pub fn failure(&self) -> Option<&str> {
         self.failure.as_ref().map(|(_, reason)| reason.as_str())
     }
@@ -97,7 +97,7 @@ pub enum Verdict {
     Complete,
     /// Some seeds are still to be played.
     Unfinished,
-    /// A seed cannot be played.
+    /// At least one seed could not be played.
     Failed,
 }
 

@@ -3,10 +3,10 @@
 use playground_analysis::sweep::Spread;
 use playground_engine::measure::digits::{DECIMALS, exponent, round, shift};
 
-/// The distribution of a measure. All results are in the measure's unit, and `None` if there are no values.
+/// Summary statistics of one measure over many runs. Each statistic is in the measure's unit, or `None` if there are no values.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Statistics {
-    /// The values in thousandths. They are sorted, so their sum does not depend on the order of the runs.
+    /// The values in thousandths of the measure's unit, sorted so that their floating-point sum does not depend on the order of the runs.
     thousandths: Vec<f64>,
 }
 
@@ -32,19 +32,19 @@ impl Statistics {
         self.quantile(1_000)
     }
 
-    /// Returns the nearest-rank quantile: the smallest value that at least `per_mille` thousandths of the values do not exceed.
+    /// Returns the nearest-rank quantile at `per_mille / 1000`. For example, 500 gives the median and 990 the 99th percentile.
     pub fn quantile(&self, per_mille: usize) -> Option<f64> {
         let rank = (self.thousandths.len() * per_mille).div_ceil(1_000).max(1);
         self.thousandths.get(rank - 1).copied().map(in_units)
     }
 
-    /// Returns the values as whole steps of a grid, for a histogram.
+    /// Returns the distribution for a histogram, with each value converted to a whole number of `grid` steps.
     pub fn on_grid(&self, grid: Grid) -> Spread {
         Spread::of(self.thousandths.iter().map(|value| grid.steps(in_units(*value))).collect())
     }
 }
 
-/// The resolution of a histogram: values are rounded down to whole multiples of a step.
+/// The resolution of a histogram: values are rounded down to multiples of a step size, such as 0.001.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Grid {
     /// The number of decimal places: one step is `10^-decimals` of the measure's unit.
@@ -65,23 +65,23 @@ impl Grid {
         Self { decimals: if min < max { (2 - exponent(max - min)).clamp(DECIMALS, finest) } else { finest } }
     }
 
-    /// Returns the number of whole steps in a value.
+    /// Divides `value` by the grid's step size, rounding down.
     pub fn steps(self, value: f64) -> u64 {
         shift(value, self.decimals) as u64
     }
 
-    /// Returns the value of a number of steps.
+    /// Multiplies `steps` by the grid's step size, giving a value in the measure's unit.
     pub fn value(self, steps: u64) -> f64 {
         shift(steps as f64, -self.decimals)
     }
 }
 
-/// Converts thousandths to a rounded number of units.
+/// Divides `thousandths` by 1,000, and rounds the result by the rule for measures.
 pub(super) fn in_units(thousandths: f64) -> f64 {
     round(shift(thousandths, -3), DECIMALS)
 }
 
-/// Converts a measure's value to a JSON number, which is an integer if it can be: `12`, but `12.5`.
+/// Converts a measure's value to a JSON number, using an integer if the value is whole: `12` rather than `12.0`.
 pub fn json_number(value: f64) -> serde_json::Value {
     if value.fract() == 0.0 { (value as u64).into() } else { value.into() }
 }

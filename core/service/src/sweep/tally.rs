@@ -58,7 +58,7 @@ impl Tally {
         Statistics::of(self.values.clone())
     }
 
-    /// Returns the value that theory predicts, in the measure's unit; `None` unless the formula applies to every run with a value.
+    /// Returns the theoretically predicted value in the measure's unit, or `None` unless every measured run had a prediction.
     pub fn theory(&self) -> Option<f64> {
         self.last_prediction.filter(|_| !self.has_unpredicted).map(|(_, theory)| in_units(theory))
     }

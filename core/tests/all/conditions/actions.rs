@@ -8,7 +8,7 @@ use playground_core::view::Lens;
 use playground_engine::protocol::ActionSpec;
 use std::collections::BTreeSet;
 
-/// Checks that a condition first holds at the last step of a run.
+/// Asserts that `condition` holds at the last step of the script `run`, and at no earlier step.
 fn ends(run: &str, condition: &str) {
     assert_eq!(steps_of(run, condition), [played(run).unwrap().length()], "{condition}");
 }

@@ -45,7 +45,7 @@ struct Check {
     /// What was displayed, by what it is declared to depend on: a node, and the fingerprint of that node or of all.
     displayed: BTreeMap<(Reads, NodeId, u64), Values>,
     faults: BTreeSet<String>,
-    /// The conditions on a leader or an event that the run has made true.
+    /// The conditions about leaders or events, such as `somebody is leader`, that were true at some step of the run.
     seen: BTreeSet<&'static str>,
 }
 

@@ -14,27 +14,27 @@ use playground_engine::protocol::ActionSpec;
 use std::collections::{BTreeMap, BTreeSet};
 
 const RUN_STEPS: u64 = 40;
-/// A search begins this many steps before its claim became true, so that the model checker can often finish.
+/// How many steps before a `Claim` became true the search for it starts. Kept small so that the model checker can often finish.
 const LEAD_STEPS: u64 = 4;
-/// The most claims of each kind that are taken from one run.
+/// Maximum number of `Claim`s of each kind to sample from one run.
 const CLAIMS: usize = 6;
-/// The most claims of each kind that are confirmed by a search, for one run.
+/// Maximum number of `Claim`s of each kind to confirm with a search, per run.
 const SEARCHES: usize = 2;
 
-/// Something that a step can show.
+/// A fact that a user can read off a run, such as a node's role or action, and that can be written as a search condition.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 enum Claim {
     Role(String),
-    /// `LABEL of NODE`, and the value.
+    /// A value displayed for a node. Holds the text `LABEL of NODE` and the value.
     Value(String, String),
     AtLeast(String, u64),
-    /// The beginning of a sentence.
+    /// An action of a node, given as the first words of the sentence that explains the step.
     Action(String),
     Both(Box<[Self; 2]>),
     Before(Box<[Self; 2]>),
 }
 
-/// What one step shows.
+/// The facts that are visible to the user at one step.
 type Shown = BTreeSet<Claim>;
 
 impl Claim {
@@ -60,7 +60,7 @@ impl Claim {
         }
     }
 
-    /// Returns whether the last of `steps` shows this claim.
+    /// Returns whether this claim holds at the last step, given the facts visible at each step so far.
     fn is_shown(&self, steps: &[Shown]) -> bool {
         match self {
             Self::Both(parts) => parts.iter().all(|part| part.is_shown(steps)),
@@ -142,7 +142,7 @@ fn shown_from(session: &mut dyn Session, since: u64) -> Vec<Shown> {
     (since..=session.length()).map(|step| shown_at(session, step)).collect()
 }
 
-/// Plays a run with random operations. With every seed but the first, the run also has crashes and lost messages.
+/// Plays a run with random operations. Unless `seed` is 0, the run also has crashes and lost messages.
 fn random_run(entry: &Entry, seed: u64) -> Box<dyn Session> {
     let (mut session, mut chance) = (entry.open(&Recipe::new(entry.meta.slug)).unwrap(), Chance::new(seed));
     // A run that is idle, or has had no operation in its first quarter, waits until a node accepts an operation.
@@ -174,7 +174,7 @@ fn random_run(entry: &Entry, seed: u64) -> Box<dyn Session> {
     session
 }
 
-/// Returns some accepted claims that become true in a run, each with its first step, earliest first.
+/// Samples the `Claim`s that become true during a run and are valid conditions. Returns `(first true step, claim)` pairs.
 fn claims(session: &dyn Session, steps: &[Shown]) -> Vec<(usize, Claim)> {
     let dated = |claim: Claim| Some((claim.first_step(steps).filter(|step| *step > 0)?, claim));
     let (mut known, mut by_kind) = (steps[0].clone(), BTreeMap::<_, Vec<_>>::new());
@@ -206,7 +206,7 @@ fn claims(session: &dyn Session, steps: &[Shown]) -> Vec<(usize, Claim)> {
     all
 }
 
-/// Returns the smallest bounds that cover a session's run from step `since` to the current step.
+/// Returns a query for `condition` that allows exactly as many faults, operations and timers as `session` has used since step `since`.
 fn covering(session: &mut dyn Session, since: u64, condition: &str) -> FindQuery {
     let run = session.recipe_here();
     let count = |counts: fn(&Command) -> bool| {
@@ -223,7 +223,8 @@ fn covering(session: &mut dyn Session, since: u64, condition: &str) -> FindQuery
     }
 }
 
-/// Asks the model checker alone wherever it could give a proof, so that no random run hides a false proof.
+/// Runs `query` with the model checker alone if it could give a proof, and falls back to random runs if that is inconclusive.
+/// This order keeps a successful random run from hiding a false proof of impossibility.
 fn search(entry: &Entry, start: &Recipe, query: &FindQuery) -> FindVerdict {
     let mut options = FindOptions::default();
     options.settings = true;
@@ -238,7 +239,8 @@ fn search(entry: &Entry, start: &Recipe, query: &FindQuery) -> FindVerdict {
     }
 }
 
-/// Searches for a claim that has just become true. Returns whether a run was found and confirmed, or else what is wrong.
+/// Searches for `claim`, which is true at the current step, starting a few steps earlier. Returns whether a run was found.
+/// Returns an error if the search declares `claim` impossible, or finds a run in which it does not hold.
 fn confirm(entry: &Entry, session: &mut dyn Session, claim: &Claim) -> Result<bool, String> {
     let since = session.present().saturating_sub(LEAD_STEPS);
     let query = covering(session, since, &claim.condition());
@@ -259,7 +261,7 @@ fn confirm(entry: &Entry, session: &mut dyn Session, claim: &Claim) -> Result<bo
     }
 }
 
-/// Checks the claims of one run, and adds what is wrong to `faults`. Returns the kinds for which a found run was confirmed.
+/// Checks the `Claim`s of one random run, and adds error messages to `faults`. Returns the kind of each claim that a search confirmed.
 fn check_run(entry: &Entry, seed: u64, faults: &mut BTreeSet<String>) -> Vec<&'static str> {
     let mut session = random_run(entry, seed);
     let (steps, mut confirmed) = (shown_from(&mut *session, 0), vec![]);

@@ -7,8 +7,8 @@ use playground_core::recipe::Recipe;
 use playground_core::registry::open;
 use playground_core::script::{Aliases, Predicate};
 
-/// The file has a line `SYSTEM: QUESTION` for each question. A refused question is followed by the first suggestion, with
-/// the words that the suggestion leaves out in brackets.
+/// Returns the `SYSTEM: QUESTION` lines of `file`, adding a `refused:` line after each question that does not parse.
+/// The added line gives the parser's first suggestion and, in brackets, the words that the suggestion omits.
 fn annotated(file: &str) -> String {
     let mut found = String::new();
     for line in file.lines().filter(|line| !line.starts_with(' ')) {
@@ -26,13 +26,14 @@ fn annotated(file: &str) -> String {
     found
 }
 
-/// The grammar and the names of situations were designed with these questions at hand.
+/// These questions were known when the condition language was designed, unlike those in `unseen_questions.txt`.
 #[test]
 fn questions_parse_or_get_these_suggestions() {
     expect_test::expect_file!["questions.txt"].assert_eq(&annotated(include_str!("questions.txt")));
 }
 
-/// A model wrote these questions without knowing the language. Adding a name or rule to suit them would spoil the measurement.
+/// A held-out test set, written by a language model that did not know the condition language.
+/// Do not add names or grammar rules to suit these questions: that would spoil the measurement.
 #[test]
 fn unseen_questions_parse_or_get_these_suggestions() {
     expect_test::expect_file!["unseen_questions.txt"]

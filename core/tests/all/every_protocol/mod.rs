@@ -21,7 +21,7 @@ fn program(source: &str) -> &'static Entry {
     &playground_quickjs::catalogue(&[]).load(source).unwrap().entry
 }
 
-/// The systems that send messages without any request.
+/// Returns the systems that send messages on their own, without a client request.
 fn active_systems() -> impl Iterator<Item = &'static Entry> {
     let programs = [
         include_str!("../../../../docs/examples/election.js"),
@@ -38,7 +38,7 @@ fn systems() -> impl Iterator<Item = &'static Entry> {
     active_systems().chain(programs.map(program)).chain(built_in_programs())
 }
 
-/// A command crashes a node halfway. `leave_alone` before that step starts a branch that equals the run without the crash.
+/// Calling `leave_alone` at a step before a crash command creates a branch that is identical to a run without the crash.
 #[test]
 fn left_alone_a_run_goes_on_without_later_hands() {
     for entry in systems() {

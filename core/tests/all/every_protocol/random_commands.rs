@@ -42,7 +42,8 @@ fn no_command_makes_a_program_panic() {
     }
 }
 
-/// Returns a seed's parameters. Seeds cycle through the twins and the correct protocol; every other cycle turns all features on.
+/// Returns the protocol parameters to test with `seed`. Consecutive seeds cycle through the twins and the correct protocol.
+/// Every second cycle also enables all optional features.
 fn design(entry: &Entry, seed: u64) -> Vec<(String, u64)> {
     let kinds = entry.meta.twins.len() as u64 + 1;
     let twin = entry.meta.twins.get((seed % kinds) as usize);
@@ -56,7 +57,7 @@ fn design(entry: &Entry, seed: u64) -> Vec<(String, u64)> {
     params.into_iter().map(|(id, value)| (id.into(), value)).collect()
 }
 
-/// Gives random commands, a few steps apart. Returns the session that the run's link opens.
+/// Applies `commands` random commands, a few steps apart. Then reopens the run from its link, checks its state, and returns the new session.
 fn play_randomly(start: &Recipe, commands: u32, name: &str) -> Box<dyn Session> {
     // Names the run if the engine panics.
     println!("{name}");

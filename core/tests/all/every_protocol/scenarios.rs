@@ -69,10 +69,10 @@ fn a_node_has_the_same_summary_with_and_without_panels(session: &dyn Session, na
     }
 }
 
-/// Up to this step, every step of a run is compared.
+/// Fingerprints are compared at every step up to this one; later steps are only sampled.
 const DENSE_STEPS: u64 = 400;
 
-/// Plays a run's link straight to its end. Returns steps with their fingerprints: the first steps, every 17th, and the last.
+/// Replays a run from its link. Returns `(step, fingerprint)` for each step up to `DENSE_STEPS`, every 17th step, and the last step.
 fn fingerprints_from_the_link(session: &dyn Session, name: &str) -> Vec<(u64, u64)> {
     let (link, length) = (session.recipe().to_link(), session.length());
     assert!(link.len() < 2_000, "{name}: the link has {} characters", link.len());
@@ -140,7 +140,7 @@ fn measures_are_of_the_present_step_however_it_was_reached(
     assert_eq!(end_again, end, "{name}@{head}");
 }
 
-/// Returns the scenario's twins that break the property that they name.
+/// Asserts that a scenario without twins breaks no property. Returns the ids of the enabled twins that broke their declared property.
 fn only_twins_break_properties(
     scenario: &Scenario,
     session: &mut dyn Session,
@@ -157,7 +157,7 @@ fn only_twins_break_properties(
     twins.iter().filter(|twin| broken.contains(&twin.breaks)).map(|twin| twin.id).collect()
 }
 
-/// Leaves the session on a new branch.
+/// Asserts that forking the run halfway leaves the original branch unchanged. Leaves `session` on the new branch.
 fn a_fork_keeps_the_branch_it_came_from(session: &mut dyn Session, name: &str) {
     let head = session.seek(session.length());
     let end = session.fingerprint();

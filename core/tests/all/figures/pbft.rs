@@ -16,7 +16,7 @@ fn bands(figure: &Figure) -> Vec<&'static str> {
     body.bands().map(|band| band.label).collect()
 }
 
-/// Returns the phase strip, and a line for each card.
+/// Describes `step` of `scenario` as text: the current protocol phase, then one line per node with its role, view, value and vote counts.
 fn cards(scenario: &str, step: u64) -> String {
     let annotations = annotations_at("pbft", scenario, step);
     let track = annotations.phases.unwrap();
@@ -29,7 +29,7 @@ fn cards(scenario: &str, step: u64) -> String {
     lines.join("\n")
 }
 
-/// Returns the rows of the strip, and the conclusion.
+/// Describes the figure at `step` of `scenario` as text: one line per row of its log diagram, then its concluding sentence.
 fn logs(scenario: &str, step: u64) -> String {
     let figure = figure(scenario, step);
     figure
@@ -43,7 +43,7 @@ fn logs(scenario: &str, step: u64) -> String {
         .join("\n")
 }
 
-/// Returns the title, and the description of each phase with this label.
+/// Returns the title of the figure at `step` of `scenario`, followed by the lines of its description about the protocol phase `label`.
 fn phase(scenario: &str, step: u64, label: &str) -> String {
     let figure = figure(scenario, step);
     let lines = figure.describe().into_iter().filter(|line| line.contains(&format!(", {label}: ")));

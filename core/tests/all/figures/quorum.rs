@@ -133,7 +133,7 @@ fn an_abd_read_returns_only_after_its_write_back() {
     );
 }
 
-/// Returns the figure at the end of a run with three clients and no read repair.
+/// Plays `script` with three clients and no read repair, and returns the figure at the last step.
 fn figure_after(versions: u64, script: &str) -> Figure {
     let params = [("load-ms", 0), ("clients", 3), ("read-repair", 0), ("versions", versions)];
     let recipe =

@@ -6,14 +6,14 @@ use expect_test::expect;
 use playground_core::view::figure::FigureBody;
 use playground_core::view::figure::logs::Logs;
 
-/// Returns the figure's rows and conclusion.
+/// Describes the figure at `step` of `scenario` as text: one line per row, then its concluding sentence.
 fn figure(scenario: &str, step: u64) -> String {
     let figure = figures_at("raft", scenario, step).remove(0);
     let warning = if figure.is_harmful { "Warning: " } else { "" };
     format!("{}\n{warning}{}", figure.body.describe().join("\n"), figure.conclusion)
 }
 
-/// Returns a line for each card of a system.
+/// Returns one line per node with the role, epoch, value and vote counts displayed for it at `step` of `scenario`.
 pub(super) fn cards(slug: &str, scenario: &str, step: u64) -> String {
     let lines = annotations_at(slug, scenario, step).cards.into_iter().map(|card| {
         let epoch = card.epoch.map(|epoch| epoch.text + if epoch.is_old { " (old)" } else { "" });
@@ -78,7 +78,7 @@ fn a_forgotten_vote_stands_beside_the_second() {
     .assert_eq(&figure("twin-forget-vote", 16));
 }
 
-/// Returns the conclusions of a scenario's steps, each with whether the figure is marked as harmful.
+/// Returns, for each step of `scenario`, the figure's concluding sentence and whether it is shown as a warning.
 fn conclusions(scenario: &str) -> Vec<(String, bool)> {
     let mut session = open_scenario("raft", scenario);
     let figures = (0..=session.length()).map(|step| {

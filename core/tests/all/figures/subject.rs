@@ -7,10 +7,10 @@ use playground_core::value::Say;
 use playground_core::view::figure::Figure;
 use playground_core::view::{Annotations, Frame, Lens, Status, StepSubject, main_reason};
 
-/// The most letters that a card or a message has room for in one line.
+/// Maximum number of characters that fit on one line of a node or message label.
 const LETTERS_MAX: usize = 20;
 
-/// Returns the values that follow `label` in a text: `2` and `3` for `view` in `leaves view 2 for view 3`.
+/// Returns the numeric words that follow `label` in `text`. For example, the label `view` in `leaves view 2 for view 3` gives `2` and `3`.
 fn values_after(label: &str, text: &str) -> Vec<String> {
     let text = format!(" {}", text.to_lowercase().replace('(', " "));
     let words = text
@@ -27,7 +27,7 @@ fn values_after(label: &str, text: &str) -> Vec<String> {
         .collect()
 }
 
-/// Returns whether a text contradicts the step's subject, for example by naming only view 3 when the subject is view 2.
+/// Returns whether `text` contradicts `subject` (what the step is about), for example by mentioning only view 3 in a step about view 2.
 fn contradicts(text: &str, subject: &StepSubject, frame: &Frame) -> bool {
     subject.parts().iter().any(|(label, value)| {
         let named = values_after(label, text);
@@ -35,7 +35,7 @@ fn contradicts(text: &str, subject: &StepSubject, frame: &Frame) -> bool {
     })
 }
 
-/// Describes where the parts of one screen disagree.
+/// Returns a message for each inconsistency between a step's explanation, figures and node labels, and for each label that is too long.
 fn disagreements(frame: &Frame, figures: &[Figure], annotations: &Annotations) -> Vec<String> {
     let subject = &annotations.subject;
     let sentence = frame.last.as_ref().and_then(main_reason).map(|why| why.thought.plain());

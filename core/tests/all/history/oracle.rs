@@ -25,7 +25,7 @@ fn parts(model: ModelKind, operation: &Operation) -> (Value, Value, Option<Value
     (key, input, output)
 }
 
-/// Applies an operation to an object's state. Returns the new state, or `None` if the object would give another answer.
+/// Applies `operation` to the state `held` of a sequential reference model. Returns the new state, or `None` if the recorded result is wrong.
 fn naive(model: ModelKind, held: &Held, operation: &Operation) -> Option<Held> {
     let (key, input, output) = parts(model, operation);
     let now = held.get(&key).cloned().unwrap_or_default();
@@ -150,7 +150,8 @@ fn by_process(before: &Operation, after: &Operation) -> bool {
     before.process == after.process && before.invoked < after.invoked && before.returned().is_some()
 }
 
-/// Asserts that an order is legal for the model, and respects real time if `in_time`, or else each process's own order.
+/// Asserts that `order` is a legal sequential execution of `model`.
+/// It must also respect real-time order if `in_time` is set, and per-process order otherwise.
 fn assert_explains(model: ModelKind, history: &History, order: &[Placed], in_time: bool) {
     let mut held = Held::new();
     for (at, placed) in order.iter().enumerate() {

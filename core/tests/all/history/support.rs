@@ -9,7 +9,7 @@ pub(crate) fn history(script: &str) -> History {
     read(&edn(script), Format::Edn).expect("a history in the short notation")
 }
 
-/// Converts a history from the short notation of [`history`] to EDN.
+/// Converts lines such as `0 invoke write 3` (see [`history`]) to an EDN history.
 pub(crate) fn edn(script: &str) -> String {
     let line = |line: &str| {
         let words: Vec<&str> = line.trim().splitn(4, ' ').collect();
@@ -19,7 +19,7 @@ pub(crate) fn edn(script: &str) -> String {
     script.lines().filter(|text| !text.trim().is_empty()).map(line).collect()
 }
 
-/// Checks a history in the short notation for linearizability, and returns the verdict in words.
+/// Checks a history, written as lines such as `0 invoke write 3`, for linearizability, and returns the verdict as text.
 pub(crate) fn verdict(model: ModelKind, script: &str) -> String {
     let history = history(script);
     let verdict = Checker::check(&history, &Spec::new(model), 1_000_000).expect("a history of the model");

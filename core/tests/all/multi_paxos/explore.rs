@@ -11,8 +11,8 @@ use playground_core::registry::open;
 use playground_core::scenario::Director;
 use playground_core::session::Session;
 
-/// Returns a run in which the leader n1 has proposed c1's command in slot 1. With `second_at`, a command of c2 is in flight to the
-/// server with that number.
+/// Returns a session in which the leader n1 has proposed c1's command in slot 1.
+/// If `second_at` is `Some(i)`, a command from c2 is also in flight to server number `i`.
 fn proposed(params: &[(&str, u64)], second_at: Option<u64>) -> Box<dyn Session> {
     let mut session = opened(params);
     let mut director = Director::new(&mut *session);
@@ -43,7 +43,7 @@ fn bounds(timers: u8, crashes: u8) -> Bounds {
     Bounds { timers: Some(timers), crashes, states_max: 400_000, ..Bounds::default() }
 }
 
-/// Asserts that the search is complete and finds no violation. Returns the number of distinct states.
+/// Asserts that the model checker explores all states within `bounds` and finds no violation. Returns the number of distinct states.
 fn complete(session: &dyn Session, bounds: Bounds) -> u64 {
     let exploration = explored(session, bounds);
     let progress = exploration.progress();

@@ -19,7 +19,8 @@ struct Cluster {
 }
 
 impl Cluster {
-    /// Chooses a no-op in 300 slots: the first ten at ballot 2, the others at 4. The ghost has forgotten the votes of 44 slots.
+    /// Creates a cluster that has chosen a no-op in 300 slots: the first ten at ballot 2, the rest at ballot 4.
+    /// By then, the ghost has discarded the votes of 44 slots.
     fn after_300_slots() -> Self {
         let mut cluster = Self::default();
         for slot in 1..=300 {
@@ -32,7 +33,7 @@ impl Cluster {
         cluster
     }
 
-    /// Lets a server accept a command, and returns the broken properties.
+    /// Makes `server` accept `command` for `slot` at `ballot`, and returns the properties that are then violated.
     fn accept(&mut self, server: usize, slot: Slot, ballot: u64, command: Command) -> Vec<String> {
         self.disks[server].accept(slot, Ballot(ballot), command);
         let nodes = Nodes::unnamed(self.disks.clone().map(|disk| Cell::Down(Disk::Server(disk))).into());

@@ -4,7 +4,7 @@ use playground_core::protocols::clock_sync::ClockSync;
 use playground_core::protocols::clock_sync::state::State;
 use playground_engine::mutation::Mutant;
 
-/// Lets n1 correct a clock that is `by_ms` ahead, and records the correction as a backward step. Returns the broken properties.
+/// Synchronises n1's clock, which is `by_ms` ahead, then alters n1's state to say that the clock jumped back. Returns the violated properties.
 fn stepped_back(manner: &str, by_ms: i64) -> Vec<String> {
     let run = format!(
         "with n 1, algorithm cristian, wrong-ms 0, every-ms 0, correct {manner}

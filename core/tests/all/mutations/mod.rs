@@ -22,9 +22,10 @@ mod retry;
 use playground_core::protocol::Protocol;
 use playground_engine::mutation::Mutant;
 
-/// Plays `setup`, commits an addition of 5, and calls `add_again` on each server. Asserts that the next answer is not linearizable.
+/// Asserts that applying an addition twice is reported as a linearizability violation.
 ///
-/// `add_again` must apply the addition under another client's id, or the state machine discards the addition as a duplicate.
+/// Plays `setup`, commits an addition of 5, and calls `add_again` on each server. `add_again` must repeat the addition under
+/// another client's id, or the state machine discards it as a duplicate.
 fn assert_adding_twice_is_caught<P: Protocol>(setup: &str, servers: &[&str], add_again: fn(&mut P::State)) {
     let mutant = Mutant::<P>::after(&format!("{setup}\nc1 adds x by 5\nuntil committed everywhere"));
     let mutant = servers.iter().fold(mutant, |mutant, name| mutant.mutate(name, add_again));

@@ -13,14 +13,14 @@ pub(crate) fn bounds(timers: u8, crashes: u8) -> Bounds {
     Bounds { timers: Some(timers), crashes, states_max: 2_000_000, ..Bounds::default() }
 }
 
-/// Returns an empty run of a cluster. Each proposer proposes without a request, which counts as one timer.
+/// Returns the recipe of a Paxos cluster at step 0. Proposers start on their own, each using one of the model checker's timer firings.
 pub(crate) fn paxos(acceptors: u64, proposers: u64, learners: u64, twin: Option<&str>) -> Recipe {
     let mut params = vec![("n", acceptors), ("proposers", proposers), ("learners", learners)];
     params.extend(twin.map(|twin| (twin, 1)));
     recipe_with("paxos", &params)
 }
 
-/// `explore_symmetry.rs` pins the counts of more clusters, with and without symmetry.
+/// See `explore_symmetry.rs` for the expected state counts of more clusters, with and without symmetry reduction.
 #[test]
 fn small_clusters_are_explored_completely() {
     for (acceptors, proposers, bounds, distinct) in [
@@ -62,7 +62,7 @@ fn a_learner_that_believes_the_first_acceptance_is_caught() {
     assert_eq!(search(&paxos(3, 1, 1, None), bounds(1, 0)).1, None);
 }
 
-/// Returns a run in which p1 has proposed apple in 1.p1, crashed, restarted, and is asked for banana.
+/// Returns a run in which p1 proposes `apple` in ballot `1.p1`, crashes, restarts, and is then asked to propose `banana`.
 pub(crate) fn second_life(twin: Option<&str>) -> Recipe {
     let mut recipe = paxos(3, 1, 0, twin);
     recipe.params.push(("propose-within-ms".into(), 1));

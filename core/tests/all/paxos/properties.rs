@@ -8,7 +8,7 @@ use playground_core::protocols::paxos::state::{AcceptorDisk, Phase, Proposer, Wi
 use playground_core::protocols::paxos::{Agent, Paxos};
 use playground_core::toolkit::role_set::RoleSet;
 
-/// One proposer and three acceptors. Each action returns the properties that are broken after it.
+/// A test cluster of one proposer and three acceptors. Each method that changes a node returns the properties that are then violated.
 struct Cluster {
     paxos: Paxos,
     ghost: <Paxos as Protocol>::Ghost,
@@ -26,7 +26,7 @@ impl Cluster {
         }
     }
 
-    /// Makes a proposal, while a client has asked for `wish`.
+    /// Makes the proposer propose `proposal`, and returns the violated properties. `wish` is the value that a client requested, if any.
     fn propose(&mut self, proposal: Proposal, wish: Option<Word>) -> Vec<String> {
         let wish = wish.map(|value| Wish { value, operation: OperationId(0) });
         let nobody = RoleSet::default();

@@ -18,7 +18,7 @@ fn play(id: &str) -> Play {
     Play::new("paxos", id, Lens::default())
 }
 
-/// Returns the value with this label in the panels of the named node.
+/// Returns the value displayed under `label` in the state panels of the node `name`.
 fn fact(frame: &Frame, name: &str, label: &str) -> String {
     support::fact(frame, frame.nodes.iter().position(|node| node.name == name).unwrap(), label)
 }
@@ -245,7 +245,7 @@ fn each_twin_breaks_what_it_names_first_and_then_two_values_are_chosen() {
     assert_eq!(meta.twins.len(), 5);
 }
 
-/// A guard always shows the paper's condition. If a twin skips the condition, the guard fails and says that the node acts anyway.
+/// A step's explanation always lists the paper's preconditions. If a twin ignores one, it is shown as failed, with “the node acts anyway”.
 #[test]
 fn what_a_twin_does_not_check_is_said_to_be_not_checked() {
     for scenario in find("paxos").unwrap().scenarios {

@@ -7,7 +7,7 @@ use playground_core::chaos::{self, Plan, Report};
 use playground_core::registry::find;
 use playground_core::time::MS;
 
-/// Returns a separate range of seeds for each `kind` of test.
+/// Returns the seeds for the test numbered `kind`. The ranges for different numbers do not overlap.
 fn seeds(kind: u64) -> std::ops::Range<u64> {
     const KIND: u64 = 1_000_000_000;
     kind * KIND..kind * KIND + support::seeds(60).end.min(KIND)
@@ -64,7 +64,7 @@ fn liars_on_a_good_network_break_nothing() {
     }
 }
 
-/// Liveness is promised for f Byzantine replicas. With f + 1, progress can stop until they are honest again.
+/// PBFT guarantees liveness with up to f Byzantine replicas. With f + 1, progress can stop until they are honest again.
 #[test]
 fn more_liars_than_it_bears_keep_it_from_its_goal_as_long_as_they_lie() {
     let is_stopped = |heal_liars: bool, seed: u64| {

@@ -17,7 +17,7 @@ const PUT: u8 = 0;
 const EQUIVOCATES: u8 = 2;
 const FORGES: u8 = 6;
 
-/// Returns four replicas, of which `lonely` is cut off, with a request in flight from each of `requests` clients.
+/// Opens a session with four replicas, in which replica `lonely` is partitioned off and `requests` clients each have a request in flight.
 fn opened(params: &[(&str, u64)], lonely: u16, requests: u16) -> Box<dyn Session> {
     let mut all = vec![("clients".into(), u64::from(requests)), ("status-ms".into(), 0)];
     all.extend(params.iter().map(|(id, value)| ((*id).into(), *value)));

@@ -7,7 +7,7 @@ use playground_core::protocols::pbft::machine::{Call, Machine};
 use playground_core::protocols::pbft::state::{Disk, ReplicaDisk};
 use playground_core::protocols::pbft::{Ghost, Pbft};
 
-/// Returns three crashed replicas. Each has a snapshot at sequence number 8, in which key 0 holds the replica's entry of `values`.
+/// Returns three crashed replicas. Replica `i` has a snapshot at sequence number 8 in which key 0 holds `values[i]`.
 fn with_states(values: [u32; 3]) -> Nodes<Pbft> {
     let disk = |value: u32| {
         let mut machine = Machine::default();

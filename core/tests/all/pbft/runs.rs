@@ -77,7 +77,7 @@ fn certificates_are_shown_when_they_matter() {
     assert_eq!(certificates(&d.frame(), 1)[0], whole);
 }
 
-/// A request's phase shows the progress of the correct replicas in the latest view that has begun.
+/// The phase displayed for a request counts only correct replicas, and only their progress in the latest view that has begun.
 #[test]
 fn a_request_prepared_in_a_view_that_is_over_is_to_be_prepared_again() {
     let mut session = open(&recipe_with("pbft", &[("status-ms", 0)])).unwrap();
@@ -109,7 +109,7 @@ fn a_request_prepared_in_a_view_that_is_over_is_to_be_prepared_again() {
     assert_eq!(phase(&d), [1, 1]);
 }
 
-/// Lost checkpoint messages must be sent again, or the window stays full.
+/// Lost checkpoint messages must be retransmitted, or the watermarks never advance and the primary runs out of sequence numbers.
 #[test]
 fn a_full_window_empties_once_checkpoints_come_again() {
     const CHECKPOINT: u8 = 5;
@@ -206,7 +206,7 @@ fn a_request_whose_relay_is_lost_is_relayed_again() {
     }
 }
 
-/// Three of six replicas, n1 to n3, execute a request alone. Agreement compares n4 only with replicas that are still correct.
+/// In a partition, n1 to n3 execute one request and n4 another. The agreement check must ignore those that have since become Byzantine.
 #[test]
 fn nobody_is_compared_with_a_replica_that_is_no_longer_correct() {
     let disagreement = |liars: u16| {

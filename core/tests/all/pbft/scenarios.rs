@@ -183,7 +183,7 @@ fn a_log_entry_is_marked_as_betrayed_exactly_when_agreement_fails() {
     }
 }
 
-/// A guard always shows the paper's condition. If a twin skips the condition, the guard fails and says that the node acts anyway.
+/// A step's explanation always lists the paper's preconditions. If a twin ignores one, it is shown as failed, with “the node acts anyway”.
 #[test]
 fn what_a_twin_does_not_check_is_said_to_be_not_checked() {
     let votes = ["committed", "count-commit", "count-prepare", "prepared"];

@@ -48,7 +48,7 @@ fn pbft(params: &[(&str, u64)]) -> Pbft {
     protocol_with::<Pbft>(params).seeded(SEED)
 }
 
-/// Answers a case about quorum sizes, such as `n 4` or `n 6 rule 2f+1`.
+/// Describes the quorum size, and whether it is safe and live, for a test case such as `n 4` or `n 6 rule 2f+1`.
 fn quorum(case: &str) -> String {
     let words: Vec<_> = case.split_whitespace().collect();
     let n = number(words[1]);
@@ -63,7 +63,7 @@ fn quorum(case: &str) -> String {
     format!("f = {f}, quorum {quorum}: {safe}, {live}")
 }
 
-/// Returns the request that a letter names: `a` is the first client's first request, and `b` its second.
+/// Returns the first client's signed request for the letter `name`: `a` is its first request, `b` its second, and so on.
 fn request(pbft: &Pbft, name: &str) -> Signed<Request> {
     let timestamp = u32::from(name.as_bytes()[0] - b'a') + 1;
     let call = Call::Put { key: 0, value: timestamp };
@@ -91,7 +91,7 @@ fn vote(pbft: &Pbft, phase: Phase, seq: u64, word: &str) -> Signed<Vote> {
     Signed::with_key_of(&KEYS, key, node(signer), vote)
 }
 
-/// Answers a case about certificates, such as `n 4 a | prepares n2=a n3=a | commits n1=a n2=a n3=a`.
+/// Describes whether the votes suffice to prepare and commit, for a test case such as `n 4 a | prepares n2=a n3=a | commits n1=a n2=a n3=a`.
 fn certificate(case: &str) -> String {
     let mut parts = case.split('|').map(|part| part.split_whitespace().collect::<Vec<_>>());
     let head = parts.next().unwrap();
@@ -125,7 +125,8 @@ fn window(case: &str) -> String {
     format!("{inside} h = {}, H = {}", disk.stable.seq, pbft.high(&disk))
 }
 
-/// Answers a case that lists view-changes to view 9, such as `n2 prepared 1=a@0 2=b@0 | n3 stable 4 | n4 prepared 2=c@1`.
+/// Describes what the primary of view 9 must propose again, given view-change messages such as
+/// `n2 prepared 1=a@0 2=b@0 | n3 stable 4 | n4 prepared 2=c@1`.
 fn new_view(case: &str) -> String {
     let pbft = pbft(&[("n", 4)]);
     let changes: Vec<_> = case.split('|').map(|part| change(&pbft, part)).collect();
@@ -147,7 +148,8 @@ fn new_view(case: &str) -> String {
     if beginning.stable == 0 { chosen } else { format!("after {}: {chosen}", beginning.stable) }
 }
 
-/// Checks a new-view message, given as view-changes and then pre-prepares: `n2 prepared 1=a@0 | n3 | n4 to 8 | O 1=a 2=null`.
+/// Describes whether a new-view message is accepted. `case` lists its view-changes and, after `O`, its pre-prepares:
+/// `n2 prepared 1=a@0 | n3 | n4 to 8 | O 1=a 2=null`.
 fn accept_new_view(case: &str) -> String {
     let pbft = pbft(&[("n", 4)]);
     let (changes, proposals) = case.split_once("| O").unwrap();

@@ -46,9 +46,10 @@ fn committed(run: &Run) -> u64 {
     server(run, leaders(run)[0]).commit_index
 }
 
-/// Whether `is_so` holds at some time within the next 20 seconds. A server that was removed while it could not hear of it stands
-/// for election again and again: without check-quorum it disturbs the others for good (thesis §4.2.3), so nobody leads
-/// all the time.
+/// Advances `run` until `is_so` holds, for at most 20 simulated seconds, and returns whether it held.
+///
+/// Checking only at the end would be unreliable: a server that never learnt of its removal keeps starting elections.
+/// Without check-quorum it disrupts the others forever (thesis §4.2.3), so there is not always a leader.
 fn comes_to(run: &mut Run, is_so: impl Fn(&Run) -> bool) -> bool {
     let end = run.world.now().after(20 * S);
     let mut bound = LoopBound::default();

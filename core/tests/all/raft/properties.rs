@@ -14,7 +14,7 @@ use playground_core::toolkit::log::Log;
 const N1: NodeId = NodeId(0);
 const N2: NodeId = NodeId(1);
 
-/// A log as terms and values: `(1, 0)` is a no-op of term 1, `(1, 7)` writes 7.
+/// Builds a log from `(term, value)` pairs: `(1, 0)` is a no-op in term 1, and `(1, 7)` writes 7.
 fn log(entries: &[(u64, u32)]) -> Log<Entry> {
     let command = |value| match value {
         0 => Command::NoOp,
@@ -27,7 +27,7 @@ fn disk(log: Log<Entry>) -> ServerDisk {
     ServerDisk { current_term: log.last().map_or(Term(1), |last| last.term), log, ..ServerDisk::default() }
 }
 
-/// Five servers that are down, but their logs can be read.
+/// Returns five crashed servers with empty disks. Properties can still read their logs.
 fn down() -> Nodes<Raft> {
     Nodes::unnamed((0..5).map(|_| Cell::Down(Disk::Server(ServerDisk::default()))).collect())
 }
@@ -61,7 +61,7 @@ fn up(role: Role, log: Log<Entry>) -> Cell<Node, Disk> {
     }))
 }
 
-/// Gives `actor` each state of `steps` in turn, and returns the verdict of property `id` after each state.
+/// Sets the node `actor` to each state in `steps` in turn, and returns the verdict of property `id` after each.
 fn judged(id: &str, nodes: &mut Nodes<Raft>, actor: NodeId, steps: [Cell<Node, Disk>; 2]) -> [Verdict; 2] {
     let check = Raft::PROPERTIES.iter().find(|property| property.id == id).unwrap().check;
     let (raft, mut ghost) = (protocol_with::<Raft>(&[]), Ghost::default());

@@ -36,7 +36,7 @@ pub(crate) use table::{check_table, number};
 const DISK_DEEDS: [DiskDeed; 6] =
     [DiskDeed::Hang, DiskDeed::Forget, DiskDeed::Mend, DiskDeed::Wipe, DiskDeed::Copy, DiskDeed::Restore];
 
-/// Returns the seeds for a random test: `few` seeds, unless the environment sets a number, as in `CHAOS_SEEDS=100000`.
+/// Returns the seeds for a random test: `0..few`, unless an environment variable such as `CHAOS_SEEDS=100000` overrides the count.
 pub(crate) fn seeds(few: u64) -> std::ops::Range<u64> {
     let wanted = std::env::var("CHAOS_SEEDS").ok().and_then(|seeds| seeds.parse().ok());
     0..wanted.unwrap_or(few)
@@ -53,12 +53,12 @@ pub(crate) fn all_systems() -> impl Iterator<Item = &'static Entry> {
     catalogue().iter().chain(built_in_programs())
 }
 
-/// Returns whether a system is tested: all are, unless `CHAOS_OF=retry,partition` names some.
+/// Returns whether to test `entry`. All systems are tested unless an environment variable such as `CHAOS_OF=retry,partition` selects some.
 pub(crate) fn is_selected(entry: &&Entry) -> bool {
     std::env::var("CHAOS_OF").ok().is_none_or(|slugs| slugs.split(',').any(|slug| slug == entry.meta.slug))
 }
 
-/// The selected protocols of the core.
+/// Returns the protocols in the core's catalogue, filtered by the environment variable `CHAOS_OF`.
 pub(crate) fn entries() -> impl Iterator<Item = &'static Entry> {
     catalogue().iter().filter(is_selected)
 }
@@ -68,7 +68,7 @@ pub(crate) fn is_small(scenario: &Scenario) -> bool {
     scenario.params.iter().all(|(id, count)| *id != "n" || *count <= 200)
 }
 
-/// Returns a random command. Most commands are valid in this frame, and some are invalid.
+/// Returns a random command that is usually, but not always, valid in the state shown by `frame`.
 pub(crate) fn random_command(chance: &mut Chance, meta: &Meta, frame: &Frame) -> Command {
     let nodes = frame.nodes.len() as u64;
     let node = |chance: &mut Chance| NodeId(chance.below(nodes + 1) as u16);

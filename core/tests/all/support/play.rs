@@ -8,7 +8,7 @@ use playground_core::trace::MarkKind;
 use playground_core::view::{Frame, Lens, LogView, Panel, StepView, WhyView};
 use std::collections::BTreeSet;
 
-/// A played scenario, with the lens for its frames.
+/// A scenario's session under test, with the `Lens` that selects which details its frames include.
 pub(crate) struct Play {
     pub session: Box<dyn Session>,
     pub opens_at: u64,
@@ -51,18 +51,18 @@ impl Play {
         steps.iter().flat_map(|step| step.whys.iter().map(|why| why.sentence.plain())).collect()
     }
 
-    /// Asserts that some step is explained by this sentence.
+    /// Asserts that `line` is one of the sentences that explain the run's steps.
     pub(crate) fn is_told(&mut self, line: &str) {
         let told = self.told();
         assert!(told.iter().any(|told| told == line), "“{line}” is not among {told:#?}");
     }
 
-    /// Returns how many sentences contain `words`.
+    /// Returns how many of the sentences that explain the run's steps contain `words`.
     pub(crate) fn count(&mut self, words: &str) -> usize {
         self.told().iter().filter(|line| line.contains(words)).count()
     }
 
-    /// Returns the frame of the first step after the opening that is explained by the sentence `said`.
+    /// Seeks to the first step after `opens_at` that is explained by the sentence `said`, and returns its frame.
     pub(crate) fn when(&mut self, said: &str) -> Frame {
         let steps = self.session.steps(self.opens_at + 1..self.length + 1);
         let says = |step: &&StepView| step.whys.iter().any(|why| why.sentence.plain() == said);
@@ -70,7 +70,7 @@ impl Play {
         self.at(step)
     }
 
-    /// Returns the rules that fired although a guard failed, as a twin's rules do, in alphabetical order.
+    /// Returns the sorted ids of the rules that fired despite a failed precondition, as happens when a twin skips a check.
     pub(crate) fn rules_that_ignore_a_guard(&mut self) -> Vec<&'static str> {
         let whys = self.session.steps(1..self.length + 1).into_iter().flat_map(|step| step.whys);
         let ignores_guard = |why: &WhyView| {
@@ -80,24 +80,24 @@ impl Play {
         rules.into_iter().collect()
     }
 
-    /// Returns the number of marks of this kind.
+    /// Returns how many events of the given `kind`, such as elections, are marked on the run's timeline.
     pub(crate) fn marks(&self, kind: MarkKind) -> usize {
         self.session.marks().iter().filter(|mark| mark.kind == kind).count()
     }
 
-    /// Returns the answer to an operation. Operations count from 0.
+    /// Returns the result of the client operation with the zero-based index `operation`, or `None` if it has not returned.
     pub(crate) fn answer(&self, operation: usize) -> Option<String> {
         self.session.operations()[operation].returned.clone().map(|(_, _, answer)| answer)
     }
 
-    /// Returns a measure's value at the current step, and its theoretical value.
+    /// Returns the measured and the theoretically predicted value of the measure `id` at the current step.
     pub(crate) fn measure(&self, id: &str) -> (Option<Milli>, Option<Milli>) {
         let found = measure_of(&*self.session, id);
         (found.value, found.theory)
     }
 }
 
-/// Returns the value with this label in a node's panels. `node` is an index, so 0 for the first node.
+/// Returns the value displayed under `label` in the state panels of the node with the zero-based index `node`.
 pub(crate) fn fact(frame: &Frame, node: usize, label: &str) -> String {
     let panels = frame.nodes[node].view.panels.iter();
     let facts =

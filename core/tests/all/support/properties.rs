@@ -5,7 +5,7 @@ use playground_core::param::Params;
 use playground_core::protocol::{Nodes, Property, Protocol};
 use playground_core::world::World;
 
-/// Returns a protocol with these parameters, and the defaults for the others.
+/// Creates the protocol `P` with `params`; all other parameters keep their defaults.
 pub(crate) fn protocol_with<P: Protocol>(params: &[(&str, u64)]) -> P {
     let mut values = Params::defaults(P::META.params);
     for (id, value) in params {
@@ -14,12 +14,12 @@ pub(crate) fn protocol_with<P: Protocol>(params: &[(&str, u64)]) -> P {
     P::open(&values)
 }
 
-/// Returns a new world of a protocol with these parameters, and seed 1.
+/// Creates a world of the protocol `P` with `params` and seed 1.
 pub(crate) fn world_with<P: Protocol>(params: &[(&str, u64)]) -> World<P> {
     World::new(protocol_with::<P>(params), 1)
 }
 
-/// Lets the ghost observe that `actor` has acted. Returns each broken property as `id: witness`.
+/// Updates `ghost` after a step of `actor`, and checks all properties. Returns each violation as `id: explanation`.
 pub(crate) fn observe<P: Protocol>(
     protocol: &P,
     ghost: &mut P::Ghost,

@@ -8,30 +8,30 @@ use playground_core::script::Script;
 use playground_core::session::Session;
 use playground_core::view::{Lens, MeasureView};
 
-/// Returns the recipe of an empty run with these parameters.
+/// Returns a recipe for the protocol `slug` with `params`, and no steps or commands.
 pub(crate) fn recipe_with(slug: &str, params: &[(&str, u64)]) -> Recipe {
     let params = params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
     Recipe { params, ..Recipe::new(slug) }
 }
 
-/// Plays a run text, and returns its recipe.
+/// Plays the run-language script `text`, and returns the run's recipe.
 pub(crate) fn recipe_of(text: &str) -> Recipe {
     open_text(text).recipe()
 }
 
-/// Plays a run text, and returns the session at the step where the run opens.
+/// Plays the run-language script `text`, and returns the session positioned at the step that a user would see first.
 pub(crate) fn open_text(text: &str) -> Box<dyn Session> {
     Script::parse(text).unwrap().play().unwrap().session
 }
 
-/// Plays a run text, and returns the session at its last step.
+/// Plays the run-language script `text`, and returns the session positioned at its last step.
 pub(crate) fn play_to_end(text: &str) -> Box<dyn Session> {
     let mut session = open_text(text);
     session.seek(session.length());
     session
 }
 
-/// Returns a scenario's session at the step where the scenario opens.
+/// Returns a scenario's session, positioned at the step that a user sees first.
 pub(crate) fn open_scenario(slug: &str, id: &str) -> Box<dyn Session> {
     find(slug).unwrap().scenario(id).unwrap().session
 }
@@ -71,7 +71,8 @@ pub(crate) fn explored(session: &dyn Session, bounds: Bounds) -> Box<dyn Explora
     exploration
 }
 
-/// Runs the model checker from the end of a recipe. Returns the search's progress, and any counterexample's property and number of moves.
+/// Runs the model checker from the last step of `recipe`.
+/// Returns the search's statistics and, if it finds a counterexample, the violated property and the number of moves.
 ///
 /// Also checks the counterexample with [`assert_replays`].
 pub(crate) fn search(recipe: &Recipe, bounds: Bounds) -> (Progress, Option<(&'static str, usize)>) {

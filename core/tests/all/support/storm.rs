@@ -21,7 +21,7 @@ pub(crate) struct Storm<P: Protocol> {
     pub clients: u16,
     chance: Chance,
     pub broken: BTreeSet<&'static str>,
-    /// Text for a failed assertion: the run's parameters and seed, and each violation with its step.
+    /// Context for assertion messages: the run's parameters and seed, and each property violation with its step.
     pub said: String,
 }
 
@@ -140,8 +140,10 @@ impl<P: Protocol> Storm<P> {
         self.command(command);
     }
 
-    /// Returns a random operation. Half the time a leader is preferred as the target. Arguments name existing nodes, and `to` never
-    /// names the target. Half of the other arguments are small, so that a compare-and-set often finds its expected value.
+    /// Returns a random operation for a random node, preferring a leader half of the time.
+    ///
+    /// Node arguments name existing nodes, and `to` is never the node that performs the operation. Other arguments are at most 3
+    /// at least half of the time, so that a compare-and-set often finds its expected value.
     fn operation(&mut self) -> Command {
         let operation = self.chance.below(P::META.operations.len() as u64) as usize;
         let spec = &P::META.operations[operation];
@@ -190,7 +192,7 @@ impl<P: Protocol> Storm<P> {
         }
     }
 
-    /// Plays a run with random faults, fewer than `steps_max` steps apart.
+    /// Plays a run with random faults, with fewer than `steps_max` steps between consecutive faults.
     pub(crate) fn run(params: &[(&str, u64)], seed: u64, steps_max: u64) -> Self {
         let mut run = Self::new(params, seed);
         for _ in 0..3_000 / steps_max {

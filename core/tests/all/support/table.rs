@@ -22,7 +22,7 @@ pub(crate) fn check_table(folder: &str, file: &str, answer: impl Fn(&str) -> Str
     snapshot.assert_eq(&actual);
 }
 
-/// Parses a number in a table's case.
+/// Parses an integer, ignoring surrounding whitespace. Panics if `text` is not a number.
 pub(crate) fn number(text: &str) -> u64 {
     text.trim().parse().unwrap_or_else(|_| panic!("“{text}” is no number"))
 }

@@ -13,7 +13,7 @@ type ByKey<T> = Vec<(Access, T)>;
 /// Who read from whom, by transaction.
 #[derive(Default)]
 pub(crate) struct ReadsFrom {
-    /// For each transaction, its final writes, each with the reads of that write by other transactions.
+    /// For each transaction and each key that it wrote, the reads by other transactions that returned its last write to that key.
     writes: BTreeMap<u32, ByKey<Vec<Access>>>,
     /// One of its reads of each key, with the writer.
     reads: BTreeMap<u32, ByKey<(Access, u32)>>,
@@ -42,12 +42,12 @@ impl ReadsFrom {
         self.writes.len()
     }
 
-    /// Returns the keys that a transaction wrote, unless it aborted.
+    /// Returns the keys that the transaction `writer` wrote; empty if it aborted.
     pub(crate) fn written_keys(&self, writer: u32) -> impl Iterator<Item = Access> {
         self.writes.get(&writer).into_iter().flatten().map(|(key, _)| *key)
     }
 
-    /// Returns the keys that a transaction read, each with its writer, or `None` for the initial state.
+    /// Returns each key that the transaction `reader` read, with the transaction that wrote the value, or `None` for the initial value.
     pub(crate) fn sources(&self, reader: u32) -> impl Iterator<Item = (Access, Option<u32>)> {
         let initial = self.initial_reads.get(&reader).into_iter().flatten().map(|&key| (key, None));
         let written = self.reads.get(&reader).into_iter().flatten();

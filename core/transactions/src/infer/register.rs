@@ -64,7 +64,8 @@ pub(super) fn infer(
     versions.iter().for_each(|version| reads_from.add(key.accesses[0], version.writer, &version.reads));
 }
 
-/// Adds a register's reads to `views`. Skips reads of a transaction's own write, which is newer than any write that it has observed.
+/// Records in `views` which write each read of the register `key` returned.
+/// Skips reads of the reader's own write, because that write is newer than any other write that the reader has seen.
 fn add_views(key: &Key<'_>, by_version: &BTreeMap<Option<usize>, Vec<&Read<'_>>>, views: &mut Views) {
     let reads = by_version.iter().flat_map(|(&version, reads)| {
         let writer = version.map(|write| key.writes[write].at.transaction);

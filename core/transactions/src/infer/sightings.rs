@@ -7,7 +7,8 @@ use crate::graph::{Cause, Graph};
 use crate::transaction::{Access, Outcome, Transactions};
 use std::collections::BTreeMap;
 
-/// Maximum number of a version's successors that get an edge from every read of the version. The limit keeps the graph's size linear.
+/// Maximum number of later versions whose writers get a dependency edge from every read of a given register version.
+/// The limit keeps the graph's size linear in the history's length.
 const SUCCESSORS_MAX: usize = 16;
 
 /// A final write that did not abort, with its reads by other transactions.
@@ -18,7 +19,7 @@ pub(super) struct Version {
 
 /// The committed transactions that saw one version.
 struct Sightings {
-    /// The version's index.
+    /// The index of the register version in the `versions` passed to `infer`.
     version: usize,
     writer: u32,
     reads: Vec<Access>,
@@ -61,7 +62,8 @@ pub(super) fn infer(all: &Transactions, versions: &[Version], graph: &mut Graph)
     }
 }
 
-/// Calls `visit` with each version and the writer of the earliest version known to have replaced it. Later replacements are implied.
+/// Calls `visit` with each register version in `seen` and the writer of the earliest version known to have overwritten it.
+/// Skips later overwrites, which follow by transitivity, and pairs whose writers are already ordered by `order`.
 fn visit_replacements(
     all: &Transactions,
     mut seen: Vec<Sightings>,

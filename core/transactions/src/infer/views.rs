@@ -35,7 +35,7 @@ struct Version {
 struct View {
     at: Access,
     key: Access,
-    /// The range of [`Views::writes`] that the read saw. Empty if the read saw the initial state.
+    /// The indices in [`Views::writes`] of the writes that the read saw. Empty if the read saw the initial value.
     seen: Range<usize>,
 }
 
@@ -46,17 +46,18 @@ struct Observation {
     read: Access,
 }
 
-/// A read that missed a transaction's write, although the reader had already seen a write of that transaction.
+/// A read that did not see a write of transaction T, although the reading transaction had already seen a write of T.
 struct Miss {
     observation: Observation,
     version: Access,
     read: Access,
-    /// The write of a register that the read returned instead, and which must therefore be newer.
+    /// The register write that the read returned instead, which must be newer than the missed write. `None` for a list or an initial value.
     newer: Option<Access>,
 }
 
 impl Views {
-    /// Records a key's writes and reads. `order` lists indices into `key.writes`; each read has the range of `order` that it saw.
+    /// Records the writes and reads of `key`.
+    /// `order` lists the writes as indices into `key.writes`. Each read comes with the range of positions in `order` that it saw.
     pub(super) fn add(
         &mut self,
         key: &Key<'_>,
@@ -97,9 +98,10 @@ impl Views {
         }
     }
 
-    /// Returns the reads that missed a write of a transaction already observed. `reads` are one transaction's reads, sorted by key.
+    /// Returns the reads that missed a write of some transaction T after an earlier read had seen a write of T.
+    /// `reads` must be one transaction's reads, sorted by key.
     ///
-    /// An observation is compared only with the next read of each key. Comparing each read with the previous read of its key covers the rest.
+    /// Only the first read of each key after T was seen is checked against T. Later reads are checked against the previous read of their key.
     fn misses(&self, workload: Workload, reads: &[View]) -> Vec<Miss> {
         let mut misses = vec![];
         let mut compare = |observation: Observation, read: &View| {
@@ -143,7 +145,7 @@ impl Views {
         all.filter(|own| own.write.transaction != own.read.transaction)
     }
 
-    /// Returns, for each transaction whose writes `reads` saw, the earliest read that saw such a write.
+    /// Maps each writing transaction to the earliest of `reads` that saw one of its writes.
     fn first_observations(&self, reads: &[View]) -> BTreeMap<u32, Observation> {
         let mut by_writer = BTreeMap::new();
         for observation in reads.iter().flat_map(|read| self.observations(read)) {
@@ -155,7 +157,8 @@ impl Views {
         by_writer
     }
 
-    /// Reports an OTV anomaly if no order of the registers' writes makes each missed write older than the value read instead.
+    /// Reports an OTV (observed transaction vanishes) anomaly unless the register writes can be ordered so that,
+    /// for each of `misses`, the missed write precedes the write that was read instead.
     fn check_write_order(&self, all: &Transactions, misses: &[Miss], findings: &mut Findings) {
         let mut graph = Graph::new(all);
         for Observation { write, read } in self.reads.iter().flat_map(|read| self.observations(read)) {
@@ -174,7 +177,8 @@ impl Views {
         }
     }
 
-    /// Returns the transactions involved in a cycle (its members, then the readers that prove its edges) and a text that explains it.
+    /// Returns the transactions involved in `cycle` and an explanation of it.
+    /// The cycle's members come first, followed by the transactions whose reads imply its edges.
     fn explain(&self, all: &Transactions, misses: &[Miss], cycle: &[u32]) -> (Vec<u32>, String) {
         let (mut members, mut sentence) = (cycle.to_vec(), String::new());
         let mut name = |id: u32| {

@@ -22,14 +22,14 @@ const LEVELS: [(Model, Kind); 6] = [
     (Model::Serializable, Kind::NoSerialOrder(Order::Data)),
     (Model::SnapshotIsolation, Kind::NoSnapshotOrder(Order::Data)),
 ];
-/// The work budget of the whole search, in the units of [`Polygraph::work`]. The budget is checked between windows of transactions.
+/// Maximum total search effort, in the units of [`Polygraph::work`]. Checked only between windows (batches of transactions).
 const WORK_MAX: usize = 40_000_000;
 
-/// The state of the search for an order of writes that explains a history. Each step searches one window of transactions.
+/// An incremental search for an order of writes that is consistent with a history's reads. Each step checks a sliding window of transactions.
 pub(crate) struct Orders {
     /// The entries of [`LEVELS`] whose models have not been ruled out yet.
     open: Vec<(Model, Kind)>,
-    /// The first transaction of the next window.
+    /// The id of the first transaction in the next window to search.
     start: u32,
     end: u32,
     work: usize,
@@ -82,7 +82,8 @@ impl Orders {
         }
     }
 
-    /// Returns the sorted ids of the next consecutive transactions and of the writers that they read from. Windows overlap by half.
+    /// Advances the sliding window, and returns its sorted transaction ids: a consecutive range, plus the writers that the range read from.
+    /// Successive windows overlap by half.
     fn next_window(&mut self, reads_from: &ReadsFrom) -> Vec<u32> {
         let mut members = vec![];
         for next in self.start..self.end {

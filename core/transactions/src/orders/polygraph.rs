@@ -12,9 +12,9 @@ use std::collections::BTreeMap;
 
 /// Maximum number of transactions in one search. Each transaction needs two bits of [`Events`].
 pub(super) const MEMBERS_MAX: usize = 64;
-/// The work after which the search of one polygraph gives up, in the units of [`Polygraph::work`].
+/// Maximum search effort for one `Polygraph`, in the units of [`Polygraph::work`].
 const WORK_MAX: usize = 1_000_000;
-/// The units of work that are counted for adding a set of edges or looking up a key.
+/// The cost added to `Polygraph::work` for adding a set of edges or looking up a key.
 const STEP_WORK: usize = 16;
 
 /// A bit set of snapshot and commit events. Bit `i` is the snapshot of the search's `i`th transaction.
@@ -24,7 +24,7 @@ type Edges = (Events, usize);
 /// The two possible orders of two transactions that write the same key, each given as the edges that the order implies.
 type Choice = [[Edges; 2]; 2];
 
-/// Constraints on the order of events: edges that must hold, and pairs of alternative edges of which one alternative must hold.
+/// Constraints on the order of snapshot and commit events: required edges, plus either-or choices between two sets of edges.
 pub(super) struct Polygraph {
     event_count: usize,
     known: Vec<Edges>,
@@ -95,7 +95,7 @@ impl Polygraph {
         self.search(order, 0)
     }
 
-    /// Returns whether `order`, which satisfies `choices[..made]`, can satisfy the other choices too; `None` if the budget runs out.
+    /// Returns whether `order`, which satisfies `choices[..made]`, can be extended to satisfy all choices; `None` if `WORK_MAX` is exceeded.
     fn search(&mut self, mut order: PartialOrder, mut made: usize) -> Option<bool> {
         while made < self.choices.len() {
             self.work += self.choices.len() - made;
@@ -134,7 +134,7 @@ impl Polygraph {
     }
 }
 
-/// A transitively closed order of events. Entry `i` is the set of event `i` and all events that must follow it.
+/// A transitively closed order of events. Element `i` is a bit set that contains event `i` and every event that must follow it.
 #[derive(Clone)]
 struct PartialOrder(Vec<Events>);
 

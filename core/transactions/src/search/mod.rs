@@ -120,7 +120,7 @@ impl Search {
     }
 }
 
-/// Returns the transactions of one short cycle, with any kinds of edges, in each strongly connected component.
+/// Finds one short cycle in each strongly connected component of `graph`, using edges of any kind. Returns each cycle's transaction ids.
 pub(crate) fn short_cycles(graph: &Graph) -> Vec<Vec<u32>> {
     let mut finder = Finder::new(graph, Class::WIDEST, Components::find(graph, Class::WIDEST, |_| true));
     let cycles = (0..finder.components.members.len()).filter_map(|component| {

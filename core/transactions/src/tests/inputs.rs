@@ -5,7 +5,7 @@ use crate::{Checker, Completions, Model, Options};
 use playground_engine::history::EventOrder;
 use playground_engine::linearizability::Misfit;
 
-/// Returns the error, or the verdict followed by every anomaly with its lines.
+/// Runs `checker` to completion, and returns its verdict and each anomaly with its transactions' line numbers, or else the error message.
 fn outcome(checker: Result<Checker, Misfit>) -> String {
     let mut checker = match checker {
         Ok(checker) => checker,

@@ -70,7 +70,7 @@ impl Case {
             })
     }
 
-    /// Returns whether one of the reader's first `steps` steps returned a value of the writer.
+    /// Returns whether any read among the first `steps` operations of `reader` returned a value written by `writer`.
     fn has_observed(&self, reader: &Transaction, steps: usize, writer: &Transaction) -> bool {
         reader.reads().filter(|(step, ..)| *step < steps).any(|(_, key, seen)| {
             writes(&writer.steps, key)

@@ -191,7 +191,7 @@ fn initial_values_and_missing_invocations_change_no_verdict_that_needs_no_real_t
     }
 }
 
-/// Returns a history with many reads, each of which sees its key after one of the latest commits.
+/// Generates a read-heavy history in which each read sees a committed state that is up to two transactions out of date.
 fn committed_reads(seed: u64, is_list: bool) -> Case {
     let random = &mut Stream::new(seed, 2);
     let planned = plan(random, 4, false);
@@ -311,9 +311,9 @@ fn nearly_serial(random: &mut Stream, planned: &[Transaction]) -> (Vec<Transacti
     (transactions, lists)
 }
 
-/// Returns a history of one or two registers. If `is_dirty`, a read sees any write. Otherwise a read sees an earlier
-/// transaction's final write, or repeats what its transaction last read or wrote, so that only the order of versions can be
-/// wrong.
+/// Generates a random history on one or two registers. If `is_dirty` is set, a read may return any write.
+/// Otherwise it returns the initial value, an earlier transaction's final write, or what its own transaction last read or wrote,
+/// so that only the order of versions can be wrong.
 fn contended(seed: u64, is_dirty: bool) -> Case {
     let random = &mut Stream::new(seed, 1);
     let (mut transactions, keys) = (plan(random, 4, true), 1 + below(random, 2));

@@ -1,6 +1,7 @@
 //! A counter holds the sum of the updates that took effect, plus any subset of the updates of unknown outcome.
 
-/// Maximum number of ranges that [`Sums::new`] visits. A small delta costs one range, but subset sum is NP-complete in general.
+/// Maximum number of ranges of possible sums that [`Sums::new`] processes before giving up.
+/// Small deltas keep the sums in a single range, but subset sum is NP-complete in general.
 const RANGES_VISITED_MAX: usize = 1 << 22;
 
 /// The values that a counter may have, as inclusive ranges in ascending order.

@@ -32,7 +32,7 @@ impl FromIterator<i64> for Elements {
 /// The contents of one read. It can be filled again, in a time that depends only on the sizes of the reads.
 #[derive(Debug, Clone, Default)]
 pub struct Read {
-    /// For each value of the read, its index in [`Elements`]; `None` if no client tried to add the value.
+    /// For each value that the read returned, its index in [`Elements`]; `None` if no client tried to add the value.
     indices: Vec<Option<usize>>,
     /// How often each element occurs.
     counts: Vec<usize>,
@@ -60,17 +60,18 @@ impl Read {
         }
     }
 
-    /// Returns the indices of the elements that the read contains.
+    /// Returns the index in `Elements` of each value that the read returned, skipping values that no client tried to add.
     pub fn elements(&self) -> impl Iterator<Item = usize> {
         self.indices.iter().flatten().copied()
     }
 
-    /// Returns whether the read contains the element with this index.
+    /// Returns whether the read returned the value at `index` in `Elements`.
     pub fn contains(&self, index: usize) -> bool {
         self.counts[index] > 0
     }
 
-    /// Returns the positions of the read's invented and duplicated values, given how often each element may have been added.
+    /// Returns the position in the read's result of each value that was never added, or that occurs more often than it was added.
+    /// `times_added` maps an index in `Elements` to the number of times that the value may have been added.
     pub fn surplus(&self, times_added: impl Fn(usize) -> usize) -> impl Iterator<Item = (usize, Surplus)> {
         self.indices.iter().enumerate().filter_map(move |(position, index)| {
             match index.map(|index| (times_added(index), self.counts[index])) {

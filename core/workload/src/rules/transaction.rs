@@ -2,10 +2,10 @@
 
 use serde_json::Value;
 
-/// Checks the steps of a reply against the steps of its request. `has_lists` says whether the keys hold lists or registers.
+/// Checks that the reads and writes in a transaction's reply match its request. `has_lists` is `true` for list keys, `false` for registers.
 ///
 /// # Errors
-/// What the reply lacks, as a phrase that completes “answered without …”.
+/// Returns what the reply lacks, as a phrase that completes “answered without …”.
 pub fn check_steps(asked: &[Value], answered: &[Value], has_lists: bool) -> Result<(), String> {
     if answered.len() != asked.len() {
         return Err(format!("one result for each step of {}", Value::from(asked)));
@@ -18,7 +18,7 @@ pub fn check_steps(asked: &[Value], answered: &[Value], has_lists: bool) -> Resu
     Ok(())
 }
 
-/// Describes the expected step if `answered` does not match `asked`.
+/// Returns a description of the expected read or write if `answered` does not match `asked`, or `None` if it matches.
 fn mismatch(asked: &Value, answered: &Value, has_lists: bool) -> Option<String> {
     if asked[0] != "r" {
         return (asked != answered).then(|| asked.to_string());

@@ -39,7 +39,7 @@ impl Service {
     /// All services.
     pub const ALL: [Self; 4] = [Self::Linearizable, Self::Sequential, Self::LastWriteWins, Self::Timestamps];
 
-    /// Returns the service's name in messages.
+    /// Returns the name by which nodes address the service, such as `lin-kv`.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Linearizable => "lin-kv",

@@ -10,7 +10,7 @@ use playground_engine::internal::read_json;
 use serde_json::Value;
 use std::collections::{BTreeMap, VecDeque};
 
-/// Maximum number of writes that a stale read misses.
+/// Maximum number of writes by which a stale read can lag behind.
 const LAG_MAX: usize = 8;
 
 /// Keys and values, as JSON. Its hash is part of a program's fingerprint.

@@ -6,7 +6,7 @@ use super::SITE;
 
 const THUMBNAILS: &str = include_str!("../../../../static/catalogue/thumbnails.svg");
 
-/// Returns the HTML of a system's thumbnail. Unlike an image, this HTML follows the page's theme.
+/// Returns HTML that shows a system's thumbnail as inline SVG, which, unlike an `<img>`, follows the page's colour theme.
 pub(super) fn figure(meta: &Meta) -> String {
     let (id, title) = (format!("thumbnail-{}", meta.slug), escape(meta.title));
     let (_, rest) = THUMBNAILS.split_once(&format!(r#"id="{id}" "#)).expect("every system has a thumbnail");

@@ -7,7 +7,7 @@ use playground_web::ui::storage::Storage;
 use wasm_bindgen_test::wasm_bindgen_test;
 use yew::prelude::*;
 
-/// Mounts the catalogue with the descriptions that the site would serve.
+/// Mounts the `Catalogue` component, with the built-in programs' descriptions preloaded instead of downloaded.
 async fn mount_catalogue(fragment: &str) -> Mounted {
     playground_site::install_for_page();
     protocols::Listing::describe_programs(include_str!("../../../../static/catalogue/programs.json"));

@@ -41,18 +41,18 @@ in_both_browsers!(
     a_module_is_tested_or_the_page_says_why_not,
 );
 
-/// A step at which nine commits are in flight.
+/// The address of a PBFT run at a step where nine commit messages are in flight.
 const COMMITS: &str = "pbft/normal-request@17";
 
 const TOPOLOGY: &[&[Part]] = &[&[MESSAGES], &[NODES]];
 const TOPOLOGY_AND_FIGURES: &[&[Part]] = &[&[MESSAGES, FIGURE_TEXTS], &[NODES, FIGURES]];
 
-/// Returns a script that tells whether a message is in flight.
+/// Returns a script that tests whether the page shows any message in flight.
 fn has_message() -> String {
     format!("return !!document.querySelector('{}')", MESSAGES.selector)
 }
 
-/// Checks a system's picture at its key step, or else at the last step before it that has a message in flight.
+/// Checks that the system `slug` is visibly rendered at the latest step, up to `key_step`, that has a message in flight.
 fn check_system(page: &Page, name: &str, slug: &str, key_step: u64) -> Result<()> {
     open(page, slug, key_step)?;
     press_until(page, "ArrowLeft", &has_message())?;
@@ -134,7 +134,7 @@ fn labs_fail_a_wrong_program_and_pass_a_right_one(visit: Visit, name: &str) {
     });
 }
 
-/// The host page is on another site, and the clock is the browser's own.
+/// Checks that a run embedded in a page of another site is rendered and plays, using the browser's real clock.
 fn embedded_runs_are_painted_and_play(visit: Visit, name: &str) {
     visit.run(name, IDLE_PAGE, |page| {
         let body = format!("<quorum-playground id=a height=800 scenario={COMMITS}></quorum-playground>");
@@ -150,7 +150,7 @@ fn embedded_runs_are_painted_and_play(visit: Visit, name: &str) {
     });
 }
 
-/// Shows that the checks of pixels and of the console can fail.
+/// Hides the messages and logs an error on purpose, to verify that the pixel check and the console check detect them.
 fn hide_messages_and_log_an_error(page: &mut Page) -> Result<()> {
     open_run(page, COMMITS)?;
     page.eval("document.styleSheets[0].insertRule('.flight { visibility: hidden !important }')")?;

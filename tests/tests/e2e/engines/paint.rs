@@ -6,11 +6,11 @@ use anyhow::{Result, ensure};
 use playground_tests::Page;
 use serde_json::{Value, json};
 
-/// A kind of element. The page must have at least one such element, and every such element must be painted.
+/// A group of elements, given by a CSS selector. At least one must exist, and each must be visible in a screenshot.
 #[derive(Clone, Copy)]
 pub(super) struct Part {
     pub(super) selector: &'static str,
-    /// The fewest pixels that each element must paint.
+    /// Minimum number of pixels that each element must contribute to the screenshot.
     pixels_min: u64,
 }
 
@@ -20,18 +20,19 @@ pub(super) const FIGURE_TEXTS: Part = Part::of(".figures .drawing text");
 pub(super) const FIGURES: Part = Part { selector: ".figures .drawing", pixels_min: 50 };
 
 impl Part {
-    /// Elements that must paint anything at all.
+    /// Creates a `Part` that requires each element matching `selector` to paint at least one pixel.
     pub(super) const fn of(selector: &'static str) -> Self {
         Self { selector, pixels_min: 1 }
     }
 }
 
-/// Fails unless every part is painted. The layers are hidden one after the other, so parts that overlap need different layers.
+/// Checks that every `Part` is visible, by hiding one layer after another and comparing screenshots.
+/// Parts that overlap must be in different layers.
 pub(super) fn painted(page: &Page, layers: &[&[Part]]) -> Result<()> {
     compare(page, layers, &json!([0, 0]), || page.capture(false))
 }
 
-/// Enters the frame of a `<quorum-playground>` element, and does there what [`painted`] does.
+/// Like [`painted`], but first switches into the iframe of the `<quorum-playground>` that matches the selector `element`.
 pub(super) fn painted_in_frame(page: &Page, element: &str, layers: &[&[Part]]) -> Result<()> {
     let find_origin = "const frame = document.querySelector(arguments[0]).shadowRoot.querySelector('iframe');
                        const { x, y } = frame.getBoundingClientRect();

@@ -9,10 +9,10 @@ use playground_tests::{Page, site_folder};
 use std::collections::BTreeSet;
 use std::fs;
 
-/// A file that loads on demand, the address to open, and the task that loads the file.
+/// A test case: a file that loads on demand, the page address to open, and the user action that triggers the download.
 type Download = (&'static str, &'static str, Task);
 
-/// The files without which a task offers *Try again*.
+/// Required files: if one fails to download, the page must offer *Try again*.
 const NEEDED: &[Download] = &[
     ("catalogue/programs.json", "#systems", OPEN_CATALOGUE),
     ("course/quorums.md", "?lesson=course/quorums.md", OPEN_LESSON),
@@ -30,7 +30,7 @@ const NEEDED: &[Download] = &[
     ("worker/worker_bg.wasm", "#raft", QUESTIONS),
 ];
 
-/// The files without which a task still gets its result.
+/// Optional files: if one fails to download, the action that requested it must still succeed.
 const DISPENSABLE: &[Download] = &[
     ("catalogue/thumbnails.svg", "#systems", OPEN_CATALOGUE),
     ("prechecked/quorums.bin", "?lesson=course/quorums.md", OPEN_LESSON),
@@ -53,7 +53,7 @@ fn every_file_that_loads_on_demand_is_refused_by_some_test() -> Result<()> {
     Ok(())
 }
 
-/// Has the server refuse each file in turn, starts its task, and calls `go_on` with the file's path.
+/// For each of `downloads`, makes the server answer 503 for the file, starts the `Task` that loads it, and calls `go_on` with its URL path.
 fn refuse_each(name: &str, downloads: &[Download], go_on: fn(&Page, &Task, &str) -> Result<()>) {
     VISIT.run(name, IDLE_PAGE, |page| {
         // Some tasks save a file.

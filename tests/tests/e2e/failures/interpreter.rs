@@ -8,7 +8,7 @@ use anyhow::Result;
 use playground_tests::{Page, site_folder};
 use std::fs;
 
-/// Has each instance of QuickJS that starts from now on throw an error of the host in its 50th call.
+/// A script that makes each QuickJS instance created afterwards fail on its 50th call, with an error from outside the interpreted program.
 const FAILING_HOST: &str = "WebAssembly.Instance = class extends WebAssembly.Instance {
     get exports() {
         const exports = super.exports;
@@ -21,7 +21,7 @@ const FAILING_HOST: &str = "WebAssembly.Instance = class extends WebAssembly.Ins
     }
 };";
 
-/// Checks that the test of the lab reports the worker's panic, and stores no failure.
+/// Runs a lab's tests, and checks that the page reports the worker's panic without storing a failed or inconclusive result.
 fn test_has_no_verdict(page: &Page) -> Result<()> {
     (TEST_LAB.start)(page)?;
     says(

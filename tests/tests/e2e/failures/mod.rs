@@ -14,14 +14,14 @@ use std::fs;
 
 const VISIT: Visit = Visit::wide().still();
 
-/// Loads the page anew at an address, with empty storage.
+/// Clears local and session storage, then loads the page at `address`.
 fn open(page: &mut Page, address: &str) -> Result<()> {
     page.goto(&page.server().url(IDLE_PAGE))?;
     page.eval("localStorage.clear(); sessionStorage.clear()")?;
     page.goto(&page.server().url(address))
 }
 
-/// Waits until *Try again* is shown inside a match of a selector.
+/// Waits until a *Try again* button is visible inside an element that matches `selector`.
 fn wait_for_retry(page: &Page, selector: &str) -> Result<()> {
     let script = "return [...document.querySelectorAll(`${arguments[0]} button`)] \
                   .some(button => button.textContent === 'Try again' && button.checkVisibility())";
@@ -33,14 +33,14 @@ fn retry_in(page: &Page, selector: &str) -> Result<()> {
     click_text(page, &format!("{selector} button"), "Try again")
 }
 
-/// Returns the name of each folder of the site without its hash, and its whole name.
+/// Returns `(name without hash suffix, full name)` for each top-level folder of the built site.
 fn folders() -> Result<Vec<(String, String)>> {
     let entries = fs::read_dir(site_folder()?)?.flatten().filter(|entry| entry.path().is_dir());
     let names = entries.map(|entry| entry.file_name().display().to_string());
     Ok(names.map(|name| (name.split('-').next().unwrap().to_owned(), name)).collect())
 }
 
-/// Returns the server's path of a file such as `programs/quickjs.wasm`.
+/// Returns the URL path of `file`, including its folder's hash: `programs/quickjs.wasm` becomes `/programs-HASH/quickjs.wasm`.
 fn path_of(file: &str) -> Result<String> {
     let (folder, name) = file.split_once('/').context("a folder and a name")?;
     let (_, hashed) = folders()?.into_iter().find(|(own, _)| own == folder).context("no such folder")?;

@@ -15,9 +15,9 @@ const WRITE_AND_READ: &str = "{:process 0, :type :invoke, :f :write, :value 1}\n
 
 pub(super) struct Task {
     pub(super) start: fn(&Page) -> Result<()>,
-    /// The selector of the element that offers *Try again*.
+    /// The selector of the element that shows the *Try again* button if the task fails.
     pub(super) panel: &'static str,
-    /// The selector of the result's element, and words that this element's text or value must contain.
+    /// The expected result: an element's selector, and a substring that the element's text or value must contain.
     result: (&'static str, &'static str),
 }
 
@@ -33,7 +33,7 @@ impl Task {
     }
 }
 
-/// Puts a right program into the editor of [`ECHO_LAB`], and waits until it has been played.
+/// Loads a correct solution into the editor of [`ECHO_LAB`], and waits until the page has run it.
 pub(super) fn enter_solution(page: &Page) -> Result<()> {
     page.wait_for("[data-lab][data-program]")?;
     let starter_run = page.eval("return location.hash")?;
@@ -41,7 +41,7 @@ pub(super) fn enter_solution(page: &Page) -> Result<()> {
     page.wait_until_with("return location.hash !== arguments[0]", &[starter_run])
 }
 
-/// Returns the stored results of labs.
+/// Returns the lab results saved in `localStorage`, as JSON text.
 pub(super) fn stored_marks(page: &Page) -> Result<String> {
     Ok(page
         .eval("return Object.entries(localStorage).filter(([key]) => key.includes('lab-results'))")?
@@ -67,7 +67,7 @@ pub(super) const FIND: Task = Task {
     result: (".is-found", "This can happen: "),
 };
 
-/// Opens the model checker's tab. After a failure, *Try again* starts the search.
+/// Opens the model checker's tab, which runs the `IsSymmetric` job. If that job fails, *Try again* starts the model checker.
 pub(super) const SYMMETRY: Task = Task {
     start: |page| page.click("#search-tab-check"),
     panel: ".explore",
@@ -234,11 +234,11 @@ pub(super) const GRADE: Task = Task {
     result: ("#marking-totals", "3 of 8 answers passed"),
 };
 
-/// The page must be open at the address of a lesson.
+/// Waits for a lesson to load. The page must already be at the lesson's address.
 pub(super) const OPEN_LESSON: Task =
     Task { start: |_| Ok(()), panel: ".lesson-loading", result: (".guide-buttons .button", "") };
 
-/// The page must be open at the address of a challenge.
+/// Starts the search that checks whether a challenge can still be won with its protecting rule on. The challenge must already be open.
 pub(super) const PROTECTION: Task = Task {
     start: |page| {
         from_menu(page, "task-menu", "Watch")?;
@@ -248,7 +248,7 @@ pub(super) const PROTECTION: Task = Task {
     result: (".protection .find-verdict", ""),
 };
 
-/// The page must be open at the address of a run of chain replication.
+/// Waits for a run of the chain replication program to load. The page must already be at the run's address.
 pub(super) const OPEN_PROGRAM_LINK: Task =
     Task { start: |_| Ok(()), panel: "#no-load", result: (".top h1", "Chain") };
 
@@ -261,15 +261,15 @@ pub(super) const SWITCH_TO_PROGRAM: Task = Task {
     result: (".top h1", "Chain"),
 };
 
-/// The page must be open at `#systems`.
+/// Waits for the catalogue of systems to load. The page must already be at `#systems`.
 pub(super) const OPEN_CATALOGUE: Task =
     Task { start: |_| Ok(()), panel: "#page", result: ("#page", "Google File System") };
 
-/// The page must be open at `#program`.
+/// Waits for the program editor to load. The page must already be at `#program`.
 pub(super) const OPEN_EDITOR: Task =
     Task { start: |_| Ok(()), panel: ".program-source", result: ("#program-editor", "") };
 
-/// The page must be open at `#program`.
+/// Waits for the editor's default program to run. The page must already be at `#program`.
 pub(super) const PLAY_PROGRAM: Task =
     Task { start: |_| Ok(()), panel: ".worker-failure", result: (".top h1", "Flooding broadcast") };
 
@@ -294,7 +294,7 @@ pub(super) const PROGRAM_SCENARIO: Task = Task {
     result: ("#page:not(:has(.notice)) .program-status", "Open that run"),
 };
 
-/// Tests the program of a lab. Call [`enter_solution`] first.
+/// Runs a lab's tests on the program in the editor. Call [`enter_solution`] first.
 pub(super) const TEST_LAB: Task = Task {
     start: |page| page.click(".program .primary"),
     panel: ".worker-failure",
@@ -349,7 +349,7 @@ pub(super) const FIND_IN_RANDOM_RUNS: Task = Task {
     result: (".is-unknown", "only random runs were tried"),
 };
 
-/// The page must be open at `#program`.
+/// Loads a correct echo program into the editor and tests it. The page must already be at `#program`.
 pub(super) const TEST_RIGHT_PROGRAM: Task = Task {
     start: |page| {
         PLAY_PROGRAM.run(page)?;

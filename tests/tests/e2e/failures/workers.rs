@@ -9,11 +9,11 @@ use anyhow::{Context, Result};
 use playground_tests::Page;
 use std::collections::BTreeSet;
 
-/// Raft with three servers that forget their votes.
+/// A link to a three-server run of the faulty Raft variant in which servers forget their votes.
 const FORGETFUL: &str = "#v1.BHJhZnQDAW4DB2NsaWVudHMAEHR3aW4tZm9yZ2V0LXZvdGUBAQAAf18";
 const LOST_WRITE: &str = "#primary-backup/ok-and-lost@9999";
 
-/// An address, and the tasks that are done there in turn, each with the name of its job.
+/// A page address and the `Task`s to perform there in order, each paired with the name of the worker job that it starts.
 type Session = (&'static str, &'static [(&'static str, Task)]);
 
 const SEARCHES: &[Session] = &[
@@ -73,7 +73,7 @@ fn doom(page: &Page, job: &str) -> Result<()> {
     page.eval_with("faults.job = arguments[0]", &[job.into()]).map(drop)
 }
 
-/// Starts a task whose worker will be ended, checks the error, clicks *Try again*, and waits for the right result.
+/// Starts `task`, whose worker is about to be terminated. Checks the error message, clicks *Try again*, and waits for the expected result.
 fn fail_and_retry(page: &Page, task: &Task) -> Result<()> {
     (task.start)(page)?;
     wait_for_retry(page, task.panel)?;

@@ -127,7 +127,7 @@ fn scenarios_end_in_the_same_state_in_the_package_as_natively() -> Result<()> {
     Ok(())
 }
 
-/// Selects s1. Its action names the numeric arguments, and the label of its long value stays on one line.
+/// Selects server s1, and checks that its toolbar says `Write key 0, value 1` and that the label of its long `hist` value does not wrap.
 fn read_the_labels_of_a_server(page: &Page) -> Result<()> {
     page.wait_for("[data-lesson=task] .node")?;
     page.key("2")?;

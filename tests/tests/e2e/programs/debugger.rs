@@ -5,7 +5,7 @@ use crate::steps::{at_step, axe, click_text, says, text_of_all, texts};
 use anyhow::Result;
 use playground_tests::Page;
 
-/// n1 tells n2 a number, and n2 keeps it in line 8. What n3 does cannot matter.
+/// A program that violates its property `small` when n2, on line 8, stores a number sent by n1. n3's steps are irrelevant to the failure.
 const TOO_LARGE: &str = r#"export default {
   state: { number: 0, other: 0 },
   start(node) {

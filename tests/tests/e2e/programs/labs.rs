@@ -85,7 +85,7 @@ fn a_line_of_a_stage_that_fails_has_evidence_too() {
     });
 }
 
-/// The lab's specs still apply, but stay out of the editor.
+/// Edits a failing lab program outside the lab, and checks that the lab's requirements still apply but are not part of the edited source.
 fn edit_a_failure_outside_its_lab(page: &Page) -> Result<()> {
     says(page, ".program .fold", "specs apply")?;
     type_at(page, 1, "0;")?;

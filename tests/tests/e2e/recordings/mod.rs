@@ -97,7 +97,8 @@ fn a_recording_opens_beside_a_run_and_a_lost_value_is_followed() {
     });
 }
 
-/// Starts at step 0 of a recording, with the simulator at step 20, and ends in the simulator.
+/// Checks that the recording viewer and the simulator each keep their step when switching between them and after dropping a truncated file.
+/// Must start at step 0 of a recording, with the simulator at step 20. Ends in the simulator.
 fn keep_both_steps_through_switching_and_a_failed_drop(page: &Page) -> Result<()> {
     page.key("ArrowRight")?;
     page.back()?;

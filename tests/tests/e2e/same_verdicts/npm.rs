@@ -26,7 +26,7 @@ fn the_npm_package_gives_the_verdicts() -> Result<()> {
     Ok(())
 }
 
-/// Returns a line of JavaScript that prints the verdict and the text, or `None` if the package lacks the tool.
+/// Returns JavaScript that puts `question` to the npm package and prints the verdict and its text, or `None` if the package lacks that tool.
 fn script(question: Question) -> Option<String> {
     let (call, answer) = match question {
         Question::Explore { run, timers } => {

@@ -57,7 +57,7 @@ fn the_page_starts_at_the_step_of_each_address_or_refuses_it() {
     }
 }
 
-/// Opens a run and asks a tool. Then returns to ping-pong, which discards the answer, and closes the tool.
+/// Opens the run at `address`, and returns the result of `ask`. Cleans up by switching to the ping-pong system and closing the tool's panel.
 fn in_run(page: &Page, address: &str, ask: impl FnOnce(&Page) -> Result<Answer>) -> Result<Answer> {
     page.eval_with("location.hash = arguments[0]", &[json!(address)])?;
     page.wait_for("[data-protocol]:not([data-protocol=ping-pong])")?;

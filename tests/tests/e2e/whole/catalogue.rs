@@ -7,7 +7,7 @@ use anyhow::{Context, Result, ensure};
 use playground_tests::Page;
 use serde_json::json;
 
-/// Returns how many texts are visible in the main area, and each pair of them that overlaps.
+/// A script that returns the number of visible text labels in the main area, and each pair of labels that overlap.
 const FIND_OVERLAPS: &str = r"
 const box = document.querySelector('.stage-box');
 const walker = document.createTreeWalker(box, NodeFilter.SHOW_TEXT);
@@ -79,7 +79,8 @@ fn flaws_with_and_without_a_selection(page: &Page) -> Result<Vec<String>> {
     Ok(found)
 }
 
-/// Returns the texts that overlap while the picture has the least room. On a desktop, also runs axe in that state.
+/// Returns the text labels that overlap in the layout that leaves the least space for the cluster picture.
+/// On a desktop, also checks that layout's accessibility.
 fn check_with_least_room(page: &Page, screen: Screen) -> Result<Vec<String>> {
     set_least_room(page, screen, true)?;
     settle(page)?;
@@ -91,7 +92,8 @@ fn check_with_least_room(page: &Page, screen: Screen) -> Result<Vec<String>> {
     Ok(found)
 }
 
-/// Gives a frame a fixed height, and on other screens unfolds the controls and the space-time diagram. `false` undoes that.
+/// Minimises the space for the cluster picture if `is_least` is set, and restores it otherwise.
+/// An iframe gets a fixed height; on other screens, the controls and the space-time diagram are expanded.
 fn set_least_room(page: &Page, screen: Screen, is_least: bool) -> Result<()> {
     if screen == Screen::Frame {
         return page

@@ -5,7 +5,7 @@ use crate::steps::{at_step, text_of_all};
 use anyhow::Result;
 use playground_tests::Page;
 
-/// Takes one step towards the lesson's page after `arguments[0]`, and returns whether that page is shown.
+/// A script to poll until the lesson is past page number `arguments[0]`. Returns `true` if it is, and otherwise clicks once to move on.
 const TURN_PAGE: &str = "
     const find = selector => document.querySelector(selector);
     if (parseInt(find('.guide-place').textContent) > arguments[0]) return true;
@@ -41,7 +41,7 @@ fn check_lessons(screen: Screen) {
     });
 }
 
-/// Returns the flaws on all pages of the open lesson or lab.
+/// Visits every page of the open lesson or lab, and returns the layout problems found.
 fn check_pages(page: &Page, screen: Screen) -> Result<Vec<String>> {
     if page.count("[data-lab]")? > 0 {
         return flaws(page);

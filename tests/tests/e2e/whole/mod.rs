@@ -19,7 +19,7 @@ const EMBED: &str = "
     addEventListener('message', ({data}) => { if (data.type === 'resize') frame.height = data.height });
     document.body.replaceChildren(frame)";
 
-/// Where the page is shown.
+/// The kind of display to test on: a desktop, an embedded iframe or a phone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Screen {
     Desktop,
@@ -28,7 +28,7 @@ enum Screen {
 }
 
 impl Screen {
-    /// Loads the page once on this screen, and fails if `find_flaws` returns a flaw.
+    /// Loads the page on this kind of display, and fails the test if `find_flaws` reports any problem.
     fn check(self, name: &str, find_flaws: impl FnOnce(&Page) -> Result<Vec<String>>) {
         let (visit, address) = match self {
             Self::Desktop => (DESKTOP.dark(), "#raft"),
@@ -48,12 +48,12 @@ impl Screen {
     }
 }
 
-/// Lists what a reader cannot see or reach. See `flaws.js`.
+/// Returns the page's layout problems: content that a user cannot see or reach. See `flaws.js`.
 pub(crate) fn flaws(page: &Page) -> Result<Vec<String>> {
     texts(page, concat!(include_str!("../settle.js"), include_str!("flaws.js"), "return findFlaws()"))
 }
 
-/// Lists the parts of a lesson's page that are not on the screen together. See `first-screen.js`.
+/// Returns the parts of a lesson page that should be visible immediately but require scrolling. See `first-screen.js`.
 pub(crate) fn parts_off_screen(page: &Page) -> Result<Vec<String>> {
     texts(
         page,

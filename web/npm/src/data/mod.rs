@@ -20,7 +20,7 @@ pub(crate) fn to_value(value: &impl Serialize) -> Result<JsValue> {
     converted.map_err(|error| Error::new(error.to_string()))
 }
 
-/// Like [`to_value`], with the value's TypeScript type.
+/// Like [`to_value`], but wraps the result in `Ts<T>`, so that it has a TypeScript type.
 pub(crate) fn to_js<T: Tsify + Serialize>(value: &T) -> Result<Ts<T>> {
     to_value(value).map(Ts::new_unchecked)
 }

@@ -15,8 +15,8 @@ pub fn serve(port: MessagePort, slice_ms: f64) {
 
 thread_local!(static ON_PANIC: RefCell<Option<Function>> = const { RefCell::new(None) });
 
-/// Has each panic call `on_panic` with an `Error`, whose message is a clause that ends in the place of the panic.
-/// Otherwise the page would learn only that the module has trapped.
+/// Installs a panic hook that calls `on_panic` with a JavaScript `Error` of the form `message (file:line)`.
+/// Without it, the page would learn only that the WebAssembly module has trapped.
 #[wasm_bindgen(js_name = reportPanics)]
 pub fn report_panics(on_panic: Function) {
     ON_PANIC.set(Some(on_panic));

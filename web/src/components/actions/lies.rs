@@ -6,11 +6,11 @@ use playground_engine::action::Command;
 use playground_engine::view::MemberKind;
 use yew::prelude::*;
 
-/// The behaviour that is listed first, by its name in run texts.
-/// A protocol cannot reorder its behaviours, because links store their numbers.
+/// The run-language name of the Byzantine behaviour to list first in the menu.
+/// A protocol cannot reorder its own list, because links store behaviours by number.
 const COMMON_LIE: &str = "equivocates";
 
-/// Renders the menu of the selected server, if it may change its behaviour.
+/// Renders the menu of Byzantine behaviours for the selected server. Returns `None` if no server is selected or there is nothing to choose.
 pub(super) fn lie_menu(scene: &Scene) -> Option<Html> {
     let Selection::Node(id) = scene.selection else { return None };
     let node = scene.frame.nodes.get(id.index()).filter(|node| node.kind == MemberKind::Server)?;

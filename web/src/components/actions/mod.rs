@@ -72,7 +72,8 @@ pub fn Toolbar() -> Html {
     }
 }
 
-/// Splits the offered commands into the `room` most common commands and the rest. Both lists keep their order.
+/// Splits `offers` into the `room` most commonly used commands and the rest, preserving their order.
+/// If a message is selected, all commands go in the first list.
 fn split_quick(
     scene: &Scene,
     mut offers: Vec<OfferedCommand>,

@@ -14,7 +14,7 @@ pub(super) enum Download {
     Failed,
 }
 
-/// Downloads the programs' descriptions unless they are loaded, and renders the component again afterwards. The callback retries.
+/// A hook that downloads the built-in programs' descriptions if necessary. Returns the download's state and a callback that retries it.
 #[hook]
 pub(super) fn use_descriptions() -> (Download, Callback<MouseEvent>) {
     let is_done = || Listing::all().iter().all(Listing::is_described);

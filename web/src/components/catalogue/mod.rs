@@ -26,9 +26,9 @@ const SEARCH_ID: &str = "catalogue-search";
 /// The name of the draft that holds the search. Released pages have stored it under this name.
 const SEARCH_DRAFT: &str = "shelf-search";
 
-/// The best-known systems, which stand first under a heading of their own.
+/// The slugs of the best-known systems, which the catalogue lists first, in their own section.
 const FEATURED: [&str; 4] = ["raft", "paxos", "pbft", "quorum"];
-/// The headings after [`FEATURED`], each with the groups of protocols that it lists. The last heading takes all remaining groups.
+/// The catalogue's sections after [`FEATURED`], as `(heading, protocol groups)`. The last section lists all remaining groups.
 const SECTIONS: [(&str, &[&str]); 7] = [
     ("Time and order", &["Time"]),
     ("Failures and overload", &["Failures", "Overload"]),
@@ -55,7 +55,7 @@ pub fn system_count() -> usize {
     Listing::all().iter().filter(|listing| is_system(listing)).count()
 }
 
-/// Returns whether a protocol is a system, and not an example for protocol authors.
+/// Returns `true` unless `listing` is one of the examples for protocol authors.
 pub fn is_system(listing: &Listing) -> bool {
     listing.meta.group != "Examples"
 }

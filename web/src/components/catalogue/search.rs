@@ -14,7 +14,7 @@ const KEYWORD: u32 = 16;
 const DESCRIPTION: u32 = 6;
 const DETAIL: u32 = 2;
 
-/// How many of a system's first keywords count as main keywords.
+/// The number of keywords at the start of a system's list that get extra weight in a search, and that also match the system's lessons.
 const MAIN_KEYWORDS: usize = 3;
 /// Words are compared by at most this many letters, so that “linearizable” finds “linearizability”.
 const STEM_LETTERS_MAX: usize = 9;
@@ -27,7 +27,7 @@ pub(super) struct Query {
     words: Vec<String>,
     /// The stem of the query without its spaces and hyphens, so that “fail-over” finds “failover”.
     joined: [String; 1],
-    /// The systems whose descriptions had loaded when the query was parsed.
+    /// The search index, which covers the systems whose descriptions had loaded when the query was parsed.
     index: Vec<IndexedSystem>,
 }
 

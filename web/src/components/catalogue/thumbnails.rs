@@ -25,7 +25,7 @@ extern "C" {
     fn parse(this: &Parser, text: &str, media_type: &str) -> Document;
 }
 
-/// Renders a system's picture, which is empty until the SVG file has loaded. A page that was saved as one file has no pictures.
+/// Renders a system's thumbnail, which is blank until the SVG file has loaded. Renders nothing in a page saved as a standalone HTML file.
 pub(super) fn thumbnail(slug: &str) -> Html {
     html! {
         if location::site_of_saved_file().is_none() {

@@ -119,7 +119,7 @@ fn value_setter(spec: &'static ParamSpec, run: &RunState, dispatcher: &Dispatche
     dispatcher.reform(move |value| RunAction::Rerun(with_value(&recipe.params, spec, value)))
 }
 
-/// If another parameter bounds `spec`, returns the value that takes effect in place of `value`, and that parameter's title.
+/// If another parameter limits the parameter `spec`, returns `value` clamped to that limit, and the other parameter's title.
 fn apply_bound(spec: &ParamSpec, value: u64, run: &RunState) -> Option<(u64, &'static str)> {
     let bound = spec.bound?;
     let other = run.entry.meta.params.iter().find(|other| other.id == bound.other())?;

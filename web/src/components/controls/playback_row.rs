@@ -4,7 +4,7 @@ use crate::state::{Dispatcher, LayoutAction, NoticeAction, SettingsAction, use_d
 use crate::ui::{Button, Icon, IconImage};
 use yew::prelude::*;
 
-/// One of the buttons that move through a run.
+/// The properties of a playback button, such as *Play* or *Step*.
 pub struct PlaybackButton {
     /// The tooltip, which names the keyboard shortcut.
     pub description: &'static str,
@@ -18,7 +18,7 @@ pub struct PlaybackButton {
 pub struct PlaybackRow {
     /// The button that plays and pauses, with its icon and label.
     pub play: (Icon, &'static str, PlaybackButton),
-    /// *Back*, *Step* and *Next event*, if they are offered.
+    /// The *Back*, *Step* and *Next event* buttons, or `None` to hide them.
     pub moves: Option<[PlaybackButton; 3]>,
     /// The slider that moves through the run's steps.
     pub track: Html,
@@ -26,13 +26,13 @@ pub struct PlaybackRow {
     pub step: u64,
     /// The number of the run's last step.
     pub head: u64,
-    /// The current time.
+    /// The element that displays the current time within the run.
     pub time: Html,
     /// Further controls at the end of the row.
     pub end: Html,
-    /// The controls that *More* unfolds under the row, if *More* is offered.
+    /// The extra controls that the *More* button reveals below the row, or `None` to hide that button.
     pub more: Option<Html>,
-    /// Whether the user has unfolded the controls in `more`.
+    /// Whether the controls in `more` are expanded.
     pub is_unfolded: bool,
 }
 
@@ -84,7 +84,7 @@ impl PlaybackRow {
     }
 }
 
-/// Renders *Start* and *Previous event*.
+/// Renders the *Start* and *Previous event* buttons.
 pub fn rewind_buttons(on_start: Callback<MouseEvent>, on_previous: Callback<MouseEvent>) -> Html {
     html! {
         <>

@@ -20,7 +20,7 @@ pub struct TransportProps {
     pub children: Html,
 }
 
-/// The row of the playback controls that the address asks for, and a second row that the user can unfold.
+/// The playback bar, with an expandable second row. The URL's query parameters determine which controls it shows.
 #[component]
 pub fn Transport(TransportProps { children }: &TransportProps) -> Html {
     let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
@@ -50,7 +50,7 @@ pub fn Transport(TransportProps { children }: &TransportProps) -> Html {
     row.render(&dispatcher)
 }
 
-/// Returns the Play button, and the buttons that move through the run.
+/// Returns the *Play* button with its icon and label, and the *Back*, *Step* and *Next event* buttons.
 fn buttons(
     run: &RunState,
     dispatcher: &Dispatcher,

@@ -12,7 +12,7 @@ static INCLUDED: LazyLock<Vec<BuiltInLesson>> = LazyLock::new(|| {
     lessons
 });
 
-/// An entry of `static/course/index.json`.
+/// The metadata of a built-in lesson, as listed in `static/course/index.json`.
 #[derive(Deserialize)]
 pub struct BuiltInLesson {
     file: String,
@@ -32,19 +32,19 @@ pub struct BuiltInLesson {
     is_challenge: bool,
 }
 
-/// What a student does in a lesson.
+/// The kind of a course item: an ordinary lesson, a lab or a challenge.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum LessonKind {
-    /// Pages with predictions and tasks.
+    /// An ordinary lesson, whose pages ask the student to predict outcomes and solve tasks.
     Lesson,
     /// A programming task. Its file's name begins with `lab-`.
     Lab,
-    /// A task on a faulty variant.
+    /// An exercise in which the student tries to break a faulty variant of a protocol.
     Challenge,
 }
 
 impl LessonKind {
-    /// The kinds in the order in which a part of the course lists them.
+    /// All lesson kinds, in the order in which each section of the course lists them.
     pub(super) const ALL: [Self; 3] = [Self::Lesson, Self::Challenge, Self::Lab];
 
     /// Returns the kind's name, capitalised.
@@ -84,7 +84,7 @@ impl BuiltInLesson {
         Self::all().iter().filter(|own| own.kind() == kind).collect()
     }
 
-    /// Returns the first lesson that runs a system.
+    /// Returns the first ordinary lesson (not a lab or a challenge) that uses the system `slug`.
     pub fn about(slug: &str) -> Option<&'static Self> {
         Self::all()
             .iter()
@@ -98,7 +98,7 @@ impl BuiltInLesson {
         rest.find(|own| own.kind() == current.kind())
     }
 
-    /// Returns the lesson's number among the lessons of its kind, from 1.
+    /// Returns the lesson's one-based position among the lessons of the same `LessonKind`.
     pub(super) fn number(&self) -> usize {
         let earlier = Self::all().iter().take_while(|own| own.file != self.file);
         1 + earlier.filter(|own| own.kind() == self.kind()).count()

@@ -8,7 +8,7 @@ use playground_scene::words::counted;
 use playground_service::check::Verdict;
 use yew::prelude::*;
 
-/// Renders the buttons that open these lessons.
+/// Renders a list with one button to open each of `lessons`.
 pub fn lesson_list(lessons: &[&'static BuiltInLesson], dispatcher: &Dispatcher) -> Html {
     html! {
         if !lessons.is_empty() {
@@ -38,7 +38,7 @@ pub(super) fn progress(lesson: &BuiltInLesson) -> Option<(bool, String)> {
     Some((passed == results.len(), label))
 }
 
-/// Returns an estimated time: in minutes up to an hour and a half, and else in whole hours.
+/// Formats an estimated duration, such as `about 45 min`. Above 90 minutes, rounds to whole hours.
 pub(super) fn duration(minutes: usize) -> String {
     if minutes <= 90 {
         format!("about {minutes} min")

@@ -104,7 +104,7 @@ pub struct LessonFileButtonProps {
     pub on_read: Callback<Rc<str>>,
 }
 
-/// The button that reads a lesson file, and why the last file could not be read. The button belongs in a row of buttons.
+/// A button that opens a lesson file, with an error message if reading the file failed. Place it inside a row of buttons.
 #[component]
 pub fn LessonFileButton(props: &LessonFileButtonProps) -> Html {
     let error = use_state(|| None::<String>);

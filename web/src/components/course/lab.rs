@@ -65,7 +65,7 @@ fn test_html(stage: &Stage) -> Html {
     }
 }
 
-/// Says which runs play a stage's script, and what they rename in it.
+/// Returns the sentence that introduces a lab stage's script, such as "The first 3 runs begin with these lines, most with other nodes:".
 fn script_lead(stage: &Stage) -> String {
     let runs = match stage.runs - stage.unscripted_runs {
         all if all == stage.runs => "Each run begins".into(),

@@ -31,7 +31,8 @@ pub(super) fn course_path(dispatcher: &Dispatcher) -> Html {
     }
 }
 
-/// Returns the lesson that was open last, or the next unfinished lesson of its kind, or else the first unfinished lesson.
+/// Returns the lesson to continue with: the most recently opened one if it is unfinished,
+/// otherwise the next unfinished lesson of the same kind, otherwise the first unfinished lesson of any kind.
 fn next_lesson(
     latest_title: Option<&str>,
     is_finished: fn(&BuiltInLesson) -> bool,

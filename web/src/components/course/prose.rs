@@ -110,7 +110,7 @@ fn header_cell(cell: &Prose, base: Option<&str>) -> Html {
     html! { <th scope="col">{ parts_html(parts, base) }</th> }
 }
 
-/// Returns an address made absolute, if it is a web address.
+/// Resolves `address` against `base`. Returns `None` unless the result is a valid HTTP or HTTPS URL.
 fn resolve(address: &str, base: Option<&str>) -> Option<String> {
     let url = base.map_or_else(|| Url::new(address), |base| Url::new_with_base(address, base)).ok()?;
     ["https:", "http:"].contains(&url.protocol().as_str()).then(|| url.href())

@@ -12,10 +12,11 @@ use yew::prelude::*;
 const NARROW_HEIGHT: f64 = 380.0;
 /// The preferred height of figures under the topology, in CSS pixels.
 const STACKED_HEIGHT: f64 = 240.0;
-/// The largest share of the window's height that figures ask for in a lesson, whose question must fit on the same screen.
+/// Maximum height of the figures in a one-column lesson, as a fraction of the window height. The question must fit on the same screen.
 const LESSON_SHARE: f64 = 0.42;
 
-/// Returns whether the figures are only logs. Logs show no messages or partitions, so even a narrow page keeps the topology.
+/// Returns whether the topology must be shown with `figures` even on a narrow page.
+/// This is the case if all the figures are logs, because logs show no messages or partitions.
 pub fn needs_topology(figures: &[Figure]) -> bool {
     figures.iter().all(|figure| matches!(figure.body, FigureBody::Logs(_)))
 }
@@ -32,7 +33,7 @@ pub fn Figures() -> Html {
 pub struct FigureListProps {
     /// The figures.
     pub figures: Rc<Vec<Figure>>,
-    /// The run that the figures belong to.
+    /// The current frame and selection of the run that the figures belong to.
     pub scene: Scene,
     /// The accessible name.
     pub label: AttrValue,

@@ -10,7 +10,7 @@ pub(super) fn seek_button(dispatcher: &Dispatcher, step: u64, label: String) -> 
     }
 }
 
-/// Renders a button that goes to the step that caused a message or another step, and shows that step's details.
+/// Renders a "Go to its cause" button, which seeks to `step` and shows that step's details.
 pub(super) fn cause_button(dispatcher: &Dispatcher, step: u64) -> Html {
     let dispatcher = dispatcher.clone();
     let onclick = move |_| {

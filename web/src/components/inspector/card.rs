@@ -7,16 +7,16 @@ use yew::prelude::*;
 /// Properties of [`DetailsCard`].
 #[derive(Properties, PartialEq)]
 pub(super) struct DetailsCardProps {
-    /// The name of the selected thing.
+    /// The heading: the name of the selected item, such as a node or a message.
     pub title: AttrValue,
     /// Smaller text beside the name, such as a node's role.
     #[prop_or_default]
     pub subtitle: AttrValue,
-    /// The details.
+    /// The content shown below the heading.
     pub children: Html,
 }
 
-/// The details of a selected thing, under a heading with a button that clears the selection.
+/// A panel with the details of the selected item. Its heading has a button that clears the selection.
 #[component]
 pub(super) fn DetailsCard(DetailsCardProps { title, subtitle, children }: &DetailsCardProps) -> Html {
     let onclick = use_dispatcher().callback(LayoutAction::Select(Selection::Nothing));

@@ -51,7 +51,7 @@ pub fn PropertyList() -> Html {
     }
 }
 
-/// The verdicts with a button that closes them, for where there are no tabs.
+/// The list of property verdicts with a heading and a close button, for layouts in which the side panel has no tabs.
 #[component]
 pub fn ClosableVerdicts() -> Html {
     let on_close = use_dispatcher().callback(LayoutAction::ShowPanel(SidePanel::Run));
@@ -63,7 +63,7 @@ pub fn ClosableVerdicts() -> Html {
     }
 }
 
-/// Renders a guarantee that the system gives only with other parameters.
+/// Renders a note that `guarantee` holds only with other parameter values, and names those values.
 fn absent_guarantee(guarantee: &Guarantee) -> Option<Html> {
     let text =
         format!("{} is guaranteed only with {}.", readable_id(guarantee.id), guarantee.modes.as_ref()?);
@@ -113,7 +113,7 @@ fn property_row(scene: &Scene, property: &PropertyView, guarantee: Option<&Guara
     }
 }
 
-/// Renders which assumption of a property the run has violated, or else what the property assumes in this mode.
+/// Renders a note on the assumption of `property` that the run has violated. If there is none, lists the assumptions named in `needed`.
 fn assumptions(property: &PropertyView, needed: &[&str]) -> Html {
     let texts: Vec<&str> =
         property.assumptions.iter().filter(|own| needed.contains(&own.id)).map(|own| own.text).collect();

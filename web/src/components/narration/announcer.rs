@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 /// The minimum time between two announcements during playback, in milliseconds.
 const INTERVAL_MS: f64 = 4_000.0;
-/// Minimum time since the last announcement before a marked step is announced, in milliseconds.
+/// Minimum time since the last announcement, in milliseconds, before announcing a key event (a step with a `Mark`, such as a fault).
 const MARKED_STEP_INTERVAL_MS: f64 = 1_500.0;
 
 /// Properties of [`Announcer`].
@@ -31,7 +31,7 @@ pub fn Announcer(AnnouncerProps { scene }: &AnnouncerProps) -> Html {
 struct Announcement {
     text: String,
     step: u64,
-    /// The announcement's wall time in milliseconds, if it was made during playback. The first announcement after a pause does not wait.
+    /// Wall-clock time of the announcement, in milliseconds. `None` if it was made while paused, so that the next one is not delayed.
     at_ms: Option<f64>,
 }
 

@@ -8,7 +8,8 @@ use playground_engine::protocol::Meta;
 use playground_engine::trace::{Mark, MarkKind};
 use yew::prelude::*;
 
-/// The caption, or the outcome if the run is paused at its end. A frame suggests no other runs: its author has chosen this run.
+/// Shows the run's caption or, when the run is paused at its end, its outcome and suggestions for what to try next.
+/// An embedded page suggests no other runs, because the host page's author chose this one.
 #[component]
 pub fn Caption() -> Html {
     let (run, scene, query) = (use_run(), use_scene(), use_query());

@@ -22,7 +22,8 @@ pub fn Finding() -> Html {
     }
 }
 
-/// Describes the worst finding. The order is: a broken property, a failed property, a harmful anomaly, a violated assumption, a note.
+/// Returns the verdict and a sentence for the most severe finding. From most to least severe: a violated guarantee,
+/// a failed property that was not guaranteed, an anomaly with lost or wrong data, a violated assumption, a harmless anomaly.
 fn worst_finding(findings: &Findings, frame: &Frame) -> Option<(Verdict, String)> {
     let failures =
         findings.properties.iter().filter_map(|property| Some((property, property.failure.as_ref()?.step)));

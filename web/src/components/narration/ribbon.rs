@@ -5,7 +5,7 @@ use crate::state::{Scene, use_scene};
 use playground_engine::view::PhaseTrack;
 use yew::prelude::*;
 
-/// The phases of the request, round or operation that the step is about.
+/// A bar that shows the phases of the request, round or operation that the current step belongs to.
 #[component]
 pub fn PhaseRibbon() -> Html {
     let scene = use_scene();

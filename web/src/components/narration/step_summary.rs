@@ -9,7 +9,8 @@ use playground_engine::view::{Frame, Sentence, Span, StepView};
 use std::collections::BTreeSet;
 use yew::prelude::*;
 
-/// A reason is shown if it has this many words that the sentence lacks, or twice as many if the reason begins with the sentence.
+/// Minimum number of new words that a step's explanation must add to its summary sentence in order to be shown.
+/// The minimum is doubled if the explanation starts with that sentence.
 const NEW_WORDS_MIN: usize = 4;
 
 /// The sentence about the narrated step, with a button that opens all of its reasons.

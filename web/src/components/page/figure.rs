@@ -85,7 +85,7 @@ pub(super) fn has_overview(run: &RunState) -> bool {
     !run.frame.overview.iter().all(|panel| matches!(panel, Panel::Facts { .. }))
 }
 
-/// Returns whether the overview's tables and charts stand beside the topology. Otherwise the side panel has them.
+/// Returns whether there is room for the overview's tables and charts beside the topology. If not, they go in the side panel.
 pub(super) fn has_room_for_overview(run: &RunState, layout: &Layout) -> bool {
     !layout.is_narrow && shown_picture(run, layout) == MainPicture::Topology
 }
@@ -100,7 +100,7 @@ fn overview(run: &RunState) -> Option<Html> {
     Some(tour.charts_in(&run.frame).map(|panel| html! { <Chart panel={panel.clone()} /> }).collect())
 }
 
-/// Returns whether the main area has the topology, alone or with the figure.
+/// Returns whether the main area shows the topology, either alone or together with the protocol's figure.
 fn shows_topology(run: &RunState, layout: &Layout) -> bool {
     let picture = shown_picture(run, layout);
     let has_room_for_both =
@@ -141,7 +141,7 @@ fn StageBox() -> Html {
     }
 }
 
-/// The protocol's switches, the run's facts, the phases and the choice of picture, in a line over the stage.
+/// The bar above the main picture, with the protocol's parameter switches, facts about the run, the phases and the picture selector.
 #[component]
 fn OverviewLine() -> Html {
     let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());

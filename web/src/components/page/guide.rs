@@ -36,7 +36,7 @@ impl MainButton {
     }
 }
 
-/// Renders a button in the place of the [`MainButton`].
+/// Renders a plain button that is shown instead of the [`MainButton`].
 pub(super) fn button(class: &'static str, label: String, onclick: Callback<MouseEvent>) -> Html {
     html! { <button type="button" {class} {onclick}>{ label }</button> }
 }

@@ -9,7 +9,7 @@ use crate::state::{Dispatcher, RunAction, RunState};
 use crate::ui::{Fold, menu_item};
 use yew::prelude::*;
 
-/// Renders what the course and the manual have about a system.
+/// Renders a collapsible section with links to the lessons, labs and manual page about the system `slug`.
 pub(super) fn lessons_of_system(slug: &str, dispatcher: &Dispatcher) -> Html {
     let lessons =
         BuiltInLesson::all().iter().filter(|own| own.systems().any(|listing| listing.meta.slug == slug));
@@ -29,7 +29,7 @@ pub(super) fn lessons_of_system(slug: &str, dispatcher: &Dispatcher) -> Html {
     }
 }
 
-/// Renders menu items that open the systems of the built-in lesson or lab on the screen.
+/// Renders a menu item for each system that the current built-in lesson or lab covers. Each item opens its system.
 pub(super) fn systems_of_lesson(run: &RunState, dispatcher: &Dispatcher) -> Html {
     let address = run
         .shown_lab()

@@ -85,7 +85,7 @@ fn operation(handle: &ViewerHandle, index: u32) -> Vec<Html> {
     parts
 }
 
-/// Renders a panel's heading. The heading of a selection has a button that closes the panel.
+/// Renders the panel's heading. If something is selected, adds a button that clears the selection.
 pub(super) fn heading(handle: &ViewerHandle, title: &str) -> Html {
     let close = ("Clear the selection", handle.callback(Action::Select(None)));
     side::heading(title.into(), handle.viewer.selection.map(|_| close))

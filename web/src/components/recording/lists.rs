@@ -8,7 +8,7 @@ use playground_recording::timeline::{Item, operation_text};
 use playground_recording::{Recording, text};
 use yew::prelude::*;
 
-/// All steps, or only the steps at which an operation ends.
+/// Lists the recording's steps. In the Operations tab, lists only the steps at which an operation completes.
 #[component]
 pub(super) fn StepList(handle: &ViewerHandle) -> Html {
     let (viewer, list) = (&handle.viewer, use_node_ref());

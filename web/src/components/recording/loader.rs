@@ -28,7 +28,7 @@ pub(super) enum Status {
     Reading,
     /// The reason is a clause.
     Failed(String),
-    /// A download or the worker has failed. The reason is a clause, and the callback tries again.
+    /// A download or the worker has failed. Holds the reason, worded to fit inside a sentence, and a callback that retries.
     Interrupted(String, Callback<()>),
     /// The store does not name its workload. The callback opens it again.
     NeedsWorkload(Callback<Overrides>),
@@ -47,9 +47,9 @@ pub(super) struct Folder {
 pub(super) struct Loader {
     status: UseStateHandle<Status>,
     folder: UseStateHandle<Rc<Folder>>,
-    /// The module that was chosen last.
+    /// The WebAssembly file that the user chose most recently.
     module: UseStateHandle<Option<File>>,
-    /// Counts attempts, so that a cancelled attempt ignores what the browser has read for it.
+    /// Sequence number of the current load attempt, used to discard reads that finish after their attempt was cancelled.
     attempt: Rc<RefCell<u32>>,
     task: TaskHandle<OpenRecording>,
     on_open: Callback<Rc<Opened>>,
@@ -103,7 +103,7 @@ impl Loader {
         self.module.set(Some(file));
     }
 
-    /// Opens the dialog that tests a module. Without a file, the dialog keeps its last module.
+    /// Opens the dialog for testing a WebAssembly module. If `file` is `None`, the previously chosen module stays selected.
     pub(super) fn test_module(&self, file: Option<File>) {
         let has_jspi = Reflect::get(&js_sys::global(), &"WebAssembly".into())
             .and_then(|api| Reflect::has(&api, &"Suspending".into()));
@@ -117,7 +117,7 @@ impl Loader {
         }
     }
 
-    /// Opens the only run of a source, or offers its runs. For a WebAssembly module, opens the test dialog.
+    /// Opens the run in `source`, or lets the user choose if there are several. For a `.wasm` file, opens the test dialog instead.
     pub(super) fn open(&self, source: Source) {
         if let Some(file) = source.file_named(|name| name.ends_with(".wasm")) {
             return self.test_module(Some(file.clone()));
@@ -178,7 +178,7 @@ impl Loader {
         });
     }
 
-    /// Waits for `reading`. If that fails, the user is offered `retry`.
+    /// Awaits `reading` in the background and passes its value to `then`. On failure, shows the error and offers `retry`, if given.
     fn read_then<T>(
         &self,
         reading: impl Future<Output = Result<T, String>> + 'static,

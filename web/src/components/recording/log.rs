@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 /// The number of lines that are rendered. They wrap, so they are shown in pages and not as rows of one height.
 const PAGE_LINES: usize = 120;
-/// Pages overlap, so that the current line has other lines before and after it.
+/// Number of lines between the starts of consecutive log pages. Pages overlap so that the current line has context on both sides.
 const PAGE_STRIDE: usize = PAGE_LINES / 2;
 /// The most characters that are shown of a line.
 const LINE_CHARS_MAX: usize = 1_000;
@@ -83,7 +83,7 @@ pub(super) fn NodeLog(&NodeLogProps { ref handle, node }: &NodeLogProps) -> Html
     }
 }
 
-/// Returns the indices of a node's lines that have the searched text, in any case.
+/// Returns the indices of the log lines of `node` that contain the search query, ignoring case.
 fn search(viewer: &Viewer, node: EndpointId) -> Vec<usize> {
     let (logs, query) = (&viewer.recording().logs, viewer.log_query.to_lowercase());
     let has_query = |index: &usize| query.is_empty() || logs[*index].text.to_lowercase().contains(&query);
@@ -108,7 +108,7 @@ fn line(handle: &ViewerHandle, index: usize, current: Option<usize>) -> Html {
     }
 }
 
-/// Scrolls the current line into the upper half, or else to the top of the page.
+/// Scrolls `list` so that the current log line is a third of the way down, or to the top if that line is not listed.
 fn scroll_to_current(list: &NodeRef) {
     let Some(list) = list.cast::<Element>() else { return };
     let now = list.query_selector(".now").ok().flatten().map(Element::unchecked_into::<HtmlElement>);

@@ -163,12 +163,14 @@ fn use_drop(is_shown: bool, is_embedded: bool, open: Callback<Source>) {
     });
 }
 
-/// Returns whether a file is named like a module, a recording or a native program. A native program gets an error message.
+/// Returns whether `name` looks like a module (`.wasm`), a recording (`.gz`) or a native executable (`.exe` or no extension).
+/// Executables are accepted only so that the viewer can show an error message.
 fn is_for_viewer(name: &str) -> bool {
     name.rsplit_once('.').is_none_or(|(_, ending)| matches!(ending, "wasm" | "gz" | "exe"))
 }
 
-/// When a dialog closes, focuses the list of models if a choice in it opened the dialog, and else the stage.
+/// Restores the focus when a dialog closes: to the drop-down list of consistency models if that opened the dialog,
+/// or to the main picture if nothing has the focus.
 #[hook]
 fn use_focus_return(has_dialog: bool) {
     // This is read while rendering, before the dialog takes the focus.

@@ -40,7 +40,7 @@ pub(super) struct Opened {
     pub places: Places,
     /// For each node, the indices of its lines of standard error.
     pub logs: Vec<Vec<usize>>,
-    /// The line of standard error at which a failed node's crash report begins, or else the node's last line.
+    /// Index of the stderr line at which the failed node's crash report begins, or of the node's last line if there is no such report.
     pub failure_line: Option<usize>,
     /// All events.
     pub whole: Rc<Timeline>,
@@ -110,15 +110,15 @@ pub(super) enum Action {
     /// Goes this many steps forward or back.
     Move(isize),
     SeekTime(u64),
-    /// Goes to an event, and stops following a value if following would hide the event.
+    /// Seeks to an event. If the timeline is filtered by a value and omits the event, removes the filter.
     ShowEvent(Event),
-    /// Goes to where the operation with this index begins, and shows its details.
+    /// Seeks to the start of the operation with this index, and shows its details.
     ShowOperation(u32),
     /// Marks the evidence of the finding with this index, and goes there.
     ShowEvidence(usize),
-    /// Goes to the end, and shows where a node's crash begins, or else its last lines.
+    /// Seeks to the end of the recording, and opens the node's log at its crash report, or at its last lines if there is none.
     ShowCrash(EndpointId),
-    /// Goes to the line of standard error with this index, and ends the search to show the lines around it.
+    /// Seeks to the stderr line with this index, and clears the log search so that the surrounding lines are visible.
     ShowLine(usize),
     SearchLog(String),
     ToggleWideLog,
@@ -126,7 +126,7 @@ pub(super) enum Action {
     Follow(String),
     TogglePlay,
     Pause,
-    /// An animation frame at this wall time.
+    /// Advances playback for an animation frame. Holds the frame's wall-clock time, in milliseconds.
     Frame(f64),
     /// Chooses one of [`SPEEDS`].
     SetSpeed(usize),
@@ -162,17 +162,17 @@ impl Reducible for State {
 #[derive(Clone)]
 pub(super) struct Viewer {
     pub opened: Rc<Opened>,
-    /// All events, or only the events of the followed value.
+    /// The events to step through: all of them, or only those that involve the value in `followed`.
     pub timeline: Rc<Timeline>,
     pub followed: Option<Rc<(String, Trail)>>,
     pub step: usize,
     /// At or after the step's time, and before the next step's.
     pub now_us: u64,
     pub is_playing: bool,
-    /// The wall time of the frame in which playback last moved.
+    /// Wall-clock time of the animation frame in which playback last advanced, in milliseconds.
     moved_ms: Option<f64>,
     pub speed: usize,
-    /// The line of standard error that is marked instead of the last line printed.
+    /// Index of the stderr line to highlight. If `None`, the most recently printed line is highlighted.
     pub log_line: Option<usize>,
     pub log_query: String,
     pub is_log_wide: bool,
@@ -220,7 +220,8 @@ impl Viewer {
         self.finding()?.evidence.as_ref()
     }
 
-    /// Describes an event with regard to the followed value, or else to the evidence's value.
+    /// Returns a sentence that describes `event`, focusing on the value that the user is following
+    /// or, failing that, on the value that the selected finding concerns.
     pub(super) fn sentence(&self, event: Event) -> String {
         let value = self
             .followed

@@ -99,7 +99,7 @@ fn more_controls(handle: &ViewerHandle, previous_mark: usize) -> Html {
     }
 }
 
-/// Returns the marks of the faults, of each finding, and of all evidence of the marked finding, in order.
+/// Returns the markers for the step slider, sorted by time: the faults, one event per finding, and all evidence for the selected finding.
 fn marks(viewer: &Viewer) -> Vec<Mark> {
     let (recording, whole) = (viewer.recording(), &viewer.opened.whole);
     let faults =
@@ -126,7 +126,7 @@ fn use_clock(handle: &ViewerHandle) {
     }
 }
 
-/// Handles the page's shortcuts. Shortcuts that would change, search or link to a run show why a recording does not allow that.
+/// Handles keyboard shortcuts in the recording viewer. Those that would change, search or link to a run only show why they are unavailable.
 #[hook]
 fn use_keys(handle: &ViewerHandle, previous_mark: usize, next_mark: usize, on_help: Callback<()>) {
     let (send, dispatcher) = (handle.send.clone(), use_dispatcher());

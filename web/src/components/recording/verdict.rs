@@ -99,7 +99,7 @@ fn model_choice(handle: &ViewerHandle) -> Html {
     html! { <label>{ "Consistency model " }<Select label="Consistency model" {options} {value} {on_change} /></label> }
 }
 
-/// Renders a text whose lines break neither inside an option, nor between a number and its unit.
+/// Renders `whole` so that no line break falls inside a command-line option, or between a number and its unit.
 fn prose(whole: &str) -> Html {
     let part = |part: String| match part.contains(' ') || part.trim_start_matches(['“', '(']).starts_with('-')
     {

@@ -38,7 +38,7 @@ pub fn Scrubber() -> Html {
     }
 }
 
-/// Names a fault or a repair.
+/// Returns a one-word label for a fault or repair command, such as "crash" or "heal".
 fn fault_name(command: &Command) -> &'static str {
     match command {
         Command::Crash(_) => "crash",

@@ -68,7 +68,7 @@ pub(crate) fn children(group: Option<Element>) -> impl Iterator<Item = Element> 
     std::iter::successors(group.and_then(|group| group.first_element_child()), Element::next_element_sibling)
 }
 
-/// The moving parts of a message that is drawn as an arrow.
+/// The animated elements of the arrow that represents an in-flight message.
 struct Flight {
     group: Element,
     head: Element,
@@ -105,7 +105,7 @@ fn set_position(transform: &SvgTransform, at: Point) {
     let _ = transform.set_translate(at.x as f32, at.y as f32);
 }
 
-/// The attribute of a label that is not shown. The virtual DOM does not know this attribute, and so never resets it.
+/// The attribute that hides a label. It is set outside the virtual DOM, so a render never resets it.
 const FOLDED: &str = "data-folded";
 
 /// Returns an element's only transform, and creates it if there is none.

@@ -20,7 +20,8 @@ pub(super) struct DrawingCache {
 }
 
 impl DrawingCache {
-    /// Returns the drawing of a scene. If the focused message is no longer drawn, sets `input` to focus the receiver.
+    /// Returns the drawing of `scene`, from the cache if possible.
+    /// If the focused message is no longer drawn, updates `input` so that the focus moves to the message's receiver.
     pub(super) fn drawing(
         &mut self,
         scene: &Scene,

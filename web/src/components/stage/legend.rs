@@ -35,7 +35,7 @@ impl Legend {
         }
     }
 
-    /// Returns the legend's entries, and counts their rows.
+    /// Returns the legend's entries, and updates `self.rows`, the number of rows reserved for them.
     fn entries(&mut self, view: &View<'_>) -> Vec<Entry> {
         let (entries, shown) = (entries(view), (view.meta.slug, view.drawing.geometry.w));
         let rows = positions(&entries, shown.1).last().map_or(0, |(row, _)| row + 1);

@@ -20,10 +20,10 @@ pub(super) struct ToolbarPosition {
 }
 
 impl ToolbarPosition {
-    /// Finds a toolbar position that covers no node. Failing that, leaves the toolbar under the picture and returns `None`.
+    /// Finds a position for the floating toolbar that covers no node. If there is none, leaves the toolbar under the picture and returns `None`.
     ///
-    /// The position is chosen once for each step, or the toolbar would jump as messages pass. During playback the size in
-    /// `measured` is reused for the same selection, because measuring forces a layout.
+    /// The position is chosen once per step, so that the toolbar does not jump as messages pass. During playback, the size cached in
+    /// `measured` is reused while the selection is unchanged, because measuring forces a browser layout.
     pub(super) fn find(
         root: &Element,
         scene: &Scene,

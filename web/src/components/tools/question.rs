@@ -90,11 +90,11 @@ enum Outcome {
 
 /// The run that the question is about.
 struct AskedRun {
-    /// The run's settings, and its commands up to the step from which the goal counts, which is the recipe's length.
+    /// The run's recipe, truncated at the step from which the question's goal is checked.
     start: Recipe,
     /// The id of the scenario that the run plays, if any.
     scenario: Option<&'static str>,
-    /// The fragment that opens the run.
+    /// The URL fragment that opens the run.
     fragment: String,
     /// The question's part of the address. It has `since`, so that a reload checks the same steps.
     query: String,
@@ -159,7 +159,8 @@ impl RunVersion {
     }
 }
 
-/// Checks the goal whenever the run changes, one request at a time. The host is told the first time that the goal is reached.
+/// Checks whether the question's goal is reached whenever the run changes, with at most one worker request in flight.
+/// Notifies the embedding page the first time that the goal is reached.
 #[hook]
 fn use_goal_check() -> GoalCheck {
     let (run, query, task) = (use_run(), use_query(), use_task::<FindGoal>());

@@ -11,7 +11,7 @@ use web_sys::Element;
 const STAGE_PERCENT: i32 = 60;
 const STAGE_MIN_PX: i32 = 340;
 const STAGE_MAX_PX: i32 = 440;
-/// Maximum height requested for figures, in pixels. Taller figures scroll.
+/// Maximum height that an embedded page requests from its host for figures, in pixels. Taller figures scroll.
 const FIGURES_MAX_PX: i32 = 900;
 
 /// The preferred height of the side panel, which scrolls.
@@ -21,7 +21,7 @@ const LAYOUT_MIN_PX: i32 = 420;
 /// The preferred height of the full page, without `embed=1`: all of its columns stretch.
 const FULL_PAGE_PX: i32 = 800;
 
-/// From this width a lesson has two columns, which stretch; the style sheet uses the same width.
+/// Minimum width, in pixels, at which a lesson has two columns that stretch to fill the height. Must match the style sheet.
 const WIDE_LESSON_FROM_PX: i32 = 680;
 /// The preferred height of such a lesson.
 const WIDE_LESSON_PX: i32 = 660;

@@ -48,7 +48,7 @@ pub enum HostCommand {
     LoadLesson {
         /// The lesson's Markdown.
         text: String,
-        /// The absolute address at which the lesson's relative links start.
+        /// The absolute base URL against which the lesson's relative links are resolved.
         address: Option<String>,
     },
     /// Goes to the next event of interest, unless the run is at its end.
@@ -132,9 +132,9 @@ pub enum PageMessage {
     Result(ReaderResult),
     /// Something did not work.
     Error {
-        /// What went wrong.
+        /// The error message.
         text: String,
-        /// The line and column, if the error is a mistake in a text.
+        /// The line and column of the error, if it is in a source text.
         #[serde(flatten)]
         place: Option<Place>,
     },
@@ -153,7 +153,7 @@ pub enum PageMessage {
 }
 
 impl PageMessage {
-    /// Returns the message for an error.
+    /// Creates the `Error` message that reports `error` to the host page.
     pub fn error(error: impl Into<TextError>) -> Self {
         let TextError { text, place } = error.into();
         Self::Error { text, place }

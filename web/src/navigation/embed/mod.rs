@@ -49,7 +49,8 @@ impl HostReporter {
         }
     }
 
-    /// Reports the height after the content has changed. Reports nothing during playback, or the host's page would move with each step.
+    /// Reports the page's height to the host page after a content change.
+    /// During playback only the initial height is reported, because otherwise the host's layout would shift at every step.
     pub fn on_content_changed(&mut self) {
         if self.height.is_none() || !matches!(self.state, Some(PageMessage::State { playing: true, .. })) {
             self.report_height();

@@ -26,9 +26,9 @@ impl Grading {
         })
     }
 
-    /// Returns the grade of the run's current branch, if the branch has changed and a grade is due.
+    /// Grades the run's current branch. Returns `None` if the branch is unchanged or, during playback, was graded less than `INTERVAL_MS` ago.
     ///
-    /// The whole branch counts, whichever step is shown, since a link holds the whole branch too.
+    /// The whole branch is graded, regardless of which step is shown, because a link also contains the whole branch.
     pub fn update(&mut self, run: &Run, is_playing: bool) -> Option<Grade> {
         let session = run.session.borrow();
         let version = Some((session.branch(), session.length()));

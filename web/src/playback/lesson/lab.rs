@@ -93,7 +93,7 @@ pub fn results(name: &str) -> Vec<Option<SavedResult>> {
     read_list(&format!("{RESULTS_PREFIX}{name}"))
 }
 
-/// Stores the results of a lab's stages if there is room. Testing again restores lost results.
+/// Saves the results of the lab `name`, one per stage. Failure to save is ignored, because running the tests again reproduces them.
 pub fn save_results(name: &str, results: &[Option<SavedResult>]) {
     write_list(&format!("{RESULTS_PREFIX}{name}"), results);
 }
@@ -107,14 +107,14 @@ pub(super) struct LabWork {
 }
 
 impl LabWork {
-    /// Returns the work whose program is stored under a key, if any.
+    /// Loads a student's lab program and its test results from local storage. Returns `None` if `key` does not hold a lab program.
     pub(super) fn read(key: &str) -> Option<Self> {
         let name = key.strip_prefix(TEXT_PREFIX)?;
         Some(Self { name: name.into(), text: Storage::Local.get(key)?, results: results(name) })
     }
 
-    /// Stores this work under a name, and returns whether that succeeded.
-    /// If another program is stored there, this program becomes an earlier draft.
+    /// Saves this program and its results for the lab `name`, and returns whether that succeeded.
+    /// If the lab already has a different program, keeps that one and adds this program to the lab's earlier drafts.
     pub(super) fn merge_into(&self, name: &str) -> bool {
         let (text_key, earlier_key) = (format!("{TEXT_PREFIX}{name}"), format!("{EARLIER_PREFIX}{name}"));
         match Storage::Local.get(&text_key) {

@@ -54,14 +54,14 @@ pub struct LessonState {
 pub struct Origin {
     /// The lesson's Markdown.
     pub markdown: Rc<str>,
-    /// The absolute address at which the lesson's relative links start.
+    /// The absolute base URL against which the lesson's relative links are resolved.
     pub base: Option<String>,
     /// The value of `?lesson=` that opens the lesson, if the lesson is on this site.
     pub address: Option<String>,
 }
 
 impl Origin {
-    /// Returns `address` if it names a file. A lesson that is written inside an element has the address of its host page.
+    /// Returns `address` if it names a Markdown or text file. It does not for a lesson written inline in a host page, which has that page's address.
     pub fn file_address(&self) -> Option<&str> {
         let address = self.address.as_deref()?;
         let extension = address.split('?').next()?.rsplit('.').next()?.to_ascii_lowercase();

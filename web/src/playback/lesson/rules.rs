@@ -11,7 +11,7 @@ use std::rc::Rc;
 pub enum Permissions {
     /// All, as outside a lesson.
     All,
-    /// The commands that a task allows, after the commands that the student has given so far.
+    /// Only the commands that the task still allows, given the commands that the student has already issued.
     Task(Rc<Task>, Vec<Command>),
     /// None, as on a page without a task.
     Nothing,

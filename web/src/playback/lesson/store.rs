@@ -49,7 +49,8 @@ impl ProgressStore {
         }
     }
 
-    /// Returns the stored progress, if another writer has changed it. Changes made by `keep` do not count as new work.
+    /// Reloads the progress from storage and returns it if something else, such as another tab, has changed it.
+    /// `keep` adjusts the reloaded progress; its changes are treated as already saved.
     pub fn refresh(&mut self, lesson: &Lesson, keep: &dyn Fn(&mut Progress)) -> Option<Progress> {
         self.expected = Some(self.read()).filter(|record| *record != self.expected)?;
         self.saved = self.expected.progress(protocols::catalogue(), lesson);
@@ -100,7 +101,7 @@ pub fn has_unsaved_work() -> bool {
     UNSAVED.with_borrow(|unsaved| unsaved.keys().any(|key| key != STUDENT_KEY))
 }
 
-/// Returns whether storage has refused some of the student's work because storage is full.
+/// Returns whether some of the student's work could not be saved because local storage is full.
 pub fn is_full() -> bool {
     has_unsaved_work() && Storage::Local.is_available()
 }
@@ -120,7 +121,7 @@ pub fn latest_title() -> Option<String> {
     Storage::Local.get(LATEST_KEY)
 }
 
-/// Remembers which lesson or lab is open.
+/// Saves `title` in local storage as the most recently opened lesson or lab.
 pub fn set_latest_title(title: &str) {
     Storage::Local.set(LATEST_KEY, title);
 }

@@ -53,7 +53,7 @@ impl SummaryGroup {
         waits
     }
 
-    /// Records that a step is narrated, together with the waiting steps that have the same action.
+    /// Records that the step `summary` is being narrated. Deferred steps in which other nodes did the same thing are merged into its sentence.
     pub(crate) fn narrate(&mut self, summary: &StepSummary) {
         self.others.clear();
         for other in std::mem::take(&mut self.waiting) {

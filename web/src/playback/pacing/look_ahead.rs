@@ -9,7 +9,7 @@ const FINAL_TURNING_POINTS: usize = 2;
 /// The number of steps that are summarised at a time.
 const CHUNK: u64 = 64;
 
-/// A second session of the run, which goes ahead of the session on the screen.
+/// A second session of the same run that plays ahead of the displayed one, to summarise upcoming steps.
 pub(crate) struct LookAhead {
     session: Box<dyn Session>,
     first: u64,

@@ -101,7 +101,7 @@ pub(crate) struct Pacer {
     narrated: Vec<(String, i32)>,
     /// Turning points that wait to be narrated together.
     group: SummaryGroup,
-    /// The rules of the last steps, and of the steps up to the next sentence.
+    /// The protocol rules that fired in the most recent steps. `coming` holds those of the steps up to the next narrated one.
     recent: VecDeque<String>,
     coming: Vec<String>,
 }

@@ -39,7 +39,7 @@ enum Playback {
     Interrupted,
 }
 
-/// Plays a session as the driver does, to its head or for at most `most_ms`.
+/// Simulates playback of `session` as `Driver` performs it, until the last recorded step or for at most `most_ms` of wall-clock time.
 fn play(entry: &Entry, session: &mut dyn Session, most_ms: f64, playback: Playback) -> Seen {
     let head = session.frame(&Lens::default()).head;
     let end = Some(head).filter(|head| *head > session.present());

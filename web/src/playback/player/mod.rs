@@ -61,7 +61,7 @@ pub enum PlayerEvent {
     LaterCommands {
         /// A message that says so.
         text: &'static str,
-        /// The step from which the commands can be dropped.
+        /// The step from which to discard the commands, if the user chooses to.
         step: u64,
     },
     /// A command has made a new branch.
@@ -110,7 +110,7 @@ impl Player {
         self.speed
     }
 
-    /// Returns the frame whose step is summarised under the stage. During playback that is the last frame worth a sentence.
+    /// Returns the frame that the summary under the main picture describes. During playback, this is the latest frame chosen for narration.
     pub fn narrated_frame(&self) -> Rc<Frame> {
         self.driver.narrated_frame(&self.run)
     }
@@ -273,7 +273,7 @@ impl Player {
         }
     }
 
-    /// Replaces the run, and returns the old run. Its pending events are dropped. Call [`Player::suspend`] first.
+    /// Replaces the run and returns the old one, discarding any pending `PlayerEvent`s. Call [`Player::suspend`] first.
     pub fn replace_run(&mut self, run: Run) -> Run {
         let replaced = std::mem::replace(&mut self.run, run);
         self.events.clear();

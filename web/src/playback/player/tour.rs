@@ -13,9 +13,9 @@ const SKIPPED_STEPS_MAX: usize = 500;
 
 /// Whether the tour's current sentence is being read.
 pub(super) enum Reading {
-    /// The tour's sentence has been read, or there is no tour.
+    /// Playback is not waiting for the user to read the tour's text: the reading time is over, or there is no tour.
     Done,
-    /// The tour's sentence is being read.
+    /// Playback is waiting to give the user time to read the current tour step's text.
     InProgress {
         /// Fires [`Timer::SentenceRead`] unless it is dropped.
         _timer: Timeout,
@@ -151,7 +151,7 @@ impl Player {
         true
     }
 
-    /// Pauses the tour if its sentence is being read, and returns whether the tour was paused. Otherwise releases a paused tour.
+    /// If the tour is waiting for its text to be read, suspends it there and returns `true`. Otherwise ends any suspension and returns `false`.
     pub(super) fn hold_tour(&mut self) -> bool {
         let was_reading = matches!(self.reading, Reading::InProgress { .. });
         self.reading = if was_reading { Reading::Held } else { Reading::Done };

@@ -61,7 +61,7 @@ impl Run {
         self.spacetime = Rc::default();
     }
 
-    /// Sets whether a tour reads the frames.
+    /// Sets whether a tour is active. A tour's conditions read the nodes' panels from the frame, so a change recaptures the frame.
     pub fn set_has_tour(&mut self, has_tour: bool) {
         if std::mem::replace(&mut self.has_tour, has_tour) != has_tour {
             self.capture_frame();

@@ -46,11 +46,11 @@ pub struct Run {
     pub entry: &'static Entry,
     /// The scenario that the run plays, if any.
     pub scenario: Option<&'static Scenario>,
-    /// The steps at which the run's scenario opens and ends. A link to the scenario may open and end elsewhere.
+    /// The steps at which playback of the run's scenario starts and ends. A link to the scenario may start and end at other steps.
     pub scenario_steps: Option<StepRange>,
     /// From the step at which the run was opened to its end; `None` if it was opened at its end. Playback pauses at the end.
     pub story: Option<StepRange>,
-    /// If a switch made this run from another: the original recipe and the derived recipe.
+    /// If this run was derived from another by toggling a parameter switch, the original recipe and the derived recipe.
     pub switched_from: Option<Box<(Recipe, Recipe)>>,
     /// Whether a tour guides through the run.
     pub has_tour: bool,
@@ -58,7 +58,7 @@ pub struct Run {
     pub has_lost_branches: bool,
     /// The recipe of the current branch, as of the last command or pause.
     pub recipe: Rc<Recipe>,
-    /// The names that the run's text or task has given to nodes. Links do not carry them.
+    /// Node aliases defined by the run's source text or by a lesson task. They are not stored in links.
     pub aliases: Rc<Aliases>,
     /// The session. While the run plays, it can be some steps ahead of `frame`.
     pub session: SharedSession,
@@ -76,7 +76,7 @@ pub struct Run {
     pub spacetime: Rc<SpaceTime>,
     /// The system's own figures at the step of `frame`.
     pub figures: Rc<Vec<Figure>>,
-    /// The labels of the topology and the phase ribbon for `frame`.
+    /// Extra display data for `frame`: the labels in the topology, and the protocol phases shown in the phase bar.
     pub annotations: Rc<Annotations>,
     /// The seek that goes on in the background, if any.
     pub pending_seek: Option<Seek>,

@@ -6,13 +6,13 @@ use playground_engine::time::{MS, Time};
 /// The length of the window at each zoom level.
 const SPANS_MS: [u64; 14] =
     [60, 120, 240, 400, 600, 1_000, 1_500, 2_500, 4_000, 6_000, 10_000, 20_000, 50_000, 120_000];
-/// The shortest zoom level with which a long run opens.
+/// The default zoom level, as an index into `SPANS_MS`. A long run never opens with a shorter time span than this.
 const DEFAULT_LEVEL: usize = 2;
 /// A run of up to this many steps opens with a window that holds all of it.
 const SHORT_RUN_STEPS: u64 = 200;
 /// A longer run opens with a window that holds about this many steps.
 const INITIAL_STEPS: u64 = 24;
-/// The window moves on when the current time passes this percentage of the window.
+/// The visible time window scrolls forward once the current time passes this percentage of its width.
 const NOW_PERCENT_MAX: u64 = 85;
 /// Where the current time is in the first window of a run that has more steps to come.
 const NOW_PERCENT_INITIAL: u64 = 40;

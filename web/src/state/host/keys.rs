@@ -26,7 +26,7 @@ enum Place {
     Page,
     /// On the current slide.
     Slide,
-    /// The frame is on the current slide, and has taken the focus by itself.
+    /// The iframe is on the presentation's current slide, and took the focus automatically rather than through a user action.
     SlideWithBorrowedFocus,
 }
 

@@ -17,7 +17,7 @@ const RUN_STEPS_MAX: u64 = 100_000;
 pub(super) struct Plan {
     /// The actions, each to be sent when the one before has ended.
     pub actions: Vec<RunAction>,
-    /// The run up to the step at which the actions end.
+    /// The expected recipe of the run once all of `actions` have been applied.
     pub result: Recipe,
 }
 

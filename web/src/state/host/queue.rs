@@ -58,11 +58,11 @@ struct Job {
 enum End {
     /// With this outcome.
     Known(bool),
-    /// The worker plays a text, whose run is to replace the run with this id.
+    /// The command is waiting for the worker to play a run-language text. The resulting run will replace the run with this id.
     Worker(u32),
     /// The command has succeeded if the run with this id has been replaced.
     Replaced(u32),
-    /// The command has succeeded once the lesson has opened, or asks for the student's id.
+    /// The command succeeds once the lesson has opened or is prompting for the student's id.
     Lesson,
     /// The command has succeeded if the run, up to its current step, equals this recipe.
     Reaches(Box<Recipe>),
@@ -74,12 +74,13 @@ impl CommandQueue {
         self.waiting.push_back((command, sender));
     }
 
-    /// Returns how many groups of actions the queue has handed out. A render that began before the last group does not show its effect.
+    /// Returns the number of batches of actions that `advance` has returned. Used to detect a render that started before the latest batch.
     pub(super) fn sent_actions(&self) -> u64 {
         self.sent_actions
     }
 
-    /// Answers finished commands, and returns the actions to send now. Call this after each render. `play` has a worker play a text.
+    /// Replies to finished commands, and returns the next batch of actions to dispatch. Call this after each render.
+    /// `play` is called to send a run-language text to a worker.
     pub(super) fn advance(&mut self, run: &RunState, play: &Callback<String>) -> Vec<Action> {
         let is_busy = run.pending_seek.is_some() || is_loading_lesson(run) || run.awaits_interpreter;
         if !is_busy && self.opening.is_none_or(|(id, _)| id != run.id) {

@@ -13,7 +13,7 @@ use std::rc::Rc;
 pub struct LessonSource {
     /// The lesson's Markdown.
     pub markdown: Rc<str>,
-    /// The absolute address that the lesson came from, if any. Relative links start there.
+    /// The absolute URL that the lesson was loaded from, if any. Relative links are resolved against it.
     pub address: Option<String>,
     /// The index of the page to open at; `None` for where the student left off. The lab comes after the last page.
     pub page: Option<usize>,

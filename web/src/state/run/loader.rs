@@ -16,14 +16,14 @@ use yew::Callback;
 pub enum LessonLoading {
     /// The lesson is being fetched, or the worker is starting.
     Waiting,
-    /// The worker plays the lesson's blocks.
+    /// The worker is checking the lesson by playing its code blocks.
     Checking {
         /// The number of blocks played.
         done: usize,
         /// The number of blocks.
         total: usize,
     },
-    /// The lesson's tasks depend on the student's id, which is asked for.
+    /// The page is prompting for the student's id, because the lesson's tasks vary by student.
     NeedsStudent {
         /// Why the variant of the last id cannot be played, as a sentence.
         problem: Option<String>,
@@ -50,7 +50,7 @@ pub enum LoadEvent {
         address: String,
         /// The lesson, or a sentence that says why there is none.
         result: Result<LessonSource, String>,
-        /// The result of the lesson's check, if the site includes the result.
+        /// The already checked lesson, if the site ships a precomputed result for it.
         checked: Option<Box<Lesson>>,
     },
     /// The worker has reported.
@@ -157,7 +157,7 @@ impl Loader {
         self.status = LessonLoading::Failed { reason, mistakes: mistakes.into(), can_retry: false };
     }
 
-    /// Stops the loading until the user tries again.
+    /// Stops loading, and reports `reason` as a failure that the user can retry.
     fn interrupt(&mut self, reason: String) {
         self.worker = None;
         self.status = LessonLoading::Failed { reason, mistakes: Rc::default(), can_retry: true };

@@ -54,7 +54,7 @@ pub struct RunState {
     pub frame: Rc<Frame>,
     /// The frame one step earlier; `None` at step 0 and while steps are skipped.
     pub previous_frame: Option<Rc<Frame>>,
-    /// The frame whose step is summarised under the stage. During playback this is the last frame worth a sentence.
+    /// The frame that the summary under the main picture describes. During playback, this is the latest frame chosen for narration.
     pub narrated_frame: Rc<Frame>,
     /// The verdicts and anomalies at the step of `frame`.
     pub findings: Rc<Findings>,
@@ -66,7 +66,7 @@ pub struct RunState {
     pub spacetime: Rc<SpaceTime>,
     /// The system's own figures at the step of `frame`.
     pub figures: Rc<Vec<Figure>>,
-    /// The labels of the topology and the phase ribbon for `frame`.
+    /// Extra display data for `frame`: the labels in the topology, and the protocol phases shown in the phase bar.
     pub annotations: Rc<Annotations>,
     /// Whether the run stands at the end of its story.
     pub is_at_end: bool,
@@ -107,7 +107,7 @@ impl RunState {
         self.scenario.map_or(protocol.to_owned(), |scenario| format!("{protocol} · {}", scenario.title))
     }
 
-    /// Returns the run's protocol if the protocol is a program.
+    /// Returns the JavaScript program that this run executes; `None` for a protocol written in Rust.
     pub fn program(&self) -> Option<&'static Program> {
         Program::of(self.entry)
     }

@@ -10,7 +10,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
 
-/// Starts downloading the stored result of a lesson's check. Yields `None` if the lesson is not built in, or the download fails.
+/// Starts downloading the precomputed check result for the lesson at `address`. Yields `None` if it is not built in, or the download fails.
 pub(super) fn download(address: &str) -> impl Future<Output = Option<Prechecked>> + use<> {
     let request = address_of_file(address).map(|file| JsFuture::from(dom::window().fetch_with_str(&file)));
     async move {
@@ -20,7 +20,7 @@ pub(super) fn download(address: &str) -> impl Future<Output = Option<Prechecked>
     }
 }
 
-/// Returns the prechecked lesson if it matches `markdown`, and this build can open its runs. Loads the lesson's programs.
+/// Returns the lesson in `prechecked` if it was made from `markdown` and this build has all its protocols. Loads the interpreter if needed.
 pub(super) async fn open(prechecked: Prechecked, markdown: &str) -> Option<Lesson> {
     let lesson = prechecked.into_lesson(markdown)?;
     let can_open = || lesson.pages.iter().all(|page| protocols::find(&page.run.protocol).is_ok());

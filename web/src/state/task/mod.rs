@@ -83,12 +83,12 @@ impl<J: Job> TaskHandle<J> {
         self.runner.state.borrow().result.clone()
     }
 
-    /// Returns the time that the job had worked at its latest progress, in milliseconds.
+    /// Returns how long the job had been working as of its latest progress update, in milliseconds.
     pub fn worked_ms(&self) -> f64 {
         self.runner.state.borrow().worked_ms
     }
 
-    /// Starts a job in the place of any earlier job.
+    /// Starts a job for `request`, replacing any earlier job.
     pub fn start(&self, request: J::Request) {
         self.start_then(request, |_| {});
     }
@@ -151,7 +151,7 @@ impl<J: Job> TaskHandle<J> {
         self.runner.take_idle_worker();
     }
 
-    /// Takes over the worker of another job unless that worker is busy, to save loading a new worker.
+    /// Takes over the worker of `other` if it is idle, to avoid the cost of starting a new one.
     pub fn take_worker_of<K: Job>(&self, other: &TaskHandle<K>) {
         if let Some(worker) = other.runner.take_idle_worker() {
             worker.redirect(self.runner.listener());

@@ -42,7 +42,7 @@ impl Phase {
         matches!(self, Self::Failed(_))
     }
 
-    /// Returns the label of the button that starts the job: `usual`, unless the worker has failed.
+    /// Returns the label for the job's start button: "Try again" if the worker has failed, and `usual` otherwise.
     pub fn start_label<'a>(&self, usual: &'a str) -> &'a str {
         if self.has_failed() { "Try again" } else { usual }
     }
@@ -137,7 +137,7 @@ impl<J: Job> Default for State<J> {
 }
 
 impl<J: Job> State<J> {
-    /// Ends a busy worker. So no reply to an earlier job can be taken for a reply to the next job.
+    /// Cancels an unfinished job by terminating its worker, so that a late reply cannot be mistaken for a reply to the next job.
     pub(super) fn cancel(&mut self) {
         if self.phase.is_busy() {
             (self.worker, self.phase) = (None, Phase::Cancelled);

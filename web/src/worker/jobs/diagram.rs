@@ -18,7 +18,7 @@ use playground_scene::time_scale::TimeScale;
 const REACH: f64 = 14.0;
 /// The most messages that are drawn.
 const MESSAGES_MAX: usize = 1_200;
-/// With more events than this, overlapping events are drawn once.
+/// If more events than this are visible, events that would overlap in the diagram are drawn as one.
 const EVENTS_MAX: usize = 2_000;
 
 /// Draws a viewport of a run. `last` keeps the run's events for the next request about it.

@@ -16,7 +16,7 @@ pub struct RunMeasures {
     pub rows: Vec<MeasureRow>,
     /// Messages sent, one row for each kind.
     pub sent: Vec<SentRow>,
-    /// The run's gauges.
+    /// The run's gauges: quantities that are plotted over time.
     pub gauges: Vec<Gauge>,
 }
 
@@ -31,7 +31,7 @@ pub struct MeasureRow {
     pub value: String,
     /// The formula that theory gives, as the source writes it; empty if there is none.
     pub formula: String,
-    /// The formula's value with its unit; empty where the formula does not apply.
+    /// The value predicted by the measure's theoretical formula, with its unit; empty if the formula does not apply.
     pub theory: String,
 }
 
@@ -51,7 +51,7 @@ pub struct Gauge {
     pub title: String,
     /// The unit of the gauge's values.
     pub unit: Unit,
-    /// The gauge's curves.
+    /// The time series plotted for this gauge.
     pub curves: Vec<Curve>,
 }
 
@@ -83,7 +83,7 @@ pub(super) fn run(link: &str) -> Result<RunMeasures, String> {
     })
 }
 
-/// Formats a value with its unit: times in milliseconds, and shares in per cent.
+/// Formats `value` with its unit: durations in milliseconds, and fractions as percentages.
 pub fn format_value(unit: Unit, value: f64) -> String {
     match unit {
         Unit::Count => decimal(value),
@@ -92,7 +92,7 @@ pub fn format_value(unit: Unit, value: f64) -> String {
     }
 }
 
-/// Formats a number with its thousands grouped, and with at most two decimals unless it is small.
+/// Formats `number` with thousands separators and at most two decimals. Small numbers get more decimals, to keep their significant digits.
 fn decimal(number: f64) -> String {
     let text = digits::text(digits::round(number, 2));
     let (whole, rest) = text.split_at(text.find(['.', 'e']).unwrap_or(text.len()));

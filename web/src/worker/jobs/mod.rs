@@ -66,7 +66,8 @@ macro_rules! jobs {
             type Report = $report;
         })*
 
-        /// Starts the task with this name, or answers the call. `on_progress` gets the encoded progress of a call.
+        /// Starts the job `name`. An incremental job is returned as a task; a one-shot job runs to completion here,
+        /// and passes its serialised progress to `on_progress`.
         pub(super) fn start(name: &str, request: &[u8], cache: &mut Cache, on_progress: &dyn Fn(Vec<u8>)) -> Result<Started, String> {
             match name {
                 $(stringify!($task) => any_task::serial::<$task>(request).map(Started::Task),)*
@@ -119,7 +120,7 @@ jobs! {
         CheckVariant((String, Option<lesson::StudentId>)) -> Checked, (usize, usize) = |(markdown, student), call| {
             Ok(lesson::check_for(protocols::catalogue(), &markdown, student.as_ref(), &mut |own| (call.on_progress)((own.done, own.total))))
         };
-        /// Returns the words that can follow the beginning of a condition. The request is a run's link, its aliases and the text.
+        /// Returns completions for a partly typed condition. The request is the run's link, its node aliases and the text typed so far.
         CompleteCondition((String, Aliases, String)) -> Vec<Completion>, () = |(link, aliases, text), _| {
             let session = session_of(&link)?;
             Ok(Completer::new(&*session, &aliases).complete(&*session, &text))
@@ -131,11 +132,11 @@ jobs! {
         ExportHistory((String, bool)) -> history::Exported, () = |(link, as_json), _| history::export(&link, as_json);
         /// Finds the first step at which a goal holds. The report is that step, or why the goal cannot be checked.
         FindGoal(text::Goal) -> Result<Option<u64>, String>, () = |goal, _| Ok(text::reach(&goal));
-        /// Tells whether a file that begins with these bytes is a recording. The page has no code to decompress a recording.
+        /// Returns whether a file that starts with these bytes is a recording. This runs in the worker because the page cannot decompress one.
         IsRecording(Vec<u8>) -> bool, () = |start, _| Ok(playground_recording::file::is_recording(&start));
         /// Tells whether a run's protocol has interchangeable nodes.
         IsSymmetric(String) -> bool, () = |link, _| recipe_of(&link).map(|(entry, recipe)| entry.is_symmetric(&recipe));
-        /// Lists the questions of a run's system.
+        /// Lists the predefined search questions for the system of the run with the given link.
         ListQuestions(String) -> Vec<Question>, () =
             |link, _| questions::list(recipe_of(&link)?.0).map_err(|error| error.to_string());
         /// Measures a run up to its last step.
@@ -147,7 +148,8 @@ jobs! {
         /// Plays a run text or an address. The progress is a step, and the address of the run up to there.
         PlayText(String) -> Result<text::Played, TextError>, (u64, String) =
             |text, call| Ok(text::play(&text, call.on_progress));
-        /// Traces a program's run up to a step, for the debugger. The request ends with the step at which a stage has failed the run.
+        /// Traces a program's run for the debugger. The request is the recipe, the last step to trace,
+        /// and the step at which the run failed a lab test, if it did.
         TraceRun((Recipe, u64, Option<u64>)) -> (Recipe, Trace), () =
             |(recipe, until, failed_at), _| program::trace(recipe, until, failed_at);
         /// Writes the run with an address in the run language.
@@ -162,14 +164,14 @@ pub(super) struct Cache {
     diagram: Option<diagram::Diagram>,
 }
 
-/// A job whose request has been accepted.
+/// The result of starting a job: either a task to advance, or a finished report.
 pub(super) enum Started {
     Task(Box<dyn AnyTask>),
-    /// The encoded report of a job that is answered at once.
+    /// The serialised report of a one-shot job, which has already finished.
     Answered(Vec<u8>),
 }
 
-/// What a job that is answered at once may use besides its request.
+/// The context passed to a one-shot job: the worker's cache and a progress callback.
 struct Call<'a, Progress> {
     cache: &'a mut Cache,
     /// Sends the progress to the page.

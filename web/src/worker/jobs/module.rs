@@ -4,15 +4,15 @@ use js_sys::{RangeError, TypeError, Uint8Array};
 use playground_module::{Engine, Host, Import, Memory, Prepared, Yield};
 use wasm_bindgen::prelude::*;
 
-/// The test of a module in the page.
+/// The task that tests a WASI module on the browser's WebAssembly engine.
 pub type TestModule = playground_service::module::TestModule<Browser>;
 
-/// Handles a module's call of an imported function. Takes the import's index, its arguments and the memory.
+/// A callback invoked when the module calls an imported function. Receives the import's index, the arguments and the module's memory.
 type OnCall = Closure<dyn Fn(usize, Vec<u64>, Uint8Array) -> Option<i32>>;
 
 #[wasm_bindgen]
 extern "C" {
-    /// Only a Web Worker defines this function, because a run would block the page's thread. Elsewhere it throws a `TypeError`.
+    /// Compiles a WebAssembly module. Defined only in a Web Worker, since running a module would block the page; elsewhere it throws a `TypeError`.
     #[wasm_bindgen(catch, js_namespace = playgroundLoader, js_name = compileModule)]
     fn compile_module(wasm: &[u8]) -> Result<Compiled, JsValue>;
 
@@ -95,7 +95,8 @@ impl Memory for View {
     }
 }
 
-/// Returns the message of an error that the module has caused. A lack of memory is not the module's fault, and fails the worker.
+/// Returns the message of a JavaScript error caused by the module.
+/// Panics if the browser ran out of memory, so that this is reported as a worker failure and not blamed on the module.
 fn message(error: JsValue) -> String {
     // Firefox throws a string when it is out of memory.
     let error = error.dyn_into::<js_sys::Error>().ok().filter(|error| !error.is_instance_of::<RangeError>());

@@ -32,13 +32,13 @@ const LOG_LINES_PER_SECOND: u64 = 2_000;
 /// A started program. Dropping it kills the process and its descendants.
 pub(super) struct Process {
     child: Child,
-    /// `None` once the process has been killed.
+    /// Handle to the process and its descendants, which kills them when dropped; `None` once they have been killed.
     group: Option<Group>,
     input: InputQueue,
     started: Instant,
     /// When the process was first seen to have exited or closed its output.
     ending_since: Option<Instant>,
-    /// When the process last read, sent, was paused or had nothing to read.
+    /// The last time the process was known not to be stuck: it read input, sent a message, was paused or had no input pending.
     last_active: Instant,
     is_paused: bool,
     has_sent: bool,
@@ -48,16 +48,16 @@ pub(super) struct Process {
     sends_since_read: u64,
     log_lines: u64,
     read_bytes: u64,
-    /// Each thread's total wait for a core, at the last [`Self::poll_core_wait_us`].
+    /// Total time spent waiting for a CPU core, in microseconds, by thread id, as of the last call to [`Self::poll_core_wait_us`].
     core_waits_us: BTreeMap<u32, u64>,
-    /// The size of the process's unread input, at the last [`Self::poll_failure`].
+    /// Number of bytes of standard input that the process has not read, as of the last call to [`Self::poll_failure`].
     pub unread_bytes: u64,
-    /// Whether the process's standard output ended within a line.
+    /// Whether the last line of the process's standard output ended without a newline.
     has_unfinished_line: bool,
 }
 
 impl Process {
-    /// Starts a program. Other threads pass the program's output to `report`, until `report` returns `None`.
+    /// Spawns `program`. Background threads pass its output to the `report` callback until the callback returns `None`.
     pub(super) fn start(
         program: &Program<'_>,
         environment: &Environment,
@@ -98,17 +98,17 @@ impl Process {
         })
     }
 
-    /// Returns whether all output of the process has been reported.
+    /// Returns whether the process's standard output and standard error have both been consumed to the end.
     pub(super) fn is_drained(&self) -> bool {
         self.open_streams == 0
     }
 
-    /// Returns whether the process leaves its input unread, and is not merely slow.
+    /// Returns whether the process has unread input and has been inactive for at least `STUCK_AFTER`.
     fn is_stuck(&self) -> bool {
         self.unread_bytes > 0 && self.last_active.elapsed() >= STUCK_AFTER
     }
 
-    /// Returns a sentence on why the process has sent nothing, if its pipes show a reason.
+    /// Returns a hint for the user on why the process has sent no message: it omitted a newline, or it never read its input.
     pub(super) fn hint(&self) -> Option<&'static str> {
         if self.has_unfinished_line && !self.has_sent {
             return Some("It printed text without a line end: end each message with one.");
@@ -116,7 +116,7 @@ impl Process {
         (self.read_bytes == 0 && self.is_stuck()).then_some("It never read its standard input.")
     }
 
-    /// Returns the longest time that any thread of the process has waited for a core since the last call.
+    /// Returns the longest time that any of the process's threads has waited for a CPU core since the last call, in microseconds.
     pub(super) fn poll_core_wait_us(&mut self) -> u64 {
         let totals_us = self.group.as_ref().map(Group::core_waits_us).unwrap_or_default();
         let before_us = std::mem::replace(&mut self.core_waits_us, totals_us);
@@ -166,9 +166,9 @@ impl Process {
         }
     }
 
-    /// Returns how the process has failed, if it has. The text continues a sentence that begins with the node's name.
+    /// Checks whether the process has failed, and returns a description to follow the node's name, such as “closed its standard output”.
     ///
-    /// An exit is held back until the process's output has been reported, which may show the cause.
+    /// An exit is reported only after the remaining output, which may show the cause, has been consumed or `EXIT_WAIT` has elapsed.
     pub(super) fn poll_failure(&mut self) -> Option<String> {
         let (read_bytes, unread_bytes) = self.input.progress();
         if self.is_paused || self.unread_bytes == 0 || read_bytes != self.read_bytes {

@@ -67,7 +67,8 @@ pub(super) fn read_log(pipe: impl Read, report: impl Fn(Printed) -> Option<()>) 
     }
 }
 
-/// Returns a line without its end, and whether the line end was reached. An error counts as the end of the stream.
+/// Reads a line of at most `bytes_max` bytes. Returns it without the line ending, and whether a newline was found.
+/// An I/O error is treated as the end of the stream.
 fn read_line(reader: &mut impl BufRead, bytes_max: usize) -> (Vec<u8>, bool) {
     let mut bytes = vec![];
     _ = reader.take(bytes_max as u64).read_until(b'\n', &mut bytes);

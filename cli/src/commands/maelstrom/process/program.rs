@@ -88,7 +88,7 @@ fn interpreter(line: &str, file: &Path) -> Option<Command> {
     Some(command)
 }
 
-/// Returns the interpreters' command lines for a file's extension.
+/// Returns the interpreter commands to try for the extension of `file`, in order of preference, such as `bash` and `sh` for `.sh`.
 fn interpreters(file: &Path) -> Option<&'static [&'static str]> {
     INTERPRETERS.iter().find(|(own, _)| file.extension() == Some(own.as_ref())).map(|(_, lines)| *lines)
 }

@@ -36,7 +36,7 @@ impl Group {
         self.signal(if is_paused { Signal::SIGSTOP } else { Signal::SIGCONT });
     }
 
-    /// Returns each thread's total wait for a core, by thread id. The map is empty except on Linux.
+    /// Returns the total time each thread has waited for a CPU core, in microseconds, by thread id. Empty on systems other than Linux.
     pub(super) fn core_waits_us(&self) -> BTreeMap<u32, u64> {
         let wait = |thread: DirEntry| {
             let text = std::fs::read_to_string(thread.path().join("schedstat")).ok()?;

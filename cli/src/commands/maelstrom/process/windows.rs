@@ -24,7 +24,7 @@ impl Group {
         Ok((child, Self { _job: job }))
     }
 
-    /// Returns nothing: Windows does not tell how long threads wait for a core.
+    /// Returns an empty map, because Windows does not report how long threads wait for a CPU core.
     pub(super) fn core_waits_us(&self) -> BTreeMap<u32, u64> {
         BTreeMap::new()
     }
@@ -34,7 +34,7 @@ impl Group {
     }
 }
 
-/// Makes waits end within a millisecond, until `quorum` ends. By default each delivery could be 15.6 ms late.
+/// Sets the Windows timer resolution to 1 ms until `quorum` exits. At the default resolution, a message could be delivered 15.6 ms late.
 #[allow(unsafe_code, reason = "the standard library cannot set the timer's resolution")]
 fn use_millisecond_timer() {
     // SAFETY: The call takes a number, and touches no memory of this process.

@@ -39,7 +39,7 @@ pub(crate) struct ShardRecord {
 }
 
 impl Identity {
-    /// Returns the names and values of the fields that must be equal in all shards of a search.
+    /// Returns the `(name, value)` pairs that must match for shards of a search to be merged.
     pub(crate) fn fields(&self) -> Vec<(&'static str, String)> {
         vec![
             ("version of quorum", self.version.clone()),

@@ -12,7 +12,7 @@ use playground_engine::script::{Evaluator, Predicate};
 use playground_engine::session::Session;
 use playground_engine::view::{Lens, Status};
 
-/// Maximum number of states that one call expands.
+/// Maximum number of states that one call to `Exhaustive::advance` expands.
 const SLICE_STATES: u32 = 64;
 
 /// The result of [`Exhaustive::advance`].
@@ -29,7 +29,7 @@ pub(super) struct Exhaustive {
     /// The run up to the checker's first state, and that state's step.
     session: Box<dyn Session>,
     from: u64,
-    /// The condition's evaluator at the step of the checker's first state.
+    /// Evaluator of the search condition, positioned at the step from which model checking starts.
     evaluator: Evaluator,
     /// Whether every transition that is listed is expected to reach the condition.
     is_selective: bool,

@@ -30,7 +30,7 @@ use signature::signature;
 use vacuity::Claim;
 use witnesses::Witnesses;
 
-/// The parameter that holds the size of a cluster, and its value in a smaller cluster.
+/// Name of the cluster-size parameter, and the size to use when the search also tries a smaller cluster.
 const SMALL_CLUSTER: (&str, u64) = ("n", 3);
 /// Maximum of [`FindQuery::states`], which caps the memory of a search.
 pub const STATES_MAX: u64 = 5_000_000;
@@ -47,9 +47,9 @@ pub struct FindProgress {
     pub runs: u32,
     /// The number of states that the model checker has found.
     pub states: u64,
-    /// Maximum number of random runs: the query's runs, plus the runs beyond the query's bounds once those runs have begun.
+    /// Maximum number of random runs. Starts at the query's limit, and increases when the search widens beyond the query's bounds.
     pub runs_max: u32,
-    /// Maximum number of states that the model checker will find.
+    /// Limit on the number of states that the model checker explores.
     pub states_max: u64,
 }
 
@@ -58,7 +58,7 @@ pub struct FindProgress {
 pub enum FindPhase {
     /// The search plays random runs.
     Sampling,
-    /// The search runs the model checker, or checks that a verdict is not vacuous.
+    /// The search runs the model checker, or checks that its result does not depend on a subcondition that is never true.
     Checking,
     /// The search shortens a run that it has found.
     Shortening,
@@ -73,11 +73,11 @@ pub struct Finder {
     options: FindOptions,
     /// Whether the search leaves out operations that change a setting.
     skips_settings: bool,
-    /// The texts of the assumptions that the search's faults must not violate.
+    /// Descriptions of the protocol's assumptions, which the injected faults must not violate.
     assumptions: Vec<&'static str>,
     /// The run up to the step at which the search begins.
     start: Recipe,
-    /// The cluster of the question, and perhaps a smaller cluster.
+    /// Search state for each cluster size: the requested size first, optionally followed by a smaller one.
     clusters: Vec<Cluster>,
     runs: u32,
     /// The number of rounds of random runs that were begun.
@@ -85,14 +85,14 @@ pub struct Finder {
     exhaustive: Option<Exhaustive>,
     /// Once the model checker has ended: whether it has a proof, or why not.
     proof: Option<Result<(), NoProof>>,
-    /// Largest number of timeouts for which the model checker has a proof so far.
+    /// Largest bound on timeouts under which the model checker has so far proved the condition unreachable.
     proved_timers: Option<u8>,
     /// Number of states that the model checker has visited in earlier passes, which allowed fewer timeouts.
     earlier_states: u64,
     claim: Option<Claim>,
-    /// Number of runs that were discarded because they depend on a negated part of the condition that was never seen true.
+    /// Number of runs discarded as vacuous: they satisfy the condition only through a `not X` whose `X` was never observed to be true.
     vacuous_runs: u32,
-    /// The parts of the condition that were never seen true, and so caused the last claim to be discarded.
+    /// The subconditions, never observed to be true, because of which the latest run or proof was discarded as vacuous.
     unseen: Vec<Predicate>,
     shortener: Option<Shortener>,
     /// The signatures of the answers so far.
@@ -104,7 +104,7 @@ pub struct Finder {
 struct Cluster {
     predicate: Predicate,
     sampling: Sampling,
-    /// The witnesses of the parts that the condition negates.
+    /// Tracks which of the negated subconditions (the `X` in `not X`) have been observed to be true in some run.
     negated: Witnesses,
 }
 
@@ -144,8 +144,8 @@ impl Finder {
         Self::with_assumptions(entry, start, query, aliases, options, false)
     }
 
-    /// Like [`Finder::with_options`]. With `keeps_assumptions`, a run is no answer if the search's faults have violated an
-    /// assumption of the system, unless the condition itself asks for a fault. A proof still covers such runs.
+    /// Like [`Finder::with_options`], but if `keeps_assumptions` is set, rejects runs whose injected faults violate an assumption of
+    /// the protocol, unless the condition itself asks for a fault. A proof of impossibility still covers such runs.
     ///
     /// # Errors
     /// See [`Finder::new`].
@@ -255,7 +255,8 @@ impl Finder {
         own.saturating_add(wider.map_or(0, |wider| self.share_of(wider.runs)))
     }
 
-    /// Returns the cluster that has a round under way, and begins a round if necessary. The wider search takes the clusters in turn.
+    /// Returns the index in `clusters` of the cluster with pending random runs, planning a new batch if there are none.
+    /// Once the search has widened beyond the query's bounds, batches alternate between the clusters.
     fn busy_cluster(&mut self) -> usize {
         self.clusters.iter().position(|own| own.sampling.is_busy()).unwrap_or_else(|| {
             let is_wider = self.runs >= self.share_of(self.query.runs);
@@ -271,13 +272,13 @@ impl Finder {
         self.entry.open(recipe).expect("the search has played this run")
     }
 
-    /// Starts to shorten a run, which must keep reaching `predicate`.
+    /// Starts shortening `recipe` to a minimal run that still satisfies `predicate`.
     fn shorten(&mut self, recipe: &Recipe, predicate: Predicate) {
         let outcome = Outcome::ever(&self.query.condition);
         self.shortener = Some(Shortener::resume(self.open(recipe), self.start.length, outcome, predicate));
     }
 
-    /// Makes a run the verdict, unless the run resembles an earlier answer.
+    /// Sets the verdict to `Found` with the run `recipe`, unless an equivalent run (one with the same `signature`) was already reported.
     fn answer(&mut self, recipe: &Recipe) {
         let signature = signature(&mut *self.open(recipe), self.start.length);
         if !self.answers.contains(&signature) {
@@ -286,7 +287,7 @@ impl Finder {
         }
     }
 
-    /// After a run was found, resumes the search for a run that differs from all earlier answers in more than names and timing.
+    /// Resumes the search after a `Found` verdict. Runs that differ from an earlier result only in node names or timing are skipped.
     pub fn find_another(&mut self) {
         self.verdict.take_if(|verdict| matches!(verdict, FindVerdict::Found(_)));
     }
@@ -324,7 +325,7 @@ impl Finder {
         &self.assumptions
     }
 
-    /// Returns the [reading](Predicate::reading) of the condition.
+    /// Returns the condition as the parser understood it, in [normalised wording](Predicate::reading).
     pub fn reading(&self) -> String {
         self.clusters[0].predicate.reading()
     }
@@ -341,7 +342,8 @@ impl Finder {
     }
 }
 
-/// Returns `start` with a smaller cluster, if `start` is at step 0 and has the default size.
+/// Returns a copy of `start` with the cluster size reduced to `SMALL_CLUSTER`.
+/// Returns `None` if `start` is past step 0 or sets the size explicitly, or if the cluster cannot be reduced to that size.
 fn smaller(entry: &Entry, start: &Recipe) -> Option<Recipe> {
     let (id, size) = SMALL_CLUSTER;
     let spec = entry.meta.params.iter().find(|spec| spec.id == id)?;

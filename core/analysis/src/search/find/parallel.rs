@@ -20,8 +20,8 @@ pub struct PlayedRun {
 }
 
 impl Finder {
-    /// Returns the random runs that [`Finder::advance`] would play next; empty if the finder has other work first. Once their results
-    /// are [added](Finder::add), the finder uses those results instead of playing the runs, and gives the same answer.
+    /// Returns the random runs that [`Finder::advance`] would play next, for other workers to play; empty if other work comes first.
+    /// Results that are [added](Finder::add) save the finder from playing those runs itself, and do not change its answer.
     pub fn next_runs(&mut self) -> Vec<PlannedRun> {
         if self.progress().phase != FindPhase::Sampling || self.runs >= self.runs_max() {
             return vec![];

@@ -3,15 +3,16 @@
 use super::exhaustive::Exhaustive;
 use super::{FaultKind, FindQuery, Finder, NoProof};
 
-/// A proof with at most this many states is tried again with one more timeout.
+/// If a proof needed at most this many states, the model checker may run again with its bound on timeouts raised by one.
 const SMALL_PROOF_STATES: u64 = 2_000;
-/// Maximum number of states in an attempt to extend a proof by one timeout.
+/// State limit for each model-checker pass with a raised bound on timeouts.
 const DEEPER_STATES_MAX: u64 = 20_000;
-/// Maximum number of timeouts that are added to the query's bound.
+/// Maximum amount by which the model checker raises the query's bound on timeouts.
 const MORE_TIMERS_MAX: u8 = 4;
 
 impl Finder {
-    /// Records the model checker's result, and may restart the checker with one more timeout. If that pass fails, the last proof stands.
+    /// Records the result of a model-checker pass. After a cheap proof, may start another pass that allows one more timeout.
+    /// If a later pass yields no proof, the previous proof is kept.
     pub(super) fn end_check(&mut self, proof: Result<(), NoProof>) {
         if proof.is_err() {
             self.proof = Some(self.proved_timers.map_or(proof, |_| Ok(())));
@@ -40,7 +41,7 @@ impl Finder {
         }
     }
 
-    /// Describes what [`FindVerdict::Impossible`](super::FindVerdict::Impossible) covers, in whole sentences.
+    /// Returns a description, for the user, of the bounds within which [`FindVerdict::Impossible`](super::FindVerdict::Impossible) was proved.
     pub fn proof_bounds(&self) -> String {
         let FindQuery { faults, operations, timers, .. } = self.query;
         let counted =

@@ -8,8 +8,8 @@ use playground_engine::session::Session;
 use playground_engine::view::{Lens, MarkKind};
 use std::mem::discriminant;
 
-/// Returns a hash of a session's run from step `from` to its current step: the kinds of its actions with the roles of their nodes, in
-/// any order, and the number of elections. No name goes into the hash, so renaming nodes cannot change it.
+/// Returns a hash that identifies equivalent runs, computed from step `from` to the current step.
+/// It covers the kinds of action, the roles of their nodes and the number of elections, but ignores order and node names.
 pub(super) fn signature(session: &mut dyn Session, from: u64) -> u64 {
     let end = session.present();
     let elections = session

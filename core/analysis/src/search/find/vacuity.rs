@@ -5,19 +5,20 @@ use super::{Cluster, FindVerdict, Finder, NoProof};
 use playground_engine::recipe::Recipe;
 use playground_engine::script::Predicate;
 
-/// A search ends after this many runs that depend on a part of the condition that was never seen true.
+/// The search gives up after discarding this many vacuous runs, which depend on a negated subcondition never observed to be true.
 const VACUOUS_RUNS_MAX: u32 = 64;
 
-/// A verdict that waits for witnesses.
+/// A provisional search result, held back until each subcondition that it depends on has been observed to be true in some run.
 pub(super) enum Claim {
-    /// A run that reaches the condition but depends on a negated part without a witness, and the index of the run's cluster.
+    /// A run that satisfies the condition only through a `not X` whose `X` has not yet been observed, and the index of its cluster.
     Run(Recipe, usize),
-    /// No run reaches the condition.
+    /// A proof that the condition is unreachable. Holds the search for runs in which its subconditions are true individually.
     Proof(Box<Witnesses>),
 }
 
 impl Finder {
-    /// Starts to shorten a run that reaches the condition, unless a negated part of the condition needs a witness first.
+    /// Handles a `run` that satisfies the condition. Starts shortening it, or holds it back as a `Claim` if it depends on a negated
+    /// subcondition that has not yet been observed to be true.
     pub(super) fn claim_run(&mut self, run: Recipe, cluster: usize) {
         self.clusters[cluster].negated.observe_run(&run);
         let Cluster { predicate, negated, .. } = &self.clusters[cluster];
@@ -29,7 +30,7 @@ impl Finder {
         }
     }
 
-    /// Ends a search that has no further run to try.
+    /// Ends a search that has no more runs to try: sets a `NotFound` verdict or, given a proof, starts checking that it is not vacuous.
     pub(super) fn conclude(&mut self) {
         let why = match self.proof {
             _ if !self.answers.is_empty() => NoProof::NoOther,
@@ -46,7 +47,7 @@ impl Finder {
         self.verdict = Some(FindVerdict::NotFound(why));
     }
 
-    /// Plays one run in search of a claim's witnesses, or settles the claim.
+    /// Plays one random run to look for the unobserved subconditions of `claim`. Accepts or rejects `claim` once that search is decided.
     pub(super) fn examine(&mut self, claim: Claim) {
         match claim {
             Claim::Run(run, cluster) => {
@@ -77,8 +78,8 @@ impl Finder {
         }
     }
 
-    /// Returns the parts of the condition that caused [`NoProof::UnseenNegation`] or [`NoProof::UnseenPart`], in canonical words.
-    /// Empty for any other verdict.
+    /// Returns the text of the subconditions that were never observed to be true, if the verdict is [`NoProof::UnseenNegation`] or
+    /// [`NoProof::UnseenPart`]. Returns an empty vector for any other verdict.
     pub fn unseen_parts(&self) -> Vec<String> {
         match self.verdict {
             Some(FindVerdict::NotFound(NoProof::UnseenNegation | NoProof::UnseenPart)) => {

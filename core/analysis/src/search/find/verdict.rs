@@ -55,12 +55,12 @@ pub enum NoProof {
     Properties,
     /// A program has an error in some of the runs.
     Errors,
-    /// Like `History`, for a condition on a program's fields, which are declared as depending on the history.
+    /// Like `History`, but for a JavaScript program: the condition depends on time, on earlier events, or on how a field is displayed.
     ProgramFields,
-    /// Runs reach the condition, but only because the condition negates a part that was true in no run. See
+    /// Some runs satisfy the condition, but only vacuously: through a `not X` whose `X` was never true in any run tried. See
     /// [`Finder::unseen_parts`](super::Finder::unseen_parts).
     UnseenNegation,
-    /// No state within the bounds satisfies the condition, but one operand of an `and` was true in no run, even alone.
+    /// No state within the bounds satisfies the condition, but the proof may be vacuous: an operand of an `and` was never true in any run tried.
     UnseenPart,
 }
 
@@ -130,7 +130,7 @@ pub struct Found {
     pub early_timers: u32,
     /// The number of operations that the search added.
     pub operations: u32,
-    /// A sentence that names the violated assumption, if the search has let a message overtake another on a FIFO link.
+    /// A warning for the user if the run reorders messages on a link that the protocol assumes to be FIFO.
     pub reordering: Option<String>,
 }
 

@@ -10,11 +10,11 @@ use playground_engine::recipe::Recipe;
 use playground_engine::script::Predicate;
 use playground_engine::session::Session;
 
-/// Minimum and maximum number of runs without a new witness before the search for witnesses gives up.
+/// Lower and upper bounds on the number of consecutive unsuccessful random runs after which the `Witnesses` search gives up.
 const RUNS: (u32, u32) = (128, 2_000);
 
-/// Returns, in canonical words, the negated parts of `predicate` that are true neither in `run` nor in random continuations from step
-/// `since`. The condition may then hold only because the words of those parts match nothing.
+/// Returns the text of each negated subcondition of `predicate` that is never true in `run`, nor in random runs branching off at
+/// step `since`. Such a subcondition may match nothing at all, so that `predicate` holds only vacuously.
 ///
 /// # Errors
 /// The run cannot be opened.
@@ -38,15 +38,15 @@ pub fn unseen_negations(
     Ok(witnesses.unseen().iter().map(Predicate::reading).collect())
 }
 
-/// A search for runs in which given parts of a condition are true.
+/// A random search for a witness of each of several subconditions: a run in which that subcondition is true.
 pub(super) struct Witnesses {
     entry: Entry,
     start: Recipe,
     query: FindQuery,
     unseen: Vec<Predicate>,
-    /// The random runs that look for any part in `unseen`; `None` until such a run is needed.
+    /// Plans and plays random runs that try to make any subcondition in `unseen` true. Created lazily.
     sampling: Option<Sampling>,
-    /// The number of runs since the last new witness.
+    /// Number of runs played since a subcondition was last removed from `unseen`.
     runs: u32,
 }
 
@@ -64,12 +64,12 @@ impl Witnesses {
         Self { entry: *entry, start, query, unseen: parts, sampling: None, runs: 0 }
     }
 
-    /// Returns the parts without a witness so far.
+    /// Returns the subconditions that have not yet been true in any run.
     pub(super) fn unseen(&self) -> &[Predicate] {
         &self.unseen
     }
 
-    /// Removes from `unseen` the parts that are true at any step of `run`, which must continue `start`.
+    /// Removes from `unseen` the subconditions that are true at any step of `run`. `self.start` must be a prefix of `run`.
     pub(super) fn observe_run(&mut self, run: &Recipe) {
         let (count, since) = (self.unseen.len(), self.start.length);
         if count == 0 {
@@ -83,7 +83,7 @@ impl Witnesses {
         }
     }
 
-    /// Plays one random run. Returns `false` instead if every part has a witness, or the runs are used up.
+    /// Plays one random run and returns `true`. Returns `false` if every subcondition has been observed or the run limit is reached.
     pub(super) fn advance(&mut self) -> bool {
         let Some(any) = Predicate::any_of(&self.unseen).filter(|_| self.runs < self.query.runs) else {
             return false;

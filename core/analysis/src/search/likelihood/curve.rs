@@ -13,13 +13,13 @@ pub struct Point {
     pub step: u64,
     /// The number of continuations.
     pub samples: u32,
-    /// The number of continuations that have the outcome.
+    /// Number of random continuations from this step in which the bad outcome occurred.
     pub bad: u32,
-    /// The number of continuations that reached the step limit first. They count as not bad.
+    /// Number of continuations that hit the step limit before their outcome was known. They are not counted in `bad`.
     pub undecided: u32,
     /// The least seed whose continuation has the outcome.
     pub bad_seed: Option<u64>,
-    /// The least seed whose continuation ends without the outcome.
+    /// The smallest seed with which the run, continued from this step, ends without the bad outcome.
     pub good_seed: Option<u64>,
     /// Whether the run itself has the outcome at this step. Then every continuation has it, and none is played.
     #[serde(default)]
@@ -32,8 +32,8 @@ impl Point {
         f64::from(self.bad) / f64::from(self.samples.max(1))
     }
 
-    /// Returns the approximate 95 % confidence interval of the share. The interval of an [exact](Point::is_exact) point is the share
-    /// itself.
+    /// Returns the approximate 95 % confidence interval for the probability of the bad outcome.
+    /// For an [exact](Point::is_exact) point, both bounds equal `self.share()`.
     pub fn interval(&self) -> (f64, f64) {
         if self.is_exact { (self.share(), self.share()) } else { self.score_interval() }
     }
@@ -67,13 +67,13 @@ impl Point {
 pub struct Jump {
     /// The point before the rise.
     pub before: Point,
-    /// The point after the rise. If this point is one step after `before`, that step caused the rise.
+    /// The sampled point just after the bad outcome's probability rises. If it is one step after `before`, that step caused the rise.
     pub after: Point,
 }
 
 impl Jump {
-    /// Returns the step and the seed of a continuation that has the outcome. Prefers a continuation from before the rise, which
-    /// differs from [`Jump::good`] only by its seed.
+    /// Returns the starting step and seed of a continuation in which the bad outcome occurs.
+    /// Prefers one that starts at `before`, because it then differs from [`Jump::good`] only in its seed.
     pub fn bad(&self) -> Option<(u64, u64)> {
         [self.before, self.after].iter().find_map(|point| Some((point.step, point.bad_seed?)))
     }

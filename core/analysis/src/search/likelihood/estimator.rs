@@ -10,15 +10,15 @@ pub const SAMPLES_MAX: u32 = 1_000_000;
 
 /// The first round divides the run into this many equal parts.
 const PARTS: u64 = 12;
-/// The first round also samples the steps after this many of the run's actions.
+/// Maximum number of steps sampled initially because they follow a command, in addition to the evenly spaced steps.
 const ACTION_POINTS_MAX: usize = 8;
-/// A new point gets the budget divided by this number.
+/// Each new point on the curve is normally allocated `1 / POINT_SHARE` of the total number of samples.
 const POINT_SHARE: u32 = 80;
 /// The least number of continuations for a new point, if the budget allows.
 const POINT_SAMPLES_MIN: u32 = 10;
 /// A later round splits this many gaps.
 const SPLITS_MAX: usize = 3;
-/// A gap is split if the share changes by more than this amount across the gap.
+/// The interval between two sampled steps is subdivided if their estimated probabilities differ by more than this.
 const CHANGE_MIN: f64 = 0.2;
 /// Maximum size of a batch, which keeps the time between two results short.
 const BATCH_SAMPLES_MAX: u32 = 25;
@@ -36,7 +36,7 @@ pub struct Estimator {
 }
 
 impl Estimator {
-    /// Plans a curve of `samples` continuations.
+    /// Creates an estimator that may spend a total of `samples` random continuations on the likelihood curve.
     ///
     /// # Errors
     /// `samples` exceeds [`SAMPLES_MAX`].

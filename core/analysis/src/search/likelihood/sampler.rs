@@ -23,11 +23,11 @@ const PILOT_SAMPLES: u32 = 16;
 /// What a continuation does with the actions that the run took after the step that it starts from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LaterActions {
-    /// Repeats all actions at their simulated times, where they are still possible. Only chance differs.
+    /// Replays all later actions at their original times, where still possible, so that only the random seed differs.
     All,
-    /// Repeats operations and repairs, but no faults.
+    /// Replays the later client operations and repairs, but not the later faults.
     NoFaults,
-    /// Repeats no action. Faults that are in effect stay.
+    /// Replays none of the later actions. Faults that are already in effect are not repaired.
     None,
 }
 
@@ -61,7 +61,7 @@ impl LaterActions {
 pub struct Experiment {
     /// What makes a continuation bad.
     pub outcome: Outcome,
-    /// The step at which the run has the outcome. No later step is sampled.
+    /// The step at which the bad outcome occurs in the original run. No later step is sampled.
     pub step: u64,
     /// What continuations do with the run's later actions.
     pub later: LaterActions,
@@ -183,7 +183,7 @@ impl Sampler {
         Tally(point)
     }
 
-    /// Returns one continuation as an ordinary run. A bad continuation ends at the step that has the outcome.
+    /// Continues the run from `step` with `seed`, and returns the resulting recipe. If the bad outcome occurs, the recipe ends at that step.
     pub fn continuation(&mut self, step: u64, seed: u64) -> Recipe {
         self.play(step, seed);
         self.session.recipe_here()

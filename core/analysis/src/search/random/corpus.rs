@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// Maximum number of checkpoints that are kept for one combination of rules. Beyond this limit, the older half is dropped.
+/// Maximum number of checkpoints kept for each combination of fired protocol rules. When it is exceeded, the older half is discarded.
 const GROUP_MAX: usize = 256;
 
 /// What a run has used of its budgets.
@@ -20,7 +20,7 @@ pub(crate) struct Spent {
 /// A step of an earlier run.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Checkpoint {
-    /// The seed in the recipe of the run to continue.
+    /// Seed of the run from which this checkpoint was taken.
     pub(crate) seed: u64,
     /// The commands of that run after the start of the search, also those after `step`.
     pub(super) commands: Arc<[(u64, Command)]>,
@@ -36,7 +36,7 @@ pub(super) struct Novelty {
     pub(super) spent: Spent,
 }
 
-/// What one run adds to the corpus.
+/// The steps at which a random run reached new coverage, and the seed and commands needed to replay the run up to them.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Discoveries {
     pub(super) seed: u64,
@@ -71,7 +71,7 @@ impl Corpus {
         }
     }
 
-    /// Picks a random checkpoint: draws two checkpoints from one group, and prefers the checkpoint with more faults left.
+    /// Picks a random checkpoint to continue from: samples two from a random group, and returns the one that has used fewer faults.
     pub(crate) fn pick(&self, random: &mut Stream) -> Option<Checkpoint> {
         let group = self.groups.values().nth(random.below(self.groups.len() as u32) as usize)?;
         let two = [(); 2].map(|()| &group[random.below(group.len() as u32) as usize]);

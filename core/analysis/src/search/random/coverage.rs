@@ -14,7 +14,7 @@ use playground_engine::view::{MemberKind, Panel, Status, Weight};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// Maximum number of servers that a feature describes. In a larger cluster, only the server that acted is described.
+/// Maximum cluster size for which a coverage hash (`Feature`) includes every server. Above it, only the node that acted is included.
 const SERVERS_MAX: usize = 9;
 
 /// What happened in a step, and in which kind of state.
@@ -32,11 +32,11 @@ struct Summary {
     numbers: [i64; 3],
 }
 
-/// Computes the features of the steps of one run.
+/// Computes coverage hashes (`Feature`s) for the steps of one run, so that the search can recognise new behaviour.
 pub(super) struct Coverage {
     /// The servers that are described, each as it was after its last notable step.
     servers: Vec<(NodeId, Summary)>,
-    /// The effects of a program's handlers whose lines have been traced in this run.
+    /// Hashes of the handler effects for which this run has already collected line coverage. Used only for JavaScript programs.
     traced: BTreeSet<u64>,
 }
 
@@ -49,7 +49,7 @@ impl Coverage {
         Self { servers: described.map(|id| (*id, summary(timeline, *id))).collect(), traced: BTreeSet::new() }
     }
 
-    /// Returns the features of the current step; empty if the step is routine.
+    /// Returns the coverage hashes of the current step. Empty if no node acted, or if the step is background activity such as a heartbeat.
     pub(super) fn features(&mut self, timeline: &Timeline, is_command: bool) -> Vec<Feature> {
         let Some(actor) = timeline.actor().filter(|_| is_command || !is_routine(timeline)) else {
             return vec![];
@@ -87,7 +87,7 @@ impl Coverage {
     }
 }
 
-/// Returns whether the current step has fired no notable rule, like most heartbeats.
+/// Returns whether all rules that fired in the current step have `Weight::Background`, as for most heartbeats.
 pub(super) fn is_routine(timeline: &Timeline) -> bool {
     timeline.fired_rules().iter().all(|why| why.rule.weight == Weight::Background)
 }

@@ -7,9 +7,10 @@ use playground_engine::session::Session;
 use playground_engine::timeline::Timeline;
 use playground_engine::view::MemberKind;
 
-/// Restricts `command` to the faults that `kinds` allows. Returns `None` if nothing of the command is allowed.
+/// Adjusts `command` so that it injects only the faults in `kinds`. Returns `None` if that is not possible.
 ///
-/// Only servers crash, pause or have wrong clocks, and a node always reaches itself. As in Maelstrom, both sides of a partition still reach the services.
+/// Only servers crash, pause or have clock faults, and a node can always reach itself.
+/// As in Maelstrom, both sides of a partition can still reach the services.
 pub(super) fn confined(
     timeline: &Timeline,
     kinds: &[FaultKind],

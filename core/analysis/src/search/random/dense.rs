@@ -15,41 +15,42 @@ use playground_engine::session::Session;
 use playground_engine::time::MS;
 use playground_engine::view::{Lens, MarkKind};
 
-/// Maximum number of steps in a dense run.
+/// Step limit for the warm-up, and separately for the main loop, of a dense run (one that may inject a fault after every step).
 const STEPS_MAX: u64 = 1_000;
-/// Maximum number of requests in a dense run.
+/// Maximum number of client requests in a `Style::Dense` run.
 const REQUESTS_MAX: u64 = 13;
-/// A system has started up once this many steps have brought nothing new.
+/// The system is considered warmed up after this many consecutive steps without new coverage.
 const WARM_STEPS: u64 = 12;
-/// The chances of a fault, in thousandths: for the messages of one step, and for a node.
+/// Per-step fault probabilities from which a run picks, in thousandths: for message faults here, and for node faults in `NODE_CHANCES`.
 const MESSAGE_CHANCES: [u16; 4] = [200, 400, 600, 750];
 const NODE_CHANCES: [u16; 4] = [20, 50, 100, 200];
-/// Added to the chance of a message fault, in a run whose faults hit only some kinds of message.
+/// Extra probability of a message fault, in thousandths, in runs that restrict faults to certain message types.
 const CHOSEN_KIND_CHANCE: u16 = 200;
-/// The chance of a request right after a reply or an election, in thousandths.
+/// Probability of issuing a client request immediately after a reply or an election, in thousandths.
 const PROMPT_REQUEST_CHANCE: u16 = 500;
-/// The chances, in thousandths, that a delayed message arrives right after its receiver's restart, broadcast or other notable step.
+/// Probabilities, in thousandths, of delivering a delayed message right after its receiver restarts, broadcasts, or takes another
+/// non-background step, respectively.
 const RELEASE_CHANCES: [u16; 3] = [600, 400, 100];
-/// Minimum number of notable steps in a dense run. Each run multiplies this number by a small power of two.
+/// Base limit on the number of non-background steps in a `Style::Dense` run. Each run multiplies it by 1, 2, 4 or 8.
 const NOTABLE_STEPS_MIN: u64 = 32;
-/// Messages that take longer than this are late.
+/// Upper bound on normal message latency, in microseconds. The system counts as idle if no event is due within this time.
 const USUAL_LATENCY_US: u64 = 25 * MS;
 
 /// A message in flight, with its sender, its receiver and its kind.
 type Flight = (MessageId, (NodeId, NodeId, u8));
 
-/// The choices of one dense run.
+/// Randomly chosen parameters and current state of a dense run: one that may inject a fault after every step.
 struct Dense {
-    /// Each kind of fault that the run uses, with its chance in thousandths.
+    /// The fault kinds enabled in this run, each with its base probability per step, in thousandths.
     chances: Vec<(FaultKind, u16)>,
-    /// Maximum number of earlier faults that are repaired before a fault at a node.
+    /// Maximum number of existing faults to repair before injecting a new node fault.
     repairs: u32,
     requests_left: u8,
-    /// The chance of a request while only timers and late messages are pending, in thousandths.
+    /// Per-step probability of a client request while no event is due within `USUAL_LATENCY_US`, in thousandths.
     quiet_permille: u16,
-    /// The share of reads among the later requests, in thousandths.
+    /// Probability that a request after the initial writes is a read, in thousandths.
     read_permille: u16,
-    /// A bit for each kind of message that faults hit; `None` for all kinds. With few kinds, the same phase fails again and again.
+    /// Bit mask of the message types that faults may affect; `None` for all. Limiting the types makes the same protocol phase fail repeatedly.
     hit_kinds: Option<u32>,
     /// The last message that has been considered for a fault.
     last_message: MessageId,
@@ -58,8 +59,8 @@ struct Dense {
 }
 
 impl Dense {
-    /// Returns the chance of `fault`, in thousandths, after a step that has sent `sent` messages of `kind`. A broadcast begins a
-    /// phase, so a broadcast is the best moment for a fault.
+    /// Returns the probability, in thousandths, of injecting `fault` after a step that sent `sent` messages of type `kind`.
+    /// Broadcasts are favoured, because they begin a protocol phase.
     fn chance(&self, (fault, chance): (FaultKind, u16), sent: usize, kind: u8, is_notable: bool) -> u16 {
         let is_broadcast = sent > 1 && is_notable;
         match (hits_messages(fault), self.hit_kinds) {
@@ -221,7 +222,7 @@ impl RandomRun<'_> {
         commands.into_iter().any(|command| self.apply(command))
     }
 
-    /// Returns faults for a random non-empty subset of `sent`. Each size of the subset is equally likely.
+    /// Returns commands that apply the fault `kind` to a random non-empty subset of `sent`. All subset sizes are equally likely.
     fn message_faults(&mut self, kind: FaultKind, mut sent: Vec<MessageId>) -> Vec<Command> {
         for _ in 0..self.random.below(sent.len() as u32) {
             sent.remove(self.random.below(sent.len() as u32) as usize);
@@ -239,8 +240,8 @@ impl RandomRun<'_> {
         faults.collect()
     }
 
-    /// Returns the commands for a fault at `node`, perhaps after repairs. May add a second kind of fault, because some mistakes need
-    /// two kinds at once, such as a partition and a slow clock.
+    /// Returns commands that may repair earlier faults, and then inject the fault `kind` at `node`.
+    /// Sometimes adds a second kind of fault, because some bugs need two at once, such as a partition and a slow clock.
     fn node_faults(&mut self, dense: &Dense, kind: FaultKind, node: NodeId) -> Vec<Command> {
         let frame = self.timeline.frame(&Lens::BARE);
         let mut generator = Generator::new(self.timeline.meta(), &frame, &mut self.random);

@@ -5,7 +5,7 @@ use playground_engine::script::Evaluator;
 use playground_engine::session::Session;
 use playground_engine::timeline::Timeline;
 
-/// The reason to end a run at a step.
+/// What a random run is searching for. The run stops as soon as its goal is reached.
 #[derive(Clone)]
 pub(crate) enum Goal {
     /// This condition holds.
@@ -17,7 +17,7 @@ pub(crate) enum Goal {
 }
 
 impl Goal {
-    /// Takes the next step, and observes it. Returns `false` if nothing can happen.
+    /// Advances `timeline` by one step and updates the condition's evaluator, if any. Returns `false` if no event is pending.
     pub(super) fn step(&mut self, timeline: &mut Timeline) -> bool {
         match self {
             Self::Condition(evaluator) => evaluator.step(timeline),
@@ -25,7 +25,7 @@ impl Goal {
         }
     }
 
-    /// Observes a step that was not taken by [`Goal::step`]. Returns whether the goal is reached.
+    /// Updates the goal's state after `timeline` was advanced other than by [`Goal::step`]. Returns whether the goal is reached.
     pub(super) fn observe(&mut self, timeline: &Timeline) -> bool {
         if let Self::Condition(evaluator) = self {
             evaluator.observe(timeline);
@@ -48,7 +48,7 @@ impl Goal {
         matches!(self, Self::Condition(evaluator) if evaluator.is_out_of_reach(timeline))
     }
 
-    /// Returns whether time alone may reach the goal.
+    /// Returns whether a `for` duration in the condition is running, so that the goal may be reached just by waiting.
     pub(super) fn is_timing(&self, timeline: &Timeline) -> bool {
         matches!(self, Self::Condition(evaluator) if evaluator.is_timing(timeline))
     }

@@ -20,7 +20,8 @@ const STEPS_MAX: u64 = 200;
 const COPIES_MAX: usize = 12;
 
 impl RandomRun<'_> {
-    /// Interrupts the update of the first server, in its first phase or in its second. The last server makes the other update.
+    /// Submits competing updates to the first and the last of `servers`, and confines the first server's messages to a minority:
+    /// from the second protocol phase if `is_late`, otherwise from the start. Then queries two different majorities.
     pub(super) fn interruption(&mut self, frame: &Frame, servers: &[NodeId], is_late: bool) -> bool {
         let [node, _, .., rival] = *servers else { return false };
         let size = (servers.len() - 1) / 2;
@@ -49,7 +50,7 @@ impl RandomRun<'_> {
             })
     }
 
-    /// Returns an update for each of two nodes, with different values if a few draws give that.
+    /// Generates a random write request for each of `nodes`, retrying a few times to make their arguments differ.
     pub(super) fn competing_updates(&mut self, frame: &Frame, nodes: [NodeId; 2]) -> [Option<Command>; 2] {
         let mut draw = || nodes.map(|node| self.draw_request(frame, OperationKind::Write, Some(node)));
         let differ = |updates: &[_; 2]| matches!(updates, [Some(Command::Operate { args, .. }), Some(Command::Operate { args: others, .. })] if args != others);
@@ -70,7 +71,7 @@ impl RandomRun<'_> {
         false
     }
 
-    /// Runs for up to [`REQUEST_US`]. If duplication is declared, the messages to `node` arrive twice.
+    /// Runs for up to [`REQUEST_US`]. If duplication faults are allowed, duplicates up to `COPIES_MAX` of the messages sent to `node`.
     fn run_with_copies_to(&mut self, node: NodeId) -> bool {
         let mut copies_left = if self.plan.kinds.contains(&FaultKind::Copy) { COPIES_MAX } else { 0 };
         let end = self.timeline.now().after(REQUEST_US);

@@ -35,32 +35,32 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use swarm::{Swarm, bad_links};
 
-/// Maximum number of steps that a run waits for something notable before an action.
+/// Maximum number of steps that a run waits for an event of interest, such as an election, before its next action.
 const WAIT_STEPS_MAX: u64 = 200;
-/// An operation is drawn this many times, and the first that would have an effect is taken.
+/// Maximum number of attempts to generate a random operation that would have an effect.
 const OPERATION_DRAWS: usize = 4;
 
-/// What all random runs from one start share.
+/// Settings shared by all random runs that begin at the same step.
 pub(crate) struct Start {
     /// The step at which the search begins.
     pub(crate) since: u64,
-    /// The last step to run to.
+    /// The step at which a run is stopped at the latest.
     pub(crate) last: u64,
     /// The indices of the operations that may be used.
     pub(crate) operations: Vec<u8>,
-    /// The values that the condition names.
+    /// Values mentioned in the search condition, used as candidate arguments for random operations.
     pub(crate) values: Vec<String>,
 }
 
-/// What distinguishes one random run.
+/// The parameters of a single random run.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Plan {
-    /// The seed. Run 0 is the run as it would go on by itself.
+    /// The run's number, used as its random seed. In a search, run 0 injects no faults or operations.
     pub(crate) number: u64,
     pub(crate) budget: Spent,
     pub(crate) kinds: Arc<[FaultKind]>,
     pub(crate) mix: Mix,
-    /// The step of an earlier run to continue from; `None` for the start.
+    /// A checkpoint of an earlier run to continue from, or `None` to begin at the search's starting step.
     pub(crate) parent: Option<Checkpoint>,
     pub(crate) style: Style,
 }
@@ -68,33 +68,34 @@ pub(crate) struct Plan {
 /// How a run chooses its actions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Style {
-    /// The run spreads its budget over the run, with random waits in between.
+    /// Injects a limited number of faults and operations (`Plan::budget`), separated by random waits.
     Sparse,
-    /// See [`dense`]. The run has no budget.
+    /// Issues a few competing requests and may inject a fault after every step, ignoring `Plan::budget`. See [`dense`].
     Dense,
-    /// See [`race`]. The run needs one delay and three operations.
+    /// Delays one message of an operation so that a second operation overtakes it, then issues a third to see the result. See [`race`].
     Race,
-    /// See [`stress`]. The run has no budget.
+    /// Follows a fixed pattern, such as a burst of requests or a long outage, ignoring `Plan::budget`. See [`stress`].
     Stress(Stress),
 }
 
-/// The ways in which a run may inject its kinds of fault.
+/// Selects which concrete faults a run may use for each allowed `FaultKind`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) enum Mix {
-    /// The faults of [`Swarm::plain`].
+    /// Basic faults of every allowed kind, without immediate restarts after crashes. See [`Swarm::plain`].
     Plain,
-    /// A few randomly chosen faults, each of which affects one node, cut or message.
+    /// A small random selection of fault types, each of which affects a single node, partition or message.
     Bounded,
     /// Like `Bounded`, but the run may also fire timers early, and make links slow or lossy.
     Wider,
-    /// Like `Wider`, but without early timers, limited to the faults that a program [declares](declared), and with ordinary requests.
+    /// For testing programs: like `Wider`, but fires no timers early, uses only the faults that the program [declares](declared),
+    /// and does not steer request arguments towards a search condition.
     Test,
 }
 
 /// The result of a random run.
 #[derive(Serialize, Deserialize)]
 pub(crate) enum Played {
-    /// The goal is reached at this run's last step.
+    /// The run reached the goal. The recipe ends at the step where it did.
     Reached(Recipe),
     Missed(Discoveries),
 }
@@ -106,7 +107,7 @@ enum Action {
     Repair,
 }
 
-/// Plays a run from a timeline's current step. `corpus` only keeps known features out of the result.
+/// Plays the random run `plan` from the current step of `timeline`. `corpus` is used only to omit already known coverage from the result.
 pub(crate) fn play(
     timeline: &mut Timeline,
     start: &Start,
@@ -174,7 +175,7 @@ fn follow(timeline: &mut Timeline, goal: &mut Goal, checkpoint: &Checkpoint) {
     }
 }
 
-/// A random run in progress. Each method that takes steps stops and returns `true` as soon as the goal is reached or out of reach.
+/// A random run in progress. Methods that advance the run return `true` if it must stop because the goal is reached or has become unreachable.
 struct RandomRun<'a> {
     timeline: &'a mut Timeline,
     start: &'a Start,
@@ -185,15 +186,15 @@ struct RandomRun<'a> {
     swarm: Swarm,
     spent: Spent,
     coverage: Coverage,
-    /// The features of this run so far, and the last step that added a feature.
+    /// The coverage hashes seen so far in this run.
     features: BTreeSet<Feature>,
     last_new_step: u64,
-    /// The number of steps that had a feature.
+    /// Number of steps so far, not counting background activity such as heartbeats.
     notable_steps: u64,
     novelties: Vec<Novelty>,
-    /// The node that the last fault has hit. Many failures need several actions at one node.
+    /// The node affected by the most recent fault. Later actions favour it, because many bugs need several actions at the same node.
     victim: Option<NodeId>,
-    /// Each message that the run has duplicated, with its copy, if the run may not delay other messages.
+    /// The `(original, duplicate)` ids of duplicated messages. Tracked in tests without delay faults, so that only duplicates arrive late.
     copies: Vec<(MessageId, MessageId)>,
 }
 
@@ -240,8 +241,8 @@ impl RandomRun<'_> {
         })
     }
 
-    /// Returns the run's actions in order. A run from the start usually spends its whole budget, because shortening removes what is
-    /// not needed. A run from a checkpoint adds a few actions.
+    /// Generates a random sequence of faults, operations and repairs. A fresh run usually uses all of `Plan::budget`, because shortening
+    /// later removes unnecessary actions. A run that continues from a checkpoint adds only a few.
     fn actions(&mut self) -> Vec<Action> {
         let (budget, is_continued) = (self.plan.budget, self.plan.parent.is_some());
         let mut count = |left: u8| match u32::from(left) {
@@ -263,7 +264,7 @@ impl RandomRun<'_> {
         actions
     }
 
-    /// Lets the run go on before an action: to a moment of change, or for a time or a number of steps of a random magnitude.
+    /// Advances the run before its next action: until an event of interest such as an election, or by a random duration or number of steps.
     fn wait(&mut self) -> bool {
         self.last_new_step = self.timeline.present();
         let is_quiet = |run: &Self| run.quiet_steps() >= run.swarm.patience;
@@ -368,7 +369,7 @@ impl RandomRun<'_> {
         self.timeline.messages_in_flight().last().map(|(id, _)| *id)
     }
 
-    /// Returns the operations of a kind that the run may use. If the system has no updates, its reads take their place.
+    /// Returns the indices of the allowed operations of `kind`. If writes are requested but there are none, returns all allowed operations.
     fn operations_of(&self, kind: OperationKind) -> Vec<u8> {
         let (all, specs) = (&self.start.operations, self.timeline.meta().operations);
         let of_kind = Vec::from_iter(all.iter().copied().filter(|own| specs[usize::from(*own)].kind == kind));
@@ -430,7 +431,7 @@ fn with_default_key(timeline: &Timeline, mut request: Command) -> Command {
     request
 }
 
-/// Returns the node that a fault hits.
+/// Returns the node that the fault `command` targets, if any. For a partition, this is the first node of its `from` side.
 fn victim_of(command: &Command) -> Option<NodeId> {
     match command {
         Command::Crash(node)

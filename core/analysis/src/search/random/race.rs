@@ -7,7 +7,7 @@ use super::{Action, RandomRun, WAIT_STEPS_MAX};
 use playground_engine::action::Command;
 use playground_engine::time::MS;
 
-/// The late message is sent fewer than this many steps after the first operation.
+/// Exclusive upper bound on the number of steps between issuing the first operation and delaying a message.
 const LEAD_STEPS: u32 = 6;
 
 impl RandomRun<'_> {

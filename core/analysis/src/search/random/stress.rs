@@ -14,49 +14,50 @@ use playground_engine::time::{MS, S};
 use playground_engine::view::{Frame, Lens, MarkKind, MemberKind, Status};
 use serde::{Deserialize, Serialize};
 
-/// A small count that has two digits, and so sorts differently as text.
+/// A small count of requests or restarts. It has two digits, to expose programs that compare numbers as strings (`"13" < "2"`).
 pub(super) const FEW: u16 = 13;
-/// Maximum duration of a partition in an ordinary run, in seconds.
+/// Maximum duration of a partition in a non-stress run, in seconds.
 const ORDINARY_SECONDS: u16 = 4;
-/// Maximum number of steps in an outage, which ends early at this limit.
+/// Maximum number of steps in a `Stress::Outage` fault. The outage is cut short when it reaches this limit.
 const OUTAGE_STEPS_MAX: u64 = 12_000;
-/// Maximum number of steps in an outage that are not routine.
+/// Maximum number of steps in a `Stress::Outage` fault, not counting background activity such as heartbeats.
 const OUTAGE_NOTABLE_STEPS_MAX: u64 = 3_500;
-/// Maximum number of steps in a wait other than an outage.
+/// Maximum number of steps to simulate each time a stress run lets time pass, except during a `Stress::Outage` fault.
 pub(super) const WAIT_STEPS_MAX: u64 = 1_000;
-/// A series of requests ends when its node's state has this size, which is far below a program's limit.
+/// A stress run stops sending updates to a node once its state reaches this many bytes, well below the size limit for programs.
 const STATE_BYTES_MAX: usize = 24 << 10;
 
-/// A kind of stress run. Its requests go to one node and have one key, unless the variant says otherwise.
+/// A fixed pattern of heavy load or long faults. All requests go to the same node and use the same key, unless a variant says otherwise.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Stress {
-    /// `count` updates in one instant: without a fault, with another node cut off, or over slow and lossy links.
+    /// Submits `count` updates at once. A `fault` of `Cut` first isolates another server; any other fault makes the links slow or lossy.
     Burst { count: u16, fault: Option<FaultKind> },
-    /// `count` requests one after the other: updates, and in between reads at any node.
+    /// Submits `count` updates sequentially, with a read at a random node after every sixth.
     Series { count: u16 },
-    /// A series of `count` requests, and then many restarts with more and more updates between them.
+    /// Submits `count` updates sequentially, then restarts a server repeatedly, with a growing number of updates between restarts.
     Restarts { count: u16 },
-    /// Every node gets an update three times. Before the last round, a clock is set back to the time of the first round.
+    /// Sends three rounds of updates to every node. Before the third, sets one server's clock back to the time of the first.
     ClockSetBack,
-    /// One fault that lasts long. Every node gets an update before the fault, and an update and a read during the fault. A partition
-    /// also sets its server's clock back, if clocks may be wrong.
+    /// Injects one fault that lasts for about `seconds`. Every node gets an update before it, and an update and a read during it.
+    /// If clock faults are allowed, a partition also sets the isolated server's clock back.
     Outage { kind: FaultKind, seconds: u16 },
-    /// See [`interruption`](super::interruption). Ties between nodes are often broken by name, so both orders of the servers are played.
+    /// Two updates compete, and one reaches only a minority: see [`interruption`](super::interruption).
+    /// `is_reversed` reverses the order of the servers, because programs often break ties by node name.
     Interruption { is_late: bool, is_reversed: bool },
-    /// A minority misses `count` updates: see [`uneven`](super::uneven).
+    /// A fault of `kind` makes a minority of the servers miss `count` updates: see [`uneven`](super::uneven).
     MissedUpdates { kind: FaultKind, count: u16 },
-    /// A minority misses `count` retries of one update, or as many as fit into `seconds`.
+    /// A minority of the servers is partitioned away while an update is retried `count` times, for at most `seconds`.
     MissedRetries { count: u16, seconds: u16 },
 }
 
 impl Stress {
-    /// Default number of requests in a burst or a series.
+    /// Default number of updates in a `Stress::Burst` or `Stress::Series`.
     pub(crate) const REQUESTS: u16 = 120;
-    /// Default duration of the longest fault, in seconds.
+    /// Default duration of a `Stress::Outage`, in seconds.
     pub(crate) const OUTAGE_SECONDS: u16 = 120;
 
-    /// Returns the large or long runs that `kinds` allows, the most revealing first. If `count` or `seconds` is 0, omits the runs
-    /// that need that value.
+    /// Returns the heavy-load and outage patterns possible with the fault `kinds`, those most likely to find bugs first.
+    /// Outages are omitted if `seconds` is 0, and all other patterns if `count` is 0.
     pub(crate) fn all(kinds: &[FaultKind], count: u16, seconds: u16) -> Vec<Self> {
         use FaultKind::*;
         let declared = |some: &'static [FaultKind]| some.iter().copied().filter(|kind| kinds.contains(kind));
@@ -73,14 +74,14 @@ impl Stress {
         all
     }
 
-    /// Returns the interruptions, if partitions are allowed.
+    /// Returns all four variations of `Stress::Interruption`, or none if `kinds` does not include partitions.
     pub(crate) fn interruptions(kinds: &[FaultKind]) -> impl Iterator<Item = Self> {
         let all = [true, false]
             .map(|is_late| [true, false].map(|is_reversed| Self::Interruption { is_late, is_reversed }));
         all.into_iter().flatten().filter(|_| kinds.contains(&FaultKind::Cut))
     }
 
-    /// Returns the runs in which a minority falls behind by [`FEW`] and by `lag` updates or retries.
+    /// Returns the stress patterns in which a minority of servers misses `lag` updates or retries, and also [`FEW`] if that is less than `lag`.
     pub(crate) fn uneven(kinds: &[FaultKind], lag: u16, seconds: u16) -> Vec<Self> {
         use FaultKind::*;
         let kind = [Cut, Crash, Pause].into_iter().find(|kind| kinds.contains(kind));
@@ -93,7 +94,7 @@ impl Stress {
         runs.flatten().collect()
     }
 
-    /// Returns a random stress run, which is usually small.
+    /// Picks a random stress pattern that the fault `kinds` allow, usually with far fewer requests and seconds than the given maximums.
     pub(crate) fn draw(
         random: &mut Stream,
         kinds: &[FaultKind],
@@ -270,7 +271,7 @@ impl RandomRun<'_> {
         request.map(|request| with_default_key(self.timeline, request))
     }
 
-    /// Runs until a client gets a reply, for at most 200 ms. Then runs for 5 ms, even if no request was open.
+    /// If the latest client request is pending, runs until a client gets a reply, for at most 200 ms. Then always runs for another 5 ms.
     pub(super) fn await_reply(&mut self) -> bool {
         let is_open = self.timeline.operations().last().is_some_and(|last| last.returned.is_none());
         is_open && self.pass(200 * MS, WAIT_STEPS_MAX, |run| run.timeline.is_marked(MarkKind::Operation))

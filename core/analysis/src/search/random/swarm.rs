@@ -9,7 +9,7 @@ use playground_engine::internal::Stream;
 use playground_engine::kernel::{Latency, LinkProfile, Shape};
 use playground_engine::protocol::{Meta, OperationKind};
 
-/// The ways to inject each kind of fault, with their weights.
+/// Returns the concrete faults that implement `kind`, each with its weight for random selection.
 const fn draws(kind: FaultKind) -> &'static [(u32, Draw<'static>)] {
     match kind {
         FaultKind::Crash => &[(4, Draw::Crash), (6, Draw::Reboot)],
@@ -34,7 +34,7 @@ const fn draws(kind: FaultKind) -> &'static [(u32, Draw<'static>)] {
     }
 }
 
-/// Returns the ways to inject faults of these kinds that `mix` allows, each with its weight.
+/// Returns the concrete faults of the given `kinds` that `mix` allows, each with its weight for random selection.
 pub(super) fn allowed_draws(kinds: &[FaultKind], mix: Mix) -> Vec<(u32, Draw<'static>)> {
     let is_allowed = |(_, draw): &(u32, Draw<'_>)| match draw {
         Draw::Reboot => mix != Mix::Plain,
@@ -46,22 +46,22 @@ pub(super) fn allowed_draws(kinds: &[FaultKind], mix: Mix) -> Vec<(u32, Draw<'st
     kinds.iter().flat_map(|kind| draws(*kind)).copied().filter(is_allowed).collect()
 }
 
-/// The choices of one run.
+/// The swarm-testing configuration of one random run: the subset of faults and operations that it uses, and how long it waits.
 pub(super) struct Swarm {
     pub(super) faults: Vec<(u32, Draw<'static>)>,
-    /// Indices of operations. An index that occurs twice is twice as likely.
+    /// Indices of the operations to choose from. An index that is listed twice is twice as likely to be chosen.
     pub(super) operations: Vec<u8>,
-    /// The run waits at most 2 to this power steps between two actions.
+    /// Base-2 logarithm of the limit on a random number of steps to wait between two actions.
     pub(super) tempo: u32,
-    /// The run stops waiting after this many steps that have brought no new feature.
+    /// The run stops waiting after this many consecutive steps without new coverage.
     pub(super) patience: u64,
-    /// Whether all requests of a test's run have the same key.
+    /// Whether all client requests in the run use the same key. Only set when testing a program.
     pub(super) has_one_key: bool,
 }
 
 impl Swarm {
-    /// Returns the mix for the questions that one write and one lasting fault answer: every kind of fault, no crash with an
-    /// immediate restart, only plain writes and reads, and time for a failover.
+    /// Returns a fixed configuration for conditions that need just one write and one lasting fault. It uses all fault `kinds` but no
+    /// immediate restarts, only basic writes and reads, and waits that are long enough for a failover.
     pub(super) fn plain(kinds: &[FaultKind], (operations, meta): (&[u8], &Meta)) -> Self {
         let faults = allowed_draws(kinds, Mix::Plain);
         let plain: Vec<u8> = plain_operations(operations, meta);
@@ -74,7 +74,7 @@ impl Swarm {
         }
     }
 
-    /// Draws some of the ways to inject these kinds of fault, and some of these operations.
+    /// Returns a random configuration with a subset of the faults that `kinds` and `mix` allow, and a subset of `operations`.
     pub(super) fn draw(
         random: &mut Stream,
         kinds: &[FaultKind],
@@ -102,7 +102,8 @@ impl Swarm {
     }
 }
 
-/// Returns the first write and the first read. A program's own requests all count as writes, so none of them is preferred.
+/// Returns the first write and the first read in `operations`.
+/// For a program with custom request types, which are all classified as writes, returns all of `operations`.
 fn plain_operations(operations: &[u8], meta: &Meta) -> Vec<u8> {
     let first = |kind| operations.iter().copied().find(|own| meta.operations[usize::from(*own)].kind == kind);
     if has_custom_requests(meta) {
@@ -111,8 +112,8 @@ fn plain_operations(operations: &[u8], meta: &Meta) -> Vec<u8> {
     [OperationKind::Write, OperationKind::Read].into_iter().filter_map(first).collect()
 }
 
-/// Returns a command that makes all links as bad as `kinds` allows: with a widely varying latency, which reorders every message, with
-/// losses, and with duplicates.
+/// Returns a command that degrades all links with whichever of these `kinds` allows: highly variable latency (which reorders
+/// messages), loss and duplication. Returns `None` if none is allowed.
 pub(super) fn bad_links(random: &mut Stream, kinds: &[FaultKind]) -> Option<Command> {
     let mut profile = LinkProfile::default();
     if kinds.contains(&FaultKind::Delay) {

@@ -13,15 +13,16 @@ use playground_engine::session::Session;
 use playground_engine::time::{MS, S};
 use playground_engine::view::{Frame, MarkKind};
 
-/// Number of updates or retries in which the minority still takes part. A count of 0 or 1 sorts first even as text.
+/// Number of updates or retries that all servers see before the minority is cut off.
+/// Greater than 1, because a counter of 0 or 1 would sort first even in a program that wrongly compares numbers as strings.
 const SHARED_COUNT: u16 = 3;
-/// One in this many updates overlaps with another update, so that the servers of the majority differ too.
+/// One in this many updates is concurrent with another, so that the states of the majority's servers also differ from each other.
 const OVERLAP_PERIOD: u16 = 6;
 /// Time between two overlapping updates, in microseconds: less than a round trip.
 const OVERLAP_US: u64 = 12 * MS;
 /// Time allowed for an election or a retry, in microseconds.
 const RECOVERY_US: u64 = 1_500 * MS;
-/// Time allowed to catch up on one update, in microseconds: more than a round trip.
+/// Time that a lagging server is given to catch up, per missed update, in microseconds. Longer than a round trip.
 const CATCH_UP_US: u64 = 50 * MS;
 /// Maximum number of steps between two retries.
 const RETRY_STEPS_MAX: u64 = 60;
@@ -30,7 +31,8 @@ const RETRY_STEPS_MAX: u64 = 60;
 type Sides<'a> = (&'a [NodeId], &'a [NodeId]);
 
 impl RandomRun<'_> {
-    /// Lets the last servers miss `count` updates at `node` through a fault of this kind. Then the first servers get that fault.
+    /// Disables a minority at the end of `servers` with the fault `kind`, while `node` receives `count` updates.
+    /// Then moves the fault to a minority at the start of `servers`, so that a quorum needs the lagging servers.
     pub(super) fn missed_updates(
         &mut self,
         frame: &Frame,
@@ -55,8 +57,10 @@ impl RandomRun<'_> {
             || self.ask_each(frame, ahead.1)
     }
 
-    /// Cuts the first servers off in the second phase of an early retry of an update. The last server then needs `count` retries for
-    /// another update, but gets at most `seconds` for them. Finally the last servers are cut off.
+    /// Makes a minority fall behind in a retry counter, such as a ballot number, and then makes a quorum depend on that minority.
+    ///
+    /// The minority at the start of `servers` is cut off during the second phase of a retried update. The last server is then forced to
+    /// retry another update `count` times, for at most `seconds`. Finally the minority at the end of `servers` is cut off instead.
     pub(super) fn missed_retries(
         &mut self,
         frame: &Frame,
@@ -109,7 +113,7 @@ impl RandomRun<'_> {
         })
     }
 
-    /// Makes a read at each server, and then an update and another read at each.
+    /// Sends three rounds of requests to each of `servers`: a read, a write and another read.
     fn ask_each(&mut self, frame: &Frame, servers: &[NodeId]) -> bool {
         [OperationKind::Read, OperationKind::Write, OperationKind::Read].into_iter().any(|kind| {
             servers.iter().any(|server| self.ask(frame, kind, Some(*server)) || self.await_reply())
@@ -138,7 +142,8 @@ impl RandomRun<'_> {
     }
 }
 
-/// Returns two partitions, which cut off the first and the last servers. Each cuts off the largest minority, or one of two servers.
+/// Returns two partitions, which isolate the largest possible minority at the start and at the end of `servers`, respectively.
+/// With two servers, each side has one; with fewer, returns `None`.
 fn minorities(servers: &[NodeId]) -> Option<(Sides<'_>, Sides<'_>)> {
     let size = servers.len().checked_sub(2)?.div_ceil(2).max(1);
     let (others, last) = servers.split_at(servers.len() - size);

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 /// A kind of fault.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Fault {
-    /// Links between servers are cut. If clients take the requests, the clients' links can be cut too.
+    /// Links between servers are cut. If operations are invoked on client nodes, their links can be cut too.
     Partition,
     /// Messages are delayed.
     Delay,
@@ -46,7 +46,7 @@ impl Fault {
         }
     }
 
-    /// Returns the kind with this name. The error is a clause that lists the valid names.
+    /// Parses the name of a fault kind, such as `partition`. The error message lists the valid names.
     pub fn named(name: &str) -> Result<Self, String> {
         let found = Self::ALL.iter().find(|(_, own)| *own == name).map(|(fault, _)| *fault);
         found.ok_or_else(|| {

@@ -20,45 +20,45 @@ use serde::{Deserialize, Serialize};
 use std::ops::ControlFlow;
 use std::sync::Arc;
 
-/// Default number of requests in a burst.
+/// Default number of requests that a stress run submits at once.
 pub const BURST_REQUESTS: u16 = Stress::REQUESTS;
-/// Default duration of the longest fault, in seconds.
+/// Default duration of a long outage in a stress run, in seconds.
 pub const OUTAGE_SECONDS: u16 = Stress::OUTAGE_SECONDS;
-/// Default number of updates or retries that a minority misses.
+/// Default number of updates or retries by which a stress run makes a minority of the servers fall behind.
 pub const LAG: u16 = 100;
 /// Maximum number of steps of one run.
 const STEPS_MAX: u64 = 100_000;
-/// Maximum number of faults and requests of an ordinary run. The first runs get fewer, so that a simple mistake gives a short run.
+/// Maximum numbers of faults and requests in a fresh `Style::Sparse` run. Early runs get fewer, so that simple bugs give short runs.
 const BUDGET_MAX: Spent = Spent { faults: 12, operations: 16 };
-/// The hardest stress runs come after at most this many ordinary runs.
+/// Maximum number of unscripted random runs that a test plays before its fixed series of full-size stress runs.
 const RUNS_BEFORE_STRESS: u64 = 24;
-/// After the hardest stress runs, one in this many runs is a random stress run.
+/// After the fixed series of full-size stress runs, one in this many runs is a randomly chosen stress run.
 const STRESS_PERIOD: u64 = 16;
 
 /// The faults, load and limits of a test's runs.
 #[derive(Debug, Clone, Default)]
 pub struct Settings {
-    /// The kinds of fault.
+    /// The kinds of fault that the test may inject.
     pub faults: Vec<Fault>,
     /// How long the servers may take to catch up or to reply once there is no fault, in microseconds.
     pub settle_us: u64,
-    /// The number of servers that are crashed permanently after the repairs, in every second run.
+    /// Number of servers to crash permanently in the final phase of every second run, after all other faults are repaired.
     pub tolerates: u32,
-    /// Whether a run waits again after its last requests, even if they have been answered.
+    /// Whether to give the servers time to converge after the final writes, even if all of those writes have been answered.
     pub ends_settled: bool,
-    /// Requests per second of a steady load that replaces the random actions; `None` for random actions.
+    /// If set, runs apply a steady load of this many requests per second instead of random faults and requests.
     pub rate: Option<u32>,
-    /// Maximum number of requests in a burst or a series.
+    /// Maximum number of requests that a stress run submits at once or back to back.
     pub burst: u16,
-    /// Maximum number of updates or retries that a minority misses.
+    /// Maximum number of updates or retries by which a stress run makes a minority of the servers fall behind.
     pub lag: u16,
-    /// The duration of the longest fault, in seconds.
+    /// Duration of the longest outage in a stress run, in seconds.
     pub outage_seconds: u16,
-    /// Number of initial runs that begin with a script, if the later runs do not. The scripted runs are all ordinary runs.
+    /// In a test with both scripted and unscripted runs, the number of scripted runs. These come first, and are never stress runs.
     pub scripted_runs: u64,
 }
 
-/// Plans the runs of one test, from what the earlier runs have reached.
+/// Plans the random runs of a program's test, guided by the coverage of earlier runs.
 pub struct Planner {
     settings: Settings,
     kinds: Arc<[FaultKind]>,
@@ -67,7 +67,7 @@ pub struct Planner {
     corpus: Corpus,
 }
 
-/// A run that any worker can play.
+/// A serialisable plan for one run of a test, which can be sent to any worker to be played.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct PlannedTest {
     /// The run's position in the test, from 0.
@@ -78,9 +78,9 @@ pub struct PlannedTest {
 /// The result of one run of a test.
 #[derive(Default)]
 pub struct PlayedTest {
-    /// Whether the run has reached the limit of steps.
+    /// Whether the run was cut off at the step limit.
     pub is_endless: bool,
-    /// The points of this run from which later runs can continue.
+    /// The steps at which this run reached new coverage. Later runs can branch off from them.
     pub discoveries: Discoveries,
 }
 
@@ -117,7 +117,7 @@ impl Planner {
         PlannedTest { index, plan }
     }
 
-    /// Adds a played run's discoveries to the corpus, so that runs planned later can continue that run.
+    /// Records the new coverage that a run has reached, so that runs planned later can branch off from that run.
     pub fn add(&mut self, discoveries: &Discoveries) {
         self.corpus.add(discoveries);
     }
@@ -145,12 +145,12 @@ impl PlannedTest {
         self.plan.parent.as_ref().map_or(self.plan.number, |parent| parent.seed)
     }
 
-    /// Returns whether the run repeats the beginning of an earlier run, with that run's script.
+    /// Returns whether this run branches off from an earlier run, whose beginning it replays, including any script.
     pub const fn is_continuation(&self) -> bool {
         self.plan.parent.is_some()
     }
 
-    /// Returns whether this is a stress run, which makes counts large or a fault long.
+    /// Returns whether this is a stress run: a fixed pattern such as a burst of requests or a long outage.
     pub const fn is_stress(&self) -> bool {
         matches!(self.plan.style, Style::Stress(_))
     }

@@ -10,9 +10,9 @@ use playground_engine::time::{MS, Time};
 use playground_engine::view::{Lens, MemberKind, Status};
 use std::ops::ControlFlow;
 
-/// How long a steady load lasts.
+/// Duration of the constant-rate load that `apply_load` generates, in seconds.
 const LOAD_SECONDS: u64 = 2;
-/// The number of requests after servers have crashed permanently.
+/// Number of random requests to issue after permanently crashing servers at the end of a run.
 const LATE_REQUESTS: u32 = 4;
 
 /// Makes `rate` requests per second for [`LOAD_SECONDS`].
@@ -27,8 +27,8 @@ pub(super) fn apply_load(session: &mut dyn Session, rate: u64, random: &mut Stre
     ControlFlow::Continue(())
 }
 
-/// Ends run number `index`: repairs all faults, waits, and makes a read at every node. Some runs first permanently crash as many
-/// servers as the program tolerates, and some end with an update at every node.
+/// Plays the final phase of a test run: repairs all faults, waits, and reads at every node. Depending on the run's `index`, also
+/// crashes `settings.tolerates` servers permanently before the wait, and ends with a write at every node.
 pub(super) fn settle_and_ask(
     session: &mut dyn Session,
     settings: &Settings,
@@ -91,7 +91,7 @@ fn crash_a_server(session: &mut dyn Session, random: &mut Stream) -> Option<()> 
     session.command(Command::Crash(node.id)).ok()
 }
 
-/// Returns the arguments of the final requests: each key if that is the only argument, or else the defaults.
+/// Returns the argument lists for a run's final requests: one per key if `operation` takes only a key, otherwise one empty list (the defaults).
 fn final_arguments(operation: &OperationSpec) -> Vec<Vec<u64>> {
     match operation.args {
         [key] if key.id == "key" => (0..=key.max).map(|key| vec![key]).collect(),
@@ -106,7 +106,7 @@ fn run_until(session: &mut dyn Session, time: Time) -> ControlFlow<Ran> {
     }
 }
 
-/// Runs up to the first event after a time, or else waits until then.
+/// Runs up to and including the first event after `time`. If there is no such event, advances the clock to `time`.
 fn run_past(session: &mut dyn Session, time: Time) -> ControlFlow<Ran> {
     run_until(session, time)?;
     if let Some(next) = session.next_at() {

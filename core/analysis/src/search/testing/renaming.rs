@@ -9,29 +9,29 @@ use playground_engine::view::MemberKind;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// Largest value that is renamed.
+/// Largest request argument value that is permuted. Larger values are left unchanged.
 const VALUE_MAX: u64 = 999;
-/// Among up to this many values, a shuffle makes each value 0 often enough.
+/// If an argument has more possible values than this, one of the script's values is explicitly mapped to 0, as a shuffle would rarely do so.
 const FEW_VALUES: u64 = 8;
-/// One in this many runs plays the script as it is written.
+/// One in this many runs plays the script without permuting its nodes or values.
 const UNCHANGED_PERIOD: u64 = 8;
 
-/// What a script's author has declared interchangeable.
+/// The nodes and values in a test script that its author allows to be permuted between runs.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Renamable {
     /// Whether all servers are interchangeable.
     pub all_nodes: bool,
     /// The names of the interchangeable nodes.
     pub nodes: Vec<String>,
-    /// Whether the values of each argument of requests are interchangeable.
+    /// Whether the values of request arguments may be permuted.
     pub values: bool,
 }
 
-/// The permutation of nodes and values in one run, which depends only on the run's position in the test. The first run keeps the
-/// script's names, and the second run reverses their order.
+/// The permutation of a test script's nodes and values for one run, determined by the run's index alone.
+/// Run 0 uses the identity, and run 1 reverses the order.
 pub struct Renaming {
     index: u64,
-    /// The node for each name of the roster.
+    /// `name_owners[i]` is the node that takes the place of the script's node `i` in this run.
     name_owners: Vec<NodeId>,
     has_other_values: bool,
 }
@@ -52,10 +52,10 @@ impl Renaming {
         Self { index, name_owners, has_other_values: renamable.values }
     }
 
-    /// Plays a script.
+    /// Plays `script` on `session` with its nodes and values permuted.
     ///
     /// # Errors
-    /// A line is invalid or cannot be played. The error has the script's names.
+    /// A line is invalid or cannot be played. The error uses the node names as written in `script`.
     pub fn play(&self, session: &mut dyn Session, script: &str) -> Result<(), ScriptError> {
         let zero = self.renamed_to_zero(script);
         // Arguments with the same range are renamed alike, so a compare-and-swap still finds what was written.
@@ -71,8 +71,8 @@ impl Renaming {
         play_renamed(session, script, &self.name_owners, &value_of)
     }
 
-    /// Returns the value that becomes 0, which a program may mistake for a missing value. The numbers that end the script's lines
-    /// take turns.
+    /// Returns the script value to map to 0 in this run, to catch programs that mistake 0 for a missing value.
+    /// Successive runs cycle through the numbers at the ends of the script's lines.
     fn renamed_to_zero(&self, script: &str) -> Option<usize> {
         let values = BTreeSet::from_iter(
             script.lines().filter_map(|line| line.split_whitespace().last()?.parse().ok()),

@@ -10,10 +10,10 @@ use crate::homework::input::{Choice, Column, Purpose, Refusal, column_name, find
 use crate::homework::links::{Link, Target};
 use std::collections::{BTreeMap, HashSet};
 
-/// Minimum number of distinct runs for a column to count as the work of a class.
+/// Minimum number of distinct runs that a column must link to for it to look like student answers rather than teacher feedback.
 const RUNS_MIN: usize = 3;
 
-/// Returns the candidate columns, with those named in `wanted` chosen. If `wanted` is empty, detects the answer columns.
+/// Selects the answer columns: those named in `wanted`, or auto-detected ones if it is empty. The result also lists the other candidates.
 pub(super) fn choose(sheet: &Sheet, wanted: &[String]) -> Result<Choice, Refusal> {
     let mut survey = Survey { sheet, links: vec![vec![]; sheet.headings.len()], rows: 0 };
     for row in sheet.rows.iter().filter(|row| !row.is_above_header) {
@@ -98,7 +98,8 @@ impl Survey<'_> {
         self.links[column].is_empty() && (could_be || self.is_answer(column))
     }
 
-    /// Returns whether most rows have a distinct run in a column. A teacher's feedback repeats a few runs.
+    /// Returns whether `column` links to at least `RUNS_MIN` distinct runs, and to more than half as many runs as there are rows.
+    /// This distinguishes student answers from a teacher's feedback, which repeats a few runs.
     fn has_variety(&self, column: usize) -> bool {
         let runs = self.run_count(column);
         runs >= RUNS_MIN && 2 * runs > self.rows
@@ -135,7 +136,8 @@ impl Survey<'_> {
         })
     }
 
-    /// Returns the task that most links of a column name. If some column's links name no task, returns the commonest protocol instead.
+    /// Returns the most common task id among the links in `column`.
+    /// If any column contains only links without a task id, returns the most common protocol instead.
     fn usual_task(&self, column: usize) -> Option<&str> {
         let are_named =
             self.links.iter().all(|links| links.is_empty() || links.iter().any(|link| link.task.is_some()));

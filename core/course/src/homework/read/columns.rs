@@ -55,9 +55,10 @@ impl Columns {
         columns
     }
 
-    /// Gives `roles[0]` to a column that has `shape` and no role, and returns its index. Does nothing if one of `roles` is assigned.
+    /// Assigns `roles[0]` to the first unassigned column whose content type is `shape`, and returns the column's index.
+    /// Returns `None` if there is no such column, or if some column already has one of `roles`.
     ///
-    /// Columns with few distinct values are skipped, so that a group or a course is not taken for a student.
+    /// Skips columns with relatively few distinct values, which are more likely to identify a group or a course than a student.
     fn infer(
         &mut self,
         rows: &[&StringRecord],
@@ -77,7 +78,7 @@ impl Columns {
         Some(column)
     }
 
-    /// Marks a text column as the name. Marks the next column as the surname if it looks like the name's second part.
+    /// Guesses which text column holds the students' names, or which two adjacent columns hold their first names and surnames.
     fn infer_name(&mut self, rows: &[&StringRecord], shapes: &[Shape]) {
         let Some(first) = self.infer(rows, shapes, Shape::Text, &NAMES) else { return };
         let second = first + 1;

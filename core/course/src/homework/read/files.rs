@@ -25,7 +25,7 @@ pub(super) fn unread(files: &[File]) -> AnswerList {
     by_owner(files, without_added_ending, |file, submission| submission.files.push(file.clone()))
 }
 
-/// Groups files into one submission per student. `owner_path` returns the part of a path that may name a student.
+/// Groups `files` into one submission per student, calling `add` for each. `owner_path` extracts the part of a path that identifies the student.
 fn by_owner(
     files: &[File],
     owner_path: fn(&str) -> &str,
@@ -58,7 +58,7 @@ fn by_owner(
     }
 }
 
-/// Returns the only file if it is a table of the whole class's answers, as in the archive from Google Forms.
+/// If `files` consists of a single spreadsheet with the whole class's answers, as in a Google Forms archive, returns that file.
 pub(super) fn only_list(files: &[File]) -> Option<&File> {
     let [file] = visible(files)[..] else { return None };
     let is_table = ends_in(&file.name, &[".csv", ".tsv", ".xlsx"]);
@@ -75,7 +75,7 @@ pub(super) fn visible(files: &[File]) -> Vec<&File> {
     files
 }
 
-/// Returns a path without the `.txt` or `.zip` that an editor or a file manager has added to a program's name.
+/// Strips a `.txt` or `.zip` extension that was appended to a JavaScript file name: `raft.js.txt` becomes `raft.js`.
 pub(super) fn without_added_ending(path: &str) -> &str {
     let is_added = ends_in(path, &[".js.txt", ".mjs.txt", ".js.zip", ".mjs.zip"]);
     path.rsplit_once('.').filter(|_| is_added).map_or(path, |(name, _)| name)

@@ -31,7 +31,8 @@ fn by_words<'a>(entries: &[Entry], rows: &'a [Row]) -> Option<&'a Row> {
     header
 }
 
-/// Returns the first row with the usual number of filled cells, if it has words above addresses, times, ids or links.
+/// Guesses the header row from cell contents. Takes the first row with the typical number of non-empty cells, and returns it if
+/// it has words where the rows below have email addresses, timestamps, ids or links.
 fn by_shape(rows: &[Row]) -> Option<&Row> {
     let filled = |row: &Row| row.cells.iter().filter(|cell| !cell.trim().is_empty()).count();
     let mut counts: Vec<_> = rows.iter().take(2 * HEADER_ROWS_MAX).map(filled).collect();

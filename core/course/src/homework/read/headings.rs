@@ -2,7 +2,7 @@
 
 use crate::homework::links::text_before_link;
 
-/// Maximum length of a known heading, in bytes.
+/// Maximum length, in bytes, of a cell that is compared with the recognised column headings.
 const HEADING_BYTES_MAX: usize = 100;
 
 /// What a column holds.

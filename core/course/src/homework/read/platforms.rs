@@ -8,7 +8,7 @@ use crate::homework::list::{Gradebook, Platform, Submission};
 use crate::homework::missing::is_missing;
 use csv::StringRecord;
 
-/// The column indices of a platform's export.
+/// Positions of the relevant columns in a table exported by a learning platform such as Moodle or Canvas.
 pub(super) enum Layout {
     /// The order of `mod/assign/gradingtable.php`, which is the same in every language: the participant, the student, the grade,
     /// the maximum, the time of the submission, its text, the time of the grade, and the feedback.
@@ -103,12 +103,12 @@ pub(super) fn canvas_record(name: &str, id: &str) -> Vec<String> {
     vec![name.into(), id.into(), String::new()]
 }
 
-/// Returns the cells of a column, without those that stand for a missing value.
+/// Returns the cells of `column`, skipping missing-value placeholders such as `N/A`.
 fn values<'a>(rows: &[&'a StringRecord], column: usize) -> impl Iterator<Item = &'a str> {
     cells(rows, column).filter(|cell| !is_missing(cell))
 }
 
-/// Returns whether a column has values, and each is a time or the dash that Moodle writes for “never”.
+/// Returns whether `column` is non-empty and contains only timestamps or `-`, which Moodle writes for “never”.
 fn has_times(rows: &[&StringRecord], column: usize) -> bool {
     values(rows, column).next().is_some()
         && values(rows, column)

@@ -11,7 +11,7 @@ use crate::homework::{FILE_BYTES_MAX, File};
 use crate::text::decode_export;
 use playground_program::{SOURCE_BYTES_MAX, spec};
 
-/// Maximum number of one student's ZIP archives, each of which may unpack to a thousand times its size.
+/// Maximum number of ZIP archives accepted from one student, because each can expand to a thousand times its size.
 const ARCHIVES_MAX: usize = 10;
 const ARCHIVE_ENDINGS: [&str; 8] = [".zip", ".7z", ".rar", ".tar", ".gz", ".tgz", ".bz2", ".xz"];
 
@@ -22,7 +22,8 @@ pub(in crate::homework) struct Candidate {
     pub(in crate::homework) source: Result<String, String>,
 }
 
-/// Returns a student's program, or why none can be chosen. Prefers the file named `preferred`, and notes the untested files.
+/// Picks the program to test from one student's `files`, preferring the file named `preferred`, or returns why none can be picked.
+/// Files that are left untested are reported in `notes`.
 pub(in crate::homework) fn choose(
     files: &[&File],
     starter: &str,
@@ -61,7 +62,7 @@ pub(in crate::homework) fn choose(
     Ok(chosen)
 }
 
-/// Returns a source with uniform line ends, and without its specs and DOS's end-of-file character.
+/// Normalises the line endings of `source`, and strips any appended lab requirements (specs) and trailing DOS end-of-file characters.
 pub(in crate::homework) fn normalized(source: &str) -> String {
     spec::apply(source.trim_end_matches('\u{1a}'), "")
 }
@@ -141,7 +142,8 @@ fn has_export(text: &str) -> bool {
         || text.split("export").skip(1).any(|rest| rest.trim_start().starts_with("default"))
 }
 
-/// Returns whether the file at `path` is called `name`, ignoring a platform's prefix that ends in a number or `file`, and `_`.
+/// Returns whether the file at `path` is called `name`, ignoring case and any prefix added by a learning platform,
+/// such as `ann_123_` or `assignsubmission_file_`.
 fn has_name(path: &str, name: &str) -> bool {
     let path = without_added_ending(path).to_lowercase();
     path.strip_suffix(&name.to_lowercase()).is_some_and(|before| {

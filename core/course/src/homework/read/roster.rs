@@ -65,7 +65,7 @@ pub(super) fn join(mut list: AnswerList, roster: AnswerList) -> Result<AnswerLis
 struct Index<'a> {
     rows: &'a [Submission],
     accounts: HashMap<&'a (Platform, String), usize>,
-    /// The row index of each alias; `None` for an alias that several rows have.
+    /// Maps each student number, user name and email address to its roster row index, or to `None` if several rows share it.
     aliases: HashMap<StudentId, Option<usize>>,
 }
 
@@ -98,7 +98,8 @@ fn aliases(submission: &Submission) -> impl Iterator<Item = StudentId> {
     submission.aliases.iter().filter_map(|alias| ids::in_cell(alias))
 }
 
-/// Returns whether a Moodle file belongs to a group whose number merely equals that of the row's participant.
+/// Returns whether `submission` comes from a Moodle group whose id only coincides with the participant id in the roster's `row`.
+/// This is detected by their names not matching.
 fn is_moodle_group(submission: &Submission, row: &Submission) -> bool {
     let Some((Platform::Moodle, _)) = submission.account else { return false };
     let (name, own) = (letters(&submission.student.name), letters(&row.student.name));

@@ -64,7 +64,7 @@ pub(super) fn answers(sheet: &Sheet, choice: Choice) -> AnswerList {
     list
 }
 
-/// Returns why a row's answer may be lost, as a clause, if the row has a marker such as `#N/A` in a possible answer column.
+/// Returns an explanation if `row` has a placeholder such as `#N/A` in a possible answer column, which suggests that the answer was lost.
 fn lost_answer(sheet: &Sheet, row: &StudentRow, chosen: &BTreeSet<usize>) -> Option<String> {
     let (column, cell) = row.cells.iter().take(sheet.headings.len()).enumerate().find(|(column, cell)| {
         // A column in which every answer was lost has no link, so it has not been chosen.

@@ -6,14 +6,14 @@ use csv::StringRecord;
 
 /// The number of rows from which the shape of a column is judged.
 const SAMPLE_ROWS: usize = 200;
-/// Minimum length of an id, in characters. Shorter numbers are scores or counts.
+/// Minimum number of characters for a cell to be classified as a student id. Shorter numbers are assumed to be scores or counts.
 const ID_CHARS_MIN: usize = 4;
-/// Maximum length of an address, id, time or number, in bytes. Longer cells count as text.
+/// Maximum length, in bytes, of a cell classified as an email address, id, timestamp or number. Longer cells count as text.
 const VALUE_BYTES_MAX: usize = 120;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Shape {
-    /// No letter and no digit, or a marker for a missing value.
+    /// The cell has no letters or digits, or is a missing-value placeholder such as `N/A`.
     Empty,
     Link,
     Email,

@@ -15,7 +15,7 @@ pub(super) const COLUMNS_MAX: usize = 1_000;
 const DELIMITERS: [u8; 3] = *b",;\t";
 /// The number of first lines from which the delimiter is chosen.
 const SAMPLE_LINES: usize = 200;
-/// Maximum size of the sample from which the delimiter is chosen, in characters.
+/// Maximum number of characters examined to detect the CSV delimiter.
 const SAMPLE_CHARS_MAX: usize = 100_000;
 
 /// The rows of a list that are not empty.

@@ -51,7 +51,8 @@ fn overstates_strings(part: &[u8]) -> bool {
     })
 }
 
-/// Returns a sheet's rows. Reads cell by cell, since two distant cells would make the library's dense range huge.
+/// Reads the rows of the worksheet `name`. Streams the cells, because loading the sheet as a full grid would take huge amounts of
+/// memory if two cells were far apart.
 fn read_sheet(workbook: &mut Xlsx<Cursor<&[u8]>>, name: &str) -> Result<Vec<Row>, String> {
     let mut targets = BTreeMap::new();
     for link in workbook.hyperlinks_by_sheet_name(name).map_err(unreadable)? {

@@ -188,7 +188,8 @@ impl<'a> Finder<'a> {
     }
 }
 
-/// Returns whether other programs may hide part of an element. `typed` is the element's text, and `rest` all text from its start.
+/// Returns whether other Markdown renderers might hide part of the element `event`, so that its author may think it is invisible.
+/// `typed` is the element's source text, and `rest` is the source from the element's start onwards.
 fn hides(event: &Event<'_>, rest: &str, typed: &str) -> bool {
     let has_tex_comment = || typed.replace("\\\\", "").replace("\\%", "").contains('%');
     let has_hiding_tag =

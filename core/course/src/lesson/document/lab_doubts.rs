@@ -28,7 +28,8 @@ pub(super) fn find(source: &Source) -> Vec<(usize, String)> {
     doubts
 }
 
-/// Returns a doubt for each misnamed lab fence, or else for the first block of a lab that lacks its starter or its stages.
+/// Returns the byte offset and a message for each code fence that looks like a mislabelled lab block.
+/// If there is none, reports the first block of a lab that lacks its `starter` or `stage` blocks.
 pub(super) fn in_fences(source: &Source) -> Vec<(usize, String)> {
     let is_lab = has_lab(source);
     let misnamed = fences(source).filter_map(|(offset, info, typed)| {
@@ -114,7 +115,7 @@ fn resembled_fence(info: &str) -> Option<&'static str> {
     })
 }
 
-/// Returns the offset of the first `export default` outside a lab's code blocks, examples and inline code.
+/// Returns the byte offset of the first `export default` that is not in a lab code block, an example block or inline code.
 fn stray_program(source: &Source) -> Option<usize> {
     let mut is_allowed = vec![false; source.text.len()];
     for (event, range) in source.events() {

@@ -8,7 +8,7 @@ use crate::lesson::source::lines;
 /// What the word for a solution begins with, in some languages. [`repeated_in`] works in any.
 const WORDS: &str = "solution|answer key|model answer|lösung|musterlösung|corrigé|solución|soluzion|solução|oplossing|\
     uitwerking|lösning|rozwiązani|řešení|решени|פתרון|الحل|答案|参考答案|解答|정답";
-/// Maximum number of words in a label. A longer text before a colon is a sentence.
+/// Maximum number of words before a colon for the text to count as a label, such as “Model answer:”, rather than a sentence.
 const LABEL_WORDS_MAX: usize = 2;
 
 /// Returns whether a line is a heading, a table's row or a callout's title, or begins with a label, that announces a solution.

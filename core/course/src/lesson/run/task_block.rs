@@ -15,15 +15,15 @@ use playground_engine::script::{Predicate, set_params};
 use playground_engine::session::Session;
 use playground_program::Catalogue;
 
-/// A run is continued for this many steps to see whether it reaches a task's goal by itself, or after the sample solution.
+/// Number of extra steps simulated to see whether a task's goal is reached without any action, or after the sample solution ends.
 const RUN_ON_STEPS: u64 = 2_000;
-/// The consequence that the warning about an unusable goal states.
+/// Prefix of the warning shown when a task's goal cannot be evaluated.
 const UNGRADED: &str = "this task is not graded";
 
 impl LessonRun {
-    /// Reads a `task` block, and plays its sample solution on a copy of the run. `ids` are those of the earlier tasks.
+    /// Parses a `task` block, and plays its sample solution on a copy of the run. `ids` holds the ids of the preceding tasks.
     ///
-    /// `failed_solution` is the severity of a sample solution that does not pass.
+    /// If the sample solution does not pass, this is reported with the severity `failed_solution`.
     pub(in crate::lesson) fn task(
         &self,
         block: &Block,
@@ -99,7 +99,7 @@ impl LessonRun {
         Ok(task)
     }
 
-    /// Checks a task's `goal:` and `lasts:`. Returns the warning that keeps the task from being graded, if any.
+    /// Validates a task's `goal:` and `lasts:` fields. If the task cannot be graded, returns the warning that explains why.
     fn check_goal(
         &self,
         task: &Task,
@@ -126,7 +126,7 @@ impl LessonRun {
         Ok(position.warn_of(doubts, UNGRADED, warnings))
     }
 
-    /// Returns a warning if a task's goal negates a part that is never true in the sample solution or in a sample of random runs.
+    /// Returns a warning if the goal contains a `not X` whose `X` is never true, either in the sample solution or in a set of random runs.
     pub(in crate::lesson) fn vacuous_goal(&self, task: &Task, goal: &Field) -> Option<Diagnostic> {
         let entry = self.catalogue.find(&task.start.protocol).ok()?;
         let run = task.solution.as_ref().map_or(&task.start, |solution| &solution.run);
@@ -140,7 +140,7 @@ impl LessonRun {
         })
     }
 
-    /// Reads a `protection:` line, and replays the run so far under its parameters.
+    /// Parses the protocol parameters in a `protection:` field, and replays the lesson's run so far with them applied.
     fn protection(&self, field: &Field) -> Result<Protection, Diagnostic> {
         let (run, mut params) = (self.recipe(), Params::defaults(self.session.meta().params));
         run.params
@@ -209,7 +209,8 @@ impl LessonRun {
     }
 }
 
-/// Returns whether a problem comes only from the rules against getting round the budget of faults.
+/// Returns whether `problem` arises only from the rules that close loopholes in the fault limit:
+/// counting repeated clock or link faults and held messages, and forbidding the actions in `task.excluded`.
 fn only_evades_budget(problem: &Problem, grade: &Grade, task: &Task) -> bool {
     let commands: Vec<_> = grade.actions.iter().map(|(_, command)| command).collect();
     match problem {

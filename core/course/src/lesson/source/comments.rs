@@ -8,10 +8,11 @@ use crate::lesson::fence::{BlockKind, is_fence, language_of};
 use pulldown_cmark::{CodeBlockKind, Event, Tag, TagEnd};
 use std::ops::Range;
 
-/// The replacement for a comment that ends a list. Without it, the list would continue.
+/// An empty HTML comment that replaces a comment terminating a Markdown list. Removing that comment entirely would let the list continue.
 pub(in crate::lesson) const LIST_SEPARATOR: &str = "<!-- -->";
 
-/// Returns the edits that remove the comments, and the offset and description of the first comment whose end is ambiguous.
+/// Finds the comments in the Markdown `text`. Returns the edits that remove them and, if it is unclear where some comment ends,
+/// the byte offset of the first such comment with a message.
 pub(super) fn find(text: &str) -> (Vec<Edit>, Option<(usize, String)>) {
     let mut finder = Finder { text, ..Finder::default() };
     finder.read_structure();

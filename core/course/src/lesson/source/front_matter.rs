@@ -12,7 +12,7 @@ pub(in crate::lesson) struct FrontMatter {
     pub(in crate::lesson) title: Option<String>,
     /// The language as it was typed.
     language: Option<(Position, String)>,
-    /// The position of the first fence inside the front matter. A fence suggests that the dashes were meant as horizontal rules.
+    /// Position of the first code fence inside the front matter, if any. It suggests that the `---` delimiters were meant as horizontal rules.
     pub(in crate::lesson) fence: Option<Position>,
 }
 

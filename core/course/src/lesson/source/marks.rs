@@ -37,7 +37,8 @@ pub(super) fn edits(text: &str) -> Vec<Edit> {
     edits
 }
 
-/// Returns the offset, `start` or `end`, at which a run of asterisks needs a [`LETTER`].
+/// Returns where to insert a [`LETTER`] placeholder so that the asterisks at `text[start..end]` parse as emphasis in CJK text:
+/// at `start`, at `end`, or `None` if none is needed.
 fn letter_offset(text: &str, start: usize, end: usize) -> Option<usize> {
     let sides = [text[..start].chars().next_back()?, text[end..].chars().next()?];
     if !sides.into_iter().any(is_wide) || sides.into_iter().any(|side| side.is_whitespace() || side == '_') {

@@ -23,15 +23,15 @@ pub(super) const COMMENT_SYNTAXES: [(&str, &str); 14] = [
     ("\\begin{comment}", "\\end{comment}"),
 ];
 
-/// A range of a text, and what replaces it.
+/// A text edit: a byte range and its replacement.
 pub(super) type Edit = (Range<usize>, &'static str);
 
-/// Parses a text that has no marks yet, and so without formulas.
+/// Parses Markdown with the maths extension disabled, for text whose literal `$` signs have not yet been replaced by placeholders.
 pub(super) fn parse(text: &str) -> OffsetIter<'_> {
     Parser::new_ext(text, OPTIONS).into_offset_iter()
 }
 
-/// Returns for each byte of a text whether it stands for itself: it is code, or follows a backslash.
+/// Returns, for each byte of `text`, whether it is exempt from Markdown syntax because it is inside code or escaped by a backslash.
 pub(super) fn literal_bytes(text: &str) -> Vec<bool> {
     let mut is_literal = vec![false; text.len()];
     for (event, range) in parse(text) {
@@ -49,17 +49,16 @@ pub(super) fn literal_bytes(text: &str) -> Vec<bool> {
     is_literal
 }
 
-/// Returns the lines of a text without their ends, each with its offset.
+/// Splits `text` at `\n`, yielding the byte offset and contents of each line.
 pub(in crate::lesson) fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
     text.split('\n').scan(0, |next, line| Some((std::mem::replace(next, *next + line.len() + 1), line)))
 }
 
-/// Returns whether a text begins with a comment.
 fn begins_with_comment(text: &str) -> bool {
     COMMENT_SYNTAXES.iter().any(|(opening, _)| text.starts_with(opening))
 }
 
-/// Returns whether a comment begins anywhere in a text.
+/// Returns whether `text` contains the opening delimiter of any of the `COMMENT_SYNTAXES`.
 pub(in crate::lesson) fn has_comment(text: &str) -> bool {
     COMMENT_SYNTAXES.iter().any(|(opening, _)| text.contains(opening))
 }

@@ -1,16 +1,16 @@
 //! An operation in the compact form that the searches use.
 
-/// An operation for a search to place.
+/// An operation that the search tries to place in a linearization order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) struct Item {
-    /// Index in the history.
+    /// The operation's index in the history.
     pub(super) operation: u32,
     pub(super) process: u32,
-    /// The machine's number for the call.
+    /// The id under which the `Machine` has interned the operation's call.
     pub(super) call: u32,
     /// The event index of the invocation.
     pub(super) invoked: u32,
-    /// The event index of the return. `None` if the outcome is unknown, so that the operation may be left out.
+    /// The index of the return event. `None` if the outcome is unknown, in which case the linearization may omit the operation.
     pub(super) returned: Option<u32>,
     /// For an enqueue: when its value was dequeued.
     pub(super) turn: Option<Turn>,
@@ -21,11 +21,11 @@ pub(super) struct Item {
 pub(super) struct Turn {
     /// The event index of the dequeue's invocation.
     pub(super) from: u32,
-    /// The event index of the dequeue's return. Both fields are [`NEVER`] if the value was never dequeued.
+    /// The index of the dequeue's return event. `from` and `to` are both [`NEVER`] if the value was never dequeued.
     pub(super) to: u32,
 }
 
-/// The dequeue time of a value that stays in the queue.
+/// The sentinel event index for the dequeue of a value that is never dequeued.
 pub(super) const NEVER: u32 = u32::MAX;
 
 impl Item {

@@ -184,7 +184,7 @@ impl Spec {
 pub struct Misfit {
     /// Index of the offending operation, or `None` if the initial value does not fit.
     pub operation: Option<usize>,
-    /// The operation's [`Operation::source`]: the line, for a history that was read from text.
+    /// The operation's [`Operation::source`], which is its line number if the history was parsed from text.
     pub source: u64,
     /// A message that says what was expected and what was found.
     pub wanted: String,

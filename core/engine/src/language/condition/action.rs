@@ -26,7 +26,7 @@ use crate::language::words::Words;
 use crate::run::vocabulary::{SituationKind, SituationSpec};
 use crate::spec::action::SENTENCE_RULE;
 
-/// Maximum number of phrases that an action's meaning lists.
+/// Maximum number of matching verb phrases that are listed when an action is explained to the user.
 const LISTED_MAX: usize = 4;
 /// Verbs that say too little without an object.
 const VAGUE_VERBS: &str = "send receive keep start take give let tell ask find hear hold bring use";
@@ -35,23 +35,23 @@ const VAGUE_VERBS: &str = "send receive keep start take give let tell ask find h
 pub(super) enum Action {
     /// A rule fires that passes a situation's test.
     Situation(fn(&Why) -> bool),
-    /// A rule fires that matches the words of the condition.
+    /// The node fires a protocol rule whose description matches the condition's verb phrase.
     Rules(Rules),
-    /// A program explains the step with these words.
+    /// A JavaScript program calls `node.why` with a text that matches this pattern.
     Says(Sentence),
     /// Something happens to a message of a kind, or of any. `peer` is the receiver of one that is sent, and else the sender.
     Message { event: MessageEvent, kind: Option<u8>, alias: Option<Alias>, peer: Subject },
 }
 
-/// The rules that match a verb phrase of a condition.
+/// The protocol rules whose descriptions match a verb phrase in a condition, such as `votes for n2`.
 #[derive(Debug, Clone)]
 pub(super) struct Rules {
-    /// The typed words, with the verb as the rules have it: `commits` for `committing`.
+    /// The user's verb phrase, with the verb inflected as in the rules' descriptions: `committing` becomes `commits`.
     pub(super) text: String,
-    /// The test of the situation that `text` names, if any.
+    /// If `text` is the name of one of the protocol's `Situation`s, the function that tests a fired rule for it.
     situation: Option<fn(&Why) -> bool>,
     matches: Vec<Match>,
-    /// If `text` names a log entry: for each node, whether the entry had reached the named stage after the previous step.
+    /// For a phrase about one log entry, whether each node's copy already had the required status, such as committed, at the previous step.
     reached: Vec<bool>,
 }
 
@@ -63,7 +63,7 @@ pub(super) enum MessageEvent {
 }
 
 impl Action {
-    /// Returns the node that has performed this action in the resolver's step. Call this method at every step.
+    /// Returns the node that performed this action in the current step, if any. Must be called at every step, because it tracks state.
     pub(super) fn actor(&mut self, resolver: &Resolver<'_>) -> Option<NodeId> {
         let log = resolver.world.log();
         let actor = log.record.and_then(|record| record.node.or_else(|| resolver.world.actor()));
@@ -97,7 +97,7 @@ impl Action {
         actor.filter(|_| is_done)
     }
 
-    /// Returns the values that the action names.
+    /// Returns the literal values that the user wrote in the action's phrase.
     pub(super) fn literals(&self) -> Vec<&Literal> {
         match self {
             Self::Rules(rules) => {
@@ -182,7 +182,8 @@ pub(super) fn read(
     }))
 }
 
-/// Returns whether the next words are a program's sentence whose built-in meaning is never true, as `steps down` is without a leader.
+/// Returns whether to parse the next words as a program's `node.why` text rather than as a built-in node state. That is so if
+/// both match but the state is impossible in this system, such as `steps down` in a system without leaders.
 pub(super) fn replaces_state(grammar: Grammar<'_>, subject: &Subject, words: &mut Words<'_>) -> bool {
     let cast = grammar.cast;
     !cast.vocabulary.program.sentences.is_empty()
@@ -193,7 +194,7 @@ pub(super) fn replaces_state(grammar: Grammar<'_>, subject: &Subject, words: &mu
             .is_some()
 }
 
-/// Returns a rule's own words for a phrase that the protocol declares for that rule: `acquires lock` for `gets the lock`.
+/// If `text` is a declared synonym for a rule, returns the rule's own verb phrase: `gets the lock` gives `acquires lock`.
 fn declared_wording<'l>(cast: &Cast, lexicon: &'l Lexicon, text: &str) -> Option<&'l str> {
     let (typed, phrases) = (plain_words(text)?, || lexicon.rule_phrases.iter());
     let found = phrases()
@@ -227,7 +228,8 @@ fn of_situation<'c>(
     })
 }
 
-/// Finds the situation that `text` names, and the rules with a verb phrase that begins with `text`.
+/// Builds an action from the `Situation` named `text` and the rules whose verb phrase starts with `text`.
+/// Returns it with an explanation for the user, or `None` if `text` matches nothing or is too vague.
 fn of_rules(cast: &Cast, lexicon: &Lexicon, subject: &Subject, text: &str) -> Option<(Action, String)> {
     let (typed, named) = (plain_words(text)?, of_situation(cast, lexicon, subject, text));
     let (mut matches, mut listed, mut is_complete) = (vec![], vec![], false);
@@ -273,7 +275,7 @@ fn of_program(cast: &Cast, lexicon: &Lexicon, text: &str) -> Option<(Action, Str
 }
 
 impl Subject {
-    /// Returns the nodes that the subject may mean at some step.
+    /// Returns every node that this noun phrase could refer to at some step of a run.
     pub(super) fn candidates<'c>(&self, cast: &'c Cast) -> Vec<&'c Member> {
         let may_be = |at: usize, member: &Member| {
             self.selector.items.iter().any(|item| match item {

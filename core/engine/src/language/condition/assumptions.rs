@@ -14,14 +14,15 @@ use crate::view::{AssumptionView, MarkKind, PropertyView};
 /// The assumptions that a run must not violate.
 #[derive(Debug, Clone)]
 pub(super) enum Kept {
-    /// The assumptions of all properties, since nothing declares which assumptions a situation or an anomaly depends on.
+    /// The assumptions of all properties. Used because a `Situation` or an anomaly does not declare which assumptions it depends on.
     All,
-    /// The condition is that one of these properties fails. Only the assumptions of the failed property count.
+    /// Only the assumptions of the property that fails. Used when the condition asks for a failure of one of the listed properties.
     OfFailed(Vec<&'static str>),
 }
 
 impl Kept {
-    /// Returns whether a run in which the condition holds has respected the assumptions since step `since`.
+    /// Returns whether the run counts as a match: no fault since step `since` has violated the required assumptions.
+    /// Call this when the condition is true.
     pub(super) fn admits(&self, timeline: &Timeline, since: u64) -> bool {
         let lost = timeline.guarantees_lost_to_faults(since);
         lost.is_empty()
@@ -29,7 +30,7 @@ impl Kept {
                 if ids.iter().any(|id| !lost.contains(id) && timeline.failure_step(id).is_some()))
     }
 
-    /// Returns whether faults since step `since` have violated the assumptions, so that [`Kept::admits`] accepts no continuation.
+    /// Returns whether faults since step `since` have violated the assumptions, so that [`Kept::admits`] is false however the run continues.
     pub(super) fn rules_out(&self, timeline: &Timeline, since: u64) -> bool {
         let lost = timeline.guarantees_lost_to_faults(since);
         match self {
@@ -40,8 +41,8 @@ impl Kept {
 }
 
 impl Predicate {
-    /// Returns a condition that holds only if no fault has violated an assumption that it depends on. A condition that asks for a
-    /// fault, such as `n1 crashes`, is returned unchanged.
+    /// Restricts the condition to runs in which no fault violates the system's relevant assumptions.
+    /// A condition that itself asks for a fault, such as `n1 crashes`, is not restricted.
     #[doc(hidden)]
     #[must_use]
     pub fn within_assumptions(mut self, session: &dyn Session) -> Self {
@@ -53,7 +54,7 @@ impl Predicate {
         self
     }
 
-    /// Returns the texts of the assumptions that a continuation of the session's run must not violate for the condition to hold.
+    /// Returns descriptions of the assumptions that still hold in `session`, and that must keep holding for the condition to count.
     #[doc(hidden)]
     pub fn kept_assumptions(&self, session: &dyn Session) -> Vec<&'static str> {
         let properties = self.relevant_properties(session);
@@ -69,7 +70,7 @@ impl Predicate {
             .collect()
     }
 
-    /// Returns the first assumption that a run has violated on its way to the condition. Parameters and settings do not count.
+    /// Returns the earliest violated assumption that is relevant to this condition, ignoring violations caused by parameters or settings.
     #[doc(hidden)]
     pub fn violated_assumption(&self, session: &dyn Session) -> Option<AssumptionView> {
         let mut properties = self.relevant_properties(session);
@@ -86,7 +87,7 @@ impl Predicate {
             .min_by_key(step)
     }
 
-    /// Returns the properties whose failure is the whole condition, or else all properties.
+    /// Returns the named properties if the condition only asks for their failure; otherwise returns all properties.
     fn relevant_properties(&self, session: &dyn Session) -> Vec<PropertyView> {
         let mut properties = session.findings().properties;
         let (_, named) = self.named_findings();
@@ -98,7 +99,7 @@ impl Predicate {
 }
 
 impl Condition {
-    /// Returns whether the condition's own words ask for a fault. `is_wanted` is false under a negation.
+    /// Returns whether the condition explicitly asks for a fault, as `n1 crashes` does. `is_wanted` is false inside a negation.
     fn asks_for_fault(&self, is_wanted: bool) -> bool {
         match self {
             Self::Atom(Atom::Partition | Atom::Clocks(_) | Atom::Event(MarkKind::Fault | MarkKind::Lost)) => {

@@ -22,11 +22,11 @@ enum Adjective {
     Now(&'static str),
     /// This one was true of it earlier.
     Earlier(&'static str),
-    /// The node has led, and another node has led since. It does not lead anew.
+    /// `the old leader`: a node that was replaced as leader, and has not become leader again.
     Former,
-    /// Like `Former`, and the node has not stepped down.
+    /// `a stale leader`: a node that was replaced as leader, but has not stepped down.
     Stale,
-    /// The node leads after another node has.
+    /// `the new leader`: a node that has replaced another node as leader.
     New,
 }
 

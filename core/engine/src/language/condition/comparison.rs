@@ -255,7 +255,7 @@ impl Comparison {
         self.is_declared && self.labels().all(|own| own.label.is_known)
     }
 
-    /// Returns an error text if the comparison asks for a word that the value can never contain.
+    /// Returns an error message if this is a `contains` comparison with a word that the node's value can never contain.
     pub(super) fn never_contains(&self) -> Option<String> {
         let (Relation::Contains, Operand::Literals(literals)) = (self.relation, &self.operand) else {
             return None;
@@ -345,7 +345,7 @@ fn is_part_of(grammar: Grammar<'_>, label: &Label, text: &str) -> bool {
         && forms.any(|form| form.contains(' ') && form.contains('{'))
 }
 
-/// Returns whether a label's value can contain `text`, judging by the value's declared formats.
+/// Returns whether the node value that `label` names can contain `text`, judging by its declared formats.
 fn can_contain(label: &Label, text: &str) -> bool {
     let has = |part: &str| label.specs.iter().any(|spec| spec.forms.to_lowercase().contains(part));
     label.specs.is_empty()

@@ -5,17 +5,17 @@ use crate::language::{Aliases, ParseError};
 use crate::run::session::Session;
 use std::fmt;
 
-/// A refused condition.
+/// An error from parsing or validating a condition.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ConditionError {
     /// Why the condition is refused.
     pub kind: ConditionErrorKind,
-    /// The line, from 1.
+    /// The 1-based line number of the error.
     pub line: u32,
-    /// The column, from 1, in characters.
+    /// The 1-based column of the error, in characters.
     pub column: u32,
-    /// The reason: a sentence without its full stop, and without the suggestions.
+    /// The error message, without a final full stop and without the suggestions.
     pub text: String,
     /// The conditions that the user may have meant, best first.
     pub suggestions: Vec<Correction>,
@@ -25,13 +25,13 @@ pub struct ConditionError {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum ConditionErrorKind {
-    /// The words are not a sentence of the language.
+    /// The text does not match the grammar of conditions.
     NotUnderstood,
     /// Some words have several interpretations. The error has a suggestion for each interpretation.
     Ambiguous,
-    /// The system has no such node, role, label or message.
+    /// The condition names a node, role, node value or message kind that the system does not have.
     UnknownName,
-    /// A value that has no order is compared by size.
+    /// An ordering comparison, such as `is at least`, is applied to an unordered value, such as a list.
     NoOrder,
     /// A part of the condition can never be true in this system.
     NeverTrue,
@@ -39,18 +39,18 @@ pub enum ConditionErrorKind {
     Invalid,
 }
 
-/// A condition that is offered in place of a refused condition.
+/// A suggested replacement for an invalid condition.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Correction {
-    /// A whole, valid condition.
+    /// The full text of the suggested condition, which is known to be valid.
     pub condition: String,
-    /// The user's words that `condition` drops or weakens. Show these words with the correction.
+    /// The words of the user's input whose meaning `condition` omits or weakens. A front end should show them beside the suggestion.
     pub left_out: Vec<String>,
 }
 
 impl Predicate {
-    /// Like [`Predicate::parse_with`], but an error has a kind, and its suggestions are data.
+    /// Like [`Predicate::parse_with`], but returns a structured error, with a kind and a list of suggested corrections.
     ///
     /// # Errors
     /// See [`ConditionErrorKind`].
@@ -72,7 +72,7 @@ impl Predicate {
     }
 }
 
-/// Returns `text` with `meant` in place of the words that the error is about.
+/// Returns `text` with the offending words, `error.typed`, replaced by the suggestion `meant`.
 fn corrected(text: &str, error: &ParseError, meant: &str) -> Option<String> {
     if error.typed.is_empty() {
         return Some(meant.into());

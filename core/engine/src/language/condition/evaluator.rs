@@ -78,14 +78,14 @@ impl Evaluator {
         this
     }
 
-    /// Makes the condition hold only while the run respects `kept`. `session` must be at the last observed step.
+    /// Makes the condition count only while the assumptions in `kept` hold. `session` must be at the step that was last evaluated.
     pub(super) fn keeping(mut self, kept: Option<Kept>, session: &dyn Session) -> Self {
         self.kept = kept;
         self.record(session.timeline(), self.holds());
         self
     }
 
-    /// Records the result for a timeline's current step, and returns whether the condition holds within its assumptions.
+    /// Stores the result for the timeline's current step, and returns it: true if `is_true` and no required assumption has been violated.
     fn record(&mut self, timeline: &Timeline, is_true: bool) -> bool {
         self.is_excluded =
             is_true && self.kept.as_ref().is_some_and(|kept| !kept.admits(timeline, self.since));
@@ -93,7 +93,7 @@ impl Evaluator {
         self.holds()
     }
 
-    /// Returns whether only a violated assumption keeps the condition from holding at the last step that was observed.
+    /// Returns whether the condition was true at the last evaluated step, but does not count because the run violated an assumption.
     #[doc(hidden)]
     pub const fn is_excluded(&self) -> bool {
         self.is_excluded
@@ -155,7 +155,7 @@ impl Evaluator {
         self.condition.deadline(session.now()).is_some()
     }
 
-    /// Returns whether the run has violated an assumption without which the condition cannot hold.
+    /// Returns whether the condition can no longer hold, because the run has violated an assumption that it requires.
     #[doc(hidden)]
     pub fn is_out_of_reach(&self, timeline: &Timeline) -> bool {
         matches!(self.condition, Condition::Atom(Atom::Failure { property, is_guaranteed: true })

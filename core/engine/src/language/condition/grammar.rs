@@ -16,7 +16,7 @@ use std::cell::OnceCell;
 
 /// A longer condition can use only `and`. This bounds the parser's recursion and backtracking.
 pub(super) const WORDS_MAX: usize = 200;
-/// Maximum number of positions that the parser tries as the end of one leaf.
+/// Maximum number of end positions that the parser tries for one simple (not compound) condition.
 const ENDS_MAX: usize = 8;
 
 pub(super) const THEN: [&str; 9] = [
@@ -53,7 +53,7 @@ pub(super) struct Grammar<'a> {
     pub(super) is_released_line: bool,
     /// Whether this is the definition of a situation.
     pub(super) is_definition: bool,
-    /// Stores the first error about an ambiguous word or a value without an order. Backtracking would otherwise lose that error.
+    /// The first error about an ambiguous word or an ordering comparison of an unordered value, saved so that backtracking does not lose it.
     inexact: Option<&'a OnceCell<ParseError>>,
 }
 
@@ -296,7 +296,7 @@ pub(super) fn ended(leaf: Condition, words: &Words<'_>) -> Parsed<Condition> {
     if is_over(words) { Ok(leaf) } else { Err(left_over(words)) }
 }
 
-/// Returns the error for words that follow a complete condition.
+/// Returns the error for unexpected words after a complete condition.
 fn left_over(words: &Words<'_>) -> ParseError {
     let text = format!(
         "the words from {} on are not understood. Join conditions with “and”, “or” or “then”",

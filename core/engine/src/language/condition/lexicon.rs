@@ -22,10 +22,10 @@ const PLACEHOLDER: &str = "placeholder0";
 pub(super) struct Lexicon {
     pub(super) names: Vec<(Vec<String>, Named)>,
     pub(super) labels: Vec<(Vec<String>, &'static str)>,
-    /// The verb phrases that can be suggested after a subject.
+    /// The verb phrases, such as `votes for …`, that can be suggested after a node's name.
     pub(super) verb_phrases: Vec<VerbPhrase>,
     pub(super) rule_phrases: Vec<RulePhrase>,
-    /// The clauses of a program's sentences.
+    /// The clauses of the texts that a JavaScript program passes to `node.why`.
     pub(super) templates: Vec<Template>,
 }
 
@@ -55,9 +55,9 @@ pub(super) struct RulePhrase {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Origin {
     Summary,
-    /// The rule's full sentence. Such a phrase lets an action match more steps, but defines no new action.
+    /// The phrase comes from the rule's full explanation, `Wording::says`. It can add matching rules to an action, but cannot define one alone.
     Explanation,
-    /// An [`ActionSpec`].
+    /// The phrase is declared in an [`ActionSpec`].
     Declaration,
 }
 
@@ -65,20 +65,20 @@ enum Token {
     Stem(String),
     /// The rule's value with this index.
     Value(usize),
-    /// The node that acts.
+    /// The placeholder `{me}`: the node at which the rule fires.
     Actor,
-    /// The index of a log entry that reaches this stage.
+    /// A placeholder for the index of a log entry that reaches the given status, such as `committed`.
     Entry(&'static str),
 }
 
-/// How typed words match the beginning of a [`RulePhrase`].
+/// The result of matching the user's words against the start of a [`RulePhrase`].
 #[derive(Debug, Clone, Default)]
 pub(super) struct Match {
     /// The id of the rule.
     pub(super) rule: &'static str,
-    /// The node that was typed where the phrase names the actor.
+    /// The node that the user named in place of `{me}`, if any. The rule must fire at that node.
     pub(super) actor: Option<NodeId>,
-    /// The index of the log entry that was typed, and the stage that it must reach.
+    /// The log index that the user named, if any, and the status that its entry must reach, such as `committed`.
     pub(super) entry: Option<(u64, &'static str)>,
     /// The values that were typed, by their index in the rule.
     pub(super) values: Vec<(usize, Literal)>,
@@ -109,7 +109,7 @@ impl Lexicon {
 }
 
 impl RulePhrase {
-    /// Returns the phrases of a rule. What a node has, or has done earlier, is not an action.
+    /// Returns the verb phrases that describe what `rule` does, skipping clauses about a state or the past, such as `has …` or `voted yes`.
     fn all_of(cast: &Cast, rule: &'static Wording) -> Vec<Self> {
         let is_action = |own: &&str| {
             !["has ", "already ", "still ", "and ", "{"].iter().any(|start| own.starts_with(start))
@@ -189,7 +189,7 @@ impl RulePhrase {
     }
 }
 
-/// Returns `predicate`, and each suffix that begins at a later verb: `times out, so it retries` also gives `retries`.
+/// Returns the verb phrase `predicate`, and each suffix that starts at a later clause's verb: `times out, so it retries` also gives `retries`.
 pub(super) fn clauses(predicate: &str) -> Vec<&str> {
     let mut all = vec![predicate];
     for (at, _) in predicate.match_indices(' ') {
@@ -211,7 +211,7 @@ fn has_verb(clause: &str) -> bool {
     first.ends_with('s') && !["as", "its", "this"].contains(&first)
 }
 
-/// Returns a sentence without the reason after its colon.
+/// Returns the part of `sentence` before the first `: `, which drops the reason that follows.
 fn main_clause(sentence: &str) -> &str {
     sentence.split(": ").next().unwrap_or(sentence)
 }

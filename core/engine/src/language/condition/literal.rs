@@ -100,7 +100,7 @@ impl Quantity {
             .or_else(|| Self::parse_real(text))
     }
 
-    /// Parses `0.0002428` or `1e-9`. An exponent needs its sign, because `3e41` may be a digest.
+    /// Parses a number such as `0.0002428` or `1e-9`. Without a decimal point the exponent must be signed, as `3e41` could be a hex digest.
     fn parse_real(text: &str) -> Option<Self> {
         let text = text.replace(['−', '–'], "-").to_lowercase();
         let is_real = !text.ends_with('.') && [".", "e-", "e+"].iter().any(|sign| text.contains(sign));
@@ -112,7 +112,7 @@ impl Quantity {
         matches!(self, Self::Time(_))
     }
 
-    /// Orders two quantities. A time counts as its milliseconds, whose thousandths are microseconds.
+    /// Compares two quantities. A time is compared with a plain number by its value in milliseconds.
     pub(super) fn compare(self, other: Self) -> Ordering {
         match (self, other) {
             (Self::Number(own) | Self::Time(own), Self::Number(other) | Self::Time(other)) => own.cmp(&other),
@@ -152,7 +152,7 @@ pub(super) fn are_equal(one: &Phrase, other: &Phrase, roster: &[Member]) -> bool
     }
 }
 
-/// Returns the numbers in a value that are displayed rounded.
+/// Returns the exact values of the numbers in `value` that are displayed rounded (see `Phrase::real`).
 fn reals(value: &Phrase) -> Vec<f64> {
     match (value.as_real(), value) {
         (None, Phrase::Parts(parts)) => parts.iter().flat_map(reals).collect(),

@@ -37,12 +37,12 @@ fn is_at_stage(log: &LogView, index: u64, done: &str) -> bool {
     done == log.done && log.last_index >= index && cell.is_none_or(|cell| cell.state == CellState::Committed)
 }
 
-/// Returns whether `done` is the name `flag`, apart from its ending: `committed` for `commit`.
+/// Returns whether the log entry status `done` equals `flag` or is an inflection of it, as `committed` is of `commit`.
 fn is_stage_of(flag: &str, done: &str) -> bool {
     done == flag || uninflected(done) == flag
 }
 
-/// Returns whether an entry of this log can reach the stage `done`.
+/// Returns whether entries of `log` can have the status `done`, such as `committed`. An empty `done` always matches.
 pub(super) fn has_stage(log: &LogView, done: &str) -> bool {
     let mut flags = log.flags.iter().map(|flag| flag.label).chain([LogFlag::SNAPSHOT]);
     done.is_empty() || done == log.done || flags.any(|flag| is_stage_of(flag, done))

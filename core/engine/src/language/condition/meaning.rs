@@ -17,7 +17,7 @@ impl Condition {
         meanings
     }
 
-    /// Returns the number of parts that the user has combined.
+    /// Returns the number of simple conditions that the user combined to form this one: 2 for `A and B`.
     pub(super) fn leaves(&self) -> usize {
         if self.is_leaf() { 1 } else { self.parts().iter().map(Self::leaves).sum() }
     }

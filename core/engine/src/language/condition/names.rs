@@ -11,7 +11,7 @@ use crate::language::words::{Place, Words, quoted};
 use crate::run::vocabulary::{SituationKind, SituationSpec};
 use crate::view::MarkKind;
 
-/// Maximum number of words in the name of a situation.
+/// Maximum number of words in the name of a `Situation`, a condition that the protocol predefines.
 pub(super) const NAME_WORDS_MAX: usize = 16;
 
 /// Returns whether a leaf can end before this word.

@@ -12,14 +12,14 @@ const SEPARATORS: [char; 3] = ['.', '[', ']'];
 /// Maximum number of members of one object or list that [`paths`] lists.
 const LISTED_MAX: usize = 16;
 
-/// Splits a label into a field and its keys, if it is a path into a program's field.
+/// Splits a path such as `votes.n1` into the field name and the keys. Returns `None` if `label` is not a path or the system is not a program.
 pub(super) fn split<'t>(cast: &Cast, label: &'t str) -> Option<(&'t str, Vec<String>)> {
     let (field, rest) = label.split_once(SEPARATORS).filter(|_| cast.meta.is_program())?;
     let keys = rest.split(SEPARATORS).map(|key| key.trim_matches(['"', '\''])).filter(|key| !key.is_empty());
     Some((field, keys.map(String::from).collect()))
 }
 
-/// Returns an error text if one of `keys` can be in none of the program's objects.
+/// Returns an error message if one of `keys` cannot be an object key in the program's state, judging by the program's source.
 pub(super) fn unknown_key(cast: &Cast, keys: &[String]) -> Option<String> {
     let program = cast.vocabulary.program;
     let known = || program.identifiers.iter().chain(program.words).map(String::as_str);
@@ -32,7 +32,7 @@ pub(super) fn unknown_key(cast: &Cast, keys: &[String]) -> Option<String> {
     Some(format!("the program has no key {}{}", quoted(key), did_you_mean(key, known())))
 }
 
-/// Returns the value at the end of a path.
+/// Returns the nested value reached by following `keys`, which are object keys or list indices, from `value`.
 pub(super) fn at<'v>(value: &'v Phrase, keys: &[String], roster: &[Member]) -> Option<&'v Phrase> {
     keys.iter().try_fold(value, |value, key| {
         let by_index = || items(value, "[").get(key.parse::<usize>().ok()?).copied();
@@ -42,7 +42,7 @@ pub(super) fn at<'v>(value: &'v Phrase, keys: &[String], roster: &[Member]) -> O
     })
 }
 
-/// Returns the paths below a labelled value, each with its value.
+/// Recursively lists the values nested in `value`, each with its dotted path starting from `label`.
 pub(super) fn paths<'v>(label: &str, value: &'v Phrase, roster: &[Member]) -> Vec<(String, &'v Phrase)> {
     let mut all = vec![];
     for (key, member) in members(value, roster).into_iter().take(LISTED_MAX) {
@@ -53,7 +53,7 @@ pub(super) fn paths<'v>(label: &str, value: &'v Phrase, roster: &[Member]) -> Ve
     all
 }
 
-/// Returns the members of an object, or the objects in a list. A listed object's key is the node in its `id`, or else its index.
+/// Returns the key-value pairs of an object. For a list, returns the objects in it, keyed by `id` if that is a node, and otherwise by index.
 fn members<'v>(value: &'v Phrase, roster: &[Member]) -> Vec<(String, &'v Phrase)> {
     let mut all: Vec<_> = fields(value).map(|(key, own)| (key.to_owned(), own)).collect();
     for (index, item) in

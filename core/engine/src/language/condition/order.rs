@@ -67,7 +67,8 @@ impl Grammar<'_> {
         sequence(first, self.as_event(second))
     }
 
-    /// Returns `first and second` of one node. In `becomes candidate and votes`, one step may do both.
+    /// Builds the sequence “`first`, then `second`” for two verbs joined by `and`. If only `second` is an action, as in
+    /// `n1 becomes candidate and votes`, both may happen in the same step.
     pub(super) fn and_then(self, first: Condition, second: Condition) -> Condition {
         let may_coincide = !first.has_action() && second.has_action();
         let mut sequence = Sequence::new(first, self.as_event(second));

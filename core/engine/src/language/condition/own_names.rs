@@ -14,7 +14,7 @@ use crate::language::selector::Cast;
 use crate::language::words::{Place, Words, is_among, quoted};
 
 impl Cast {
-    /// Returns whether the next words are a program's field and `of`, or begin the name of one of its properties.
+    /// Returns whether `words` continues with a name that the program defines: a field followed by `of`, or a property.
     pub(in crate::language) fn begins_own_name(&self, words: &Words<'_>) -> bool {
         let mut names = self.vocabulary.situations.iter().flat_map(|own| own.names);
         self.has_field(words.peek()) && words.is_at(1, &["of"])
@@ -34,19 +34,19 @@ impl Cast {
         self.meta.is_program() && self.meta.messages.iter().any(|kind| kind.name.eq_ignore_ascii_case(word))
     }
 
-    /// Returns whether the next word is a program's role, and is the last word of a node's state, as in `n1 is done`.
+    /// Returns whether the next word is a role that the program declares and also ends the clause, like `done` in `n1 is done`.
     pub(super) fn is_own_role_next(&self, words: &Words<'_>) -> bool {
         self.meta.own_role(words.peek()).is_some() && words.is_at(1, &["", "and", "or"])
     }
 
-    /// Returns whether a word, or its singular, is a program's role that not every node need have.
+    /// Returns whether the program declares several roles, and `word` names one of them in the singular or plural.
     pub(super) fn is_own_role(&self, word: &str) -> bool {
         let is_own = |word: &str| self.meta.own_role(word).is_some();
         self.meta.roles.len() > 1 && (is_own(word) || singular(word).is_some_and(|one| is_own(&one)))
     }
 }
 
-/// Parses a simple condition on a program's property, field or message, where a built-in phrase could take its words.
+/// Parses a simple condition on a property, field or message that a program defines, so that its name is not mistaken for a built-in phrase.
 pub(super) fn read(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Option<Condition>> {
     let (cast, place) = (grammar.cast, words.place());
     if !cast.meta.is_program() {
@@ -81,19 +81,19 @@ pub(super) fn read(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Option
     }
 }
 
-/// Returns whether `phrase` has each of the program's names that is among the words `typed`, and not just a synonym of it.
+/// Returns whether every program-defined role, field or message name in `typed` also occurs in `phrase`. Synonyms do not count.
 pub(super) fn are_kept(cast: &Cast, typed: &str, phrase: &str) -> bool {
     let is_own = |word: &String| cast.is_own_role(word) || cast.has_field(word) || cast.has_message(word);
     let is_kept = |word: String| significant_words(phrase).any(|own| uninflected(&own) == uninflected(&word));
     significant_words(typed).filter(is_own).all(is_kept)
 }
 
-/// Returns whether a label is also a role. In a program, only its own roles count.
+/// Returns whether the value name `label` is also the name of a role. For a program, only the roles that it declares count.
 pub(super) fn is_role_too(cast: &Cast, label: &str) -> bool {
     if cast.meta.is_program() { cast.is_own_role(label) } else { cast.is_role(label) }
 }
 
-/// Refuses words that are not the name of a program's field, and resemble several.
+/// Returns an ambiguity error if the next words resemble several of a program's field names without matching any exactly.
 pub(super) fn require_one_field(cast: &Cast, words: &mut Words<'_>) -> Parsed<()> {
     const FIELD_WORDS_MAX: usize = 4;
     if !cast.meta.is_program() {
@@ -114,7 +114,8 @@ pub(super) fn require_one_field(cast: &Cast, words: &mut Words<'_>) -> Parsed<()
     words.look_ahead(|words| words.take_span(FIELD_WORDS_MAX, check)).unwrap_or(Ok(()))
 }
 
-/// Returns the index of the situation that a text names: exactly, or else apart from articles, or else by its stems.
+/// Returns the index of the `Situation` named `text`, trying an exact match and then ignoring articles.
+/// Returns an error if the name is ambiguous, which includes matching several names by word stems.
 fn find_situation(grammar: Grammar<'_>, place: Place, text: &str) -> Option<Parsed<usize>> {
     let (cast, situations) = (grammar.cast, &grammar.cast.vocabulary.situations);
     let matching = |is_name: &dyn Fn(&str) -> bool| -> Vec<usize> {
@@ -144,7 +145,8 @@ fn find_situation(grammar: Grammar<'_>, place: Place, text: &str) -> Option<Pars
     Some(if readings.len() == 1 { Ok(found[0]) } else { Err(ambiguous(place, text, &readings)) })
 }
 
-/// Returns the readings of `leader changes` if the role is also a field, and of `leader fails` if it is also a property.
+/// Returns two unambiguous rewordings of `text` if it is ambiguous: `leader changes` where `leader` is both a role and a field,
+/// or `leader fails` where it is both a role and a property.
 fn readings_of_role(grammar: Grammar<'_>, text: &str) -> Option<[String; 2]> {
     let cast = grammar.cast;
     let [role, verb] = &significant(text)[..] else { return None };

@@ -18,13 +18,13 @@ use crate::run::session::Session;
 use crate::view::Status;
 
 impl Until {
-    /// Checks each leaf against the system's declarations, and against the logs and the types of the values that its nodes have.
+    /// Checks that every part of the condition can be true in this system, and that ordering comparisons apply only to ordered values.
     pub(in crate::language) fn check(&self, session: &dyn Session) -> Parsed<()> {
         self.check_possible(&self.condition, session)?;
         self.check_order(session, Placeholders::Signs)
     }
 
-    /// Fails if the condition names an anomaly that the system cannot have, even in a saved text.
+    /// Fails if the condition names an anomaly that the system cannot have. This is an error even in saved scripts and lessons.
     pub(in crate::language) fn check_anomalies(&self, session: &dyn Session) -> Parsed<()> {
         let why = self.atoms().find_map(|atom| match atom {
             Atom::Anomaly(anomaly) => anomaly.impossible(&Cast::new(session)),
@@ -33,7 +33,7 @@ impl Until {
         why.map_or(Ok(()), |why| Err(self.never(why)))
     }
 
-    /// Checks that each leaf of a part of the condition can be true.
+    /// Checks that every simple condition within `condition` can be true in the system of `session`.
     pub(super) fn check_possible(&self, condition: &Condition, session: &dyn Session) -> Parsed<()> {
         let (cast, aliases) = (Cast::new(session), Aliases::default());
         condition.check_declared(&cast).map_err(|why| self.never(why))?;
@@ -54,7 +54,7 @@ impl Until {
         })
     }
 
-    /// Checks the values that are compared by size against what the nodes hold now.
+    /// Checks that the values in ordering comparisons, such as `is at least`, can be ordered, judging by the nodes' current values.
     pub(super) fn check_order(&self, session: &dyn Session, in_programs: Placeholders) -> Parsed<()> {
         let aliases = Aliases::default();
         let resolver = Resolver::of(session, &aliases);
@@ -70,7 +70,7 @@ impl Until {
         })
     }
 
-    /// Checks that some of the nodes have a log whose entries can reach the stage `done`.
+    /// Checks that at least one of the selected nodes has a log whose entries can have the status `done`, such as `committed`.
     fn require_log(&self, resolver: &Resolver<'_>, selector: Option<&Selector>, done: &str) -> Parsed<()> {
         let named = selector.filter(|own| own.items.iter().all(|item| matches!(item, SelectorItem::Node(_))));
         let nodes = named.map_or_else(|| resolver.nodes().collect(), |own| resolver.matching(own));
@@ -99,7 +99,7 @@ impl Until {
 }
 
 impl Condition {
-    /// Checks that the system has the anomalies, events, leader and operations that the condition names. The error is a sentence.
+    /// Checks that the system has the anomalies, events, leader and operations that the condition refers to; otherwise returns an error message.
     pub(super) fn check_declared(&self, cast: &Cast) -> Result<(), String> {
         let why = self.walk().into_iter().find_map(|part| match part {
             Self::Atom(Atom::Anomaly(anomaly)) => anomaly.impossible(cast),
@@ -127,7 +127,7 @@ impl Condition {
     }
 }
 
-/// Returns an error text if a subject or its states need a leader or an operation, and the system has none.
+/// Returns an error message if `subject` or `states` refers to a leader or to client operations, and the system has none.
 fn lacks(cast: &Cast, subject: &Subject, states: Option<&States>) -> Option<String> {
     let meta = cast.meta;
     let needs_leader = subject.role().is_some_and(|role| States::one(role).needs_leader())

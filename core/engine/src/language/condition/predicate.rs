@@ -52,7 +52,7 @@ impl Predicate {
         Ok(predicate)
     }
 
-    /// Parses a condition, whether or not it can be true in the session's system.
+    /// Parses a condition without checking that it can ever be true in the system of `session`.
     pub(super) fn parse_unchecked(session: &dyn Session, text: &str, aliases: &Aliases) -> Parsed<Self> {
         let text = cleaned(text)?;
         let mut words = Words::new(text.trim_end().trim_end_matches('?'), 1)?;
@@ -77,7 +77,7 @@ impl Predicate {
         &self.until.condition
     }
 
-    /// Returns a copy of this predicate with another condition. The model checker proves nothing about the copy.
+    /// Returns a copy that tests `condition` instead, without assumptions. It is marked as history-dependent, so no search claims a proof for it.
     pub(super) fn with_condition(&self, condition: Condition) -> Self {
         let mut other = self.clone();
         (other.until.condition, other.dependence) = (condition, Dependence::History);
@@ -85,13 +85,13 @@ impl Predicate {
         other
     }
 
-    /// Returns the condition as it was understood, in canonical words and with explicit grouping: `n1 is crashed` for `n1 is down`.
-    /// The text is meant for people, and need not parse.
+    /// Describes how the condition was parsed, in canonical wording and with explicit grouping: `n1 is down` gives `n1 is crashed`.
+    /// The text is for display, and may not itself be a valid condition.
     pub fn reading(&self) -> String {
         self.terms.reading(self.condition())
     }
 
-    /// Returns the anomalies and the failed properties that the condition asks for, rather than negates. `None` stands for any.
+    /// Returns the anomalies and the property failures that occur unnegated in the condition. A `None` item means any anomaly or any property.
     #[doc(hidden)]
     pub fn named_findings(&self) -> (Vec<Option<AnomalyKind>>, Vec<Option<&'static str>>) {
         let (mut anomalies, mut properties, mut parts) = (vec![], vec![], vec![(self.condition(), true)]);
@@ -111,7 +111,7 @@ impl Predicate {
         (anomalies, properties)
     }
 
-    /// Returns whether the condition names something that a node does.
+    /// Returns whether the condition contains a node's action, such as `n1 sends a message`.
     pub(in crate::language) fn has_action(&self) -> bool {
         self.condition().has_action()
     }
@@ -150,7 +150,7 @@ impl Predicate {
         .concat()
     }
 
-    /// Returns the protocol's warning about combined conditions, if this condition has several parts.
+    /// Returns the warning, if any, that the protocol declares for compound conditions such as `A and B`. `None` for a simple condition.
     #[doc(hidden)]
     pub fn caveat(&self) -> Option<&str> {
         self.caveat.filter(|_| self.until.condition.leaves() > 1)

@@ -24,7 +24,7 @@ const OPENINGS: [&str; 19] = [
     "does",
     "do",
 ];
-/// Maximum number of words in the subject of a question.
+/// Maximum number of words in the grammatical subject of a condition that is phrased as a question.
 const SUBJECT_WORDS_MAX: usize = 6;
 
 /// Returns the statements that a question may stand for; none if the text is no question.

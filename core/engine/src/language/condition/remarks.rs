@@ -6,7 +6,7 @@ use super::literal::Quantity;
 use super::{Condition, state};
 use crate::language::selector::Cast;
 
-/// Words that the parser skips, although they can narrow a question, each with what a user needs to know.
+/// Words that the parser ignores although the user may expect them to matter, each with the explanation shown in the warning.
 const SKIPPED: [(&str, &str); 4] = [
     ("still", "this need not have been true before"),
     ("already", "to ask for an order, write “before”"),
@@ -14,7 +14,7 @@ const SKIPPED: [(&str, &str); 4] = [
     ("finally", "this need not stay true"),
 ];
 
-/// Returns a note for each possibly misunderstood word of `text`, which has been parsed as `condition`.
+/// Returns warnings about words in `text` that may not mean what the user intended. `condition` is the result of parsing `text`.
 pub(super) fn about(cast: &Cast, text: &str, condition: &Condition) -> Vec<String> {
     let has = |text: &str, word: &str| {
         text.split(|letter: char| !letter.is_alphanumeric()).any(|own| own.eq_ignore_ascii_case(word))
@@ -45,7 +45,7 @@ pub(super) fn about(cast: &Cast, text: &str, condition: &Condition) -> Vec<Strin
     remarks
 }
 
-/// Returns whether `condition` compares a time with a bare number other than 0.
+/// Returns whether `condition` compares a time with a non-zero number that has no unit.
 fn lacks_unit(condition: &Condition) -> bool {
     let Condition::Atom(Atom::Value(own)) = condition else { return false };
     let Operand::Literals(bounds) = &own.operand else { return false };

@@ -15,7 +15,7 @@ use crate::spec::operation::OperationKind;
 use crate::view::{Lens, LogView, OperationView};
 use std::collections::BTreeSet;
 
-/// Maximum number of nodes that are described.
+/// Maximum number of nodes, and of parts of a condition, listed when describing the current state to the user.
 const NODES_MAX: usize = 8;
 
 impl Until {

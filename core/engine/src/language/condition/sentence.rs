@@ -8,12 +8,12 @@ use super::literal::{Literal, Quantity};
 use super::stems::{BE, HAVE, significant_words, stem};
 use crate::language::selector::Cast;
 
-/// The stems of negations, which a condition cannot leave out.
+/// The stems of negating words. Matching a condition against a program's `node.why` text never skips these words.
 const NEGATIONS: [&str; 5] = ["no", "not", "noth", "never", "nobody"];
-/// Words that continue a condition, and so are never taken for a value.
+/// Words that join or modify conditions, and so never match a placeholder in a program's `node.why` text.
 const CONNECTIVES: [&str; 9] = ["and", "or", "but", "then", "before", "after", "while", "again", "twice"];
 
-/// A word of a template, a sentence or a condition.
+/// A word of a condition, or of the `node.why` text that the condition is matched against.
 #[derive(Debug, Clone, PartialEq, Eq)]
 enum Token {
     /// The stem of a word.
@@ -21,22 +21,22 @@ enum Token {
     /// A word with a digit, such as a node's name.
     Name(String),
     Number(Quantity),
-    /// A computed part of a template. In a condition, any value.
+    /// A wildcard: an interpolated expression in a `node.why` text, or a word in a condition that matches any value.
     Any,
 }
 
-/// A clause of a template, from its verb to the end.
+/// A `node.why` text from a program's source, tokenised from the verb of one of its clauses to the end.
 pub(super) struct Template(Vec<Token>);
 
-/// The beginning of a clause that a condition waits for.
+/// A verb phrase in a condition, such as `suspects n2`, to match against the start of each clause that a program passes to `node.why`.
 #[derive(Debug, Clone)]
 pub(super) struct Sentence {
     /// The words as they were typed.
     pub(super) text: String,
-    /// The typed words that an operation may take as arguments.
+    /// The words in the user's phrase that could be argument values of an operation.
     pub(super) values: Vec<Literal>,
     typed: Vec<Token>,
-    /// The words of the templates with the same verb. Any other word of a sentence is computed, and may be left out.
+    /// The literal words of all `node.why` templates with this verb. Matching treats other words as interpolated values, which it may skip.
     fixed: Vec<Token>,
 }
 
@@ -45,7 +45,7 @@ impl Template {
         Self(tokens(clause))
     }
 
-    /// Returns whether the clause can begin with `typed`. A computed part takes any number of values.
+    /// Returns whether a text produced by this template can start with `typed`. A placeholder matches any number of tokens that pass `is_value`.
     fn admits(&self, typed: &[Token], is_value: &dyn Fn(&Token) -> bool) -> bool {
         let ends = follow(typed, &|start, index, next| {
             for (at, own) in self.0.iter().enumerate().skip(start) {
@@ -63,7 +63,7 @@ impl Template {
 }
 
 impl Sentence {
-    /// Parses `text`, the words after the subject. Returns `None` unless a template can begin with those words.
+    /// Parses the verb phrase `text`, such as `suspects n2`. Returns `None` unless it matches the start of one of `templates`.
     pub(super) fn read(cast: &Cast, templates: &[Template], text: &str) -> Option<Self> {
         // Tokens would lose these symbols, and the unit of `for 2 s`.
         let is_plain = !text.contains(['(', ')', '<', '>', '!']) && text.split(' ').all(|word| word != "s");
@@ -102,7 +102,7 @@ impl Sentence {
         })
     }
 
-    /// Returns whether a clause of a step's sentence begins with the typed words.
+    /// Returns whether any clause of `sentence`, a text passed to `node.why`, starts with this phrase.
     pub(super) fn is_in(&self, sentence: &str) -> bool {
         clauses(sentence).into_iter().any(|clause| self.begins(&tokens(clause)))
     }
@@ -142,19 +142,19 @@ impl Token {
         matches!(self, Self::Word(own) if words.iter().any(|word| word == own || stem(word) == *own))
     }
 
-    /// Returns whether this token is `word` with a number attached, as `T1` is in the template `T…`.
+    /// Returns whether this token is `word` followed by digits, as `T1` is for `T`.
     fn is_numbered(&self, word: &Self) -> bool {
         matches!((self, word), (Self::Name(name), Self::Word(prefix))
             if name.trim_end_matches(|own: char| own.is_ascii_digit()) == prefix)
     }
 
-    /// Returns whether both tokens can be items of one list.
+    /// Returns whether both tokens are names or both are numbers, so that they could be items of the same list.
     const fn is_like(&self, other: &Self) -> bool {
         matches!((self, other), (Self::Name(_), Self::Name(_)) | (Self::Number(_), Self::Number(_)))
     }
 }
 
-/// Returns whether the rest of a clause reverses the typed words: `learns` is not `learns nothing`.
+/// Returns whether `typed` is a lone verb that `rest`, the remainder of the clause, negates. So `learns` does not match `learns nothing`.
 fn is_negated(typed: &[Token], rest: &[Token]) -> bool {
     typed.len() == 1
         && rest
@@ -162,8 +162,8 @@ fn is_negated(typed: &[Token], rest: &[Token]) -> bool {
             .is_some_and(|next| next.is_among(&NEGATIONS) && (rest.len() > 1 || !next.is_among(&["no"])))
 }
 
-/// Returns the positions in a clause at which the typed words can end. `advance` gets a position and the index of a word, and adds
-/// the positions after that word.
+/// Matches `typed` against a clause, and returns every position in the clause at which the match can end.
+/// `advance(start, i, next)` must push onto `next` each position reachable by matching `typed[i]` from `start`.
 fn follow(typed: &[Token], advance: &dyn Fn(usize, usize, &mut Vec<usize>)) -> Vec<usize> {
     (0..typed.len()).fold(vec![0], |starts, index| {
         let mut next = vec![];
@@ -176,7 +176,7 @@ fn follow(typed: &[Token], advance: &dyn Fn(usize, usize, &mut Vec<usize>)) -> V
     })
 }
 
-/// Splits a text into words. A number keeps its sign and its fraction.
+/// Splits `text` into lower-case tokens. A number such as `-1.5` stays one token.
 fn tokens(text: &str) -> Vec<Token> {
     let (text, mut all) = (text.to_lowercase().replace('…', " … "), vec![]);
     for piece in text.split(|letter: char| !letter.is_alphanumeric() && !"-−.…".contains(letter)) {

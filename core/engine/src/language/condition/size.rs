@@ -13,7 +13,7 @@ use std::cmp::Ordering;
 #[derive(Debug, Clone, Copy)]
 struct Size {
     quantity: Quantity,
-    /// The owner of a ballot, or the counter of a hybrid time.
+    /// The secondary sort key: a ballot's node id, or a hybrid timestamp's logical counter.
     tie_break: Option<i64>,
 }
 
@@ -30,7 +30,7 @@ impl Size {
         Some(Self { quantity, tie_break })
     }
 
-    /// Returns the size of the value with which a phrase begins: 3 for `3 of 5`.
+    /// Returns the sort key of the number, time or ballot at the start of `phrase`: 3 for `3 of 5`. Returns `None` for a list.
     fn leading(phrase: &Phrase) -> Option<Self> {
         if let Some(number) = phrase.as_real() {
             return Some(Self { quantity: Quantity::Real(number), tie_break: None });
@@ -50,7 +50,7 @@ impl Size {
         }
     }
 
-    /// Returns the first size found among the values of a phrase: the ballot of `apple in 2.p1`.
+    /// Returns the sort key of the first number, time or ballot anywhere in `phrase`: the ballot `2.p1` in `apple in 2.p1`.
     fn first(phrase: &Phrase) -> Option<Self> {
         if let Phrase::Parts(parts) = phrase
             && !phrase.is_number()
@@ -62,7 +62,7 @@ impl Size {
     }
 }
 
-/// The texts, besides `null`, that a program's field may hold until it has a number.
+/// Which strings, besides `null`, are taken to mean “no number yet” in a program's field.
 #[derive(Clone, Copy)]
 pub(super) enum Placeholders {
     /// Texts without a letter or a digit, such as `?` and the empty text.
@@ -86,7 +86,8 @@ impl Placeholders {
 }
 
 impl Label {
-    /// Compares `value` of this label with `other_value` of the label `other`; `None` unless both have a size in the same unit.
+    /// Compares `value`, which belongs to this label, with `other_value`, which belongs to `other`.
+    /// Returns `None` if either is unordered, or if only one is a time.
     pub(super) fn compare(&self, value: &Phrase, other: &Self, other_value: &Phrase) -> Option<Ordering> {
         let (one, other) = (self.size(value)?, other.size(other_value)?);
         let tie_break =
@@ -95,13 +96,13 @@ impl Label {
             .then(|| one.quantity.compare(other.quantity).then(tie_break))
     }
 
-    /// Compares a value of this label with a bound. For a time, a bound without a unit is in milliseconds.
+    /// Compares `value` with the literal `bound`, if they are comparable. If `value` is a time, a `bound` without a unit is in milliseconds.
     pub(super) fn compare_with_bound(&self, value: &Phrase, bound: &Literal) -> Option<Ordering> {
         let (own, bound) = (self.size(value)?.quantity, bound.quantity?);
         (own.is_time() || !bound.is_time()).then(|| own.compare(bound))
     }
 
-    /// Refuses a label that is declared without an order.
+    /// Returns an error if the value's declaration does not allow ordering comparisons such as `is at least`.
     pub(super) fn require_order(&self, place: Place) -> Parsed<()> {
         if self.specs.is_empty() || self.is_ordered() || self.is_time() || self.can_begin_with("{number}") {
             return Ok(());
@@ -109,7 +110,7 @@ impl Label {
         Err(self.no_order(place, &self.forms()))
     }
 
-    /// Returns an error if `other` has no order, or if only one of the two labels is a time.
+    /// Checks that this value can be ordered against `other`: `other` must be ordered, and both or neither must be times.
     pub(super) fn require_order_with(&self, other: &Self, place: Place) -> Parsed<()> {
         other.require_order(place)?;
         if self.is_time() == other.is_time() {
@@ -120,8 +121,8 @@ impl Label {
         Err(place.error(text).of_kind(ConditionErrorKind::NoOrder))
     }
 
-    /// Returns an error if the label can hold any text, as a program's field can, and no node's current value has a size. Values
-    /// among `placeholders` cause no error, because they may become numbers.
+    /// Checks an untyped value, such as a program's field, for ordering comparisons: fails if no node currently holds a number, time or
+    /// ballot in it. Values that match `placeholders` are ignored, because they may become numbers later.
     pub(super) fn require_order_now(
         &self,
         resolver: &Resolver<'_>,

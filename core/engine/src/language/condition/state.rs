@@ -89,12 +89,12 @@ pub(super) enum State {
     Waiting,
     /// The node's links to and from all other servers are cut.
     Isolated,
-    /// The node has working links with no majority of the servers, counting itself.
+    /// The node has working links to at most half of the servers, counting itself.
     InMinority,
     Byzantine,
     /// The node's log has at least this many entries.
     HasEntries(u64),
-    /// The node's log is shorter than another by at least this many entries.
+    /// The node's log is at least this many entries shorter than some server's log.
     IsBehind(u64),
     /// A role as it was written, and its singular if it may be a plural.
     Role(String, Option<String>),
@@ -146,7 +146,7 @@ impl States {
         Self(vec![State::named(word)])
     }
 
-    /// Like [`States::one`], for a word that the user has written as a role.
+    /// Like [`States::one`], but a program's role named `word` takes precedence over a built-in state of that name.
     fn of_role(cast: &Cast, word: &str) -> Self {
         Self(vec![State::own(cast, word).unwrap_or_else(|| State::named(word))])
     }
@@ -372,18 +372,19 @@ pub(super) fn read(grammar: Grammar<'_>, subject: Subject, words: &mut Words<'_>
     Ok(Condition::Atom(Atom::State { subject, is, states, is_change }))
 }
 
-/// Returns the single words for states that every system has.
+/// Returns the one-word names of built-in node states, such as `crashed` and `paused`.
 pub(super) fn built_in_words() -> impl Iterator<Item = &'static str> {
     UP.into_iter().chain(CRASHED).chain(ISOLATED).chain(["paused", "answered", "done", "partitioned"])
 }
 
-/// Consumes one of [`COPULAS`] and [`BECOMES`], and returns its index. In `is stuck`, the last word may be a program's role.
+/// Consumes a verb from [`COPULAS`] or [`BECOMES`], and returns its index in the two lists concatenated.
+/// The second word of a verb such as `is stuck` is not consumed if the program has a role of that name.
 fn take_verb(cast: &Cast, words: &mut Words<'_>) -> Option<usize> {
     let length = if cast.meta.own_role(words.peek_at(1)).is_some() { 1 } else { words.remaining() };
     words.within(length, |words| words.take_longest(COPULAS.into_iter().chain(BECOMES)))
 }
 
-/// Reads a verb, and returns whether a program's role or field follows: `is done`, `has an answer`.
+/// Returns whether `words` continues with a verb and a program-defined role or field, as in `is done` or `has an answer`. May consume the verb.
 fn is_about_own_name(cast: &Cast, words: &mut Words<'_>) -> bool {
     let noun = if words.is_at(1, &DETERMINERS) { words.peek_at(2) } else { words.peek_at(1) };
     cast.has_field(noun) && words.is_at(0, &["has", "have"])

@@ -8,13 +8,13 @@ use super::{Condition, ConditionErrorKind, Predicate, Until};
 use crate::language::{Aliases, ParseError, ScriptError};
 use crate::run::session::Session;
 
-/// The problems in a stored text's conditions for which a search would refuse those conditions.
+/// Problems found in the conditions of a saved script or lesson. A search would reject these conditions, but saved texts must still open.
 #[doc(hidden)]
 #[derive(Debug, Default)]
 pub struct Doubts {
-    /// The problems of conditions that were used anyway.
+    /// Warnings about conditions that were still evaluated, such as one with a part that is never true.
     pub warnings: Vec<ScriptError>,
-    /// Why a condition could not be used. No line after that condition was played.
+    /// The error for the unusable condition that stopped the script, if any. No later line was played.
     pub refusal: Option<ScriptError>,
 }
 
@@ -26,9 +26,11 @@ impl ParseError {
 }
 
 impl Predicate {
-    /// Like [`Predicate::parse_with`], for a stored text. Returns `None`, with a refusal, if the text has no exact meaning.
+    /// Like [`Predicate::parse_with`], but lenient, for saved scripts and lessons. Returns `None` and sets `Doubts::refusal` if the
+    /// condition is ambiguous or applies an ordering comparison to an unordered value.
     ///
-    /// A goal decides marks, so a part of a goal that is never true must be a mere alternative, as `B` is in `A or B`.
+    /// A part that is never true normally gives only a warning. Goals decide grades, so with `is_goal` such a part is refused unless it
+    /// is just an alternative, like `B` in `A or B`.
     #[doc(hidden)]
     pub fn parse_stored(
         session: &dyn Session,
@@ -58,12 +60,13 @@ impl Predicate {
 }
 
 impl Until {
-    /// Refuses a comparison by size, unless the value is a number or may become one.
+    /// Like `check_order`, but lenient, for saved scripts: a program's field that holds a word such as `none` may still become a number.
     pub(in crate::language) fn check_stored_order(&self, session: &dyn Session) -> Result<(), ParseError> {
         self.check_order(session, Placeholders::Words)
     }
 
-    /// Returns whether a part needs something that the system lacks, other than as a simple alternative.
+    /// Returns whether `part` depends on something that is impossible in this system.
+    /// An impossible simple condition in an `or` is tolerated if another alternative is possible.
     fn rests_on_lack(&self, part: &Condition, session: &dyn Session) -> bool {
         let rests = |own: &Condition| self.rests_on_lack(own, session);
         let is_compound =

@@ -230,7 +230,7 @@ impl Subject {
         Self { selector: Selector::everybody(self.selector.place), ..self.clone() }
     }
 
-    /// Returns whether the subject is a fixed list of nodes, given by their names or by a noun.
+    /// Returns whether this noun phrase refers to a fixed list of nodes, rather than to nodes selected during the run, as by role.
     pub(super) fn is_list_of_nodes(&self) -> bool {
         self.selector.but.is_empty()
             && self.selector.items.iter().all(|item| matches!(item, SelectorItem::Node(_)))
@@ -304,7 +304,7 @@ impl Subject {
     }
 }
 
-/// Parses a selector. A program's role takes precedence over a built-in word such as `servers`.
+/// Parses a phrase that selects nodes. A role that a program declares takes precedence over a built-in word such as `servers`.
 fn read_selector(cast: &Cast, words: &mut Words<'_>) -> Parsed<Selector> {
     let place = words.place();
     let own = words.attempt(|words| {

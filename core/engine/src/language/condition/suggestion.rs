@@ -24,7 +24,7 @@ const NEGATIONS: [&str; 7] = ["no", "not", "never", "nothing", "nobody", "cannot
 /// Stands for “for ever”, which no run can show.
 const LONG: &str = "for 5 s";
 
-/// Returns the valid conditions that resemble `text`. Conditions that omit no word come first, then those that keep the qualifiers.
+/// Returns valid conditions similar to `text`. Those that keep all its words come first, then those that keep phrases like “a committed entry”.
 pub(super) fn nearest(grammar: Grammar<'_>, lexicon: &Lexicon, text: &str) -> Vec<Suggestion> {
     let words: Vec<&str> = text.split_whitespace().collect();
     if words.len() > WORDS_MAX {
@@ -78,7 +78,7 @@ pub(super) fn nearest(grammar: Grammar<'_>, lexicon: &Lexicon, text: &str) -> Ve
     best
 }
 
-/// Notes what each suggestion of an error leaves out of the condition `text`. Correcting one letter leaves out nothing.
+/// Sets `left_out` of each suggestion in `error` to the user's words that it omits. A one-character correction counts as omitting nothing.
 pub(super) fn with_left_out(mut error: ParseError, text: &str) -> ParseError {
     if error.is_ambiguous() {
         return error;
@@ -92,7 +92,7 @@ pub(super) fn with_left_out(mut error: ParseError, text: &str) -> ParseError {
     error
 }
 
-/// Returns the words of a text that are not among the stems `kept`. Each stem stands for one word.
+/// Returns the significant words of `text` whose stems are not in `kept`. Each item of `kept` matches only one occurrence.
 fn left_out(text: &str, mut kept: Vec<String>) -> Vec<String> {
     let wanted = stems(text);
     let mut is_lost = |own: String| {
@@ -104,7 +104,7 @@ fn left_out(text: &str, mut kept: Vec<String>) -> Vec<String> {
     words.map(|word| word.trim_matches(['(', ')', ',', '?']).into()).collect()
 }
 
-/// Returns whether a suggestion lacks a noun with its participle, such as “a committed entry”.
+/// Returns whether `words` contains a phrase such as “a committed entry” (article, participle, noun) that the suggestion `meant` omits.
 fn loses_qualifier(words: &[&str], meant: &str) -> bool {
     let mut qualified =
         words.windows(3).filter(|three| is_among(three[0], &["a", "an", "the"]) && three[1].ends_with("ed"));

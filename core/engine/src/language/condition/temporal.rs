@@ -10,11 +10,11 @@ use crate::language::resolve::Resolver;
 #[derive(Debug, Clone)]
 pub(super) struct Sequence {
     pub(super) parts: [Condition; 2],
-    /// Whether A is `not B`, which the parser has added so that only B's becoming true counts.
+    /// Whether the parser generated this sequence as `not B then B`, to detect the step at which `B` becomes true.
     pub(super) is_onset: bool,
-    /// Whether the events of A's own step count for B too.
+    /// In `A then B`, whether `B` may happen in the same step as `A`.
     pub(super) may_coincide: bool,
-    /// Once A has held, the step after which events count for B.
+    /// In `A then B`, the step after which events can satisfy `B`; `None` until `A` has held.
     first_step: Option<u64>,
 }
 
@@ -78,7 +78,7 @@ impl Condition {
         })
     }
 
-    /// Returns whether the condition names something that a node does.
+    /// Returns whether the condition contains a node's action, such as `n1 sends a message`.
     pub(super) fn has_action(&self) -> bool {
         self.contains(&|part| matches!(part, Self::Change(own) if matches!(own.kind, ChangeKind::Does(_))))
     }
@@ -178,7 +178,7 @@ impl Sequence {
         Self { parts: [first, second], is_onset: false, may_coincide: false, first_step: None }
     }
 
-    /// Returns the sequence in which a state becomes true.
+    /// Returns the sequence `not state, then state`, which detects `state` becoming true.
     pub(super) fn onset(state: Condition) -> Self {
         Self { is_onset: true, ..Self::new(Condition::Not(Box::new(state.clone())), state) }
     }

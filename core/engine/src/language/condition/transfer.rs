@@ -11,12 +11,12 @@ use crate::language::selector::Cast;
 use crate::language::words::Words;
 use crate::spec::action::ActionSpec;
 
-/// Another event that counts as the kind of message that a condition names.
+/// An additional message kind or client request that also matches the message kind named in a condition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Alias {
-    /// A message of this special kind.
+    /// A message of the kind with this index, which is declared as a subkind of the kind that the condition names.
     Kind(u8),
-    /// A client's request for this operation, which a program handles as it does a message.
+    /// A client request for the operation with this index. Programs handle requests like messages.
     Request(u8),
 }
 
@@ -62,7 +62,7 @@ pub(super) fn read_message_event(grammar: Grammar<'_>, words: &mut Words<'_>) ->
     }
 }
 
-/// Parses `a prepare message`, `AppendEntries`, or `a message`, which gives no kind.
+/// Parses a message kind, as in `a prepare message` or `AppendEntries`, and returns its index. Plain `a message` gives `Some(None)`.
 fn read_kind(cast: &Cast, words: &mut Words<'_>) -> Option<Option<u8>> {
     words.takes_any(&["a", "an", "the", "its"]);
     let kind = words.take_span(4, |text, _| {
@@ -78,7 +78,7 @@ fn read_kind(cast: &Cast, words: &mut Words<'_>) -> Option<Option<u8>> {
     (has_noun || kind.is_some()).then_some(kind.map(|at| at as u8))
 }
 
-/// Parses `to a follower`. Without the preposition, any node will do.
+/// Parses `preposition` and a node, as in `to a follower`. If `preposition` is not next, the result matches any node.
 fn read_peer(grammar: Grammar<'_>, words: &mut Words<'_>, preposition: &str) -> Option<Subject> {
     if !words.takes(preposition) {
         return Some(Subject::somebody(words));
@@ -113,7 +113,7 @@ fn action(cast: &Cast, event: MessageEvent, kind: Option<u8>, peer: Subject) -> 
     Action::Message { event, kind, alias, peer }
 }
 
-/// Explains why the message of an action never travels between the nodes that it names.
+/// Returns an error message if `action` names a sender or receiver that never sends or receives that kind of message.
 pub(super) fn wrong_route(cast: &Cast, subject: &Subject, action: &Action) -> Option<String> {
     let Action::Message { event, kind: Some(kind), peer, .. } = action else { return None };
     let name = cast.meta.messages[usize::from(*kind)].name;

@@ -11,7 +11,7 @@ use std::cell::OnceCell;
 /// A longer condition is read only word for word. With a lexicon, the parser backtracks much more.
 const LEXICON_WORDS_MAX: usize = 40;
 
-/// An unknown name of this many words is taken for a sentence that was not understood.
+/// An unknown name with at least this many words is reported as a sentence that was not understood, rather than as an unknown name.
 const PROSE_WORDS_MIN: usize = 3;
 
 impl Until {
@@ -29,7 +29,7 @@ impl Until {
         Ok(Self { place, remarks: remarks::about(cast, &typed, &condition), condition })
     }
 
-    /// Parses a text that is not a question, with a prepared lexicon. An error gets no suggestion, so many texts can be tried quickly.
+    /// Parses a condition that is phrased as a statement, reusing `lexicon`. Skips the search for suggestions, so many texts can be tried quickly.
     pub(super) fn of_statement(cast: &Cast, lexicon: &Lexicon, text: &str) -> Parsed<Self> {
         let exact = Grammar::new(cast, false);
         let by_stems = |error: ParseError| {

@@ -12,7 +12,7 @@ use super::{Condition, Predicate};
 use crate::run::session::Session;
 
 impl Predicate {
-    /// Returns the parts that the condition wants to be false: after `not`, `no`, `before` or `without`.
+    /// Returns the negated subconditions: those after `not`, `no`, `before` or `without`.
     #[doc(hidden)]
     pub fn negated_parts(&self) -> Vec<Self> {
         let mut parts = vec![];
@@ -23,7 +23,7 @@ impl Predicate {
         self.distinct(parts)
     }
 
-    /// Returns the parts that the condition requires to be true together with another part.
+    /// Returns the simple conditions that are operands of a conjunction, such as `A` and `B` in `A and B`.
     #[doc(hidden)]
     pub fn joined_parts(&self) -> Vec<Self> {
         let mut parts = vec![];
@@ -31,8 +31,8 @@ impl Predicate {
         self.distinct(parts)
     }
 
-    /// Returns the condition with `parts`, some of its [negated parts](Self::negated_parts), replaced by true. A run that still
-    /// reaches the result does not depend on those parts.
+    /// Returns a copy in which `parts`, a subset of the [negated parts](Self::negated_parts), are replaced by true.
+    /// If a run satisfies the copy too, it does not rely on those parts being false.
     #[doc(hidden)]
     #[must_use]
     pub fn assuming(&self, parts: &[Self]) -> Self {
@@ -51,8 +51,7 @@ impl Predicate {
         Some(parts.first()?.with_condition(any))
     }
 
-    /// Returns whether the condition holds at some step of a session's run from `since` to `last`. Beyond the current step,
-    /// the run goes on without commands.
+    /// Returns whether the condition holds at any step from `since` to `last`. Steps after the session's current one are simulated without commands.
     #[doc(hidden)]
     pub fn holds_between(&self, session: &dyn Session, since: u64, last: u64) -> bool {
         let mut replay = session.timeline().replay();
@@ -60,7 +59,7 @@ impl Predicate {
         self.first_step(&mut replay, since, last).is_some()
     }
 
-    /// Merges the parts that have the same canonical words, such as the copies that the parser makes for each node.
+    /// Converts `parts` to predicates. Parts with the same description, such as the parser's per-node copies, are merged into one disjunction.
     fn distinct(&self, parts: Vec<Condition>) -> Vec<Self> {
         let mut groups: Vec<(String, Vec<Condition>)> = vec![];
         for part in parts {
@@ -78,7 +77,7 @@ impl Condition {
     const ALWAYS: Self = Self::All(vec![]);
     const NEVER: Self = Self::Any(vec![]);
 
-    /// Replaces by true each negated part that `is_assumed` accepts. A situation counts as one leaf, because the protocol defines it.
+    /// Replaces each negated subcondition that `is_assumed` accepts with true. Does not look inside a `Situation`, because the protocol defines it.
     fn assume_negated(&mut self, is_negated: bool, is_assumed: &mut dyn FnMut(&Self) -> bool) {
         let parts = match self {
             Self::Not(inner) => return inner.assume_negated(!is_negated, is_assumed),
@@ -113,7 +112,7 @@ impl Condition {
         }
     }
 
-    /// Returns the positive form of a leaf that contains a negation: `some node is leader` for `there is no leader`.
+    /// Returns the positive form of a simple negative condition: `there is no leader` gives `some node is leader`. Otherwise returns `None`.
     fn denied(&self) -> Option<Self> {
         let mut leaf = self.clone();
         let subject = match &mut leaf {
@@ -150,7 +149,7 @@ impl Condition {
         Some(leaf)
     }
 
-    /// Collects the leaves that are not negated, and that stand inside an `and`. No condition on order or time has a proof.
+    /// Appends to `leaves` the unnegated operands of every `and`. Does not look inside temporal conditions, because no search proves those impossible.
     fn collect_joined(&self, is_negated: bool, is_joined: bool, leaves: &mut Vec<Self>) {
         match self {
             Self::Not(inner) => inner.collect_joined(!is_negated, is_joined, leaves),
@@ -168,7 +167,7 @@ impl Condition {
 }
 
 impl Subject {
-    /// Returns whether the count is met if no node matches.
+    /// Returns whether the quantifier is satisfied by zero matching nodes, as in `no node` or `at most 2 nodes`.
     const fn allows_none(&self) -> bool {
         matches!(self.count, Count::AtMost(_) | Count::Exactly(0))
     }

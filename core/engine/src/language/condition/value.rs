@@ -22,9 +22,9 @@ use crate::view::{NodeView, Panel};
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
 
-/// Maximum number of words in a label.
+/// Maximum number of words in the name of a node's value.
 const LABEL_WORDS_MAX: usize = 10;
-/// Maximum number of labels or forms that an error lists.
+/// Maximum number of value names or value formats listed in an error message.
 const LISTED_MAX: usize = 8;
 
 /// Verbs of change, each with the direction that it means.
@@ -40,13 +40,13 @@ const CHANGES: [(&[&str], Option<Ordering>); 3] = [
 /// A labelled value, of whichever node.
 #[derive(Debug, Clone)]
 pub(super) struct Label {
-    /// The label as the protocol declares it, or else as the user wrote it.
+    /// The value's name as the protocol declares it, or as the user wrote it if it is undeclared.
     pub(super) text: String,
     /// For a column, the first cell of the row.
     pub(super) row: Option<Literal>,
-    /// The path into a program's field, which `text` includes.
+    /// The keys of a path into a program's field: `n1` for `votes.n1`. `text` holds the whole path.
     keys: Vec<String>,
-    /// The label's declarations; empty if the protocol declares no values.
+    /// The protocol's declarations of values with this name; empty if the protocol declares no values.
     pub(super) specs: Vec<ValueSpec>,
     /// Whether a declaration spells out both the label and the row, so that neither is mistyped.
     pub(super) is_known: bool,

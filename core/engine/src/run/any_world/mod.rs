@@ -66,7 +66,7 @@ pub(crate) trait AnyWorld: Send + Sync {
     fn has_disk_copy(&self, node: NodeId) -> bool;
     /// Returns the summary of the message in a slot; empty if there is none.
     fn message_summary(&self, slot: u32) -> String;
-    /// Returns the label of the message in a slot; empty if the slot has no message.
+    /// Returns the diagram label of the in-flight message stored at index `slot`; empty if that slot is vacant.
     fn message_label(&self, slot: u32) -> String;
     fn phases(&self) -> Vec<PhaseTrack>;
     /// Returns the panels about the whole run.
@@ -84,7 +84,7 @@ pub(crate) trait AnyWorld: Send + Sync {
     fn expected(&self, gauge: &str, after_us: u64) -> Option<Milli>;
     /// Returns this world's equivalent of an operation that was given under other parameters.
     fn translate(&self, operation: u8, args: &[u64]) -> Option<(u8, Vec<u64>)>;
-    /// See `Protocol::EXACT_MEASURES`.
+    /// Returns `Protocol::EXACT_MEASURES`, the functions that compute measures at full precision.
     fn exact_measures(&self) -> &'static [Exact];
     /// See `Protocol::complete_measures`.
     fn complete_measures(
@@ -185,7 +185,7 @@ pub(crate) struct AssumptionSpec {
     pub(crate) id: &'static str,
     pub(crate) text: &'static str,
     pub(crate) properties: &'static [&'static str],
-    /// Whether the assumption matters under the run's parameters.
+    /// Whether the assumption applies with the run's parameter values.
     pub(crate) is_needed: bool,
     /// Whether only the user's settings or operations can violate the assumption.
     pub(crate) is_of_settings: bool,
@@ -206,9 +206,9 @@ pub(crate) trait FigureRecorder: Send {
     fn record(&mut self, world: &dyn AnyWorld, command: Option<&Command>);
     /// Forgets the steps up to and including `step`.
     fn forget_until(&mut self, step: u64);
-    /// Returns the figures of `world`, from the recorded steps after step `since` and up to the world's current step.
+    /// Builds the figures for the current step of `world`, using the steps recorded after step `since`. Also fills in `annotations`, if given.
     ///
-    /// `reason` is the index of the rule that the last step's sentence states. Also completes `annotations`, if given.
+    /// `reason` is the index, among the rules fired in the current step, of the one that the narration gives as the main reason.
     fn figures(
         &self,
         world: &dyn AnyWorld,

@@ -3,20 +3,20 @@
 use super::{Evidence, Milli, Setting};
 use crate::view::MeasureView;
 
-/// A measure with its value and its theory, both in the measure's unit. Numbers below 0.1 have four significant digits.
+/// A metric with its measured and theoretically predicted values, both in the metric's unit. Numbers below 0.1 have four significant digits.
 #[derive(Debug, Clone, PartialEq)]
 #[non_exhaustive]
 pub struct Reading {
-    /// The measure's description, and its numbers in whole thousandths.
+    /// The metric's description, with its measured and predicted values limited to three decimal places.
     pub view: MeasureView,
     /// The measured value; `None` while there is nothing to measure.
     pub value: Option<f64>,
-    /// The value of the formula; `None` if the formula does not apply.
+    /// The value that the metric's theoretical formula predicts; `None` if no formula applies.
     pub theory: Option<f64>,
 }
 
 impl Reading {
-    /// Creates a reading. If `exact` has a function for the measure's value or theory, that function replaces the number in `view`.
+    /// Creates a reading from `view`, recomputing the measured or predicted value at full precision where `exact` has a function for it.
     pub(crate) fn new(
         view: MeasureView,
         exact: &[Exact],
@@ -37,13 +37,13 @@ impl Reading {
     }
 }
 
-/// The id of a measure, and a function that computes one of its numbers without rounding to thousandths.
+/// A metric's id, and a function that computes its measured or predicted value without rounding to three decimal places.
 #[derive(Debug, Clone, Copy)]
 #[non_exhaustive]
 pub enum Exact {
     /// Computes the measured value.
     Value(&'static str, fn(&Evidence<'_>) -> Option<f64>),
-    /// Evaluates the formula.
+    /// Computes the value that theory predicts.
     Theory(&'static str, fn(&Setting<'_>) -> Option<f64>),
 }
 

@@ -16,7 +16,7 @@ pub(crate) struct Answers {
 }
 
 impl Answers {
-    /// Returns the answers at a timeline's current step.
+    /// Determines which client operations have been answered as of the current step of `timeline`.
     pub(crate) fn of(timeline: &Timeline) -> Self {
         let world = timeline.any_world();
         let mut answers = Self { last: vec![None; world.roster().len()], pending: BTreeSet::new() };

@@ -7,7 +7,8 @@ use crate::run::session::Session as _;
 use crate::view::figure::Figure;
 use crate::view::{Annotations, Frame, StepView, main_reason};
 
-/// A recording that is at most this many steps behind is continued, which is faster than recording anew from a snapshot.
+/// Maximum number of steps by which the cached step history for figures may lag and still be extended.
+/// Up to this lag, extending it is faster than rebuilding it from a snapshot.
 const CATCH_UP_STEPS_MAX: u64 = 32;
 
 /// Consecutive recorded steps of one branch.

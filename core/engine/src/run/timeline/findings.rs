@@ -98,7 +98,7 @@ impl Timeline {
         (step <= self.world.step()).then_some(step)
     }
 
-    /// Returns whether an assumption of a property has been violated by the current step.
+    /// Returns whether any assumption of `property` was violated at or before the current step.
     pub(crate) fn has_violated_assumption(&self, property: &str) -> bool {
         let violations = self.current_branch().monitor.violations.iter().enumerate();
         let mut violated =
@@ -106,8 +106,9 @@ impl Timeline {
         violated.any(|(index, _)| self.world.assumptions()[index].properties.contains(&property))
     }
 
-    /// Returns the properties that have lost their guarantee after a fault since step `since`. A delivery by hand counts as a
-    /// fault, because it may reorder a link. A violation before any such fault follows from the run up to `since`.
+    /// Returns the ids of the properties with an assumption that was violated after a fault injected at or after step `since`.
+    /// A manual delivery counts as a fault, because it may reorder messages. Violations before the first such fault are ignored,
+    /// because they result from the run up to `since`.
     pub(crate) fn guarantees_lost_to_faults(&self, since: u64) -> Vec<&'static str> {
         let branch = self.current_branch();
         let follows_fault = |violation: &Occurrence| {

@@ -33,12 +33,12 @@ impl Timeline {
         Self::new(&self.recipe_here(), self.params.clone(), self.before(0).snapshot())
     }
 
-    /// Returns whether a link delivers in the order of sending.
+    /// Returns whether the link from `from` to `to` delivers messages in the order they were sent (FIFO).
     pub fn keeps_order(&self, from: NodeId, to: NodeId) -> bool {
         self.any_world().kernel().keeps_order(from, to)
     }
 
-    /// Returns the FIFO link on which the current step has delivered a message before an earlier message.
+    /// Returns `(sender, receiver)` if the current step delivered a message out of order on a link that should be FIFO.
     pub fn reordered_link(&self) -> Option<(NodeId, NodeId)> {
         self.any_world().kernel().overtaken_link().filter(|(from, to)| self.keeps_order(*from, *to))
     }
@@ -68,12 +68,12 @@ impl Timeline {
         self.any_world().node_fingerprint(node)
     }
 
-    /// Returns the coverage of a node's last handler, if the protocol is a program.
+    /// Returns coverage data for the most recent handler call at `node`; `None` unless the protocol is a JavaScript program.
     pub fn program_coverage(&self, node: NodeId) -> Option<ProgramCoverage> {
         self.any_world().program_coverage(node)
     }
 
-    /// Returns whether a property has failed up to the current step.
+    /// Returns whether any property failed at or before the current step.
     pub fn has_failed(&self) -> bool {
         self.current_branch().broken.iter().flatten().any(|broken| broken.step <= self.present())
     }

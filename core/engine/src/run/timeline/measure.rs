@@ -8,7 +8,7 @@ use crate::run::measure::{Asked, Disturbances, Evidence, Exact, Measure, Reading
 use crate::spec::operation::OperationKind;
 use crate::view::{Lens, MeasureView, Measures, NodeFrame, Rank};
 
-/// The functions that compute common measures without rounding to thousandths.
+/// Full-precision functions for the metrics that protocols share, which would otherwise have only three decimal places.
 const COMMON_EXACT: &[Exact] = &[Exact::Value("availability", |run| run.exact_availability())];
 
 impl Timeline {
@@ -36,7 +36,7 @@ impl Timeline {
             .collect()
     }
 
-    /// Like [`Timeline::measured`], with the significant digits of small numbers.
+    /// Like [`Timeline::measured`], but small values keep their significant digits rather than only three decimal places.
     pub(in crate::run) fn readings(&self, own: &'static [Measure]) -> Vec<Reading> {
         let (branch, present) = (self.current_branch(), self.world.step());
         let meta = self.world.meta();

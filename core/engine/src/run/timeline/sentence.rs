@@ -78,7 +78,7 @@ pub(super) fn command_title(
     }
 }
 
-/// Returns the label of a command in the topology; `None` if the picture shows its effect, as it does a crash or a cut.
+/// Returns the label for `command` in the cluster diagram; `None` if its effect is already visible there, as for a crash or a cut link.
 pub(super) fn command_label(command: &Command, operations: &[OperationSpec]) -> Option<String> {
     Some(match command {
         Command::Operate { operation, args, .. } => {

@@ -181,9 +181,9 @@ pub(super) fn end_by(record: &StepRecord, step: u64) -> Option<(MessageId, Strok
     }
 }
 
-/// Returns why a step has sent its messages: its last rule, or all the reasons that a program has given.
+/// Returns the explanation for the messages sent in a step: the last rule that fired or, for a program, all its `node.why` texts joined.
 ///
-/// A program's reasons are texts under one rule, and come before the details of the step. They do not name their messages.
+/// Those texts do not say which message they explain. They share one rule id, and precede the step's other explanations.
 fn reason_for_sending(
     effects: Effects<'_>,
     me: NodeId,

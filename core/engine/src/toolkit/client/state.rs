@@ -9,7 +9,7 @@ use std::hash::{Hash, Hasher};
 /// A client.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Client {
-    /// Serial number of the client's last command, on disk.
+    /// The sequence number of the client's last command. It is stored on disk.
     pub sequence: u32,
     /// The presumed leader.
     pub leader: NodeId,

@@ -17,7 +17,7 @@ pub struct Cards {
 pub struct Card {
     /// The card's name: `r1`.
     pub title: String,
-    /// The card's condition in a few words: `lacks 1 update`. May be empty.
+    /// A short status shown on the card, such as `lacks 1 update`. May be empty.
     pub badge: String,
     /// The main fact, drawn large: `{bread, tea}`.
     pub headline: String,
@@ -74,14 +74,14 @@ pub struct Item {
     pub detail: String,
     /// A word or two that explain its look: `from r2`, `lost`. May be empty.
     pub remark: String,
-    /// How the item stands out.
+    /// The item's visual style.
     pub look: Look,
 }
 
 /// How an item stands out.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Look {
-    /// The item does not stand out.
+    /// The default style, without emphasis.
     Plain,
     /// The item has a special role, such as the leader.
     Strong,
@@ -95,9 +95,9 @@ pub enum Look {
     Limited,
     /// The item is undecided, inactive, or stands for omitted items.
     Faint,
-    /// The item is gone, without harm.
+    /// The item was removed, as part of correct behaviour.
     Removed,
-    /// The item is gone, and its loss is harmful.
+    /// The item was lost although it should have been kept.
     Lost,
 }
 

@@ -2,43 +2,43 @@
 
 use super::grid::GridCell;
 
-/// A directed graph whose nodes have given places.
+/// A directed graph in which the position of each node is specified, in a grid or on a circle.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 #[non_exhaustive]
 pub struct Graph {
-    /// The columns and rows in which the nodes stand; `None` if they stand on a circle.
+    /// The grid in which the nodes are laid out; `None` if they are laid out on a circle.
     pub table: Option<Table>,
     /// The nodes.
     pub nodes: Vec<Node>,
-    /// The arrows, from back to front.
+    /// The edges in drawing order; later ones are drawn on top.
     pub edges: Vec<Edge>,
-    /// What the looks and tones of nodes mean.
+    /// The legend entries that explain the styles and colours of nodes.
     pub legend: Vec<GridCell>,
-    /// What the looks and tones of arrows mean.
+    /// The legend entries that explain the styles and colours of edges.
     pub edge_legend: Vec<GridCell>,
 }
 
-/// The labels of columns and rows, which may be empty. If the columns do not fit the width, they are drawn from top to bottom.
+/// The column and row labels of a graph's grid layout; a label may be empty. If the columns do not fit the width, they run from top to bottom.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Table {
     /// What a column stands for, in the singular: `height`.
     pub heading: String,
     /// A label for each column.
     pub columns: Vec<String>,
-    /// A label for each row. A row with a label lies on a band.
+    /// A label for each row. A row with a non-empty label gets a shaded background.
     pub rows: Vec<String>,
 }
 
 /// A node of a [`Graph`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Node {
-    /// The node's look and texts.
+    /// The node's visual style and text.
     pub cell: GridCell,
     /// A few words beside the node: `tip of m1`. May be empty.
     pub tag: String,
-    /// The index of the node's column. On a circle, one of the [`POSITIONS`](super::ring::POSITIONS).
+    /// The node's column index or, in a circular layout, its angle, where [`POSITIONS`](super::ring::POSITIONS) is a full turn.
     pub column: u32,
-    /// The index of the node's row. On a circle, 0.
+    /// The node's row index; 0 in a circular layout.
     pub row: u32,
 }
 
@@ -49,12 +49,12 @@ pub struct Edge {
     pub from: usize,
     /// The index of the node that the arrow points to.
     pub to: usize,
-    /// The arrow's look and label.
+    /// The arrow's visual style and label.
     pub cell: GridCell,
 }
 
 impl Graph {
-    /// Returns the text equivalent: a line for each row, and one for the arrows.
+    /// Describes the graph as text: one line for each row of nodes, and one for all edges.
     pub fn describe(&self) -> Vec<String> {
         let unlabelled = [String::new()];
         let labels = self.table.as_ref().map_or(&unlabelled[..], |table| &table.rows);

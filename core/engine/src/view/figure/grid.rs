@@ -76,7 +76,7 @@ pub struct Row {
     pub result: Option<GridCell>,
     /// Whether a rule separates it from the row above.
     pub starts_group: bool,
-    /// Whether the row lies on a band that makes it stand out.
+    /// Whether the row is drawn with a highlighted background.
     pub is_highlighted: bool,
 }
 
@@ -115,7 +115,7 @@ impl GridCell {
         Self { look, tone: None, text: text.into(), note: String::new(), span: 1 }
     }
 
-    /// Gives the cell the tone of a message kind.
+    /// Sets the cell's colour to `tone`, one of the colours used for message kinds.
     #[must_use]
     pub fn toned(self, tone: Tone) -> Self {
         Self { tone: Some(tone), ..self }
@@ -165,7 +165,7 @@ pub enum Look {
 pub struct Marker {
     /// How many columns are to its left.
     pub after: usize,
-    /// What the marker marks. May be empty, which keeps its room free and draws nothing.
+    /// The label of the marker line. If it is empty, the marker's space is reserved but nothing is drawn.
     pub label: String,
 }
 

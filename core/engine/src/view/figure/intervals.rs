@@ -23,11 +23,11 @@ pub struct Intervals {
     pub rows: Vec<Row>,
     /// Requests to the last row, oldest first.
     pub requests: Vec<Request>,
-    /// The periods of conflict, marked across all rows. They are drawn in the colour of a violation if a bar is [`BarKind::Wrong`].
+    /// The periods of conflict, highlighted across all rows. They are drawn in the colour of a violation if any bar is [`BarKind::Wrong`].
     pub bands: Vec<Band>,
     /// What the kinds of bars mean here: at most five entries of a few words.
     pub legend: Vec<(BarKind, &'static str)>,
-    /// What the looks and tones of marks and of [styled bars](Bar::style) mean.
+    /// The legend entries that explain the styles and colours of `Mark`s and of [styled bars](Bar::style).
     pub keys: Vec<GridCell>,
 }
 
@@ -49,18 +49,18 @@ pub struct Row {
     pub events_name: &'static str,
     /// Whether the current step is about this row.
     pub is_subject: bool,
-    /// Single moments, each with a label.
+    /// The labelled points in time that are drawn on this row.
     pub marks: Vec<Mark>,
 }
 
-/// A moment in a row, such as a timestamp.
+/// A labelled point in time that is drawn on a row, such as a timestamp.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Mark {
     /// The time of the mark.
     pub at: Time,
-    /// The mark's look and label.
+    /// The visual style and label of this point in time.
     pub cell: GridCell,
-    /// Whether a line through all rows lets readers compare the mark with other times.
+    /// Whether a vertical guide line is drawn through all rows at this time, for comparison with other times.
     pub has_guide: bool,
 }
 
@@ -70,7 +70,7 @@ pub struct Mark {
 pub struct Bar {
     /// The bar's start.
     pub from: Time,
-    /// The bar's end; `None` if it still lasts.
+    /// The bar's end time; `None` if the interval is ongoing.
     pub to: Option<Time>,
     /// What the bar stands for.
     pub kind: BarKind,
@@ -80,7 +80,7 @@ pub struct Bar {
     pub short_label: String,
     /// Why the bar ended, if that matters: `expired`.
     pub ending: Option<&'static str>,
-    /// A cell whose look and tone replace the defaults of the bar's kind.
+    /// If set, the bar is drawn with this cell's style and colour instead of the defaults for its `kind`.
     pub style: Option<GridCell>,
 }
 
@@ -92,7 +92,7 @@ pub enum BarKind {
     Fact,
     /// A node's belief that agrees with the facts.
     Belief,
-    /// A false belief that violates a property, or damaged data.
+    /// A period in which a node's false belief violates a property, or in which data is damaged.
     Wrong,
     /// A node waits for something.
     Waiting,
@@ -106,7 +106,7 @@ pub enum BarKind {
     CutOff,
     /// A node has crashed.
     Crashed,
-    /// A false belief that the design allows for, such as a false suspicion.
+    /// A period in which a node holds a false belief that the protocol tolerates, such as wrongly suspecting a crash.
     Mistaken,
 }
 
@@ -143,12 +143,12 @@ pub enum Fate {
     WronglyAccepted,
 }
 
-/// A period of conflict.
+/// A period in which the rows of the figure conflict, highlighted across all of them.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Band {
     /// The period's start.
     pub from: Time,
-    /// The period's end; `None` if it still lasts.
+    /// The period's end time; `None` if it is ongoing.
     pub to: Option<Time>,
     /// What is wrong: `two leaders`.
     pub label: String,

@@ -3,21 +3,21 @@
 use super::grid::{GridCell, Heading, Look};
 use std::ops::Range;
 
-/// Replicated logs in rows, under one ruler of indices.
+/// A figure of replicated logs, one per row, aligned under a shared axis of log indices.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 #[non_exhaustive]
 pub struct Logs {
-    /// The indices whose entries the rows hold. A narrow figure draws a [`Logs::window`] of them.
+    /// The range of log indices included in `rows`. A narrow figure draws only a [`Logs::window`] of this range.
     pub indices: Range<u64>,
-    /// The index that the step is about.
+    /// The log index that the current step concerns, if any.
     pub focus: Option<u64>,
-    /// The titles of the columns after the logs: `voted for`.
+    /// The headings of the extra columns to the right of the logs, such as `voted for`.
     pub fact_titles: Vec<&'static str>,
     /// The logs, from top to bottom.
     pub rows: Vec<LogRow>,
 }
 
-/// One log.
+/// The row of a `Logs` figure that shows one server's log.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 #[non_exhaustive]
 pub struct LogRow {
@@ -27,20 +27,20 @@ pub struct LogRow {
     pub leads: bool,
     /// Whether the current step has changed the row.
     pub is_changed: bool,
-    /// The entries, each with its index. A snapshot spans several indices. [`Logs::LOOKS`] says what the entries' looks mean.
+    /// The log entries, each with its index. A snapshot spans several indices. [`Logs::LOOKS`] lists what each visual style means.
     pub entries: Vec<(u64, GridCell)>,
-    /// The index of the last entry of the whole log.
+    /// The index of the log's last entry, even if that entry is outside the displayed range.
     pub last_index: u64,
     /// The index up to which the server knows the log to be committed; 0 for none.
     pub commit_index: u64,
     /// The index from which the leader sends entries to this server.
     pub next_index: Option<u64>,
-    /// A cell for each of [`Logs::fact_titles`].
+    /// The server's values for the extra columns, one for each heading in [`Logs::fact_titles`].
     pub facts: Vec<GridCell>,
 }
 
 impl Logs {
-    /// The looks of entries, and what they mean.
+    /// The legend: each visual style of a log entry, with its meaning.
     pub const LOOKS: [(Look, &str); 4] = [
         (Look::Solid, "committed"),
         (Look::Pending, "not committed"),
@@ -48,7 +48,7 @@ impl Logs {
         (Look::Harm, "violation"),
     ];
 
-    /// Returns the last `count` of `indices`. If `focus` is before that window, returns a window around `focus` instead.
+    /// Returns the subrange of at most `count` indices to display: the end of `indices`, or a range around `focus` if `focus` lies before that.
     pub fn window(indices: Range<u64>, focus: Option<u64>, count: u64) -> Range<u64> {
         let latest = indices.end.saturating_sub(count);
         let earlier = focus.filter(|focus| *focus < latest).map(|focus| focus.saturating_sub(count / 3));
@@ -56,7 +56,7 @@ impl Logs {
         start..indices.end.min(start + count)
     }
 
-    /// Returns the text equivalent: a line for each log.
+    /// Describes the figure as text, with one line for each log.
     pub fn describe(&self) -> Vec<String> {
         self.rows.iter().map(|row| self.describe_row(row)).collect()
     }

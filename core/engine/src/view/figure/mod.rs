@@ -27,7 +27,7 @@ pub struct Figure {
     pub title: String,
     /// What is drawn.
     pub body: FigureBody,
-    /// Logs that are drawn under the body.
+    /// An optional view of the nodes' logs, drawn below the main part of the figure.
     pub strip: Option<strip::LogStrip>,
     /// One sentence that says what the picture shows at this step. May be empty.
     pub conclusion: String,
@@ -50,7 +50,7 @@ impl Figure {
         }
     }
 
-    /// Returns the text equivalent of the body and the strip, one sentence or row a line.
+    /// Describes the figure, including any logs below it, as text with one sentence or row per line.
     pub fn describe(&self) -> Vec<String> {
         let mut lines = self.body.describe();
         if let Some(strip) = &self.strip {
@@ -59,7 +59,7 @@ impl Figure {
         lines
     }
 
-    /// Sets the subject.
+    /// Sets the request, round or operation that the figure draws or highlights.
     #[must_use]
     pub fn about(self, subject: StepSubject) -> Self {
         Self { subject, ..self }
@@ -87,11 +87,11 @@ pub enum FigureBody {
     Sequence(sequence::Sequence),
     /// Sets of nodes that may overlap.
     Sets(sets::Sets),
-    /// Like `Sets`, with arrows to some nodes, or nodes that have lost data.
+    /// Like `Sets`, but also shows values sent to nodes as arrows, and highlights nodes that have lost data.
     MarkedSets(sets::MarkedSets),
     /// Cells in labelled rows and columns.
     Grid(grid::Grid),
-    /// Replicated logs under one ruler.
+    /// Replicated logs, aligned under a shared axis of log indices.
     Logs(logs::Logs),
     /// Intervals and events on a time axis.
     Intervals(intervals::Intervals),
@@ -111,9 +111,9 @@ pub enum FigureBody {
     Ring(ring::Ring),
     /// Trees of up to three levels.
     Forest(forest::Forest),
-    /// Estimates with their error bounds, over one axis.
+    /// Estimates with their error bounds, plotted on a shared axis.
     Ranges(ranges::Ranges),
-    /// Nodes that arrows connect.
+    /// A directed graph.
     Graph(graph::Graph),
 }
 

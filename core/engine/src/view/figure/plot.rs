@@ -48,7 +48,7 @@ pub struct Line {
     pub label: String,
     /// The line's points from left to right, joined by straight lines. Two points with the same x make a jump.
     pub points: Vec<(i64, i64)>,
-    /// What the line stands for.
+    /// The kind of data that the line shows, such as measurements or a theoretical prediction.
     pub kind: LineKind,
 }
 
@@ -80,7 +80,7 @@ pub struct Band {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Period {
-    /// What holds during the period.
+    /// The text that describes the period.
     pub label: String,
     /// Where the period begins.
     pub from: i64,

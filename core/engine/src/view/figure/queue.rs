@@ -30,7 +30,7 @@ pub struct QueuedRequest {
     pub is_retry: bool,
     /// Whether the request's sender no longer waits for the answer.
     pub is_abandoned: bool,
-    /// Whether this request is an attempt of [`Queue::subject`].
+    /// Whether this is an attempt at the request that the current step concerns, which [`Queue::subject`] names.
     pub is_subject: bool,
 }
 
@@ -75,13 +75,13 @@ impl Queue {
         [self.requests.len() - retries, retries, abandoned]
     }
 
-    /// Returns a note on how often the subject is queued: `order 7 of c3: 2 queued`. `None` without a subject.
+    /// Returns how many attempts at the request named by `subject` are queued, as in `order 7 of c3: 2 queued`. `None` if `subject` is empty.
     pub fn subject_note(&self) -> Option<String> {
         let count = self.requests.iter().filter(|request| request.is_subject).count();
         (!self.subject.is_empty()).then(|| format!("{}: {count} queued", self.subject))
     }
 
-    /// Returns the text equivalent: the server, the queue's length, its requests by kind, the threshold and the subject.
+    /// Describes the figure as text: the server's state, the queue's length, its requests by kind, the threshold and `subject_note`.
     pub fn describe(&self) -> Vec<String> {
         let [first_attempts, retries, abandoned] = self.counts();
         let lines = [

@@ -3,7 +3,7 @@
 use super::intervals::BarKind;
 use crate::view::Axis;
 
-/// Estimates in rows over one axis.
+/// A figure of estimates with error bounds, one per row, on a shared horizontal axis.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Ranges {
@@ -23,7 +23,7 @@ pub struct Estimate {
     pub name: String,
     /// The lower bound, the value and the upper bound.
     pub values: [i64; 3],
-    /// What the estimate stands for.
+    /// The estimate's category, which determines how its bar is drawn.
     pub kind: BarKind,
     /// What became of the estimate, in a word: `outvoted`.
     pub note: String,
@@ -40,7 +40,7 @@ impl Ranges {
         self.rows.push(Estimate { name, values, kind, note: note.into() });
     }
 
-    /// Returns the text equivalent: a line for each row, and one for the reference.
+    /// Describes the figure as text: one line for each estimate, and one for the reference value.
     pub fn describe(&self) -> Vec<String> {
         let rows = self.rows.iter().map(|Estimate { name, values: [low, _, high], note, .. }| {
             format!("{name}: from {} to {} ({note})", self.axis.show(*low), self.axis.show(*high))

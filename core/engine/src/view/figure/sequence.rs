@@ -35,11 +35,11 @@ pub struct Row {
     pub role: &'static str,
     /// Whether the row is marked as the leader.
     pub is_leader: bool,
-    /// Whether the row stands for several nodes. An arrow from or to it stands for at least one message.
+    /// Whether the row represents a group of nodes. An arrow to or from such a row represents one or more messages.
     pub is_group: bool,
     /// What is wrong with it.
     pub fault: Option<Fault>,
-    /// How far the row's node has got, shown at the end of the row if there is room.
+    /// The node's progress in the protocol, such as `executed`, shown at the end of the row if there is room.
     pub outcome: Option<Outcome>,
 }
 
@@ -70,9 +70,9 @@ impl Fault {
 pub struct Outcome {
     /// One word: `executed`.
     pub state: &'static str,
-    /// The outcome's object, in about ten characters: `x ← 5`. May be empty.
+    /// The command or value that the outcome applies to, in about ten characters, such as `x ← 5`. May be empty.
     pub detail: String,
-    /// Whether the outcome is part of a violation.
+    /// Whether the outcome contributes to a property violation.
     pub is_harmful: bool,
 }
 
@@ -92,7 +92,7 @@ pub struct Stage {
 pub struct Band {
     /// The name. It may be broken after a hyphen.
     pub label: &'static str,
-    /// The kind of the band's messages, as an index into the protocol's list. It selects the colour.
+    /// The kind of message sent in this phase, as an index into the protocol's message kinds. It determines the colour.
     pub kind: u8,
     /// How many matching messages complete the phase at a node, if they are counted.
     pub threshold: Option<Threshold>,
@@ -107,7 +107,7 @@ pub struct Band {
 pub struct Threshold {
     /// The number.
     pub needed: usize,
-    /// Where the threshold comes from: `2f + 1`.
+    /// The formula that gives the threshold, such as `2f + 1`.
     pub formula: Option<&'static str>,
 }
 
@@ -130,7 +130,7 @@ pub struct Arrow {
     pub to: usize,
     /// What has become of it.
     pub fate: Fate,
-    /// What the arrow is about, as an index into [`Sequence::values`].
+    /// The value that the message concerns, as an index into [`Sequence::values`].
     pub value: Option<usize>,
     /// Whether a Byzantine node sent it in place of the correct message.
     pub is_forged: bool,

@@ -24,7 +24,7 @@ pub struct SizeRule {
     pub formula: String,
     /// In numbers: `2 + 2 > 3`.
     pub numbers: String,
-    /// What follows from the rule: `overlap is guaranteed`.
+    /// The consequence of the rule about set sizes, such as `overlap is guaranteed`.
     pub meaning: String,
     /// Where the numbers come from, if that is not obvious. May be empty.
     pub remark: String,
@@ -35,13 +35,13 @@ pub struct SizeRule {
 pub struct Element {
     /// The node's name: `n1`.
     pub name: String,
-    /// The value that the element holds: `25`. Several values are drawn on separate lines.
+    /// The value that the node holds, such as `25`. Several values are drawn on separate lines.
     pub value: String,
     /// A detail of the value, left out where there is no room: `version 3`. May be empty.
     pub detail: String,
-    /// The node's condition in a word or two: `crashed`, `out of date`. May be empty.
+    /// The node's status in a word or two, such as `crashed` or `out of date`. May be empty.
     pub status: String,
-    /// Whether the node lacks something that another node holds.
+    /// Whether the node is missing data that another node holds.
     pub is_behind: bool,
     /// Whether the node is crashed.
     pub is_down: bool,
@@ -52,7 +52,7 @@ pub struct Element {
 pub struct Set {
     /// The set's name: `Write quorum`.
     pub name: String,
-    /// What the set is collected for: `c1 writes 25`.
+    /// The operation for which this set of nodes is gathered, such as `c1 writes 25`.
     pub purpose: String,
     /// The colour, usually that of the messages that collect it.
     pub tone: Tone,
@@ -127,11 +127,11 @@ impl Sets {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct MarkedSets {
-    /// The sets.
+    /// The underlying figure: the nodes and the two sets.
     pub sets: Sets,
-    /// The values that are sent to nodes. A label that several transfers have is drawn once.
+    /// The values sent to nodes, drawn as arrows. A label shared by several arrows is drawn only once.
     pub transfers: Vec<SetTransfer>,
-    /// The indices of the elements that have lost data. Their statuses must say so.
+    /// The indices in `Sets::elements` of the nodes that have lost data. The `status` text of each must mention the loss.
     pub harmed: Vec<usize>,
 }
 
@@ -143,9 +143,9 @@ pub struct SetTransfer {
     pub label: String,
     /// The colour of the message.
     pub tone: Tone,
-    /// The sender's index in [`Sets::elements`], if the sender is an element.
+    /// The sender's index in [`Sets::elements`]; `None` if the sender is not one of those nodes.
     pub from: Option<usize>,
-    /// The receiver's index.
+    /// The receiver's index in `Sets::elements`.
     pub to: usize,
     /// Whether the value is in flight, delivered or lost.
     pub delivery: Delivery,
@@ -182,7 +182,7 @@ impl SetTransfer {
 }
 
 impl MarkedSets {
-    /// Returns the body of a figure: plain [`Sets`] if there is nothing to mark.
+    /// Creates a figure body: plain [`Sets`] if `transfers` and `harmed` are both empty, and otherwise `MarkedSets`.
     pub fn body(sets: Sets, transfers: Vec<SetTransfer>, harmed: Vec<usize>) -> FigureBody {
         if transfers.is_empty() && harmed.is_empty() {
             FigureBody::Sets(sets)
@@ -191,7 +191,7 @@ impl MarkedSets {
         }
     }
 
-    /// Returns the text equivalent of the sets, and a line for each transfer.
+    /// Describes the figure as text: the sets, followed by one line for each transfer.
     pub fn describe(&self) -> Vec<String> {
         let mut lines = self.sets.describe();
         for SetTransfer { label, to, delivery, .. } in &self.transfers {

@@ -27,7 +27,7 @@ pub struct Stamped {
     pub formulas: Vec<(String, String)>,
     /// A cut through the rows, as the number of each row's events that lie before it. Empty for none.
     pub cut: Vec<usize>,
-    /// The indices of the rows that the cut has not reached. The cut's line is not drawn towards these rows.
+    /// Indices of the rows (processes) that are not part of the cut yet. The line that shows the cut leaves these rows out.
     pub uncut_rows: Vec<usize>,
 }
 
@@ -41,12 +41,12 @@ pub struct StampedEvent {
     pub badge: String,
     /// The lines of text beside it: `[2,1,0]`.
     pub stamp: Vec<String>,
-    /// How the event is causally related to the current event, which is [`Relation::Equal`]. `None` if that is not shown.
+    /// The event's causal relation to the current event; [`Relation::Equal`] for the current event itself. `None` if no relation is shown.
     pub relation: Option<Relation>,
     /// Whether something went wrong in it.
     pub is_harmful: bool,
-    /// Whether the event defines the cut. Such an event is drawn filled. The cut passes through the event if all earlier events of
-    /// the row, but not the event itself, are before the cut.
+    /// Whether this is one of the events that define the diagram's cut. Such an event is drawn as a filled circle.
+    /// If it is the first event of its row after the cut, the cut's line is drawn through it instead of to its left.
     pub is_on_cut: bool,
 }
 
@@ -65,7 +65,7 @@ pub struct StampedMessage {
     pub sent: usize,
     /// Index of the receiver's row.
     pub to: usize,
-    /// How the message ended.
+    /// Whether the message is still in flight, was received or was lost.
     pub arrival: Arrival,
     /// Index into the protocol's message kinds.
     pub kind: u8,
@@ -85,9 +85,9 @@ impl StampedMessage {
 /// How a [`StampedMessage`] ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Arrival {
-    /// The message has not ended yet.
+    /// The message has been sent, but not yet received or lost.
     InFlight,
-    /// The message was received in the event with this index.
+    /// The message was received by the event at this index of `Stamped::events`.
     Received(usize),
     /// The message was lost.
     Lost,

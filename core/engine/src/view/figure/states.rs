@@ -10,7 +10,7 @@ pub struct States {
     pub states: Vec<State>,
     /// The transitions between different states.
     pub transitions: Vec<Transition>,
-    /// The indices of the states at both ends of the transition that the current step is about.
+    /// The transition to highlight at the current step, as `(from, to)` indices into `states`.
     pub current: Option<(usize, usize)>,
 }
 
@@ -30,9 +30,9 @@ pub struct State {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct StateMember {
-    /// The member's name.
+    /// The name of the node that is in the state, such as `c1`.
     pub name: String,
-    /// The member's progress towards the next transition, in two words; may be empty.
+    /// A short text on the node's progress towards its next transition, such as `3 failed`. May be empty.
     pub detail: String,
 }
 
@@ -54,7 +54,7 @@ pub struct Transition {
     pub from: usize,
     /// The index of the state that it enters.
     pub to: usize,
-    /// When the transition is taken, in a few words.
+    /// A short description of the condition that triggers the transition.
     pub condition: String,
 }
 

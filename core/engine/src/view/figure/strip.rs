@@ -7,36 +7,37 @@
 
 use super::grid::GridCell;
 
-/// Logs in thin rows.
+/// A compact view of several logs, drawn below a figure with one row for each log.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct LogStrip {
-    /// The number of the entry that the figure above is about. If space is short, the entries around this entry keep their text.
+    /// The sequence number of the log entry that the main figure concerns. If not all entries' texts fit, those near this entry are shown.
     pub focus: Option<u64>,
     /// The rows, from the top.
     pub rows: Vec<StripRow>,
 }
 
-/// The log of a node, or the entries in a message.
+/// One row of a `LogStrip`, which shows either a node's log or the log entries that a message carries.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct StripRow {
     /// The row's name: `n1`.
     pub name: String,
-    /// The low watermark h and the high watermark H of a log. The log holds the numbers above h, up to H.
+    /// The log's low and high watermarks `(h, H)`. The log holds only sequence numbers `n` with `h < n <= H`.
     pub watermarks: Option<(u64, u64)>,
-    /// The cell that is drawn in place of the entries up to the low watermark.
+    /// A single cell that stands for all discarded log entries, which are those up to the low watermark.
     pub discarded: Option<GridCell>,
-    /// The entries with their numbers, in rising order. An entry's note names its look, and moves to the legend if it has no room.
+    /// The log entries as `(sequence number, cell)`, in ascending order.
+    /// A cell's `note` explains its visual style, and is shown in the legend if it does not fit in the cell.
     pub entries: Vec<(u64, GridCell)>,
-    /// The text of a row without entries. May be empty.
+    /// The text to show if `entries` is empty. May itself be empty.
     pub placeholder: &'static str,
-    /// The state that the entries have led to: `x = 5`. May be empty.
+    /// The state that results from executing the log entries, such as `x = 5`. May be empty.
     pub state: String,
 }
 
 impl LogStrip {
-    /// Creates a strip.
+    /// Creates a view of the logs in `rows`. `focus` is the sequence number of the log entry to keep readable if space is short.
     pub const fn new(focus: Option<u64>, rows: Vec<StripRow>) -> Self {
         Self { focus, rows }
     }
@@ -48,7 +49,7 @@ impl StripRow {
         Self { name, entries, ..Self::default() }
     }
 
-    /// Returns the text equivalent.
+    /// Describes the row in one sentence, as a text alternative to the drawing.
     pub fn describe(&self) -> String {
         let mut parts = vec![];
         parts.extend(self.discarded.as_ref().map(GridCell::describe));

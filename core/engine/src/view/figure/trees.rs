@@ -17,7 +17,7 @@ pub struct Trees {
 /// The same position in both trees.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TreeNode {
-    /// The node's label in each tree, of about four characters.
+    /// The node's labels in the first and the second tree. There is room for about four characters in each.
     pub labels: [String; 2],
     /// Whether the trees differ here now, whether or not the comparison has found that.
     pub differs: bool,
@@ -30,13 +30,13 @@ pub struct TreeNode {
 pub enum Visit {
     /// Nothing.
     NotVisited,
-    /// The comparison waits for an answer about this node.
+    /// The comparison has reached this tree node, and is waiting for a reply about it.
     Frontier,
-    /// The comparison found a difference, and followed it.
+    /// The comparison found that the trees differ at this node, and continued below it.
     Followed,
-    /// The comparison found the node equal, and went no further.
+    /// The comparison found this node equal in both trees, and did not descend further.
     Matched,
-    /// The comparison did not need to look, because an ancestor is equal.
+    /// The comparison skipped this node, because one of its ancestors is equal in both trees.
     Skipped,
 }
 
@@ -58,9 +58,9 @@ pub struct LeafEntry {
 /// The progress of an entry that was sent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Transfer {
-    /// The transfer is on its way.
+    /// The key's value has been sent to the other tree's owner, but has not arrived yet.
     InFlight,
-    /// The transfer has arrived.
+    /// The key's value has reached the other tree's owner.
     Delivered,
 }
 

@@ -10,14 +10,14 @@ use playground_workload::Object;
 use playground_workload::rules::counter::Sums;
 use std::collections::BTreeMap;
 
-/// Explains why a final read returned the wrong `count`, if the messages to and from the services show a cause.
+/// Looks for a stale read or a lost update at a key-value service that explains why the final `read` returned the wrong `count`.
 pub(super) fn cause(recording: &Recording, read: &Operation, count: i128, allowed: &Sums) -> Option<Cause> {
     let keys = replay(recording, end_us(read));
     stale_read(recording, &keys, read.node, |lag| allowed.contains(count + lag))
         .or_else(|| lost_update(recording, &keys, count))
 }
 
-/// The state of each key, indexed by the service and the key's JSON.
+/// The state of each key in the key-value services, indexed by `(service, key as JSON)`.
 type Keys<'a> = BTreeMap<(EndpointId, &'a str), Key>;
 
 #[derive(Default)]
@@ -26,7 +26,7 @@ struct Key {
     stored: Option<Access>,
     /// Each node's last read, unless it has written since.
     reads: BTreeMap<EndpointId, KeyRead>,
-    /// The first lost update: a node's read, the greater value that was stored next, and the node's write over that value.
+    /// The first lost update of this key, as three accesses: a node reads the key, a greater value is stored, and the node overwrites it.
     overwrite: Option<[Access; 3]>,
 }
 
@@ -108,7 +108,8 @@ impl Key {
     }
 }
 
-/// Blames a wrong count on the node's stale reads from a service, if the amounts that they missed add up to the error.
+/// Returns the stale reads of `node` from key-value services as the cause of a wrong count, if they account for the whole error.
+/// `is_difference` decides that, given the total by which the returned values were below the stored values.
 fn stale_read(
     recording: &Recording,
     keys: &Keys<'_>,

@@ -62,8 +62,8 @@ fn check_offsets(history: &History, key: &str, log: &Log, cases: &mut Cases) {
     }
 }
 
-/// Some poll must return each acknowledged message. It is lost if a poll went past it, and otherwise unseen.
-/// `failure` describes a final poll that failed, or is empty.
+/// Reports each acknowledged message that no poll returned: as `Lost` if a poll returned a higher offset, and otherwise as `Unseen`.
+/// `failure` describes a failed final poll for the explanation, or is empty.
 fn check_acknowledged(history: &History, key: &str, log: &Log, failure: &str, cases: &mut Cases) {
     let mut polled: Vec<_> = log.polled.values().collect();
     polled.sort_by_key(|sighting| sighting.offset);
@@ -96,7 +96,8 @@ fn check_acknowledged(history: &History, key: &str, log: &Log, failure: &str, ca
     }
 }
 
-/// Returns a sentence about a crash of the sighting's node between the sighting and `until_us`, or an empty text.
+/// Returns a sentence such as “n1 crashed at …” if the node that served the operation of `sighting` crashed between the end of that
+/// operation and `until_us`. Otherwise returns an empty string.
 fn crash_after(history: &History, sighting: &Sighting, until_us: u64) -> String {
     let index = sighting.operation;
     let crash = history.recording.faults.iter().find(|fault| {

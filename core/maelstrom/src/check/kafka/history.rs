@@ -17,11 +17,11 @@ pub(super) struct History<'a> {
 
 /// What an operation did. A message is its JSON text.
 pub(super) enum Action {
-    /// The client sent a message, which has an offset if it was acknowledged.
+    /// The client sent `message` to the log `key`. `offset` is `None` unless the send was acknowledged.
     Send { key: String, message: String, offset: Option<i64> },
-    /// The client received these messages of each key.
+    /// The client polled successfully, and received these messages, grouped by key.
     Poll(BTreeMap<String, Vec<Sighting>>),
-    /// The client polled, but the result is missing, as in the final polls of a store's `history.edn`.
+    /// The client polled, but the result was not recorded. For example, Maelstrom's `history.edn` omits the results of final polls.
     UnrecordedPoll,
     /// The client polled without success.
     FailedPoll,

@@ -94,7 +94,7 @@ impl<'a> Position<'a> {
     }
 }
 
-/// Returns the first known message whose offset is above that of `last` and below that of `next`.
+/// Returns the message in `log` with the lowest offset strictly between the offsets of `last` and `next`, if any.
 fn first_between<'a>(log: &'a Log, last: &Sighting, next: &Sighting) -> Option<&'a Sighting> {
     log.by_offset.range(last.offset + 1..next.offset).next()?.1.first()
 }

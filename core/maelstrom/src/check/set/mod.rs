@@ -44,11 +44,11 @@ struct Trace {
     last_absent_us: Option<u64>,
     /// The index of the last read that lacks the element.
     last_absent: Option<u32>,
-    /// The indices of the final reads that lack the element, from the last to the first.
+    /// The operation indices of the final reads that lack the element, latest first.
     final_misses: Vec<u32>,
 }
 
-/// The wrong values of one kind, invented or duplicated, that reads have returned.
+/// Collects the occurrences of one kind of error in reads: either values that were never added, or duplicated values.
 #[derive(Default)]
 struct Cases {
     values: BTreeSet<Json>,
@@ -185,7 +185,7 @@ impl SlicedCheck for Check {
 }
 
 impl Trace {
-    /// Returns how often the element may have been added by the end of `read`.
+    /// Returns the number of requests that began before `read` ended and may have added the element.
     fn times_added(&self, read: &Operation) -> usize {
         self.added_us.partition_point(|added_us| *added_us < end_us(read))
     }
@@ -196,7 +196,8 @@ impl Trace {
         }
     }
 
-    /// Returns the element's latency as Jepsen's `set-full` defines it, in whole milliseconds; `None` if the last read lacks the element.
+    /// Returns how long the element took to become visible to all reads, as in Jepsen's `set-full`, rounded down to whole milliseconds.
+    /// Returns `None` if the last read lacks the element.
     fn stable_latency(&self, value: i64) -> Option<StableLatency> {
         let (start_us, witness) = self.known?;
         let operations = self.last_absent.map(|read| [witness, read]);
@@ -234,7 +235,7 @@ impl Cases {
     }
 }
 
-/// Returns `7` for `"7"` or `7.0`.
+/// Strips surrounding quotes and a trailing `.0` from `json`, so that both `"7"` and `7.0` become `7`.
 fn as_integer(json: &str) -> &str {
     json.trim_matches('"').trim_end_matches(".0")
 }

@@ -39,7 +39,7 @@ pub(super) struct Kafka {
     unseen: Offsets,
     /// For each key, the highest offset that any client has asked to commit.
     committed: Offsets,
-    /// The first key and offset that a node listed as committed, although no client had committed that far.
+    /// The first `(key, offset)` that a node reported as committed, although no client had asked to commit such a high offset.
     uncommitted_listing: Option<(String, i64)>,
 }
 
@@ -47,7 +47,7 @@ pub(super) struct Kafka {
 struct Client {
     /// For each key that is assigned to the client, the offset at which the next poll begins.
     positions: Offsets,
-    /// The result of the poll that the client is committing, and that poll's highest offsets.
+    /// While the client commits after a poll: the poll's result, and the highest offset that it returned for each key.
     uncommitted: (Json, Offsets),
     final_step: FinalStep,
 }
@@ -55,7 +55,7 @@ struct Client {
 /// What a client does next in the final polls.
 #[derive(Clone, Copy, Default, PartialEq)]
 enum FinalStep {
-    /// The client becomes a new process, which may poll old messages again.
+    /// The client simulates a crash and continues as a new process, so that it is allowed to poll old messages again.
     #[default]
     Crash,
     Assign,
@@ -211,7 +211,7 @@ impl Client {
         Invocation { function: "poll", input: json!([["poll"]]), step }
     }
 
-    /// Assigns these logs to the client from their beginning, without asking a node.
+    /// Assigns all keys of `logs` to the client at offset 0, and returns an `assign` operation that succeeds without contacting a node.
     fn rewind(&mut self, logs: &Offsets) -> Invocation {
         self.positions = logs.keys().map(|key| (key.clone(), 0)).collect();
         let input: Value = logs.keys().map(String::as_str).collect();

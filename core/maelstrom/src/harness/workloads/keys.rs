@@ -4,7 +4,7 @@ use crate::harness::Options;
 use playground_engine::internal::Stream;
 
 const KEY_COUNT_DEFAULT: u32 = 10;
-/// Maximum number of keys in use. A 32-bit random number would never choose a further key.
+/// Maximum number of keys in use at once. Each key is twice as likely as the previous one, so 32 random bits cannot select among more.
 const KEY_COUNT_MAX: u32 = 32;
 
 /// The keys in use. As in Elle, each is chosen twice as often as the one before it, and a full key is replaced by a new one.

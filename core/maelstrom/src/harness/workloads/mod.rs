@@ -60,11 +60,11 @@ pub(super) struct Invocation {
 
 /// What an operation does next.
 pub(super) enum Step {
-    /// The client sends this body, which has no `msg_id` yet.
+    /// The client sends a request with this body. The `msg_id` is added later.
     Request(Value),
-    /// The operation succeeds, with this value in the history.
+    /// The operation succeeds, and this value is recorded as its result.
     Ok(Json),
-    /// The operation ends at once with an unknown outcome, so a new process replaces the client.
+    /// The operation ends immediately with an unknown outcome, and the client continues under a new process id.
     Crash,
 }
 

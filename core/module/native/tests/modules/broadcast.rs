@@ -17,7 +17,7 @@ pub(crate) static EXAMPLE: LazyLock<Vec<u8>> = LazyLock::new(|| {
     std::fs::read(path).unwrap()
 });
 
-/// A case file of version 1. It must keep opening.
+/// A serialised `Case` in format version 1, which later releases must still be able to read.
 const CASE: &str = r#"{"version":1,"workload":"broadcast","seed":1,"nodes":[0,3],"time_limit_us":400000,"script":{
     "operations":[{"number":48,"start_us":200000,"node":1,"client":0}],
     "faults":[{"kind":{"Partition":[[0,1]]},"start_us":100000,"end_us":300000}]}}"#;

@@ -2,7 +2,7 @@
 
 use crate::{module, run};
 
-/// Returns the whole seconds after which a node has computed a number, and that number.
+/// Runs the WebAssembly text `code`, which must leave an `i32` on the stack. Returns the whole virtual seconds elapsed, and that value.
 fn evaluate(code: &str) -> (u64, u32) {
     let run = run(&module("", &format!("{code} (call $exit)"))).unwrap();
     let (_, status) = run.report.sentence.split_once("exited with status ").expect(&run.report.sentence);

@@ -4,7 +4,7 @@ use crate::{challenge, run};
 use playground_module::{Engine, Test, prepare};
 use playground_module_native::NativeEngine;
 
-/// Returns a module that asks for a second page of memory, and exits. `limits` are those of its memory.
+/// Builds a module that tries to grow its memory by one page, and exits. `limits` gives its initial and optional maximum page count.
 fn growing(limits: &str) -> Vec<u8> {
     let text = format!(
         r#"(module

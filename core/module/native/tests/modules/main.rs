@@ -11,7 +11,7 @@ use playground_maelstrom::harness::Options;
 use playground_module::{Engine, Run, Test, prepare};
 use playground_module_native::NativeEngine;
 
-/// Calls a function with the test of a module.
+/// Prepares and compiles `wasm`, builds a `Test` for it, and runs `act` on that test to completion.
 fn with_test<T>(
     wasm: &[u8],
     options: &Options,
@@ -35,12 +35,13 @@ fn challenge(id: &str) -> Options {
     Challenge::named(id).unwrap().test()
 }
 
-/// Runs a module on one node.
+/// Runs `wasm` in the single-node echo challenge, with seed 1.
 fn run(wasm: &[u8]) -> Result<Run, String> {
     with_test(wasm, &challenge("1"), "", async |test| test.run_seed(1).await)
 }
 
-/// Returns a module with some imports, further items, and the body of `_start`. A message is at address 100.
+/// Builds a module from WebAssembly text: common WASI imports, the declarations in `items`, and a `_start` function that runs `body`.
+/// Its memory holds a sample JSON message at address 100.
 fn module(items: &str, body: &str) -> Vec<u8> {
     let text = format!(
         r#"(module

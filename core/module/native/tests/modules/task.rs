@@ -13,7 +13,7 @@ use serde::de::DeserializeOwned;
 
 type Tested = TestModule<NativeEngine>;
 
-/// Returns a value as another worker receives it.
+/// Serialises and deserialises `value`, as sending it to another worker does.
 fn sent<T: Serialize + DeserializeOwned>(value: T) -> T {
     postcard::from_bytes(&postcard::to_allocvec(&value).unwrap()).unwrap()
 }

@@ -25,7 +25,7 @@ pub(crate) struct Lab {
 
 pub(crate) struct Mistake {
     pub(crate) title: String,
-    /// The number of the stage that catches this mistake, counted from 1.
+    /// The 1-based number of the lab stage whose test detects this mistake.
     pub(crate) stage: usize,
     /// A seed with which `stage` catches this mistake.
     pub(crate) seed: u64,

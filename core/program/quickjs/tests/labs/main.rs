@@ -12,7 +12,7 @@ use playground_service::check::Verdict;
 use playground_service::lab::{Report, Request, TestLab};
 use playground_service::{Parallel, Status, Task};
 
-/// The files of the solutions that are always tested with all runs of their lab.
+/// File names of the solutions that are tested with a lab's full number of runs. The other solutions get a shorter test.
 const FULLY_TESTED: [&str; 2] = ["solution.js", "other.js"];
 
 macro_rules! labs {
@@ -43,7 +43,8 @@ macro_rules! labs {
 labs!(echo unique_ids exactly_once broadcast counter register paxos raft);
 
 impl Lab {
-    /// The benchmark `labs` gives every solution all runs, under many seeds.
+    /// Asserts that the `FULLY_TESTED` solutions pass every lab stage with its full number of runs.
+    /// The `labs` benchmark covers all solutions, with many seeds.
     fn check_all_runs(&self) {
         for name in FULLY_TESTED {
             for result in test(&self.file(name), &self.published.stages).stages {
@@ -52,7 +53,7 @@ impl Lab {
         }
     }
 
-    /// Tests the other correct solutions briefly: each stage has two runs with its script and two runs without.
+    /// Tests the correct solutions that are not in `FULLY_TESTED`, with at most two scripted and two unscripted runs for each lab stage.
     fn check_other_solutions(&self) {
         let stages = &self.published.stages;
         let fewer = Vec::from_iter(stages.iter().map(|stage| {
@@ -117,7 +118,7 @@ impl Lab {
     }
 }
 
-/// Tests a program with the students' seed.
+/// Tests the program `source` against the lab `stages` with seed 1, which is the seed used for students' programs.
 fn test(source: &str, stages: &[Stage]) -> Report {
     test_with_seed(source, stages, 1)
 }

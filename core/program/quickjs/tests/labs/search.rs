@@ -20,7 +20,8 @@ fn sentence(source: &str, lines: &str) -> String {
     test(source, &[stage(lines)]).stages.remove(0).sentence
 }
 
-/// Returns a program that generates unique ids unless the JavaScript `condition` holds, which may read `count` and `starts`.
+/// Returns a unique-id program that omits the id from its reply whenever the JavaScript expression `condition` is true.
+/// The expression can use variables such as `count` (requests handled) and `starts` (times that the node has started).
 fn ids_wrong_if(condition: &str) -> String {
     format!(
         "export default {{ state: {{ count: 0, starts: 0, last: null }}, durable: ['count', 'starts', 'last'],

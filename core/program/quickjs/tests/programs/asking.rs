@@ -4,7 +4,8 @@ use crate::{load, play, play_system, with_handler};
 use playground_core::script::Predicate;
 use playground_core::session::Session;
 
-/// Checks three lists of conditions at the end of a run: true, false and refused conditions. `; ` separates the conditions.
+/// Asserts that the conditions in `lists[0]` hold in `session`, those in `lists[1]` do not, and those in `lists[2]` fail to parse.
+/// Within a list, conditions are separated by `; `.
 fn check(session: &dyn Session, lists: [&str; 3]) {
     let mut wrong = vec![];
     for (list, wanted) in lists.into_iter().zip([Some(true), Some(false), None]) {

@@ -71,7 +71,7 @@ fn a_small_proof_is_extended_to_more_timeouts_unless_their_number_is_fixed() {
     assert!(finder.proof_bounds().contains("and 6 timeouts."));
 }
 
-/// Returns the step at which a run violates the program's own assumption.
+/// Plays `lines` on a small program that declares `assumption`, and returns the step at which an assumption is violated, if any.
 fn violation(assumption: &str, lines: &str) -> Option<u64> {
     let source = format!(
         "export default {{ nodes: 2, timed: true, start: (node) => node.broadcast({{ type: 'ping' }}), on: {{ ping() {{}} }},

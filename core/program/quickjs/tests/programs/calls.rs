@@ -3,14 +3,14 @@
 use super::*;
 use expect_test::expect;
 
-/// n1 calls n2 for each request, and logs how each call ends.
+/// A program that sends n2 a `ping` with `node.call` for each request, and logs the reply or the timeout.
 const CALLER: &str = "export default { nodes: 2, requests: { ask: { word: 9 } }, on: {
     ask: (node, msg) => node.call('n2', { type: 'ping' }, 100, { word: msg.word }),
     ping: (node, msg) => node.reply(msg),
     ping_ok: (node, msg, context) => node.log('reply', context),
   }, timeouts: { ping: (node, call) => node.log('timeout', call) } }";
 
-/// A register at one server. A client repeats a request until it has an answer.
+/// A program with a register on one server, and two clients that retry each request until they get a reply.
 const REGISTER: &str = "export default { nodes: { c: 2, s: 1 }, clients: 'c', workload: 'register', faults: ['partition', 'loss', 'delay'],
   state: { values: new Map(), answers: new Map() },
   on: {

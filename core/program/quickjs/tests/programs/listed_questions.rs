@@ -19,7 +19,8 @@ fn answer(request: Request) -> Report {
     task.report()
 }
 
-/// Returns the ids of the questions that match `typed`, and whether the filter shows a notice about the matches.
+/// Filters the questions of the system `slug` by the query `typed`.
+/// Returns the matching ids, and whether the user is told that no question matches all the words.
 fn filtered(slug: &str, typed: &str) -> (Vec<String>, bool) {
     let all = list(find(slug).unwrap()).unwrap();
     let matches = Matches::of(&all, typed);

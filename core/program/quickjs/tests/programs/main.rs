@@ -60,7 +60,7 @@ fn play(source: &str, lines: &str) -> Box<dyn Session> {
     play_from(&start(source), lines)
 }
 
-/// Opens `recipe` and plays `lines`, which semicolons separate.
+/// Opens `recipe` and plays `lines`, which are run-language commands separated by `; `.
 fn play_from(recipe: &Recipe, lines: &str) -> Box<dyn Session> {
     let mut session = playground_core::registry::open(recipe).unwrap();
     play_on(&mut *session, &lines.replace("; ", "\n")).unwrap_or_else(|error| panic!("{lines}: {error}"));
@@ -75,7 +75,7 @@ fn failure(session: &dyn Session) -> String {
         .unwrap_or_default()
 }
 
-/// Tests a program with `RUNS_MIN` random runs, the fewest that a user's test has.
+/// Tests the program `source` with `RUNS_MIN` random runs, which is the minimum for a user's test.
 fn test(source: &str) -> Report {
     test_from(start(source), RUNS_MIN)
 }
@@ -86,7 +86,7 @@ fn test_from(start: Recipe, runs: u64) -> Report {
     check.report()
 }
 
-/// Returns the lines that a run has logged.
+/// Returns the texts that the nodes have logged with `node.log`, up to the current step.
 fn logs(session: &mut dyn Session) -> Vec<String> {
     let whys = session.steps(1..session.present() + 1).into_iter().flat_map(|step| step.whys);
     whys.filter_map(|why| {
@@ -108,7 +108,7 @@ fn with_handler(top: &str, body: &str) -> String {
     )
 }
 
-/// Plays a run text that begins with a system's slug. Semicolons separate its lines.
+/// Plays `text` to its end. `text` is a system's slug followed by run-language lines, all separated by `; `.
 fn play_system(text: &str) -> Box<dyn Session> {
     playground_quickjs::install();
     let text = format!("protocol {}", text.replace("; ", "\n"));

@@ -11,10 +11,11 @@ use playground_engine::param::{ParamGroup, ParamKind};
 use playground_engine::view::Standing;
 
 const SEEDS: u64 = 3;
-/// The number of commands that a run tries.
+/// The number of attempts to issue a random command in each run.
 const COMMANDS: u32 = 80;
 
-/// Returns the default start, and a start for each other value of each choice or switch that is no faulty variant.
+/// Returns the protocol's default recipe, plus one recipe for each non-default value of each non-numeric parameter.
+/// Values that enable a faulty variant are skipped.
 fn starts(entry: &Entry) -> Vec<Recipe> {
     let mut starts = vec![Recipe::new(entry.meta.slug)];
     for spec in entry.meta.params {
@@ -30,7 +31,7 @@ fn starts(entry: &Entry) -> Vec<Recipe> {
     starts
 }
 
-/// Draws an operation, a timer, or most often the delivery of the oldest message, which keeps links in order.
+/// Picks a random command: usually delivering the oldest message (so links stay FIFO), and otherwise a client operation or firing a timer.
 fn draw(session: &dyn Session, random: &mut Stream, fires_timers: bool) -> Option<Command> {
     let timeline = session.timeline();
     let mut below = |count: usize| random.below(count.max(1) as u32) as usize;
@@ -47,7 +48,7 @@ fn draw(session: &dyn Session, random: &mut Stream, fires_timers: bool) -> Optio
     Some(Command::Operate { node, operation, args })
 }
 
-/// Plays runs in which no time passes, and describes the first property that is broken.
+/// Plays random runs without advancing simulated time, and describes the first broken property that it finds, if any.
 fn broken_without_time(entry: &Entry, start: &Recipe) -> Option<String> {
     (0..SEEDS).find_map(|seed| {
         let mut session = entry.open(start).unwrap();

@@ -4,13 +4,13 @@ use super::{load, play};
 use playground_core::script::{Aliases, ConditionError, ConditionErrorKind, Predicate};
 use std::collections::BTreeSet;
 
-/// Returns the first of a program's first ten steps at which a condition holds.
+/// Runs the program `source` for up to ten steps, and returns the first step at which `condition` holds.
 fn first_step(source: &str, condition: &str) -> Result<Option<u64>, ConditionError> {
     let mut session = play(source, "");
     Ok(Predicate::read(&*session, condition, &Aliases::default())?.first_step(&mut *session, 0, 10))
 }
 
-/// Returns the synonyms, and the words of the short strings in the parser's source.
+/// Returns the words that may be keywords of the condition language, gathered mainly from its synonyms and its parser's string literals.
 fn reserved_words() -> BTreeSet<String> {
     let read = |file: &str| {
         std::fs::read_to_string(format!("{}/../../engine/src/language/{file}", env!("CARGO_MANIFEST_DIR")))
@@ -66,7 +66,8 @@ fn no_word_of_the_language_replaces_a_name_of_a_program() {
     expect_test::expect!["n1 is and; n1 is or"].assert_eq(&refused.join("; "));
 }
 
-/// At step 1, n1 changes from `replica` to `leader`. n2 stays `primary`.
+/// A program whose role, field and property names clash with each other and with words of the condition language.
+/// At step 1, n1 changes from `replica` to `leader`; n2 stays `primary`.
 const CLASHES: &str = "export default { nodes: 2, roles: ['replica', 'primary', 'leader', 'server', 'done'],
     state: { role: 'replica', leader: null, last_vote: 0, lastVote: 0, peers: ['n2'], name: 'v2', owner: 'n2', size: null },
     start(node) { if (node.id === 'n1') node.setTimer('tick', 5); else node.state.role = 'primary' },

@@ -7,7 +7,7 @@ use playground_core::view::Lens;
 use playground_core::view::figure::FigureBody;
 use playground_core::view::figure::grid::Look;
 
-/// Describes the topology and the figure at the end of a run.
+/// Plays the run `text`, and returns a text description of the cluster diagram and the first figure at its last step.
 fn screen(text: &str) -> String {
     let mut session = play_system(text);
     let figure = session.figures().remove(0);

@@ -163,7 +163,7 @@ fn random_runs_break_nothing_in_any_mode() {
     }
 }
 
-/// The benchmark `twins` searches for every faulty variant.
+/// Covers only a sample of the faulty variants. The `twins` benchmark searches for all of them.
 #[test]
 fn a_search_with_the_defaults_finds_these_faulty_variants_at_once() {
     playground_quickjs::install();

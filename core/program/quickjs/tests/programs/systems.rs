@@ -36,7 +36,8 @@ fn failures(session: &dyn Session) -> Vec<(&'static str, Standing)> {
     all.iter().filter(|own| own.failure.is_some()).map(|own| (own.id, own.standing())).collect()
 }
 
-/// Loads each source as a user's program, which fails if it changes anything outside a node. Built-in programs skip that check.
+/// Loads each built-in program as if a user had written it, so that the test also fails if the program keeps state outside its nodes.
+/// That check is normally skipped for built-in programs.
 #[test]
 fn scenarios_end_with_their_recorded_figures_and_verdicts() {
     let mut lines = vec![];

@@ -4,7 +4,7 @@ use crate::play_system;
 use playground_core::measure::Reading;
 use playground_core::view::MeasureView;
 
-/// Plays `SLUG; SETTINGS: LINES` under a seed, and returns the reading of the measure `id`. Semicolons separate lines.
+/// Plays `text` with `seed`, and returns the result of the measure `id`. `text` has the form `SLUG; SETTINGS: LINE; LINE; …`.
 fn reading(text: &str, id: &str, seed: u64) -> Reading {
     let (header, lines) = text.split_once(": ").unwrap();
     play_system(&format!("{header}; seed {seed}; {lines}"))
@@ -18,7 +18,7 @@ fn measure(text: &str, id: &str, seed: u64) -> MeasureView {
     reading(text, id, seed).view
 }
 
-/// Returns a measure's mean over `seeds` seeds, and the value that its formula predicts.
+/// Returns the mean of the measure `id` over the seeds `0..seeds`, and its theoretical value if it has one. Both are in thousandths.
 fn measured(text: &str, id: &str, seeds: u64) -> (u64, Option<u64>) {
     let views = Vec::from_iter((0..seeds).map(|seed| measure(text, id, seed)));
     (views.iter().map(|own| own.value.unwrap().0).sum::<u64>() / seeds, views[0].theory.map(|own| own.0))
@@ -129,7 +129,7 @@ fn each_formula_is_shown_in_a_scenario() {
     }
 }
 
-/// The expected risks were computed from the two formulas with 60 digits.
+/// The expected probabilities were computed from the formulas of `reversed` and `reversed-paper` with 60-digit precision.
 #[test]
 fn a_small_risk_keeps_its_significant_digits() {
     for (q, z, risks) in

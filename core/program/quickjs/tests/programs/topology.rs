@@ -5,7 +5,7 @@ use expect_test::expect;
 use playground_core::session::Session;
 use playground_core::view::{Lens, Rank};
 
-/// Describes the topology at the current step: a line for the arrangement, a line for each card, and a line for the labels.
+/// Describes the cluster diagram at the current step as text: one line for the layout, one for each node, and one for the message labels.
 pub(crate) fn describe(session: &mut (dyn Session + 'static)) -> String {
     let frame = session.frame(&Lens::BARE);
     let (_, all) = session.illustrate(&frame);
@@ -25,7 +25,7 @@ pub(crate) fn describe(session: &mut (dyn Session + 'static)) -> String {
     lines.join("\n")
 }
 
-/// Returns a program in which n1 sends n2 a ping at the start. Its `show` is in line 3.
+/// Returns a program in which n1 pings n2 on start-up. `show` becomes the content of its `show` object, on line 3.
 fn showing(show: &str) -> String {
     format!(
         "export default {{ state: {{ x: 0 }}, on: {{ ping(node, msg) {{ node.state.x = msg.x }} }},

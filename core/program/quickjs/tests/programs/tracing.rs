@@ -9,7 +9,7 @@ fn trace(source: &str, lines: &str) -> Trace {
     Trace::of(crate::catalogue(), &session.recipe(), session.present()).unwrap()
 }
 
-/// Returns the trace of the first step of a program whose handler is `body`. The body starts at line 4.
+/// Returns the trace of the first step of a program that has `top` on line 1, and a timer handler with `body` from line 4.
 fn first_step(top: &str, body: &str) -> TracedStep {
     trace(&with_handler(top, body), "step").steps.pop().unwrap()
 }
@@ -171,7 +171,7 @@ fn a_long_run_has_its_last_steps_and_a_trace_can_go_beyond_its_recipe() {
     assert!(trace.steps.iter().map(value).eq((10..=STEPS_MAX + 10).map(|step| (step, step))));
 }
 
-/// If tracing changed a handler's result, the trace of that step would have no lines.
+/// Also checks that tracing does not change a handler's result: if it did, that step's trace would contain no source lines.
 #[test]
 fn every_handler_of_the_built_in_systems_can_be_traced() {
     playground_quickjs::install();

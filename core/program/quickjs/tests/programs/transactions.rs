@@ -4,7 +4,7 @@ use super::*;
 use expect_test::expect;
 use playground_program::trace::Trace;
 
-/// n1 stores the data. A node runs a transaction on a snapshot, and commits unless a key in `checked` has changed since.
+/// A transactional store kept on n1. A transaction reads from a snapshot, and aborts if a key in `checked` has changed since the snapshot.
 const STORE: &str = "export default { workload: 'txn-list-append', isolation: 'strict-serializable', faults: [], state: { data: {} }, on: {
     txn: (node, request) => node.send('n1', { type: 'begin', request }),
     begin: (node, msg) => node.reply(msg, { request: msg.request, snapshot: node.state.data }),
@@ -67,7 +67,7 @@ fn a_wrong_level_or_reply_is_named() {
         valid-replies at 4: n1 answers “txn” without the type “txn_ok” and [["r",0,null],["append",1,12]] as “txn”, with the results of its reads: {"type":"txn_ok","txn":[["r",0,7],["append",1,12]],"in_reply_to":1}"#]].assert_eq(&format!("{}\n{reply}", errors.join("\n")));
 }
 
-/// Returns the failure of a property that checks `transactions` at the level `isolation`, or an empty string.
+/// Checks `transactions` against the level `isolation` in a program's property. Returns the failure message, or an empty string if it holds.
 fn judged(isolation: &str, transactions: &str) -> String {
     let source = format!(
         "export default {{ always: {{ isolated: () => ({{ isolation: '{isolation}', transactions: [{transactions}] }}) }} }}"

@@ -52,9 +52,9 @@ impl Beginning {
 /// The checks of a view-change: each is false where it has that flaw.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Flaws {
-    /// Whether the view-change proves its stable checkpoint.
+    /// Whether the view-change message contains a valid proof of its stable checkpoint.
     pub checkpoint: bool,
-    /// Whether the view-change's certificates are valid.
+    /// Whether all prepared certificates in the view-change message are valid.
     pub certificates: bool,
 }
 

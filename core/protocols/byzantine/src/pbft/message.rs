@@ -143,7 +143,7 @@ pub struct Status {
     pub view: View,
     /// Whether the sender is active in its view, rather than waiting for the new-view message.
     pub is_active: bool,
-    /// The sender's stable checkpoint.
+    /// The sequence number of the sender's last stable checkpoint.
     pub stable: Seq,
     /// The last request it executed.
     pub executed: Seq,

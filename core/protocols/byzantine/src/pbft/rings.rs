@@ -134,7 +134,7 @@ impl Pbft {
         digests.into_iter().map(rival).collect()
     }
 
-    /// Returns a fact for each prepare or commit whose digest differs from the pre-prepare that the replica accepted.
+    /// Returns a `Fact` to display for each prepare or commit whose digest differs from that of the pre-prepare that the replica accepted.
     pub(super) fn rival_facts(&self, disk: &ReplicaDisk) -> Vec<Fact> {
         let mut facts = vec![];
         for slot in disk.slots.iter().filter(|slot| slot.proposal_in(disk.view).is_some()) {

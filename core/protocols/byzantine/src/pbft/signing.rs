@@ -29,7 +29,7 @@ impl Digest {
         Self(Sha256::digest(bytes).into())
     }
 
-    /// Returns the digest's first four hexadecimal digits; 0 stands for [`Digest::NULL`] alone.
+    /// Returns the digest's first 16 bits, for display. Only [`Digest::NULL`] gives 0; any other digest gives at least 1.
     pub fn short(self) -> u16 {
         let digits = u16::from_be_bytes([self.0[0], self.0[1]]);
         if self == Self::NULL { 0 } else { digits.max(1) }
@@ -97,7 +97,7 @@ impl Keys {
 
 /// A message that can be signed: it writes itself down in bytes, in one way only.
 pub trait Wire {
-    /// Appends the message's bytes, beginning with a byte that no other kind begins with.
+    /// Serializes the message into `bytes`, starting with a tag byte that is unique to the message type.
     fn put(&self, bytes: &mut Vec<u8>);
 }
 

@@ -114,7 +114,7 @@ pub struct ReplicaDisk {
     pub slots: Vec<Arc<Slot>>,
     /// Checkpoint messages above the stable checkpoint, one for each replica and sequence number.
     pub checkpoints: Vec<Signed<Checkpoint>>,
-    /// The replica's own states at checkpoints that are not stable yet.
+    /// Snapshots of the replica's state machine at checkpoints that are not yet stable.
     pub snapshots: Vec<(Seq, Machine)>,
     /// The last request it executed. Below the stable checkpoint only while it lacks that state.
     pub executed: Seq,
@@ -228,7 +228,7 @@ pub struct Replica {
     pub waiting: Vec<Signed<Request>>,
     /// View changes for its view or later ones, the latest of each replica.
     pub view_changes: Vec<Signed<ViewChange>>,
-    /// The thing that the replica's view-change timer waits for, in a view it takes part in.
+    /// What the replica's view-change timer is waiting for during normal operation.
     pub awaited: Option<Awaited>,
     /// View changes since it last executed a request: its patience doubles with each but the first.
     pub view_changes_in_a_row: u8,
@@ -237,7 +237,7 @@ pub struct Replica {
 }
 
 impl ReplicaDisk {
-    /// Returns whether the replica takes part in its view.
+    /// Returns whether the replica is in normal operation, rather than in a view change.
     pub fn is_active(&self) -> bool {
         self.moving.is_none()
     }
@@ -279,7 +279,7 @@ impl ReplicaDisk {
         taken.map_or(0, |slot| slot.seq).max(self.executed).max(self.stable.seq) + 1
     }
 
-    /// Returns whether the replica lacks the state of its stable checkpoint.
+    /// Returns whether the replica has not executed up to its stable checkpoint, and so needs a state transfer.
     pub fn lacks_state(&self) -> bool {
         self.executed < self.stable.seq
     }
@@ -298,7 +298,7 @@ impl Replica {
         }
     }
 
-    /// Returns whether the replica knows of a request that it has not executed (§4.4: whether it waits).
+    /// Returns whether the replica knows of a request that it has not executed, which §4.4 calls “waiting”.
     pub fn has_work(&self) -> bool {
         let view = self.disk.view;
         let open = |slot: &Arc<Slot>| slot.seq > self.disk.executed && slot.proposal_in(view).is_some();
@@ -318,7 +318,7 @@ impl Replica {
 /// Why a prepare or commit does not count towards a certificate for a view, sequence number and digest, if it does not.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Mismatch {
-    /// The vote is of another view.
+    /// The vote is for a different view.
     View,
     /// The vote is for another digest.
     Digest,

@@ -16,11 +16,11 @@ pub(super) static TOUR: Tour = Tour {
 
 /// The first primary, which becomes Byzantine.
 const FAULTY: NodeId = NodeId(0);
-/// The number, counted from 1, of the Byzantine behaviour that sends a different order to every second node.
+/// The 1-based index of the Byzantine behaviour that sends a different request order to every second node.
 const EQUIVOCATES: u8 = 2;
-/// The number of requests before the lie. It is even, because equivocation swaps an odd sequence number with the next.
+/// The number of requests before the primary equivocates. It is even, because equivocation swaps an odd sequence number with the next.
 const HONEST_REQUESTS: usize = 2;
-/// The number of all requests, and so of entries in each log.
+/// The total number of requests in the tour, which is also the final length of each log.
 const REQUESTS: usize = HONEST_REQUESTS + 2;
 const CLIENTS: [NodeId; 2] = [NodeId(4), NodeId(5)];
 
@@ -63,7 +63,7 @@ fn lie() -> Command {
     Command::Byzantine { node: FAULTY, behaviour: EQUIVOCATES }
 }
 
-/// A client asks the primary to write x.
+/// Returns the command that makes `client` ask the primary to write `value` to `x`.
 fn write(client: NodeId, value: u64) -> Command {
     ask(client, 0, &[0, value, 0])
 }
@@ -94,7 +94,7 @@ fn is_short_of_one(node: &NodeFrame) -> bool {
     node.view.quorum.as_ref().is_some_and(counts)
 }
 
-/// Returns whether a node has a quorum. A replica's first is of prepares, and a client's is of replies.
+/// Returns whether the quorum displayed for `node` is reached. A replica first collects prepares; a client collects replies.
 fn has_quorum(node: &NodeFrame) -> bool {
     node.view.quorum.as_ref().is_some_and(QuorumView::is_reached)
 }

@@ -14,7 +14,7 @@ const BALLOT_PHASES: &[&str] = &["phase 1", "leading"];
 const SLOT_PHASES: &[&str] = &["proposed", "chosen", "applied"];
 
 impl MultiPaxos {
-    /// Returns the slot or ballot that the sentence names. Routine steps are about what the cluster is working on.
+    /// Returns the slot or ballot named in the current step's explanation or, for a routine step, the one that the cluster is working on.
     pub(super) fn step_subject(&self, past: &Past<'_, Self>) -> StepSubject {
         // A client knows no slot, and the latest one may belong to another command.
         if past.actor().is_some_and(|id| id.index() >= self.n) {
@@ -38,20 +38,20 @@ impl MultiPaxos {
         ballot.map(|ballot| StepSubject::new("ballot", ballot)).unwrap_or_default()
     }
 
-    /// Returns the server that prepares or leads the subject's ballot.
+    /// Returns the candidate or leader of the ballot that the current step concerns.
     pub(super) fn subject_proposer<'a>(&self, past: &Past<'a, Self>) -> Option<(NodeId, &'a Server)> {
         let ballot = Ballot(past.subject.number("ballot")?);
         let id = ballot.owner(self.n)?;
         Some((id, server_of(past.nodes, id).filter(|s| s.ballot() == Some(ballot))?))
     }
 
-    /// Returns whether a majority has promised a higher ballot.
+    /// Returns whether a majority has promised a ballot higher than `ballot`.
     pub(super) fn is_old(&self, past: &Past<'_, Self>, ballot: Ballot) -> bool {
         let disks = self.servers().filter_map(|id| self.disk(past.nodes, id));
         disks.filter(|disk| disk.promised > ballot).count() >= self.majority()
     }
 
-    /// Fills in the cards and the phase strip.
+    /// Fills in each node's ballot, state and quorum counter for the topology picture, and the indicator of the current phase.
     pub(super) fn fill_cards(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
         annotations.phases = self.subject_track(past);
         for (id, _) in past.nodes.iter() {
@@ -82,7 +82,7 @@ impl MultiPaxos {
         })
     }
 
-    /// Returns the replies that a server is collecting, or those that this step has completed.
+    /// Returns a counter of the promises or acceptances that a server is collecting, or of the quorum that it reached in this step.
     fn counter(&self, past: &Past<'_, Self>, id: NodeId, s: &Server) -> Option<Counter> {
         let completes = |why: &Why| why.is(&rules::ELECTED) || why.is(&rules::CHOSEN);
         let (slot, by): (_, ServerSet) = match &s.role {
@@ -129,7 +129,7 @@ impl MultiPaxos {
     }
 }
 
-/// Returns the words that pictures show for a message.
+/// Returns the short label drawn on a message, such as `accepted slot 3`.
 pub(super) fn message_label(msg: &Msg) -> String {
     match msg {
         Msg::Prepare { ballot, .. } => format!("prepare ballot {ballot}"),

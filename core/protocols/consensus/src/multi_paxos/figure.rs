@@ -11,7 +11,7 @@ use playground_engine::view::figure::{Figure, FigureBody};
 
 /// The least number of slots drawn.
 const SLOTS_MIN: u64 = 5;
-/// The most slots drawn.
+/// Maximum number of log slots drawn.
 const SLOTS_MAX: u64 = 12;
 
 /// A slot that the figure shows.
@@ -69,7 +69,7 @@ impl MultiPaxos {
         ends.fold(past.ghost.chosen().last_index(), Slot::max)
     }
 
-    /// Says how far the subject's ballot has come.
+    /// Returns a sentence on the progress of the ballot that the current step concerns.
     fn ballot_state(&self, past: &Past<'_, Self>) -> Option<String> {
         let (id, server) = self.subject_proposer(past)?;
         let (ballot, needed) = (server.ballot()?, self.majority());
@@ -118,7 +118,7 @@ impl MultiPaxos {
         Row::new(heading, cells)
     }
 
-    /// Returns whether a server has accepted another command than the chosen one, at a higher ballot.
+    /// Returns whether server `id` has accepted, in the column's slot, a command other than the chosen one and at a higher ballot.
     fn has_strayed(&self, past: &Past<'_, Self>, id: NodeId, column: &Column) -> bool {
         let accepted = self.disk(past.nodes, id).and_then(|disk| disk.accepted(column.slot));
         let pair = accepted.zip(past.ghost.choosing_ballot(column.slot));

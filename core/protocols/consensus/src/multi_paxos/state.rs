@@ -284,11 +284,11 @@ pub struct Leader {
     pub adopted: VecDeque<Vote>,
     /// The first slot it has proposed nothing in.
     pub next_slot: Slot,
-    /// Slots the leader has proposed something in, from the first one not chosen on, without gaps.
+    /// The leader's proposals for consecutive slots, starting at the first slot that is not yet chosen.
     pub open: VecDeque<Open>,
     /// Clients' commands that wait for a slot.
     pub waiting: VecDeque<Command>,
-    /// The majority that the leader has just reached: in a slot, or else of promises.
+    /// The quorum that the leader has just reached, for display: acceptances for `Some(slot)`, or phase 1 promises if the slot is `None`.
     pub reached: Shown<Option<(Option<Slot>, ServerSet)>>,
 }
 

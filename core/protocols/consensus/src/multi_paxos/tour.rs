@@ -66,7 +66,7 @@ fn lose(seen: &TourContext<'_>) -> Vec<Command> {
     flights.map(|flight| Command::Drop(flight.id)).collect()
 }
 
-/// Returns the receiver of a promise in flight. The step that delivers the promise already begins phase 2.
+/// Returns the receiver of an in-flight promise. Waiting for its delivery would be too late, since that step already begins phase 2.
 fn promised_to(seen: &TourContext<'_>) -> Option<NodeId> {
     seen.frame.flights.iter().find(|flight| flight.kind == PROMISE).map(|flight| flight.to)
 }

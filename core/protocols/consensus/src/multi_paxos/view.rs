@@ -82,7 +82,8 @@ impl MultiPaxos {
         NodeView { headline: Some(headline), ..plain("crashed", panels) }
     }
 
-    /// The quorum: promises for a candidate, for a leader the majority just reached, or else acceptances in the oldest open slot.
+    /// Returns the quorum to display for a server. A candidate shows its promises. A leader shows the majority that it has just reached,
+    /// or else the acceptances for its oldest open slot.
     fn quorum(&self, s: &Server) -> Option<QuorumView> {
         let quorum = |purpose: String, set: ServerSet| QuorumView {
             purpose,
@@ -146,7 +147,7 @@ impl MultiPaxos {
         }
     }
 
-    /// Returns the running server, other than `but`, that knows the most slots to be chosen.
+    /// Returns the running server with the longest prefix of chosen slots, excluding server `but`.
     fn furthest<'a>(&self, nodes: &'a Nodes<Self>, but: NodeId) -> Option<&'a Server> {
         self.peers(but).filter_map(|id| server_of(nodes, id)).max_by_key(|server| server.chosen)
     }

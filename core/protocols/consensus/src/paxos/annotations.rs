@@ -12,7 +12,7 @@ use playground_engine::trace::Why;
 use playground_engine::value::{Say, Value};
 use playground_engine::view::{Annotations, Counter, Epoch, PhaseTrack, Rank, StepSubject};
 
-/// Returns the ballot that the sentence names, or else the one that was named last.
+/// Returns the ballot named in the current step's explanation, or else the ballot that a step named most recently.
 pub(super) fn subject(past: &Past<'_, Paxos>) -> StepSubject {
     let earlier = past.steps.iter().rev().flat_map(|step| step.reasons.iter().rev());
     // A report names the earlier ballot of its value, but belongs to the one that is being prepared.
@@ -21,14 +21,14 @@ pub(super) fn subject(past: &Past<'_, Paxos>) -> StepSubject {
     ballot.map(|ballot| StepSubject::new("ballot", ballot)).unwrap_or_default()
 }
 
-/// Returns the ballot of the step's subject.
+/// Returns the ballot that the current step concerns.
 pub(super) fn subject_ballot(past: &Past<'_, Paxos>) -> Option<Ballot> {
     let Value::Ballot(round, owner) = past.subject.value("ballot")? else { return None };
     Some(Ballot { round, owner })
 }
 
 impl Paxos {
-    /// Fills in the cards and the phase strip.
+    /// Fills in each node's role, ballot and value for the topology picture, and the indicator of the current phase.
     pub(super) fn fill_cards(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
         annotations.phases = subject_ballot(past).map(|ballot| self.ballot_track(past, ballot));
         for (id, _) in past.nodes.iter() {
@@ -64,13 +64,13 @@ impl Paxos {
         }
     }
 
-    /// Returns whether a majority has promised a higher ballot.
+    /// Returns whether a majority of acceptors has promised a ballot higher than `ballot`.
     pub(super) fn is_outbid(&self, past: &Past<'_, Self>, ballot: Ballot) -> bool {
         let promised = self.acceptors().filter_map(|id| self.acceptor_of(past.nodes, id)?.promised);
         promised.filter(|promised| *promised > ballot).count() >= self.majority()
     }
 
-    /// Returns the replies that an agent is collecting, or those that this step has completed.
+    /// Returns a counter of the promises or acceptances that node `id` is collecting, or of the quorum that it reached in this step.
     fn counter(&self, past: &Past<'_, Self>, id: NodeId) -> Option<Counter> {
         let change =
             past.steps.last().and_then(|step| step.change.as_ref()).filter(|change| change.node == id);
@@ -122,7 +122,7 @@ impl Paxos {
     }
 }
 
-/// Returns the value that an agent takes to be chosen.
+/// Returns the value that a proposer or learner believes was chosen.
 pub(super) const fn learned(agent: &Agent) -> Option<Word> {
     match agent {
         Agent::Proposer(proposer) => proposer.chosen,
@@ -131,7 +131,7 @@ pub(super) const fn learned(agent: &Agent) -> Option<Word> {
     }
 }
 
-/// Returns the words that pictures show for a message.
+/// Returns the short label drawn on a message.
 pub(super) fn message_label(msg: Msg, roster: &[Member]) -> String {
     match msg {
         Msg::Prepare { ballot } => ("prepare ", ballot).say(roster),

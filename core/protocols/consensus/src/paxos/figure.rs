@@ -14,9 +14,9 @@ use std::collections::BTreeMap;
 
 /// The steps from which promises and refusals are read. Acceptances come from the ghost.
 pub(super) const STEPS: u64 = 600;
-/// The board shows the latest ballots until it has this many.
+/// The usual number of ballots in the figure. If fewer are relevant, the most recent ballots are added to reach it.
 const BALLOTS: usize = 3;
-/// The most ballots shown, if more than [`BALLOTS`] matter.
+/// Maximum number of ballots in the figure, used when more than [`BALLOTS`] are relevant.
 const BALLOTS_MAX: usize = 4;
 /// The least number of rows, so that the board keeps its size through the first two ballots.
 const ROWS_MIN: usize = 4;
@@ -32,11 +32,11 @@ struct Attempt {
     refused_prepare: BTreeMap<usize, Ballot>,
     /// The acceptors that refused the accept request, each with the ballot that it had promised.
     refused_accept: BTreeMap<usize, Ballot>,
-    /// The acceptors that accepted its proposal after they had promised a higher ballot.
+    /// The acceptors that accepted this ballot's proposal after promising a higher ballot.
     broke_promise: Vec<usize>,
-    /// The ballot's proposal and the acceptors that have accepted it. Only a twin or a lost disk makes more than one.
+    /// The ballot's proposals, each with the acceptors that accepted it. There are several only in a faulty variant or after disk loss.
     proposals: Vec<(Proposal, RoleSet)>,
-    /// Whether the ballot began within the known steps, so that all its promises are known.
+    /// Whether the ballot began within the recent steps available to the figure, so that all its promises are known.
     has_known_start: bool,
 }
 
@@ -152,7 +152,7 @@ impl Paxos {
         row
     }
 
-    /// Says how many of the needed promises, or acceptances of `proposal`, have reached the proposer that collects them.
+    /// Formats the proposer's progress towards a quorum, such as “p1 has 1 of 2”. Counts acceptances of `proposal`, or promises if it is `None`.
     fn received(&self, past: &Past<'_, Self>, ballot: Ballot, proposal: Option<Proposal>) -> String {
         let phase = ballot.owner.and_then(|id| past.nodes.playing::<Proposer>(id)).map(|p| &p.phase);
         match phase.filter(|phase| (phase.ballot(), phase.proposal()) == (Some(ballot), proposal)) {
@@ -233,8 +233,9 @@ impl Paxos {
     }
 }
 
-/// Chooses the board's ballots: the subject, those that chose a value, and open ones. While nothing is chosen, the last ballot whose
-/// accept request was refused and the one that displaced it come next, since they show why, and then the latest with a promise.
+/// Selects the ballots to draw, by priority: the one that the current step concerns, those that chose a value, and those in progress.
+/// If no value is chosen yet, it explains why by adding the last ballot whose accept request was refused, the ballot that pre-empted it,
+/// and the latest ballot with a promise.
 fn shown_ballots(past: &Past<'_, Paxos>, attempts: &BTreeMap<Ballot, Attempt>) -> Vec<Ballot> {
     let chosen = past.ghost.chosen.iter().map(|chosen| chosen.ballot).take(2);
     let refused =

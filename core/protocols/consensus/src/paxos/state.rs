@@ -100,7 +100,7 @@ pub struct Proposer {
     pub heard: u32,
     /// The proposal asked for that it has not answered yet.
     pub wish: Option<Wish>,
-    /// The proposer's latest ballot.
+    /// The progress of the proposer's latest ballot.
     pub phase: Phase,
     /// How often in a row its ballots came to nothing.
     pub failures: u8,

@@ -54,7 +54,7 @@ impl Paxos {
         view.headline("ballot", ballot).with(self.proposer_quorum(nodes, &p.phase))
     }
 
-    /// The quorum of a proposer: promises in phase 1, acceptances in phase 2.
+    /// Returns the panel that shows a proposer's quorum: promises in phase 1, acceptances in phase 2.
     fn proposer_quorum(&self, nodes: &Nodes<Self>, phase: &Phase) -> Panel {
         let none = RoleSet::default();
         let (accepted, refusals) = match phase {

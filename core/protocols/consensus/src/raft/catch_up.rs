@@ -25,7 +25,7 @@ pub struct CatchUp {
     pub round: u8,
     /// The last index of the log when the round began.
     pub target: Index,
-    /// When the round began, on the leader's own clock.
+    /// The time at which the current round of catch-up replication began, in microseconds on the leader's clock.
     pub began_us: u64,
 }
 

@@ -16,7 +16,7 @@ pub struct Config {
 }
 
 impl Config {
-    /// Returns whether the configuration is C_old,new (§6).
+    /// Returns whether this is a joint-consensus configuration, C_old,new (§6).
     pub const fn is_joint(self) -> bool {
         !self.old.is_empty()
     }

@@ -35,11 +35,11 @@ impl Hash for ServerDisk {
 pub enum VoteVerdict {
     /// Vote for it.
     Grant,
-    /// The candidate's term is over.
+    /// The candidate's term is lower than the voter's current term.
     StaleTerm,
     /// The server has already voted for this other candidate in the term.
     VotedFor(NodeId),
-    /// The candidate's log is less up-to-date.
+    /// The candidate's log is less up-to-date than the voter's.
     OutdatedLog,
 }
 

@@ -20,7 +20,7 @@ type JointCount = Rule<2, (usize, usize, Term, usize, usize)>;
 /// The rules for counted votes: of a majority and of fewer; of a majority of either half, and of fewer.
 static VOTES: ([&Count; 2], [&JointCount; 2]) =
     ([&rules::ELECTED, &rules::COUNT_VOTE], [&rules::ELECTED_JOINT, &rules::COUNT_VOTE_JOINT]);
-/// The rules for counted pre-votes, in the same order as [`VOTES`].
+/// The rules that explain a count of pre-votes: `[majority reached, not reached]`, for a simple and then for a joint configuration.
 static PRE_VOTES: ([&Count; 2], [&JointCount; 2]) = (
     [&rules::PRE_ELECTED, &rules::COUNT_PRE_VOTE],
     [&rules::PRE_ELECTED_JOINT, &rules::COUNT_PRE_VOTE_JOINT],

@@ -80,11 +80,11 @@ pub(super) struct News {
     pub(super) before: Seen,
     /// Whether the actor became leader.
     pub(super) elected: bool,
-    /// The change of the acting node's log.
+    /// How the step changed the acting node's log.
     pub(super) log: LogChange,
-    /// Entries the acting node applied: the first and the last index. Empty if the first is above the last.
+    /// The inclusive range of log indices that the acting node applied in this step; empty if the first exceeds the last.
     pub(super) applied: (Index, Index),
-    /// Whether the acting node committed what nobody had committed before.
+    /// Whether the acting node committed an entry that no node had committed before.
     pub(super) committed: bool,
 }
 
@@ -93,7 +93,7 @@ pub(super) struct News {
 pub(super) enum LogChange {
     #[default]
     Same,
-    /// The log has new entries, the first at this index.
+    /// Entries were appended, starting at this index.
     Appended(Index),
     /// Entries are gone, and perhaps others came.
     Rewritten,

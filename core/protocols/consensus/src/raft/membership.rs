@@ -192,7 +192,7 @@ impl Raft {
 /// A change that was asked for.
 #[derive(Debug, Clone, Copy)]
 struct Change {
-    /// The configuration that the change leads to; `None` if it makes no sense.
+    /// The configuration after the change; `None` if the change is invalid, for example if it has no effect or leaves no voters.
     wanted: Option<Config>,
     /// The server that the change is about.
     server: NodeId,

@@ -85,7 +85,7 @@ pub struct InstallSnapshot {
     pub snapshot: Arc<Snapshot>,
     /// Where the chunk begins: a number of pieces.
     pub offset: u8,
-    /// Where the chunk ends, as a number of pieces.
+    /// The chunk's exclusive end offset within the snapshot, which is divided into `PIECES` pieces.
     pub end: u8,
 }
 

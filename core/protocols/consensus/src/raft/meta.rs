@@ -123,7 +123,7 @@ words! {
         Log = "through the log",
         /// From the leader's state, after a round of heartbeats has shown that it still leads (thesis §6.4).
         Index = "ReadIndex",
-        /// From the state of whichever server is asked, once that server has applied the log up to the leader's read index.
+        /// Any server answers reads from its own state, once it has applied the log up to the leader's read index.
         Anywhere = "ReadIndex at any server",
     }
 }

@@ -10,18 +10,18 @@ use playground_engine::protocol::Nodes;
 use playground_engine::toolkit::log::Log;
 use playground_engine::toolkit::registers::value_text;
 
-/// The reads under way, and the latest stale one.
+/// Tracks pending client reads in order to detect stale results.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Reads {
     /// For each client: the number of the read it waits for, and up to which index entries were committed when it asked.
     pub(super) asked: Vec<Option<(u32, Index)>>,
-    /// Only the figure needs it after its step, so it is no part of what is remembered.
+    /// The most recent stale read. After the step in which it occurs only the figure uses it, so it is excluded from the state hash.
     pub(super) stale: Option<StaleRead>,
-    /// Whether this step has answered the stale read.
+    /// Whether the read in `stale` completed in the current step.
     is_new: bool,
 }
 
-/// A read that has missed a committed write.
+/// A read whose result does not reflect a write that was committed before the read began.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct StaleRead {
     client: NodeId,
@@ -29,12 +29,12 @@ pub(super) struct StaleRead {
     value: u32,
     /// Entries up to here were committed when it was asked for.
     since: Index,
-    /// The register's value at that index.
+    /// The register's committed value when the read began, at log index `since`.
     fresh: u32,
 }
 
 impl StaleRead {
-    /// Describes the stale read, with `verb` after the client's name.
+    /// Returns a sentence of the form “c1 `verb` x = 1, but …” that explains why the read is stale.
     pub(super) fn describe(self, raft: &Raft, verb: &str) -> String {
         let name = KEYS.get(usize::from(self.key)).copied().unwrap_or("?");
         let (value, fresh, since) = (value_text(self.value), value_text(self.fresh), self.since);
@@ -46,7 +46,7 @@ impl StaleRead {
 }
 
 impl Reads {
-    /// Looks at the client that just acted. `log` has the committed entries.
+    /// Records a read that `client` has just begun, and checks one that it has just completed for staleness. `log` holds the committed entries.
     pub(super) fn observe(&mut self, raft: &Raft, client: NodeId, state: Option<&Client>, log: &Log<Entry>) {
         let committed = log.last_index();
         self.is_new = false;

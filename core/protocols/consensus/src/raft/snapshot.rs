@@ -49,16 +49,16 @@ pub struct Partial {
     pub last_included_index: Index,
     /// The term of the last entry that the snapshot covers.
     pub last_included_term: Term,
-    /// How many of the snapshot's pieces are here.
+    /// The number of snapshot pieces received so far.
     pub pieces: u8,
-    /// The pieces of the state machine that have arrived.
+    /// The partial state machine assembled from the snapshot pieces received so far.
     pub machine: Machine,
 }
 
 /// How far a leader has come with sending its snapshot to a follower.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Sending {
-    /// When the transfer began or last got further, on the leader's own clock.
+    /// The time at which the transfer began or last made progress, in microseconds on the leader's clock.
     pub got_on_us: u64,
     /// The most pieces that the follower ever had of it. One that restarts begins anew, which is not further.
     pub most: u8,

@@ -142,7 +142,7 @@ pub struct Server {
     pub config_index: Index,
     /// A snapshot that is coming in.
     pub partial: Option<Box<Partial>>,
-    /// Reads the server answers as a follower once it has applied enough (thesis §6.4): one for each client at most.
+    /// Reads that this follower will answer once it has applied the log up to their read index (thesis §6.4); at most one per client.
     pub reads: Vec<ReadAsked>,
 }
 
@@ -205,7 +205,7 @@ pub struct Votes {
     pub granted: ServerSet,
     /// Against.
     pub refused: ServerSet,
-    /// Whether the candidate stands because the leader told it to (thesis §3.10).
+    /// Whether the election was started by a leadership transfer (thesis §3.10).
     pub is_handed_over: bool,
 }
 
@@ -236,14 +236,14 @@ pub struct Leader {
     pub transfer: Option<NodeId>,
     /// The server that is to catch up before it votes (thesis §4.2.1).
     pub catching_up: Option<Box<CatchUp>>,
-    /// Reads the leader is asked for, and the rounds of heartbeats that confirm that it leads (thesis §6.4).
+    /// The leader's pending reads, and the heartbeat rounds that confirm its leadership for them (thesis §6.4).
     pub reads: ReadState,
     /// Heartbeats since it last committed at which it had entries to commit. It is only told of: no part of the fingerprint.
     pub beats_waited: u8,
 }
 
 impl Leader {
-    /// Returns whether the leader knows of no other server that has an entry of its log.
+    /// Returns whether no other server has acknowledged any of the leader's entries yet (every peer's `match_index` is 0).
     pub(super) fn has_nobody(&self, me: NodeId) -> bool {
         (0..).zip(&self.progress).all(|(at, progress)| at == me.0 || progress.match_index == 0)
     }

@@ -104,7 +104,7 @@ struct Election {
     l: u128,
     /// The probability that the votes split (§9.2).
     split: u128,
-    /// The probability of a split vote, from 0 to 1. It can be less than one part of [`ONE`].
+    /// The probability of a split vote as a float from 0 to 1, since it can be too small for the fixed-point `split`.
     exact_split: f64,
 }
 
@@ -134,7 +134,7 @@ fn power(of: u128, times: u64) -> u128 {
     (0..times).fold(ONE, |product, _| product * of / ONE)
 }
 
-/// Unlike `powi`, gives the same result on every target.
+/// Raises `of` to the power `times`. Unlike `powi`, gives the same result on every target.
 fn exact_power(of: f64, times: u64) -> f64 {
     (0..times).map(|_| of).product()
 }

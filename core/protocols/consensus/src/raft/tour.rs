@@ -137,7 +137,7 @@ fn put(client: NodeId, value: &str, server: NodeId) -> Command {
     ask(client, 0, &[0, value_of(value).unwrap_or(0), u64::from(server.0) + 1])
 }
 
-/// Returns whether every server that the leader reaches has the value cat, and the leader knows that.
+/// Returns whether every server on `leader`'s side of the partition has the entry `cat` in its log, and has acknowledged it.
 fn has_spread(seen: &TourContext<'_>, leader: NodeId) -> bool {
     let near = sides(seen, leader).0;
     let quorum = seen.node(leader).and_then(|node| node.view.quorum.as_ref());

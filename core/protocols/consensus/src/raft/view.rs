@@ -283,7 +283,7 @@ impl Raft {
     }
 }
 
-/// Returns a server's role, which for a follower includes whether it is a voter.
+/// Returns the role to display for a server. A follower that cannot vote is a “learner” or “no member”.
 pub(super) fn role_word(id: NodeId, s: &Server) -> &'static str {
     match s.role {
         Role::Follower if s.config.learners.has(id) => "learner",
@@ -292,8 +292,8 @@ pub(super) fn role_word(id: NodeId, s: &Server) -> &'static str {
     }
 }
 
-/// The quorum: votes for a candidate, copies of the newest entry for a leader. Of a joint configuration: everybody who
-/// votes, and the count of either half, since it takes a majority of both (§6).
+/// Returns the quorum to display for a server, such as a candidate's votes or the replicas of a leader's newest entry.
+/// For a joint configuration, lists all voters and counts the old and new sets separately, since each needs a majority (§6).
 fn quorum_of(id: NodeId, s: &Server, config: Config, half: &str) -> Option<QuorumView> {
     let term = s.disk.current_term;
     let last = s.disk.log.last_index();

@@ -7,16 +7,17 @@ use playground_engine::id::NodeId;
 use playground_engine::protocol::{Cell, Past, Tone};
 use playground_engine::view::{Annotations, Arrangement, Counter, Epoch, Rank, StepSubject};
 
-/// Three participants stand for the parts of a trip, as in the tour.
+/// Display names for a run with exactly three participants, taken from the tour's example of booking a trip.
 const SERVICES: [&str; 3] = ["flight", "hotel", "car"];
 
 impl TwoPhaseCommit {
-    /// Returns the service that a participant stands for, if it does.
+    /// Returns the participant's name in the trip-booking example, such as `hotel`; `None` unless there are exactly three participants.
     pub(super) fn service(&self, id: NodeId) -> Option<&'static str> {
         (self.n == SERVICES.len()).then(|| SERVICES[place(id)])
     }
 
-    /// Fills in the cards, and keeps the phase strip only if it is the subject's.
+    /// Fills in each node's role and status for the topology picture.
+    /// Removes the phase indicator unless the current step concerns the coordinator's current transaction.
     pub(super) fn fill_cards(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
         let (subject, coordinator) =
             (past.subject.number("transaction"), past.nodes.playing::<Coordinator>(COORDINATOR));
@@ -47,7 +48,7 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Returns the replies that the coordinator is collecting, or those that this step has completed.
+    /// Returns a counter of the votes or acknowledgements that the coordinator is collecting, or finished collecting in this step.
     fn counter(&self, past: &Past<'_, Self>, c: &Coordinator) -> Option<Counter> {
         let step = past.steps.last()?;
         let received = step
@@ -79,7 +80,7 @@ impl TwoPhaseCommit {
     }
 }
 
-/// Returns the participant that has last taken the coordinator's place in the subject's transaction.
+/// Returns the participant that most recently became backup coordinator for the transaction that the current step concerns.
 pub(super) fn backup(past: &Past<'_, TwoPhaseCommit>) -> Option<NodeId> {
     past.steps.iter().rev().find_map(|step| {
         let why = step.reasons.iter().find(|why| why.is(&rules::TAKES_OVER))?;
@@ -87,7 +88,7 @@ pub(super) fn backup(past: &Past<'_, TwoPhaseCommit>) -> Option<NodeId> {
     })
 }
 
-/// Returns the words that pictures show for a message.
+/// Returns the short label drawn on a message, such as `vote yes`.
 pub(super) const fn message_label(msg: Msg) -> &'static str {
     match msg {
         Msg::Prepare { .. } => "prepare",

@@ -4,7 +4,7 @@ use super::{COORDINATOR, Manager, Msg, Record, Standing, Timer, TwoPhaseCommit, 
 use playground_engine::prelude::*;
 
 impl Plays<Manager> for TwoPhaseCommit {
-    /// The manager's last transaction and its state.
+    /// The number and status of the resource manager's latest transaction.
     type Disk = Record;
 
     /// A manager starts with what is on its disk. If it is in doubt, it asks.

@@ -114,9 +114,9 @@ pub enum Phase {
 /// A resource manager. All of it is on disk but what it will vote next.
 #[derive(Debug, Clone, Copy, Default, Hash)]
 pub struct Manager {
-    /// The manager's last transaction and its state.
+    /// The number and status of the resource manager's latest transaction.
     pub record: Record,
-    /// Whether the manager votes no the next time.
+    /// Whether the resource manager will vote no on the next transaction.
     pub refuses: bool,
 }
 
@@ -137,7 +137,7 @@ pub enum Standing {
     None,
     /// The manager voted yes: it is in doubt.
     Prepared,
-    /// The manager knows that all voted yes: the third phase.
+    /// The manager is pre-committed: it knows that all participants voted yes. Used only in three-phase commit.
     AllReady,
     /// Committed.
     Committed,

@@ -7,7 +7,7 @@ use playground_engine::protocol::{Past, PastStep, Tone};
 use playground_engine::toolkit::pictures::{as_node, server_card, value_in};
 use playground_engine::view::{Annotations, Counter, Epoch, NodeCard, StepSubject};
 
-/// Returns the client that has last acted or been served.
+/// Returns the client that most recently acted, or whose request the server most recently handled.
 pub(super) fn subject(past: &Past<'_, CircuitBreaker>) -> StepSubject {
     let client = |step: &PastStep<CircuitBreaker>| {
         Some(step.change.as_ref()?.node).filter(|id| *id != SERVER).or(as_node(value_in(step, "client")))

@@ -14,7 +14,7 @@ pub enum Phase {
         running: u32,
         /// Calls that succeeded.
         successes: u32,
-        /// The number of successful calls that began before the breaker was half-open. Only the broken twin counts such calls.
+        /// The number of successful calls that began before the breaker became half-open. Only a faulty variant counts such calls.
         late: u32,
     },
 }
@@ -30,7 +30,7 @@ pub struct Limits {
     pub successes: u32,
     /// How many trial calls may be under way.
     pub trials: u32,
-    /// Whether the breaker forgets what lies before the window.
+    /// Whether the breaker ignores failures older than the last `window` calls.
     pub forgets: bool,
     /// Whether a call counts that began in another phase.
     pub counts_late: bool,
@@ -58,7 +58,7 @@ pub enum Change {
 /// A breaker.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct Breaker {
-    /// The breaker's phase.
+    /// Whether the breaker is closed, open or half-open.
     pub phase: Phase,
     /// Changes of phase so far. A call counts only while this is as it was when the call began.
     pub term: u32,

@@ -13,12 +13,12 @@ use playground_engine::view::figure::intervals::{Bar, BarKind, Intervals, Row};
 use playground_engine::view::figure::{Figure, FigureBody};
 
 const CLIENT: NodeId = NodeId(1);
-/// The most calls that are shown.
+/// Maximum number of calls shown in the figure.
 const CALLS_MAX: u32 = 3;
-/// The least length of the axis, in microseconds.
+/// Minimum span of the time axis, in microseconds.
 const AXIS_MIN_US: u64 = 200 * MS;
 
-/// The kind and the label of the bar that a row has at one time.
+/// The style and label of a bar in the timeline chart.
 type Look = (BarKind, &'static str);
 
 pub(super) fn figure(past: &Past<'_, CircuitBreaker>) -> Figure {
@@ -49,7 +49,7 @@ fn client<'a>(snapshot: &Snapshot<'a, CircuitBreaker>) -> Option<&'a Client> {
     }
 }
 
-/// Returns a bar for each attempt of a call, and for each backoff.
+/// Returns the timeline bars for call `number`: one per attempt, and one per backoff period.
 fn attempts(timeline: &Timeline<'_, CircuitBreaker>, number: u32) -> Vec<Bar> {
     let attempt_in =
         |calls: &[Call]| calls.iter().find(|call| call.number == number).map(|call| call.attempt);
@@ -86,7 +86,7 @@ fn health(snapshot: &Snapshot<'_, CircuitBreaker>) -> Look {
     }
 }
 
-/// Describes the last thing that has happened to a call.
+/// Describes the most recent event of any call, such as “Call 3 was answered.”
 fn last_event(past: &Past<'_, CircuitBreaker>) -> Option<String> {
     let events: [(&[&str], _); 5] = [
         (

@@ -59,7 +59,7 @@ impl Hash for Retries {
 pub struct Call {
     /// The call's number.
     pub number: u32,
-    /// How often the call was tried.
+    /// The number of attempts made so far.
     pub attempt: u32,
     /// The breaker's term when it passed.
     pub term: u32,

@@ -12,7 +12,7 @@ use playground_engine::toolkit::pictures::violation;
 use playground_engine::view::figure::states::States;
 use playground_engine::view::figure::{Figure, FigureBody};
 
-/// The number of steps for which the figure recalls a broken rule or a call.
+/// The number of recent steps that the figure searches for calls and for violations of the breaker's rules.
 pub(super) const STEPS: u64 = 30;
 /// The indices of the states in the diagram, as [`position`] gives them.
 const CLOSED: usize = 0;
@@ -91,7 +91,7 @@ impl CircuitBreaker {
     }
 }
 
-/// Returns the states between which a breaker has moved in the current step. A reset on the server's advice is no transition.
+/// Returns the breaker's transition in the current step, as (from, to) state indices. Ignores a reset requested by the server.
 fn transition(past: &Past<'_, CircuitBreaker>) -> Option<(usize, usize)> {
     let step = past.steps.last().filter(|step| !step.rules.contains(&rules::HEEDS.words.id))?;
     let change = step.change.as_ref()?;
@@ -102,7 +102,7 @@ fn transition(past: &Past<'_, CircuitBreaker>) -> Option<(usize, usize)> {
     Some((position(before.breaker.phase), position(after.breaker.phase))).filter(|(from, to)| from != to)
 }
 
-/// Describes the latest of the known steps in which a client broke a rule of its breaker.
+/// Describes the most recent step in `past` in which a client violated a circuit-breaker rule.
 fn broken_rule(past: &Past<'_, CircuitBreaker>) -> Option<String> {
     let faults = [
         (rules::PASSES_ANYWAY.words.id, "sent a retry past its breaker"),

@@ -117,7 +117,7 @@ impl CircuitBreaker {
 }
 
 impl Busy for CircuitBreaker {
-    /// This protocol's marks show changes of breakers, not retry storms.
+    /// Disables timeline markers for retry storms, because this protocol uses its markers for breaker transitions.
     const MARKS_STORMS: bool = false;
 
     fn server(state: &Part) -> Option<&BusyServer> {

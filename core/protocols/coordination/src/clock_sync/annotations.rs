@@ -8,10 +8,10 @@ use playground_engine::protocol::{Past, PastStep, Tone};
 use playground_engine::toolkit::time_exchange::Offset;
 use playground_engine::view::{Annotations, Counter, StepSubject};
 
-/// The label of a subject, whose value is the node that reads other clocks.
+/// The `StepSubject` key that identifies a synchronisation round by the node that runs it.
 pub(super) const ROUND_OF: &str = "round of";
 
-/// Returns the round that the latest step took part in; before any, that of the first node that reads clocks.
+/// Returns the node whose synchronisation round the latest step belongs to. Defaults to the first node that polls other clocks.
 pub(super) fn subject(protocol: &ClockSync, past: &Past<'_, ClockSync>) -> StepSubject {
     let reads = |id: &NodeId| protocol.peers(*id).next().is_some();
     let reader = |step: &PastStep<ClockSync>| match step.message {

@@ -44,7 +44,7 @@ impl ClockSync {
         vec![main.about(past.subject.clone()), self.error_figure(past)]
     }
 
-    /// Returns the figure of a node's latest exchange.
+    /// Builds the figure of node `id`'s latest request and reply, with their timestamps.
     fn exchange_figure(&self, past: &Past<'_, Self>, id: NodeId) -> Figure {
         let progress = past
             .steps
@@ -190,7 +190,7 @@ impl ClockSync {
     }
 }
 
-/// Explains why the true durations on the arrows do not add up to δ, if they differ by more than rounding.
+/// Returns a note if the measured round-trip delay δ differs from the messages' true travel time by more than a rounding error.
 fn drift_note(progress: &Progress<'_>, sample: Sample) -> Option<String> {
     const ROUNDING_US: u64 = 100;
     let leg_us = |message: &PastMessage<Msg>| Some(tenths(message.end?.at.since(message.sent_at)).us());

@@ -109,9 +109,9 @@ words! {
     pub enum Manner {
         /// A small error is slewed away, and a large one is stepped over at once.
         ByDistance = "slew-or-step",
-        /// The clock runs faster or slower until it is right.
+        /// The clock is corrected gradually, by running it faster or slower.
         Slew = "slew",
-        /// The clock is set at once.
+        /// The clock jumps to the corrected time.
         Step = "step",
     }
 }

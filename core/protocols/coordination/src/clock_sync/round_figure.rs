@@ -14,7 +14,8 @@ use playground_engine::view::figure::ranges::Ranges;
 use playground_engine::view::figure::{Figure, FigureBody};
 
 impl ClockSync {
-    /// Returns the figure of a node's last round. `None` during the next one, or if there were no samples to compare.
+    /// Builds the figure of node `id`'s last completed synchronisation round.
+    /// Returns `None` while a round is in progress, or if there were no samples to compare.
     pub(super) fn round_figure(&self, past: &Past<'_, Self>, id: NodeId) -> Option<Figure> {
         let state = past.nodes.state(id).filter(|state| state.asked == 0)?;
         let round = state.round.as_ref().filter(|_| self.compares() || state.peers.len() > 1)?;
@@ -50,7 +51,7 @@ impl ClockSync {
         Some(if is_wrong { figure.warning(conclusion) } else { figure.concluding(conclusion) })
     }
 
-    /// Returns a row for each clock that was read, or for each sample if there is only one clock.
+    /// Returns a chart of offset estimates with their error bounds: one row per peer, or one per sample if there is only one peer.
     fn estimates(&self, past: &Past<'_, Self>, state: &State, round: &Round) -> Ranges {
         let mut ranges = Ranges::new(Axis::new("offset from its own clock", Unit::Micros));
         let mut push = |name: String, sample: Sample, counts: bool, notes: [&str; 2]| {

@@ -12,7 +12,7 @@ words! {
 }
 
 words! {
-    /// Whether a clock that a node has read is ahead or behind.
+    /// Whether a remote clock is ahead of or behind the clock of the node that read it.
     pub enum Side { Ahead = "ahead", Behind = "behind" }
 }
 

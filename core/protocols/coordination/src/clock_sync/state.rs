@@ -73,7 +73,7 @@ pub struct Reading {
     pub node: NodeId,
     /// Offset and delay.
     pub sample: Sample,
-    /// Whether the reading counted.
+    /// Whether the reading was used to compute the clock correction, rather than discarded.
     pub counts: bool,
 }
 
@@ -89,16 +89,16 @@ impl Reading {
 pub struct Correction {
     /// The amount of the correction.
     pub by: Offset,
-    /// Whether the clock was set at once.
+    /// Whether the clock was stepped (set at once) rather than slewed.
     pub is_step: bool,
 }
 
 /// Effects of one step on the node that took it.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct StepEffects {
-    /// Whether the node began a round.
+    /// Whether the node began a synchronisation round in this step.
     pub begins: bool,
-    /// Whether the node ended a round.
+    /// Whether the node finished a synchronisation round in this step.
     pub ends: bool,
     /// By how much the clock moved at once, in microseconds.
     pub moved_us: i64,

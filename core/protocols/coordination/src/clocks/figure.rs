@@ -35,7 +35,7 @@ impl Happened<'_> {
         StepSubject::new("process", self.node).and("Lamport time", self.event.lamport)
     }
 
-    /// Describes the post that it delivered before one that the post depends on, if there is one.
+    /// Describes the causal-order violation if this event delivered a post (a broadcast message) before one that it depends on.
     fn early_delivery(&self, past: &Past<'_, Clocks>) -> Option<String> {
         let Msg::Post { seen, word, .. } = received(past, self)? else { return None };
         (self.fired(rules::READS.words.id) && !self.process.disk.seen.covers(seen)).then(|| {
@@ -45,7 +45,7 @@ impl Happened<'_> {
     }
 }
 
-/// Returns the latest event as a subject.
+/// Returns a `StepSubject` that identifies the latest event by its process and Lamport time.
 pub(super) fn subject(past: &Past<'_, Clocks>) -> StepSubject {
     events(past).last().map(Happened::subject).unwrap_or_default()
 }
@@ -98,7 +98,7 @@ impl Clocks {
         self.counts(&event.vector)
     }
 
-    /// Formats a vector: `[2,1,0]`.
+    /// Formats a vector clock, such as `[2,1,0]`.
     pub(super) fn counts(&self, vector: &VectorClock) -> String {
         let counts: Vec<String> = (0..self.n).map(|at| vector.get(NodeId::at(at)).to_string()).collect();
         format!("[{}]", counts.join(","))
@@ -111,7 +111,7 @@ impl Clocks {
         format!("({time}, {})", event.hybrid.count)
     }
 
-    /// Returns what is wrong with the clocks of the latest event, if anything is.
+    /// Describes how the latest event's Lamport or vector timestamp contradicts happened-before, if it does.
     fn harm(&self, past: &Past<'_, Self>, events: &[Happened<'_>], relations: &[Relation]) -> Option<String> {
         let latest = events.last()?;
         let (name, event) = (past.name(latest.node), latest.event);

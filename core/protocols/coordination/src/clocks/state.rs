@@ -51,7 +51,7 @@ pub const KEPT_BACK_MAX: usize = 32;
 /// A process.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Process {
-    /// The process's clocks, and what it has read. All of it is on disk, or an event after a crash would be as old as one before.
+    /// The process's clocks and its record of delivered posts. These are durable, so that timestamps are not reused after a crash.
     pub disk: Disk,
     /// The process's last events, the newest last.
     pub events: Vec<Event>,

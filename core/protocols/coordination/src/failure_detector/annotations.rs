@@ -9,8 +9,8 @@ use playground_engine::rule::Weight;
 use playground_engine::toolkit::pictures::fitting;
 use playground_engine::view::{Annotations, StepSubject};
 
-/// Returns the observer and the peer of a step that changes a verdict. Routine steps alternate between all nodes, so they have the
-/// first running node as their observer.
+/// Returns the observer and peer if the current step changes whether that peer is suspected.
+/// For routine steps, returns the first running node as the observer, so that the figure does not keep switching between nodes.
 pub(super) fn subject(past: &Past<'_, FailureDetector>) -> StepSubject {
     let peer =
         past.reason.filter(|why| why.rule.weight != Weight::Background).and_then(|why| why.value("node"));
@@ -21,7 +21,7 @@ pub(super) fn subject(past: &Past<'_, FailureDetector>) -> StepSubject {
     StepSubject::new("observer", NodeId::at(first.unwrap_or(0)))
 }
 
-/// Each card shows whom either detector suspects, or else the node's data.
+/// Labels each running node with the peers that its timeout or phi detector suspects or, if there are none, with its stored data.
 pub(super) fn annotate(past: &Past<'_, FailureDetector>, annotations: &mut Annotations) {
     for (id, node) in past.nodes.up() {
         let suspects: Vec<_> =

@@ -76,7 +76,7 @@ impl<'a> Chart<'_, 'a> {
         as_node(self.past.subject.value("peer")) == Some(id)
     }
 
-    /// Returns the peers that are shown, in order. The step's own is chosen first, then those that are suspected or not running.
+    /// Returns up to `PEERS_MAX` peers to draw, sorted by id. Prefers the peer that the current step concerns, then suspected or stopped ones.
     fn shown_peers(&self) -> Vec<NodeId> {
         let current = self.timeline.current();
         let mut peers: Vec<NodeId> = self.others().collect();
@@ -216,7 +216,7 @@ impl<'a> Chart<'_, 'a> {
         })
     }
 
-    /// Describes a node that was readmitted without a write, and still lacks it.
+    /// Describes a node that was readmitted before it had caught up, and that is still missing a write.
     fn early_readmission(&self) -> Option<String> {
         self.past.steps.iter().rev().find_map(|step| {
             let why = step.reasons.iter().find(|why| why.is(&rules::TAKES_BACK) && !why.held(0))?;
@@ -232,7 +232,7 @@ impl<'a> Chart<'_, 'a> {
         })
     }
 
-    /// Returns the end of a sentence about the latest false suspicion in the time shown.
+    /// Returns a sentence ending such as “ now: it has withdrawn a false suspicion of n2”, for the latest false suspicion in the chart.
     fn last_mistake(&self) -> Option<String> {
         self.timeline.0.iter().rev().find_map(|snapshot| {
             let peers = &snapshot.state(self.watcher)?.peers;

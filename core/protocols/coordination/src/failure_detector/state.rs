@@ -123,7 +123,7 @@ pub struct Node {
     pub data: Data,
     /// Heartbeats sent in this life.
     pub beats: u64,
-    /// When the node last looked at the others.
+    /// The local time at which the node last checked its peers for missing heartbeats.
     pub looked_at: LocalTime,
     /// The others.
     pub peers: Vec<Peer>,
@@ -146,18 +146,18 @@ pub struct Peer {
     pub arrivals: Arrivals,
     /// For the timeout: how long it may be silent. Microseconds.
     pub timeout_us: u64,
-    /// The timeout with which the peer was last suspected wrongly; 0 if it never was. Microseconds.
+    /// The timeout that most recently caused a false suspicion of this peer, in microseconds; 0 if there has been none.
     pub too_short_us: u64,
     /// Which detectors suspect it, by [`Detector`].
     pub suspected: [bool; 2],
-    /// The peer is back, and has not shown yet that it has all data.
+    /// Whether the peer has reappeared after a suspicion or restart, and has not yet shown that its data is up to date.
     pub returns: bool,
-    /// The peer was sent data since the last heartbeat that this node sent.
+    /// Whether this node has sent data to the peer since sending its last heartbeat.
     pub was_told: bool,
 }
 
 impl Peer {
-    /// Returns how long the peer had been silent at some time, in microseconds.
+    /// Returns the time from when the peer was last heard until `at`, in microseconds.
     pub const fn silence_us(&self, at: LocalTime) -> u64 {
         at.0.saturating_sub(self.heard.0)
     }

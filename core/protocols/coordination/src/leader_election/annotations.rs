@@ -10,7 +10,8 @@ use playground_engine::toolkit::pictures::{as_node, value_in};
 use playground_engine::toolkit::timeline::rounded;
 use playground_engine::view::{Annotations, Arrangement, Epoch, StepSubject};
 
-/// Returns the node that has last acted, or on whose claim the store has last decided. Elections have no numbers.
+/// Returns the node that most recently acted, or whose lease request the store most recently handled.
+/// Steps are identified by node because elections are not numbered.
 pub(super) fn subject(protocol: &LeaderElection, past: &Past<'_, LeaderElection>) -> StepSubject {
     let node = |step: &PastStep<LeaderElection>| {
         Some(step.change.as_ref()?.node)
@@ -44,7 +45,7 @@ pub(super) fn annotate(
     }
 }
 
-/// Shows whose lease the store has, and how much of its own each leader believes to be left.
+/// Labels the store with the current lease holder, and each leader with the status of its lease according to its own clock.
 fn annotate_leases(
     protocol: &LeaderElection,
     past: &Past<'_, LeaderElection>,

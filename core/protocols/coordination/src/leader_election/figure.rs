@@ -20,7 +20,7 @@ enum Belief {
     Candidate,
     Follows(NodeId),
     Leads,
-    /// The node acts as leader without the lease, or beside a leader with a higher number.
+    /// The node acts as leader although it does not hold the lease, or a node with a higher number is also leader.
     LeadsWrongly,
     /// The node was paused as leader, and its lease has since expired by its own clock.
     Lapsed,
@@ -231,7 +231,7 @@ impl Chart<'_, '_> {
         row
     }
 
-    /// Returns what a node's row is labelled with: its number, where that decides the election, or the speed of a wrong clock.
+    /// Returns the label of a node's chart row: its election number or, in the lease algorithm, its clock speed if that is wrong.
     fn topic(&self, id: NodeId) -> String {
         match self.timeline.current().node(id).cell {
             _ if self.has_lease() => {
@@ -248,7 +248,7 @@ impl Chart<'_, '_> {
         }
     }
 
-    /// Returns how much true time and how much of a node's own have passed since its clock was last changed.
+    /// Returns the (true, local) time elapsed since node `id`'s clock was last altered, or else since the chart begins, in microseconds.
     fn elapsed_us(&self, id: NodeId) -> Option<(u64, u64)> {
         let current = self.timeline.current();
         let sets_clock = |snapshot: &Snapshot<'_>| {
@@ -263,7 +263,8 @@ impl Chart<'_, '_> {
         Some((current.at.since(earlier.at), current.node(id).clock.0.checked_sub(earlier.node(id).clock.0)?))
     }
 
-    /// Returns the rest of a node's lease in true time, at the last measured speed of its clock. `None` while that is unknown.
+    /// Returns a chart bar for the remainder of node `id`'s lease, converted to true time using its measured clock speed.
+    /// Returns `None` if no lease remains or the speed is not yet known.
     fn time_left(&self, id: NodeId) -> Option<Bar> {
         let current = self.timeline.current();
         let left_us = expiry(current, id)?.0.checked_sub(current.node(id).clock.0).filter(|us| *us > 0)?;

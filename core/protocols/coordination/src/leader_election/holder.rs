@@ -100,7 +100,7 @@ impl LeaderElection {
         ctx.set_timer(Timer::Ask, renew_us, renew_us);
     }
 
-    /// Handles a stop timer that fired early, because the node's clock changed speed or the user fired the timer.
+    /// Restarts the timer that ends leadership after it fired early, because the node's clock changed speed or the user fired it.
     pub(super) fn on_stop(&self, ctx: &mut Ctx<'_, Self>, s: &Node) {
         let Some(lease) = s.lease.filter(|_| s.part == Part::Leads) else { return };
         let left_us = lease.until.0.saturating_sub(s.now.0).max(LEFT_MIN_US);

@@ -102,7 +102,7 @@ impl LeaderElection {
 }
 
 impl Plays<Node> for LeaderElection {
-    /// The node's claims so far, so that none comes twice, and its number, which never changes.
+    /// The node's counter of lease claims, stored so that no claim number is reused, and its fixed election number.
     type Disk = (u32, u32);
 
     fn on_start(&self, ctx: &mut Ctx<'_, Self>, (claim, number): (u32, u32)) -> Node {

@@ -27,7 +27,7 @@ pub enum Part {
     /// The node does not lead.
     #[default]
     Follows,
-    /// The node does not know who leads, and takes part in finding out.
+    /// The node is a candidate: it knows of no leader, and is taking part in an election.
     Stands,
     /// The node leads.
     Leads,
@@ -38,7 +38,7 @@ pub enum Part {
 pub struct Node {
     /// The time that the node's own clock showed in its last step.
     pub now: LocalTime,
-    /// The node's number: the largest leads, in bully and ring.
+    /// The node's election priority. In the bully and ring algorithms, the node with the highest number becomes leader.
     pub number: u32,
     /// Under which number it claims the lease: another one after each crash, and each time that it gave the lease back.
     pub claim: u32,
@@ -88,7 +88,7 @@ pub struct Store {
 pub struct Given {
     /// The node that holds the lease.
     pub node: NodeId,
-    /// The number of the node's claim for which the lease was granted.
+    /// The claim number that the holder sent in its lease request.
     pub claim: u32,
     /// When the lease is over, by the store's clock.
     pub until: LocalTime,

@@ -9,7 +9,7 @@ use playground_engine::protocol::{Past, PastStep, Tone};
 use playground_engine::toolkit::pictures::{as_node, value_in};
 use playground_engine::view::{Annotations, Counter, Epoch, NodeCard, StepSubject};
 
-/// Returns the lock and the client of the latest step that names a lock.
+/// Returns the lock and client involved in the most recent step that concerns a lock.
 pub(super) fn subject(protocol: &Lock, past: &Past<'_, Lock>) -> StepSubject {
     let named = |step: &PastStep<Lock>| {
         let main = past.reason.filter(|_| step.step == past.step);
@@ -21,7 +21,7 @@ pub(super) fn subject(protocol: &Lock, past: &Past<'_, Lock>) -> StepSubject {
     past.steps.iter().rev().find_map(named).unwrap_or_default()
 }
 
-/// Returns the client and the lock of the current step's subject.
+/// Returns the client and the lock that the current step concerns.
 pub(super) fn claim(past: &Past<'_, Lock>) -> Option<(NodeId, Item)> {
     let lock = Item::ALL.iter().find(|lock| past.subject.value("lock") == Some((**lock).into()))?;
     Some((as_node(past.subject.value("client"))?, *lock))
@@ -47,7 +47,7 @@ pub(super) fn annotate(protocol: &Lock, past: &Past<'_, Lock>, annotations: &mut
     }
 }
 
-/// Returns how far the subject's client has got with its lock; `None` if it has lost the lock or does not want it.
+/// Returns the phase (acquire, hold or release) of the client that the current step concerns; `None` if it lost or does not want the lock.
 fn phases(protocol: &Lock, past: &Past<'_, Lock>) -> Option<PhaseTrack> {
     let (id, lock) = claim(past)?;
     let client = past.nodes.playing::<Client>(id)?;
@@ -104,7 +104,7 @@ fn client_card(protocol: &Lock, past: &Past<'_, Lock>, id: NodeId, client: &Clie
     card
 }
 
-/// Returns what a client has last been told since it asked for a lock or released one.
+/// Returns a label for client `id`'s latest outcome, such as `write rejected`; empty if it has since requested or released a lock.
 fn last_result(past: &Past<'_, Lock>, id: NodeId) -> Option<&'static str> {
     let results = [
         (rules::ASK.words.id, ""),

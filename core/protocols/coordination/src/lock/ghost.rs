@@ -34,7 +34,7 @@ struct Grant {
     owner: Owner,
     /// The number of earlier grants to this owner.
     repeat: u32,
-    /// The grant's token; 0 with several services.
+    /// The fencing token issued with the grant; 0 if there are several lock services (Redlock).
     token: u32,
 }
 

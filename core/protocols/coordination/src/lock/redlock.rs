@@ -29,7 +29,7 @@ impl Lock {
         refused.count() + self.majority() > self.services
     }
 
-    /// Releases `lock` at every service after too few services granted it in time. The client retries later as a new owner.
+    /// Releases `lock` at every service after too few granted it in time, and schedules a retry under a new request number.
     pub(super) fn give_up(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, lock: Item) {
         let Hold::Asking { owner, wish, .. } = c.holds[lock as usize] else { return };
         self.services().for_each(|id| ctx.send(id, Msg::Release { lock, owner }));

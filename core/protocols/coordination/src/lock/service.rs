@@ -9,7 +9,7 @@ use playground_engine::toolkit::wait_for;
 use std::collections::VecDeque;
 
 impl Plays<Service> for Lock {
-    /// The service's leases and tokens. Who waits is not on disk: clients ask again.
+    /// The lease and fencing token of each lock. Wait queues are not persisted, because clients retry.
     type Disk = [Lease; 2];
 
     /// A service starts. It does not know how long it was down, so each lease runs its full length once more.

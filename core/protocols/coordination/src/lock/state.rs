@@ -23,7 +23,7 @@ pub const CLIENTS_MAX: usize = 8;
 pub struct Owner {
     /// The client.
     pub client: NodeId,
-    /// The client's request, counted from 1 over the client's whole life.
+    /// The sequence number of the client's lock request. Starts at 1 and is not reset by a restart.
     pub request: u32,
 }
 
@@ -74,7 +74,7 @@ pub enum Hold {
     Asking {
         /// As whom.
         owner: Owner,
-        /// When the client asked first, by its own clock.
+        /// When the client first requested the lock, by its own clock.
         asked: LocalTime,
         /// Services that gave it.
         given: RoleSet,
@@ -91,7 +91,7 @@ pub enum Hold {
         token: u32,
         /// When the client's lease is over, by its own clock.
         until: LocalTime,
-        /// The number of times that the client has acquired the lock, and so must release it.
+        /// The re-entrancy count: how many times the client has acquired the lock, and so must release it.
         depth: u8,
         /// Services that extended the lease since `extended`.
         given: RoleSet,

@@ -8,7 +8,7 @@ use playground_engine::toolkit::busy_server::Msg;
 use playground_engine::toolkit::pictures::{as_node, server_card, value_in};
 use playground_engine::view::{Annotations, StepSubject};
 
-/// Returns the order that a step is about.
+/// Returns the ticket order that `step` concerns.
 pub(super) fn order_of(step: &PastStep<Retry>) -> Option<OrderId> {
     if let Some((from, to, msg)) = &step.message {
         return match **msg {
@@ -25,7 +25,7 @@ pub(super) fn subject(past: &Past<'_, Retry>) -> StepSubject {
     order.map(|(client, number)| StepSubject::new("order", number).and("client", client)).unwrap_or_default()
 }
 
-/// Returns the order of the current step's subject.
+/// Returns the ticket order that the current step concerns.
 pub(super) fn current_order(past: &Past<'_, Retry>) -> Option<OrderId> {
     Some((as_node(past.subject.value("client"))?, past.subject.number("order")? as u32))
 }

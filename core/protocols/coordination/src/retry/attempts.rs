@@ -9,7 +9,7 @@ use playground_engine::toolkit::pictures::value_in;
 use playground_engine::view::figure::stamped::{Arrival, Stamped, StampedEvent, StampedMessage};
 use playground_engine::view::figure::{Figure, FigureBody};
 
-/// The number of columns that the width is divided for at least.
+/// Minimum number of event columns in the diagram, so that its layout stays stable as the first events are added.
 const SLOTS: usize = 5;
 
 pub(super) fn figure(past: &Past<'_, Retry>) -> Figure {
@@ -42,7 +42,7 @@ pub(super) fn figure(past: &Past<'_, Retry>) -> Figure {
     })
 }
 
-/// Adds the events and messages of an order's steps. The badge of an event is the number of its attempt.
+/// Adds the events and messages of one ticket order's `steps` to `diagram`, labelling each event with its attempt number.
 fn draw(diagram: &mut Stamped, past: &Past<'_, Retry>, steps: &[&PastStep<Retry>], key: u32) {
     let row = |id: NodeId| usize::from(id != SERVER);
     // For each step that is drawn: its number, the index of its event, and the message that it sent.
@@ -94,7 +94,7 @@ fn draw(diagram: &mut Stamped, past: &Past<'_, Retry>, steps: &[&PastStep<Retry>
     }
 }
 
-/// Returns the lines beside a step's event, or `None` if no node acted.
+/// Returns the label for `step` in the diagram, such as `retries`, or `None` if the step is not drawn.
 fn words(step: &PastStep<Retry>) -> Option<&'static str> {
     let failure = if step.message.is_some() { "backs off" } else { "timeout" };
     let words: [(&[&str], _); 11] = [

@@ -13,14 +13,14 @@ use playground_engine::view::figure::plot::{self, LineKind, Plot};
 use playground_engine::view::figure::{Figure, FigureBody};
 use playground_engine::view::{Annotations, Axis};
 
-/// The steps from which the bursts of synchronised clients, or the attempts of one order, are drawn.
+/// The number of recent steps used to draw the request bursts of synchronised clients, or the attempts of a single order.
 const HISTORY_STEPS: u64 = 1_000;
-/// The steps in which the subject is looked for otherwise.
+/// The number of recent steps searched to find the current ticket order, when the figure needs no longer history.
 const SUBJECT_STEPS: u64 = 16;
-/// The least time that the axis of the bursts covers, in microseconds.
+/// Minimum span of the time axis in the chart of request bursts, in microseconds.
 const AXIS_MIN_US: u64 = 500 * MS;
 
-/// Returns the number of steps that the figures need.
+/// Returns how many steps of history the figures need.
 pub(super) const fn steps(protocol: &Retry) -> u64 {
     if protocol.is_together || protocol.think_us == 0 && protocol.clients == 1 {
         HISTORY_STEPS
@@ -51,7 +51,7 @@ impl Retry {
         [main].into_iter().chain(second).collect()
     }
 
-    /// Returns the server's queue, with the attempts of the subject marked.
+    /// Builds the figure of the server's queue, highlighting the attempts of the order that the current step concerns.
     fn queue(&self, past: &Past<'_, Self>, server: Option<&BusyServer>) -> Figure {
         let mut figure = queue_figure(past, server, &self.capacity(), |job| is_awaited(past.nodes, job));
         if let (FigureBody::Queue(queue), Some(server), Some((client, number))) =

@@ -54,18 +54,18 @@ pub enum Mood {
     /// The last answer came in time.
     #[default]
     Fine,
-    /// The client has had to retry since its last answer.
+    /// The client has had to retry since it last received a successful reply.
     AsksAgain,
-    /// The client has given up an order since its last answer.
+    /// The client has abandoned an order since it last received a successful reply.
     GaveUp,
 }
 
 /// An order that has not ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Order {
-    /// The order's number, which is its key.
+    /// The order's number, which also serves as its idempotency key.
     pub number: u32,
-    /// How often the order was sent.
+    /// The number of times that the order has been sent.
     pub attempt: u32,
     /// Whether an answer to the last attempt is awaited; if not, the next attempt is.
     pub is_sent: bool,
@@ -78,7 +78,7 @@ pub struct Order {
 /// The server.
 #[derive(Debug, Clone, Hash)]
 pub struct Server {
-    /// The server's queue and condition.
+    /// The server's request queue, health and load statistics.
     pub busy: BusyServer,
     /// The keys of all orders that took effect.
     pub keys: Keys,

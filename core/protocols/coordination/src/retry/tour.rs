@@ -93,7 +93,7 @@ fn is_calm(seen: &TourContext<'_>) -> bool {
         && goodput(seen) > Some(0)
 }
 
-/// Returns the last point of the chart's goodput, which lags behind the queue.
+/// Returns the latest goodput value plotted in the chart, which lags behind changes in the queue.
 fn goodput(seen: &TourContext<'_>) -> Option<i64> {
     let Panel::Series(load) = TOUR.charts_in(seen.frame).next()? else { return None };
     Some(load.curves.iter().find(|curve| curve.label == GOODPUT)?.points.last()?.1)

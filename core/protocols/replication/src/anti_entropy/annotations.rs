@@ -9,7 +9,7 @@ use playground_engine::protocol::Past;
 use playground_engine::value::{Phrase, Say, Value};
 use playground_engine::view::{Annotations, Epoch, Rank, StepSubject};
 
-/// Returns the two replicas that the step is about. In a comparison, the first is its initiator.
+/// Returns the two replicas that the current step concerns. During a hash tree comparison, the initiator comes first.
 pub(super) fn subject(past: &Past<'_, AntiEntropy>) -> StepSubject {
     let mut pair = [NodeId(0), NodeId(1)];
     for step in past.steps {
@@ -26,7 +26,7 @@ pub(super) fn subject(past: &Past<'_, AntiEntropy>) -> StepSubject {
     StepSubject::new("replica", pair[0]).and("peer", pair[1])
 }
 
-/// Returns the two replicas of the step's subject.
+/// Returns the two replicas that the current step concerns, as recorded in `past.subject`. Defaults to the first two nodes.
 pub(super) fn replicas(past: &Past<'_, AntiEntropy>) -> [NodeId; 2] {
     match past.subject.parts() {
         [(_, Value::Node(replica)), (_, Value::Node(peer))] => [*replica, *peer],
@@ -46,7 +46,7 @@ pub(super) fn annotate(past: &Past<'_, AntiEntropy>, annotations: &mut Annotatio
     }
 }
 
-/// Returns one key with its value, or the number of keys.
+/// Summarises `pairs` for a label: `key: value` for a single pair, otherwise a count such as `3 keys, 1 deleted`.
 fn brief(pairs: &[Pair]) -> Phrase {
     match (pairs, pairs.iter().filter(|pair| pair.1.value.is_none()).count()) {
         ([], _) => "no keys".phrase(),

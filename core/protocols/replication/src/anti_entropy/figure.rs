@@ -20,7 +20,7 @@ struct Comparison<'a> {
     initiator: NodeId,
     walk: &'a Walk,
     hashes: usize,
-    /// Each key that was sent, with its receiver; no transfer if the message was lost, or the receiver has not kept the entry.
+    /// The (receiver, key, transfer) of each key sent. The transfer is `None` if the message was lost or the receiver did not keep the entry.
     keys: Vec<(NodeId, Key, Option<Transfer>)>,
     /// Whether the comparison has ended, and one of its replicas has changed since.
     is_outdated: bool,
@@ -54,7 +54,7 @@ pub(super) fn figure(protocol: &AntiEntropy, past: &Past<'_, AntiEntropy>) -> Fi
     }
 }
 
-/// Returns the initiator's last comparison, if that is with this peer and began in the known steps.
+/// Returns `initiator`'s latest hash tree comparison, if it was with `peer` and began within the steps in `past`.
 fn last_comparison<'a>(
     past: &Past<'a, AntiEntropy>,
     initiator: NodeId,

@@ -121,7 +121,7 @@ impl Store {
 pub struct Replica {
     /// The replica's store.
     pub store: Store,
-    /// The replica's present comparison, or the last one that it began.
+    /// The most recent hash tree comparison that this replica initiated, whether in progress or finished.
     pub walk: Option<Walk>,
     /// The last write that it acknowledged, for anomaly detectors.
     pub last_write: Shown<LastWrite<Pair>>,
@@ -132,7 +132,7 @@ pub struct Replica {
 pub struct Walk {
     /// With whom.
     pub peer: NodeId,
-    /// The comparison's number, which identifies late answers to an older comparison.
+    /// The comparison's sequence number, used to recognise late replies to earlier comparisons.
     pub number: u32,
     /// Places of the tree that have no answer yet.
     pub open: Vec<u8>,

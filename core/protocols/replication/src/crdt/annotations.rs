@@ -8,7 +8,7 @@ use playground_engine::protocol::Past;
 use playground_engine::value::{Phrase, Say};
 use playground_engine::view::Annotations;
 
-/// The most letters of a value. The figure has all of it.
+/// Maximum number of characters of a value shown in a node or message label; the figure shows the full value.
 const LETTERS_MAX: usize = 12;
 
 pub(super) fn annotate(protocol: &Crdt, past: &Past<'_, Crdt>, annotations: &mut Annotations) {
@@ -30,7 +30,7 @@ pub(super) fn annotate(protocol: &Crdt, past: &Past<'_, Crdt>, annotations: &mut
     }
 }
 
-/// Returns a value after its name, cut short at a space if it is long. Values name no nodes.
+/// Returns `name` followed by `value`, truncated at a word boundary if long. `value` must not refer to nodes, as no names are looked up.
 fn brief(name: &'static str, value: &Phrase) -> Phrase {
     let mut text = value.say(&[]);
     if let Some((end, _)) = text.char_indices().nth(LETTERS_MAX) {

@@ -69,11 +69,11 @@ struct Past {
 /// A replica as it was last observed.
 #[derive(Debug, Clone, Default)]
 struct ReplicaPast {
-    /// The count of the replica's `last_write`.
+    /// The write counter of the replica's `last_write` when it was last observed, used to detect a new write.
     observed: u32,
     /// The number of changes that it has acknowledged in the whole run.
     changes: u32,
-    /// Whether the replica has lost updates that others may have: then it reuses their numbers.
+    /// Whether the replica has lost updates that others may have received, and so will reuse their sequence numbers.
     reuses_numbers: bool,
     updates: VectorClock,
     /// By word, whether its set contains it.

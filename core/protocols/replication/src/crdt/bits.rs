@@ -21,7 +21,7 @@ const DELTAS_MAX: usize = 64;
 pub struct Bits {
     /// Deltas, its own and those it has joined, each with the updates that were there before.
     pub deltas: Outbox<(VectorClock, Data)>,
-    /// The replica's own operations.
+    /// The operations that originated at this replica, buffered for sending to its peers.
     pub operations: Outbox<Told>,
     /// Operations that came before others that must be done first.
     pub early: Vec<Told>,

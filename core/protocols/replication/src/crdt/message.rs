@@ -61,7 +61,7 @@ pub struct Told {
 }
 
 impl Told {
-    /// Returns the operation's number among the updates of its source.
+    /// Returns the operation's 1-based sequence number at the replica where it originated.
     pub fn number(&self) -> u32 {
         self.before.get(self.by) + 1
     }

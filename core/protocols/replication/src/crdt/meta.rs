@@ -141,7 +141,7 @@ params! {
 words! {
     /// The way in which replicas send their updates.
     pub enum Way {
-        /// The replica's whole state.
+        /// Replicas send their whole state (state-based replication).
         States = "whole copies",
         /// Small states that hold only the changes.
         Deltas = "deltas",

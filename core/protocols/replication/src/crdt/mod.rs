@@ -84,7 +84,7 @@ timers! { Timer;
     Change = "next update";
 }
 
-/// The most letters of a text in a node's headline.
+/// Maximum number of characters of a text value shown in a node's one-line summary.
 const LETTERS_MAX: usize = 8;
 
 impl Protocol for Crdt {

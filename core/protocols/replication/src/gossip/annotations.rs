@@ -7,7 +7,7 @@ use playground_engine::protocol::{Cell, Past, Tone};
 use playground_engine::value::{Phrase, Say};
 use playground_engine::view::{Annotations, Epoch, Rank, StepSubject};
 
-/// The label of the topic in a subject.
+/// The `StepSubject` key for the gossip topic that a step concerns.
 const TOPIC: &str = "update on";
 
 fn known(cell: &Cell<Node, [Known; 3]>, topic: Topic) -> Known {
@@ -15,18 +15,18 @@ fn known(cell: &Cell<Node, [Known; 3]>, topic: Topic) -> Known {
     known[topic as usize]
 }
 
-/// Returns the highest version of a topic that a node has, or has replaced with an older one.
+/// Returns the highest version of `topic` at any node, including versions that a node has since overwritten with an older one.
 fn newest(past: &Past<'_, Gossip>, topic: Topic) -> u32 {
     past.nodes.iter().map(|(_, cell)| known(cell, topic).version).fold(past.ghost.newest(topic), u32::max)
 }
 
-/// Returns the topic that the sentence names, or else that of the newest update.
+/// Returns the topic named in the current step's explanation, or else the topic with the highest version.
 pub(super) fn subject(past: &Past<'_, Gossip>) -> StepSubject {
     let latest = || Topic::ALL.iter().rev().copied().max_by_key(|topic| newest(past, *topic)).into();
     StepSubject::new(TOPIC, past.reason.and_then(|why| why.value("topic")).unwrap_or_else(latest))
 }
 
-/// Shows what each node knows about the subject's topic.
+/// Labels each node with its version and value of the topic that the current step concerns.
 pub(super) fn annotate(past: &Past<'_, Gossip>, annotations: &mut Annotations) {
     let Some(&topic) = Topic::ALL.iter().find(|topic| past.subject.value(TOPIC) == Some((**topic).into()))
     else {

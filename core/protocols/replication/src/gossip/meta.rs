@@ -150,7 +150,7 @@ const ROUNDS: Measure = Measure {
 pub(super) const EXACT_MEASURES: &[Exact] =
     &[Exact::Value(RESIDUE.id, residue), Exact::Theory(RESIDUE.id, expected_residue)];
 
-/// Returns the share of nodes that the only update never reached.
+/// Returns the fraction of nodes that never received the update; `None` unless the run had exactly one update and it has stopped spreading.
 fn residue(run: &Evidence<'_>) -> Option<f64> {
     let (n, heard) = (run.params.get("n"), 1 + first_news(run).count() as u64);
     let is_only_news = run.marked(MarkKind::NewTerm) + run.params.get("begin") == 1;

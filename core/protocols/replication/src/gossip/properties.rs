@@ -89,7 +89,7 @@ pub struct Ghost {
 }
 
 impl Ghost {
-    /// Returns the highest version of a topic that a node has had since it last lost its disk.
+    /// Returns the highest version of `topic` that any node has held, ignoring what a node held before losing its disk.
     pub(super) fn newest(&self, topic: Topic) -> u32 {
         self.newest.iter().map(|versions| versions[topic as usize]).max().unwrap_or(0)
     }

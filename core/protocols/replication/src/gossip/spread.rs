@@ -22,7 +22,7 @@ struct Newest {
     number: u64,
     /// When somebody first knew.
     began: Time,
-    /// Each time at which a node got or gave up the update, and how many had it then.
+    /// The number of nodes that hold the update over time, with one point whenever a node gains or loses it.
     counts: Vec<(Time, usize)>,
 }
 

@@ -59,18 +59,18 @@ pub struct Known {
     pub news: Option<News>,
     /// Whether the node still spreads this rumour.
     pub is_hot: bool,
-    /// How often a peer replied that it already knew the rumour; without feedback, how often the node has sent the rumour.
+    /// The number of replies saying that a peer already knew the rumour or, in the blind variants, the number of times that it was sent.
     pub rebuffs: u8,
 }
 
 /// A node.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Node {
-    /// The node's knowledge of each topic: on disk.
+    /// What the node knows about each topic. Stored on disk.
     pub known: [Known; 3],
-    /// The versions that the node says it has.
+    /// The version of each topic that the node advertises to its peers.
     pub claims: [u32; 3],
-    /// How often the node heard what it knew.
+    /// The number of times that the node received an update that it already knew.
     pub in_vain: InVain,
 }
 
@@ -102,7 +102,7 @@ pub struct Item {
 }
 
 impl Item {
-    /// Returns the item's number among the marks of a run: the version, apart for each topic.
+    /// Returns an id for this update in the run's timeline markers: the topic in the high 32 bits, and the version in the low 32.
     pub fn number(self) -> u64 {
         u64::from(self.version) + ((self.topic as u64) << 32)
     }

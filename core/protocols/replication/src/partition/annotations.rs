@@ -11,10 +11,10 @@ use playground_engine::trace::Why;
 use playground_engine::value::{Phrase, Say, Value};
 use playground_engine::view::{Annotations, Counter, Epoch, Rank, StepSubject};
 
-/// The label of a write's value in a subject.
+/// The `StepSubject` key for the write that a step concerns, which is identified by its value.
 pub(super) const WRITE: &str = "write of";
 
-/// Returns the write that a sentence has named last.
+/// Returns the write most recently mentioned in a step's explanation.
 pub(super) fn subject(past: &Past<'_, Partition>) -> StepSubject {
     let earlier = || past.steps.iter().rev().find_map(|step| step.reasons.iter().find_map(named_write));
     past.reason
@@ -25,12 +25,12 @@ pub(super) fn subject(past: &Past<'_, Partition>) -> StepSubject {
         .unwrap_or_default()
 }
 
-/// Returns the value of the write that a sentence names.
+/// Returns the written value that the explanation `why` mentions, if any.
 pub(super) fn named_write(why: &Why) -> Option<Value> {
     why.value("dish").or(why.value("lost"))
 }
 
-/// Returns whether a leader has a later epoch than this node. Where every side may write, that does not end an epoch.
+/// Returns whether some leader has a later epoch than node `id`. Always `false` if the policy lets every side of a partition write.
 pub(super) fn is_superseded(protocol: &Partition, past: &Past<'_, Partition>, id: NodeId) -> bool {
     let epoch = disk_of(past.nodes, id).map(|disk| disk.epoch);
     let mut servers = protocol.servers().iter().filter_map(|id| past.nodes.playing::<Box<Server>>(id));
@@ -73,7 +73,7 @@ fn has_crashed_as_leader(past: &Past<'_, Partition>, id: NodeId) -> bool {
     crash.is_some_and(|crash| matches!(&*crash.before, Cell::Up(Part::Server(server)) if server.leads()))
 }
 
-/// Counts a candidate's votes, or the copies of a leader's oldest pending write.
+/// Returns a counter of a candidate's votes, or of the replicas storing a leader's oldest pending write; `None` once there are enough.
 fn counter(protocol: &Partition, server: &Server) -> Option<Counter> {
     let (what, voters, subject) = match &server.office {
         Office::Asks { yes, .. } => ("votes", *yes, StepSubject::new("epoch", server.disk.epoch)),
@@ -86,7 +86,7 @@ fn counter(protocol: &Partition, server: &Server) -> Option<Counter> {
     (counter.count < counter.needed).then(|| counter.about(subject, Tone::A))
 }
 
-/// Returns what a client knows of its last write.
+/// Returns a label with the status of the client's last write: in progress, accepted, refused or unanswered.
 fn activity(client: &Client) -> Phrase {
     let Some(wish) = client.wishes.last() else { return "".phrase() };
     let (before, after) = match wish.answer {
@@ -98,7 +98,7 @@ fn activity(client: &Client) -> Phrase {
     (before, wish.dish, after).phrase()
 }
 
-/// Returns a copy in a word or two.
+/// Summarises a replica's data for a label: `no value`, one or two values, or a count such as `3 siblings`.
 fn brief(writes: &Writes) -> Phrase {
     match writes.kept().count() {
         0 => "no value".phrase(),

@@ -122,7 +122,7 @@ words! {
         Majority = "majority",
         /// A leader needs a majority, and a witness also votes, so half of the servers can be enough.
         Witness = "witness",
-        /// The storage decides: it obeys only the newest leader.
+        /// Shared storage fences off old leaders: it accepts writes only from the newest one.
         Fencing = "fencing",
     }
 }

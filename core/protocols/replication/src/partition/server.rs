@@ -51,7 +51,7 @@ impl Plays<Box<Server>> for Partition {
 }
 
 impl Partition {
-    /// Handles the heartbeat timer. A server's side consists of the servers that it hears and that also hear it.
+    /// Handles the heartbeat timer: recomputes which servers are reachable in both directions, reconsiders leadership, and sends heartbeats.
     fn on_beat(&self, ctx: Cx<'_, '_>, s: &mut Server) {
         let me = ctx.me();
         let mut hears = ServerSet::only(me);

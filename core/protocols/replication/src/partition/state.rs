@@ -50,15 +50,15 @@ pub struct Server {
     pub disk: ServerDisk,
     /// The last heartbeat of each server, by number; in its own place the one it sent itself.
     pub peers: Vec<Peer>,
-    /// The servers that this server hears and that hear it, including itself.
+    /// This server's side of the partition: the servers with which it exchanges heartbeats in both directions, including itself.
     pub side: ServerSet,
-    /// Whether the server leads, or wants to.
+    /// The server's role: follower, candidate or leader.
     pub office: Office,
     /// Heartbeats until it may ask for votes, if nobody leads.
     pub patience: u64,
-    /// Whether the server's last wish to lead was turned down.
+    /// Whether the server's last attempt to become leader was rejected.
     pub is_turned_down: bool,
-    /// The write that the server began in the step just taken: properties look at it.
+    /// The write that the server began in its latest step, recorded for property checks.
     pub begun: Option<Dot>,
     /// The writes that the server accepted in the step just taken.
     pub accepted: Vec<Dot>,
@@ -69,20 +69,20 @@ pub struct Server {
 pub struct Peer {
     /// Own heartbeats since.
     pub missed: u64,
-    /// The servers that the peer hears.
+    /// The servers from which the peer receives heartbeats.
     pub hears: ServerSet,
-    /// The servers that the peer hears and that hear it.
+    /// The servers with which the peer exchanges heartbeats in both directions.
     pub side: ServerSet,
     /// The peer's newest epoch.
     pub epoch: Epoch,
-    /// Whether the peer is the leader of `epoch` or hears that leader.
+    /// Whether the peer is the leader of `epoch`, or is in contact with that leader.
     pub is_led: bool,
 }
 
 /// How a server stands to leading.
 #[derive(Debug, Clone, Hash)]
 pub enum Office {
-    /// The server does not lead.
+    /// The server is neither leader nor candidate.
     None,
     /// The server asks for votes.
     Asks {
@@ -93,7 +93,7 @@ pub enum Office {
     },
     /// The server leads.
     Leads {
-        /// The copy that the leader writes to, if only the storage keeps anything.
+        /// The leader's in-memory working copy under the fencing policy, in which writes become durable only at the shared storage.
         draft: Writes,
         /// Writes that not enough have stored yet.
         pending: Vec<Pending>,
@@ -128,7 +128,7 @@ impl Server {
         writes.find(|write| write.dot == dot).map(|write| write.dish)
     }
 
-    /// Returns the leader that the server follows: itself, or the leader of its newest epoch while they hear each other.
+    /// Returns the leader of the server's newest epoch, if that is the server itself or is reachable in both directions and still leading.
     pub fn leader(&self, me: NodeId) -> Option<NodeId> {
         let by = self.disk.epoch.by;
         let Peer { epoch, is_led, .. } = self.peers[by.index()];
@@ -152,9 +152,9 @@ impl Server {
 pub struct Client {
     /// The writes that the client has asked for, oldest first. Stored on disk.
     pub wishes: Vec<Wish>,
-    /// The request that the client waits for.
+    /// The id of the request whose reply the client is waiting for, if any.
     pub open: Option<u64>,
-    /// How often the client heard nothing, and went to the next server.
+    /// The number of times that the client has timed out and switched to the next server, modulo the number of servers.
     pub moves: usize,
 }
 
@@ -174,7 +174,7 @@ pub struct Wish {
 pub enum Answer {
     /// Nothing yet: it may have been accepted or not.
     None,
-    /// The request was accepted, as this write.
+    /// The request was accepted. Contains the id of the resulting write.
     Accepted(Dot),
     /// The request will never be accepted.
     Refused,

@@ -11,7 +11,7 @@ use playground_engine::toolkit::registers::{Answer, Call, KEYS};
 use playground_engine::value::{Phrase, Say};
 use playground_engine::view::{Annotations, Counter, Epoch, NodeCard, PhaseTrack, Rank, StepSubject};
 
-/// Returns the view that the sentence names, or that of the entry that it names, or else the latest.
+/// Returns the view, and the log entry if any, that the current step's explanation refers to. Defaults to the latest view.
 pub(super) fn subject(protocol: &PrimaryBackup, past: &Past<'_, PrimaryBackup>) -> StepSubject {
     let value = |name| past.reason?.value(name);
     if let Some((entry, store)) =
@@ -65,7 +65,7 @@ pub(super) fn annotate(
 }
 
 impl PrimaryBackup {
-    /// Returns a server's role in the pictures. A crashed server has the one that its disk records.
+    /// Returns the role name and rank to display for server `id`. A crashed server's role is derived from its disk.
     pub(super) fn role(&self, past: &Past<'_, Self>, id: NodeId) -> (&'static str, Rank) {
         let view = self.store(past.nodes, id).map(|store| store.view).unwrap_or_default();
         let leads = past.nodes.playing::<Server>(id).map_or(view.primary == id, |server| server.leads);
@@ -80,7 +80,8 @@ impl PrimaryBackup {
     }
 }
 
-/// Counts the backups that have a next primary's log, or the entry that a primary waits for or has just acknowledged.
+/// Returns the “acks” counter to display on a primary: the backups that have the log entry that is pending or was just acknowledged.
+/// For a server that is about to become primary, counts the backups that have its whole log.
 fn acks(
     protocol: &PrimaryBackup,
     past: &Past<'_, PrimaryBackup>,
@@ -108,7 +109,7 @@ fn acks(
     (counter.count < counter.needed || is_filled_now).then_some(counter)
 }
 
-/// Counts the log positions that the monitor waits for.
+/// Returns the “replies” counter to display while the monitor waits for servers to report their log positions in a view change.
 fn positions(monitor: &Monitor) -> Option<Counter> {
     let change = monitor
         .change
@@ -122,7 +123,7 @@ fn positions(monitor: &Monitor) -> Option<Counter> {
     Some(counter.about(StepSubject::new("view", monitor.book.number), Tone::A))
 }
 
-/// Returns a client's pending command, or else its last result.
+/// Returns a client's status text: its pending command, or else the result of its last command.
 fn activity(client: &Client) -> String {
     match (client.outstanding, client.answered) {
         (Some(pending), _) => format!("{}…", command(pending.call)),
@@ -134,7 +135,7 @@ fn activity(client: &Client) -> String {
     }
 }
 
-/// Returns `read x` or `x ← 7`.
+/// Formats a client command for display, such as `read x` or `x ← 7`.
 pub(super) fn command(call: Call) -> String {
     match call {
         Call::Get { key } => format!("read {}", KEYS[usize::from(key)]),

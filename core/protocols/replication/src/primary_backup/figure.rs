@@ -84,7 +84,7 @@ impl PrimaryBackup {
         }
     }
 
-    /// Returns the first entry of a backup that its primary lacks, with the two.
+    /// If the log of backup `id` is not a prefix of its primary's log, returns `(first differing log index, backup, primary)`.
     fn divergence(&self, past: &Past<'_, Self>, id: NodeId) -> Option<(u64, NodeId, NodeId)> {
         leaves_primary(self, past.ghost, past.nodes, id).filter(|(_, backup, _)| *backup == id)
     }

@@ -96,7 +96,6 @@ parts! { PrimaryBackup: Node, Disk;
 }
 
 impl Node {
-    /// Returns the node's server state, or `None` if the node is not a server.
     const fn server(&self) -> Option<&Server> {
         if let Self::Server(server) = self { Some(server) } else { None }
     }

@@ -109,7 +109,7 @@ impl PrimaryBackup {
         s.store.view.members.without(me).iter().filter(lacks).fold(ServerSet::default(), ServerSet::with)
     }
 
-    /// Handles the timer on which the primary sends, or resends, what its backups lack.
+    /// Handles the primary's replication timer: sends or resends the log entries that its backups are missing.
     pub(super) fn on_ship_due(&self, ctx: &mut Ctx<'_, Self>, s: &Server) {
         match self.lacking(ctx.me(), s) {
             none if none.is_empty() => ctx.why(&rules::IS_READY, [], ()),

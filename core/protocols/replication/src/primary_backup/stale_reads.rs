@@ -37,7 +37,7 @@ struct Key {
 struct Write {
     began: u64,
     acknowledged: Option<u64>,
-    /// The value that the write leaves; `None` while that is unknown, as for an unanswered add.
+    /// The key's value after this write; `None` while it is unknown, for example for an `add` that has no reply yet.
     value: Option<u32>,
 }
 

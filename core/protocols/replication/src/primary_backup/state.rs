@@ -9,7 +9,7 @@ use playground_engine::toolkit::servers::ServerSet;
 /// A view: who is the primary, and who has all that was said ok to.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct View {
-    /// The view's number, from 1; 0 before the first.
+    /// The view number, starting at 1; 0 means that there is no view yet.
     pub number: u32,
     /// The primary.
     pub primary: NodeId,
@@ -37,7 +37,7 @@ pub struct Server {
     pub store: Store,
     /// Number of the latest view in force that it has heard of, and who is the primary there.
     pub known: (u32, Option<NodeId>),
-    /// Whether the server takes commands: its view is in force, and it is the primary.
+    /// Whether the server accepts client commands, because it believes that it is the primary of the active view.
     pub leads: bool,
     /// At a primary: how many updates each server has. `None` where it does not know.
     pub has: Vec<Option<u64>>,
@@ -94,7 +94,7 @@ pub struct Book {
 pub struct Change {
     /// The servers that were asked how much they have.
     pub asked: ServerSet,
-    /// The servers' answers, in order of arrival.
+    /// The log positions that the servers have reported for this view change, in order of arrival.
     pub reports: Vec<Report>,
     /// The next view, once there is a primary for it.
     pub chosen: Option<View>,

@@ -217,7 +217,7 @@ const MEASURES: &[Measure] = &[Measure {
 pub(super) const EXACT_MEASURES: &[Exact] =
     &[Exact::Value("old-reads", detected_old_reads), Exact::Theory("old-reads", old_reads)];
 
-/// Returns the share of reads that a late reply showed to be stale.
+/// Returns the fraction of completed reads that were found to be stale when a late reply arrived.
 fn detected_old_reads(run: &Evidence<'_>) -> Option<f64> {
     let since = run.links_since();
     let reads =

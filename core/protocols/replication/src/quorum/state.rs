@@ -39,11 +39,11 @@ timers! { Timer;
 /// How new a value is.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Version {
-    /// When the version was written, by the clock of whoever wrote it.
+    /// A timestamp from the writer's local clock, and the writer's id to break ties.
     At(LocalTime, NodeId),
     /// One more than the highest that its writer found.
     Count(u32, NodeId),
-    /// The writes that the version's writer knew, and this one.
+    /// A vector clock that covers this write and all writes that its writer had seen.
     Vector(VectorClock),
     /// One of the others, by a writer that was turned to this W. The W only decides how a reader explains a late answer.
     Turned(Box<Self>, u8),
@@ -63,7 +63,7 @@ impl Hash for Version {
 }
 
 impl Version {
-    /// Returns the version without its writer's W.
+    /// Returns the version without its `Turned` wrapper, which only records the writer's write quorum W.
     pub(super) const fn plain(&self) -> &Self {
         if let Self::Turned(version, _) = self { version } else { self }
     }
@@ -80,7 +80,7 @@ impl Version {
         }
     }
 
-    /// Returns the version's counter, or 0 for a kind of version that has no counter.
+    /// Returns the counter of a `Version::Count`, or 0 for a timestamp or a vector clock.
     pub const fn count(&self) -> u32 {
         if let Self::Count(count, _) = self.plain() { *count } else { 0 }
     }
@@ -102,12 +102,12 @@ impl Say for Version {
 pub struct Held(pub Vec<(u32, Version)>);
 
 impl Held {
-    /// Returns whether this copy has every version of `other`, or a newer version.
+    /// Returns whether, for every version in `other`, `self` contains that version or a newer one.
     pub fn covers(&self, other: &Self) -> bool {
         other.0.iter().all(|(_, version)| self.has(version))
     }
 
-    /// Returns whether the copy has this version or a newer one.
+    /// Returns whether `self` contains `version` or a newer version.
     pub(super) fn has(&self, version: &Version) -> bool {
         self.0.iter().any(|(_, own)| own.covers(version))
     }
@@ -135,17 +135,17 @@ impl Held {
         if self.0.is_empty() { vec![0] } else { self.0.iter().map(answered).collect() }
     }
 
-    /// Returns whether the copy holds tombstones and nothing else.
+    /// Returns whether there is at least one stored value, and all stored values are tombstones.
     pub(super) fn is_deleted(&self) -> bool {
         self.0.first().is_some_and(|(value, _)| *value == TOMBSTONE)
     }
 
-    /// Returns whether the copy holds a tombstone, perhaps beside a value.
+    /// Returns whether any of the stored values is a tombstone.
     pub(super) fn has_tombstone(&self) -> bool {
         self.0.last().is_some_and(|(value, _)| *value == TOMBSTONE)
     }
 
-    /// Returns the copy's tombstones.
+    /// Returns a clone that contains only the tombstones.
     pub(super) fn tombstones(&self) -> Self {
         Self(self.0.iter().filter(|(value, _)| *value == TOMBSTONE).cloned().collect())
     }
@@ -186,7 +186,7 @@ impl Say for Held {
 /// A replica, or a stand-in. All of it is on disk.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct Replica {
-    /// The replica's store.
+    /// The value that the replica stores, or several concurrent values, each with its version.
     pub held: Held,
     /// The replicas that a stand-in keeps it for.
     pub owes: ServerSet,
@@ -209,7 +209,7 @@ pub type Wish = (OperationId, Call);
 /// A client. It coordinates its reads and writes itself.
 #[derive(Debug, Clone, Hash)]
 pub struct Client {
-    /// The client's disk.
+    /// The client's persistent state, which survives a crash.
     pub memory: Memory,
     /// R: replicas that must answer a question.
     pub r: u8,
@@ -226,9 +226,9 @@ pub struct Client {
 /// A question to the replicas, or something that they are to store.
 #[derive(Debug, Clone, Hash)]
 pub struct Round {
-    /// The round's purpose.
+    /// The client operation that this round of requests is part of.
     pub wish: Wish,
-    /// The round's number.
+    /// The sequence number of this round, counted per client and used to match replies to requests.
     pub number: u32,
     /// Whether something is to be stored.
     pub stores: bool,

@@ -12,7 +12,7 @@ use crate::{Anchor, Color, Font, Picture, Shape, flow};
 use playground_engine::view::figure::graph::Graph;
 use playground_engine::view::figure::grid::{GridCell, Look};
 
-/// The font of tags, and of the labels of arrows.
+/// The font of arrow labels and of tags (the small labels beside nodes).
 const LABEL_FONT: Font = Font::SMALL.bold();
 const LABEL_HEIGHT: f64 = 16.0;
 /// The number of straight segments that approximate a curved arrow.
@@ -20,18 +20,18 @@ const PIECES: usize = 16;
 /// The indices of the points of a [`Route`] at which the arrow's label may be placed, in order of preference.
 const LABEL_POINTS: [usize; 9] = [8, 6, 10, 5, 11, 4, 12, 3, 13];
 
-/// The points of an arrow, from its start to its tip.
+/// An arrow's curve as a polyline, from its start to its tip.
 type Route = [Point; PIECES + 1];
 
 /// A graph that has been laid out.
 struct Placed {
     /// The background, which is drawn behind the arrows and sets the size of the whole picture.
     backdrop: Picture,
-    /// The shape and the area of each node.
+    /// The shape and the bounding box of each node.
     nodes: Vec<(Shape, Rect)>,
     /// For each node, the candidate areas for its tag (a small label beside the node), in order of preference.
     tag_places: Vec<Vec<Rect>>,
-    /// The route of each edge.
+    /// The polyline along which each edge's arrow is drawn.
     routes: Vec<Route>,
 }
 
@@ -78,7 +78,7 @@ fn route(point_at: impl Fn(f64) -> Point) -> Route {
     std::array::from_fn(|index| point_at(index as f64 / PIECES as f64))
 }
 
-/// Returns how many earlier edges connect the same two nodes in the same direction.
+/// Returns how many edges before `graph.edges[index]` have the same source and target as that edge.
 fn earlier_parallels(graph: &Graph, index: usize) -> usize {
     let edge = &graph.edges[index];
     graph.edges[..index].iter().filter(|other| (other.from, other.to) == (edge.from, edge.to)).count()

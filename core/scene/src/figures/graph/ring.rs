@@ -10,7 +10,7 @@ use playground_engine::view::figure::grid::Look;
 use playground_engine::view::figure::ring::POSITIONS;
 use std::f64::consts::TAU;
 
-/// The radius of a node that has only a label, such as a key.
+/// The radius, in pixels, of a graph node that is drawn as a labelled dot, such as a key on a hash ring.
 const DOT_RADIUS: f64 = 4.5;
 /// Minimum distance between the middle of a curved arrow and the straight line between its ends, in pixels.
 const BEND_MIN: f64 = 18.0;
@@ -42,7 +42,7 @@ fn angle(node: &Node) -> f64 {
     TAU * (f64::from(node.column) / f64::from(POSITIONS) - 0.25)
 }
 
-/// Returns the clockwise angle from one node to another.
+/// Returns the clockwise angle around the ring from `from` to `to`, in radians.
 fn turn(from: &Node, to: &Node) -> f64 {
     TAU * f64::from((to.column + POSITIONS - from.column) % POSITIONS) / f64::from(POSITIONS)
 }
@@ -74,7 +74,7 @@ impl Circle {
         )
     }
 
-    /// Returns the candidate areas for a node's tag: first the areas outside the circle, then an area inside.
+    /// Returns candidate rectangles for the small label beside `node`, in order of preference: outside the ring first, then inside.
     fn tag_places(&self, node: &Node) -> Vec<Rect> {
         let (center, size) = (self.center_of(node), label_area(self.center, &node.tag));
         let places = [0.0, 0.1, -0.1, 0.2, -0.2, 0.5].map(|turns| {

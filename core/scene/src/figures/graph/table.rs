@@ -10,14 +10,14 @@ use playground_engine::view::figure::graph::{Graph, Node, Table};
 /// The font of the labels of columns and rows.
 const FONT: Font = Font::new(13.0);
 const HEADING_HEIGHT: f64 = 20.0;
-/// The least height of a node with a text and a note.
+/// Minimum height of a node's box, in pixels: enough for its main text and a note.
 const NODE_HEIGHT_MIN: f64 = 30.0;
-/// The sideways bends that are tried, in order, to route an arrow around other nodes, in pixels.
+/// The sideways offsets, in pixels, that are tried in order when curving an arrow around other nodes.
 const BENDS: [f64; 7] = [0.0, 14.0, -14.0, 28.0, -28.0, 44.0, -44.0];
 
-/// The dimensions of the table, in pixels. Widths are horizontal on the screen, even if the columns run from top to bottom.
+/// The dimensions of the table, in pixels. Widths and heights refer to the screen, even if the table is transposed.
 struct Layout {
-    /// Whether the columns run from top to bottom.
+    /// Whether the table is transposed to fit the width, so that its columns are drawn as rows.
     is_turned: bool,
     /// The empty width to the left and to the right of the table, in pixels.
     margin: f64,
@@ -134,7 +134,7 @@ impl Layout {
         vec![first, second, aligned[0], aligned[1], Rect { y: area.y - size.h - 1.0, ..size }]
     }
 
-    /// Connects the sides of two nodes that face each other, by the flattest curve that crosses the fewest other nodes.
+    /// Returns the curve of edge `index`, between the facing sides of its nodes. Picks the flattest curve that least overlaps the nodes' `areas`.
     fn route(&self, graph: &Graph, index: usize, areas: &[Rect]) -> Route {
         let edge = &graph.edges[index];
         let is_in_row = graph.nodes[edge.from].row == graph.nodes[edge.to].row;

@@ -12,7 +12,7 @@ pub(super) struct Piece {
     pub(super) from: Time,
     pub(super) to: Time,
     pub(super) scale: TimeScale,
-    /// Whether the piece of the axis is drawn shorter than the scale of the other pieces demands.
+    /// Whether this segment of the time axis is a long gap that is compressed rather than drawn to scale.
     pub(super) is_shortened: bool,
 }
 

@@ -8,7 +8,7 @@ use crate::{Color, Shape};
 use playground_engine::view::figure::grid::Look;
 use playground_engine::view::figure::intervals::{Intervals, Mark};
 
-/// Half the width of a diamond, in pixels. It must match the path in [`draw`].
+/// Half the width of the diamond that marks a point in time, in pixels. Must match the SVG path in [`draw`].
 const RADIUS: f64 = 7.0;
 
 fn color(mark: &Mark) -> Color {
@@ -22,7 +22,7 @@ pub(super) fn guides<'a>(figure: &'a Intervals, layout: &'a Layout) -> impl Iter
     })
 }
 
-/// Draws one row's marks as diamonds at `y`, with labels where there is room. Later marks get their labels first.
+/// Draws each of `marks` (points in time) as a diamond at `y`, labelled if there is room. Later marks have priority for label space.
 pub(super) fn draw(marks: &[Mark], y: f64, taken: &mut Taken, layout: &Layout) -> Vec<Shape> {
     let font = layout.font.bold();
     let xs = Vec::from_iter(marks.iter().map(|mark| layout.axis.x(mark.at)));

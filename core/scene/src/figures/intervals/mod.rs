@@ -70,7 +70,7 @@ fn line(from: (f64, f64), to: (f64, f64)) -> Shape {
     Shape::line(Point::new(from.0, from.1), Point::new(to.0, to.1))
 }
 
-/// Draws a labelled band for each period of conflict, and a line at the current time. Newer bands get their labels first.
+/// Shades and labels the time intervals in `figure.bands`, and draws a line at the current time. Newer bands have priority for label space.
 fn bands_and_now(figure: &Intervals, layout: &Layout) -> Shape {
     let (mut taken, mut shapes) = (Taken::default(), vec![]);
     let mut label = |font: Font, color: Color, content: &str, x: f64, reach: f64| {
@@ -165,7 +165,7 @@ fn row(figure: &Intervals, index: usize, layout: &Layout) -> Shape {
     Shape::group(highlight.into_iter().chain(name).chain(shapes).chain(moments))
 }
 
-/// Draws a row of bars between `top` and `bottom`. The bars' labels avoid arrows and the ranges in `taken`.
+/// Draws a row of time bars between `top` and `bottom`, placing their labels clear of the arrows and of the x ranges in `taken`.
 fn track(
     figure: &Intervals,
     bars: &[Bar],

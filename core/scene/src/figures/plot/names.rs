@@ -7,7 +7,7 @@ use crate::{Anchor, Font, Shape};
 
 /// The width of the piece of line that leads to a name, with its margins, in pixels.
 const LEADER_WIDTH: f64 = SAMPLE_WIDTH + 10.0;
-/// The space between the longest name and the edge, in pixels.
+/// The gap between the longest line label and the right edge of the plot, in pixels.
 const MARGIN: f64 = 4.0;
 /// The greatest share of a plot's width that the names take.
 const WIDTH_SHARE_MAX: f64 = 0.24;
@@ -41,7 +41,7 @@ impl<'a> Column<'a> {
         (is_low_enough && is_short && column.width() <= 1.3 * room + LEADER_WIDTH + MARGIN).then_some(column)
     }
 
-    /// Returns the column's width, in pixels.
+    /// Returns the width of the column of line labels, including its margins, in pixels.
     pub(super) fn width(&self) -> f64 {
         let rows = self.names.iter().flat_map(|(_, rows)| rows);
         LEADER_WIDTH + MARGIN + rows.map(|row| self.font.width(row)).fold(0.0, f64::max)

@@ -30,7 +30,7 @@ struct Layout {
     /// The height of the space above and below the cards, inside both shapes.
     margin: f64,
     card: f64,
-    /// The extra height under the cards for the arrows of transfers, in pixels.
+    /// The height reserved below the nodes' boxes for the arrows that show data transfers, in pixels.
     lanes: f64,
     font: Font,
 }
@@ -67,7 +67,7 @@ impl Layout {
         self.stem + self.band + self.margin
     }
 
-    /// Returns the height of the figure in pixels, excluding the space for the arrows of transfers.
+    /// Returns the height of the figure in pixels, excluding the space for the arrows that show data transfers.
     fn height(&self) -> f64 {
         2.0 * self.card_top() + self.card
     }

@@ -10,7 +10,7 @@ use playground_engine::view::figure::sets::{Delivery, SetTransfer};
 /// The height of the horizontal lane that holds one sender's arrows, in pixels.
 pub(super) const LANE: f64 = 28.0;
 
-/// Groups the transfers by their labels.
+/// Groups `transfers` by label. Each group is drawn in its own horizontal lane.
 pub(super) fn lanes(transfers: &[SetTransfer]) -> Vec<Vec<&SetTransfer>> {
     let mut lanes: Vec<Vec<&SetTransfer>> = vec![];
     for transfer in transfers {

@@ -24,13 +24,13 @@ pub enum Stamps {
 /// Something that happened at a node.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Event {
-    /// The event's step; 0 if the node sent messages when it started.
+    /// The step at which the event happened; 0 for the messages that a node sends at start-up.
     pub step: u64,
     /// Index of the node.
     pub row: usize,
-    /// The event's mark.
+    /// The kind of milestone that this event represents, if any, such as an election or a decision.
     pub mark: Option<MarkKind>,
-    /// The event's logical time. Empty for a fault, in which the node does nothing, and if no stamps are wanted.
+    /// The event's logical timestamp, as text. Empty if timestamps are switched off, or for a fault, since the node itself does not act.
     pub stamp: String,
 }
 

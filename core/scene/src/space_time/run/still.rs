@@ -57,9 +57,9 @@ pub struct Note {
     pub step: u64,
     /// The sentence.
     pub text: String,
-    /// Whether the note's step is a turning point.
+    /// Whether the note describes a key step of the run, and so is drawn in bold.
     pub is_key: bool,
-    /// Whether the note tells of a violation.
+    /// Whether the note describes a violation, and so is drawn in bold and in the danger colour.
     pub is_harmful: bool,
 }
 

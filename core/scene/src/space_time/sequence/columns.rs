@@ -29,7 +29,7 @@ pub(super) const SCALES: [Scale; 4] = [
 pub(super) struct Column<'a> {
     pub band: &'a Band,
     pub stage: &'a Stage,
-    /// The phase's position among all phases of the figure.
+    /// The index of this column's protocol phase among all phases of the figure.
     pub index: usize,
     pub x: f64,
     pub width: f64,

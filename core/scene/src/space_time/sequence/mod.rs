@@ -27,7 +27,7 @@ const TALL: f64 = 280.0;
 /// The least width at which roles may stand beside the names.
 const WIDE: f64 = 400.0;
 
-/// Draws messages grouped into phases, with a legend. If the figure is too tall, its opening phases may be omitted.
+/// Draws a sequence diagram of messages grouped into protocol phases, with a legend. If it is too tall, the first phases may be omitted.
 pub fn sequence(figure: &Sequence, canvas: &Canvas<'_>) -> Picture {
     let (whole, lines) = draw(figure, canvas);
     if lines > 1
@@ -39,7 +39,8 @@ pub fn sequence(figure: &Sequence, canvas: &Canvas<'_>) -> Picture {
     whole
 }
 
-/// Returns the figure from the first phase that has a tally or the current message, or `None` if no phase can be omitted.
+/// Returns a copy of `figure` without the leading phases that have neither a quorum count nor the current message.
+/// Returns `None` if no phase can be omitted.
 fn without_opening(figure: &Sequence) -> Option<Sequence> {
     let mut rest = figure.clone();
     let [first, _, ..] = &mut rest.stages[..] else { return None };
@@ -51,7 +52,7 @@ fn without_opening(figure: &Sequence) -> Option<Sequence> {
     Some(rest)
 }
 
-/// Returns the picture of all phases, and the number of stacked diagrams into which the phases were wrapped.
+/// Draws all phases, wrapping them onto several rows of diagrams if necessary. Returns the picture and the number of rows.
 fn draw(figure: &Sequence, canvas: &Canvas<'_>) -> (Picture, usize) {
     let legend = legend(figure, canvas);
     // Room for a second line keeps the lanes still when the legend grows.

@@ -26,9 +26,9 @@ pub(crate) struct Card<'a> {
     pub status: Status,
     /// The number of messages queued for the node while the node is paused.
     pub waiting: usize,
-    /// A false belief that the node holds, worded in the first person.
+    /// Something that the node wrongly believes, worded in the first person and displayed as a quotation.
     pub belief: Option<String>,
-    /// The round that the node's counters refer to, such as a term. Empty if the current step is about the same round.
+    /// A caption that names the term, ballot or other round that the node's counters refer to. Empty if the current step concerns that round.
     pub counted_for: String,
     /// The name of the node's timer, if that timer is the next in the cluster to expire.
     pub timer: Option<&'a str>,
@@ -38,7 +38,7 @@ pub(crate) struct Card<'a> {
 }
 
 impl<'a> Card<'a> {
-    /// Creates the card of a running server.
+    /// Creates the card (the box that represents a node) for a running server, without a timer, fill or warning icon.
     pub(crate) fn new(name: &'a str, content: &'a NodeCard, size: CardSize) -> Self {
         let (is_client, waiting, belief, counted_for, timer, fill, is_marked) = Default::default();
         Self {
@@ -71,7 +71,7 @@ impl<'a> Card<'a> {
         Shape::rect(self.area().grown(margin), self.size.h * share + margin)
     }
 
-    /// Returns whether the node is drawn as the current leader. A crashed or replaced leader is not.
+    /// Returns whether to draw the node as the current leader; `false` for a leader that has crashed or been replaced.
     fn is_leader(&self) -> bool {
         let is_replaced = self.content.epoch.as_ref().map_or(self.belief.is_some(), |epoch| epoch.is_old);
         self.content.rank == Rank::Leads
@@ -90,7 +90,7 @@ impl<'a> Card<'a> {
         }
     }
 
-    /// Draws the body as a button with an accessible name.
+    /// Draws the node's box, without its text, as a focusable button whose screen reader name is `label`.
     pub(crate) fn button(&self, label: String, is_tab_stop: bool, is_selected: bool) -> Shape {
         let mut shapes = vec![self.outline(2.0).class("hit"), self.outline(7.0).class("focus-ring")];
         shapes.extend(is_selected.then(|| self.outline(4.5).stroke(Color::Accent, 3.0).class("selection")));
@@ -101,7 +101,7 @@ impl<'a> Card<'a> {
         button(Shape::group(shapes), label, is_tab_stop, is_selected)
     }
 
-    /// Draws the outline and the background.
+    /// Draws the outline and background of the node's box, crossed out if the node has crashed.
     pub(crate) fn body(&self) -> Vec<Shape> {
         let width = (self.size.h / 8.0).min(2.0);
         let plain = if self.content.is_byzantine {
@@ -134,7 +134,7 @@ impl<'a> Card<'a> {
         shapes
     }
 
-    /// Draws the card's text and status icons.
+    /// Draws the contents of the node's box: its name, rows of text, term label and status icons.
     pub(crate) fn face(&self) -> Vec<Shape> {
         let mut shapes = match self.size.rows {
             _ if self.size.is_dot() => vec![],
@@ -178,7 +178,7 @@ impl<'a> Card<'a> {
         if self.status == Status::Crashed { text.stroke(Color::Inset, 7.0) } else { text }
     }
 
-    /// Draws the tab on the card's upper edge that shows the node's term. The tab of an outdated term is not filled with colour.
+    /// Draws the node's term (or other epoch) as a label on the top edge of its box. An outdated term is outlined instead of filled.
     fn tab(&self, epoch: &Epoch) -> Shape {
         let (card, color) = (self.area(), epoch.tone.map_or(Color::Ink2, Color::from));
         let old = Some(format!("old {}", epoch.text))

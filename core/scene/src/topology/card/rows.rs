@@ -5,31 +5,31 @@ use crate::geometry::{Point, Rect};
 use crate::{Anchor, Color, Font, Shape};
 use playground_engine::view::{Rank, Status};
 
-/// The space between a row's text and the edge of its card, in pixels.
+/// The padding between a row's text and the edge of the node's box, in pixels.
 const PADDING: f64 = 3.0;
 
-/// What a row shows.
+/// The kind of content in one row of text in a node's box.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Kind {
     Role,
     Belief,
     Value,
     Failure,
-    /// The counter with this index.
+    /// A counter, such as the votes received, given by its index in `NodeCard::counters`.
     Counter(usize),
-    /// The round that the counters are for.
+    /// The caption that names the term, ballot or other round that the node's counters refer to.
     CountedFor,
     Timer,
 }
 
-/// The priority of a group of rows when a card cannot fit all groups. The highest priority is first.
+/// Decides which rows of text are kept when a node's box cannot fit them all. Variants are listed from highest to lowest priority.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Priority {
     Failure,
     Role,
     Counter,
     Value,
-    /// The lowest priority: a role that the card's shape or icon already shows, or a counter of another round.
+    /// The lowest priority: a role that the node's shape or icon already shows, or a counter for a round other than the current step's.
     Detail,
     Timer,
 }
@@ -38,11 +38,11 @@ impl Priority {
     const ALL: [Self; 6] = [Self::Failure, Self::Role, Self::Counter, Self::Value, Self::Detail, Self::Timer];
 }
 
-/// Rows that are shown together or not at all.
+/// Consecutive rows of text in a node's box that share a priority, such as the lines of one wrapped text.
 type Group = Vec<(Kind, String)>;
 
 impl Card<'_> {
-    /// Draws the name and the rows.
+    /// Draws the node's name and the rows of text below it.
     pub(super) fn rows(&self) -> Vec<Shape> {
         let (rows, height, size) = (self.chosen_rows(), self.size.row_height(), self.size.font.size);
         let upper = rows
@@ -65,7 +65,7 @@ impl Card<'_> {
         shapes
     }
 
-    /// Returns the area of the timer's bar when it is full; `None` if the card does not show a timer.
+    /// Returns the rectangle of the timer's countdown bar at full length; `None` if the node's box shows no timer.
     pub(crate) fn timer_bar(&self) -> Option<Rect> {
         let at = Point::new(0.0, self.size.h / 2.0 - 0.3 * self.size.font.size);
         self.chosen_rows()
@@ -78,7 +78,7 @@ impl Card<'_> {
         self.size.w - 2.0 * PADDING
     }
 
-    /// Returns the rows that fit on the card, from top to bottom. Groups with a higher priority get space first.
+    /// Returns the rows of text that fit in the node's box, from top to bottom. Space is allocated in order of `Priority`.
     fn chosen_rows(&self) -> Group {
         let mut groups = self.groups();
         let mut left = self.size.rows;
@@ -99,7 +99,7 @@ impl Card<'_> {
         groups.into_iter().flat_map(|(_, group)| group).collect()
     }
 
-    /// Returns every group of rows that the card could show, with its priority, from top to bottom.
+    /// Returns all rows of text that the node's box would show given unlimited space, from top to bottom, in groups with a `Priority` each.
     fn groups(&self) -> [(Priority, Group); 6] {
         let (content, width) = (self.content, self.text_width());
         let wrapped = |kind, text: &str| -> Group {

@@ -20,12 +20,12 @@ pub(super) enum Marker {
     /// Has that value, but no longer passes it on. Drawn as a ring.
     Spent,
     Paused,
-    /// Drawn as a cross.
+    /// A crashed node, drawn as a cross.
     Crashed,
     Waiting,
     /// Drawn as a ring.
     BackingOff,
-    /// Drawn as a dash.
+    /// A client that has given up, drawn as a dash.
     GaveUp,
 }
 

@@ -100,8 +100,7 @@ impl Cluster<'_> {
         }
     }
 
-    /// Returns a legend entry with the number of nodes, such as `612 infected`, for each node symbol. Roles that share a
-    /// symbol share an entry.
+    /// Returns legend entries that count the nodes in each role, such as `612 infected`. Roles drawn with the same symbol share one entry.
     pub fn role_counts(&self) -> Vec<Entry> {
         let mut counts: BTreeMap<&str, (&NodeFrame, usize)> = BTreeMap::new();
         for node in &self.frame.nodes {

@@ -8,16 +8,16 @@ use crate::topology::Placement;
 use playground_engine::view::{Arrangement, MemberKind};
 use std::f64::consts::{FRAC_PI_2, TAU};
 
-/// The greatest gap between neighbours in a row, and between rows, as a multiple of a card's width.
+/// Maximum horizontal or vertical gap between adjacent nodes in rows or columns, as a multiple of a node's width.
 const GAP_MAX: f64 = 1.3;
-/// The greatest ratio of a small ring's width to its height, and of its height to its width.
+/// Maximum aspect ratios of a ring with few nodes, as `(width / height, height / width)`.
 const RING_ASPECT_MAX: (f64, f64) = (1.7, 1.25);
 /// Maximum number of clients that are placed in a row when there is one server. More clients form a ring around the server.
 const CLIENT_ROW_MAX: usize = 3;
-/// Maximum number of servers for which a system's request for rows is always followed, even if a ring would allow larger cards.
+/// Up to this many servers, a protocol that asks for rows never falls back to a ring, even if a ring would allow larger nodes.
 const STRAIGHT_SERVERS_MAX: usize = 8;
 
-/// A way to place the nodes.
+/// An overall layout of the servers and clients, such as rows or a ring.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Plan {
     /// A row for the clients, above a row for each tier of servers.
@@ -36,7 +36,7 @@ enum Plan {
     Hub,
 }
 
-/// Returns the position and size of each node, in roster order.
+/// Lays out the nodes in an area of `w` by `h` pixels. Returns the position and size of each node, in order of node id.
 pub(super) fn arrange(roster: &Roster, placement: Placement, w: f64, h: f64) -> Vec<Spot> {
     let cluster = Cluster::of(roster, placement);
     // A phone has no room for the full margin.
@@ -69,7 +69,7 @@ pub(super) fn arrange(roster: &Roster, placement: Placement, w: f64, h: f64) -> 
 struct Cluster<'a> {
     roster: &'a Roster,
     clients: Vec<usize>,
-    /// The servers of each row, from the top.
+    /// The node indices of the servers, grouped by the row in which they are drawn, top row first.
     tiers: Vec<Vec<usize>>,
     is_line: bool,
 }
@@ -175,7 +175,8 @@ impl<'a> Cluster<'a> {
         spots
     }
 
-    /// Returns the least gap between two cards. A gap that few messages cross is multiplied by `quiet_weight`, so it may be narrower.
+    /// Returns the smallest gap between any two nodes, in pixels.
+    /// Gaps that few messages cross are first multiplied by `quiet_weight`, which allows them to be narrower.
     fn least_gap(&self, plan: Plan, spots: &[Spot], quiet_weight: f64) -> f64 {
         let is_tiered = matches!(plan, Plan::Rows | Plan::Columns) && !self.is_line && self.tiers.len() > 1;
         let mut least = f64::INFINITY;
@@ -200,7 +201,7 @@ fn spread(count: usize, start: f64, length: f64, pitch_max: f64) -> Vec<f64> {
     (0..count).map(|index| start + length / 2.0 + (index as f64 - gaps / 2.0) * pitch).collect()
 }
 
-/// Returns the bounding box of a ring of `count` nodes: `area`, reduced if the ring would be needlessly flat or tall.
+/// Returns the bounding box for a ring of `count` nodes: `area`, shrunk if necessary to limit the ring's aspect ratio.
 fn ring_bounds(count: usize, area: Rect, size: CardSize) -> Rect {
     let w = (area.h * RING_ASPECT_MAX.0).max(count as f64 * size.w * 0.9);
     let h = (area.w * RING_ASPECT_MAX.1.min(count as f64 / 4.0)).max(count as f64 * size.h * 0.9);

@@ -2,24 +2,24 @@
 
 use crate::Font;
 
-/// The dimensions of a card, in pixels.
+/// The dimensions of a card (the box that represents a node), in pixels.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) struct CardSize {
     pub w: f64,
     pub h: f64,
-    /// The font of the rows.
+    /// The font of the rows of text below the node's name.
     pub font: Font,
-    /// The number of rows under the name.
+    /// The number of rows of text that fit below the node's name.
     pub rows: usize,
-    /// Minimum gap between cards of this size, in pixels. If the gap does not fit, the layout tries a smaller size.
+    /// Minimum gap between nodes of this size, in pixels. If there is no room for that gap, the layout tries a smaller size.
     pub gap: f64,
 }
 
-/// The height of a row, as a multiple of the font size.
+/// The height of a row of text, as a multiple of the font size.
 const ROW: f64 = 1.3;
 
 impl CardSize {
-    /// All card sizes, largest first. Smaller sizes first shrink the font, then drop rows, and finally drop the node's name.
+    /// All sizes of a node's box, largest first. As they get smaller, the font shrinks, then rows of text are dropped, and finally the name.
     pub(super) const ALL: [Self; 19] = [
         Self::with_rows(20.0, 3, 130.0),
         Self::with_rows(18.0, 3, 112.0),
@@ -41,19 +41,19 @@ impl CardSize {
         Self::plain(5.0, 5.0),
         Self::plain(3.0, 3.0),
     ];
-    /// The index in [`Self::ALL`] of the smallest card size that still has all rows of text.
+    /// The index in [`Self::ALL`] of the smallest size that still has all three rows of text.
     pub(super) const SMALLEST_FULL: usize = 6;
 
     const fn with_rows(text: f64, rows: usize, gap: f64) -> Self {
         Self { w: 9.0 * text, h: (2.5 + ROW * rows as f64) * text, font: Font::new(text), rows, gap }
     }
 
-    /// Returns the size of a card that has at most a name.
+    /// Creates a size of `w` by `h` pixels with no rows of text below the node's name.
     const fn plain(w: f64, h: f64) -> Self {
         Self { w, h, font: Font::SMALL, rows: 0, gap: h / 6.0 }
     }
 
-    /// Returns the size of a card with these dimensions. It has one row if there is room.
+    /// Creates a size of exactly `w` by `h` pixels, with one row of text below the node's name if that fits.
     pub(crate) fn filling(w: f64, h: f64) -> Self {
         let text = (h / (2.5 + ROW)).min(w / 5.5).min(16.0).floor();
         if text < Font::SMALL.size {
@@ -63,7 +63,7 @@ impl CardSize {
         }
     }
 
-    /// Returns the size of a client's card when servers' cards have this size. A client needs no row for its role.
+    /// Returns the size for clients when servers have size `self`. Clients get at most two rows of text, since they need none for a role.
     pub(super) fn for_client(self) -> Self {
         if self.rows < 3 {
             self
@@ -76,12 +76,12 @@ impl CardSize {
         ROW * self.font.size
     }
 
-    /// Returns how far the tab that shows the node's term extends above the card, in pixels.
+    /// Returns how far the label that shows the node's term extends above the node's box, in pixels.
     pub(crate) fn tab_rise(&self) -> f64 {
         if self.rows == 0 { 0.0 } else { self.font.size * 0.9 }
     }
 
-    /// Returns whether the card is too small for a name.
+    /// Returns whether a node of this size is too small to contain its name, and so is drawn as a dot.
     pub(crate) fn is_dot(&self) -> bool {
         self.w < 22.0
     }

@@ -10,12 +10,12 @@ use playground_engine::view::{Frame, MemberKind};
 
 /// The most nodes among which clients are moved.
 const NODES_MAX: usize = 15;
-/// The number of intervals along each axis of the grid of candidate positions for a client.
+/// The resolution of the grid that is searched for a client's new position: the number of intervals along each axis.
 const STEPS: u8 = 30;
-/// The least and the preferred gap between a moved client and another node, in pixels.
+/// The `(minimum, preferred)` gap between a repositioned client and any other node, in pixels.
 const GAP: (f64, f64) = (10.0, 60.0);
 
-/// Moves each client that is on the wrong side of a partition to a nearby free position, if there is any. Servers never move.
+/// Moves each client that would be drawn on the wrong side of a partition line to a nearby free position, if any. Servers never move.
 pub(super) fn move_clients(geometry: &mut Geometry, frame: &Frame) {
     let Geometry { w, h, ref mut spots, .. } = *geometry;
     if frame.cuts.is_empty() || spots.len() > NODES_MAX {
@@ -72,7 +72,8 @@ pub(super) fn move_clients(geometry: &mut Geometry, frame: &Frame) {
     }
 }
 
-/// Swaps pairs of clients if that brings them nearer to the servers that they reach. A small drawing has no other free position.
+/// Swaps the positions of pairs of clients if that brings them closer to the servers on their own sides of the partition.
+/// Swapping works even in a small drawing, which has no free positions to move to.
 fn swap_clients(spots: &mut [Spot], sides: &Sides) {
     let (clients, servers): (Vec<usize>, Vec<usize>) =
         (0..spots.len()).partition(|index| spots[*index].kind == MemberKind::Client);

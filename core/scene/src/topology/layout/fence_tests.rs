@@ -57,7 +57,7 @@ fn distance_to_fence(fences: &Fences, at: Point) -> f64 {
         .fold(f64::INFINITY, f64::min)
 }
 
-/// Checks that exactly the cut links of a frame are drawn as cut. Returns the number of links that cross a partition line.
+/// Asserts that a link is drawn as cut if and only if `frame` cuts it. Returns the number of directed links that cross a partition line.
 fn check(frame: &Frame, geometry: &Geometry, context: &str) -> usize {
     let fences = Fences::of(frame, geometry);
     let has = |from, to| frame.cuts.iter().any(|cut| (cut.from, cut.to) == (from, to));

@@ -18,14 +18,14 @@ const CUT_MARKS_MAX: usize = 80;
 const CLEARANCE: f64 = 20.0;
 /// Maximum number of nodes for which the crosses on cut links are moved away from working links.
 const CLEARED_NODES_MAX: usize = 8;
-/// The distance before a cut at which a message stops, in pixels.
+/// How far a blocked message stops short of the partition line or the cross on its link, in pixels.
 const STOP_GAP: f64 = 14.0;
 /// The number of samples along a line, when finding where a message meets a partition or where a label fits.
 const SAMPLES: u8 = 40;
 /// The width and height of the “partition” label together with its Heal button, in pixels.
 const SIGN_SIZE: (f64, f64) = (66.0, 44.0);
 
-/// A cut link that is not part of a partition.
+/// The layout of a cut link that is not part of a partition, and so is marked with its own cross.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) struct CutMark {
     /// The link, in a direction that is cut.
@@ -34,7 +34,7 @@ pub(crate) struct CutMark {
     pub line: Arrow,
     /// Whether only this direction is cut.
     pub is_one_way: bool,
-    /// The fraction of the line at which the cut is marked.
+    /// The position of the cross that marks the cut, as a fraction of `line` from 0 to 1.
     pub at: f64,
 }
 
@@ -170,7 +170,7 @@ impl Fences {
         if self.is_cut(from, to) { self.stop(from, to, lane) } else { 1.0 }
     }
 
-    /// Returns the fraction of `lane` at which a blocked message stops: just before the partition line or the cross on its link.
+    /// Returns how far along its path `lane` a blocked message travels, from 0 to 1: to just before the partition line or the cut link's cross.
     pub(crate) fn stop(&self, from: NodeId, to: NodeId, lane: &Arrow) -> f64 {
         let mark_at =
             |link| self.cut_marks.iter().find(|mark| mark.link == link).map_or(CutMark::AT, |mark| mark.at);

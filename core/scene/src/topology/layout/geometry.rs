@@ -27,7 +27,7 @@ pub struct Geometry {
     pub zoom: f64,
     /// The position of each node, in roster order.
     pub spots: Vec<Spot>,
-    /// A cache of the message path, with its bend in pixels, for each ordered pair of nodes. Empty for a large cluster.
+    /// A cache of `(curve offset in pixels, message path)` for each ordered pair of nodes. Empty above `ROUTED_NODES_MAX` nodes.
     pub(super) lanes: Vec<OnceCell<(f64, Arrow)>>,
 }
 
@@ -39,12 +39,12 @@ impl Geometry {
         geometry
     }
 
-    /// Returns the layout with the largest node cards that fit in an area of `w` by `h`.
+    /// Lays out the nodes in an area of `w` by `h` pixels, drawing them as large as will fit.
     pub fn new(roster: &Roster, placement: Placement, w: f64, h: f64) -> Self {
         Self::of_spots(arrange(roster, placement, w, h), w, h)
     }
 
-    /// Returns a layout whose positions the caller has chosen.
+    /// Creates a layout of `w` by `h` pixels from the given node positions and sizes.
     pub(crate) fn of_spots(spots: Vec<Spot>, w: f64, h: f64) -> Self {
         let pairs = if spots.len() > ROUTED_NODES_MAX { 0 } else { spots.len() * spots.len() };
         Self { w, h, zoom: 1.0, spots, lanes: vec![OnceCell::new(); pairs] }
@@ -65,7 +65,7 @@ impl Geometry {
         })
     }
 
-    /// Returns the position of a node.
+    /// Returns the position and size of node `id`, or `None` if there is no such node.
     pub fn spot(&self, id: NodeId) -> Option<&Spot> {
         self.spots.get(id.index())
     }
@@ -90,7 +90,7 @@ impl Geometry {
         !taken.iter().any(|other| other.overlaps(area)) && self.is_free(area)
     }
 
-    /// Returns the font size for the labels of messages, which grows with the cards.
+    /// Returns the font size of message labels: the nodes' largest font size, clamped to between 12 and 17 pixels.
     pub(crate) fn text_size(&self) -> f64 {
         self.spots.iter().map(|spot| spot.size.font.size).fold(12.0, f64::max).min(17.0)
     }

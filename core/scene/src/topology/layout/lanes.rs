@@ -7,10 +7,11 @@ use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
 use playground_engine::id::NodeId;
 
-/// The sideways bends to try for a message path, in pixels. No bend is another's negative, so a link's two directions stay apart.
+/// The sideways offsets to try when curving a message path, in pixels.
+/// The list never has both `x` and `-x`, so the paths for the two directions of a link cannot coincide.
 const BENDS: [f64; 13] =
     [9.0, 24.0, -16.0, 44.0, -34.0, 66.0, -55.0, 90.0, -78.0, 118.0, -104.0, 150.0, -134.0];
-/// The gap between a message path and a node's card, in pixels.
+/// The gap between a message path and a node's box, in pixels.
 const GAP: f64 = 4.0;
 /// Minimum length of a straight message path, in pixels. A shorter path is bent to lengthen it, so that its direction is visible.
 const LENGTH_MIN: f64 = 30.0;
@@ -23,7 +24,7 @@ impl Geometry {
         self.routed(from, to).1
     }
 
-    /// Returns a message path that bends `offset` pixels away from the usual path between two nodes, on a side that has room.
+    /// Returns a message path that curves `offset` pixels to one side of the usual path from `from` to `to`, or the usual path if that fits better.
     pub(crate) fn lane_beside(&self, from: NodeId, to: NodeId, offset: f64) -> Arrow {
         let (bend, lane) = self.routed(from, to);
         if offset == 0.0 { lane } else { self.best(from, to, &[bend + offset, bend - offset, bend]).1 }
@@ -53,7 +54,8 @@ impl Geometry {
         }
     }
 
-    /// Returns the bend in `bends` whose path best avoids obstacles and is long enough, with that path. Earlier bends win ties.
+    /// Tries each sideways offset in `bends`, and returns the `(offset, path)` that best avoids obstacles without being too short.
+    /// Ties go to the earlier offset.
     fn best(&self, from: NodeId, to: NodeId, bends: &[f64]) -> (f64, Arrow) {
         let mut best = (f64::INFINITY, bends[0]);
         for bend in bends {
@@ -69,7 +71,7 @@ impl Geometry {
         (best.1, self.bent(from, to, best.1))
     }
 
-    /// Returns the curve between the centres of two nodes, without the parts on their cards.
+    /// Returns the curve from `from` to `to` with a sideways offset of `bend` pixels, trimmed to end outside both nodes. A loop if `from == to`.
     fn bent(&self, from: NodeId, to: NodeId, bend: f64) -> Arrow {
         let [a, b] = [from, to].map(|id| &self.spots[id.index()]);
         if from == to {
@@ -82,7 +84,7 @@ impl Geometry {
         whole.part(exit(&whole, a, 0.0, 0.49), exit(&whole, b, 1.0, 0.51))
     }
 
-    /// Returns the length of `lane` that nodes hide, in pixels, plus a large penalty for leaving the drawing.
+    /// Returns the cost of the message path `lane`: its length hidden behind nodes, in pixels, plus a large penalty if it leaves the drawing.
     fn obstacle_cost(&self, lane: &Arrow) -> f64 {
         let pitch = lane.length() / f64::from(SAMPLES);
         let cost = |sample| match Rect::around(lane.at(f64::from(sample) / f64::from(SAMPLES)), GAP, GAP) {
@@ -94,7 +96,7 @@ impl Geometry {
     }
 }
 
-/// Returns the fraction of a curve at which it leaves a card, by bisection.
+/// Finds where `curve` leaves the node at `spot`, by bisection between `inside` and `outside`. All positions are fractions of the curve.
 fn exit(curve: &Arrow, spot: &Spot, mut inside: f64, mut outside: f64) -> f64 {
     let area = spot.outer().grown(GAP);
     for _ in 0..9 {

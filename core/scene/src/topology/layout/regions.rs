@@ -4,18 +4,20 @@ use super::roster::Spot;
 use crate::geometry::Point;
 use std::f64::consts::TAU;
 
-/// The number of directions that are tried for a straight boundary.
+/// The number of angles to try when searching for a straight line that separates the two sides of a partition.
 const DIRECTIONS: u8 = 72;
 
-/// A Voronoi diagram that assigns each point to a side of a partition. Holds each site with its side; empty without a partition.
+/// A Voronoi diagram that divides the drawing among the sides of a network partition.
+/// Holds `(Voronoi site, side index)` pairs, and is empty if there is no partition.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub(crate) struct Regions(Vec<(Point, usize)>);
 
-/// A corner of a Voronoi cell, and the partition side across the edge that starts at the corner (`None` at the drawing's border).
+/// A vertex of a Voronoi cell, and the partition side of the neighbouring cell along the edge to the next vertex (`None` at the border).
 pub(super) type Corner = (Point, Option<usize>);
 
 impl Regions {
-    /// Divides the drawing among the partition sides of `nodes`: by a straight line if possible, and else with a cell around each node.
+    /// Divides the drawing among the sides of a partition, given each node's position and side.
+    /// Uses one straight line if possible, and otherwise a Voronoi cell around each node.
     pub(super) fn of(nodes: &[(Spot, usize)]) -> Self {
         Self::straight(nodes).unwrap_or_else(|| {
             Self(
@@ -28,7 +30,8 @@ impl Regions {
         })
     }
 
-    /// Divides the drawing by the straight line that best separates two partition sides. `None` for more sides, or if no line does.
+    /// Divides the drawing by the straight line that separates the two sides of a partition with the widest margin.
+    /// Returns `None` unless there are exactly two sides and such a line exists.
     pub(super) fn straight(nodes: &[(Spot, usize)]) -> Option<Self> {
         let first = nodes.first()?.1;
         let mut others = nodes.iter().map(|(_, side)| *side).filter(|side| *side != first);
@@ -67,7 +70,8 @@ impl Regions {
     }
 }
 
-/// Returns a Voronoi site that gives the empty middle of a ring to the largest side, whose messages then cross no partition line.
+/// Returns an extra Voronoi site that assigns the centre of the layout to the partition side with the most nodes,
+/// so that messages within that side cross no partition line. `None` if another side's node is too close to the centre.
 fn middle_site(nodes: &[(Spot, usize)]) -> Option<(Point, usize)> {
     let middle = nodes.iter().map(|(spot, _)| spot.card()).reduce(|all, card| all.union(&card))?.center();
     let sides = || nodes.iter().map(|(_, side)| *side);
@@ -77,7 +81,7 @@ fn middle_site(nodes: &[(Spot, usize)]) -> Option<(Point, usize)> {
     has_room.then_some((middle, largest))
 }
 
-/// Cuts off the part of a cell that is nearer to another site (Sutherland–Hodgman).
+/// Clips the polygon `cell` to the half-plane that is closer to `site` than to `other` (Sutherland–Hodgman).
 fn clip(cell: &[Corner], site: Point, (other, side): (Point, usize)) -> Vec<Corner> {
     let middle = site.lerp(other, 0.5);
     let depth = |at: Point| (at.x - middle.x) * (site.x - other.x) + (at.y - middle.y) * (site.y - other.y);

@@ -4,16 +4,16 @@ use super::card_size::CardSize;
 use crate::geometry::{Point, Rect};
 use playground_engine::view::{Arrangement, Frame, MemberKind};
 
-/// The properties of a cluster that its layout depends on.
+/// The input to a cluster's layout: each node's kind and tier, and the arrangement that the protocol asks for.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Roster {
-    /// For each node, in order of id: whether it is a server or a client, and its band (its tier in the layout).
+    /// For each node, in order of id: whether it is a server or a client, and its tier, which decides its row in the layout.
     pub(super) members: Vec<(MemberKind, u8)>,
     pub(super) arrangement: Arrangement,
 }
 
 impl Roster {
-    /// Returns the roster of a frame.
+    /// Collects the kind and layout tier of each node in `frame`.
     pub fn of(frame: &Frame, arrangement: Arrangement) -> Self {
         Self { members: frame.nodes.iter().map(|node| (node.kind, node.band)).collect(), arrangement }
     }
@@ -29,7 +29,7 @@ impl Roster {
 /// The position and size of one node.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Spot {
-    /// The centre.
+    /// The centre of the node's box.
     pub center: Point,
     /// Whether the node is a server or a client.
     pub kind: MemberKind,
@@ -37,12 +37,12 @@ pub struct Spot {
 }
 
 impl Spot {
-    /// Returns the area of the card.
+    /// Returns the rectangle of the box that represents the node.
     pub fn card(&self) -> Rect {
         Rect::around(self.center, self.size.w, self.size.h)
     }
 
-    /// Returns the area of the node's card, including the term tab and the icons that extend above the card.
+    /// Returns the node's box, extended upwards to include the term label and the icons on its top edge.
     pub fn outer(&self) -> Rect {
         let (card, rise) = (self.card(), self.size.tab_rise());
         Rect { y: card.y - rise, h: card.h + rise, ..card }

@@ -99,7 +99,7 @@ impl Sides {
         spots.iter().zip(&self.of).filter_map(|(spot, side)| Some((*spot, (*side)?))).collect()
     }
 
-    /// Returns the clients that reach several sides of a partition.
+    /// Returns the node indices of the clients that can reach more than one side of a network partition.
     pub(crate) fn bridging_clients(&self) -> impl Iterator<Item = usize> {
         (0..self.count).filter(|index| self.is_partitioned && self.of[*index].is_none())
     }

@@ -26,7 +26,7 @@ pub(super) struct Check {
     pub(super) markdown: Option<Rc<str>>,
     /// The mistakes in that text.
     pub(super) diagnostics: Rc<[Diagnostic]>,
-    /// The last text without an error, which may be older than the current draft.
+    /// The most recent version of the lesson that passed the check. It may be older than the current draft.
     pub(super) passed: Option<Rc<Passed>>,
 }
 

@@ -24,7 +24,7 @@ pub(super) struct FileBarProps {
     pub(super) is_current: bool,
 }
 
-/// The row of buttons that open and save a draft, with the message from the last button used.
+/// The row of buttons that open and save the lesson draft, and the status or error message of the last such action.
 #[component]
 pub(super) fn FileBar(FileBarProps { draft, passed, is_current }: &FileBarProps) -> Html {
     let error = use_state_eq(|| None::<String>);
@@ -113,7 +113,8 @@ fn restore(text: &str) -> DraftAction {
     DraftAction::Replace { text: text.into(), is_built_in: false }
 }
 
-/// Returns a callback that takes a value of [`start_options`], and replaces the draft by that text.
+/// Returns a callback that replaces the draft with the text chosen from [`start_options`]:
+/// an earlier draft, a built-in lesson or the starter template.
 fn start_from(
     earlier: &Rc<[String]>,
     on_replace: &Callback<Result<DraftAction, String>>,

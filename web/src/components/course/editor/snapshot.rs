@@ -13,7 +13,7 @@ use std::f64::consts::{FRAC_PI_2, TAU};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The size of the picture, in SVG units.
+/// Width of the picture, in SVG units.
 const WIDTH: f64 = 128.0;
 const HEIGHT: f64 = 80.0;
 /// How long one replay may block the page at a time.
@@ -139,9 +139,9 @@ fn node_html(node: &NodeFrame, center: Point) -> Html {
     }
 }
 
-/// Returns the centre of each member (`s` for a server, `c` for a client) in a picture of 128 by 80.
+/// Returns the centre of each node in a 128 × 80 picture. `members` has one character per node: `s` for a server, `c` for a client.
 ///
-/// Servers form a ring. Clients form a column on its left, and from four clients on a second column on its right.
+/// Servers form a ring. Up to three clients form a column on its left; four or more are split between a left and a right column.
 fn node_positions(members: &str) -> Vec<Point> {
     let clients = members.matches('c').count();
     let servers = members.len() - clients;

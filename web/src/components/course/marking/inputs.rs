@@ -78,7 +78,7 @@ pub(super) fn lesson(
     }
 }
 
-/// Returns the choice of a task, and what the chosen task asks.
+/// Renders a drop-down list of the lesson's tasks, if there are several, and a description of the `selected` task.
 fn tasks(lesson: &Assignment, selected: &str, send: &Callback<MarkingAction>) -> Html {
     let own = lesson
         .tasks

@@ -65,7 +65,7 @@ pub(super) fn find_counterpart<'a>(panel: &Panel, candidates: &'a [Panel]) -> Op
     })
 }
 
-/// Renders a value in which nodes are links. If the value differs from `previous`, the old value is shown struck through beside it.
+/// Renders `current`, with node names as links. If `previous` differs, it is shown struck through before the new value.
 pub(super) fn value(scene: &Scene, current: &Phrase, previous: Option<&Phrase>) -> Html {
     let content = |phrase: &Phrase| {
         let sentence = phrase.sentence(scene.frame.roster());

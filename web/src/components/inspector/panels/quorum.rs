@@ -34,7 +34,7 @@ fn answer_row(quorum: &QuorumView, node_name: String, answer: Answer) -> Html {
     }
 }
 
-/// Renders an answer as a circle: filled, crossed, hollow or dashed.
+/// Renders a voter's answer as a circle: filled for yes, crossed for no, dashed if the voter is unreachable, and hollow otherwise.
 fn answer_icon(answer: Answer) -> Html {
     html! {
         <svg class="notch" viewBox="0 0 14 14" width="14" height="14" aria-hidden="true" focusable="false">
@@ -48,7 +48,8 @@ fn answer_icon(answer: Answer) -> Html {
     }
 }
 
-/// Returns the word for a voter without an answer. Once the quorum is reached, a node may ignore answers that do arrive.
+/// Returns the label for a voter with no recorded answer: "awaited", or "not counted" once the quorum is reached,
+/// because a node may ignore answers that arrive after that.
 fn unanswered_word(quorum: &QuorumView) -> &'static str {
     if quorum.is_reached() { "not counted" } else { "awaited" }
 }

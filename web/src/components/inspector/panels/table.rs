@@ -14,9 +14,9 @@ pub(super) struct Table<'a> {
     pub title: &'static str,
     /// The column headings.
     pub columns: &'a [&'static str],
-    /// The cells. The first cell names its row: a peer, a key or an instance.
+    /// The cells of each row. A row's first cell is its name: a peer, a key or an instance.
     pub rows: &'a [Vec<Phrase>],
-    /// For each row, the event that a click on its name goes to. The slice may be empty.
+    /// For each row, the event to jump to when the row's name is clicked. The slice may be empty.
     pub leads: &'a [Lead],
 }
 

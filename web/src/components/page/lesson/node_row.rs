@@ -8,7 +8,7 @@ use yew::prelude::*;
 const ON_MESSAGES: [ActionKind; 4] =
     [ActionKind::Drop, ActionKind::Copy, ActionKind::Delay, ActionKind::Deliver];
 
-/// A button for each node, and a button that shows the topology if the task allows actions on messages.
+/// A row of buttons for selecting a node. If the task allows actions on messages, a "Messages" button switches to the topology.
 #[component]
 pub(in crate::components::page) fn NodeRow() -> Html {
     let scene = use_scene();

@@ -47,7 +47,7 @@ pub(super) fn outcome(prediction: &Prediction, answer: usize, language: Option<&
     }
 }
 
-/// Renders a prediction's outcome in one line, for layouts in which [`outcome`] is below the screen.
+/// Renders one line that says whether `answer` was right and gives the correct option, for layouts in which [`outcome`] is off screen.
 pub(super) fn outcome_line(prediction: &Prediction, answer: usize, language: Option<&str>) -> Html {
     html! {
         <p class="task-outcome">

@@ -59,7 +59,7 @@ pub(super) fn use_reveal(text: NodeRef) {
     });
 }
 
-/// Scrolls a question's options into the window, and gives the first option the focus.
+/// Scrolls the answer options inside `text` into view, and focuses the first one.
 pub(super) fn show_options(text: &NodeRef) {
     let option = |selector| text.cast::<Element>()?.query_selector(selector).ok()?;
     if let Some((first, last)) = option(".option").zip(option(".option:last-child")) {

@@ -11,17 +11,17 @@ use playground_service::module::Plan;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The time limit of a test that is not a challenge, in seconds.
+/// Time limit of a workload test, in seconds. A `Challenge` sets its own.
 const SECONDS: u64 = 20;
-/// The operations per second of a test that is not a challenge.
+/// Operations per second in a workload test. A `Challenge` sets its own rate.
 const RATE: u32 = 20;
 
-/// What the user has chosen.
+/// The settings that the user has entered in the dialog for testing a module.
 #[derive(Clone)]
 pub(super) struct Form {
-    /// A challenge's id, a workload's name, or nothing.
+    /// The selected test: the id of a `Challenge` or the name of a `Workload`. Empty if no test is selected.
     pub test: String,
-    /// A challenge ignores the nodes and the faults.
+    /// Number of nodes. Like `faults`, it is ignored if the selected test is a `Challenge`.
     pub nodes: u64,
     pub faults: Vec<Nemesis>,
     pub seed_count: u64,
@@ -52,7 +52,7 @@ impl Form {
         self.arguments.split_whitespace().map(String::from).collect()
     }
 
-    /// Returns the options of the chosen test, with the command that runs the same test in `quorum`.
+    /// Returns the options for the selected test, including the equivalent `quorum` command line; `None` if no test is selected.
     pub(super) fn options(&self) -> Option<Options> {
         let Self { test, nodes, faults, .. } = self;
         let (mut options, words) = if let Some(challenge) = Challenge::named(test) {

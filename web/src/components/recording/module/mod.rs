@@ -18,7 +18,8 @@ const LIMITS: &str = "Go and single-threaded Rust work; Python and threads need 
     preempted and computing takes no time, so this test cannot find data races or slow code. ";
 const STATUS_ID: &str = "module-status";
 
-/// Returns the dialog while it is open. The caller holds the state, so the form and the last failure stay while it is closed.
+/// Renders the dialog for testing a module, or nothing while it is closed.
+/// As a hook, it keeps its state in the calling component, so the form and the last failure survive closing the dialog.
 #[hook]
 pub(super) fn use_module_dialog(loader: Loader, is_viewer_shown: bool) -> Html {
     let is_open = *loader.status() == Status::TestingModule;

@@ -31,13 +31,13 @@ pub(super) struct Tester {
     pub problem: UseStateHandle<Option<Problem>>,
     /// The example module, once it has been downloaded.
     pub example: UseStateHandle<Option<File>>,
-    /// The form with which the current task was started.
+    /// A copy of the form as it was when the current test started.
     started_form: Rc<RefCell<Form>>,
-    /// The form and the input of the last run that was not valid.
+    /// The form and the input of the most recent run whose verdict was not `Valid`, kept so that the run can be replayed.
     failure: Rc<RefCell<Option<(Form, Input)>>>,
 }
 
-/// Why no test has started.
+/// The reason why a test could not be started.
 pub(super) enum Problem {
     NoFile,
     NoTest,
@@ -45,7 +45,8 @@ pub(super) enum Problem {
     ExampleNotDownloaded,
 }
 
-/// Closing the dialog cancels the test, and choosing another file also clears its result.
+/// Returns the state of the dialog for testing a module. Closing the dialog cancels a running test;
+/// choosing another file cancels it and also clears its result.
 #[hook]
 pub(super) fn use_tester(loader: Loader, is_open: bool) -> Tester {
     let tester = Tester {
@@ -87,7 +88,7 @@ impl Tester {
         Callback::from(move |event| act(&tester, event))
     }
 
-    /// Takes a file as the module. A recording opens in the viewer instead.
+    /// Selects `file` as the module to test. If it is a recording (`.gz`), opens it in the viewer instead.
     pub(super) fn choose(&self, file: Option<File>) {
         match file {
             Some(file) if file.name().ends_with(".gz") => self.loader.open(Source::Files(vec![file])),
@@ -110,18 +111,18 @@ impl Tester {
         self.start((*self.form).clone(), self.form.plan());
     }
 
-    /// Returns whether the last failure belongs to the test that is chosen now.
+    /// Returns whether the most recent failing run came from the currently selected test, and so can be replayed.
     pub(super) fn can_replay(&self) -> bool {
         self.failure.borrow().as_ref().is_some_and(|(form, _)| form.test == self.form.test)
     }
 
-    /// Plays the last failure with the current file and arguments.
+    /// Replays the most recent failing run with the currently selected module and arguments.
     pub(super) fn replay(&self) {
         let Some((form, input)) = self.failure.borrow().clone() else { return };
         self.start(Form { arguments: self.form.arguments.clone(), ..form }, Plan::Replay(input));
     }
 
-    /// Calls `act` with the run of the latest report, if that report has a verdict.
+    /// Calls `act` with the `RunSummary` of the latest test report, if there is one.
     pub(super) fn with_run(&self, act: impl FnOnce(&RunSummary)) {
         if let Some(Ok(report)) = self.task.report().as_deref()
             && let Some(run) = &report.run
@@ -155,7 +156,8 @@ impl Tester {
         });
     }
 
-    /// Frees the workers' memory, and opens a failure, even if its shortening did not finish.
+    /// Handles the end of a test: stops the idle workers to free their memory, and opens the failing run, if any, in the viewer,
+    /// even if shortening it did not finish.
     fn on_end(&self) {
         self.task.end_idle_worker();
         self.with_run(|run| {
@@ -166,7 +168,7 @@ impl Tester {
     }
 }
 
-/// Reads at most one byte more than a module may have. That is enough for the task to refuse a larger file.
+/// Reads at most `BYTES_MAX + 1` bytes of `file`. The extra byte lets the test detect and reject an oversized module.
 async fn read(file: &File) -> Result<Vec<u8>, JsValue> {
     let start = file.slice_with_i32_and_i32(0, BYTES_MAX as i32 + 1)?;
     read_bytes(&start).await

@@ -12,7 +12,7 @@ use yew::prelude::*;
 pub(super) enum VerdictKind {
     /// There is a run to show.
     Found,
-    /// It is proved, within bounds, that no such run exists.
+    /// The search proved that no run within its bounds satisfies the condition.
     Impossible,
     /// None was found, which proves nothing.
     Unknown,
@@ -39,7 +39,7 @@ pub(super) fn verdict_box(kind: VerdictKind, headline: &str, details: Html) -> H
     }
 }
 
-/// Renders the buttons that open a run at its last step and copy its link, and `more_buttons`.
+/// Renders "Open this run" and "Copy link" buttons for `recipe` at its last step, followed by `more_buttons`.
 pub(super) fn run_buttons(recipe: &Recipe, dispatcher: &Dispatcher, more_buttons: Html) -> Html {
     let (to_open, to_copy, copier) = (recipe.clone(), recipe.clone(), dispatcher.clone());
     let on_open = dispatcher.reform(move |_: MouseEvent| RunAction::OpenAnswer(fragment_at_end(&to_open)));
@@ -55,12 +55,12 @@ pub(super) fn run_buttons(recipe: &Recipe, dispatcher: &Dispatcher, more_buttons
     }
 }
 
-/// Renders a run text.
+/// Renders `text`, written in the run language, as a preformatted block.
 pub(super) fn run_text(text: &str) -> Html {
     html! { <pre tabindex="0" role="group" aria-label="The run as text">{ text.trim() }</pre> }
 }
 
-/// Renders a warning if the open run is neither the run that was asked about, nor one of the answers.
+/// Renders a warning if the open run is neither the run that the search was started for (`subject`) nor one of the runs in `answers`.
 pub(super) fn other_run_note<'a>(
     subject: &'a Subject,
     answers: impl IntoIterator<Item = &'a Recipe>,
@@ -81,7 +81,7 @@ pub(super) fn other_run_note<'a>(
     }
 }
 
-/// Renders a note if the open run has actions that a search from this step leaves out.
+/// Renders a note that a search starting at `step` ignores the open run's later commands, if there are any.
 pub(crate) fn later_actions_note(run: &RunState, step: u64) -> Html {
     html! {
         if run.recipe.commands.last().is_some_and(|(last, _)| *last >= step) {

@@ -31,7 +31,7 @@ pub(super) struct FindBoundsProps {
     pub(super) on_change: Callback<Bounds>,
 }
 
-/// The fields of a search's bounds. A listed question fixes its cluster, and its bounds are not widened.
+/// The form fields for a search's bounds. The option to widen the bounds is hidden for a predefined question, whose cluster size is fixed.
 #[component]
 pub(super) fn FindBounds(props: &FindBoundsProps) -> Html {
     let FindQuery { faults, operations, timers, runs, steps, states, .. } = props.bounds.query("");

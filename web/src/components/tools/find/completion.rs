@@ -9,14 +9,14 @@ use playground_engine::script::Aliases;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A program's nested fields are read from the open run at its current step, but no later than this step.
+/// Maximum number of steps of the open run that are replayed to discover a program's nested fields for completion.
 const FIELDS_STEP_MAX: u64 = 300;
 
-/// The completions of a condition that the worker has offered last.
+/// The worker's most recent completions for the condition being typed.
 #[derive(Default)]
 pub(super) struct Offers {
     pub(super) options: Rc<Vec<Completion>>,
-    /// Whether the completions are for an earlier text, and the worker is computing new completions.
+    /// Whether the completions are stale: the text has changed, and the worker is still computing new ones.
     pub(super) is_pending: bool,
 }
 

@@ -31,7 +31,7 @@ pub(super) struct ConditionFieldProps {
 #[derive(Clone, Copy, PartialEq)]
 enum List {
     Closed,
-    /// The list of completions is shown, perhaps with the index of the option that the arrow keys have reached.
+    /// The list of completions is visible. Holds the index of the option highlighted with the arrow keys, if any.
     Open(Option<usize>),
 }
 

@@ -9,10 +9,10 @@ use playground_service::find::{FoundRun, Report, Request, Verdict};
 use playground_service::text::system_title;
 use yew::prelude::*;
 
-/// Maximum number of a run's actions that are shown without a fold.
+/// Maximum number of actions in a found run for its list of actions to start expanded.
 const ACTIONS_SHOWN_MAX: usize = 8;
 
-/// Renders a search's progress, what it tests, and its answer.
+/// Renders a search's progress, the condition that it looks for, and its result.
 pub(super) fn find_answer(task: &TaskHandle<Find>, run: &RunState, dispatcher: &Dispatcher) -> Html {
     html! {
         <>
@@ -32,7 +32,7 @@ pub(super) fn find_answer(task: &TaskHandle<Find>, run: &RunState, dispatcher: &
     }
 }
 
-/// Renders the condition as it was understood, and where the search begins.
+/// Renders the "Tested: …" line, which states the condition as it was parsed, the system, and the step at which the search starts.
 fn tested(request: &Request, report: &Report, run: &RunState) -> Html {
     let system = system_title(run.entry, &request.start.params);
     let start = match (&request.question, request.start.length) {
@@ -55,7 +55,7 @@ fn meanings(meanings: &[String]) -> Html {
     }
 }
 
-/// Renders the verdict, and the runs found so far. All runs but the latest are folded.
+/// Renders the search's verdict and the runs found so far. All runs but the latest are in a collapsed section.
 fn verdicts(task: &TaskHandle<Find>, report: &Report, dispatcher: &Dispatcher) -> Html {
     // Without a kind, the report's verdict is the last run that it lists.
     let kind = match report.verdict {
@@ -89,7 +89,7 @@ fn verdicts(task: &TaskHandle<Find>, report: &Report, dispatcher: &Dispatcher) -
     }
 }
 
-/// Renders the end of a search that has found no run, or no further run.
+/// Renders the verdict box for a search that ended without finding a run, or without finding another one.
 fn no_run_box(kind: VerdictKind, report: &Report) -> Html {
     let (headline, reason) = if report.found.is_empty() {
         (report.answer(), report.explanation())

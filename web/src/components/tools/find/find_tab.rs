@@ -24,7 +24,7 @@ pub(super) struct FindForm {
     condition: String,
     bounds: Bounds,
     is_from_present: bool,
-    /// Whether the field is to take the focus, because the button that led here is gone.
+    /// Whether to focus the condition field after the next render, because the button that opened this tab no longer exists.
     wants_focus: bool,
 }
 
@@ -125,7 +125,7 @@ impl Origin {
     }
 }
 
-/// Returns why a search for a condition cannot begin at a session's step, as a sentence, and what may have been meant.
+/// Returns an error message and any suggested corrections if `condition` is invalid, or is already true at the current step of `session`.
 fn problem_with(
     session: &dyn Session,
     condition: &str,
@@ -142,7 +142,7 @@ fn problem_with(
     }
 }
 
-/// Renders a button for each condition that may have been meant, with the words that it leaves out.
+/// Renders a button for each suggested correction of the condition, with a warning about any words that it drops or weakens.
 fn corrections(corrections: &[Correction], on_pick: &Callback<String>) -> Html {
     let buttons = corrections.iter().map(|Correction { condition, left_out, .. }| {
         let text = condition.clone();

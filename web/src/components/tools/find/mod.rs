@@ -52,7 +52,7 @@ impl<Form: PartialEq, J: Job> PartialEq for TabContext<Form, J> {
 }
 
 impl<Form, J: Job> TabContext<Form, J> {
-    /// Starts a task about the open run, in the place of any earlier task.
+    /// Starts `request`, replacing any earlier task, and remembers that it was started for `run`.
     fn start(&self, request: J::Request, run: &RunState) {
         self.subject.set(Some(Rc::new(Subject { run: run.session.borrow().recipe(), title: run.title() })));
         self.task.start(request);

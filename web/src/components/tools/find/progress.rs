@@ -54,7 +54,7 @@ pub(super) fn task_status<J: Job>(task: &TaskHandle<J>, activity: Option<Activit
     }
 }
 
-/// Renders why a task was refused.
+/// Renders the error message for a rejected request, with links to the manual.
 pub(super) fn refusal(reason: &str) -> Html {
     html! {
         <>
@@ -64,7 +64,7 @@ pub(super) fn refusal(reason: &str) -> Html {
     }
 }
 
-/// Describes the work of a search: `Random runs: 2,000. States: 41,210.`
+/// Formats how much a search has explored, for example `Random runs: 2,000. States: 41,210.`
 pub(super) fn effort(progress: &FindProgress) -> String {
     format!("Random runs: {}. States: {}.", grouped(progress.runs.into()), grouped(progress.states))
 }

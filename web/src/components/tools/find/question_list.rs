@@ -13,16 +13,16 @@ pub(super) const FILTER_ID: &str = "question-filter";
 
 #[derive(Properties, PartialEq)]
 pub(super) struct QuestionListProps {
-    /// The system's questions; `None` while they load. The user can already type in the filter.
+    /// The system's predefined questions; `None` while they are loading. The filter field is usable in the meantime.
     pub(super) questions: Option<Rc<Vec<Question>>>,
     pub(super) filter: String,
     pub(super) on_filter: Callback<String>,
     pub(super) on_pick: Callback<Question>,
-    /// Called with a condition, or an empty text, to build a search by hand.
+    /// Called when the user asks for a custom search. Receives the filter text if it is a valid condition, and an empty string otherwise.
     pub(super) on_condition: Callback<String>,
 }
 
-/// The filter and the questions that match it. Typing never starts a search, since the best match may not be the intended question.
+/// A filter field and the predefined questions that match it. Typing never starts a search, since the best match may be the wrong question.
 #[component]
 pub(super) fn QuestionList(props: &QuestionListProps) -> Html {
     let run = use_run();
@@ -81,7 +81,7 @@ fn row_id(row: usize) -> String {
     format!("question-{row}")
 }
 
-/// Returns the handler of the keys that move the focus out of a row, or out of the filter field if `row` is `None`.
+/// Returns a key handler that moves the focus up or down the list from `row`, or from the filter field if `row` is `None`.
 fn move_focus(row: Option<usize>) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         let target = match (event.key().as_str(), row) {

@@ -18,16 +18,16 @@ use yew::prelude::*;
 
 const HEADING_ID: &str = "question-asked";
 
-/// What the user has entered in the tab of questions.
+/// The user's input in the Questions tab.
 #[derive(Clone, Default, PartialEq)]
 pub(super) struct QuestionsForm {
-    /// The slug of the system that the other fields are about.
+    /// The slug of the system that this form was filled in for.
     slug: &'static str,
     filter: String,
     /// The question whose answer is shown in place of the list.
     asked: Option<Question>,
     bounds: Bounds,
-    /// Why the picked question cannot be asked.
+    /// The error message, if the search for the selected question could not be started.
     refusal: Option<String>,
 }
 
@@ -94,7 +94,7 @@ pub fn QuestionsTab() -> Html {
     }
 }
 
-/// The controls around the answer to a question.
+/// The data needed to render the controls that accompany the selected question's answer.
 struct Asked<'a> {
     question: &'a Question,
     form: &'a QuestionsForm,
@@ -130,7 +130,7 @@ impl Asked<'_> {
     }
 }
 
-/// Renders a warning if the open run has other parameters than the question, for which the answer may differ.
+/// Renders a warning if the open run has non-default parameters that differ from the question's, since the answer may not apply to it.
 fn other_parameters(
     request: &Request,
     question: &Question,

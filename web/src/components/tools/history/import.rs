@@ -22,7 +22,7 @@ const HEADER_BYTES_MAX: usize = 64 << 10;
 
 /// The name of the draft that holds the text.
 const TEXT_DRAFT: &str = "history-text";
-/// The longest pasted text that enters the text area. The browser takes seconds to lay out a longer text.
+/// Maximum size of pasted text to display in the text area, in bytes. The browser takes seconds to lay out a longer text.
 const PASTED_BYTES_MAX: usize = 1 << 20;
 
 const WRITE_SKEW: &str = include_str!("write-skew.edn");

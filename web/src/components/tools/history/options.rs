@@ -87,7 +87,7 @@ struct InitialFieldProps {
     on_change: Callback<String>,
 }
 
-/// A label, and a text field for the state before the first operation.
+/// A labelled text field for the history's initial state, that is, the state before the first operation.
 #[component]
 fn InitialField(props: &InitialFieldProps) -> Html {
     let node = use_node_ref();
@@ -103,7 +103,7 @@ fn InitialField(props: &InitialFieldProps) -> Html {
     }
 }
 
-/// Renders a drop-down list after its label.
+/// Renders a `<label>` followed by its drop-down list.
 fn labelled_select(id: &'static str, list: SelectProps) -> Html {
     let label = list.label.clone();
     html! { <div><label for={id}>{ label }</label><Select {id} ..list /></div> }

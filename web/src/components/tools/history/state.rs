@@ -14,9 +14,9 @@ pub(super) struct HistoryState {
     pub(super) file: Option<Rc<HistoryFile>>,
     /// Why the last file could not be read.
     pub(super) file_error: Option<String>,
-    /// The number of checks of the import that the user has asked for. After the first check, changing an option checks again.
+    /// How many times a check of the imported history has been requested. Once this is non-zero, changing an option triggers a new check.
     pub(super) import_checks: u32,
-    /// Whether the import is unchanged since the last check.
+    /// Whether the imported history has been submitted for checking and not edited since.
     pub(super) is_import_checked: bool,
     /// Whether the last check found transactions although another data type was chosen.
     pub(super) has_transactions: bool,

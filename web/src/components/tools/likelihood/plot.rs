@@ -50,7 +50,8 @@ impl Scale {
         (left - padding, right + padding)
     }
 
-    /// Returns the sampled point that the pointer selects. The jump, and its label above the plot, select the point after the jump.
+    /// Returns the point of `curve` nearest to `pointer`. Pointing at the curve's sharp rise (its `Jump`),
+    /// or at that rise's label above the plot, selects the point just after the rise.
     pub(super) fn point_at(&self, curve: &Curve, pointer: Position) -> Option<Point> {
         let nearest = |distance: &dyn Fn(Position) -> f64| {
             let distances = curve.points.iter().map(|point| (distance(self.dot(point)), *point));

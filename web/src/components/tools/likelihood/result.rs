@@ -16,7 +16,7 @@ pub(super) struct CurveResultProps {
     pub(super) measurement: Measurement,
 }
 
-/// The curve measured so far, with a note if the curve does not belong to the open run.
+/// Shows the likelihood curve measured so far, with a note if it was measured for a run other than the open one.
 #[component]
 pub(super) fn CurveResult(CurveResultProps { measurement }: &CurveResultProps) -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());

@@ -4,7 +4,7 @@ use playground_analysis::search::{Experiment, Jump, Point};
 use playground_scene::words::{capitalised, grouped};
 use playground_service::likelihood;
 
-/// Returns a share in per cent.
+/// Formats `share`, a fraction from 0 to 1, as a percentage that does not break across lines.
 pub(super) fn percent(share: f64) -> String {
     unbroken(&likelihood::percent(share))
 }

@@ -36,6 +36,6 @@ extern "C" {
     pub(super) fn mark_run(this: &Editor, lines: &[u32], target: u32);
 }
 
-/// Holds the editor and its element once they have loaded. They outlast the panel, and so do the cursor and the undo history.
+/// Holds the CodeMirror editor and its DOM element once loaded. They outlive the panel, which preserves the cursor and the undo history.
 #[derive(Clone, Default, PartialEq)]
 pub(super) struct EditorSlot(pub(super) Rc<OnceCell<(Editor, Element)>>);

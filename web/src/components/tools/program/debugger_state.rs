@@ -12,39 +12,40 @@ use playground_program::trace::{Origin, STEPS_MAX, Trace, TracedStep};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A trace reaches up to twice this many steps beyond the run's end, so that stepping on seldom needs a new trace.
+/// A trace extends past the run's last step by one to two times this many steps, so that stepping forward rarely needs a new trace.
 const AHEAD_STEPS: u64 = 50;
-/// Replaces [`AHEAD_STEPS`] while there are breakpoints. The traced part of a long run also moves by this many steps.
+/// Used instead of [`AHEAD_STEPS`] while breakpoints are set. Also the number of steps by which the traced window of a long run shifts.
 const FAR_AHEAD_STEPS: u64 = 500;
 
-/// The debugger's state, as of one render.
+/// A snapshot of the debugger's state for one render.
 #[derive(Clone, PartialEq)]
 pub(super) struct DebuggerState {
     pub(super) task: TaskHandle<TraceRun>,
     /// The trace of the open run; `None` until it has arrived, and while the run or the editor is hidden.
     pub(super) trace: Option<Rc<Trace>>,
-    /// The node and the line that the user has asked for in the current step.
+    /// The node and source line that the user has navigated to within the current step, if any.
     pub(super) target: Option<Origin>,
-    /// Pauses the run, and goes to a step, a node and a line.
+    /// Pauses the run, and moves the debugger to the given step, node and source line.
     pub(super) go_to: Callback<Origin>,
     pub(super) has_breakpoints: bool,
-    /// Takes the lines that have a breakpoint.
+    /// Sets the numbers of the source lines that have a breakpoint.
     pub(super) set_breakpoints: UseStateSetter<Vec<u32>>,
-    /// The steps that reach a breakpoint; `None` without a trace of the editor's text.
+    /// The steps that hit a breakpoint; `None` unless there is a trace of the source that is currently in the editor.
     pub(super) stops: Option<Rc<[Origin]>>,
     pub(super) filter: ListFilter,
     pub(super) set_filter: UseStateSetter<ListFilter>,
 }
 
 impl DebuggerState {
-    /// Returns a step of the trace. The trace's first step has an entry for each node, of which the target selects one.
+    /// Returns the trace record for `step`. The first traced step has one record per node, and `self.target` selects which is returned.
     pub(super) fn traced_step(&self, step: u64) -> Option<&TracedStep> {
         let mut entries = self.trace.as_ref()?.steps.iter().filter(|entry| entry.step == step);
         let targeted = self.target.and_then(|target| entries.clone().find(|entry| entry.node == target.node));
         targeted.or_else(|| entries.next())
     }
 
-    /// Returns the lines that a step has run, and the line to point at: the target's line, or the line that explains a lost field.
+    /// Returns the source lines that `step` executed, and the line to highlight: the line of `self.target`,
+    /// or else the line that explains why a non-durable field lost its value.
     pub(super) fn marked_lines(&self, step: u64) -> (Vec<u32>, Option<u32>) {
         let traced = self.traced_step(step);
         let lines = traced.map(|traced| traced.lines.clone()).unwrap_or_default();
@@ -53,7 +54,7 @@ impl DebuggerState {
     }
 }
 
-/// What the debugger's list shows.
+/// Selects which rows the debugger's list shows: steps or log lines, for all nodes or for one.
 #[derive(Clone, Default, PartialEq)]
 pub(super) struct ListFilter {
     /// Whether the list has log lines instead of steps.
@@ -62,16 +63,16 @@ pub(super) struct ListFilter {
     pub(super) node: String,
 }
 
-/// Returns whether the debugger can be shown: the run is a program's, and the editor is open.
+/// Returns whether the debugger is available: the run's protocol is a JavaScript program, and the editor is open.
 pub fn has_debugger(run: &RunState, layout: &Layout) -> bool {
     let is_lab_editor = run.shown_lab().is_some()
         && matches!(layout.panel, SidePanel::Run | SidePanel::Events | SidePanel::Setup);
     run.program().is_some() && (layout.shows(Tool::Program) || is_lab_editor)
 }
 
-/// Has a worker trace the open run while that run and the editor are on screen.
+/// Returns the debugger's state. While the open run and the editor are both visible, a worker traces the run.
 ///
-/// `is_open` says whether the caller's draft is the one being edited, and `is_current` whether the open run is that draft's.
+/// `is_open` is whether the caller's draft is the one in the editor, and `is_current` is whether the open run uses that draft.
 #[hook]
 pub(super) fn use_debugger(stages: Option<StageTests>, is_open: bool, is_current: bool) -> DebuggerState {
     let run = use_run();
@@ -114,7 +115,7 @@ pub(super) fn use_debugger(stages: Option<StageTests>, is_open: bool, is_current
     }
 }
 
-/// Returns [`DebuggerState::go_to`]. The callback never changes, so it causes no render of the components that take it.
+/// Creates the [`DebuggerState::go_to`] callback. It is memoised, so passing it as a property never causes a re-render.
 #[hook]
 fn use_go_to(set_target: UseStateSetter<Option<Origin>>) -> Callback<Origin> {
     let run = use_run();
@@ -128,7 +129,7 @@ fn use_go_to(set_target: UseStateSetter<Option<Origin>>) -> Callback<Origin> {
     })
 }
 
-/// Goes to the first stop that playback has passed. Playback may take several steps between two renders.
+/// Pauses playback at the first breakpoint hit in `stops`. Seeks back if necessary, since playback may take several steps between renders.
 #[hook]
 fn use_pause_at(stops: Option<Rc<[Origin]>>, go_to: Callback<Origin>) {
     let run = use_run();
@@ -145,12 +146,12 @@ fn use_pause_at(stops: Option<Rc<[Origin]>>, go_to: Callback<Origin>) {
     });
 }
 
-/// Returns the first stop after a step.
+/// Returns the first breakpoint hit in `stops` that comes after `step`.
 pub(super) fn next_stop(stops: &[Origin], step: u64) -> Option<Origin> {
     stops.iter().copied().find(|stop| stop.step > step)
 }
 
-/// Returns the steps that run a line with a breakpoint, each with the first such line. A handler's first line stands for the handler.
+/// Returns the steps that hit a breakpoint, each with the first line hit. A breakpoint on a handler's first line is hit whenever it runs.
 fn stops_of(steps: &[TracedStep], breakpoints: &[u32]) -> Rc<[Origin]> {
     let stops = steps.iter().filter_map(|step| {
         let mut lines = step.handler.iter().map(|(_, line)| line).chain(&step.lines);
@@ -159,7 +160,8 @@ fn stops_of(steps: &[TracedStep], breakpoints: &[u32]) -> Rc<[Origin]> {
     stops.collect()
 }
 
-/// Returns the step up to which a run is traced: a little beyond its end, unless the current step would then be left out.
+/// Returns the last step to trace: slightly past `head`, the run's last step.
+/// A trace has a limited length, so in a long run it ends earlier if that is needed to include the current `step`.
 fn last_traced_step(step: u64, head: u64, has_breakpoints: bool) -> u64 {
     let beyond = |step: u64, ahead: u64| (step / ahead + 2) * ahead;
     let end = beyond(head, if has_breakpoints { FAR_AHEAD_STEPS } else { AHEAD_STEPS });

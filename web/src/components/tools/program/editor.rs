@@ -78,7 +78,7 @@ pub(super) fn CodeEditor(CodeEditorProps { mistake, marked_line, shows_run }: &C
     }
 }
 
-/// Passes a value to the editor once the editor has loaded, and again whenever the value changes.
+/// Calls `pass` with the editor and `value` once the editor has loaded, and again whenever `value` changes.
 #[hook]
 fn use_editor<T: PartialEq + 'static>(editor: &Option<Editor>, value: T, pass: fn(&Editor, &T)) {
     use_effect_with((editor.clone(), value), move |(editor, value)| {

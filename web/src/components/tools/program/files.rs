@@ -27,7 +27,7 @@ const PROGRAMS: DraftKind = DraftKind {
     title_of,
 };
 
-/// Returns the source of each built-in program, with a line about it. There are none until the interpreter has loaded.
+/// Returns the source and a short description of each built-in program. Empty until the interpreter has loaded.
 fn systems() -> impl Iterator<Item = (&'static str, &'static str)> {
     Listing::all().iter().filter_map(|Listing { meta, .. }| {
         Some((&*protocols::PROGRAMS.source(meta.slug)?.text, "A built-in system"))
@@ -45,7 +45,7 @@ pub(super) fn draft_kind(lab: Option<&LabState>) -> DraftKind {
     })
 }
 
-/// Registers the stored drafts as sources, so that a link that names its source only by a hash can open.
+/// Registers the drafts in browser storage with `ProgramSource`, so that links that identify a program only by its hash can be opened.
 pub fn add_stored_sources() {
     let drafts = [Drafts::stored(&PROGRAMS.text_key), Storage::Local.get(&PROGRAMS.text_key)];
     for text in drafts.iter().flatten().chain(&Storage::Session.get(WITH_SPECS_KEY)) {
@@ -118,7 +118,7 @@ pub(super) fn FileButtons() -> Html {
     }
 }
 
-/// Returns the length of an earlier text, and a line that no other draft with the same title has.
+/// Describes the earlier draft `text` by its line count and, if other drafts have the same title, by a line that none of them contains.
 fn describe(text: &str, draft: &Draft) -> String {
     let all = draft.earlier.iter().map(String::as_str).chain([&*draft.text]);
     let namesakes = Vec::from_iter(all.filter(|own| *own != text && title_of(own) == title_of(text)));

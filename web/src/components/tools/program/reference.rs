@@ -3,7 +3,7 @@
 use crate::components::manual::PROGRAM_API;
 use yew::prelude::*;
 
-/// A button that shows and hides the reference.
+/// A button that toggles the API reference for programs, which is shown in an iframe.
 #[component]
 pub(super) fn Reference() -> Html {
     let is_open = use_state_eq(|| false);

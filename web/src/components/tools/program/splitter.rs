@@ -5,10 +5,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// How far an arrow key moves a handle.
+/// Distance that one press of an arrow key moves the splitter, in pixels.
 const KEY_STEP_PX: f64 = 40.0;
 
-/// What a handle changes: the side panel's width from its left edge, or the editor's height from its bottom edge.
+/// What a splitter resizes: the side panel's width (by dragging its left edge) or the editor's height (by dragging its bottom edge).
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Dimension {
     Width,
@@ -16,7 +16,7 @@ pub(super) enum Dimension {
 }
 
 impl Dimension {
-    /// Returns the size, in pixels, that would end at the pointer. Without a pointer, returns the present size.
+    /// Returns the width or height, in pixels, that puts the dragged edge at `pointer`, or the current size if `pointer` is `None`.
     fn size_px(self, handle: &Element, pointer: Option<&PointerEvent>) -> f64 {
         let resized = handle.closest(if self == Self::Width { ".side" } else { ".editor-frame" });
         let area = resized.ok().flatten().as_ref().unwrap_or(handle).get_bounding_client_rect();
@@ -32,7 +32,7 @@ impl Dimension {
         100.0 * size_px / whole.ok().and_then(|whole| whole.as_f64()).unwrap_or(size_px)
     }
 
-    /// Sets the nearest allowed size, and returns that size as a percentage of the window.
+    /// Sets the width or height to `size_px`, clamped to the allowed range. Returns the new size as a percentage of the window's.
     fn resize(self, size_px: f64) -> f64 {
         let (property, unit, percent_max) = match self {
             Self::Width => ("--editor-width", "vw", 70.0),
@@ -54,7 +54,7 @@ pub(super) struct SplitterProps {
     pub(super) dimension: Dimension,
 }
 
-/// A handle that is moved by dragging, or with the arrow keys.
+/// A handle that resizes the side panel or the editor when dragged, or when moved with the arrow keys.
 #[component]
 pub(super) fn Splitter(&SplitterProps { dimension }: &SplitterProps) -> Html {
     let percent = use_state_eq(|| 50.0);

@@ -19,12 +19,12 @@ pub(super) struct StageTests {
     pub(super) task: TaskHandle<TestLab>,
     /// The index of the stage whose result is shown.
     pub(super) selected: UseStateHandle<usize>,
-    /// The index of the stage whose hints were last asked for, and how many.
+    /// The index of the lab stage for which the student last requested a hint, and the number of its hints revealed so far.
     pub(super) hints_asked: UseStateHandle<(usize, usize)>,
-    /// Tests the stage with an index, or all stages for `None`.
+    /// Runs the tests of the lab stage with the given index, or of all stages if given `None`.
     pub(super) on_test: Callback<Option<usize>>,
     results: Rc<[Option<SavedResult>]>,
-    /// The runs with which those results fail.
+    /// The recipes of the failing runs in `results`.
     failed_runs: Rc<Vec<Recipe>>,
     /// For each stage, the fingerprint that a result of the draft has.
     fingerprints: Rc<Vec<String>>,
@@ -36,7 +36,7 @@ impl StageTests {
         self.results[index].as_ref()
     }
 
-    /// Returns whether a stage's latest result is of another text, of another version of the stage, or of older tests.
+    /// Returns whether the latest result of lab stage `index` is stale, because the program, the stage or the tests have changed since.
     pub(super) fn is_outdated(&self, index: usize) -> bool {
         self.result(index).is_some_and(|result| {
             result.fingerprint != self.fingerprints[index] || result.tests_version < TESTS_VERSION
@@ -48,7 +48,7 @@ impl StageTests {
         self.result(index).filter(|_| !self.is_outdated(index)).map(|result| result.verdict)
     }
 
-    /// Returns the step at which a stage has failed this run, if one has.
+    /// If `run` is the failing run of one of the lab's stages, returns the step at which it failed.
     pub(super) fn failed_at(&self, run: &Recipe) -> Option<u64> {
         let is_same = |failed: &&Recipe| {
             (&failed.protocol, &failed.params, failed.seed, &failed.commands)
@@ -101,7 +101,7 @@ pub(super) fn use_stage_tests(state: Option<LabState>, text: Rc<str>) -> Option<
     Some(StageTests { lab: lab?, task, selected, hints_asked, on_test, results, failed_runs, fingerprints })
 }
 
-/// Selects the first stage of a test that does not pass, and opens its run. The test goes on with the later stages.
+/// As soon as a lab stage does not pass, selects it and opens its failing run in the debugger. Testing continues with the later stages.
 #[hook]
 fn use_first_failure(
     lab: Option<Rc<Lab>>,

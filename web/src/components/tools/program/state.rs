@@ -45,7 +45,7 @@ pub(super) struct ProgramState {
     pub(super) source: Rc<String>,
     /// The tests of the lab, if the draft is a lab's.
     pub(super) stages: Option<StageTests>,
-    /// The button that opens the next lab once this lab is solved.
+    /// The button that opens the next lab, shown once this lab is solved.
     pub(super) next_lab: Option<Html>,
     /// Whether the open run is the draft's.
     pub(super) is_current: bool,
@@ -59,20 +59,21 @@ pub(super) struct ProgramState {
     pub(super) on_test: Callback<()>,
 }
 
-/// The program and the run from which the draft was derived.
+/// Tracks which program and run the editor's draft is based on, to decide which run to replay after an edit.
 #[derive(Default)]
 struct EditBase {
     lab: Option<LabState>,
-    /// The slug of the draft's last version that was open.
+    /// The protocol slug of the most recently opened version of the draft.
     slug: String,
-    /// Whether the whole draft has been replaced since then. If its title has changed too, the open run is not replayed.
+    /// Whether the draft was replaced as a whole, rather than edited, since `slug` was opened.
+    /// If so, the open run is replayed only if the program's title is unchanged.
     is_replaced: bool,
     /// The last replay, and the run that it repeats. An action that one version leaves out thus comes back in the next.
     replay: Option<(Recipe, Option<Recipe>)>,
 }
 
 impl EditBase {
-    /// Returns whether the open run is to be replayed with the draft.
+    /// Returns whether `draft` counts as a new version of the open run's program, so that the run should be replayed with it.
     fn continues(&self, run: &RunState, draft: &str) -> bool {
         let slug = run.entry.meta.slug;
         match &self.lab {
@@ -122,7 +123,8 @@ impl EditBase {
     }
 }
 
-/// Returns the slug of a draft. A built-in program that is open keeps its own slug until it is edited.
+/// Returns the protocol slug for the source `draft`. If it equals the source of the program `open`, returns `open`,
+/// so that a built-in program keeps its name until it is edited.
 fn slug_of(draft: &str, open: &str) -> String {
     let is_unchanged = PROGRAMS.source(open).is_some_and(|source| source.text == draft.trim_end());
     if is_unchanged { open.into() } else { ProgramSource::slug_of(draft) }
@@ -145,7 +147,7 @@ pub struct ProgramProviderProps {
     /// The lab whose draft is edited. It must not change.
     #[prop_or_default]
     pub lab: Option<LabState>,
-    /// The button that opens the next lab once this lab is solved.
+    /// The button that opens the next lab, shown once this lab is solved.
     #[prop_or_default]
     pub next_lab: Option<Html>,
     /// The content.

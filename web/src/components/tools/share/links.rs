@@ -54,7 +54,7 @@ pub(super) fn LongProgram() -> Html {
     }
 }
 
-/// The embed code with its options, for the user to copy.
+/// The Embed tab: a form of options, and the resulting code for embedding the run in another page.
 #[component]
 pub(super) fn EmbedTab() -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());

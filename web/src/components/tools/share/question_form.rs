@@ -159,7 +159,8 @@ fn DraftField(&DraftFieldProps { id, label, placeholder, ref on_enter }: &DraftF
     }
 }
 
-/// Returns the link to a fragment with a question and its goal. Fails if either text is empty or the texts are too long.
+/// Returns a URL that opens the run in `fragment` with `question` and its success condition, `goal`.
+/// Fails if either is empty, or if together they are too long for a link.
 fn question_link(fragment: &str, question: &str, goal: &str) -> Result<String, String> {
     if question.is_empty() || goal.is_empty() {
         return Err("Enter both a question and its success condition".into());

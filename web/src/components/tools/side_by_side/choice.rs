@@ -17,15 +17,15 @@ const OPEN_RUN: &str = "The open run";
 enum Other {
     /// The open run's branch with this index.
     Branch(usize),
-    /// The open run with this twin switched on.
+    /// The open run with this faulty variant (twin) enabled.
     Twin(&'static Twin),
-    /// The open run with every twin switched off.
+    /// The open run with all faulty variants (twins) disabled.
     Correct,
     /// The run that this pasted text names.
     Link(String),
 }
 
-/// The runs that the open run can be compared with: its other branches, its twins, and any link.
+/// The tab for choosing what to compare the open run with: another branch, a faulty or correct variant, or a pasted link.
 #[component]
 pub fn CompareTab() -> Html {
     let (run, show, field) = (use_run(), use_side_by_side(), use_node_ref());

@@ -22,7 +22,7 @@ const SLICE_MS: f64 = 25.0;
 /// The letter by which texts refer to each run.
 pub(super) const LETTERS: [&str; 2] = ["A", "B"];
 
-/// Two runs that have been played and aligned. A comparison equals only itself.
+/// Two runs that have been played and aligned for side-by-side display. Equality is by identity, not by content.
 pub(super) struct Comparison {
     pub(super) pair: Rc<RunPair>,
     pub(super) sessions: [SharedSession; 2],
@@ -46,7 +46,7 @@ pub(super) struct Snapshot {
 }
 
 impl Comparison {
-    /// Returns the index of the moment to open at: the first difference, or else the last moment that both runs have.
+    /// Returns the index in `alignment.moments` to show first: where the runs first differ, or else the last moment before either run ends.
     pub(super) fn opening_moment(&self) -> usize {
         let Alignment { moments, difference, end_times: [first, second], .. } = &self.alignment;
         let shared = moments.partition_point(|moment| moment.at <= *first.min(second)).saturating_sub(1);

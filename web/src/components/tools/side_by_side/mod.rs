@@ -17,7 +17,7 @@ use view::ComparisonView;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 
-/// The title and the link of each of two runs to show side by side. The links have no step.
+/// The `(title, link)` of each of two runs to show side by side. The links have no `@step` suffix.
 pub type RunPair = [(String, String); 2];
 
 /// The callback that opens the dialog.

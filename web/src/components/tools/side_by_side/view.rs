@@ -11,9 +11,9 @@ use yew::prelude::*;
 
 /// How long playback shows a moment with a mark, such as a fault or an election, in milliseconds.
 const MARKED_MS: u32 = 1_500;
-/// How long playback shows an ordinary moment with something to read, in milliseconds.
+/// How long playback stays on a step that is neither routine nor a key event such as a fault, in milliseconds.
 const ORDINARY_MS: u32 = 600;
-/// How long playback shows a routine moment, or any moment while moments are being skipped, in milliseconds.
+/// How long playback stays on a routine step, or on any step while it is skipping through a long run, in milliseconds.
 const ROUTINE_MS: u32 = 100;
 /// Playback skips moments so that it shows at most about this many.
 const PLAYED_MOMENTS_MAX: usize = 1_000;
@@ -140,7 +140,7 @@ fn hold_ms(snapshot: &Snapshot) -> u32 {
     }
 }
 
-/// Names the nodes whose state differs. The line is also the legend for the halos around these nodes.
+/// Renders a line that lists the nodes whose state differs between the two runs. It doubles as the legend for the halos around those nodes.
 fn differing_line(names: &[String]) -> Html {
     const NAMES_MAX: usize = 12;
     html! {

@@ -26,7 +26,7 @@ pub(super) fn answer_name(event_index: usize) -> String {
     format!("clock-{event_index}")
 }
 
-/// Returns the answers in the order of the events. Missing answers are empty.
+/// Returns the user's saved answers to the clock exercise, indexed by event. An unanswered event has an empty string.
 pub(super) fn answers(drafts: &Drafts) -> Vec<String> {
     (0..EVENTS_MAX).map(|index| drafts.get(&answer_name(index))).collect()
 }

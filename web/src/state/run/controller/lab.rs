@@ -8,7 +8,8 @@ use crate::playback::lesson::{LabState, LessonState, store};
 use crate::state::{LayoutAction, Selection};
 
 impl Controller {
-    /// Shows the lab that the student has left, or the open lesson's lab. The editor then replaces the run.
+    /// Returns to the lab that the student left, or else enters the open lesson's lab. The editor then opens a run of the student's program.
+    /// If `is_new_entry` is true, the lab gets a new browser history entry.
     pub(super) fn enter_lab(&mut self, is_new_entry: bool) {
         let of_lesson = self.lesson.as_ref().and_then(|state| LabState::new(&state.lesson, &state.origin));
         let Some(state) = self.lab.take().or(of_lesson) else { return };
@@ -46,7 +47,7 @@ impl Controller {
         }
     }
 
-    /// Returns whether a lab is shown over a run that does not belong to the lab.
+    /// Returns whether a lab is on screen while the open run does not belong to it.
     pub(super) fn is_run_foreign_to_lab(&self) -> bool {
         self.lab
             .as_ref()

@@ -78,7 +78,7 @@ impl Controller {
         }
     }
 
-    /// Opens a scenario. A program's scenario may take long, so a worker plays it first.
+    /// Opens the scenario `id` of the current protocol. For a user's program, which may be slow, a worker plays the scenario first.
     pub(super) fn open_scenario(&mut self, id: &str) {
         let entry = self.player.run().entry;
         if !protocols::is_user_program(entry.meta.slug) {
@@ -129,7 +129,8 @@ impl Controller {
         });
     }
 
-    /// Carries out the action that has waited for the interpreter, or offers it again. Returns whether the page must render.
+    /// Applies the action that was deferred until the interpreter loaded, or offers a retry if the download failed.
+    /// Returns whether the page must re-render.
     pub(super) fn apply_deferred(&mut self) -> bool {
         let Some(action) = self.deferred.take() else { return false };
         if !location::needs_interpreter_download() {
@@ -197,7 +198,7 @@ impl Controller {
         }
     }
 
-    /// Shows the run or lesson behind the catalogue or course dialog to which Back or Forward has led.
+    /// After Back or Forward lands on a dialog such as the catalogue, restores the run, lesson or lab that was behind that dialog.
     fn restore_behind_index(&mut self) {
         let Some((screen, (id, run))) = Screen::of_entry().zip(self.history.run_behind_index()) else {
             return;
@@ -207,7 +208,7 @@ impl Controller {
         self.restore_screen(screen);
     }
 
-    /// Shows the run to which Back or Forward has led. A user's program comes with its editor, as it does from a link.
+    /// Restores `run` after Back or Forward. For a user's program, also opens the editor, as following a link to it would.
     fn return_to_run(&mut self, run: Run, id: u32) {
         let has_editor = is_own_program(run.entry.meta.slug) && Screen::of_entry() == Some(Screen::Run);
         self.replace_run(run, Some(id), false);
@@ -216,7 +217,7 @@ impl Controller {
         }
     }
 
-    /// Opens the editor in the history entry that the browser has just made for the editor's address.
+    /// Opens the program editor after the user has navigated to its URL, reusing the history entry that the browser created for it.
     fn open_editor(&mut self) {
         self.cancel_loading();
         self.leave_lesson();
@@ -273,7 +274,7 @@ impl Controller {
     }
 }
 
-/// Returns whether a protocol is a user's program outside a lab.
+/// Returns whether `slug` names a user-written program that is not part of a lab.
 fn is_own_program(slug: &str) -> bool {
     protocols::is_user_program(slug) && specs_of(slug).is_empty()
 }

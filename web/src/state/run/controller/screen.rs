@@ -23,7 +23,7 @@ impl Controller {
         }
     }
 
-    /// Shows what was recorded for the entry to which Back or Forward has led.
+    /// After Back or Forward, shows the run, lesson or lab that the browser history entry recorded, reloading the lesson if necessary.
     pub(super) fn restore_screen(&mut self, screen: Screen) {
         let (address, markdown) = (lesson_in_address(), entry::stored_markdown());
         let is_wanted = |origin: &Origin| {
@@ -52,7 +52,7 @@ impl Controller {
         }
     }
 
-    /// Returns the student's own lesson or lab, if one is on the screen.
+    /// Returns the `Screen` and `Origin` of the lesson or lab being shown. A lesson opened only to view a submitted answer does not count.
     fn shown_guide(&self) -> Option<(Screen, &Origin)> {
         let lab = self.lab.as_ref().filter(|state| !state.is_away);
         let lesson = self.shown_lesson().filter(|_| !self.is_showing_answer());

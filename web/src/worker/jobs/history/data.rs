@@ -25,7 +25,7 @@ pub struct ImportOptions {
     /// Whether a transaction's write is assumed to come after the writes that it has read.
     #[serde(default, skip_serializing_if = "Not::not")]
     pub writes_follow_reads: bool,
-    /// The initial values of the transactions' keys, as typed; empty if none were given.
+    /// The initial values of the keys in a transaction history, as the user entered them; empty if none were given.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub initial_values: String,
 }
@@ -74,7 +74,7 @@ pub struct CheckedHistory {
     pub clients: Vec<String>,
     /// The operations drawn, in the order of their invocations.
     pub bars: Vec<Bar>,
-    /// The numbers of operations that are left out before and after the drawn operations.
+    /// The number of operations omitted before, and the number omitted after, those that are drawn.
     pub left_out: (usize, usize),
     /// Whether the bars' places are steps of the run, or else lines of a text.
     pub is_run: bool,
@@ -110,11 +110,11 @@ pub struct HistoryLayout {
 /// The position of a bar.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct BarPlace {
-    /// The bar's left edge.
+    /// The x coordinate of the left edge of the operation's bar.
     pub left: u32,
-    /// The bar's right edge.
+    /// The x coordinate of the right edge of the operation's bar.
     pub right: u32,
-    /// The bar's upper edge.
+    /// The y coordinate of the top edge of the operation's bar.
     pub top: u32,
     /// The x coordinate of the operation's linearization point.
     pub tick: Option<u32>,
@@ -139,9 +139,9 @@ pub struct Bar {
     pub client: u32,
     /// `put x 3`.
     pub words: String,
-    /// The event that invoked the operation.
+    /// The index of the history event at which the operation was invoked.
     pub from: u32,
-    /// The event at which the operation returned; `None` if it never returned.
+    /// The index of the history event at which the operation returned; `None` if it never returned.
     pub to: Option<u32>,
     /// The step or line of the invocation.
     pub from_at: u64,
@@ -149,7 +149,7 @@ pub struct Bar {
     pub to_at: Option<u64>,
     /// How the operation ended.
     pub end: BarEnd,
-    /// The operation's number in the order that explains the history, from 1, and the event after which it took effect.
+    /// The operation's 1-based position in the linearization order, and the index of the history event after which it took effect.
     pub placed: Option<(u32, u32)>,
     /// Whether this is the operation that cannot be linearized.
     pub is_stuck: bool,

@@ -14,7 +14,7 @@ pub struct ImportRequest {
     /// The file's content.
     #[serde(with = "serde_bytes")]
     pub bytes: Vec<u8>,
-    /// How to read the history, and how to check linearizability.
+    /// Options for parsing the history and checking its linearizability.
     pub options: Options,
     /// How to check transactions.
     pub isolation: playground_transactions::Options,

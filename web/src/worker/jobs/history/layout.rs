@@ -96,7 +96,7 @@ fn events(checked: &CheckedHistory) -> BTreeMap<u32, f64> {
     at
 }
 
-/// Returns the x coordinates of the ticks. Ticks after the same event stand side by side.
+/// Returns the x coordinate of each operation's linearization point, keyed by bar index. Points after the same event are placed side by side.
 fn ticks(checked: &CheckedHistory, at: &BTreeMap<u32, f64>) -> BTreeMap<usize, f64> {
     let mut placed: Vec<(u32, u32, usize)> = vec![];
     for (own, bar) in checked.bars.iter().enumerate() {

@@ -214,7 +214,8 @@ fn unchecked(history: &History, misfit: &Misfit) -> CheckedHistory {
     }
 }
 
-/// Returns the bars. If there are too many, keeps the bars around operation `about`, or else the last bars.
+/// Lays out `history` with one bar per operation. If there are too many, keeps those around `about`,
+/// the index of the operation that cannot be linearized, or the last ones if `about` is `None`.
 fn drawn(history: &History, about: Option<usize>, places: &HashMap<u32, (u32, u32)>) -> CheckedHistory {
     let all = history.operations();
     let Range { start, end } = shown(all.len(), about);

@@ -45,13 +45,13 @@ pub(super) struct Known {
     /// Index in the history.
     pub(super) operation: u32,
     pub(super) effect: Effect,
-    /// The operation's bit in [`Slots`] while it is pending.
+    /// The single bit that represents this operation in a [`Slots`] bit set while it is pending.
     pub(super) slot: Slots,
 }
 
 /// A return, and the invocations since the previous one.
 pub(super) struct Return {
-    /// The return's event index in the history.
+    /// The index of the return event in the history.
     pub(super) at: u32,
     /// Indices in [`Plan::known`]: the returning operation, and those invoked since the previous return.
     pub(super) known: usize,

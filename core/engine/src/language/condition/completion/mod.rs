@@ -16,11 +16,11 @@ use crate::run::session::Session;
 use pattern::{Pattern, Proposal, Typed};
 use serde::{Deserialize, Serialize};
 
-/// Maximum number of words in a text that is completed.
+/// Maximum number of words in the input; a longer input gets no completions.
 const WORDS_MAX: usize = 30;
 /// Maximum number of completions of one text.
 const OFFERED_MAX: usize = 150;
-/// Maximum number of words in a connective or a suffix, as in `for 100 ms`.
+/// Maximum number of words in a phrase that extends a complete condition, such as `and` or `for 100 ms`.
 const CONTINUATION_WORDS_MAX: usize = 3;
 /// The words after which another part of a condition begins.
 const CONNECTIVES: [&str; 10] =
@@ -29,27 +29,27 @@ const CONNECTIVES: [&str; 10] =
 /// A suggested continuation of a partly typed condition.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Completion {
-    /// The typed text with the next words, and a space.
+    /// The whole input after accepting this completion, with a trailing space.
     pub text: String,
-    /// The next words.
+    /// The words that this completion inserts.
     pub words: String,
-    /// Whether `text` is a whole condition.
+    /// Whether `text` is a complete condition that needs no further words.
     pub is_whole: bool,
-    /// What the words mean; may be empty.
+    /// An explanation of the suggested words for the user; may be empty.
     pub meaning: String,
 }
 
-/// Completes conditions about one system.
+/// Provides autocompletion for conditions, using the vocabulary of one system.
 pub struct Completer {
     cast: Cast,
     lexicon: Lexicon,
     sentences: Vec<Pattern>,
-    /// The names of anomalies, situations, properties and goals. Each has its synonyms.
+    /// The conditions that are fixed phrases, such as the names of anomalies and goals, each with its synonyms.
     names: Vec<sentences::Name>,
 }
 
 impl Completer {
-    /// Collects the vocabulary of a session's system. A program's nested fields are those that exist at the current step.
+    /// Creates a completer for the system of `session`. A program's nested fields are offered only if they exist at the current step.
     pub fn new(session: &dyn Session, aliases: &Aliases) -> Self {
         let cast = aliases.cast(session);
         let lexicon = Lexicon::new(&cast);
@@ -58,7 +58,7 @@ impl Completer {
         Self { names: sentences::names(&cast, session), cast, lexicon, sentences }
     }
 
-    /// Returns the completions of `text`. `session` is any run with the same system and parameters.
+    /// Returns the completions of `text`. `session` must have the same system and parameters as the one passed to `new`.
     pub fn complete(&self, session: &dyn Session, text: &str) -> Vec<Completion> {
         let words: Vec<&str> = text.split_whitespace().collect();
         if words.len() > WORDS_MAX {

@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
-/// The phrases that can stand at one place of a sentence. A number in a phrase stands for any number.
+/// The alternative phrases for one position in a sentence pattern. A number in a phrase matches any number.
 pub(super) type Slot = Rc<[String]>;
 
 pub(super) fn slot(phrases: &[&str]) -> Slot {
     phrases.iter().map(|own| (*own).to_owned()).collect()
 }
 
-/// A sentence with one phrase from each slot.
+/// A sentence pattern. It matches any sentence formed by choosing one phrase from each `Slot`, in order.
 pub(super) struct Pattern(pub(super) Vec<Slot>);
 
 /// The last words that the user has typed, which are matched against a pattern.
@@ -20,18 +20,18 @@ pub(super) struct Typed<'a> {
     pub(super) is_open: bool,
 }
 
-/// Words that may come next.
+/// A candidate completion of the words typed so far.
 pub(super) struct Proposal {
-    /// The number of typed words at the end that the proposal replaces.
+    /// How many words at the end of the input this completion replaces.
     pub(super) replaced: usize,
     pub(super) words: String,
-    /// Further words that would finish the sentence.
+    /// Example words that would make the sentence complete after this completion; empty if none are needed.
     pub(super) ending: String,
     pub(super) meaning: &'static str,
 }
 
 impl Pattern {
-    /// Returns the phrases that can finish or follow the typed words, if the typed words begin this sentence.
+    /// Returns the phrases that can complete or follow `typed`; empty unless `typed` matches the start of this pattern.
     pub(super) fn propose(&self, typed: Typed<'_>) -> Vec<Proposal> {
         propose(&self.0, typed)
     }
@@ -65,7 +65,7 @@ impl Typed<'_> {
         Self { words: &self.words[count..], ..self }
     }
 
-    /// Returns whether nothing is typed, or only the first letters of `word`.
+    /// Returns whether the input is empty, or is a single unfinished word that is a prefix of `word`.
     fn begins(self, word: &str) -> bool {
         match self.words {
             [] => true,

@@ -5,21 +5,22 @@ use crate::language::condition::lexicon::Lexicon;
 use crate::language::selector::Cast;
 use crate::run::session::Session;
 
-/// Maximum number of nodes that are offered by name.
+/// Maximum number of node names offered as completions.
 pub(super) const NODES_MAX: usize = 20;
 pub(super) const NUMBERS: [&str; 4] = ["1", "2", "3", "0"];
 pub(super) const TIMES: [&str; 3] = ["100 ms", "1 s", "5 s"];
-/// A condition that is valid in every system.
+/// A condition that is valid in every system, and so can serve as a placeholder after a connective such as `and`.
 const QUIET: &str = "nothing is in flight";
 
-/// A whole condition with its synonyms.
+/// A fixed phrase that is a complete condition, such as `there is a partition`, with its synonyms.
 pub(super) struct Name {
     spellings: Vec<String>,
     meaning: &'static str,
 }
 
 impl Name {
-    /// Proposes the first spelling that has all typed words in their order, unless a spelling is typed in full.
+    /// Proposes the first synonym that starts with `typed`, or whose words start with the typed words in order.
+    /// Returns `None` if `typed` already equals one of the synonyms.
     pub(super) fn propose(&self, typed: Typed<'_>) -> Option<Proposal> {
         let text = typed.words.join(" ");
         let fits = |name: &&String| {
@@ -33,7 +34,7 @@ impl Name {
     }
 }
 
-/// Returns the anomalies, situations, failed properties and goals of a system, and the states of its network.
+/// Returns the conditions that are fixed phrases: anomalies, `Situation` names, property failures, goals and network states.
 pub(super) fn names(cast: &Cast, session: &dyn Session) -> Vec<Name> {
     let name = |spellings: &[&str], meaning| Name { spellings: slot(spellings).to_vec(), meaning };
     let mut all: Vec<_> = cast.anomalies.iter().map(|kind| name(&[kind.condition()], "")).collect();
@@ -46,7 +47,7 @@ pub(super) fn names(cast: &Cast, session: &dyn Session) -> Vec<Name> {
     all
 }
 
-/// Returns the sentences that say what nodes are and do.
+/// Returns the completion patterns for the states and actions of nodes, such as `n1 is leader` and `n1 crashes`.
 pub(super) fn about_nodes(cast: &Cast, lexicon: &Lexicon) -> Vec<Pattern> {
     let (subjects, roles) = (subjects(cast), cast.meta.roles);
     let states =
@@ -82,7 +83,7 @@ pub(super) fn about_nodes(cast: &Cast, lexicon: &Lexicon) -> Vec<Pattern> {
     all
 }
 
-/// Returns the patterns that can follow a whole condition.
+/// Returns the completion patterns that can follow a complete condition, such as `and …` and `twice`.
 pub(super) fn continuations() -> [Pattern; 3] {
     [
         Pattern(vec![slot(&["and", "or", "then", "before", "while"]), slot(&[QUIET])]),
@@ -115,7 +116,7 @@ fn subjects(cast: &Cast) -> Slot {
     all.into()
 }
 
-/// Returns the words that operations take as arguments, followed by `strings`.
+/// Returns the named values that the arguments of the system's operations accept, followed by `strings`.
 pub(super) fn known_words<'a>(cast: &'a Cast, strings: &'a [String]) -> Vec<&'a str> {
     let args = cast.meta.operations.iter().flat_map(|spec| spec.args);
     let mut words: Vec<&str> = args.flat_map(|arg| arg.words).copied().collect();
@@ -129,7 +130,7 @@ fn any_value(cast: &Cast) -> Slot {
     slot(&[&["something", "somebody"][..], &node_names(cast), &NUMBERS, &words].concat())
 }
 
-/// Returns the slots of a verb phrase's first clause, in which `…` stands for a value.
+/// Converts the first clause of `phrase` to a completion pattern, in which each `…` can be any of `values`.
 fn action(phrase: &str, values: &Slot) -> Vec<Slot> {
     let clause = phrase.split([',', ';', '(']).next().unwrap_or(phrase);
     let mut slots = vec![];

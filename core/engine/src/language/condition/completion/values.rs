@@ -8,15 +8,15 @@ use crate::language::resolve::Resolver;
 use crate::language::selector::Cast;
 use crate::view::Panel;
 
-/// A label that nodes show at the current step.
+/// A named value, such as `term`, that at least one node displays at the current step.
 struct Shown<'a> {
     label: String,
-    /// The label's value at the first node that shows the label.
+    /// A sample of the value, taken from the first node that displays it.
     value: &'a Phrase,
     nodes: Vec<&'a str>,
 }
 
-/// Returns the completion patterns that compare each of the nodes' values.
+/// Returns the completion patterns for conditions on the values of nodes, such as `term of n1 is at least 2`.
 pub(super) fn comparisons(cast: &Cast, resolver: &Resolver<'_>) -> Vec<Pattern> {
     let (shown, mut all) = (shown(resolver), vec![]);
     if cast.meta.is_program() {
@@ -65,7 +65,7 @@ fn owners(nodes: &[&str]) -> Slot {
     slot(&[nodes, &["somebody", "the leader"]].concat())
 }
 
-/// Returns the forms that a program's field is likely to have, judging by one value. A list or an object has only `{text}`.
+/// Guesses the formats of a program's field, such as `{node}|null`, from one sample `value`. A list or an object gives `{text}`.
 fn forms_of(value: &Phrase) -> &'static str {
     match value {
         _ if value.is_number() => "{number}",
@@ -75,7 +75,8 @@ fn forms_of(value: &Phrase) -> &'static str {
     }
 }
 
-/// Returns the comparisons of one value. The parser later refuses comparisons by size if the value has no order.
+/// Returns the completion patterns that test the value named by `subject`, whose formats are `forms`.
+/// Ordering comparisons are always included; the parser later rejects them if the value is unordered.
 fn about(cast: &Cast, subject: &[Slot], forms: &str) -> Vec<Pattern> {
     let sizes = if forms.contains("{time}") { slot(&TIMES) } else { slot(&NUMBERS) };
     let members = examples(cast, if forms.contains("{text}") { "{node}|{number}|{word}" } else { "" });
@@ -89,7 +90,8 @@ fn about(cast: &Cast, subject: &[Slot], forms: &str) -> Vec<Pattern> {
     patterns.filter(|pattern| pattern.0.iter().all(|own| !own.is_empty())).collect()
 }
 
-/// Returns example values for each format that is a fixed text or one placeholder. `{word}` stands for the system's own words.
+/// Returns example values for the `|`-separated formats in `forms`, skipping any that mixes placeholders and text.
+/// `{word}` gives the named arguments of operations and a program's one-word strings.
 fn examples(cast: &Cast, forms: &str) -> Slot {
     let of = |form| match form {
         "{number}" => NUMBERS.to_vec(),

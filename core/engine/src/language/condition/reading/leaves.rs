@@ -54,7 +54,7 @@ impl Writer<'_> {
         }
     }
 
-    /// Returns the canonical words for the step at which a state becomes true.
+    /// Describes the event of `state` becoming true: `n1 is leader` gives `n1 becomes leader`.
     pub(super) fn onset(&mut self, state: &Condition) -> String {
         match state {
             Condition::Atom(Atom::State { subject, states, .. }) => self.state(subject, BECOMES, states),

@@ -15,7 +15,7 @@ use crate::run::meta::Meta;
 use crate::run::vocabulary::SituationSpec;
 use std::sync::Arc;
 
-/// The names to which the indices in a parsed condition refer.
+/// Lookup tables for turning the indices in a parsed condition back into names.
 #[derive(Debug, Clone)]
 pub(super) struct Terms {
     meta: &'static Meta,
@@ -29,7 +29,7 @@ impl Terms {
         Self { meta: cast.meta, members: Arc::clone(&cast.members), situations }
     }
 
-    /// Returns `condition` in canonical words.
+    /// Formats `condition` in canonical wording, to show the user how it was parsed.
     pub(super) fn reading(&self, condition: &Condition) -> String {
         Writer { terms: self, followed: None }.condition(condition).words
     }
@@ -37,14 +37,14 @@ impl Terms {
 
 struct Writer<'a> {
     terms: &'a Terms,
-    /// The node of the last subject that was restricted to one node. A further subject with that node is written as “the same node”.
+    /// The node to which a noun phrase was most recently bound (`Subject::only`). Later references to it are written as “the same node”.
     followed: Option<NodeId>,
 }
 
 #[derive(PartialEq)]
 struct Text {
     words: String,
-    /// Whether the text joins several parts, and so needs parentheses inside another text.
+    /// Whether the text describes a compound condition, such as `A and B`, and so needs parentheses when nested.
     is_joined: bool,
 }
 
@@ -100,7 +100,7 @@ impl Writer<'_> {
         format!("{} {connective} {}", self.part(first), self.part(second))
     }
 
-    /// Joins `parts` with `connective`. The copies that the parser makes of one part for each node are written once.
+    /// Formats `parts` joined by `connective`. Consecutive duplicates, which arise when the parser expands a part for each node, are written once.
     fn list(&mut self, parts: &[Condition], connective: &str) -> Text {
         let (mut texts, followed) = (Vec::new(), self.followed);
         for part in parts {

@@ -6,11 +6,11 @@ use crate::language::condition::subject::{Count, Subject};
 use crate::language::messages::ordinal_text;
 use crate::language::selector::{Pick, Selector, SelectorItem};
 
-/// More consecutive nodes than this are written as a range.
+/// Maximum number of consecutive nodes that are listed by name; a longer sequence is written as a range.
 const LISTED_MAX: usize = 5;
 
 impl Writer<'_> {
-    /// Returns the words for `subject`, and whether they are plural.
+    /// Formats `subject` as a noun phrase, and returns it with whether it is plural.
     pub(super) fn subject(&mut self, subject: &Subject) -> (String, bool) {
         let (text, is_plural) = self.counted(&subject.selector, subject.count);
         if subject.only.is_none() || std::mem::replace(&mut self.followed, subject.only) != subject.only {
@@ -21,7 +21,7 @@ impl Writer<'_> {
         (if is_anybody { "the same node".into() } else { format!("the same node, {text},") }, false)
     }
 
-    /// Returns the words for `subject`, in a form that takes a singular verb.
+    /// Formats `subject` as a singular noun phrase, by prefixing a plural one with `each of`.
     pub(super) fn actor(&mut self, subject: &Subject) -> String {
         match self.subject(subject) {
             (text, true) => format!("each of {text}"),

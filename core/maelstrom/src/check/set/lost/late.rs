@@ -22,7 +22,8 @@ impl<'a> Case<'a> {
         })
     }
 
-    /// Explains the loss if the value was sent to the node after its final read. `earlier` are the previous attempts to send it there.
+    /// Explains why the final read lacks the value, if the value was sent to the reading node after that read had ended.
+    /// `earlier` holds the previous messages that tried to deliver the value to that node.
     pub(super) fn sent_late(&self, earlier: &[Indexed<'a>]) -> Option<Explanation> {
         let late @ (_, message) =
             self.later_traffic().find(|(index, own)| own.to == self.read.node && self.is_carrier(*index))?;
@@ -37,8 +38,9 @@ impl<'a> Case<'a> {
         Some(self.shown_by(format!("{name}'s {}; {cause}", self.lacks()), &[earlier, &[late]].concat()))
     }
 
-    /// Returns whether the value may still have been spreading at the final read: it was on its way to a new node, or the time since
-    /// its last hop was less than 1.5 times a gap between two earlier hops.
+    /// Returns whether the missing value may still have been propagating when the final read began.
+    /// That is assumed if a message that was not lost carries it, then or later, to a node that lacked it, or if the time since it last
+    /// reached a new node is less than 1.5 times the duration of an earlier hop that began outside a fault.
     pub(super) fn may_be_spreading(&self) -> bool {
         let Self { recording, trail, read, .. } = *self;
         if !trail.has_known_fields || trail.has_value(read.node, read.invoked_us) {

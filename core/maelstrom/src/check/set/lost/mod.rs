@@ -13,7 +13,7 @@ use playground_recording::{
 };
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Maximum number of messages in the evidence.
+/// Maximum number of messages cited as evidence for a lost value.
 const EVIDENCE_MESSAGES_MAX: usize = 20;
 
 /// Explains one of the final reads that lack a value. `witness` is the first operation that acknowledged or returned it.
@@ -92,7 +92,7 @@ impl<'a> Case<'a> {
         }
     }
 
-    /// Explains the loss if the node had the value earlier, and then forgot it.
+    /// Explains why the final read lacks the value, if the reading node had the value earlier and then lost it, for example in a crash.
     fn forgotten(&self) -> Option<Explanation> {
         let mut sightings = self.sightings();
         sightings.retain(|sighting| sighting.time_us < end_us(self.read));
@@ -123,7 +123,8 @@ impl<'a> Case<'a> {
         })
     }
 
-    /// Returns the moments at which the node had the value, best evidence first. Each text continues a sentence after the node's name.
+    /// Returns the observations which show that the reading node once had the value, most convincing first.
+    /// Each `text` is meant to follow the node's name, as in `received it from n1 at …`.
     fn sightings(&self) -> Vec<Explanation> {
         let operations =
             self.trail.operations.iter().rev().map(|index| &self.recording.operations[*index as usize]);
@@ -158,7 +159,8 @@ impl<'a> Case<'a> {
         replies.chain(receipts).chain(request).collect()
     }
 
-    /// Explains the loss if no message at all got out of the value's first node, or into the reading node. This needs no message bodies.
+    /// Explains the missing value if no server message got through from the node where it was added, or none reached the reading node.
+    /// This works without inspecting message bodies.
     fn isolated(&self) -> Option<Explanation> {
         let sides = [
             (
@@ -191,7 +193,7 @@ impl<'a> Case<'a> {
         })
     }
 
-    /// Explains the loss when the messages that carry the value are known, and none of them has reached the node.
+    /// Explains the missing value when the messages that carry it are known, and none of them reached the reading node in time.
     fn undelivered(&self) -> Explanation {
         let name = self.name();
         let direct = Vec::from_iter(self.carriers().filter(|(_, own)| own.to == self.read.node));
@@ -216,7 +218,7 @@ impl<'a> Case<'a> {
         }
     }
 
-    /// Explains the loss when nobody has sent the value to the node.
+    /// Explains the missing value when no message that carries it was sent to the reading node.
     fn unsent(&self) -> Explanation {
         let Self { recording, trail, .. } = *self;
         let has_value = |id: &EndpointId| trail.has_value(*id, end_us(self.read));

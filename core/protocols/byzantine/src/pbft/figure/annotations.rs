@@ -17,7 +17,7 @@ const CHECKPOINT_PHASES: &[&str] = &["executed", "checkpoint", "stable"];
 const CATCH_UP_PHASES: &[&str] = &["missed", "proof sent", "proof accepted"];
 
 impl Pbft {
-    /// Fills in the cards and the phase strip.
+    /// Fills in each node's role, view, state and vote counter for the topology picture, and the indicator of the current phase.
     pub(in crate::pbft) fn annotate_round(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
         let round = Round::of_step(self, past);
         annotations.phases = round.track();
@@ -43,7 +43,7 @@ impl Pbft {
         }
     }
 
-    /// Returns the words on a message.
+    /// Returns the short label drawn on a message, such as `prepare #3`.
     pub(in crate::pbft) fn label_of(&self, msg: &Msg) -> String {
         let seq = seq_of(msg).unwrap_or(0);
         match msg {
@@ -87,7 +87,7 @@ impl Round<'_> {
         }
     }
 
-    /// Returns what a correct, running replica is collecting for the round, or has completed in this step.
+    /// Returns a counter for the quorum that replica `id` is collecting or has just completed; `None` if it is Byzantine or has crashed.
     fn replica_counter(&self, id: NodeId, disk: &ReplicaDisk) -> Option<Counter> {
         self.past.nodes.state(id).filter(|_| self.past.nodes.is_correct(id))?;
         let completed = self.completed(id, disk);
@@ -118,7 +118,7 @@ impl Round<'_> {
         })
     }
 
-    /// Returns the phase of the round that is open at a replica.
+    /// Returns the phase for which the replica with this `disk` is still collecting a quorum, if any.
     fn collected(&self, disk: &ReplicaDisk) -> Option<Part> {
         if !disk.is_active() {
             return Some(Part::ViewChange(disk.view));
@@ -131,7 +131,7 @@ impl Round<'_> {
         slot.proposal_in(disk.view).map(|_| Part::Vote(phase, disk.view))
     }
 
-    /// Returns the furthest phase in which a message about the step's subject has been sent.
+    /// Returns the phase indicator for the request or view change that the current step concerns, with the furthest phase reached as current.
     fn track(&self) -> Option<PhaseTrack> {
         let (mut title, view) = (self.name()?, self.current_view());
         let (phases, current) = if let Some(target) = self.discussed_change() {

@@ -61,7 +61,7 @@ impl Builder<'_> {
 }
 
 impl Round<'_> {
-    /// Returns whether a message of a phase has been sent. A Byzantine replica's vote proves no progress.
+    /// Returns whether any message of phase `part` has been sent. Votes from Byzantine replicas are ignored, since they prove no progress.
     pub(super) fn has_reached(&self, part: Part) -> bool {
         let counts = |sender| !matches!(part, Part::Vote(..)) || self.past.nodes.is_correct(sender);
         let is_held = |id| self.held(id, part).iter().any(|(sender, _)| *sender != id && counts(*sender));
@@ -69,7 +69,7 @@ impl Round<'_> {
             || self.pbft.replicas().chain(self.clients()).any(is_held)
     }
 
-    /// Returns a state or certificate that is on its way to a replica that lacks it.
+    /// Returns an in-flight state transfer or commit certificate for this sequence number whose receiver still needs it.
     pub(super) fn proof_in_flight(&self) -> Option<&PastMessage<Msg>> {
         self.past.messages.iter().find(|message| {
             message.end.is_none()

@@ -30,7 +30,7 @@ impl Round<'_> {
         })
     }
 
-    /// Describes a step outside the normal case: a view change, a lie, or help for a replica that is behind.
+    /// Describes the current step if it is outside normal operation: a view change, Byzantine behaviour, or a lagging replica catching up.
     fn news(&self) -> Option<String> {
         if self.discussed_change().is_some() {
             return self.view_change_progress().or_else(|| self.carried_over());

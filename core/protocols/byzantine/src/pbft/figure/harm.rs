@@ -6,18 +6,18 @@ use crate::pbft::signing::Signed;
 use crate::pbft::state::{ReplicaDisk, Seq, View};
 use playground_engine::id::NodeId;
 
-/// A violation that the figure shows.
+/// A safety violation to highlight in the figure.
 pub(super) struct Harm {
     pub(super) sentence: String,
-    /// The sequence number at which it happened; `None` if it happened at a client.
+    /// The sequence number at which the violation occurred; `None` if a client accepted a false result.
     pub(super) seq: Option<Seq>,
-    /// The nodes at which the harm happened.
+    /// The nodes at which the violation occurred.
     pub(super) witnesses: Vec<NodeId>,
 }
 
-/// A request, or the null request.
+/// The request that a replica chose for a sequence number; `None` is PBFT's null request.
 type Choice<'a> = Option<&'a Signed<Request>>;
-/// Two replicas, each with the request that it chose.
+/// Two replicas that disagree on a sequence number, each with the request that it chose.
 type Conflict<'a> = [(NodeId, Choice<'a>); 2];
 
 /// Returns two replicas that chose different requests in the same view.
@@ -38,7 +38,7 @@ pub(super) fn conflict<'a>(
 }
 
 impl<'a> Round<'a> {
-    /// Returns a violation at the round's sequence number, or else one at another that replicas still remember.
+    /// Finds a safety violation, checking this round's sequence number first, then other recent sequence numbers, then the clients' results.
     pub(super) fn harm(&self) -> Option<Harm> {
         let (last, window) = (self.last_executed(), self.pbft.window);
         let mut seqs = self.seq.into_iter().chain(last.saturating_sub(window)..=last + window);
@@ -75,7 +75,7 @@ impl<'a> Round<'a> {
         Some(Harm { sentence, seq: Some(seq), witnesses: vec![id] })
     }
 
-    /// Returns two correct replicas that executed different requests at a sequence number, in whatever views.
+    /// Returns two correct replicas that executed different requests at `seq`, regardless of view.
     pub(super) fn disagreement(&self, seq: Seq) -> Option<Conflict<'a>> {
         conflict(self.correct_disks().filter_map(|(id, disk)| Some((id, View(0), executed(disk, seq)?.1))))
     }
@@ -89,14 +89,15 @@ impl<'a> Round<'a> {
         )
     }
 
-    /// Returns the place of a logged sequence number in a replica's order of execution, in the variant where the two can differ.
+    /// Returns the 1-based position of `seq` in the order in which a replica executed requests.
+    /// Returns `None` unless the faulty variant that executes out of order is enabled.
     pub(super) fn execution_turn(&self, disk: &ReplicaDisk, seq: Seq) -> Option<u64> {
         let low = self.pbft.executes_at_once.then_some(disk.stable.seq)?;
         let earlier = disk.done.iter().filter(|done| done.seq > low).position(|done| done.seq == seq)?;
         Some(low + earlier as u64 + 1)
     }
 
-    /// Returns whether a replica executed a sequence number before the previous one.
+    /// Returns whether the replica executed `seq` before `seq - 1`.
     fn is_executed_early(&self, disk: &ReplicaDisk, seq: Seq) -> bool {
         let is_early = |turn| self.execution_turn(disk, seq - 1).is_none_or(|previous| previous > turn);
         seq > disk.stable.seq + 1 && self.execution_turn(disk, seq).is_some_and(is_early)

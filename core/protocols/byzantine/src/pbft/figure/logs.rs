@@ -8,7 +8,7 @@ use playground_engine::view::figure::grid::{GridCell, Look};
 use playground_engine::view::figure::strip::{LogStrip, StripRow};
 
 impl Round<'_> {
-    /// Returns the logs of the replicas among these nodes.
+    /// Builds the figure's log table: one row per replica in `nodes`, plus one for the new-view message, if any.
     pub(super) fn logs(&self, nodes: &[NodeId]) -> LogStrip {
         let mut rows: Vec<_> = nodes.iter().filter_map(|id| Some(self.log(*id, self.disk(*id)?))).collect();
         if let Some(new_view) = self.change.and_then(|view| self.new_view(view)) {
@@ -40,7 +40,7 @@ impl Round<'_> {
         row
     }
 
-    /// Returns an entry in the tone of the last phase that it has completed.
+    /// Returns the table cell for a log entry, coloured by the last phase that the entry completed.
     fn entry(&self, id: NodeId, disk: &ReplicaDisk, slot: &Slot) -> Option<GridCell> {
         let (request, look, tone, note) = match (&slot.committed, &slot.prepared, &slot.proposal) {
             (Some(proof), ..) if slot.is_executed => (&proof.request, Look::Solid, Tone::C, "executed"),

@@ -87,7 +87,7 @@ impl Pbft {
         if self.n <= 16 { (6 * self.n * self.n).max(400) as u64 } else { 200 }
     }
 
-    /// Returns the letter of a client's requests. It is the same at every sequence number.
+    /// Returns the letter that labels `client`'s requests in figures: `A` for the first client, `B` for the second, and so on.
     fn letter(&self, client: NodeId) -> char {
         char::from(b'A' + self.client_position(client) as u8)
     }
@@ -279,7 +279,7 @@ impl<'a> Builder<'a> {
 }
 
 impl Round<'_> {
-    /// Returns the letter of a request's client. A second request of the same client is `A2`.
+    /// Returns a request's short label in the figure: its client's letter, such as `A`, or `A2` for that client's second request.
     fn mark(&self, subject: Subject) -> String {
         let index = match subject {
             Subject::Request(index) => index,
@@ -312,7 +312,7 @@ impl Round<'_> {
         self.past.name(self.pbft.primary(view))
     }
 
-    /// Returns the name of the sequence number or the request.
+    /// Returns the round's title, such as “Sequence number 3”, or “Request 2 from c1” if no sequence number is assigned yet.
     fn name(&self) -> Option<String> {
         if let Some(seq) = self.seq {
             return Some(format!("Sequence number {seq}"));

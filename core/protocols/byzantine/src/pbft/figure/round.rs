@@ -21,7 +21,7 @@ pub(super) struct Round<'a> {
     pub(super) past: &'a Past<'a, Pbft>,
     /// The sequence number; `None` until the request has one.
     pub(super) seq: Option<Seq>,
-    /// The requests proposed for it, by client; `None` is the null request.
+    /// The requests proposed for this sequence number, sorted by client; `None` is the null request.
     pub(super) requests: Vec<Option<&'a Signed<Request>>>,
     /// The clients' requests among those, or the one that has no sequence number yet.
     pub(super) asked: Vec<RequestId>,
@@ -45,7 +45,7 @@ pub(super) fn executed(disk: &ReplicaDisk, seq: Seq) -> Option<(View, Option<&Si
     }
 }
 
-/// Returns `x ← 5`, or `read x`.
+/// Formats a client operation, such as `x ← 5` or `read x`.
 pub(super) fn call_words(call: Call) -> String {
     match (call, KEYS.get(usize::from(call.key()))) {
         (Call::Get { .. }, Some(key)) => format!("read {key}"),
@@ -53,12 +53,12 @@ pub(super) fn call_words(call: Call) -> String {
     }
 }
 
-/// Returns what a request asks for, or `null`.
+/// Formats the operation in `request`, or returns `null` for the null request.
 pub(super) fn call_text(request: Option<&Signed<Request>>) -> String {
     request.map_or_else(|| "null".to_owned(), |request| call_words(request.call))
 }
 
-/// Returns a replica's first register, and the others unless they are 0: `x = 5`, or `x=5 z=1`.
+/// Formats a replica's registers, such as `x = 5` or `x=5 z=1`. Registers other than the first are omitted if they are 0.
 pub(super) fn state_text(disk: &ReplicaDisk) -> String {
     let used = || disk.machine.values().filter(|(key, value)| *key == KEYS[0] || *value != 0);
     let sign = if used().count() == 1 { " = " } else { "=" };
@@ -74,7 +74,7 @@ fn disk_in(cell: &Cell<Node, Disk>) -> Option<&ReplicaDisk> {
 }
 
 impl<'a> Round<'a> {
-    /// Returns a round that follows nothing yet.
+    /// Creates a `Round` with no sequence number or request selected.
     pub(super) const fn empty(pbft: &'a Pbft, past: &'a Past<'a, Pbft>) -> Self {
         Self {
             pbft,
@@ -88,7 +88,7 @@ impl<'a> Round<'a> {
         }
     }
 
-    /// Returns the round of the step's subject.
+    /// Creates the `Round` for the sequence number or request that the current step concerns.
     pub(super) fn of_step(pbft: &'a Pbft, past: &'a Past<'a, Pbft>) -> Self {
         let (mut round, subject) = (Self::empty(pbft, past), &past.subject);
         if let Some(seq) = subject.number(SEQ) {
@@ -102,7 +102,7 @@ impl<'a> Round<'a> {
         round
     }
 
-    /// Returns the view that replicas are moving to, if the step is about that.
+    /// Returns the target view if the current step concerns a view change.
     pub(super) fn discussed_change(&self) -> Option<View> {
         self.past.subject.number(VIEW).map(View)
     }
@@ -112,7 +112,7 @@ impl<'a> Round<'a> {
         self.disks().filter(|(_, disk)| disk.is_active()).map(|(_, disk)| disk.view).max().unwrap_or_default()
     }
 
-    /// Returns the highest sequence number that a correct replica has executed last.
+    /// Returns the highest last-executed sequence number among the correct replicas.
     pub(super) fn last_executed(&self) -> Seq {
         self.correct_disks().map(|(_, disk)| disk.executed).max().unwrap_or(0)
     }
@@ -154,7 +154,7 @@ impl<'a> Round<'a> {
         all
     }
 
-    /// Shows the view change that the step is about or that is under way, or else the last one if it happened during this round.
+    /// Selects the views to draw. Includes a view change if the current step concerns it, it is in progress, or it happened during this round.
     fn choose_views(&mut self) {
         let views = || self.correct_disks().map(|(_, disk)| (disk.view, disk.is_active()));
         let discussed = self.discussed_change().map(|view| (view, views().any(|own| own == (view, true))));
@@ -212,7 +212,7 @@ impl<'a> Round<'a> {
         self.change.filter(|_| self.has_begun).unwrap_or(self.view)
     }
 
-    /// Returns the view in whose reply phase a reply from this view is drawn.
+    /// Maps the `view` of a reply to the displayed view under which the reply is drawn.
     pub(super) fn shown_in(&self, view: View) -> View {
         if view > self.view { self.current_view() } else { self.view }
     }

@@ -17,7 +17,7 @@ pub(super) const CLIENT: &str = "client";
 pub(super) const REQUEST: &str = "request";
 
 impl Pbft {
-    /// Returns the subject of the latest step that has one.
+    /// Returns the sequence number, request or view that the current step concerns, falling back to earlier steps and then to pending work.
     pub(in crate::pbft) fn step_subject(&self, past: &Past<'_, Self>) -> StepSubject {
         let round = Round::empty(self, past);
         let named = past.steps.iter().rev().find_map(|step| round.step_subject(step));
@@ -37,7 +37,7 @@ pub(super) fn seq_of(msg: &Msg) -> Option<Seq> {
     }
 }
 
-/// Returns the sequence number that a rule names. For an equivocation it is the one in the sender's own log.
+/// Returns the sequence number recorded in `why`. For an equivocation, returns the number in the sender's own log.
 pub(super) fn seq_in(why: &Why) -> Option<Seq> {
     why.value("seq").or_else(|| why.value("meant"))?.natural()
 }
@@ -49,7 +49,8 @@ fn executed_at(disk: &ReplicaDisk, id: RequestId) -> Option<Seq> {
 }
 
 impl Round<'_> {
-    /// Asks the step's sentence first, then the message that it delivered, its other rules, and the messages that it sent.
+    /// Returns the sequence number, request or view that `step` concerns. Looks in the step's main explanation, the delivered message,
+    /// the other rules that fired, and the sent messages, in that order.
     fn step_subject(&self, step: &PastStep<Pbft>) -> Option<StepSubject> {
         let stated = self.past.reason.filter(|_| step.step == self.past.step);
         let stated = stated.and_then(|why| self.rule_subject(step, &why));
@@ -94,7 +95,8 @@ impl Round<'_> {
         Some(StepSubject::new(SEQ, seq?))
     }
 
-    /// Returns `None` for a request that is so old that no replica remembers its sequence number.
+    /// Identifies a request by its sequence number, or by client and timestamp if it has none yet.
+    /// Returns `None` if the request is so old that no replica remembers its sequence number.
     fn request_subject(&self, id @ (client, timestamp): RequestId) -> Option<StepSubject> {
         if let Some(seq) = self.position(id) {
             return Some(StepSubject::new(SEQ, seq));
@@ -104,7 +106,7 @@ impl Round<'_> {
         is_new.then(|| StepSubject::new(CLIENT, client).and(REQUEST, timestamp))
     }
 
-    /// Returns a sequence number at which a request was executed, or else one at which it still may be.
+    /// Returns the sequence number at which request `id` was executed or, failing that, an unexecuted one for which it is proposed.
     fn position(&self, id: RequestId) -> Option<Seq> {
         let is_it = |request: &Option<Signed<Request>>| request.as_ref().map(id_of) == Some(id);
         self.disks().find_map(|(_, disk)| executed_at(disk, id)).or_else(|| {
@@ -116,7 +118,7 @@ impl Round<'_> {
         })
     }
 
-    /// Returns what replicas are waiting for: an open sequence number, or else a request, or else the last executed number.
+    /// Returns the lowest proposed but unexecuted sequence number, falling back to a pending request and then to the last executed number.
     fn unfinished(&self) -> StepSubject {
         let open = self.correct_disks().filter_map(|(_, disk)| {
             Some(disk.slots.iter().find(|slot| !slot.is_executed && slot.proposal.is_some())?.seq)
@@ -132,7 +134,7 @@ impl Round<'_> {
         }
     }
 
-    /// Returns what the round shows.
+    /// Returns the sequence number (or request) and the view that this round's figure depicts.
     pub(super) fn shown_subject(&self) -> StepSubject {
         let subject = match (self.seq, self.asked.first()) {
             (Some(seq), _) => StepSubject::new(SEQ, seq),

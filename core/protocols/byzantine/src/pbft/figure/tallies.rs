@@ -100,8 +100,8 @@ impl<'a> Round<'a> {
         }
     }
 
-    /// Returns a client's matching replies, in the view of the latest. Returns `None` if one came from another sequence number,
-    /// since its arrow is not in the figure.
+    /// Returns how many matching replies client `id` has, if its latest reply is drawn under `view`.
+    /// Returns `None` if any reply belongs to another sequence number, because the figure has no arrow for it.
     fn replies(&self, id: NodeId, view: View) -> Option<usize> {
         let client = self.waiting_here(id)?;
         let latest =
@@ -113,14 +113,14 @@ impl<'a> Round<'a> {
         (is_drawn && latest == view).then(|| matching_replies(client).min(self.replies_needed()))
     }
 
-    /// Returns the kind of proof for the sequence number that a rule accepts in place of votes.
+    /// If `why` records that a replica caught up on this sequence number, returns how: by state transfer or by commit certificate.
     fn proof_taken(&self, why: &Why) -> Option<Part> {
         let is_state = why.is(&rules::FETCH_STATE) || why.is(&rules::FETCH_PROOF);
         let is_proof = (is_state || why.is(&rules::TAKE_COMMITTED)) && seq_in(why) == self.seq;
         is_proof.then_some(if is_state { Part::State } else { Part::Certificate })
     }
 
-    /// Returns whether a replica accepted a state or a certificate for the sequence number in the recent steps.
+    /// Returns whether replica `id` recently caught up on this sequence number through `part`: a state transfer or a commit certificate.
     pub(super) fn was_handed(&self, id: NodeId, part: Part) -> bool {
         let mut own = self
             .past
@@ -130,7 +130,7 @@ impl<'a> Round<'a> {
         own.any(|step| step.reasons.iter().any(|why| self.proof_taken(why) == Some(part)))
     }
 
-    /// Returns the kind of proof that the current step accepted.
+    /// If a replica caught up on this sequence number in the current step, returns how: by state transfer or by commit certificate.
     pub(super) fn caught_up_now(&self) -> Option<Part> {
         self.past.steps.last()?.reasons.iter().find_map(|why| self.proof_taken(why))
     }

@@ -266,7 +266,7 @@ impl Ghost {
         first.into_iter().chain(rival.map(|votes| votes.command)).collect()
     }
 
-    /// Returns the ballot that chose a command in a slot, while the votes of that slot are remembered.
+    /// Returns the ballot in which the command for `slot` was chosen; `None` if none is chosen or the slot's votes are no longer kept.
     pub(super) fn choosing_ballot(&self, slot: Slot) -> Option<Ballot> {
         Some(self.at(slot)?.chosen?.0)
     }

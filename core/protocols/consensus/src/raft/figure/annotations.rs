@@ -12,7 +12,7 @@ const TERM_PHASES: &[&str] = &["election", "leader elected"];
 const ENTRY_PHASES: &[&str] = &["appended", "majority confirmed", "committed"];
 
 impl Cluster<'_> {
-    /// Fills in the cards and the phase strip.
+    /// Fills in each node's term, state and quorum counters for the topology picture, and the indicator of the current phase.
     pub(in crate::raft) fn annotate(&self, annotations: &mut Annotations) {
         annotations.phases = self.phases();
         for (id, _) in self.past.nodes.iter() {
@@ -93,7 +93,7 @@ impl Cluster<'_> {
     }
 }
 
-/// Counts a set towards the majority of a configuration, or towards both majorities of a joint one.
+/// Returns a counter of the progress of `set` towards a majority of `config`, or two counters (old and new) if `config` is joint.
 fn count(what: &str, config: Config, set: ServerSet, subject: &StepSubject, tone: Tone) -> Vec<Counter> {
     let half = |name: &str, voters: ServerSet| {
         Counter::new(&format!("{name}{what}"), set.and(voters).iter().collect(), voters.majority())
@@ -105,7 +105,7 @@ fn count(what: &str, config: Config, set: ServerSet, subject: &StepSubject, tone
     }
 }
 
-/// Returns a server's part in a change of leader, or else its registers.
+/// Returns the text shown on a server: “hands over to n2” or “voted for n2” during a leader change, otherwise its register values.
 fn value(id: NodeId, s: &Server) -> String {
     let vote = s
         .disk
@@ -118,7 +118,7 @@ fn value(id: NodeId, s: &Server) -> String {
     }
 }
 
-/// Returns the words that pictures show for a message.
+/// Returns the short label drawn on a message, such as `heartbeat`.
 pub(in crate::raft) fn message_label(msg: &Msg) -> String {
     let answer = |is_granted| if is_granted { "yes" } else { "no" };
     match msg {

@@ -8,7 +8,7 @@ use playground_engine::id::NodeId;
 use playground_engine::trace::Why;
 
 impl Cluster<'_> {
-    /// Describes a violation of safety. `loss` is a server and the index of a committed entry that it should have.
+    /// Describes a safety violation, if there is one. `loss` is a server that has lost a committed entry, with that entry's index.
     pub(super) fn harm(&self, loss: Option<(NodeId, Index)>) -> Option<String> {
         let ghost = self.past.ghost;
         for (id, s) in self.running().filter(|(_, s)| s.leads()) {
@@ -30,7 +30,7 @@ impl Cluster<'_> {
         Some(leader_not_deposed(self.raft, ghost, self.past.nodes, self.past.actor()?).err()? + ".")
     }
 
-    /// Says what the step has found out about the logs, or else where its subject stands.
+    /// Returns the figure's caption: what the current step revealed about the logs, or else the status of the entry or election it concerns.
     pub(super) fn conclusion(&self) -> String {
         let event = self.past.reason.and_then(|why| self.event(&why, self.past.actor()?));
         event.unwrap_or_else(|| match (self.subject_entry(), self.past.subject.number("term")) {
@@ -102,7 +102,7 @@ impl Cluster<'_> {
         })
     }
 
-    /// Says whether the entry at an index of a server's log is committed, and if not, why.
+    /// Returns a sentence on whether the entry at `index` in `holder`'s log is committed, and if not, why.
     fn entry_state(&self, index: Index, holder: &Server) -> String {
         let leader = self.leader_of(holder.disk.current_term);
         let is_committed = index <= self.committed_in(&holder.disk);
@@ -132,7 +132,7 @@ impl Cluster<'_> {
         }
     }
 
-    /// Names a server that lacks a leader's entry, and whose log is up to date enough for a majority of votes (Figure 8).
+    /// Returns a sentence naming a server that lacks `leader`'s entry at `index` but could still win an election (Figure 8); empty if none.
     fn threat(&self, leader: &Server, index: Index) -> String {
         let disks = || leader.config.electorate().iter().filter_map(|id| Some((id, self.disk(id)?)));
         for (id, rival) in
@@ -173,12 +173,12 @@ impl Cluster<'_> {
     }
 }
 
-/// Returns whether a rule has compared a candidate's log with the voter's, and found it less up to date.
+/// Returns whether `why` records that the candidate's log is less up to date than the voter's.
 fn is_candidate_behind(why: &Why) -> bool {
     (number(why, "its_term"), number(why, "its_index")) < (number(why, "own_term"), number(why, "own_index"))
 }
 
-/// Counts a set against the majority of a configuration, or against both majorities of a joint one.
+/// Formats the progress of `set` towards a majority, such as “2 of the 3 copies needed”. Covers both majorities if `config` is joint.
 fn tally(config: Config, set: ServerSet, what: &str) -> String {
     let count = |voters: ServerSet| format!("{} of the {}", set.and(voters).count(), voters.majority());
     let new = count(config.voters);

@@ -23,7 +23,7 @@ pub(super) struct Cluster<'a> {
 }
 
 impl Cluster<'_> {
-    /// Returns the index or term that the sentence names. Routine steps are about what the cluster is working on.
+    /// Returns the log index or term named in the current step's explanation or, for a routine step, the one that the cluster is working on.
     pub(super) fn subject(&self) -> StepSubject {
         if let Some(index) = self.named_index() {
             return StepSubject::new("index", index);
@@ -46,12 +46,12 @@ impl Cluster<'_> {
         if term == 0 { StepSubject::default() } else { StepSubject::new("term", term) }
     }
 
-    /// Returns the first index of a leader's log that is not committed, or else the last.
+    /// Returns the first uncommitted index in the log of leader `s`, or its last index if all entries are committed.
     fn working_index(&self, s: &Server) -> Index {
         (self.committed_in(&s.disk).max(s.commit_index) + 1).min(s.disk.log.last_index())
     }
 
-    /// Returns the index in the acting server's log that the sentence is about.
+    /// Returns the index in the acting server's log that the current step's explanation refers to.
     fn named_index(&self) -> Option<Index> {
         let why = self.past.reason?;
         let names: &[&str] = match () {
@@ -89,7 +89,7 @@ impl Cluster<'_> {
         self.raft.servers().filter_map(|id| Some((id, self.server(id)?)))
     }
 
-    /// Returns a server's state before the step, if it has acted.
+    /// Returns the state of server `id` before the current step; `None` unless it was running and acted in that step.
     fn before(&self, id: NodeId) -> Option<&Server> {
         let change = self.past.steps.last()?.change.as_ref().filter(|change| change.node == id)?;
         if let Cell::Up(node) = &*change.before { node.server() } else { None }
@@ -105,17 +105,18 @@ impl Cluster<'_> {
         self.leader_of(self.past.ghost.last_led_term())
     }
 
-    /// Returns whether a later term has had a leader. A cut-off candidate's higher term replaces nothing.
+    /// Returns whether a leader has been elected in a term after `term`. A partitioned candidate's higher term does not count.
     fn is_old(&self, term: Term) -> bool {
         term < self.past.ghost.last_led_term()
     }
 
-    /// Returns the index up to which a log holds committed entries, whether or not its server knows.
+    /// Returns the last index up to which `disk`'s log matches the committed entries. This may exceed the server's own commit index.
     fn committed_in(&self, disk: &ServerDisk) -> Index {
         disk.log.common_prefix(self.past.ghost.committed())
     }
 
-    /// Returns the index of a committed entry that a server lacks, although it has committed that index or has a later leader's log.
+    /// Returns the index of the first committed entry that server `id` should have but lacks.
+    /// It should have an entry if it has applied that index, or if its log ends in a term later than the one that committed the entry.
     fn lost_at(&self, id: NodeId) -> Option<Index> {
         let disk = self.disk(id)?;
         let (kept, known) = (self.committed_in(disk), self.server(id).map_or(0, |s| s.last_applied));
@@ -131,21 +132,21 @@ const fn leadership(s: &Server) -> Option<&Leader> {
     if let Role::Leader(leader) = &s.role { Some(leader) } else { None }
 }
 
-/// Returns the servers that a leader knows to have its entry at an index.
+/// Returns the servers that leader `s` knows to have replicated its entry at `index`.
 fn copies(s: &Server, index: Index) -> ServerSet {
     let progress = leadership(s).map_or(&[][..], |leader| &leader.progress);
     let holders = (0..).zip(progress).filter(|(_, own)| own.match_index >= index);
     holders.fold(ServerSet::default(), |set, (id, _)| set.with(NodeId(id)))
 }
 
-/// Returns the servers that have confirmed a leader for its oldest waiting read, while they are no majority.
+/// Returns the servers that have acknowledged the heartbeat round for the leader's oldest pending read; `None` once they form a majority.
 fn read_replies(id: NodeId, s: &Server) -> Option<ServerSet> {
     let leader = leadership(s)?;
     let round = leader.reads.asked.iter().map(|read| read.round).min()?;
     Some(leader.acked(id, round)).filter(|replies| !s.config.has_majority(*replies))
 }
 
-/// Returns the colour of a term's entries, votes and tabs.
+/// Returns the colour used for the log entries, votes and labels of `term`.
 const fn tone(term: Term) -> Tone {
     [Tone::E, Tone::A, Tone::B, Tone::C, Tone::D][(term.0 % 5) as usize]
 }

@@ -10,13 +10,13 @@ use playground_engine::view::figure::logs::{LogRow, Logs};
 use playground_engine::view::figure::{Figure, FigureBody};
 use std::ops::Range;
 
-/// The most indices shown: those of the paper's Figure 7, and the next.
+/// Maximum number of log indices shown: the 12 of the paper's Figure 7, plus one.
 const INDICES_MAX: u64 = 13;
-/// The most entries shown of all logs together, which bounds the cost of a step.
+/// Maximum total number of entries shown across all logs, which bounds the cost of drawing a step.
 const ENTRIES_MAX: u64 = 96;
 
 impl Cluster<'_> {
-    /// Returns the logs of all servers.
+    /// Builds the figure that shows the logs of all servers.
     pub(in crate::raft) fn figure(&self) -> Figure {
         let servers = || self.raft.servers();
         let ends = servers().filter_map(|id| Some(self.disk(id)?.log.last_index()));
@@ -77,7 +77,7 @@ impl Cluster<'_> {
         row
     }
 
-    /// Returns the entries as they were first committed. Those that `loser` lacks may be in no log any more.
+    /// Builds an extra row with the entries as originally committed, highlighting those that `loser` lacks, which may survive in no log.
     fn committed_row(&self, indices: &Range<Index>, loser: &ServerDisk) -> LogRow {
         let disk = ServerDisk { log: self.past.ghost.committed().clone(), ..ServerDisk::default() };
         let mut row = LogRow::default();
@@ -89,7 +89,7 @@ impl Cluster<'_> {
         row
     }
 
-    /// Returns whether an entry was committed at an index, and a log has another or none there.
+    /// Returns whether an entry was committed at `index`, but is missing from or different in `disk`'s log. Ignores compacted entries.
     fn differs(&self, disk: &ServerDisk, index: Index) -> bool {
         let committed = self.past.ghost.committed().get(index);
         index > disk.log.base() && committed.is_some() && committed != disk.log.get(index)
@@ -122,7 +122,7 @@ impl Cluster<'_> {
         cells
     }
 
-    /// Returns a server's vote in its current term. It stands out while that term's election is the subject.
+    /// Returns the table cell with a server's vote in its current term, highlighted if the current step concerns that term's election.
     fn vote(&self, id: NodeId, disk: &ServerDisk) -> GridCell {
         let term = disk.current_term;
         let look = if self.past.subject.number("term") == Some(term.0) { Look::Outline } else { Look::Text };
@@ -147,7 +147,7 @@ impl Cluster<'_> {
     }
 }
 
-/// Names the entry that replaces one configuration with another.
+/// Returns the label of the log entry that changes the configuration from `before` to `after`, such as `add n4` or `C_old,new`.
 fn change(before: Config, after: Config) -> String {
     let (added, removed) = (after.voters.minus(before.voters), before.members().minus(after.members()));
     match () {
@@ -159,7 +159,7 @@ fn change(before: Config, after: Config) -> String {
     }
 }
 
-/// Returns the cell of a configuration's voters, with both halves of a joint one.
+/// Returns the table cell that lists the voters of `config`, both old and new if it is joint.
 fn voters(config: Config) -> GridCell {
     let (old, new) = (ranges(config.old), ranges(config.voters));
     match config.is_joint() {
@@ -168,7 +168,7 @@ fn voters(config: Config) -> GridCell {
     }
 }
 
-/// Formats a set with consecutive servers joined: `n1–n3 n5`.
+/// Formats `set` with consecutive servers collapsed into ranges, such as `n1–n3 n5`.
 fn ranges(set: ServerSet) -> String {
     let (mut parts, mut ids) = (vec![], set.iter().peekable());
     while let Some(first) = ids.next() {

@@ -36,18 +36,19 @@ pub(super) struct Vote {
 /// A participant's part in the transaction.
 pub(super) struct Participant {
     pub id: NodeId,
-    /// The participant's current record, which may be of an earlier transaction; or its outcome, if it has gone on to a later one.
+    /// The participant's current record, which may belong to an earlier transaction.
+    /// If the participant has moved on to a later transaction, this holds its outcome for the one shown.
     pub record: Record,
     /// The participant's log records of this transaction, oldest first.
     pub log: Vec<Standing>,
     pub vote: Option<Vote>,
-    /// How long the participant has been in doubt within the known steps, in microseconds.
+    /// How long the participant has been in doubt during the recent steps available to the figure, in microseconds.
     pub in_doubt_us: u64,
-    /// Whether the participant was in doubt before these steps too.
+    /// Whether the participant was already in doubt before the earliest step available to the figure.
     pub was_in_doubt_before: bool,
 }
 
-/// A transaction.
+/// The coordinator's decision and each participant's state for one transaction, reconstructed from recent steps.
 pub(super) struct Transaction {
     /// The transaction's number; 0 before the first.
     pub number: u32,
@@ -64,7 +65,8 @@ impl Transaction {
     }
 }
 
-/// Returns the transaction that the sentence names. Otherwise it is the coordinator's latest, or the participants' if its disk is empty.
+/// Returns the transaction named in the current step's explanation. Falls back to the coordinator's latest transaction or,
+/// if the coordinator has no record of any, to the latest among the participants.
 pub(in crate::two_phase_commit) fn subject(
     protocol: &TwoPhaseCommit,
     past: &Past<'_, TwoPhaseCommit>,
@@ -79,7 +81,7 @@ pub(in crate::two_phase_commit) fn subject(
     }
 }
 
-/// Returns the coordinator's decision on the subject, for its card.
+/// Returns the text shown on the coordinator, such as `decided: commit`, for the transaction that the current step concerns.
 pub(in crate::two_phase_commit) fn decision_words(past: &Past<'_, TwoPhaseCommit>) -> &'static str {
     match past.subject.number("transaction").map(|number| decision(past, number as u32)) {
         None => "",

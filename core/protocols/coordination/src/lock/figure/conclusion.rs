@@ -11,7 +11,8 @@ use playground_engine::view::figure::Figure;
 use playground_engine::view::figure::intervals::Fate;
 
 impl Chart<'_, '_> {
-    /// Adds the conclusion: a stale write since the last grant, else a broken lease, a false belief, a deadlock, or who holds the locks.
+    /// Adds a caption to `figure` about the first of these that applies: a stale write since the last grant, a lease that ended early,
+    /// a client that wrongly believes it holds a lock, a deadlock, or who holds the locks.
     pub(super) fn conclude(&self, figure: Figure, writes: &[Write]) -> Figure {
         let leases = self
             .locks
@@ -54,8 +55,8 @@ impl Chart<'_, '_> {
         figure.concluding(conclusion + &tokens.unwrap_or_default())
     }
 
-    /// Describes a holder whose token is not above that of an earlier holder, which Redlock allows. It compares the tokens that
-    /// the holders kept, and then the highest that they were granted.
+    /// Describes the current holder of `lock` if its fencing token is not greater than the previous holder's, which Redlock allows.
+    /// Compares the tokens that the two clients kept, and then the highest tokens that any service granted them.
     fn token_out_of_order(&self, lock: Item) -> Option<String> {
         let holders = self.timeline.periods(|snapshot| {
             let (owner, _) = self.grant(snapshot, lock)?;
@@ -72,7 +73,7 @@ impl Chart<'_, '_> {
         Some(format!(" {name}’s {what} is {own}, but {other}’s was {earlier}: these tokens cannot fence."))
     }
 
-    /// Describes a lease that a service has ended before its time, and on which its client still relies.
+    /// Describes a lease that a lock service ended early, while the client still believes that it holds the lock.
     pub(super) fn broken_lease(&self) -> Option<String> {
         let broken_at = |id, lock: Item| {
             self.leases_at(id, lock).iter().find_map(|period| {

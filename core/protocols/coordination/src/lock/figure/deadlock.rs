@@ -10,8 +10,8 @@ use playground_engine::protocol::Past;
 use playground_engine::view::figure::states::States;
 use playground_engine::view::figure::{Figure, FigureBody};
 
-/// Returns the cycle that a request closes, from when it is sent until its client learns of the refusal. `None` if the step is
-/// about a client outside the cycle.
+/// Draws the wait-for cycle that a lock request would create, while the request or its refusal is in flight.
+/// Returns `None` if the current step concerns a client outside the cycle.
 pub(super) fn figure(past: &Past<'_, Lock>) -> Option<Figure> {
     past.messages.iter().rev().find_map(|message| match *message.msg {
         Msg::Acquire { lock, .. } if message.end.is_none() => {
@@ -50,7 +50,7 @@ fn cycle(past: &Past<'_, Lock>, at: NodeId, asker: NodeId, lock: usize, is_refus
     }))
 }
 
-/// Returns the conclusion about a refused request.
+/// Returns the figure's caption for a lock request that was refused to avoid a deadlock.
 pub(super) fn sentence(service: &str, client: &str, lock: &str) -> String {
     format!("{service} refused {client}’s request for lock {lock}: waiting would have caused a deadlock.")
 }

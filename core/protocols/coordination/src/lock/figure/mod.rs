@@ -26,11 +26,11 @@ const AXIS_MIN_US: u64 = 60 * MS;
 /// What a client believes about a lock.
 #[derive(Clone, Copy, PartialEq)]
 enum Belief {
-    /// The client has asked for the lock, which this other client may hold.
+    /// The client is waiting for the lock. Contains the current holder, if that is another client.
     Waits(Option<NodeId>),
     /// The client holds the lock with this token.
     Holds(u32),
-    /// The client believes that it holds the lock, and does not.
+    /// The client wrongly believes that it holds the lock.
     Stale,
 }
 

@@ -10,10 +10,10 @@ use playground_engine::toolkit::crdt::LwwRegister;
 use playground_engine::toolkit::vector_clock::VectorClock;
 use playground_engine::view::StepSubject;
 
-/// The label of a replica in a subject.
+/// The `StepSubject` key for the replica that changed most recently.
 pub(super) const CHANGE_AT: &str = "change at";
 
-/// Returns the replica that has last made, applied or held back an update.
+/// Returns the replica that most recently made an update, applied one, or buffered one for causal delivery.
 pub(in crate::crdt) fn subject(past: &Past<'_, Crdt>) -> StepSubject {
     let holds_back = |step: &PastStep<Crdt>| step.rules.contains(&rules::KEEPS_BACK.words.id);
     let last = past.steps.iter().rfind(|step| changed(step).is_some() || holds_back(step));
@@ -27,9 +27,9 @@ pub(super) struct LastChange<'a> {
     after: &'a Replica,
     /// The sender of the message that caused it; `None` for a local update.
     pub(super) from: Option<NodeId>,
-    /// The operations in that message.
+    /// The operations in the message that caused this change.
     received: &'a [Told],
-    /// The writes that the change dropped, although no other write that the replica has was made with knowledge of them.
+    /// The lost updates: writes that this change discarded, although no other write at the replica causally follows them.
     pub(super) lost: Vec<RegisterWrite<'a>>,
 }
 
@@ -93,7 +93,7 @@ impl LastChange<'_> {
     }
 }
 
-/// Names one operation, or counts several.
+/// Formats a single operation in quotes, or several as a count such as `3 operations`.
 fn operations(past: &Past<'_, Crdt>, operations: &[&Told]) -> String {
     match operations {
         [only] => format!("“{}”", past.nodes.say(only.op.clone())),

@@ -87,7 +87,8 @@ fn card(protocol: &Crdt, past: &Past<'_, Crdt>, replicas: &[Snapshot<'_>], own: 
     }
 }
 
-/// Returns the metadata of a replica, with its last change marked. Only the change of the step's subject has a colour.
+/// Returns the figure rows for a replica's CRDT metadata, with its last change marked.
+/// The change is coloured only for the replica that the current step concerns.
 fn rows(protocol: &Crdt, past: &Past<'_, Crdt>, own: &Snapshot<'_>) -> Vec<Row> {
     let mut rows = shape::rows(past.nodes, &own.data);
     let is_subject = past.subject.value(CHANGE_AT) == Some(own.id.into());
@@ -142,7 +143,7 @@ fn rows(protocol: &Crdt, past: &Past<'_, Crdt>, own: &Snapshot<'_>) -> Vec<Row> 
     rows
 }
 
-/// Returns the elements of an OR-set that have gained no tag.
+/// Returns the elements of the OR-set `now` that have gained no tag since `before`; empty for other CRDTs.
 fn without_new_tags(past: &Past<'_, Crdt>, before: Option<&Data>, now: &Data) -> Vec<String> {
     let (Some(Data::OrSet(before)), Data::OrSet(now)) = (before, now) else { return vec![] };
     let old = now
@@ -163,7 +164,8 @@ fn dropped_items(kind: Kind, old: &Row, new: &Row) -> Vec<Item> {
     old.items.iter().filter(is_gone).map(|item| item.clone().marked(Look::Removed, remark)).collect()
 }
 
-/// Finds a state that has nothing new for a replica, but changes it in a merge. Returns its name, and the value after that merge.
+/// Finds a replica, possibly `own` itself, that has no updates unknown to `own`, yet changes `own`'s state when merged into it.
+/// Returns a description of that replica and the merged value.
 fn faulty_merge(
     protocol: &Crdt,
     past: &Past<'_, Crdt>,

@@ -82,7 +82,7 @@ pub(super) fn figure(protocol: &Partition, past: &Past<'_, Partition>) -> Figure
     }
 }
 
-/// Returns a few words on the sides that `own` is cut off from, in one direction or both.
+/// Describes which other sides of the partition `own` cannot communicate with, such as “cut off from B, cannot hear C”.
 fn unreachable_sides(cluster: &Cluster<'_>, sides: &[ServerSet], own: ServerSet) -> String {
     let faults =
         [([false, false], "cut off from"), ([false, true], "cannot send to"), ([true, false], "cannot hear")];

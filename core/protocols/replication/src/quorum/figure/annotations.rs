@@ -59,7 +59,7 @@ fn phases(quorum: &Quorum, past: &Past<'_, Quorum>, round: &PastRound) -> PhaseT
     PhaseTrack { title: format!("{}’s {operation}", past.name(round.client)), phases, current }
 }
 
-/// Returns a client's pending operation, or else its last result.
+/// Returns a client's status text: its pending operation (`writing 7…`), or else its last result (`wrote 7`).
 fn activity(client: &Client) -> String {
     let Some(round) = client.round.as_ref().or(client.done.as_ref()) else { return String::new() };
     match (round.wish.1, client.round.is_some()) {
@@ -74,7 +74,7 @@ fn activity(client: &Client) -> String {
     }
 }
 
-/// Returns a copy in a word or two.
+/// Formats stored values as a short label, such as `7`, `tombstone` or `3 siblings`.
 pub(super) fn brief(held: &Held) -> String {
     match held.0.len() {
         _ if held.is_deleted() => "tombstone".into(),

@@ -18,7 +18,8 @@ pub(super) fn replica_in(cell: &Cell<Part, Disk>) -> Option<&Replica> {
     }
 }
 
-/// Returns the last transfer between each two nodes, if it is in flight or has ended since the last round began.
+/// Returns the read repairs, hinted handoffs and write-backs to draw as arrows, keeping only the latest of repeated messages.
+/// Omits repairs and handoffs that had already been delivered or lost when the last of `rounds` began.
 pub(super) fn transfers(past: &Past<'_, Quorum>, rounds: &[PastRound], pair: &Pair<'_>) -> Vec<SetTransfer> {
     let since = rounds.last().map_or(0, |round| round.began);
     let mut transfers: Vec<SetTransfer> = vec![];
@@ -46,7 +47,7 @@ pub(super) fn transfers(past: &Past<'_, Quorum>, rounds: &[PastRound], pair: &Pa
     transfers
 }
 
-/// Returns a sentence about the last repair, handoff or purge, unless a request or reply has had an effect since.
+/// Describes the latest read repair, hinted handoff or tombstone purge; `None` if a request or reply has had an effect since then.
 pub(super) fn last_event(past: &Past<'_, Quorum>) -> Option<String> {
     let silent = [
         rules::IS_BACK.words.id,
@@ -93,15 +94,15 @@ pub(super) fn last_event(past: &Past<'_, Quorum>) -> Option<String> {
     Some(format!("{name}: {node} has {verb} {} from {}{cause}.", result(held), past.name(*from)))
 }
 
-/// The newest versions that a replica once had, and has overwritten or purged.
+/// The newest versions of the value that a replica once stored, but has since overwritten with older ones or purged.
 pub(super) struct Forgotten {
     pub(super) node: NodeId,
     pub(super) held: Held,
-    /// Whether it holds an older value in their place.
+    /// Whether the replica now stores an older version than it once did, rather than having only purged a tombstone.
     pub(super) has_gone_back: bool,
 }
 
-/// Returns what the replicas have forgotten in the known steps. A disk fault is no act of a replica, and does not count.
+/// Returns the replicas that have discarded their newest versions during the steps in `past`. Losses from disk faults are ignored.
 pub(super) fn forgotten(quorum: &Quorum, past: &Past<'_, Quorum>) -> Vec<Forgotten> {
     let mut newest = vec![Held::default(); quorum.n];
     for step in past.steps {
@@ -124,7 +125,7 @@ pub(super) fn forgotten(quorum: &Quorum, past: &Past<'_, Quorum>) -> Vec<Forgott
 }
 
 impl Forgotten {
-    /// Returns the sentence about a replica that has gone back.
+    /// Returns a warning that the replica has reverted to an older version of the value.
     pub(super) fn warning(&self, quorum: &Quorum, past: &Past<'_, Quorum>) -> String {
         let (node, now) = (past.name(self.node), result(quorum.store(past.nodes, self.node)));
         let cause = if self.held.is_deleted() { " It no longer has its tombstone." } else { "" };

@@ -20,15 +20,15 @@ pub(super) enum Harm<'a> {
     Lost(&'a PastRound),
 }
 
-/// A store round and a query round. One of them belongs to the step's subject, and is in focus.
+/// The write round and the read round whose quorums the figure compares. One belongs to the operation that the current step concerns.
 #[derive(Default)]
 pub(super) struct Pair<'a> {
     pub(super) write: Option<&'a PastRound>,
     pub(super) read: Option<&'a PastRound>,
     pub(super) harm: Option<Harm<'a>>,
-    /// A later write whose version is concurrent with that of `write`. It takes the place of the read.
+    /// A later write whose version is concurrent with that of `write`. If set, the figure shows it instead of `read`.
     pub(super) sibling: Option<&'a PastRound>,
-    /// The write-back of `read`, if `write` is another round.
+    /// The round in which `read` writes its result back to the replicas, unless that round is already shown as `write`.
     pub(super) write_back: Option<&'a PastRound>,
     is_read_in_focus: bool,
 }

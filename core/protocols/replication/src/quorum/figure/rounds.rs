@@ -12,21 +12,21 @@ use playground_engine::view::StepSubject;
 pub(super) struct PastRound {
     pub(super) client: NodeId,
     pub(super) operation: OperationId,
-    /// The round's number among the client's rounds.
+    /// The sequence number of this round of requests, counted per client.
     pub(super) number: u32,
     /// Whether the operation is a read. In ABD, reads and writes each have a query round and a store round.
     pub(super) is_of_read: bool,
     pub(super) stores: bool,
-    /// What the round stores, or the newest versions among its replies.
+    /// For a store round, the versions being written; for a query round, the newest versions among the replies.
     pub(super) held: Held,
     pub(super) replies: Vec<(NodeId, Held)>,
     /// The client's W or R.
     pub(super) needed: u8,
-    /// The step at which the round began; 0 if that is before the known steps.
+    /// The step at which the round began; 0 if it began before the recent steps that `Past` keeps.
     pub(super) began: u64,
     /// The last step at which it began or counted a reply.
     pub(super) active: u64,
-    /// Whether the round had its quorum at that step.
+    /// Whether the round had a quorum of replies at step `active`.
     pub(super) is_complete: bool,
     /// Whether the operation returned at that step.
     pub(super) has_returned: bool,
@@ -62,12 +62,12 @@ impl PastRound {
         (self.operation, self.stores) == (round.wish.0, round.stores)
     }
 
-    /// Returns the subject that names its operation.
+    /// Returns a `StepSubject` that identifies this round's client and operation.
     pub(super) fn subject(&self) -> StepSubject {
         StepSubject::new("client", self.client).and("operation", self.operation)
     }
 
-    /// Returns whether the round is a query with an R that its client no longer uses, and so would contradict the formula.
+    /// Returns whether this is a query round whose client has since changed its read quorum R, so that it would contradict the R shown.
     pub(super) fn is_outdated(&self, past: &Past<'_, Quorum>) -> bool {
         !self.stores && client_in(past.nodes.cell(self.client)).is_some_and(|client| client.r != self.needed)
     }
@@ -76,7 +76,7 @@ impl PastRound {
         self.replies.iter().any(|(from, _)| *from == node)
     }
 
-    /// Returns whether the round was complete before the other began. A client may begin a round in the step that ends its last.
+    /// Returns whether this round reached its quorum before `other` began. The same step counts, since a client can do both in one step.
     pub(super) fn precedes(&self, other: &Self) -> bool {
         self.is_complete && self.active <= other.began
     }
@@ -151,7 +151,7 @@ fn delivered_reply(step: &PastStep<Quorum>) -> Option<(NodeId, Held)> {
     }
 }
 
-/// Returns the operation of the last step that belongs to one.
+/// Returns the client operation that the figure should show: that of the most recent step that was part of an operation.
 pub(in crate::quorum) fn subject(past: &Past<'_, Quorum>) -> StepSubject {
     let mut rounds = recent(past);
     rounds.retain(|round| !round.is_outdated(past));
@@ -159,12 +159,13 @@ pub(in crate::quorum) fn subject(past: &Past<'_, Quorum>) -> StepSubject {
     round.or(rounds.last()).map(PastRound::subject).unwrap_or_default()
 }
 
-/// Returns the last round of the step's subject.
+/// Returns the latest round of the client operation that the current step concerns.
 pub(super) fn in_focus<'a>(past: &Past<'_, Quorum>, rounds: &'a [PastRound]) -> Option<&'a PastRound> {
     rounds.iter().rfind(|round| Some(round.operation.into()) == past.subject.value("operation"))
 }
 
-/// Returns the round that a step belongs to. A repair belongs to the read that sent it, and a hint to the write that left it.
+/// Returns the client's round of requests that `step` is part of. A read repair is attributed to the read that triggered it,
+/// and a hinted handoff to the original write.
 fn round_of<'a>(
     past: &Past<'_, Quorum>,
     rounds: &'a [PastRound],

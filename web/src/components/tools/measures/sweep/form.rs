@@ -38,9 +38,9 @@ impl SweepForm {
 pub(super) struct Variation {
     /// The parameter.
     pub(super) spec: &'static ParamSpec,
-    /// The parameter's value in the run.
+    /// The parameter's value in the open run.
     pub(super) current: u64,
-    /// The parameter's values in the other variants.
+    /// The other values of the parameter to compare with; each adds one variant to the sweep.
     pub(super) values: Vec<u64>,
 }
 

@@ -38,7 +38,7 @@ pub(super) struct Distribution {
     pub(super) label: String,
     /// The statistics of the measured values.
     pub(super) statistics: Statistics,
-    /// The value that theory gives.
+    /// The theoretically predicted value, if there is one.
     pub(super) theory: Option<f64>,
 }
 
@@ -91,7 +91,7 @@ pub(super) fn histograms(variants: &[Distribution], unit: Unit) -> Html {
     }
 }
 
-/// The range of values on the horizontal axis, in steps of its grid.
+/// The range of the histogram's horizontal axis, with `min` and `max` in units of the step size of `grid`.
 #[derive(Clone, Copy)]
 struct Scale {
     grid: Grid,

@@ -23,7 +23,7 @@ const MISSING_VALUES_NOTE: &str = "A run has no value if the measured event had 
 #[derive(Properties, PartialEq)]
 pub(super) struct SweepResultsProps {
     pub(super) task: TaskHandle<SweepVariants>,
-    /// The present settings. Variants that the settings no longer have are not shown.
+    /// The sweep's current settings. Results for variants that have since been changed or removed are hidden.
     pub(super) form: SweepForm,
 }
 
@@ -83,7 +83,7 @@ pub(super) fn SweepResults(SweepResultsProps { task, form }: &SweepResultsProps)
     }
 }
 
-/// Returns the labels of the first variants, as far as the form still has the variants that the task was asked for.
+/// Returns the labels of the variants in `form`, stopping at the first one that differs from the variants that `task` was started with.
 fn labels(task: &TaskHandle<SweepVariants>, form: &SweepForm) -> Vec<String> {
     let asked = task.request().unwrap_or_default();
     let same = asked.iter().zip(form.overrides()).take_while(|(asked, wanted)| asked.overrides == *wanted);

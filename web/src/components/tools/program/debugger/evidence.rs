@@ -7,9 +7,10 @@ use crate::ui::hooks::use_focus_fallback;
 use playground_program::trace::{Event, Evidence, FieldValue, Origin};
 use yew::prelude::*;
 
-/// If there are more background events than this, they are folded away to leave room for the current step.
+/// Maximum number of background events (those that only lead up to the failure) to list directly.
+/// If there are more, they are collapsed to leave room for the current step.
 const LISTED_BACKGROUND_MAX: usize = 2;
-/// A column with a longer value goes last, because a narrow screen shows only the first columns.
+/// Columns with a value longer than this many characters are placed last, because a narrow screen shows only the first columns.
 const SHORT_VALUE_CHARS_MAX: usize = 40;
 
 #[derive(Properties, PartialEq)]
@@ -71,7 +72,7 @@ fn event_list(events: &[&Event], go_to: &Callback<Origin>) -> Html {
     }
 }
 
-/// Renders a table with a row for each node and a column for each field. A click on a value goes to its last change.
+/// Renders a table with a row for each node and a column for each field. Clicking a value jumps to the step that last changed it.
 fn field_table(fields: &[FieldValue], failed_at: u64, go_to: &Callback<Origin>) -> Html {
     let columns = column_names(fields);
     let button = |FieldValue { value, origin, .. }: &FieldValue| {
@@ -101,7 +102,7 @@ fn field_table(fields: &[FieldValue], failed_at: u64, go_to: &Callback<Origin>) 
     }
 }
 
-/// Returns each field's name once, with the fields that have a long value last.
+/// Returns the distinct field names, ordered so that fields with long values come last.
 fn column_names(fields: &[FieldValue]) -> Vec<&str> {
     let mut names = vec![];
     for FieldValue { field, .. } in fields {

@@ -10,7 +10,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// Number of rows in a [`RowGroup`].
+/// Maximum number of rows in a [`RowGroup`].
 const GROUP_ROWS: usize = 50;
 const ALL_NODES: &str = "All nodes";
 
@@ -81,13 +81,13 @@ fn scroll_to_current_row(list: &Element) {
     }
 }
 
-/// The content of the list.
+/// The rows and the footnote that `StepList` displays for the current filter.
 #[derive(PartialEq, Eq)]
 struct Listing {
     groups: Vec<Rc<Vec<Row>>>,
     /// Number of lines that the listed nodes have logged.
     log_count: usize,
-    /// The sentences under the list.
+    /// Explanatory text shown below the list.
     note: String,
 }
 
@@ -153,7 +153,7 @@ struct RowGroupProps {
     go_to: Callback<Origin>,
 }
 
-/// Consecutive rows. Going to another step renders only the groups that change, which keeps thousands of rows fast.
+/// A chunk of consecutive rows. Moving to another step re-renders only the affected chunks, which keeps a list of thousands of rows fast.
 #[component]
 fn RowGroup(RowGroupProps { rows, current, is_console, go_to }: &RowGroupProps) -> Html {
     Html::from_iter(rows.iter().enumerate().map(|(index, row)| {

@@ -19,7 +19,7 @@ use playground_scene::words::counted;
 use step::{node_state, step_facts};
 use yew::prelude::*;
 
-/// The debugger as the main picture.
+/// The debugger view, shown in the page's main area.
 #[component]
 pub fn DebuggerPicture() -> Html {
     let debugger = use_program().debugger;
@@ -60,7 +60,7 @@ pub fn DebuggerPicture() -> Html {
     }
 }
 
-/// The buttons under the editor that go to the previous and the next step with a breakpoint.
+/// The buttons under the editor that jump to the previous or next step that hits a breakpoint.
 #[component]
 pub(super) fn BreakpointBar() -> Html {
     let debugger = use_program().debugger;

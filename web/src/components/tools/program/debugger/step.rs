@@ -5,10 +5,10 @@ use crate::ui::Fact;
 use playground_program::trace::{Origin, Sent, Trace, TracedStep};
 use yew::prelude::*;
 
-/// Maximum number of a step's messages that are listed.
+/// Maximum number of sent messages listed for one step.
 const SENT_MAX: usize = 8;
 
-/// Renders what a step got, ran, sent and logged. `head` is the last step that the run has taken.
+/// Renders a step's input, the code that it ran, and what it sent and logged. `head` is the last step that the run has taken.
 pub(super) fn step_facts(step: &TracedStep, head: u64, go_to: &Callback<Origin>) -> Html {
     let code = |text: &String| html! { <code>{ text }</code> };
     let at_line = |line: Option<u32>| {
@@ -49,7 +49,7 @@ pub(super) fn step_facts(step: &TracedStep, head: u64, go_to: &Callback<Origin>)
     }
 }
 
-/// Renders a label with a line for each value, or nothing without values.
+/// Renders `label` followed by one line per value. Returns `None` if `values` is empty.
 fn fact(label: &'static str, values: impl IntoIterator<Item = Html>) -> Option<Html> {
     let lines = Vec::from_iter(values.into_iter().map(|value| html! { <p>{ value }</p> }));
     (!lines.is_empty()).then(|| html! { <Fact {label}>{ Html::from_iter(lines) }</Fact> })
@@ -66,7 +66,7 @@ fn handler_lines(step: &TracedStep, go_to: &Callback<Origin>) -> Option<Html> {
     Some(html! { <>{ link(path, step.origin(Some(line)), go_to) }{ Html::from_iter(ranges) }</> })
 }
 
-/// Joins consecutive lines, and returns the first and last line of each range, in the order in which the ranges first ran.
+/// Merges consecutive line numbers into inclusive ranges, in order of execution: `[7, 8, 3]` gives `[(7, 8), (3, 3)]`.
 fn ranges_of(lines: &[u32]) -> Vec<(u32, u32)> {
     let mut ranges: Vec<(u32, u32)> = vec![];
     for &line in lines {
@@ -78,7 +78,7 @@ fn ranges_of(lines: &[u32]) -> Vec<(u32, u32)> {
     ranges
 }
 
-/// Renders the choice of a node, and that node's fields and timers after a step.
+/// Renders buttons for selecting a node, and the fields and timers of `node` after `step`.
 pub(super) fn node_state(trace: &Trace, node: usize, step: u64, go_to: &Callback<Origin>) -> Html {
     let timers = match trace.steps_back_from(node, step).next().filter(|last| !last.timers.is_empty()) {
         Some(last) => format!("Running timers: {}", last.timers.join(", ")),
@@ -99,7 +99,7 @@ pub(super) fn node_state(trace: &Trace, node: usize, step: u64, go_to: &Callback
     }
 }
 
-/// Renders a field's value with its last change. If `step` has changed the field, adds the previous value.
+/// Renders a field's value at `step` and where it was last changed. If `step` itself changed the field, also shows the previous value.
 fn field_item(trace: &Trace, node: usize, field: usize, step: u64, go_to: &Callback<Origin>) -> Option<Html> {
     let (name, is_durable) = &trace.fields[field];
     let (origin, change) = trace.last_change(node, field, step)?;

@@ -13,7 +13,8 @@ pub(super) struct TimeLineProps {
     pub(super) go_to: Callback<Origin>,
 }
 
-/// A grid with a column for each step at which something begins or ends. So order and overlap are true, but lengths are not.
+/// A timeline of the spans, such as client calls, that lead up to a failure. It has one column per step at which a span begins or ends,
+/// so order and overlap are accurate but lengths are not to scale.
 #[component]
 pub(super) fn TimeLine(TimeLineProps { rows, failed_at, go_to }: &TimeLineProps) -> Html {
     let frame = use_node_ref();
@@ -53,7 +54,7 @@ pub(super) fn TimeLine(TimeLineProps { rows, failed_at, go_to }: &TimeLineProps)
     }
 }
 
-/// Returns the step that a span's bar goes to: the reply of an answered call, or else the span's first step.
+/// Returns the step to jump to when `span` is clicked: the step of the reply for an answered call, otherwise the span's first step.
 fn target_step(span: &Span) -> u64 {
     span.to.filter(|_| span.is_call).unwrap_or(span.from)
 }
@@ -71,7 +72,7 @@ fn bar(span: &Span, go_to: &Callback<Origin>) -> Html {
     html! { <button type="button" {class} title={label.clone()} aria-label={label} {onclick}>{ &span.text }</button> }
 }
 
-/// Rows and columns count from 1.
+/// Properties of `GridCell`. Rows and columns are numbered from 1.
 #[derive(Properties, PartialEq)]
 struct GridCellProps {
     row: usize,
@@ -80,7 +81,7 @@ struct GridCellProps {
     children: Html,
 }
 
-/// Places its content in the grid. An effect does so, because the content policy forbids `style` attributes.
+/// A cell of the timeline's CSS grid. Its position is set in an effect, because the Content Security Policy forbids `style` attributes.
 #[component]
 fn GridCell(GridCellProps { row, first_column, last_column, children }: &GridCellProps) -> Html {
     let cell = use_node_ref();
