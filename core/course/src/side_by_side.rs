@@ -126,15 +126,6 @@ impl fmt::Display for Error {
 
 impl std::error::Error for Error {}
 
-/// Matches up the events of the two sessions' current runs, for side-by-side comparison. Use [`Aligner`] to do this incrementally.
-///
-/// # Errors
-/// A run is too long, or one of its commands cannot be replayed.
-pub fn align(sessions: &mut [Box<dyn Session>; 2]) -> Result<Alignment, Error> {
-    let alignment = Aligner::new(sessions)?.advance(sessions, u64::MAX)?;
-    Ok(alignment.expect("both runs have ended"))
-}
-
 /// Computes an [`Alignment`] in slices. Every call must get the same two sessions, which nothing else may move meanwhile.
 pub struct Aligner {
     tracks: [Track; 2],
