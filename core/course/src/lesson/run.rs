@@ -15,7 +15,6 @@ use super::fields::{Field, Fields};
 use super::{OPTIONS_MAX, Prediction, RUN_STEPS_MAX};
 use crate::address::{Address, Target};
 use playground_engine::entry::Opened;
-use playground_engine::internal::RunText;
 use playground_engine::recipe::{LINK_CHARS_MAX, Recipe};
 use playground_engine::script::{Aliases, Predicate};
 use playground_engine::session::Session;
@@ -55,7 +54,8 @@ impl LessonRun {
                 run
             }
             (None, None) => {
-                let played = RunText::parse(&|slug| catalogue.find(slug), &fields.script, None)
+                let played = catalogue
+                    .parse_script(&fields.script)
                     .and_then(|script| script.play_stored(RUN_STEPS_MAX));
                 let (opened, aliases, doubts) =
                     played.map_err(|error| block.text_start().script_error(error))?;
