@@ -173,8 +173,9 @@ impl Grader {
             run.commands.iter().filter(|(step, _)| (since..end).contains(step)).cloned().collect();
         let faults = held + count_faults(actions.iter().map(|(_, command)| command));
         problems.extend(self.broken_rules(&actions, faults));
-        if goal == GoalStatus::Reached(end) {
-            problems.extend(self.scenario_of(run, end).map(Problem::BuiltInScenario));
+        if has_settings && goal == GoalStatus::Reached(end) {
+            let copied = self.scenarios.iter().find(|(_, scenario)| shared_steps(scenario, run) >= end);
+            problems.extend(copied.map(|(address, _)| Problem::BuiltInScenario(address.clone())));
         }
         let is_sample =
             |sample: &Recipe| has_settings && sample.length == end && shared_steps(sample, run) == end;
@@ -220,14 +221,6 @@ impl Grader {
                 })
             });
         exceeded.map(|allowed| Problem::TooManyFaults { used: faults, allowed }).into_iter().chain(forbidden)
-    }
-
-    /// Returns the address of the scenario that a run equals up to step `end`.
-    fn scenario_of(&self, run: &Recipe, end: u64) -> Option<String> {
-        let has_settings = changed_settings(self.entry, &self.task.start, run).is_empty();
-        let found =
-            self.scenarios.iter().find(|(_, scenario)| has_settings && shared_steps(scenario, run) >= end);
-        found.map(|(address, _)| address.clone())
     }
 
     /// Returns whether a run reaches the goal, and the number of messages that it holds by hand until then.
