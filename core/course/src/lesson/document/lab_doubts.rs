@@ -32,24 +32,17 @@ pub(super) fn find(source: &Source) -> Vec<(usize, String)> {
 /// If there is none, reports the first block of a lab that lacks its `starter` or `stage` blocks.
 pub(super) fn in_fences(source: &Source) -> Vec<(usize, String)> {
     let is_lab = has_lab(source);
-    let misnamed = fences(source).filter_map(|(offset, info, typed)| {
+    let shown_as_code = fences(source).filter(|(_, info, _)| BlockKind::of(info, true).is_none());
+    let misnamed = shown_as_code.filter_map(|(offset, info, typed)| {
         let has_title = || typed.lines().any(|line| line.to_lowercase().starts_with("title:"));
-        if BlockKind::of(&info, true).is_none()
-            && resembled_fence(&info).is_none()
-            && !is_example(&info)
-            && is_lab
-            && has_title()
-        {
-            return Some((
-                offset,
-                "this block has a “title:”, but is only shown as code: begin a stage with “```stage”".into(),
-            ));
-        }
-        let meant = resembled_fence(&info).filter(|_| BlockKind::of(&info, true).is_none())?;
-        Some((
-            offset,
-            format!("a {} block is shown as code, also to students (did you mean “{meant}”?)", quoted(&info)),
-        ))
+        let why = if let Some(meant) = resembled_fence(&info) {
+            format!("a {} block is shown as code, also to students (did you mean “{meant}”?)", quoted(&info))
+        } else if is_lab && !is_example(&info) && has_title() {
+            "this block has a “title:”, but is only shown as code: begin a stage with “```stage”".into()
+        } else {
+            return None;
+        };
+        Some((offset, why))
     });
     let misnamed = Vec::from_iter(misnamed.take(WARNINGS_MAX));
     if !misnamed.is_empty() || is_lab {
