@@ -73,9 +73,7 @@ impl Position {
         let refusal = doubts
             .refusal
             .map(|own| warning(ScriptError { text: format!("{consequence}: {}", own.text), ..own }));
-        for error in doubts.warnings {
-            warnings.push(warning(error));
-        }
+        warnings.extend(doubts.warnings.into_iter().map(warning));
         warnings.extend_from_slice(refusal.as_slice());
         refusal
     }
