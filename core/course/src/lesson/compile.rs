@@ -64,7 +64,7 @@ pub(super) fn compile(
     failed_solution: Severity,
     on_progress: &mut dyn FnMut(Progress),
 ) -> Checked {
-    let Document { mut blocks, last_prose, warnings, title, language, .. } =
+    let Document { mut blocks, last_prose, warnings, source, language, .. } =
         match document::split(markdown, braced) {
             Ok(document) => document,
             Err(error) => return Checked { lesson: None, diagnostics: vec![error] },
@@ -81,7 +81,8 @@ pub(super) fn compile(
         diagnostics: warnings,
         vacuous_goals: vec![],
     };
-    let title = take_title(&mut blocks, title).map_err(|error| compiler.diagnostics.push(error));
+    let title = take_title(&mut blocks, source.front_matter.plain_title())
+        .map_err(|error| compiler.diagnostics.push(error));
     let lab = lab::read(&mut blocks, &last_prose, &mut compiler.diagnostics);
     let total = blocks.len();
     for (done, block) in blocks.into_iter().enumerate() {

@@ -21,8 +21,6 @@ use std::ops::Range;
 
 /// A lesson that has been split but not played.
 pub(super) struct Document {
-    /// The title that the front matter gives.
-    pub(super) title: Option<String>,
     /// The language that the front matter gives, as a BCP 47 tag.
     pub(super) language: Option<String>,
     pub(super) blocks: Vec<Block>,
@@ -71,8 +69,7 @@ pub(super) fn split(markdown: &str, braced: Braced) -> Result<Document, Diagnost
     let doubts = doubts::find(&source, &blocks);
     let first_doubt = doubts.first().cloned();
     warnings.extend(doubts);
-    let title = source.front_matter.plain_title();
-    Ok(Document { title, language, blocks, last_prose: prose.take(), warnings, first_doubt, source })
+    Ok(Document { language, blocks, last_prose: prose.take(), warnings, first_doubt, source })
 }
 
 /// Returns whether it matters how blocks with braces are read.
