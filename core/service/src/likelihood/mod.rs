@@ -46,9 +46,7 @@ pub struct Request {
 /// The measurement of one curve. A slice is one batch of continuations.
 pub struct Likelihood {
     entry: &'static Entry,
-    run: Recipe,
-    aliases: Aliases,
-    samples: u32,
+    request: Request,
     /// A report replays two continuations. That moves the sampler's session, but changes none of its results.
     sampler: RefCell<Sampler>,
     estimator: Estimator,
@@ -80,7 +78,7 @@ impl Likelihood {
     }
 
     fn open(&self) -> Box<dyn Session> {
-        self.entry.open(&self.run).expect("the sampler has opened this run")
+        self.entry.open(&self.request.run).expect("the sampler has opened this run")
     }
 }
 
@@ -91,19 +89,11 @@ impl Task for Likelihood {
     type Report = Report;
 
     fn start(catalogue: Catalogue, request: Request) -> Result<Self, SearchError> {
-        let Request { run, outcome, aliases, later, horizon, samples } = request;
+        let Request { run, outcome, aliases, later, horizon, samples } = request.clone();
         let entry = catalogue.find(&run.protocol)?;
         let sampler = Sampler::with_aliases(entry, &run, outcome, later, horizon, &aliases)?;
         let estimator = Estimator::new(&sampler, samples)?;
-        Ok(Self {
-            entry,
-            run,
-            aliases,
-            samples,
-            sampler: sampler.into(),
-            estimator,
-            understanding: OnceCell::new(),
-        })
+        Ok(Self { entry, request, sampler: sampler.into(), estimator, understanding: OnceCell::new() })
     }
 
     fn advance(&mut self) -> Status {
@@ -131,7 +121,8 @@ impl Task for Likelihood {
             None => Verdict::NoJump,
         };
         let (sentence, experiment) = (describe_jump(&curve, self.is_done()), self.experiment());
-        let understand = || Understanding::of(self.entry, &self.run, &experiment.outcome, &self.aliases);
+        let Request { run, aliases, .. } = &self.request;
+        let understand = || Understanding::of(self.entry, run, &experiment.outcome, aliases);
         let Understanding { reading, caveat } = self.understanding.get_or_init(understand).clone();
         let caveat =
             caveat.into_iter().chain(report::caveat(&curve)).reduce(|one, other| format!("{one} {other}"));
@@ -147,8 +138,7 @@ impl Parallel for Likelihood {
     /// A helper gets the defaults that this task has chosen, which saves it the trial runs.
     fn helper_request(&self) -> Request {
         let Experiment { outcome, later, until, .. } = self.experiment();
-        let (run, aliases, samples) = (self.run.clone(), self.aliases.clone(), self.samples);
-        Request { run, aliases, outcome: Some(outcome), later: Some(later), horizon: Some(until), samples }
+        Request { outcome: Some(outcome), later: Some(later), horizon: Some(until), ..self.request.clone() }
     }
 
     fn next_parts(&mut self) -> Vec<Batch> {
