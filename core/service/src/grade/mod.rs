@@ -99,7 +99,10 @@ impl Task for Grading {
     }
 
     fn advance(&mut self) -> Status {
-        self.queue.do_next(&mut self.replayer);
+        if let Some((plan, index)) = self.queue.take() {
+            plan.run_job(index, &mut self.replayer);
+            self.queue.done.fetch_add(1, Relaxed);
+        }
         if self.is_finished() { Status::Finished } else { Status::Running }
     }
 
@@ -140,14 +143,6 @@ impl Queue {
     fn take(&self) -> Option<(&Arc<Plan>, usize)> {
         let (plan, index) = (self.plan.as_ref().ok()?, self.taken.fetch_add(1, Relaxed));
         (index < plan.job_count()).then_some((plan, index))
-    }
-
-    /// Runs the next grading job, if any, on the calling thread.
-    fn do_next(&self, replayer: &mut Replayer) {
-        if let Some((plan, index)) = self.take() {
-            plan.run_job(index, replayer);
-            self.done.fetch_add(1, Relaxed);
-        }
     }
 
     /// Runs the remaining jobs on a worker thread. Replaces the thread if a job times out or panics.
