@@ -118,14 +118,10 @@ pub fn remember(origin: Option<&Origin>, is_away: bool) {
 
 /// Sets or removes `lesson` in the address bar, and removes `task` and `student`. A sandboxed frame may refuse.
 pub fn write_address(address: Option<&str>) {
-    let Ok(history) = dom::window().history() else { return };
     let (query, own) = (location::query(), address.map(|address| format!("lesson={}", encoded(address))));
     let is_kept = |pair: &&str| !matches!(pair.split('=').next(), Some("" | "lesson" | "task" | "student"));
-    let pairs: Vec<&str> = own.as_deref().into_iter().chain(query.split('&').filter(is_kept)).collect();
-    let path = dom::window().location().pathname().unwrap_or_default();
-    let separator = if pairs.is_empty() { "" } else { "?" };
-    let url = format!("{path}{separator}{}#{}", pairs.join("&"), location::fragment());
-    let _ = history.state().and_then(|state| history.replace_state_with_url(&state, "", Some(&url)));
+    let pairs = own.as_deref().into_iter().chain(query.split('&').filter(is_kept));
+    location::replace_query(&location::join_query(pairs));
 }
 
 /// Returns the link that hands in the run of `fragment` as an answer to a task. `name_of` names the nodes of the task's run.
@@ -170,9 +166,8 @@ pub fn answers_in_address() -> Option<Result<Answers, String>> {
 
 fn url_with_student(state: &LessonState, query: Option<String>, fragment: &str) -> String {
     let student = state.lesson.student.as_ref().map(|id| format!("student={}", encoded(id.as_str())));
-    let pairs: Vec<String> = query.into_iter().chain(student).collect();
-    let separator = if pairs.is_empty() { "" } else { "?" };
-    format!("{}{separator}{}#{fragment}", location::base_url(), pairs.join("&"))
+    let query = location::join_query(query.as_deref().into_iter().chain(student.as_deref()));
+    format!("{}{query}#{fragment}", location::base_url())
 }
 
 /// Returns a task's goal with the nodes' own names in the place of those that the lesson gave with `call`.

@@ -35,24 +35,28 @@ pub fn question_query() -> String {
 
 fn question_of(query: &str) -> String {
     let pairs: Vec<&str> = query.split('&').filter(|pair| is_of_question(pair)).collect();
-    if pairs.iter().all(|pair| pair.starts_with("since=")) {
-        String::new()
-    } else {
-        format!("?{}", pairs.join("&"))
-    }
+    if pairs.iter().all(|pair| pair.starts_with("since=")) { String::new() } else { join_query(pairs) }
 }
 
 /// Replaces the question of the current address by the result of an earlier [`question_query`]. A sandboxed frame may refuse.
 pub fn set_question_query(question: &str) {
-    let Ok(history) = dom::window().history() else { return };
     if question_query() == question {
         return;
     }
     let query = query();
     let others = query.split('&').filter(|pair| !is_of_question(pair));
-    let pairs: Vec<&str> =
-        others.chain([question.trim_start_matches('?')]).filter(|pair| !pair.is_empty()).collect();
-    let query = if pairs.is_empty() { String::new() } else { format!("?{}", pairs.join("&")) };
+    replace_query(&join_query(others.chain([question.trim_start_matches('?')])));
+}
+
+/// Joins `name=value` pairs into a query that starts with `?`. Skips empty pairs, and returns an empty text if no pair is left.
+pub(super) fn join_query<'a>(pairs: impl IntoIterator<Item = &'a str>) -> String {
+    let pairs: Vec<&str> = pairs.into_iter().filter(|pair| !pair.is_empty()).collect();
+    if pairs.is_empty() { String::new() } else { format!("?{}", pairs.join("&")) }
+}
+
+/// Replaces the query of the current address by a result of [`join_query`]. A sandboxed frame may refuse.
+pub(super) fn replace_query(query: &str) {
+    let Ok(history) = dom::window().history() else { return };
     let url = format!("{}{query}#{}", dom::window().location().pathname().unwrap_or_default(), fragment());
     let _ = history.state().and_then(|state| history.replace_state_with_url(&state, "", Some(&url)));
 }
@@ -84,10 +88,7 @@ pub fn is_reload() -> bool {
 pub(super) fn write_entry(id: u32, fragment: &str, is_new: bool) {
     let Ok(history) = dom::window().history() else { return };
     // `URLSearchParams` would encode the other parameters differently from how their author wrote them.
-    let query = query();
-    let kept: Vec<&str> =
-        query.split('&').filter(|pair| !pair.is_empty() && !pair.starts_with("step=")).collect();
-    let query = if kept.is_empty() { String::new() } else { format!("?{}", kept.join("&")) };
+    let query = join_query(query().split('&').filter(|pair| !pair.starts_with("step=")));
     let url = format!("{}{query}#{fragment}", dom::window().location().pathname().unwrap_or_default());
     let state = entry::state_with_id(id);
     let is_pushed = is_new && history.push_state_with_url(&state, "", Some(&url)).is_ok();
