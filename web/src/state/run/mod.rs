@@ -139,9 +139,10 @@ impl RunState {
 
     fn snapshot(shared: &Rc<RefCell<Controller>>, version: u64) -> Self {
         let controller = shared.borrow();
-        let (player, run) = (controller.player(), controller.player().run());
+        let player = &controller.player;
+        let run = player.run();
         Self {
-            id: controller.run_id(),
+            id: controller.run_id,
             entry: run.entry,
             scenario: run.scenario,
             scenario_steps: run.scenario_steps,
@@ -161,8 +162,8 @@ impl RunState {
             is_at_end: run.is_at_end(),
             pending_seek: run.pending_seek.clone(),
             tour: player.tour_view(),
-            lesson: controller.lesson().cloned(),
-            lab: controller.lab().cloned(),
+            lesson: controller.lesson.clone(),
+            lab: controller.lab.clone(),
             lesson_loading: controller.lesson_loading().cloned(),
             awaits_interpreter: controller.awaits_interpreter(),
             playing: player.is_playing(),

@@ -36,15 +36,15 @@ const NO_STORAGE: &str = "This browser blocks storage, so your settings will not
 
 /// Owns the player and the browser's history.
 pub(in crate::state) struct Controller {
-    player: Player,
+    pub(super) player: Player,
     history: BrowserHistory,
     /// Counts the runs that have been opened.
-    run_id: u32,
+    pub(super) run_id: u32,
     has_checked_storage: bool,
     is_embedded: bool,
-    lesson: Option<LessonState>,
+    pub(super) lesson: Option<LessonState>,
     /// The open lab. While a lab is open, there is no `lesson`.
-    lab: Option<LabState>,
+    pub(super) lab: Option<LabState>,
     /// Whether the lesson has opened a run that is still to be set up, which must wait until the run has loaded.
     is_lesson_run_new: bool,
     /// Grades the run, if it answers a task.
@@ -115,22 +115,6 @@ impl Controller {
         controller.forward_player_events();
         controller.record_screen();
         controller
-    }
-
-    pub(super) fn player(&self) -> &Player {
-        &self.player
-    }
-
-    pub(super) fn run_id(&self) -> u32 {
-        self.run_id
-    }
-
-    pub(super) fn lesson(&self) -> Option<&LessonState> {
-        self.lesson.as_ref()
-    }
-
-    pub(super) fn lab(&self) -> Option<&LabState> {
-        self.lab.as_ref()
     }
 
     pub(super) fn lesson_loading(&self) -> Option<&LessonLoading> {
