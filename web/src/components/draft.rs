@@ -152,10 +152,7 @@ pub(super) fn use_draft(kind: &DraftKind) -> UseReducerHandle<Draft> {
 
 /// Returns the earlier texts in local storage.
 fn shared_texts(kind: &DraftKind) -> Vec<String> {
-    Storage::Local
-        .get(&kind.earlier_key)
-        .and_then(|json| serde_json::from_str(&json).ok())
-        .unwrap_or_default()
+    Storage::Local.list(&kind.earlier_key)
 }
 
 fn earlier_texts(kind: &DraftKind, store: &Drafts) -> Vec<String> {

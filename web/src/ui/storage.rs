@@ -3,6 +3,7 @@
 //! Storage can be forbidden, as in a sandboxed frame, or full. Then reads find nothing and writes are lost.
 
 use super::dom;
+use serde::de::DeserializeOwned;
 
 /// One of the browser's two stores.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -22,6 +23,11 @@ impl Storage {
     /// Returns the value stored under a name.
     pub fn get(self, name: &str) -> Option<String> {
         self.open()?.get_item(&key(name)).ok().flatten()
+    }
+
+    /// Returns the JSON array stored under a name; empty if the array is missing or invalid.
+    pub fn list<T: DeserializeOwned>(self, name: &str) -> Vec<T> {
+        self.get(name).and_then(|json| serde_json::from_str(&json).ok()).unwrap_or_default()
     }
 
     /// Stores a value, and returns whether that succeeded.

@@ -7,7 +7,6 @@ use crate::ui::storage::Storage;
 use playground_course::lesson::{Lab, Lesson};
 use playground_program::{ProgramSource, spec};
 use playground_service::check::{TESTS_VERSION, Verdict};
-use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
@@ -90,7 +89,7 @@ impl SavedResult {
 
 /// Returns the stored result of each stage of the lab with a name; empty before its first test.
 pub fn results(name: &str) -> Vec<Option<SavedResult>> {
-    read_list(&format!("{RESULTS_PREFIX}{name}"))
+    Storage::Local.list(&format!("{RESULTS_PREFIX}{name}"))
 }
 
 /// Saves the results of the lab `name`, one per stage. Failure to save is ignored, because running the tests again reproduces them.
@@ -119,7 +118,10 @@ impl LabWork {
         let (text_key, earlier_key) = (format!("{TEXT_PREFIX}{name}"), format!("{EARLIER_PREFIX}{name}"));
         match Storage::Local.get(&text_key) {
             Some(own) if own == self.text => true,
-            Some(_) => write_list(&earlier_key, &[vec![self.text.clone()], read_list(&earlier_key)].concat()),
+            Some(_) => write_list(
+                &earlier_key,
+                &[vec![self.text.clone()], Storage::Local.list(&earlier_key)].concat(),
+            ),
             None => {
                 let is_stored = Storage::Local.set(&text_key, &self.text);
                 save_results(name, &self.results);
@@ -127,10 +129,6 @@ impl LabWork {
             }
         }
     }
-}
-
-fn read_list<T: DeserializeOwned>(key: &str) -> Vec<T> {
-    Storage::Local.get(key).and_then(|json| serde_json::from_str(&json).ok()).unwrap_or_default()
 }
 
 fn write_list(key: &str, list: &[impl Serialize]) -> bool {
