@@ -51,16 +51,12 @@ pub(super) fn as_log(panel: &Panel) -> Option<&LogView> {
     }
 }
 
-/// Returns the candidate that has the same kind and title as `panel`.
+/// Returns the candidate that has the same kind and title as `panel`; `None` for quorums and charts, which highlight no changes.
 pub(super) fn find_counterpart<'a>(panel: &Panel, candidates: &'a [Panel]) -> Option<&'a Panel> {
     candidates.iter().find(|other| match (panel, other) {
         (Panel::Facts { title: a, .. }, Panel::Facts { title: b, .. })
         | (Panel::Table { title: a, .. }, Panel::Table { title: b, .. }) => a == b,
         (Panel::Log(a), Panel::Log(b)) => a.title == b.title,
-        (Panel::Quorum(_), Panel::Quorum(_)) => true,
-        (Panel::Series(a), Panel::Series(b)) => a.title == b.title,
-        (Panel::Spans(a), Panel::Spans(b)) => a.title == b.title,
-        (Panel::Graph(a), Panel::Graph(b)) => a.title == b.title,
         _ => false,
     })
 }
