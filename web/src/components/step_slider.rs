@@ -3,7 +3,7 @@
 use crate::components::mark_shape::mark_shape;
 use crate::playback::marks::thinned;
 use crate::ui::hooks::use_element_size;
-use crate::ui::paint;
+use crate::ui::{dom, paint};
 use playground_engine::trace::{Mark, MarkKind};
 use playground_scene::geometry::Point;
 use playground_scene::path::{PathData, px};
@@ -59,7 +59,7 @@ pub(super) fn StepSlider(props: &StepSliderProps) -> Html {
         let (node, marks, on_seek) = (node.clone(), props.marks.clone(), props.on_seek.clone());
         move |event: &PointerEvent, snaps: bool| {
             let Some(element) = node.cast::<Element>() else { return };
-            let x = f64::from(event.client_x()) - element.get_bounding_client_rect().left();
+            let x = dom::pointer_position(&element, event).x;
             let target = track.step_at(x, if snaps { &marks } else { &[] });
             if target != step {
                 on_seek.emit(target);

@@ -1,7 +1,8 @@
 //! Access to the window and the document.
 
+use playground_scene::geometry::Point;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Document, Element, Window};
+use web_sys::{Document, Element, MouseEvent, Window};
 
 /// The media query for a user who prefers reduced motion.
 pub const REDUCED_MOTION: &str = "(prefers-reduced-motion: reduce)";
@@ -40,6 +41,12 @@ pub fn matches_media(query: &str) -> bool {
 /// Returns the height of the window in CSS pixels. It stays the same when a phone's browser hides its bars.
 pub fn window_height() -> f64 {
     document().document_element().map_or(0.0, |root| root.client_height().into())
+}
+
+/// Returns the position of the pointer relative to the top left corner of `element`, in CSS pixels.
+pub fn pointer_position(element: &Element, event: &MouseEvent) -> Point {
+    let bounds = element.get_bounding_client_rect();
+    Point::new(f64::from(event.client_x()) - bounds.left(), f64::from(event.client_y()) - bounds.top())
 }
 
 /// Scrolls the document to a distance from its top, in CSS pixels.

@@ -7,9 +7,8 @@ pub use playground_scene::topology::large_cluster::is_needed;
 use super::stage::{children, use_concerned_nodes};
 use crate::state::{LayoutAction, Scene, Selection};
 use crate::ui::hooks::use_element_size;
-use crate::ui::paint;
+use crate::ui::{dom, paint};
 use legend::legend;
-use playground_scene::geometry::Point;
 use playground_scene::path::px;
 use playground_scene::topology::large_cluster::{Cluster, Flights, Positions};
 use web_sys::Element;
@@ -40,7 +39,7 @@ pub fn LargeCluster(LargeClusterProps { scene }: &LargeClusterProps) -> Html {
     let onclick = {
         let (root, positions) = (root.clone(), positions.clone());
         scene.dispatcher.reform(move |event: MouseEvent| {
-            let node = root.cast().and_then(|root| positions.node_near(clicked_point(&root, &event)));
+            let node = root.cast().and_then(|root| positions.node_near(dom::pointer_position(&root, &event)));
             LayoutAction::Select(node.map_or(Selection::Nothing, Selection::Node))
         })
     };
@@ -84,9 +83,4 @@ fn use_flights(root: &NodeRef, scene: &Scene, flights: Flights) {
         let guard = scene.painter.register(paint);
         move || drop(guard)
     });
-}
-
-fn clicked_point(root: &Element, event: &MouseEvent) -> Point {
-    let bounds = root.get_bounding_client_rect();
-    Point::new(f64::from(event.client_x()) - bounds.left(), f64::from(event.client_y()) - bounds.top())
 }

@@ -13,12 +13,10 @@ pub use scrubber::Scrubber;
 
 use crate::components::highlight::{Subject, set_highlight, subject_of};
 use crate::playback::{LARGE_CLUSTER_NODES, Zoom};
-use crate::state::{
-    Action, Dispatcher, LayoutAction, RunAction, Scene, Selection, use_layout, use_run, use_scene,
-};
+use crate::state::{Dispatcher, LayoutAction, RunAction, Selection, use_layout, use_run, use_scene};
+use crate::ui::dom;
 use crate::ui::hooks::use_element_size;
 use diagram::{Diagram, Excerpt};
-use playground_scene::geometry::Point;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -60,9 +58,10 @@ fn MeasuredDiagram() -> Html {
         let (scene, excerpt, figure) = (scene.clone(), excerpt.clone(), figure.clone());
         move |event: MouseEvent| {
             let Some(figure) = figure.cast::<Element>() else { return };
-            if let Some(action) = click_action(&event, &figure, &scene, &excerpt, width) {
-                scene.dispatcher.send(action);
-            }
+            handle_click(&event, &scene.dispatcher, || {
+                let point = dom::pointer_position(&figure, &event);
+                grid::strip(&scene, &excerpt, width).step_at(&excerpt.spacetime.dots, point)
+            });
         }
     };
     html! {
@@ -78,23 +77,15 @@ fn MeasuredDiagram() -> Html {
     }
 }
 
-/// Returns what a click in the diagram does: it selects a message or a node, or goes to a step.
-fn click_action(
-    event: &MouseEvent,
-    figure: &Element,
-    scene: &Scene,
-    excerpt: &Excerpt,
-    width: f64,
-) -> Option<Action> {
+/// Selects the clicked message or node. After a click elsewhere in a diagram, goes to the step that `clicked_step` returns.
+fn handle_click(event: &MouseEvent, dispatcher: &Dispatcher, clicked_step: impl FnOnce() -> Option<u64>) {
     match subject_of(event) {
-        Some(Subject::Message(id)) => Some(LayoutAction::Select(Selection::Message(id)).into()),
-        Some(Subject::Node(id)) => Some(LayoutAction::Select(Selection::Node(id)).into()),
+        Some(Subject::Message(id)) => dispatcher.send(LayoutAction::Select(Selection::Message(id))),
+        Some(Subject::Node(id)) => dispatcher.send(LayoutAction::Select(Selection::Node(id))),
         _ => {
-            let bounds = figure.get_bounding_client_rect();
-            let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
-            let point = Point::new(x - bounds.left(), y - bounds.top());
-            let step = grid::strip(scene, excerpt, width).step_at(&excerpt.spacetime.dots, point)?;
-            Some(RunAction::Seek(step).into())
+            if let Some(step) = clicked_step() {
+                dispatcher.send(RunAction::Seek(step));
+            }
         }
     }
 }

@@ -6,6 +6,7 @@
 use super::focus::{focus_adjacent_link, focus_subject, focus_toolbar};
 use crate::components::highlight::{Subject, set_highlight, subject_of};
 use crate::state::{Action, LayoutAction, NoticeAction, RunAction, Scene, Selection};
+use crate::ui::dom;
 use crate::ui::focus::active_element;
 use gloo_events::{EventListener, EventListenerOptions};
 use playground_engine::action::Command;
@@ -224,9 +225,9 @@ impl Shown {
 
     /// Returns the position of an event in drawing units.
     fn position(&self, root: &Element, event: &MouseEvent) -> Point {
-        let (area, zoom) = (root.get_bounding_client_rect(), self.drawing.geometry.zoom);
-        let (x, y) = (f64::from(event.client_x()) - area.left(), f64::from(event.client_y()) - area.top());
-        Point::new(x / zoom, y / zoom)
+        let at = dom::pointer_position(root, event);
+        let zoom = self.drawing.geometry.zoom;
+        Point::new(at.x / zoom, at.y / zoom)
     }
 }
 

@@ -2,9 +2,10 @@
 
 mod drawing;
 
-use crate::components::highlight::{Subject, set_highlight, subject_of};
+use super::handle_click;
+use crate::components::highlight::{set_highlight, subject_of};
 use crate::playback::LARGE_CLUSTER_NODES;
-use crate::state::{Action, LayoutAction, RunAction, Selection, use_dispatcher, use_run};
+use crate::state::{use_dispatcher, use_run};
 use crate::ui::hooks::use_element_size;
 use crate::ui::{Checkbox, Select, SelectOption};
 use drawing::{Drawing, excerpt_start};
@@ -30,15 +31,8 @@ pub fn FullDiagram() -> Html {
     let chosen = (*choice).min(offered.len() - 1);
     let (stamps, since) = (offered[chosen].0, excerpt_start(run.frame.step, run.frame.head));
     let on_stamps = Callback::from(move |value: String| choice.set(value.parse().unwrap_or(0)));
-    let on_scale = {
-        let is_to_scale = is_to_scale.clone();
-        Callback::from(move |is_on| is_to_scale.set(is_on))
-    };
-    let onclick = move |event: MouseEvent| {
-        if let Some(action) = click_action(&event) {
-            dispatcher.send(action);
-        }
-    };
+    let on_scale: Callback<bool> = Callback::from(is_to_scale.setter());
+    let onclick = move |event: MouseEvent| handle_click(&event, &dispatcher, || clicked_step(&event));
     html! {
         <div class="full-diagram">
             <div class="full-bar">
@@ -73,14 +67,8 @@ pub fn FullDiagram() -> Html {
     }
 }
 
-/// Returns the action for a click: go to the clicked event's step, or select the clicked message or node.
-fn click_action(event: &MouseEvent) -> Option<Action> {
-    match subject_of(event) {
-        Some(Subject::Message(id)) => Some(LayoutAction::Select(Selection::Message(id)).into()),
-        Some(Subject::Node(id)) => Some(LayoutAction::Select(Selection::Node(id)).into()),
-        _ => {
-            let element = event.target_dyn_into::<Element>()?.closest("[data-step]").ok()??;
-            Some(RunAction::Seek(element.get_attribute("data-step")?.parse().ok()?).into())
-        }
-    }
+/// Returns the step of the clicked event in the diagram.
+fn clicked_step(event: &MouseEvent) -> Option<u64> {
+    let element = event.target_dyn_into::<Element>()?.closest("[data-step]").ok()??;
+    element.get_attribute("data-step")?.parse().ok()
 }
