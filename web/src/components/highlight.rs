@@ -3,6 +3,8 @@
 //! The highlight is an attribute that is set directly on the elements, so pointer moves cause no render.
 
 pub use playground_scene::Subject;
+
+use crate::ui::dom;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event};
 
@@ -15,21 +17,18 @@ pub fn subject_of(event: &Event) -> Option<Subject> {
 
 /// Highlights one thing wherever it is drawn, and removes any other highlight.
 pub fn set_highlight(subject: Option<Subject>) {
-    let Some(document) = web_sys::window().and_then(|window| window.document()) else {
-        return;
-    };
-    for_each_element(&document, "[data-hot]", |element| {
+    for_each_element("[data-hot]", |element| {
         let _ = element.remove_attribute("data-hot");
     });
     if let Some(subject) = subject {
-        for_each_element(&document, &format!("[data-lit='{}']", subject.attribute()), |element| {
+        for_each_element(&format!("[data-lit='{}']", subject.attribute()), |element| {
             let _ = element.set_attribute("data-hot", "");
         });
     }
 }
 
-fn for_each_element(document: &web_sys::Document, selector: &str, act: impl Fn(&Element)) {
-    let Ok(list) = document.query_selector_all(selector) else {
+fn for_each_element(selector: &str, act: impl Fn(&Element)) {
+    let Ok(list) = dom::document().query_selector_all(selector) else {
         return;
     };
     for index in 0..list.length() {

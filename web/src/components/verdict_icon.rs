@@ -105,8 +105,7 @@ pub fn summarise(findings: &Findings) -> String {
     };
     match findings.harms().count() {
         0 => properties,
-        1 => properties + ", 1 anomaly",
-        count => format!("{properties}, {count} anomalies"),
+        count => format!("{properties}, {}", counted(count, "anomaly")),
     }
 }
 

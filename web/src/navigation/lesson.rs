@@ -59,7 +59,7 @@ pub fn short_address(address: &str) -> Option<String> {
 /// The file cannot be read, or is not a lesson's kind of file. The message continues a sentence that begins with the address.
 pub async fn fetch_text(url: &Url) -> Result<String, String> {
     // The content policy of a page that was saved as one file forbids every fetch.
-    if dom::document().query_selector("meta[name=site]").is_ok_and(|meta| meta.is_some()) {
+    if location::site_of_saved_file().is_some() {
         return Err("is not part of this saved file. Open it on the site".into());
     }
     let offline = |_| "could not be loaded. Check your connection".to_owned();

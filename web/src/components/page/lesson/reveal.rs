@@ -51,7 +51,7 @@ pub(super) fn use_reveal(text: NodeRef) {
     // The button that opened the lesson is gone. A frame must not take the focus from its host.
     let is_embedded = query.embed;
     use_effect_with((text.clone(), state.map(|state| state.lesson.title.clone())), move |(text, _)| {
-        let is_lost = dom::document().active_element().is_none_or(|element| element.tag_name() == "BODY");
+        let is_lost = focus::active_element().is_none();
         if let Some(text) = text.cast::<Element>().filter(|_| is_lost && !is_embedded) {
             focus::focus_in_place(&text);
             dom::scroll_page_to(0.0);
