@@ -37,15 +37,14 @@ impl ToolbarPosition {
         let (anchor, geometry) = (anchor(selection, drawing, start), &drawing.geometry);
         // During playback a message moves too fast for the toolbar to follow it.
         let is_passing = scene.playing && matches!(selection, Selection::Message(_));
-        let has_room = !is_passing;
-        let known = measured.filter(|(of, _)| *of == selection && (scene.playing || !has_room));
+        let known = measured.filter(|(of, _)| *of == selection && scene.playing);
         let (_, size) = known.unwrap_or_else(|| {
             let _ = float(true);
             let units = |length: i32| f64::from(length) / geometry.zoom;
             (selection, (units(element.offset_width()), units(element.offset_height())))
         });
         *measured = Some((selection, size));
-        let found = anchor.filter(|_| has_room).and_then(|anchor| {
+        let found = anchor.filter(|_| !is_passing).and_then(|anchor| {
             let at = beside(anchor, size, geometry, &drawing.occupied(start, selected_subject(selection)))?;
             Some(Point::new(at.x - anchor.x, at.y - anchor.y))
         });
