@@ -53,7 +53,7 @@ pub(super) struct DiagramProps {
 /// The space-time diagram.
 #[component]
 pub(super) fn Diagram(DiagramProps { scene, excerpt, width, figure_ref }: &DiagramProps) -> Html {
-    let (strip, is_large) = (grid::strip(scene, excerpt, *width), scene.meta.has_large_lanes);
+    let (strip, is_large) = (grid::strip(scene, excerpt.window, *width), scene.meta.has_large_lanes);
     let mut diagram = strip.diagram(scene.meta, &scene.frame, &excerpt.spacetime, scene.playing);
     for lane in &mut diagram.lanes {
         lane.is_selected = lane.node.is_some_and(|node| scene.selection == Selection::Node(node));

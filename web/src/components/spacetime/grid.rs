@@ -1,8 +1,8 @@
 //! Fits the space-time strip to the room that the page has.
 
-use super::diagram::Excerpt;
 use crate::state::Scene;
 use crate::ui::dom;
+use playground_engine::time::Time;
 use playground_scene::space_time::Strip;
 
 /// The usual maximum height of all rows together, and of one row, in pixels.
@@ -20,7 +20,7 @@ const DIAGRAM_ONLY: &str = "[data-stageless]:not(:has(.side))";
 const DIAGRAM_ONLY_RESERVED: i32 = 230;
 
 /// Returns the coordinates of a strip that is `width` pixels wide.
-pub(super) fn strip(scene: &Scene, excerpt: &Excerpt, width: f64) -> Strip {
+pub(super) fn strip(scene: &Scene, window: (Time, Time), width: f64) -> Strip {
     let large = |height: i32| (f64::from(height).max(ROWS_HEIGHT_MAX), LARGE_ROW_HEIGHT_MAX);
     let (total_max, row_max) = match dom::document().document_element() {
         Some(page) if matches!(page.query_selector(DIAGRAM_ONLY), Ok(Some(_))) => {
@@ -31,5 +31,5 @@ pub(super) fn strip(scene: &Scene, excerpt: &Excerpt, width: f64) -> Strip {
         }
         _ => (ROWS_HEIGHT_MAX, ROW_HEIGHT_MAX),
     };
-    Strip::new(excerpt.window, width, (total_max / scene.frame.nodes.len().max(1) as f64).min(row_max))
+    Strip::new(window, width, (total_max / scene.frame.nodes.len().max(1) as f64).min(row_max))
 }

@@ -60,7 +60,7 @@ fn MeasuredDiagram() -> Html {
             let Some(figure) = figure.cast::<Element>() else { return };
             handle_click(&event, &scene.dispatcher, || {
                 let point = dom::pointer_position(&figure, &event);
-                grid::strip(&scene, &excerpt, width).step_at(&excerpt.spacetime.dots, point)
+                grid::strip(&scene, excerpt.window, width).step_at(&excerpt.spacetime.dots, point)
             });
         }
     };
