@@ -47,11 +47,7 @@ impl<'a> Reader<'a> {
         max: usize,
         read: impl Fn(&Self) -> Result<T, String>,
     ) -> Result<Vec<T>, String> {
-        let mut all = vec![];
-        for item in &self.items(max)? {
-            all.push(read(item)?);
-        }
-        Ok(all)
+        self.items(max)?.iter().map(read).collect()
     }
 
     /// Returns a reader for each item of an array of at most `max` items. A missing value counts as an empty array.

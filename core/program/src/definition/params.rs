@@ -58,11 +58,7 @@ pub(crate) fn values(
     all: &Reader<'_>,
     specs: &'static [ParamSpec],
 ) -> Result<Vec<(&'static str, u64)>, String> {
-    let mut values = vec![];
-    for spec in named(all, specs)? {
-        values.push((spec.id, value(all, &all.json[spec.id], spec)?));
-    }
-    Ok(values)
+    named(all, specs)?.into_iter().map(|spec| Ok((spec.id, value(all, &all.json[spec.id], spec)?))).collect()
 }
 
 /// A condition from a program's `only` key: the values that each listed parameter must have for a property or assumption to apply.
