@@ -86,7 +86,10 @@ pub(crate) fn one_line(text: &str) -> String {
     if text.len() <= TEXT_CHARS_MAX && text.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
         return text.into_owned();
     }
-    let start =
-        text.chars().take(TEXT_CHARS_MAX).map(|letter| if letter.is_control() { ' ' } else { letter });
-    start.chain(text.chars().nth(TEXT_CHARS_MAX).map(|_| '…')).collect()
+    truncated(&text, TEXT_CHARS_MAX).replace(char::is_control, " ")
+}
+
+/// Returns the first `chars_max` characters of `text`, followed by an ellipsis if the text is longer.
+pub(crate) fn truncated(text: &str, chars_max: usize) -> String {
+    text.chars().take(chars_max).chain(text.chars().nth(chars_max).map(|_| '…')).collect()
 }

@@ -9,7 +9,7 @@ mod timeline;
 
 use crate::definition::show::FigureKind;
 use crate::display::phrase;
-use crate::error::one_line;
+use crate::error::{one_line, truncated};
 use crate::protocol::Interpreted;
 use crate::state::State;
 use crate::topology;
@@ -81,6 +81,5 @@ fn status(protocol: &Interpreted, past: &Past<'_, Interpreted>, id: NodeId) -> S
 }
 
 pub(crate) fn text(value: &Json) -> String {
-    let whole = if value == "" { value.to_string() } else { phrase(value, &[]).say(&[]) };
-    whole.chars().take(VALUE_CHARS_MAX).chain(whole.chars().nth(VALUE_CHARS_MAX).map(|_| '…')).collect()
+    truncated(&phrase(value, &[]).say(&[]), VALUE_CHARS_MAX)
 }

@@ -3,7 +3,7 @@
 //! A property gives only that sentence, so its numbers select the parts. No verdict depends on this choice.
 
 use crate::display::phrase;
-use crate::error::one_line;
+use crate::error::{one_line, truncated};
 use playground_engine::prelude::Say;
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
@@ -60,8 +60,7 @@ impl<'a> Focus<'a> {
             }
             _ => whole,
         };
-        let cut = if text.chars().count() > CHARS_MAX { "…" } else { "" };
-        format!("{text:.CHARS_MAX$}{cut}")
+        truncated(&text, CHARS_MAX)
     }
 
     /// Returns the indices of the `items` that these numbers refer to, by value or by position.

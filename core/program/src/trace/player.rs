@@ -6,7 +6,7 @@ use crate::data;
 use crate::definition::{line_of_key, names};
 use crate::description::Handler;
 use crate::display::phrase;
-use crate::error::one_line;
+use crate::error::{one_line, truncated};
 use crate::evaluation::TimerChange;
 use crate::program::Program;
 use crate::protocol::Interpreted;
@@ -316,7 +316,7 @@ impl Played {
             Some(Json::String(_)) | None => data::readable(json).into_owned(),
             Some(value) => phrase(&value, &[]).say(&[]),
         };
-        text.chars().take(VALUE_CHARS_MAX).chain(text.chars().nth(VALUE_CHARS_MAX).map(|_| '…')).collect()
+        truncated(&text, VALUE_CHARS_MAX)
     }
 }
 
