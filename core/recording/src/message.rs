@@ -41,6 +41,16 @@ pub enum Delivery {
     Pending,
 }
 
+impl Delivery {
+    /// Returns when the message was delivered or lost, or `None` if the message is pending.
+    pub const fn end_us(self) -> Option<u64> {
+        match self {
+            Self::Delivered { time_us } | Self::Lost { time_us, .. } => Some(time_us),
+            Self::Pending => None,
+        }
+    }
+}
+
 /// Why a message was dropped.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]

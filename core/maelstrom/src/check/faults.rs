@@ -93,15 +93,8 @@ fn has_affected_node(recording: &Recording, fault: &Fault) -> bool {
     let messages = recording.messages.iter().filter(|message| {
         (message.from == node || message.to == node) && is_between_servers(recording, message)
     });
-    let mut activity =
-        requests.map(|operation| (operation.invoked_us, end_us(operation))).chain(messages.map(|message| {
-            match message.delivery {
-                Delivery::Delivered { time_us } | Delivery::Lost { time_us, .. } => {
-                    (message.sent_us, time_us)
-                }
-                Delivery::Pending => (message.sent_us, u64::MAX),
-            }
-        }));
+    let flights = messages.map(|message| (message.sent_us, message.delivery.end_us().unwrap_or(u64::MAX)));
+    let mut activity = requests.map(|operation| (operation.invoked_us, end_us(operation))).chain(flights);
     let repair_us = fault.end_us.unwrap_or(u64::MAX);
     // A crash loses earlier state, and a pause delays timers. So activity before and after the fault counts too.
     activity.clone().any(|(start_us, _)| start_us < repair_us)

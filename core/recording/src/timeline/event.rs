@@ -76,12 +76,7 @@ impl Item {
             }
             Self::Message(index) => {
                 let message = &recording.messages[index as usize];
-                let end_us = match message.delivery {
-                    Delivery::Delivered { time_us } | Delivery::Lost { time_us, .. } => {
-                        Some(time_us.max(message.sent_us))
-                    }
-                    Delivery::Pending => None,
-                };
+                let end_us = message.delivery.end_us().map(|end_us| end_us.max(message.sent_us));
                 match recording.kind(message.from) {
                     _ if !is_immediate(recording, index) => (Some(message.sent_us), end_us),
                     EndpointKind::Client => (None, end_us),
