@@ -1,7 +1,7 @@
 //! Compares a run's figures with the thresholds of its challenge.
 
 use super::load::Load;
-use super::operations::evidence;
+use super::operations::{end_us, evidence};
 use super::{Finding, Judgement, Quantiles, Statistics};
 use crate::challenge::{Challenge, Thresholds};
 use playground_engine::time::{MS, S};
@@ -54,7 +54,7 @@ fn name_slowest_value(recording: &Recording, Judgement { findings, latencies, ..
         finding.sentence += &format!(
             " The slowest value is {value}: {} had it at {}, and {} still lacked it at {}.",
             recording.name(known.node),
-            text::time(known.completed_us.unwrap_or(known.invoked_us)),
+            text::time(end_us(known)),
             recording.name(read.node),
             text::time(read.invoked_us)
         );

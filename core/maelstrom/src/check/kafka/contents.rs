@@ -2,8 +2,9 @@
 
 use super::history::{History, Log, Sighting, about_key};
 use super::{Anomaly, Cases};
+use crate::check::faults::crashes;
 use crate::check::operations::{answer, is_ok, is_refused};
-use playground_recording::{Ending, FaultKind, text};
+use playground_recording::{Ending, text};
 
 pub(super) fn check(history: &History, cases: &mut Cases) {
     let recording = history.recording;
@@ -100,11 +101,9 @@ fn check_acknowledged(history: &History, key: &str, log: &Log, failure: &str, ca
 /// operation and `until_us`. Otherwise returns an empty string.
 fn crash_after(history: &History, sighting: &Sighting, until_us: u64) -> String {
     let index = sighting.operation;
-    let crash = history.recording.faults.iter().find(|fault| {
-        fault.kind == FaultKind::Crash(history.operation(index).node)
-            && (history.end_us(index)..until_us).contains(&fault.start_us)
-    });
-    crash.map_or_else(String::new, |crash| {
-        format!(" {} crashed at {}.", history.node(index), text::time(crash.start_us))
+    let period = history.end_us(index)..until_us;
+    let crash = crashes(history.recording, history.operation(index).node).find(|own| period.contains(own));
+    crash.map_or_else(String::new, |crash_us| {
+        format!(" {} crashed at {}.", history.node(index), text::time(crash_us))
     })
 }

@@ -32,7 +32,7 @@ use std::collections::BTreeMap;
 pub(super) fn check(recording: &Recording) -> Judgement {
     let history = match History::read(recording) {
         Ok(history) => history,
-        Err(sentence) => return Judgement { undecided: Some(sentence), ..Judgement::default() },
+        Err(sentence) => return Judgement::undecided(sentence),
     };
     let mut cases = Cases { recording, findings: BTreeMap::new() };
     contents::check(&history, &mut cases);
