@@ -5,80 +5,38 @@ use crate::support::open_text;
 
 const BUSY: &[(&str, u64)] = &[("client-load-ms", 97)];
 
+const TAKEOVER: Case = Case {
+    measure: "takeover",
+    base: &[("clients", 0)],
+    also: &[&[("n", 3)], &[("election-timeout-max-ms", 160)]],
+    run: "until 900 ms\ncrash leader\nuntil election",
+    seeds: 24,
+    tolerance_percent: 16,
+    tolerance_milli: 0,
+};
+
+const COMMAND_LATENCY: Case = Case {
+    measure: "command-latency",
+    base: BUSY,
+    also: &[&[("n", 1)], &[("clients", 5)], &[("clients", 5), ("entries-max", 1)], &[("heartbeat-ms", 5)]],
+    run: "run 2 s",
+    seeds: 1,
+    tolerance_percent: 12,
+    tolerance_milli: 0,
+};
+
 pub(super) const CASES: &[Case] = &[
-    Case {
-        measure: "takeover",
-        base: &[("clients", 0)],
-        also: &[&[("n", 3)], &[("election-timeout-max-ms", 160)]],
-        run: "until 900 ms\ncrash leader\nuntil election",
-        seeds: 24,
-        tolerance_percent: 16,
-        tolerance_milli: 0,
-    },
-    Case {
-        measure: "command-latency",
-        base: BUSY,
-        also: &[
-            &[("n", 1)],
-            &[("clients", 5)],
-            &[("clients", 5), ("entries-max", 1)],
-            &[("heartbeat-ms", 5)],
-        ],
-        run: "run 2 s",
-        seeds: 1,
-        tolerance_percent: 12,
-        tolerance_milli: 0,
-    },
-    Case {
-        measure: "commit-latency",
-        base: BUSY,
-        also: &[
-            &[("n", 1)],
-            &[("clients", 5)],
-            &[("clients", 5), ("entries-max", 1)],
-            &[("heartbeat-ms", 5)],
-        ],
-        run: "run 2 s",
-        seeds: 1,
-        tolerance_percent: 12,
-        tolerance_milli: 0,
-    },
-    Case {
-        measure: "consensus-time-p50",
-        base: BUSY,
-        also: &[
-            &[("n", 1)],
-            &[("clients", 5)],
-            &[("clients", 5), ("entries-max", 1)],
-            &[("heartbeat-ms", 5)],
-        ],
-        run: "run 2 s",
-        seeds: 1,
-        tolerance_percent: 12,
-        tolerance_milli: 0,
-    },
-    Case {
-        measure: "messages-per-command",
-        base: BUSY,
-        also: &[
-            &[("n", 1)],
-            &[("clients", 5)],
-            &[("clients", 5), ("entries-max", 1)],
-            &[("heartbeat-ms", 5)],
-        ],
-        run: "run 6 s",
-        seeds: 1,
-        tolerance_percent: 12,
-        tolerance_milli: 0,
-    },
+    TAKEOVER,
+    COMMAND_LATENCY,
+    Case { measure: "commit-latency", ..COMMAND_LATENCY },
+    Case { measure: "consensus-time-p50", ..COMMAND_LATENCY },
+    Case { measure: "messages-per-command", run: "run 6 s", ..COMMAND_LATENCY },
     Case {
         measure: "messages-per-election",
-        base: &[("clients", 0)],
-        also: &[&[("n", 3)], &[("election-timeout-max-ms", 160)]],
         run: "until election\nrun 80 ms",
         seeds: 40,
         tolerance_percent: 20,
-        tolerance_milli: 0,
+        ..TAKEOVER
     },
     Case {
         measure: "split-votes",
