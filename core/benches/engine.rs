@@ -3,6 +3,7 @@
 
 use divan::Bencher;
 use divan::counter::ItemsCount;
+use playground_core::protocol::Protocol;
 use playground_core::protocols::ping_pong::PingPong;
 use playground_core::protocols::raft::Raft;
 use playground_core::recipe::Recipe;
@@ -10,6 +11,7 @@ use playground_core::registry::open;
 use playground_core::session::Session;
 use playground_core::time::S;
 use playground_core::workload::{AllToAll, run_steps, run_time, world};
+use playground_core::world::World;
 
 fn main() {
     divan::main();
@@ -17,28 +19,25 @@ fn main() {
 
 const STEPS: u64 = 200_000;
 
+/// Advances `start` by `warm_up_steps`, and measures the next [`STEPS`] steps.
+fn bench_steps<P: Protocol>(bencher: Bencher, mut start: World<P>, warm_up_steps: u64) {
+    run_steps(&mut start, warm_up_steps);
+    bencher
+        .counter(ItemsCount::new(STEPS))
+        .with_inputs(|| start.clone())
+        .bench_local_refs(|world| run_steps(world, STEPS));
+}
+
 /// Measures deliveries among 100 nodes that all send to each other.
 #[divan::bench(args = [false, true])]
 fn all_to_all_100(bencher: Bencher, trace: bool) {
-    let warm = {
-        let mut world = world::<AllToAll>(&[], trace);
-        run_steps(&mut world, 20_000);
-        world
-    };
-    bencher
-        .counter(ItemsCount::new(STEPS))
-        .with_inputs(|| warm.clone())
-        .bench_local_refs(|world| run_steps(world, STEPS));
+    bench_steps(bencher, world::<AllToAll>(&[], trace), 20_000);
 }
 
 /// Measures deliveries between two nodes with one message in flight. Each delivery also resets a timer.
 #[divan::bench(args = [false, true])]
 fn ping_pong(bencher: Bencher, trace: bool) {
-    let start = world::<PingPong>(&[], trace);
-    bencher
-        .counter(ItemsCount::new(STEPS))
-        .with_inputs(|| start.clone())
-        .bench_local_refs(|world| run_steps(world, STEPS));
+    bench_steps(bencher, world::<PingPong>(&[], trace), 0);
 }
 
 /// Measures simulated seconds of five idle Raft nodes, which exchange only heartbeats.
@@ -59,15 +58,7 @@ fn raft_idle_5(bencher: Bencher, trace: bool) {
 /// Measures steps of five Raft nodes under the load of three clients.
 #[divan::bench(args = [false, true])]
 fn raft_loaded_5(bencher: Bencher, trace: bool) {
-    let warm = {
-        let mut world = world::<Raft>(LOAD, trace);
-        run_steps(&mut world, 20_000);
-        world
-    };
-    bencher
-        .counter(ItemsCount::new(STEPS))
-        .with_inputs(|| warm.clone())
-        .bench_local_refs(|world| run_steps(world, STEPS));
+    bench_steps(bencher, world::<Raft>(LOAD, trace), 20_000);
 }
 
 const LOAD: &[(&str, u64)] = &[("clients", 3), ("client-load-ms", 20)];

@@ -15,6 +15,12 @@ fn check(history: &History, spec: &Spec) -> Verdict {
     Checker::check(history, spec, u64::MAX).expect("a history of the model")
 }
 
+/// Asserts that `history` is linearizable, and measures the check.
+fn bench_linearizable(bencher: Bencher, history: &History, spec: &Spec) {
+    assert!(matches!(check(history, spec), Verdict::Explained(_)));
+    bencher.bench_local(|| check(history, spec));
+}
+
 /// A hundred register histories of 73 to 90 operations. The time is their total.
 #[divan::bench(args = [false, true])]
 fn a_hundred_registers(bencher: Bencher, stale: bool) {
@@ -30,46 +36,35 @@ fn a_hundred_registers(bencher: Bencher, stale: bool) {
 /// A key-value history of 1,712 operations by fifty clients, with its ten keys checked separately.
 #[divan::bench]
 fn store_of_1712(bencher: Bencher) {
-    let history = store(1_712, 50, 10, 1);
-    let spec = Spec::new(ModelKind::Kv);
-    assert!(matches!(check(&history, &spec), Verdict::Explained(_)));
-    bencher.bench_local(|| check(&history, &spec));
+    bench_linearizable(bencher, &store(1_712, 50, 10, 1), &Spec::new(ModelKind::Kv));
 }
 
 /// A key-value history of 337 operations by ten clients, all keys at once.
 #[divan::bench]
 fn store_of_337_unpartitioned(bencher: Bencher) {
-    let history = store(337, 10, 10, 1);
-    let spec = Spec { by_key: false, ..Spec::new(ModelKind::Kv) };
-    assert!(matches!(check(&history, &spec), Verdict::Explained(_)));
-    bencher.bench_local(|| check(&history, &spec));
+    bench_linearizable(bencher, &store(337, 10, 10, 1), &Spec { by_key: false, ..Spec::new(ModelKind::Kv) });
 }
 
 /// Twenty thousand operations on ten keys.
 #[divan::bench(sample_count = 10)]
 fn store_of_20000(bencher: Bencher) {
-    let history = store(20_000, 10, 10, 1);
-    let spec = Spec::new(ModelKind::Kv);
-    assert!(matches!(check(&history, &spec), Verdict::Explained(_)));
-    bencher.bench_local(|| check(&history, &spec));
+    bench_linearizable(bencher, &store(20_000, 10, 10, 1), &Spec::new(ModelKind::Kv));
 }
 
 /// Five thousand operations on a queue, by `processes` clients.
 #[divan::bench(args = [5, 15], sample_count = 10)]
 fn queue_of_5000(bencher: Bencher, processes: usize) {
-    let history = collection(ModelKind::Queue, 5_000, processes, 1);
-    let spec = Spec::new(ModelKind::Queue);
-    assert!(matches!(check(&history, &spec), Verdict::Explained(_)));
-    bencher.bench_local(|| check(&history, &spec));
+    bench_linearizable(
+        bencher,
+        &collection(ModelKind::Queue, 5_000, processes, 1),
+        &Spec::new(ModelKind::Queue),
+    );
 }
 
 /// Five thousand operations on a set, by `processes` clients.
 #[divan::bench(args = [5, 15], sample_count = 10)]
 fn set_of_5000(bencher: Bencher, processes: usize) {
-    let history = collection(ModelKind::Set, 5_000, processes, 1);
-    let spec = Spec::new(ModelKind::Set);
-    assert!(matches!(check(&history, &spec), Verdict::Explained(_)));
-    bencher.bench_local(|| check(&history, &spec));
+    bench_linearizable(bencher, &collection(ModelKind::Set, 5_000, processes, 1), &Spec::new(ModelKind::Set));
 }
 
 /// Two hundred timed-out writes and a read of a value that nobody wrote.
@@ -98,10 +93,7 @@ fn timeouts_in_10000(bencher: Bencher, variant: usize) {
 #[divan::bench]
 fn live_300(bencher: Bencher) {
     let whole = register(300, 5, 1_000, false, 1);
-    let mut growing: Vec<History> = vec![];
-    for len in 1..=300 {
-        growing.push(register(len, 5, 1_000, false, 1));
-    }
+    let growing: Vec<History> = (1..=300).map(|len| register(len, 5, 1_000, false, 1)).collect();
     assert_eq!(growing.last(), Some(&whole));
     bencher.bench_local(|| {
         let mut live = Live::new(Spec::new(ModelKind::CasRegister));
