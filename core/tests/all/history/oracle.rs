@@ -48,24 +48,14 @@ fn naive(model: ModelKind, held: &Held, operation: &Operation) -> Option<Held> {
             now.into_iter().skip(1).collect()
         }
         (ModelKind::Counter, "add") => vec![Value::Int(int(&single) + int(&input))],
-        (ModelKind::Counter, _) => {
-            if !answers(Value::Int(int(&single))) {
-                return None;
-            }
-            now
-        }
+        (ModelKind::Counter, _) => answers(Value::Int(int(&single))).then_some(now)?,
         (ModelKind::Set, "add") => {
             let mut all: Vec<Value> = now.into_iter().chain([input]).collect();
             all.sort();
             all.dedup();
             all
         }
-        (ModelKind::Set, _) => {
-            if !answers(Value::list(now.clone())) {
-                return None;
-            }
-            now
-        }
+        (ModelKind::Set, _) => answers(Value::list(now.clone())).then_some(now)?,
         (ModelKind::Consensus, _) => {
             let decided = if now.is_empty() { input } else { single };
             if !answers(decided.clone()) {
@@ -79,18 +69,8 @@ fn naive(model: ModelKind, held: &Held, operation: &Operation) -> Option<Held> {
         (ModelKind::Semaphore, "release") if !now.is_empty() => vec![],
         (ModelKind::Mutex | ModelKind::Semaphore, _) => return None,
         (ModelKind::Kv, "append") => vec![Value::text(&(text(&single) + &text(&input)))],
-        (ModelKind::Kv, "get") => {
-            if !answers(Value::text(&text(&single))) {
-                return None;
-            }
-            now
-        }
-        (_, "read") => {
-            if !answers(single) {
-                return None;
-            }
-            now
-        }
+        (ModelKind::Kv, "get") => answers(Value::text(&text(&single))).then_some(now)?,
+        (_, "read") => answers(single).then_some(now)?,
         (_, "cas") => {
             let (old, new) = input.pair().expect("a pair");
             match (operation.is_mismatch(), *old == single) {
