@@ -1,8 +1,6 @@
 //! Anti-entropy: what a comparison costs, as more and more differs.
 
-use crate::support::measure_of;
-use playground_core::recipe::Recipe;
-use playground_core::registry::open;
+use crate::support::{measure_of, open_with};
 use playground_core::scenario::Director;
 
 /// One key of each range, by range.
@@ -11,8 +9,7 @@ const OTHERS: [&str; 8] = ["alan", "butler", "edsger", "grace", "jim", "leslie",
 
 /// Returns the numbers of hashes and of keys, each times 1,000, sent to compare two replicas that differ in `differ` of eight key ranges.
 fn cost(differ: usize) -> [u64; 2] {
-    let params = ["compare-ms", "write-ms"].map(|id| (id.into(), 0)).to_vec();
-    let mut session = open(&Recipe { params, ..Recipe::new("anti-entropy") }).unwrap();
+    let mut session = open_with("anti-entropy", &[("compare-ms", 0), ("write-ms", 0)]);
     let put =
         |keys: &[&str], word| keys.iter().map(|key| format!("r1 puts {key} {word}\n")).collect::<String>();
     let (all, new) = (put(&[KEYS, OTHERS].concat(), "tea"), put(&KEYS[..differ], "milk"));

@@ -1,9 +1,8 @@
 //! Replicated data types: nine types, and three ways to send what has changed.
 
-use crate::support::{measure_of, open_scenario, recipe_with, run_clean, seeds};
+use crate::support::{measure_of, open_scenario, open_with, run_clean, seeds};
 use playground_core::chaos::{Plan, run};
 use playground_core::measure::Milli;
-use playground_core::recipe::Recipe;
 use playground_core::registry::{find, open};
 use playground_core::scenario::Director;
 
@@ -38,7 +37,7 @@ fn types_that_keep_every_change_show_no_anomaly_without_disk_faults() {
 
 #[test]
 fn the_default_run_still_takes_changes_after_more_than_a_minute() {
-    let mut session = open(&Recipe::new("crdt")).unwrap();
+    let mut session = open_with("crdt", &[]);
     Director::new(&mut *session).play("run 70 s\nr1 adds tea").unwrap();
     let whys = session.frame(&Default::default()).last.unwrap().whys;
     assert_eq!(whys.iter().map(|why| why.rule).collect::<Vec<_>>(), ["changes"]);
@@ -49,7 +48,7 @@ fn the_default_run_still_takes_changes_after_more_than_a_minute() {
 fn a_change_costs_as_much_as_is_sent_for_it() {
     let parts = |way: u64, words: &[&str]| {
         let params = [("sends", way), ("change-ms", 0), ("send-ms", 60_000)];
-        let mut session = open(&recipe_with("crdt", &params)).unwrap();
+        let mut session = open_with("crdt", &params);
         for word in words {
             let lines =
                 format!("r1 adds {word}\nrun at most 60 ms\nfire r1 next exchange\nrun at most 60 ms");
@@ -70,8 +69,7 @@ fn a_change_costs_as_much_as_is_sent_for_it() {
 #[test]
 fn whoever_lost_its_disk_hears_everything_again() {
     for (way, name) in (0..).zip(WAYS) {
-        let params = vec![("sends".into(), way), ("change-ms".into(), 0)];
-        let mut session = open(&Recipe { params, ..Recipe::new("crdt") }).unwrap();
+        let mut session = open_with("crdt", &[("sends", way), ("change-ms", 0)]);
         let lines = "r1 adds milk\nr1 adds tea\nrun at most 1 s\ncrash r2\ndisk of r2 is wiped\nrestart r2\nr1 adds jam\nrun at most 3 s";
         Director::new(&mut *session).play(lines).unwrap_or_else(|error| panic!("{name}: {error}"));
         let frame = session.frame(&Default::default());

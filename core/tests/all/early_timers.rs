@@ -1,11 +1,9 @@
 //! A timer that a command fires has not run out: no reason may say that it has. The same timer left alone does run out, and
 //! then the reason says so.
 
-use crate::support::recipe_with;
+use crate::support::open_with;
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
-use playground_core::recipe::Recipe;
-use playground_core::registry::open;
 use playground_core::session::Session;
 use playground_core::view::{Lens, WhyView};
 
@@ -92,7 +90,7 @@ const CASES: [Case; 7] = [
 ];
 
 fn begin(case: &Case) -> Box<dyn Session> {
-    let mut session = open(&Recipe { seed: 1, ..recipe_with(case.slug, case.params) }).unwrap();
+    let mut session = open_with(case.slug, case.params);
     for node in case.crashed {
         session.command(Command::Crash(NodeId(*node))).unwrap();
     }
@@ -153,8 +151,7 @@ fn a_timer_that_ran_out_is_said_to_have_run_out() {
 
 /// Returns a Raft cluster with check-quorum, in which every follower has answered the leader n1.
 fn led_by_n1() -> Box<dyn Session> {
-    let params = vec![("check-quorum".into(), 1), ("clients".into(), 0)];
-    let mut session = open(&Recipe { params, seed: 1, ..Recipe::new("raft") }).unwrap();
+    let mut session = open_with("raft", &[("check-quorum", 1), ("clients", 0)]);
     session.command(Command::Fire { node: NodeId(0), timer: 0 }).unwrap();
     session.run_until(playground_core::time::Time(150_000), STEPS_MAX);
     assert_eq!(session.frame(&Lens::default()).nodes[0].view.role, "leader");
@@ -240,7 +237,7 @@ fn a_leaders_timer_says_whether_a_hand_fired_it() {
 /// A backup that executed what it waited for stops its timer; so none runs that has nothing to wait for.
 #[test]
 fn a_replica_that_waits_for_nothing_has_no_timer_to_fire() {
-    let mut session = open(&Recipe { seed: 1, ..Recipe::new("pbft") }).unwrap();
+    let mut session = open_with("pbft", &[]);
     session.command(Command::Operate { node: NodeId(4), operation: 0, args: vec![0, 1, 0] }).unwrap();
     session.run_until(playground_core::time::Time(200_000), STEPS_MAX);
     let frame = session.frame(&Lens::default());

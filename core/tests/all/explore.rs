@@ -4,7 +4,7 @@
 //! for the catalogue's protocols have no outside source, and only detect unintended changes.
 
 use crate::support::two_phase::TwoPhase;
-use crate::support::{LoopBound, assert_replays, backwards, explored, recipe_with, world_with};
+use crate::support::{LoopBound, assert_replays, backwards, explored, open_with, recipe_with, world_with};
 use playground_core::explore::{Bounds, Ending, Exploration, Explorer, NetworkKind, Order, explore};
 use playground_core::recipe::Recipe;
 use playground_core::registry::open;
@@ -52,7 +52,7 @@ fn explore_entry(
     params: &[(&str, u64)],
     bounds: Bounds,
 ) -> (Box<dyn Session>, Box<dyn Exploration>) {
-    let session = open(&recipe_with(slug, params)).unwrap();
+    let session = open_with(slug, params);
     let exploration = explored(&*session, bounds);
     (session, exploration)
 }

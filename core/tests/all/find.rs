@@ -1,6 +1,6 @@
 //! Finding a run that reaches a condition.
 
-use crate::support::{entries, recipe_of};
+use crate::support::{backwards, entries, recipe_of};
 use playground_core::action::Command;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{find, open};
@@ -201,7 +201,7 @@ fn the_answers_do_not_depend_on_the_threads() {
         [(); 3].map(|()| {
             finder.find_another();
             // In reverse, as threads may finish in any order.
-            while finder.advance_on(threads, &|jobs| jobs.into_iter().rev().for_each(|job| job())) {}
+            while finder.advance_on(threads, &backwards) {}
             (found(finder.verdict(), "an entry is overwritten", 0), finder.progress().runs)
         })
     };

@@ -1,6 +1,6 @@
 //! Gossip: how it spreads, how it ends, and what a thousand nodes take.
 
-use crate::support::{LoopBound, measure_of, open_scenario, play_to_end};
+use crate::support::{LoopBound, measure_of, open_scenario, play_to_end, recipe_with};
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
 use playground_core::measure::Milli;
@@ -16,9 +16,8 @@ use std::sync::Arc;
 fn residue(rebuffs: u64, interest: u64) -> (u64, Option<u64>) {
     const RUNS: u64 = 6;
     let params = [("n", 1_000), ("mode", 3), ("rebuffs", rebuffs), ("interest", interest)];
-    let params: Vec<_> = params.map(|(id, value)| (id.into(), value)).to_vec();
     let ended = |seed: u64| {
-        let mut session = open(&Recipe { params: params.clone(), seed, ..Recipe::new("gossip") }).unwrap();
+        let mut session = open(&Recipe { seed, ..recipe_with("gossip", &params) }).unwrap();
         let mut bound = LoopBound::default();
         loop {
             bound.count();

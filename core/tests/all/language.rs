@@ -3,7 +3,7 @@
 //!
 //! To update the examples' output, run `cargo xtask generate docs`.
 
-use crate::support::{Chance, open_text, play_to_end, random_command};
+use crate::support::{Chance, open_text, play_to_end, random_command, recipe_with};
 use expect_test::expect_file;
 use playground_core::action::Command;
 use playground_core::history::{End, Value};
@@ -53,8 +53,7 @@ fn every_word_of_a_parameter_can_be_written_as_text() {
         let choices = entry.meta.params.iter().filter(|spec| matches!(spec.kind, ParamKind::Choice { .. }));
         for spec in choices {
             for value in (0..=spec.bounds().1).filter(|value| *value != spec.default_value()) {
-                let params = vec![(spec.id.into(), value)];
-                check_text_of(&Recipe { params, ..Recipe::new(entry.meta.slug) }, 0);
+                check_text_of(&recipe_with(entry.meta.slug, &[(spec.id, value)]), 0);
             }
         }
     }

@@ -1,6 +1,6 @@
 //! A long run costs no more than a short one: a step near its end, a step back, its memory; and it can be opened in slices.
 
-use crate::support::{LoopBound, open_scenario};
+use crate::support::{LoopBound, open_scenario, recipe_with};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::recipe::{LENGTH_MAX, Recipe};
@@ -15,8 +15,7 @@ use playground_core::view::{Idle, Lens};
 
 /// Raft under the load of three clients.
 fn busy(length: u64) -> Recipe {
-    let params = vec![("clients".into(), 3), ("client-load-ms".into(), 20)];
-    Recipe { params, length, ..Recipe::new("raft") }
+    Recipe { length, ..recipe_with("raft", &[("clients", 3), ("client-load-ms", 20)]) }
 }
 
 fn opened(recipe: &Recipe) -> Box<dyn Session> {
@@ -170,8 +169,10 @@ fn marks_cover_the_whole_of_a_long_run_and_none_is_passed_over() {
 
 #[test]
 fn the_memory_of_a_long_run_is_bounded() {
-    let params = vec![("n".into(), 15), ("clients".into(), 5), ("client-load-ms".into(), 20)];
-    let session = opened(&Recipe { params, length: 300_000, ..Recipe::new("raft") });
+    let session = opened(&Recipe {
+        length: 300_000,
+        ..recipe_with("raft", &[("n", 15), ("clients", 5), ("client-load-ms", 20)])
+    });
     let stats = session.stats();
     assert!(stats.checkpoints <= CHECKPOINTS_MAX && stats.traced_steps <= TRACED_STEPS_MAX, "{stats:?}");
     assert!(stats.checkpoint_bytes <= CHECKPOINT_BYTES_MAX * 5 / 4, "{stats:?}");
@@ -182,8 +183,10 @@ fn the_memory_of_a_long_run_is_bounded() {
 
 #[test]
 fn servers_with_the_same_log_take_the_room_of_one() {
-    let params = vec![("n".into(), 15), ("clients".into(), 5), ("client-load-ms".into(), 10)];
-    let session = opened(&Recipe { params, length: 250_000, ..Recipe::new("raft") });
+    let session = opened(&Recipe {
+        length: 250_000,
+        ..recipe_with("raft", &[("n", 15), ("clients", 5), ("client-load-ms", 10)])
+    });
     let (bytes, answered) = (session.stats().checkpoint_bytes, session.operations().len());
     // Fifteen logs of their own would take more than twice as much.
     assert!(answered > 5_000 && bytes < 5 << 20, "{answered} commands, {bytes} bytes");

@@ -1,6 +1,6 @@
 //! The commands of a run, repeated under other seeds.
 
-use crate::support::recipe_of;
+use crate::support::{recipe_of, recipe_with};
 use playground_core::recipe::Recipe;
 use playground_core::registry::find;
 use playground_core::sweep::Interventions;
@@ -15,8 +15,9 @@ fn what_was_done_to_single_messages_is_done_under_other_seeds() {
     let raft = find("raft").unwrap();
     let commands = Interventions::of(raft, &recipe).unwrap();
     let play = |n: u64, seed| {
-        let params = vec![("n".to_owned(), n), ("clients".to_owned(), 0)];
-        let played = commands.play(raft, &Recipe { params, seed, ..Recipe::new("raft") }).unwrap();
+        let played = commands
+            .play(raft, &Recipe { seed, ..recipe_with("raft", &[("n", n), ("clients", 0)]) })
+            .unwrap();
         (played.session.frame(&Lens::default()).nodes[0].view.rank, played.left_out)
     };
     for seed in 0..20 {

@@ -1,10 +1,8 @@
 //! Panels of a whole run: they say what the nodes together come to, and contradict none of them.
 
-use crate::support::{open_scenario, scenario_at_end};
+use crate::support::{open_scenario, open_with, scenario_at_end};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
-use playground_core::recipe::Recipe;
-use playground_core::registry::open;
 use playground_core::session::Session;
 use playground_core::trace::MarkKind;
 use playground_core::value::Say;
@@ -93,8 +91,7 @@ fn the_curve_of_gossip_ends_where_the_nodes_are_and_the_formula_goes_on() {
 /// News about two topics have versions of their own: whoever knows that it rains does not know of the train.
 #[test]
 fn the_curve_of_gossip_is_that_of_the_newest_news() {
-    let params = vec![("begin".into(), 0)];
-    let mut session = open(&Recipe { params, ..Recipe::new("gossip") }).unwrap();
+    let mut session = open_with("gossip", &[("begin", 0)]);
     let tell = |node, topic| Command::Operate { node: NodeId(node), operation: 0, args: vec![topic, 0] };
     assert_eq!(facts(&*session)[0], "reached 0 of 16");
     session.command(tell(0, 0)).unwrap();
@@ -106,8 +103,7 @@ fn the_curve_of_gossip_is_that_of_the_newest_news() {
 
 #[test]
 fn the_rule_of_quorums_stands_over_the_stage_as_clients_are_turned() {
-    let params = vec![("load-ms".into(), 0)];
-    let mut session = open(&Recipe { params, ..Recipe::new("quorum") }).unwrap();
+    let mut session = open_with("quorum", &[("load-ms", 0)]);
     let turn = |client, r, w| Command::Operate { node: NodeId(client), operation: 2, args: vec![r, w] };
     let meets = "R + W 2 + 2 > 3, so the quorums overlap";
     assert_eq!(facts(&*session), [meets, "replicas up 3: reads and writes work"]);

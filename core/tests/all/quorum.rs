@@ -1,6 +1,6 @@
 //! Quorum storage, judged by what its clients saw.
 
-use crate::support::{fact, measure_of, open_scenario, open_text, play_to_end, scenario_at_end};
+use crate::support::{fact, measure_of, open_scenario, open_text, open_with, play_to_end, scenario_at_end};
 use playground_core::action::Command;
 use playground_core::history::Value;
 use playground_core::id::NodeId;
@@ -169,7 +169,7 @@ fn the_wars_model_says_what_the_paper_says() {
 /// A read must meet what the others write, too: c1 turns to W = 1, and that is what c2 has to reckon with.
 #[test]
 fn whether_a_read_meets_each_write_depends_on_all_clients() {
-    let mut session = open(&Recipe { params: vec![("load-ms".into(), 0)], ..Recipe::new("quorum") }).unwrap();
+    let mut session = open_with("quorum", &[("load-ms", 0)]);
     let told = |session: &dyn Session| fact(&session.frame(&Lens::default()), 4, "quorums overlap");
     assert_eq!(told(&*session), "yes: 2 + 2 > 3");
     session.command(Command::Operate { node: NodeId(3), operation: 2, args: vec![3, 1] }).unwrap();

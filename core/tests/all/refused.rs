@@ -1,7 +1,7 @@
 //! In every protocol, an impossible command is refused with a reason and changes nothing. A protocol that rejects an operation also
 //! gives a reason.
 
-use crate::support::open_text;
+use crate::support::{open_text, recipe_with};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::param::{Bound, ParamKind, ParamSpec, Params};
@@ -122,8 +122,7 @@ fn a_parameter_out_of_its_bounds_is_refused_by_name() {
         for spec in entry.meta.params {
             let (min, max) = spec.bounds();
             for value in [min.checked_sub(1), max.checked_add(1), Some(u64::MAX)].into_iter().flatten() {
-                let params = vec![(spec.id.into(), value)];
-                let said = match open(&Recipe { params, ..Recipe::new(entry.meta.slug) }) {
+                let said = match open(&recipe_with(entry.meta.slug, &[(spec.id, value)])) {
                     Ok(_) => panic!("{} {} = {value} opens", entry.meta.slug, spec.id),
                     Err(error) => error.to_string(),
                 };
@@ -133,8 +132,7 @@ fn a_parameter_out_of_its_bounds_is_refused_by_name() {
                 );
             }
         }
-        let params = vec![("colour".into(), 1)];
-        let said = open(&Recipe { params, ..Recipe::new(entry.meta.slug) }).err().unwrap().to_string();
+        let said = open(&recipe_with(entry.meta.slug, &[("colour", 1)])).err().unwrap().to_string();
         assert_eq!(said, "there is no parameter “colour”");
     }
 }
@@ -245,7 +243,7 @@ fn a_client_whose_queue_is_full_turns_the_next_command_down() {
 /// An argument's range is the same for every cluster size, so an argument can name a server that does not exist.
 #[test]
 fn a_server_there_is_not_is_asked_for_nothing() {
-    let small = |slug: &str| Recipe { params: vec![("n".into(), 4)], seed: 1, ..Recipe::new(slug) };
+    let small = |slug: &str| recipe_with(slug, &[("n", 4)]);
     for slug in ["raft", "multi-paxos", "pbft"] {
         let mut session = open(&small(slug)).unwrap();
         let args = vec![0, 1, 15];
@@ -285,8 +283,7 @@ fn a_value_beyond_its_bound_is_taken_as_the_bound() {
                 Bound::AtMost(_) => (spec.bounds().1, spec.bounds().1 - 1),
             };
             let run = |value: u64| {
-                let params = vec![(other.id.to_owned(), limit), (spec.id.to_owned(), value)];
-                let recipe = Recipe { params, ..Recipe::new(entry.meta.slug) };
+                let recipe = recipe_with(entry.meta.slug, &[(other.id, limit), (spec.id, value)]);
                 let mut session = entry.open(&Recipe::from_link(&recipe.to_link()).unwrap()).unwrap();
                 (0..60).for_each(|_| assert!(session.step()));
                 session.fingerprint()

@@ -1,6 +1,6 @@
 //! A search goes further than its model checker, and reports nothing that time does not allow.
 
-use crate::support::{LoopBound, recipe_with};
+use crate::support::{LoopBound, backwards, open_with, recipe_with};
 use playground_core::action::Command;
 use playground_core::chaos::Search;
 use playground_core::explore::{Bounds, Ending, Order, explore};
@@ -69,7 +69,7 @@ fn random_runs_find_what_exploring_does_not() {
 
 #[test]
 fn what_was_done_before_the_search_is_part_of_its_counterexample() {
-    let mut session = open(&recipe_with("lock", &[("twin-no-fencing", 1)])).unwrap();
+    let mut session = open_with("lock", &[("twin-no-fencing", 1)]);
     session.command(Command::ClockDrift { node: NodeId(0), ppm: 10 }).unwrap();
     session.seek(30);
     let begins = session.recipe_here();
@@ -116,15 +116,11 @@ fn skipping_a_violation_leaves_nothing_else_out() {
 
 #[test]
 fn random_runs_find_the_same_on_any_number_of_workers() {
-    use playground_core::explore::{Bounds, Job};
-    use playground_core::recipe::Recipe;
-
-    let recipe = Recipe { params: vec![("twin-no-fencing".into(), 1)], ..Recipe::new("lock") };
+    let recipe = recipe_with("lock", &[("twin-no-fencing", 1)]);
     let search_on = |workers| {
         let bounds = Bounds { states_max: 1, futures: 500, ..Bounds::default() };
         let mut search = Search::open(playground_core::registry::entries::lock(), &recipe, bounds).unwrap();
-        let in_reverse = |jobs: Vec<Job<'_>>| jobs.into_iter().rev().for_each(|job| job());
-        assert!((0..100_000).any(|_| !search.run_on(1, workers, &in_reverse)));
+        assert!((0..100_000).any(|_| !search.run_on(1, workers, &backwards)));
         (search.far(), search.found().expect("a random run breaks the twin").clone())
     };
     assert_eq!(search_on(3), search_on(1));

@@ -1,5 +1,6 @@
 //! How a condition is understood, and that no verdict rests on a part that was never seen true.
 
+use crate::support::recipe_with;
 use expect_test::expect;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{find, open};
@@ -8,7 +9,7 @@ use playground_core::search::{FindOptions, FindQuery, FindVerdict, Finder, NoPro
 use playground_core::view::AnomalyKind;
 
 fn raft() -> Recipe {
-    Recipe { params: vec![("n".into(), 3)], ..Recipe::new("raft") }
+    recipe_with("raft", &[("n", 3)])
 }
 
 fn parse(condition: &str) -> Predicate {

@@ -1,8 +1,8 @@
 //! The figure of `pbft`.
 
 use super::{annotations_at, figures_at};
+use crate::support::open_with;
 use expect_test::expect;
-use playground_core::registry::find;
 use playground_core::view::Lens;
 use playground_core::view::figure::strip::StripRow;
 use playground_core::view::figure::{Figure, FigureBody};
@@ -233,8 +233,7 @@ fn a_rejected_forgery_is_named() {
 
 #[test]
 fn the_figure_follows_a_request_that_the_primary_renumbered() {
-    let recipe = playground_core::recipe::Recipe::new("pbft");
-    let mut session = find("pbft").unwrap().open(&recipe).unwrap();
+    let mut session = open_with("pbft", &[]);
     playground_core::script::play_on(&mut *session, "n1 now equivocates\nc1 puts x 5\nuntil n2 -> n3 Commit")
         .unwrap();
     let frame = session.frame(&Lens::BARE);

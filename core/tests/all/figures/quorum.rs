@@ -1,9 +1,7 @@
 //! The figure of `quorum`.
 
 use super::annotations_at;
-use crate::support::open_scenario;
-use playground_core::recipe::Recipe;
-use playground_core::registry::find;
+use crate::support::{open_scenario, open_with};
 use playground_core::script::play_on;
 use playground_core::view::figure::Figure;
 
@@ -136,9 +134,7 @@ fn an_abd_read_returns_only_after_its_write_back() {
 /// Plays `script` with three clients and no read repair, and returns the figure at the last step.
 fn figure_after(versions: u64, script: &str) -> Figure {
     let params = [("load-ms", 0), ("clients", 3), ("read-repair", 0), ("versions", versions)];
-    let recipe =
-        Recipe { params: params.map(|(id, value)| (id.to_owned(), value)).into(), ..Recipe::new("quorum") };
-    let mut session = find("quorum").unwrap().open(&recipe).unwrap();
+    let mut session = open_with("quorum", &params);
     play_on(&mut *session, script).unwrap();
     session.figures().remove(0)
 }

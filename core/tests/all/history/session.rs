@@ -1,13 +1,11 @@
 //! Runs of the engine judged by what their clients saw.
 
 use super::support::say;
-use crate::support::{LoopBound, play_to_end, scenario_at_end};
+use crate::support::{LoopBound, open_with, play_to_end, scenario_at_end};
 use playground_core::action::Command;
 use playground_core::history::{Format, Value, read, write};
 use playground_core::id::NodeId;
 use playground_core::linearizability::{Checker, Live, ModelKind, Sequential, Spec, Verdict};
-use playground_core::recipe::Recipe;
-use playground_core::registry::open;
 use playground_core::session::Session;
 use playground_core::time::{S, Time};
 
@@ -19,8 +17,7 @@ const CAS: u8 = 3;
 
 /// Three servers and two clients, a second after they started.
 fn raft() -> Box<dyn Session> {
-    let params = vec![("n".into(), 3), ("clients".into(), 2)];
-    let mut session = open(&Recipe { params, ..Recipe::new("raft") }).expect("a run of the catalogue");
+    let mut session = open_with("raft", &[("n", 3), ("clients", 2)]);
     session.run_until(Time(S), 100_000);
     session
 }
@@ -108,8 +105,7 @@ fn a_stale_read_of_a_deposed_leader_is_not_linearizable_and_is_named() {
 
 #[test]
 fn busy_clients_are_judged_too() {
-    let params = vec![("n".into(), 3), ("clients".into(), 3), ("client-load-ms".into(), 20)];
-    let mut session = open(&Recipe { params, ..Recipe::new("raft") }).expect("a run of the catalogue");
+    let mut session = open_with("raft", &[("n", 3), ("clients", 3), ("client-load-ms", 20)]);
     session.run_until(Time(5 * S), 100_000);
     let history = session.history();
     assert!(history.operations().len() > 100, "{} operations", history.operations().len());

@@ -1,11 +1,10 @@
 //! Clients of Multi-Paxos: their histories are linearizable under faults, bad input is told, and the same script plays
 //! on Raft as well.
 
-use crate::support::{recipe_with, run_clean, seeds};
+use crate::support::{open_with, recipe_with, run_clean, seeds};
 use playground_core::action::Command;
 use playground_core::chaos::{self, Plan};
 use playground_core::id::NodeId;
-use playground_core::recipe::Recipe;
 use playground_core::registry::{find, open};
 use playground_core::session::Session;
 use playground_core::time::{MS, S};
@@ -79,8 +78,7 @@ fn a_client_that_is_asked_too_much_refuses() {
 
 /// The same script on a protocol of the same family: what a client asks, a crash, and what it asks then.
 fn script(slug: &str) -> Vec<String> {
-    let params = [("n", 3), ("clients", 2)].map(|(id, value): (&str, u64)| (id.into(), value)).to_vec();
-    let mut session = open(&Recipe { params, ..Recipe::new(slug) }).unwrap();
+    let mut session = open_with(slug, &[("n", 3), ("clients", 2)]);
     let session = &mut *session;
     let run_for = |session: &mut dyn Session, us| {
         let until = session.now().after(us);

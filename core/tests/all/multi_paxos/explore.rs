@@ -3,11 +3,10 @@
 
 // Node's own wasm memory gives out under states by the hundred thousand, so these run natively only.
 
-use crate::support::{LoopBound, explored, recipe_with, search};
+use crate::support::{LoopBound, explored, open_with, search};
 use playground_core::action::Command;
 use playground_core::explore::{Bounds, Ending};
 use playground_core::id::NodeId;
-use playground_core::registry::open;
 use playground_core::scenario::Director;
 use playground_core::session::Session;
 
@@ -33,7 +32,7 @@ const PUT: u8 = 0;
 
 /// Opens a run in manual mode, where messages wait until the test delivers them.
 fn opened(params: &[(&str, u64)]) -> Box<dyn Session> {
-    let mut session = open(&recipe_with("multi-paxos", params)).unwrap();
+    let mut session = open_with("multi-paxos", params);
     session.command(Command::Manual(true)).unwrap();
     session
 }

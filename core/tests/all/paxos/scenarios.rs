@@ -1,12 +1,11 @@
 //! The scenarios of Paxos: each plays, and ends as its caption says.
 
-use crate::support::{self, Play, broken, recipe_with};
+use crate::support::{self, Play, broken, open_with, recipe_with};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::kernel::LinkProfile;
 use playground_core::linearizability::{Checker, ModelKind, Spec, Verdict};
 use playground_core::measure::Milli;
-use playground_core::recipe::Recipe;
 use playground_core::registry::{find, open};
 use playground_core::scenario::Director;
 use playground_core::time::MS;
@@ -82,8 +81,7 @@ fn a_value_is_chosen_before_anybody_knows() {
 #[test]
 fn what_is_chosen_stays_chosen_in_the_picture() {
     for p1_crashes in [false, true] {
-        let params = vec![("propose-within-ms".into(), 0)];
-        let mut session = open(&Recipe { params, ..Recipe::new("paxos") }).unwrap();
+        let mut session = open_with("paxos", &[("propose-within-ms", 0)]);
         let mut d = Director::new(&mut *session);
         let [p1, p2, a1, a2, a3] = [0, 1, 2, 3, 4].map(NodeId);
         d.command(Command::Manual(true));
@@ -124,7 +122,7 @@ fn what_is_chosen_stays_chosen_in_the_picture() {
 #[test]
 fn a_value_that_another_may_still_displace_is_not_shown_as_chosen() {
     let params = [("propose-within-ms", 0), ("back-off-ms", 1)];
-    let mut session = open(&recipe_with("paxos", &params)).unwrap();
+    let mut session = open_with("paxos", &params);
     let mut d = Director::new(&mut *session);
     let [p1, p2, a1, a2, a3] = [0, 1, 2, 3, 4].map(NodeId);
     d.command(Command::Manual(true));
@@ -181,8 +179,7 @@ fn told_mark(mark: &Mark) -> String {
 /// The links of “duel-back-off” without back-off: each refusal of the near acceptor begins another ballot.
 #[test]
 fn refusals_alone_make_a_duel_that_does_not_end() {
-    let params = vec![("propose-within-ms".into(), 0), ("back-off".into(), 0)];
-    let mut session = open(&Recipe { params, ..Recipe::new("paxos") }).unwrap();
+    let mut session = open_with("paxos", &[("propose-within-ms", 0), ("back-off", 0)]);
     let mut d = Director::new(&mut *session);
     let a1 = Some(NodeId(2));
     for (from, to, us) in [(None, None, 10_000), (a1, None, 2_000), (None, a1, 2_000)] {

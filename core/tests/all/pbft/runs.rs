@@ -1,7 +1,7 @@
 //! Runs of PBFT that no scenario shows: precisely timed faults, and the frames and measures that result.
 
 use super::frames::{broken, certificates, registers};
-use crate::support::{LoopBound, fact, measure_of, recipe_with};
+use crate::support::{LoopBound, fact, measure_of, open_with, recipe_with};
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
 use playground_core::kernel::LinkProfile;
@@ -16,7 +16,7 @@ use playground_core::view::{FlightFrame, Frame, Kept, Panel};
 /// §4.4: a backup's timer waits for one particular request. Executing c2's requests does not reset the timer for c1's request.
 #[test]
 fn a_primary_that_starves_one_client_and_serves_another_is_deposed() {
-    let mut session = open(&recipe_with("pbft", &[("clients", 2)])).unwrap();
+    let mut session = open_with("pbft", &[("clients", 2)]);
     let mut d = Director::new(&mut *session);
     let (n1, c1, c2) = (NodeId(0), NodeId(4), NodeId(5));
     d.operate(c1, 0, &[0, 7, 0]);
@@ -44,7 +44,7 @@ fn a_primary_that_starves_one_client_and_serves_another_is_deposed() {
 /// Prepared certificates are seen while no view is active, at a replica that is down, and without a pre-prepare.
 #[test]
 fn certificates_are_shown_when_they_matter() {
-    let mut session = open(&recipe_with("pbft", &[("status-ms", 0)])).unwrap();
+    let mut session = open_with("pbft", &[("status-ms", 0)]);
     let mut d = Director::new(&mut *session);
     d.command(Command::Manual(true));
     d.operate(NodeId(4), 0, &[0, 5, 0]);
@@ -80,7 +80,7 @@ fn certificates_are_shown_when_they_matter() {
 /// The phase displayed for a request counts only correct replicas, and only their progress in the latest view that has begun.
 #[test]
 fn a_request_prepared_in_a_view_that_is_over_is_to_be_prepared_again() {
-    let mut session = open(&recipe_with("pbft", &[("status-ms", 0)])).unwrap();
+    let mut session = open_with("pbft", &[("status-ms", 0)]);
     let mut d = Director::new(&mut *session);
     d.command(Command::Manual(true));
     d.operate(NodeId(4), 0, &[0, 5, 0]);
@@ -114,7 +114,7 @@ fn a_request_prepared_in_a_view_that_is_over_is_to_be_prepared_again() {
 fn a_full_window_empties_once_checkpoints_come_again() {
     const CHECKPOINT: u8 = 5;
     let small = [("checkpoint-interval", 2), ("window", 2)];
-    let mut session = open(&recipe_with("pbft", &small)).unwrap();
+    let mut session = open_with("pbft", &small);
     let mut d = Director::new(&mut *session);
     (1..=3).for_each(|value| d.operate(NodeId(4), 0, &[0, value, 0]));
     // The client sends its third request after the second answer, when n1's window has no sequence number left.
@@ -137,7 +137,7 @@ fn a_full_window_empties_once_checkpoints_come_again() {
 /// not end the outage.
 #[test]
 fn recovery_is_from_the_crash_of_the_first_primary_to_the_first_view_of_an_honest_one() {
-    let mut session = open(&recipe_with("pbft", &[("n", 7)])).unwrap();
+    let mut session = open_with("pbft", &[("n", 7)]);
     let mut d = Director::new(&mut *session);
     d.command(Command::Byzantine { node: NodeId(1), behaviour: 1 });
     d.command(Command::Crash(NodeId(0)));
@@ -169,7 +169,7 @@ fn a_request_takes_five_message_delays() {
 #[test]
 fn a_state_reached_out_of_order_differs_at_the_checkpoint() {
     let params = [("clients", 2), ("twin-out-of-order", 1), ("checkpoint-interval", 2), ("status-ms", 0)];
-    let mut session = open(&recipe_with("pbft", &params)).unwrap();
+    let mut session = open_with("pbft", &params);
     let mut d = Director::new(&mut *session);
     d.operate(NodeId(4), 2, &[0, 1, 0]);
     d.until("the pre-prepares", |frame| frame.flights.iter().any(|flight| flight.kind == 1));
@@ -191,7 +191,7 @@ fn a_request_whose_relay_is_lost_is_relayed_again() {
     for (status_ms, views) in
         [(200, ["0, active"; 4]), (800, ["0, active", "0, active", "1, waits for its new-view", "0, active"])]
     {
-        let mut session = open(&recipe_with("pbft", &[("status-ms", status_ms)])).unwrap();
+        let mut session = open_with("pbft", &[("status-ms", status_ms)]);
         let mut d = Director::new(&mut *session);
         let (n1, n3, c1) = (NodeId(0), NodeId(2), NodeId(4));
         d.operate(c1, 0, &[0, 7, 3]);
@@ -211,8 +211,7 @@ fn a_request_whose_relay_is_lost_is_relayed_again() {
 fn nobody_is_compared_with_a_replica_that_is_no_longer_correct() {
     let disagreement = |liars: u16| {
         let params = [("n", 6), ("clients", 2), ("twin-2f-plus-1", 1), ("status-ms", 0)];
-        let params = params.map(|(id, value)| (id.to_owned(), value)).into();
-        let mut session = open(&Recipe { params, seed: 2, ..Recipe::new("pbft") }).unwrap();
+        let mut session = open(&Recipe { seed: 2, ..recipe_with("pbft", &params) }).unwrap();
         let mut d = Director::new(&mut *session);
         let side = |nodes: [u16; 4]| nodes.map(NodeId).to_vec();
         let (this, that) = (side([0, 1, 2, 6]), side([3, 4, 5, 7]));

@@ -1,10 +1,10 @@
 //! The scenarios of PBFT: each plays, and ends as its caption says; and the messages of a request are counted.
 
 use super::frames::{broken, cells, certificates, log, registers};
-use crate::support::{Play, fact, recipe_with};
+use crate::support::{Play, fact, open_with};
 use playground_core::id::NodeId;
 use playground_core::measure::Milli;
-use playground_core::registry::{find, measure, open};
+use playground_core::registry::{find, measure};
 use playground_core::scenario::Director;
 use playground_core::time::{MS, Time};
 use playground_core::trace::MarkKind;
@@ -17,7 +17,7 @@ fn play(id: &str) -> Play {
 #[test]
 fn a_request_without_faults_takes_as_many_messages_as_the_formula_says() {
     for n in [4_u64, 5, 6, 7, 10, 31] {
-        let mut session = open(&recipe_with("pbft", &[("n", n)])).unwrap();
+        let mut session = open_with("pbft", &[("n", n)]);
         let client = NodeId(n as u16);
         Director::new(&mut *session).operate(client, 0, &[0, 5, 0]);
         session.run_until(Time(200 * MS), 1_000_000);

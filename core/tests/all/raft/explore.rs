@@ -3,7 +3,7 @@
 //! Each exploration begins where commands have brought the cluster: a leader, an operation just asked for, and its messages
 //! on their way. From there any message may arrive next, any timer may fire, and so many may be lost or servers crash.
 
-use crate::support::{LoopBound, explored, recipe_with};
+use crate::support::{LoopBound, explored, open_with};
 use playground_core::action::Command;
 use playground_core::explore::{Bounds, Ending, Exploration};
 use playground_core::id::NodeId;
@@ -31,7 +31,7 @@ struct Hand(Box<dyn Session>);
 
 impl Hand {
     fn open(params: &[(&str, u64)]) -> Self {
-        let mut session = open(&recipe_with("raft", params)).unwrap();
+        let mut session = open_with("raft", params);
         session.command(Command::Manual(true)).unwrap();
         Self(session)
     }

@@ -1,7 +1,6 @@
 //! Raft's measures, beside what theory says.
 
-use crate::support::{measure_of, recipe_with, scenario_at_end};
-use playground_core::registry::open;
+use crate::support::{measure_of, open_with, scenario_at_end};
 use playground_core::time::{S, Time};
 
 /// A measure at the end of a scenario, and what theory says, both in thousandths.
@@ -37,7 +36,7 @@ fn a_command_takes_a_message_to_each_follower_and_back() {
         ("election-timeout-min-ms", 20_000),
         ("election-timeout-max-ms", 40_000),
     ];
-    let mut session = open(&recipe_with("raft", &params)).unwrap();
+    let mut session = open_with("raft", &params);
     session.run_until(Time(120 * S), 100_000);
     let of = |id: &str| {
         let found = measure_of(&*session, id);

@@ -1,9 +1,8 @@
 //! A follower that is sent a snapshot gets it, however busy the leader is meanwhile; and nobody waits for one that is gone.
 
+use crate::support::open_with;
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
-use playground_core::recipe::Recipe;
-use playground_core::registry::open;
 use playground_core::session::Session;
 use playground_core::time::{MS, Time};
 use playground_core::view::{Frame, Lens, Panel};
@@ -21,8 +20,7 @@ fn busy() -> Box<dyn Session> {
         ("snapshot-after", 1),
         ("snapshot-pieces", 1),
     ];
-    let params = params.map(|(id, value)| (id.into(), value)).to_vec();
-    let mut session = open(&Recipe { params, seed: 1, ..Recipe::new("raft") }).unwrap();
+    let mut session = open_with("raft", &params);
     session.run_until(Time(1_000 * MS), STEPS_MAX);
     session
 }

@@ -14,6 +14,11 @@ pub(crate) fn recipe_with(slug: &str, params: &[(&str, u64)]) -> Recipe {
     Recipe { params, ..Recipe::new(slug) }
 }
 
+/// Opens a new run of the protocol `slug` with `params` and seed 1.
+pub(crate) fn open_with(slug: &str, params: &[(&str, u64)]) -> Box<dyn Session> {
+    open(&recipe_with(slug, params)).unwrap()
+}
+
 /// Plays the run-language script `text`, and returns the run's recipe.
 pub(crate) fn recipe_of(text: &str) -> Recipe {
     open_text(text).recipe()
