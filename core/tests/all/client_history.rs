@@ -1,6 +1,6 @@
 //! Compares the `linearizable-history` property with a brute-force check that tries every order of a small history.
 
-use crate::support::Dice;
+use crate::support::{Dice, scenario_at_end};
 use playground_core::registry::find;
 use playground_core::toolkit::client_history::{ClientHistory, ClientSeen};
 use playground_core::toolkit::registers::{Answer, Call};
@@ -160,9 +160,7 @@ fn what_cannot_be_judged_any_more_breaks_nothing() {
 fn seen_by_clients(slug: &str) -> Vec<&'static str> {
     let entry = find(slug).unwrap();
     let is_broken = |id: &str| {
-        let mut session = entry.scenario(id).unwrap().session;
-        session.seek(session.recipe().length);
-        let verdicts = session.frame(&Lens::default()).verdicts;
+        let verdicts = scenario_at_end(slug, id).frame(&Lens::default()).verdicts;
         verdicts.iter().any(|verdict| verdict.id == "linearizable-history" && !verdict.holds)
     };
     entry.scenarios.iter().map(|scenario| scenario.id).filter(|id| is_broken(id)).collect()

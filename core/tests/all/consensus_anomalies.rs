@@ -1,6 +1,6 @@
 //! The consensus protocols report a lost write or a stale read only where a twin or a violated assumption explains it.
 
-use crate::support::{entries, seeds};
+use crate::support::{entries, scenario_at_end, seeds};
 use playground_core::chaos::{ExtraFaults, Plan, run_with};
 use playground_core::protocol::AnomalyKind;
 use playground_core::registry::{find, open};
@@ -41,9 +41,7 @@ fn only_these_scenarios_lose_a_write_or_read_stale_data() {
     let mut found = vec![];
     for entry in SLUGS.map(|slug| find(slug).unwrap()) {
         for scenario in entry.scenarios {
-            let mut session = entry.scenario(scenario.id).unwrap().session;
-            session.seek(session.length());
-            let harm = harm(&session.findings());
+            let harm = harm(&scenario_at_end(entry.meta.slug, scenario.id).findings());
             found.extend(harm.iter().map(|id| format!("{}/{}: {id}", entry.meta.slug, scenario.id)));
         }
     }

@@ -1,13 +1,7 @@
 //! What the first scenarios of Raft and PBFT show at their turning points.
 
-use playground_core::registry::find;
-use playground_core::session::Session;
+use crate::support::first_scenario;
 use playground_core::view::Lens;
-
-fn first_scenario(slug: &str) -> Box<dyn Session> {
-    let entry = find(slug).unwrap();
-    entry.scenario(entry.scenarios[0].id).unwrap().session
-}
 
 #[test]
 fn the_entry_of_a_cut_off_leader_conflicts_only_on_its_side_of_the_partition() {

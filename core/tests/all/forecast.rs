@@ -1,6 +1,6 @@
 //! Forecasts, shown beside a button before it is pressed: the protocol's own words, tried on a copy of the present.
 
-use crate::support::open_scenario;
+use crate::support::{first_scenario, open_scenario};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
@@ -59,7 +59,7 @@ fn a_busy_client_is_foretold_to_wait() {
 
 #[test]
 fn only_proposers_are_foretold_to_take_a_proposal() {
-    let mut session = open_scenario("paxos", session_of_paxos());
+    let mut session = first_scenario("paxos");
     session.seek(0);
     for node in session.frame(&Lens::default()).nodes {
         let forecast = session.forecast(&operation(&*session, node.id.index(), "propose", &[]));
@@ -70,11 +70,6 @@ fn only_proposers_are_foretold_to_take_a_proposal() {
             node.name
         );
     }
-}
-
-fn session_of_paxos() -> &'static str {
-    let paxos = catalogue().iter().find(|entry| entry.meta.slug == "paxos").expect("Paxos is known");
-    paxos.scenarios[0].id
 }
 
 #[test]

@@ -4,7 +4,7 @@ use crate::support::probe::Probe;
 use crate::support::{measure_of, recipe_with, scenario_at_end};
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
-use playground_core::kernel::{Latency, LinkProfile, Shape};
+use playground_core::kernel::LinkProfile;
 use playground_core::measure::Milli;
 use playground_core::protocol::OperationKind;
 use playground_core::recipe::Recipe;
@@ -17,8 +17,7 @@ use playground_core::view::{Lens, MemberKind, Rank, StepView};
 /// Opens a run in which every message takes 10 ms.
 fn begin(slug: &str, params: &[(&str, u64)]) -> Box<dyn Session> {
     let mut session = open(&Recipe { seed: 3, ..recipe_with(slug, params) }).unwrap();
-    let latency = Latency(vec![(1, Shape::Constant { us: 10_000 })]);
-    let profile = LinkProfile { latency, ..LinkProfile::default() };
+    let profile = LinkProfile::constant(10_000);
     session.command(Command::Link { from: None, to: None, profile }).unwrap();
     session
 }

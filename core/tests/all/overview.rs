@@ -1,6 +1,6 @@
 //! Panels of a whole run: they say what the nodes together come to, and contradict none of them.
 
-use crate::support::{open_scenario, open_with, scenario_at_end};
+use crate::support::{measure_of, open_scenario, open_with, scenario_at_end};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::session::Session;
@@ -14,8 +14,7 @@ fn frame(session: &dyn Session) -> Frame {
 
 /// A measure, in thousandths.
 fn measured(session: &dyn Session, id: &str) -> Option<u64> {
-    let values = playground_core::registry::measure(session).unwrap().values;
-    values.iter().find(|own| own.id == id).unwrap().value.map(|value| value.0)
+    measure_of(session, id).value.map(|value| value.0)
 }
 
 /// The facts of the overview, each as `label value`.

@@ -1,6 +1,6 @@
 //! Repeating a run's commands under other parameters.
 
-use crate::support::recipe_of;
+use crate::support::{first_scenario, recipe_of};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
@@ -53,8 +53,7 @@ fn in_another_cluster_commands_keep_their_node_names() {
 
 /// Returns the first scenario of a protocol at its end, and its replay with a parameter at another value.
 fn switched(slug: &str, param: &str, value: u64) -> [Box<dyn Session>; 2] {
-    let entry = find(slug).unwrap();
-    let original = entry.scenario(entry.scenarios[0].id).unwrap().session.recipe();
+    let original = first_scenario(slug).recipe();
     let mut params = original.params.clone();
     params.retain(|(id, _)| id != param);
     params.push((param.into(), value));

@@ -1,6 +1,6 @@
 //! The catalogue's scenarios: their groups, lengths, wording and key steps.
 
-use crate::support::{LoopBound, Play, all_systems, broken, open_scenario, recipe_of};
+use crate::support::{LoopBound, Play, all_systems, broken, first_scenario, open_scenario, recipe_of};
 use playground_core::registry::find;
 use playground_core::script::write;
 use playground_core::view::Lens;
@@ -73,8 +73,7 @@ fn a_majority_is_drawn_at_the_step_that_reaches_it() {
         ("quorum", 23, "replies"),
         ("pbft", 28, "replies"),
     ] {
-        let entry = playground_core::registry::find(slug).unwrap();
-        let mut session = entry.scenario(entry.scenarios[0].id).unwrap().session;
+        let mut session = first_scenario(slug);
         session.seek(step);
         let frame = session.frame(&Lens::default());
         let ring = frame.nodes[frame.last.unwrap().node.unwrap().index()].view.quorum.as_ref().expect(slug);

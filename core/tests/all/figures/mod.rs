@@ -21,7 +21,7 @@ mod retry;
 pub(crate) mod subject;
 mod two_phase_commit;
 
-use crate::support::{Chance, all_systems, open_scenario, random_command};
+use crate::support::{Chance, all_systems, first_scenario, open_scenario, random_command};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
@@ -91,7 +91,7 @@ fn every_system_but_gossip_has_a_figure_with_a_text_equivalent() {
 
 #[test]
 fn a_fork_has_its_own_figure() {
-    let mut session = find("pbft").unwrap().scenario(find("pbft").unwrap().scenarios[0].id).unwrap().session;
+    let mut session = first_scenario("pbft");
     let end = session.seek(session.length());
     let original = session.figures();
     session.seek(2);

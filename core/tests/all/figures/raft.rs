@@ -125,8 +125,7 @@ fn the_window_leaves_the_end_of_the_logs_only_for_the_subject() {
 
 #[test]
 fn the_warning_of_a_stale_read_stays_after_its_step() {
-    let entry = playground_core::registry::find("raft").unwrap();
-    let mut session = entry.scenario("twin-local-read").unwrap().session;
+    let mut session = open_scenario("raft", "twin-local-read");
     let warnings = [82, 83, 84, 120].map(|step| {
         assert_eq!(session.seek(step), step);
         let figure = session.figures().remove(0);

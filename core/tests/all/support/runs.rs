@@ -41,6 +41,11 @@ pub(crate) fn open_scenario(slug: &str, id: &str) -> Box<dyn Session> {
     find(slug).unwrap().scenario(id).unwrap().session
 }
 
+/// Opens the first scenario of the protocol `slug`, as [`open_scenario`] does.
+pub(crate) fn first_scenario(slug: &str) -> Box<dyn Session> {
+    open_scenario(slug, find(slug).unwrap().scenarios[0].id)
+}
+
 /// Returns a scenario's session at its last step.
 pub(crate) fn scenario_at_end(slug: &str, id: &str) -> Box<dyn Session> {
     let mut session = open_scenario(slug, id);

@@ -1,7 +1,7 @@
 //! The formulas of `raft`.
 
 use super::Case;
-use crate::support::open_text;
+use crate::support::play_to_end;
 
 const BUSY: &[(&str, u64)] = &[("client-load-ms", 97)];
 
@@ -54,9 +54,13 @@ fn a_command_that_had_to_find_the_leader_has_no_theory_beside_it() {
     let theory = |line: &str| {
         let text =
             format!("protocol raft\nuntil there is a leader\nrun 100 ms\n{line}\nuntil c1 is answered");
-        let mut session = open_text(&text);
-        session.seek(session.length());
-        session.measures().values.into_iter().find(|own| own.id == "command-latency").unwrap().theory
+        play_to_end(&text)
+            .measures()
+            .values
+            .into_iter()
+            .find(|own| own.id == "command-latency")
+            .unwrap()
+            .theory
     };
     assert_eq!(theory("c1 puts x 1 via first follower"), None);
     assert_eq!(theory("c1 puts x 1 via leader"), Some(playground_core::measure::Milli::whole(60_000)));
