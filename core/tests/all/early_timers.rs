@@ -22,26 +22,29 @@ struct Case {
     by_itself: &'static str,
 }
 
-const ELECTION: &str = "no leader heard for an election timeout";
+const RAFT_ELECTION: Case = Case {
+    slug: "raft",
+    params: &[],
+    crashed: &[],
+    asked: None,
+    label: "election timeout",
+    rule: "stand",
+    by_itself: "no leader heard for an election timeout",
+};
+
+const PAXOS_BALLOT: Case = Case {
+    slug: "paxos",
+    params: &[("propose-within-ms", 0)],
+    crashed: &[2, 3, 4],
+    asked: Some((0, &[0])),
+    label: "ballot timeout",
+    rule: "timed-out",
+    by_itself: "the ballot timeout has elapsed",
+};
+
 const CASES: [Case; 7] = [
-    Case {
-        slug: "raft",
-        params: &[],
-        crashed: &[],
-        asked: None,
-        label: "election timeout",
-        rule: "stand",
-        by_itself: ELECTION,
-    },
-    Case {
-        slug: "raft",
-        params: &[("pre-vote", 1)],
-        crashed: &[],
-        asked: None,
-        label: "election timeout",
-        rule: "ask-pre-votes",
-        by_itself: ELECTION,
-    },
+    RAFT_ELECTION,
+    Case { params: &[("pre-vote", 1)], rule: "ask-pre-votes", ..RAFT_ELECTION },
     Case {
         slug: "raft",
         params: &[("check-quorum", 1), ("heartbeat-ms", 400)],
@@ -60,24 +63,8 @@ const CASES: [Case; 7] = [
         rule: "begin-ballot",
         by_itself: "it has heard from no leader within the timeout",
     },
-    Case {
-        slug: "paxos",
-        params: &[("propose-within-ms", 0)],
-        crashed: &[2, 3, 4],
-        asked: Some((0, &[0])),
-        label: "ballot timeout",
-        rule: "timed-out",
-        by_itself: "the ballot timeout has elapsed",
-    },
-    Case {
-        slug: "paxos",
-        params: &[("propose-within-ms", 0)],
-        crashed: &[2, 3, 4],
-        asked: Some((0, &[0])),
-        label: "back-off",
-        rule: "try-again",
-        by_itself: "the back-off has elapsed",
-    },
+    PAXOS_BALLOT,
+    Case { label: "back-off", rule: "try-again", by_itself: "the back-off has elapsed", ..PAXOS_BALLOT },
     Case {
         slug: "pbft",
         params: &[("request-timeout-ms", 20)],
