@@ -54,17 +54,15 @@ fn store_of_20000(bencher: Bencher) {
 /// Five thousand operations on a queue, by `processes` clients.
 #[divan::bench(args = [5, 15], sample_count = 10)]
 fn queue_of_5000(bencher: Bencher, processes: usize) {
-    bench_linearizable(
-        bencher,
-        &collection(ModelKind::Queue, 5_000, processes, 1),
-        &Spec::new(ModelKind::Queue),
-    );
+    let history = collection(ModelKind::Queue, 5_000, processes, 1);
+    bench_linearizable(bencher, &history, &Spec::new(ModelKind::Queue));
 }
 
 /// Five thousand operations on a set, by `processes` clients.
 #[divan::bench(args = [5, 15], sample_count = 10)]
 fn set_of_5000(bencher: Bencher, processes: usize) {
-    bench_linearizable(bencher, &collection(ModelKind::Set, 5_000, processes, 1), &Spec::new(ModelKind::Set));
+    let history = collection(ModelKind::Set, 5_000, processes, 1);
+    bench_linearizable(bencher, &history, &Spec::new(ModelKind::Set));
 }
 
 /// Two hundred timed-out writes and a read of a value that nobody wrote.

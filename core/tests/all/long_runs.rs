@@ -169,10 +169,8 @@ fn marks_cover_the_whole_of_a_long_run_and_none_is_passed_over() {
 
 #[test]
 fn the_memory_of_a_long_run_is_bounded() {
-    let session = opened(&Recipe {
-        length: 300_000,
-        ..recipe_with("raft", &[("n", 15), ("clients", 5), ("client-load-ms", 20)])
-    });
+    let params = [("n", 15), ("clients", 5), ("client-load-ms", 20)];
+    let session = opened(&Recipe { length: 300_000, ..recipe_with("raft", &params) });
     let stats = session.stats();
     assert!(stats.checkpoints <= CHECKPOINTS_MAX && stats.traced_steps <= TRACED_STEPS_MAX, "{stats:?}");
     assert!(stats.checkpoint_bytes <= CHECKPOINT_BYTES_MAX * 5 / 4, "{stats:?}");
@@ -183,10 +181,8 @@ fn the_memory_of_a_long_run_is_bounded() {
 
 #[test]
 fn servers_with_the_same_log_take_the_room_of_one() {
-    let session = opened(&Recipe {
-        length: 250_000,
-        ..recipe_with("raft", &[("n", 15), ("clients", 5), ("client-load-ms", 10)])
-    });
+    let params = [("n", 15), ("clients", 5), ("client-load-ms", 10)];
+    let session = opened(&Recipe { length: 250_000, ..recipe_with("raft", &params) });
     let (bytes, answered) = (session.stats().checkpoint_bytes, session.operations().len());
     // Fifteen logs of their own would take more than twice as much.
     assert!(answered > 5_000 && bytes < 5 << 20, "{answered} commands, {bytes} bytes");

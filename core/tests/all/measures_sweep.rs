@@ -15,9 +15,8 @@ fn what_was_done_to_single_messages_is_done_under_other_seeds() {
     let raft = find("raft").unwrap();
     let commands = Interventions::of(raft, &recipe).unwrap();
     let play = |n: u64, seed| {
-        let played = commands
-            .play(raft, &Recipe { seed, ..recipe_with("raft", &[("n", n), ("clients", 0)]) })
-            .unwrap();
+        let start = Recipe { seed, ..recipe_with("raft", &[("n", n), ("clients", 0)]) };
+        let played = commands.play(raft, &start).unwrap();
         (played.session.frame(&Lens::default()).nodes[0].view.rank, played.left_out)
     };
     for seed in 0..20 {

@@ -7,7 +7,6 @@ use crate::support::{LoopBound, explored, open_with};
 use playground_core::action::Command;
 use playground_core::explore::{Bounds, Ending, Exploration};
 use playground_core::id::NodeId;
-use playground_core::registry::open;
 use playground_core::session::Session;
 use playground_core::view::{FlightFrame, Lens};
 

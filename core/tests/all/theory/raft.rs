@@ -54,13 +54,8 @@ fn a_command_that_had_to_find_the_leader_has_no_theory_beside_it() {
     let theory = |line: &str| {
         let text =
             format!("protocol raft\nuntil there is a leader\nrun 100 ms\n{line}\nuntil c1 is answered");
-        play_to_end(&text)
-            .measures()
-            .values
-            .into_iter()
-            .find(|own| own.id == "command-latency")
-            .unwrap()
-            .theory
+        let session = play_to_end(&text);
+        session.measures().values.into_iter().find(|own| own.id == "command-latency").unwrap().theory
     };
     assert_eq!(theory("c1 puts x 1 via first follower"), None);
     assert_eq!(theory("c1 puts x 1 via leader"), Some(playground_core::measure::Milli::whole(60_000)));
