@@ -117,7 +117,7 @@ fn macos() -> Result<()> {
     run(check.args(["--", "--deny", "warnings"]))
 }
 
-/// Builds and smoke-tests the `quorum` release for this platform. Returns each deterministic command with its output.
+/// Builds and smoke-tests the `quorum` release for this platform. Returns the command line and output of each deterministic invocation.
 fn download(site: &Path) -> Result<Vec<(String, Vec<u8>)>> {
     smoke_test(&quorum_package::default_target()?, site, None)
 }

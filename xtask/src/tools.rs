@@ -142,7 +142,7 @@ impl Tool {
         }
     }
 
-    /// Returns whether the tool is on `PATH` or in the cache.
+    /// Returns whether a usable version of the tool is installed.
     pub(crate) fn is_installed(self) -> bool {
         self.find().is_some()
     }

@@ -71,7 +71,7 @@ pub(crate) fn refuse_input(path: &Path, inputs: &[PathBuf]) -> Result<()> {
     Ok(())
 }
 
-/// Returns whether `file` is the same file as `input`, or is anywhere below the folder `input`. `file` need not exist.
+/// Returns whether `file` is `input` or lies below the folder `input`. `file` need not exist, but its parent folder must.
 fn is_within(file: &Path, input: &Path) -> bool {
     let its_folder = |_| std::path::absolute(file)?.with_file_name("").canonicalize();
     let Ok(file) = file.canonicalize().or_else(its_folder) else { return false };

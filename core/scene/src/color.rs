@@ -37,7 +37,7 @@ pub enum Color {
     ToneA,
     /// The second kind.
     ToneB,
-    /// The third kind.
+    /// The colour of the third kind of message or value.
     ToneC,
     /// The fourth kind.
     ToneD,

@@ -44,7 +44,7 @@ fn fails(guard: &GuardView) -> bool {
     !guard.holds && !guard.text.contains(" early") && !guard.text.ends_with("the node acts anyway")
 }
 
-/// Counts the rule firing `why` in `counts`. Returns an error if it describes a refusal although all its guards (preconditions) hold.
+/// Counts one use of a rule that has guards, by whether a guard failed. Fails if `why` is a refusal although every guard holds.
 fn note(counts: &mut Counts, slug: &'static str, why: &WhyView) -> Result<(), String> {
     if why.guards.is_empty() {
         return Ok(());

@@ -182,7 +182,7 @@ pub fn plain_goal(task: &Task, name_of: &dyn Fn(NodeId) -> String) -> String {
     words.collect()
 }
 
-/// Encodes as much of a question as leaves room for the rest of the query.
+/// URL-encodes a question, truncating it at a word boundary if it exceeds `QUESTION_BYTES_MAX`.
 fn encoded_question(question: &str) -> String {
     let mut text = String::new();
     for word in question.split_inclusive(' ').map(encoded) {

@@ -57,7 +57,7 @@ impl Dispatcher {
         }
     }
 
-    /// Moves the focus to the stage after the next render, for when the focused element is about to disappear.
+    /// Focuses the picture of the cluster after the next render. Use this when the focused element is about to disappear.
     pub fn focus_stage_after_render(&self) {
         self.focus.borrow_mut().request_stage();
     }

@@ -21,7 +21,7 @@ pub(crate) struct TimedAction {
     pub(super) target: Target,
 }
 
-/// The message or timer of a command.
+/// The in-flight message or running timer that a command acts on, if any.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Target {
     None,

@@ -16,7 +16,7 @@ pub struct Input {
     pub roster: Option<File>,
     /// The columns that hold the students' links; empty to have them found.
     pub answer_columns: Vec<String>,
-    /// The column with the ids for variants, in the roster if there is one; `None` to have it found.
+    /// The column of student ids that determine the variants, read from the roster if a roster is given; `None` detects the column.
     pub id_column: Option<String>,
 }
 

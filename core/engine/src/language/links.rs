@@ -32,7 +32,7 @@ impl LinkSetting {
     }
 }
 
-/// Reads a profile, which ends the line.
+/// Parses a network link's settings, such as latency and loss.
 pub(super) fn read(words: &mut Words<'_>) -> Result<LinkSetting, ParseError> {
     let mut parts = vec![];
     let place = words.place();

@@ -188,7 +188,7 @@ impl<P: Protocol> FigureRecorder for Recorder<P> {
     }
 }
 
-/// Sets `in_flight` to the kernel's messages. Returns those that have left it, and the new ones with their slots, both by id.
+/// Updates `in_flight` from the kernel, and returns the removed ids and the new messages with their slots, each sorted by id.
 fn update_flights<'a>(
     in_flight: &mut BTreeSet<MessageId>,
     kernel: &'a Kernel,

@@ -33,7 +33,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// How long clients may keep starting final operations, such as final reads, after the recovery period has ended.
 const FINAL_READS_US: u64 = 10 * S;
-/// Maximum number of periods in [`Recording::delays`].
+/// Maximum number of recorded intervals in which load on the machine delayed the test.
 const DELAYS_MAX: usize = 100_000;
 
 /// One test in progress. Times are microseconds since it was created.

@@ -80,7 +80,7 @@ pub fn systems(catalogue: Catalogue) -> impl Iterator<Item = (&'static Entry, &'
 /// The results of the systems so far.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Report {
-    /// Whether every system has its row.
+    /// Whether the comparison is complete, unfinished or failed.
     pub verdict: Verdict,
     /// The verdict as a sentence.
     pub sentence: String,

@@ -22,7 +22,7 @@ pub(super) fn last_step(session: &mut dyn Session) -> Option<String> {
     Some(main_reason(&last).map_or(&last.title, |why| &why.sentence).plain())
 }
 
-/// Returns a warning if a property that `predicate` refers to has failed, but was not guaranteed because the run violates its assumptions.
+/// Returns a warning if a property named in `predicate` failed in a run that violates that property's assumptions.
 pub(super) fn violated_assumption(session: &dyn Session, predicate: &Predicate) -> Option<String> {
     let mut failed = named_properties(session, predicate).filter(|own| own.failure.is_some());
     failed

@@ -4,8 +4,8 @@ use crate::find::Bounds;
 use playground_analysis::search::FaultKind;
 use serde::{Deserialize, Serialize};
 
-/// Limits on the search that answers a question. The fields are named like the options of the npm package's `find`.
-/// The defaults are lower than those of `find`, and the search never raises them, so that an answer takes only seconds.
+/// Fixed search limits for one of a system's listed questions, named like the options of the npm package's `find`.
+/// For speed, the defaults allow fewer runs, steps and states than `find` does.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct QuestionBounds {

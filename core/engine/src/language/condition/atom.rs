@@ -35,7 +35,7 @@ pub(super) enum Atom {
     Failure { property: &'static str, is_guaranteed: bool },
     /// A liveness goal of the protocol is reached.
     Goal(&'static str),
-    /// The state passes the test of the protocol's situation with this index.
+    /// The protocol's named state predicate (`Situation`) with this index holds.
     Situation(usize),
     /// A matching message is in flight, or none is.
     Flight { is_there: bool, messages: Messages },

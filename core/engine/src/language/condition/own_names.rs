@@ -81,7 +81,8 @@ pub(super) fn read(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Option
     }
 }
 
-/// Returns whether every program-defined role, field or message name in `typed` also occurs in `phrase`. Synonyms do not count.
+/// Returns whether each of a program's role, field or message names in the user's text `typed` also occurs in the candidate `phrase`.
+/// An inflected form of a name matches, but a synonym does not.
 pub(super) fn are_kept(cast: &Cast, typed: &str, phrase: &str) -> bool {
     let is_own = |word: &String| cast.is_own_role(word) || cast.has_field(word) || cast.has_message(word);
     let is_kept = |word: String| significant_words(phrase).any(|own| uninflected(&own) == uninflected(&word));

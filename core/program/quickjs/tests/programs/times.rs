@@ -4,7 +4,7 @@ use super::*;
 use expect_test::expect;
 use playground_core::explore::{Bounds, explore};
 
-/// A single-node program that replies to each request after 30 ms. Its property then fails, reporting the times that it saw.
+/// A single-node program that replies after 30 ms. Its property fails on purpose, to report the request time, reply time and current time.
 const SLOW: &str = "export default { nodes: 1, timed: true, requests: { ask: {} },
   on: { ask: (node, request) => node.setTimer('reply', 30, { request }) },
   timers: { reply: (node, { request }) => node.reply(request) },

@@ -15,7 +15,7 @@ pub(super) const ANOMALIES: &[Anomaly<CircuitBreaker>] = &[Anomaly {
     },
 }];
 
-/// The calls that the server has executed: of each client, the last 64 numbers.
+/// Tracks which of each client's last 64 call numbers the server has executed, to detect duplicate execution.
 #[derive(Debug, Clone, Default)]
 pub struct Ghost {
     executed: Keys,

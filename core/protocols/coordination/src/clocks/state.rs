@@ -83,7 +83,7 @@ pub struct Event {
     pub did: Did,
     /// The event that sent what it heard.
     pub cause: Option<(NodeId, u32)>,
-    /// How that event stands to the one before this one, by their vectors.
+    /// The vector-clock order of the send event `cause` relative to this process's previous event.
     pub compared: Option<Relation>,
     /// Lamport's time.
     pub lamport: u32,

@@ -63,7 +63,7 @@ fn events(process: &Process) -> Panel {
     Panel::table("Its latest events", Kept::Volatile, columns, process.events.iter().rev().map(row))
 }
 
-/// Returns the causal order between the latest event of each other process and its own.
+/// Returns a table of the causal order between each other running process's latest event and the latest event of `process`.
 fn others(nodes: &Nodes<Clocks>, id: NodeId, process: &Process) -> Panel {
     let mine = process.events.last();
     let row = |(other, state): (NodeId, &Process)| {

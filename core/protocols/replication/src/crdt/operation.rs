@@ -11,7 +11,7 @@ use playground_engine::value::{Phrase, Say, or};
 pub enum Op {
     /// Under a tag of its own.
     Add(Word, Tag),
-    /// With the tags that its source has seen.
+    /// Removes an element. Carries the element's tags that the originating replica had seen.
     Remove(Word, Vec<Tag>),
     Up,
     Down,

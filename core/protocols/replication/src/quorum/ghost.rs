@@ -22,7 +22,7 @@ const WRITES_MAX: usize = 32;
 /// One, in the unit in which chances are added up.
 const MILLION: f64 = 1e6;
 
-/// The past of a cluster.
+/// A record of writes, reads and replica contents, kept for properties and measures.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Ghost {
     /// The last writes that ended, in that order, with how many replicas had confirmed each.

@@ -59,7 +59,7 @@ pub(super) enum MarkingAction {
 }
 
 impl MarkingState {
-    /// Returns the state in which the dialog was closed. Its worker ended then.
+    /// Returns the state saved when the dialog closed, with grading stopped, because closing ended the worker.
     pub(super) fn restored() -> Self {
         let mut state = KEPT.with_borrow(Self::clone);
         state.stop();

@@ -12,7 +12,7 @@ const EXPANDED_PER_WIDTH: usize = 8;
 
 /// How a pass ended.
 pub(super) enum Outcome {
-    /// The frontier got past exactly `returns` returns.
+    /// The pass linearized the history through its first `returns` return events, and no further.
     Reached {
         returns: usize,
         /// An order that passes them.

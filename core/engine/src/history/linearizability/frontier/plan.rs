@@ -72,7 +72,7 @@ pub(super) struct Kind {
 /// The input of the search.
 pub(in crate::history::linearizability) struct Plan {
     pub(super) values: Vec<Value>,
-    /// In the order of their invocations.
+    /// The operations that returned, in invocation order.
     pub(super) known: Vec<Known>,
     pub(super) returns: Vec<Return>,
     /// The first is [`SPARE`].

@@ -12,7 +12,7 @@ use std::ops::Range;
 
 /// Maximum number of log indices shown: the 12 of the paper's Figure 7, plus one.
 const INDICES_MAX: u64 = 13;
-/// Maximum total number of entries shown across all logs, which bounds the cost of drawing a step.
+/// Maximum total number of entries shown in the servers' logs, which bounds the cost of drawing a step.
 const ENTRIES_MAX: u64 = 96;
 
 impl Cluster<'_> {
