@@ -31,6 +31,7 @@ const COMPONENTS: &[&str] = &[
     "spacetime",
     "course",
     "catalogue",
+    "site_header",
     "recording",
     "page",
 ];
