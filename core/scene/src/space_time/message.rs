@@ -5,7 +5,6 @@ use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
 use crate::{Color, Shape, Subject};
 use playground_engine::id::MessageId;
-use playground_engine::protocol::Meta;
 
 /// How far before its receiver's lane a message ends that has not arrived, in lanes. Further back, it would seem to be for
 /// another lane.
@@ -144,11 +143,6 @@ fn cross(data: String) -> Shape {
 /// Draws [`HELD`] or [`DUPLICATE`] around the origin.
 pub(super) fn sign(data: &str) -> Shape {
     Shape::path(data).fill(Color::Surface).stroke(Color::Ink, 1.25)
-}
-
-/// Returns the colour of a kind of message.
-pub(super) fn tone(meta: &Meta, kind: u8) -> Color {
-    meta.messages.get(usize::from(kind)).map_or(Color::ToneE, |kind| kind.tone.into())
 }
 
 /// Returns the dashes of the kind or value that comes `rank`-th in a diagram. The first is solid.

@@ -1,12 +1,13 @@
 //! The figure of events with their clocks. If not all fit the width, it shows the latest.
 
 use super::legend::Legend;
-use super::message::{dashes, short_share, tone};
+use super::message::{dashes, short_share};
 use super::{Diagram, End, Event, Label, Lane, Message, Sign, Span, SpanKind};
 use crate::arrows::Arrow;
 use crate::figures::Canvas;
 use crate::geometry::{Point, Rect};
 use crate::path::PathData;
+use crate::topology::symbols::kind_color;
 use crate::{Anchor, Color, Font, Picture, Shape, flow};
 use playground_engine::view::Relation;
 use playground_engine::view::figure::stamped::{Arrival, Stamped, StampedEvent, StampedMessage};
@@ -59,7 +60,7 @@ pub fn stamped(figure: &Stamped, canvas: &Canvas<'_>) -> Picture {
         let plain = Message::new(
             Arrow::avoiding(from, to, gap, &centers, radius + 4.0),
             end,
-            tone(canvas.meta, message.kind),
+            kind_color(canvas.meta, message.kind),
         );
         let label = Label::new(&[&message.label], font);
         let width = if message.is_minor { 0.8 } else { 2.0 };

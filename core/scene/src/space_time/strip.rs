@@ -1,10 +1,11 @@
 //! The low diagram of the time around now, to scale.
 
-use super::message::{dashes, short_share, tone};
+use super::message::{dashes, short_share};
 use super::{Diagram, End, Event, Lane, Message, Sign, Span, SpanKind};
 use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
 use crate::time_scale::TimeScale;
+use crate::topology::symbols::kind_color;
 use playground_engine::id::NodeId;
 use playground_engine::protocol::Meta;
 use playground_engine::time::Time;
@@ -112,7 +113,7 @@ impl Strip {
         Message {
             id: Some(stroke.message),
             dashes: dashes(is_reply.into()),
-            ..Message::new(arrow, end, tone(meta, stroke.kind))
+            ..Message::new(arrow, end, kind_color(meta, stroke.kind))
         }
     }
 

@@ -12,7 +12,7 @@ pub(super) const BUNDLE: &str = "M-6 0L0-6L6 0L0 6Z";
 const LABEL_WIDTH_MAX: f64 = 15.0;
 
 /// Returns the colour of one of a protocol's message kinds.
-pub(super) fn kind_color(meta: &Meta, kind: u8) -> Color {
+pub(crate) fn kind_color(meta: &Meta, kind: u8) -> Color {
     meta.messages.get(usize::from(kind)).map_or(Color::ToneE, |kind| kind.tone.into())
 }
 

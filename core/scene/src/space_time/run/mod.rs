@@ -12,10 +12,11 @@ pub use still::{Annotations, Note, Still, still};
 
 use super::diagram::LABELLED_MESSAGES_MAX;
 use super::legend::{Legend, sample};
-use super::message::{dashes, short_share, tone};
+use super::message::{dashes, short_share};
 use super::{Diagram, End, Event, Label, Lane, Message, Sign, Span, SpanKind, mark};
 use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
+use crate::topology::symbols::kind_color;
 use crate::{Color, Font};
 use order::end_step;
 use playground_engine::id::NodeId;
@@ -88,7 +89,7 @@ impl<'a> Run<'a> {
     fn kind_look(&self, kind: u8) -> Message {
         let is_reply = self.meta.messages.get(usize::from(kind)).is_some_and(|kind| kind.reply);
         let rank = self.kinds.iter().position(|other| *other == kind).unwrap_or(0);
-        Message { color: tone(self.meta, kind), dashes: dashes(rank), is_reply, ..sample() }
+        Message { color: kind_color(self.meta, kind), dashes: dashes(rank), is_reply, ..sample() }
     }
 
     /// Returns a message without its position.

@@ -5,11 +5,12 @@ mod tally;
 
 use super::lane::TWO_LINES;
 use super::legend::{Legend, sample};
-use super::message::{dashes, short_share, tone};
+use super::message::{dashes, short_share};
 use super::{Diagram, End, Lane, Message, Span, SpanKind};
 use crate::arrows::Arrow;
 use crate::figures::Canvas;
 use crate::geometry::{Point, Rect};
+use crate::topology::symbols::kind_color;
 use crate::{Anchor, Color, Font, Picture, Shape, flow};
 use columns::{Column, SCALES, Scale, threshold_text};
 use playground_engine::view::figure::sequence::{self as view, Band, Fate, Sequence, Tally};
@@ -136,7 +137,7 @@ impl<'a> Layout<'a> {
             self.lines.iter().flatten().rfind(|column| has_begun(column.band)).map(|column| column.index);
         for column in &self.lines[line] {
             let Column { band, x, width, index, .. } = *column;
-            let (tone, ends) = (tone(self.canvas.meta, band.kind), (x + 1.0, x + width - 1.0));
+            let (tone, ends) = (kind_color(self.canvas.meta, band.kind), (x + 1.0, x + width - 1.0));
             // Only the phase strip marks the current phase, since one step can begin several phases.
             let (shade, rule) = if Some(index) <= reached { (0.08, 1.0) } else { (0.025, 0.35) };
             diagram.spans.push(Span::across(SpanKind::Shade(tone, shade), ends, area));
