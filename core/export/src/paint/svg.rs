@@ -4,6 +4,7 @@
 use super::glyphs::EM;
 use super::page::{Ink, Line, Mark, Page, matrix, round};
 use crate::Size;
+use playground_scene::svg::escape;
 use std::collections::BTreeMap;
 use tiny_skia::{Path, PathSegment};
 
@@ -77,7 +78,7 @@ impl Writer {
 
     fn text(&mut self, line: &Line, attributes: &str) {
         let content: String = line.glyphs.iter().map(|(_, glyph)| glyph.character).collect();
-        let content = content.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
+        let content = escape(&content);
         let transform = list(&matrix(line.transform.pre_scale(EM / TEXT_SIZE, -EM / TEXT_SIZE)));
         let weight =
             if line.glyphs.iter().any(|(_, glyph)| glyph.is_bold) { " font-weight=\"600\"" } else { "" };
