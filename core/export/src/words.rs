@@ -70,23 +70,3 @@ pub(crate) fn cuts(frame: &Frame) -> Vec<String> {
     });
     sentences.collect()
 }
-
-/// Breaks a text at spaces into lines that satisfy `fits`. A word that is too long for a line is broken anywhere.
-pub(crate) fn wrap(text: &str, fits: impl Fn(&str) -> bool) -> Vec<String> {
-    let mut lines: Vec<String> = vec![];
-    for word in text.split_whitespace() {
-        if let Some(line) = lines.last_mut().filter(|line| fits(&format!("{line} {word}"))) {
-            *line += &format!(" {word}");
-            continue;
-        }
-        let mut line = String::new();
-        for letter in word.chars() {
-            if !line.is_empty() && !fits(&format!("{line}{letter}")) {
-                lines.push(std::mem::take(&mut line));
-            }
-            line.push(letter);
-        }
-        lines.push(line);
-    }
-    lines
-}

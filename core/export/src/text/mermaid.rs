@@ -148,7 +148,15 @@ impl Diagram<'_> {
 
 /// Escapes a text and breaks it into lines. Mermaid does not widen a note over several participants to fit its text.
 fn wrap(text: &str) -> String {
-    let lines = words::wrap(text, |line| line.chars().count() <= LINE_CHARS);
+    let mut lines: Vec<String> = vec![];
+    for word in text.split_whitespace() {
+        let letters: Vec<char> = word.chars().collect();
+        match lines.last_mut() {
+            Some(line) if line.chars().count() + 1 + letters.len() <= LINE_CHARS => line.extend([" ", word]),
+            // A word that is too long for a line is broken anywhere.
+            _ => lines.extend(letters.chunks(LINE_CHARS).map(String::from_iter)),
+        }
+    }
     lines.iter().map(|line| escape(line)).collect::<Vec<_>>().join("<br>")
 }
 
