@@ -126,10 +126,15 @@ impl<'a> Moment<'a> {
         self.places.endpoints.get(place).and_then(|id| self.reached.get(id.index())) == Some(&true)
     }
 
-    fn arrow(&self, transfer: &Transfer<'_>, way: Arrow, end: End) -> Message {
+    fn arrow(&self, transfer: &Transfer<'_>, way: Arrow) -> Message {
         let Transfer { from, to, is_reply, is_duplicate, id, .. } = *transfer;
         let is_selected = id.is_some_and(|id| self.selected == Some(Subject::Message(id)));
         let color = if is_selected { Color::Accent } else { self.places.tone(from, to) };
+        let end = match transfer.delivery {
+            Delivery::Delivered { .. } => End::Delivered,
+            Delivery::Lost { .. } => End::Lost,
+            Delivery::Pending => End::InFlight,
+        };
         Message { is_reply, is_duplicate, id, ..Message::new(way, end, color) }
     }
 

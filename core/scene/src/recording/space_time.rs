@@ -4,7 +4,7 @@ use super::topology::{NODES_MAX, too_large};
 use super::{Moment, Transfer};
 use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
-use crate::space_time::{self, Diagram, End, Label, Lane, Message, Sign, Span, SpanKind, ring, short_share};
+use crate::space_time::{self, Diagram, Label, Lane, Message, Sign, Span, SpanKind, ring, short_share};
 use crate::{Color, Font, Picture, Shape};
 use playground_engine::view::{MarkKind, Status};
 use playground_recording::timeline::{Event, Item};
@@ -152,11 +152,7 @@ impl<'a> Grid<'a> {
             _ if event.is_end => (x - slant, x),
             _ => (x, x + slant),
         };
-        let (tip, gap) = match transfer.delivery {
-            Delivery::Delivered { .. } => (End::Delivered, 3.0),
-            Delivery::Lost { .. } => (End::Lost, 0.0),
-            Delivery::Pending => (End::InFlight, 0.0),
-        };
+        let gap = if matches!(transfer.delivery, Delivery::Delivered { .. }) { 3.0 } else { 0.0 };
         let bend = if transfer.from == transfer.to { 14.0 } else { 0.0 };
         let way = Arrow::new(
             Point::new(start, self.y(transfer.from)),
@@ -167,7 +163,7 @@ impl<'a> Grid<'a> {
         Some(Message {
             label: Label::new(&[transfer.name], Font::SMALL),
             width: if event.item == self.moment.event().item { 2.5 } else { 1.5 },
-            ..self.moment.arrow(&transfer, way, tip)
+            ..self.moment.arrow(&transfer, way)
         })
     }
 

@@ -4,7 +4,7 @@ use super::cluster::Cluster;
 use super::{Moment, Transfer};
 use crate::arrows::Arrow;
 use crate::geometry::Rect;
-use crate::space_time::{End, Message};
+use crate::space_time::Message;
 use crate::topology::symbols::{MessageLabel, arrowhead};
 use crate::topology::{Fences, HEAD, StepArrow, decoration, head_area, label_place, subject_group};
 use crate::{Color, Shape, Subject};
@@ -71,11 +71,6 @@ impl Traffic<'_> {
     fn add_ended(&mut self, transfer: &Transfer<'_>, age: usize) {
         let way = self.cluster.arrow(transfer.from, transfer.to);
         let lost_at = matches!(transfer.delivery, Delivery::Lost { .. }).then(|| self.reach(transfer, way));
-        let end = match transfer.delivery {
-            Delivery::Delivered { .. } => End::Delivered,
-            Delivery::Lost { .. } => End::Lost,
-            Delivery::Pending => End::InFlight,
-        };
         if age == 0 {
             let arrow = StepArrow::along(
                 way,
@@ -88,10 +83,8 @@ impl Traffic<'_> {
             self.arrows.push(arrow.line().class("stroke"));
             self.labels.push(selectable(transfer, vec![arrow.label()]));
         } else {
-            let message = Message {
-                width: 2.0,
-                ..self.moment.arrow(transfer, way.part(0.0, lost_at.unwrap_or(1.0)), end)
-            };
+            let message =
+                Message { width: 2.0, ..self.moment.arrow(transfer, way.part(0.0, lost_at.unwrap_or(1.0))) };
             // The page needs keys on all siblings or on none.
             self.arrows.push(
                 Shape { key: None, ..message.shape(UNBOUNDED) }
