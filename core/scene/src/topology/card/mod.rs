@@ -40,19 +40,18 @@ pub(crate) struct Card<'a> {
 impl<'a> Card<'a> {
     /// Creates the card (the box that represents a node) for a running server, without a timer, fill or warning icon.
     pub(crate) fn new(name: &'a str, content: &'a NodeCard, size: CardSize) -> Self {
-        let (is_client, waiting, belief, counted_for, timer, fill, is_marked) = Default::default();
         Self {
             name,
             content,
             size,
-            is_client,
+            is_client: false,
             status: Status::Up,
-            waiting,
-            belief,
-            counted_for,
-            timer,
-            fill,
-            is_marked,
+            waiting: 0,
+            belief: None,
+            counted_for: String::new(),
+            timer: None,
+            fill: None,
+            is_marked: false,
         }
     }
 
