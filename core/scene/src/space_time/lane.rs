@@ -66,24 +66,20 @@ impl Lane {
     /// Draws the name and the role. Where there is no room for both, a fault takes the place of the role.
     fn name(&self, right: f64, pitch: f64) -> Vec<Shape> {
         let Row { name, role, fault, is_leader, is_group, .. } = &self.row;
-        let color = Color::Ink;
         let is_beside = pitch < TWO_LINES;
         let has_role = !role.is_empty() && (fault.is_none() || pitch >= 54.0);
         let notes = [
             has_role.then_some((*role, Font::SMALL, Color::Ink2)),
-            fault.map(|it| (it.word(), Font::SMALL.bold(), color)),
+            fault.map(|it| (it.word(), Font::SMALL.bold(), Color::Ink)),
         ];
         let notes: Vec<_> = notes.into_iter().flatten().filter(|_| !(is_beside && *is_group)).collect();
         let font = if pitch < 16.0 { Font::SMALL } else { NAME_FONT };
         let (width, step) = (font.width(name), if is_beside { 0.0 } else { NOTE_HEIGHT });
         let at = Point::new(right, self.y - step * notes.len() as f64 / 2.0);
         let chip = Rect { x: right - width - 5.0, y: at.y - 8.0, w: width + 10.0, h: 16.0 };
-        let mut shapes = Vec::from_iter(is_leader.then(|| Shape::rect(chip, 8.0).fill(color)));
-        shapes.push(Shape::label(at, Anchor::End, font, name).fill(if *is_leader {
-            Color::Surface
-        } else {
-            color
-        }));
+        let mut shapes = Vec::from_iter(is_leader.then(|| Shape::rect(chip, 8.0).fill(Color::Ink)));
+        let name_color = if *is_leader { Color::Surface } else { Color::Ink };
+        shapes.push(Shape::label(at, Anchor::End, font, name).fill(name_color));
         for (line, (text, font, color)) in (1..).zip(notes) {
             let at =
                 Point::new(if is_beside { chip.x - 3.0 } else { right + 2.0 }, at.y + step * f64::from(line));
