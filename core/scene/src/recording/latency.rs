@@ -45,8 +45,8 @@ const VALUE: Series = Series { label: "a value, unless the last read lacks it", 
 
 impl Series {
     /// Draws the series' symbol at each of `points`, as one path.
-    fn draw(&self, points: &mut dyn Iterator<Item = Point>) -> Shape {
-        let mut path = PathData(String::new());
+    fn draw(&self, points: impl IntoIterator<Item = Point>) -> Shape {
+        let mut path = PathData::default();
         for at in points {
             path.push('M', at).push_str(self.symbol);
         }
@@ -83,8 +83,8 @@ impl LatencyPlot {
             let mut points =
                 plot.points.iter().filter(|own| own.1.label == series.label).map(|own| own.0).peekable();
             if points.peek().is_some() {
-                plot.shapes.push(series.draw(&mut points).class("latencies"));
-                plot.legend.push(entry(series.draw(&mut [ORIGIN].into_iter()), series.label));
+                plot.shapes.push(series.draw(points).class("latencies"));
+                plot.legend.push(entry(series.draw([ORIGIN]), series.label));
             }
         }
         let band = fault_band(Rect::around(ORIGIN, 16.0, 14.0));
