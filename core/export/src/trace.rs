@@ -205,9 +205,6 @@ fn step(
         },
         (StepKind::Fired, _) => Event::Timer,
         (StepKind::Operated, _) => Event::Operation,
-        (_, Some(Command::Crash(_) | Command::Restart(_) | Command::Pause(_) | Command::Resume(_))) => {
-            Event::Fault
-        }
         (_, Some(Command::Cut { .. } | Command::Heal { .. } | Command::HealAll)) => Event::Partition,
         (StepKind::Fault, _) => Event::Fault,
         (StepKind::Hand, _) => Event::Other,
