@@ -118,16 +118,8 @@ pub(crate) fn drive<T: Task>(
     None
 }
 
-/// Runs each job on a thread of its own, and waits for all.
-pub(crate) fn run_jobs(jobs: Vec<Job<'_>>) {
-    std::thread::scope(|scope| {
-        for job in jobs {
-            scope.spawn(job);
-        }
-    });
-}
-
-/// Returns a version of [`run_jobs`] backed by a thread pool, so that each thread's JavaScript interpreter and call cache are reused.
+/// Starts a thread pool, and returns a function that runs jobs on the pool and waits for them all.
+/// The threads outlive the jobs, so each thread's JavaScript interpreter and call cache are reused.
 pub(crate) fn pooled_jobs(threads: usize) -> Result<impl Fn(Vec<Job<'_>>)> {
     let pool = rayon::ThreadPoolBuilder::new().num_threads(threads).build();
     let pool = pool.map_err(|error| error!("a thread can't be started: {error}; try fewer --threads"))?;

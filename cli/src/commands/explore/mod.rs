@@ -132,6 +132,7 @@ impl Search {
         let is_program = entry.meta.is_program();
         let per_thread = if is_program { explore::PROGRAM_SLICE_STATES } else { SLICE_STATES };
         let slice = monitor.slice((per_thread * threads as u64).min(SLICE_STATES_MAX));
+        let run_jobs = work::pooled_jobs(threads)?;
         monitor.phase(STATES_BAR);
         let mut is_random = false;
         let show = |progress: Progress| {
@@ -146,7 +147,7 @@ impl Search {
             monitor.show(progress.random_runs.into(), bounds.futures.into(), || activity.into());
         };
         let partial =
-            work::drive(&mut task, &monitor, |task| task.advance_on(slice, threads, &work::run_jobs), show);
+            work::drive(&mut task, &monitor, |task| task.advance_on(slice, threads, &run_jobs), show);
         Ok(Self { entry, start, report: task.report(), seconds: monitor.elapsed().as_secs_f64(), partial })
     }
 }

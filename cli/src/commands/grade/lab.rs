@@ -1,6 +1,6 @@
 //! `quorum grade` for the programs of a lab.
 
-use super::{Grade, run_jobs};
+use super::Grade;
 use crate::args::values;
 use crate::commands::sweep::Shard;
 use crate::error::{Result, Status, error};
@@ -116,7 +116,8 @@ impl Grade {
         self.csv.check(&grading.results())?;
         monitor.phase("Grading [{bar:30}] {human_pos}/{human_len} stages, {eta} left");
         let show = |done, total| monitor.show(done as u64, total as u64, String::new);
-        grading.test(&tester, |index| part.has(index), self.threads.count_within_cores(), run_jobs, &show)?;
+        let threads = self.threads.count_within_cores();
+        grading.test(&tester, |index| part.has(index), threads, work::pooled_jobs(threads)?, &show);
         let version = env!("CARGO_PKG_VERSION").into();
         let record =
             ShardRecord { part, grading, seed: tester.seed, work_percent: tester.work_percent, version };

@@ -13,7 +13,6 @@ use crate::error::{Error, Result, Status, error};
 use crate::output::{Console, FormatOptions, Page};
 use crate::protocols::catalogue;
 use crate::work::{self, Monitor, Threads, TimeLimit};
-use playground_core::explore::Job;
 use playground_course::homework::{Assignment, Choice, Input, Purpose};
 use playground_course::lesson::{self, Lab};
 use playground_service::Task;
@@ -144,16 +143,6 @@ fn replay(grading: &Grading, threads: usize, monitor: &Monitor) -> Result<()> {
         monitor.show(done as u64, total as u64, String::new);
         monitor.stop().is_some()
     };
-    run_jobs(grading.jobs(threads, &should_stop))
-}
-
-fn run_jobs(jobs: Vec<Job<'_>>) -> Result<()> {
-    std::thread::scope(|scope| {
-        for job in jobs {
-            std::thread::Builder::new()
-                .spawn_scoped(scope, job)
-                .map_err(|error| error!("a thread can't be started: {error}; try fewer --threads"))?;
-        }
-        Ok(())
-    })
+    work::pooled_jobs(threads)?(grading.jobs(threads, &should_stop));
+    Ok(())
 }

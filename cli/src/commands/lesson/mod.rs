@@ -127,8 +127,9 @@ impl Check {
         }
         let lab = checked.lesson.as_ref().and_then(|lesson| lesson.lab.as_ref());
         checked.diagnostics.extend(lab.iter().flat_map(|lab| validate(lab, &Tester::new(catalogue()))));
-        let mutants =
-            lab.filter(|_| checked.first_error().is_none()).and_then(|lab| self.lab.measure(lab, console));
+        let mutants = lab
+            .filter(|_| checked.first_error().is_none())
+            .map_or(Ok(None), |lab| self.lab.measure(lab, console))?;
         let tasks = checked.lesson.iter().flat_map(lesson::Lesson::tasks);
         let challenges = tasks.filter(|task| self.protections && task.protection.is_some());
         let protections = challenges.map(|task| check_protection(file, task)).collect::<Result<Vec<_>>>()?;

@@ -6,7 +6,7 @@ use crate::input::file::read_program;
 use crate::output::Console;
 use crate::output::report::{BAD, FAINT, PLAIN, Report, STRONG, cell};
 use crate::protocols::catalogue;
-use crate::work::{Monitor, Threads, TimeLimit, run_jobs};
+use crate::work::{Monitor, Threads, TimeLimit, pooled_jobs};
 use playground_course::lesson::Lab;
 use playground_service::lab::Tester;
 use playground_service::lab::mutation::{DEFAULT_FACTOR, Fate, Measurement};
@@ -56,17 +56,18 @@ impl LabOptions {
     }
 
     /// With `--mutants`, tests the mutants of the lab's solution. The solution itself must pass the lab.
-    pub(super) fn measure(&self, lab: &Lab, console: &Console<'_>) -> Option<Measurement> {
+    pub(super) fn measure(&self, lab: &Lab, console: &Console<'_>) -> Result<Option<Measurement>> {
+        let Some(solution) = lab.solution.as_ref().filter(|_| self.mutants) else { return Ok(None) };
         // The blank lines make a mutant's line number match the lesson's file.
-        let solution =
-            "\n".repeat(lab.solution_line as usize) + lab.solution.as_ref().filter(|_| self.mutants)?;
+        let solution = "\n".repeat(lab.solution_line as usize) + solution;
         let monitor = Monitor::start(console.environment, &self.time_limit);
         monitor.phase("[{bar:30}] {human_pos} of {human_len} mutants");
         let tester = Tester { should_stop: Arc::new(monitor.stop_test()), ..Tester::new(catalogue()) };
         let mut measurement = Measurement::new(&solution, &lab.stages, self.longer, &tester);
         let show = |done: usize, count: usize| monitor.show(done as u64, count as u64, String::new);
-        measurement.run(&tester, self.threads.count_within_cores(), run_jobs, &show);
-        Some(measurement)
+        let threads = self.threads.count_within_cores();
+        measurement.run(&tester, threads, pooled_jobs(threads)?, &show);
+        Ok(Some(measurement))
     }
 }
 

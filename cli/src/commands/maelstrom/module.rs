@@ -8,7 +8,7 @@ use crate::input::file::{read_bytes, read_text, read_whole};
 use crate::output::Console;
 use crate::output::text::shell_word;
 use crate::protocols::catalogue;
-use crate::work::{Monitor, Threads, TimeLimit, run_jobs};
+use crate::work::{Monitor, Threads, TimeLimit, pooled_jobs};
 use playground_maelstrom::harness::Options;
 use playground_module::{BYTES_MAX, Case, DEFAULT_SEED_COUNT, Run};
 use playground_module_native::NativeEngine;
@@ -81,7 +81,7 @@ impl ModuleTest<'_> {
         let threads = self.flags.threads.count_within_cores();
         let show = |valid_count, progress| self.show(&monitor, valid_count, progress);
         let module::Outcome { valid_count, sentence, input, run } =
-            task.finish_on(threads, &run_jobs, &should_stop, &show).map_err(refusal)?;
+            task.finish_on(threads, &pooled_jobs(threads)?, &should_stop, &show).map_err(refusal)?;
         // Only the recorded run is logged. The logs of all runs together would be unreadable.
         if self.options.log_stderr || self.options.log_net_send || self.options.log_net_recv {
             let console = RefCell::new(&mut *console);

@@ -62,14 +62,14 @@ impl LabGrading {
     /// in parallel if it can. `on_progress` receives the number of finished stage tests and the total.
     ///
     /// One job tests all lab stages of a program, so that a slow program occupies only one worker.
-    pub fn test<T>(
+    pub fn test(
         &mut self,
         tester: &Tester,
         is_selected: impl Fn(usize) -> bool,
         workers: usize,
-        run_jobs: impl FnOnce(Vec<Job<'_>>) -> T,
+        run_jobs: impl FnOnce(Vec<Job<'_>>),
         on_progress: &(dyn Fn(usize, usize) + Sync),
-    ) -> T {
+    ) {
         let programs =
             Vec::from_iter(self.grades.iter_mut().enumerate().filter(|(index, _)| is_selected(*index)));
         let (count, queue) = (programs.len(), Mutex::new(programs.into_iter()));
@@ -88,7 +88,7 @@ impl LabGrading {
                 }
             }
         };
-        run_jobs((0..workers.min(count)).map(|_| Box::new(work) as Job<'_>).collect())
+        run_jobs((0..workers.min(count)).map(|_| Box::new(work) as Job<'_>).collect());
     }
 
     /// Returns whether the sources whose indices are selected have been tested.
