@@ -29,11 +29,14 @@ pub fn Dialog(DialogProps { title, on_close, children }: &DialogProps) -> Html {
             focus::focus(&close);
         }
     });
+    let own_node = node.clone();
+    // The browser returns the focus to the opener only if the dialog is closed before it is removed.
+    let onclick = on_close.reform(move |_| own_node.cast().iter().for_each(HtmlDialogElement::close));
     html! {
         <dialog ref={node} id="window" class="window" aria-labelledby="window-title" onclose={on_close.reform(|_| ())}>
             <header>
                 <h2 id="window-title">{ title }</h2>
-                <IconButton icon={Icon::Close} title="Close" onclick={on_close.reform(|_| ())} />
+                <IconButton icon={Icon::Close} title="Close" {onclick} />
             </header>
             { children.clone() }
         </dialog>

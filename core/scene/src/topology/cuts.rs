@@ -31,7 +31,7 @@ impl Fences {
         is_there.then_some(Command::Heal { from, to, ways })
     }
 
-    /// Returns the accessible name of a cut: `Heal the cut of n1, n2 and n3, n4, n5`.
+    /// Returns the accessible name of a cut: `Heal the partition between n1, n2 and n3, n4, n5`.
     fn heal_label(&self, subject: Subject, frame: &Frame) -> String {
         let names = |ids: &[NodeId]| {
             let names =

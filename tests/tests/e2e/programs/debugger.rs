@@ -1,7 +1,7 @@
 //! The debugger: from a failure's evidence to the line that caused it.
 
 use super::{EDITOR, FLOOD, VISIT, find_lost_value, in_editor, open_source, status};
-use crate::steps::{at_step, axe, click_text, says, text_of_all, texts};
+use crate::steps::{at_step, axe, click_text, focus, says, text_of_all, texts};
 use anyhow::Result;
 use playground_tests::Page;
 
@@ -70,6 +70,14 @@ fn follow_the_lost_value_to_its_line(page: &Page) -> Result<()> {
     page.click(".debug-step [data-key=cause]")?;
     at_step(page, 1)?;
     in_editor(page, ".cm-target-line", "node.broadcast(")?;
+    // The focus stays on the link, so Enter follows a chain of causes.
+    click_text(page, ".debug-list .debug-row", "6n2 receives gossip")?;
+    at_step(page, 6)?;
+    focus(page, ".debug-step [data-key=cause]")?;
+    for step in [4, 1] {
+        page.key("Enter")?;
+        at_step(page, step)?;
+    }
     click_text(page, ".picture-choice button", "Space-time")?;
     says(page, ".stage-box", "gossip 2")
 }

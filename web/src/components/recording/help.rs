@@ -5,7 +5,7 @@ use crate::components::manual;
 use yew::prelude::*;
 
 pub(super) const NO_FORK: &str = "A recording can't be changed, forked or searched: real processes can't be copied. \
-    For that, write the protocol in the simulator, under Tools, Program.";
+    For that, write the protocol in the simulator, under “Your program”.";
 pub(super) const NO_LINK: &str = "A recording can't be shared as a link. Send its file.";
 
 const SHORTCUTS: &[(&str, &str, bool)] = &[
@@ -22,10 +22,11 @@ pub(super) fn help() -> Html {
     html! {
         <section class="help">
             { manual::link_row(&[manual::MAELSTROM]) }
-            <p>{ NO_FORK }</p>
-            <p>{ NO_LINK }</p>
             <h3>{ "Keyboard shortcuts" }</h3>
             { shortcut_table(SHORTCUTS, true) }
+            <h3>{ "Limits" }</h3>
+            <p>{ NO_FORK }</p>
+            <p>{ NO_LINK }</p>
         </section>
     }
 }

@@ -1,6 +1,6 @@
 //! The fields that choose a module's test.
 
-use crate::ui::{Checkbox, CorrectionOutput, NumberField, Select, SelectOption};
+use crate::ui::{Checkbox, CorrectionOutput, NumberField, Select, SelectOption, edit};
 use playground_engine::time::S;
 use playground_maelstrom::challenge::Challenge;
 use playground_maelstrom::harness::Options;
@@ -81,32 +81,30 @@ impl Form {
     }
 }
 
-pub(super) fn fields(form: &UseStateHandle<Form>) -> Html {
-    let mut options = vec![SelectOption::new("", "Choose a challenge or a workload")];
-    options.extend(
-        Challenge::ALL
-            .map(|own| SelectOption::new(own.id, format!("Gossip Glomers {}: {}", own.id, own.title))),
-    );
+pub(super) fn fields(form: &Form, on_change: &Callback<Form>) -> Html {
+    const LABEL: &str = "Gossip Glomers challenge, or workload";
+    let mut options = vec![SelectOption::new("", "Choose a test")];
+    options.extend(Challenge::ALL.map(|own| SelectOption::new(own.id, format!("{}: {}", own.id, own.title))));
     options
-        .extend(Workload::ALL.map(|own| SelectOption::new(own.name(), format!("Workload: {}", own.name()))));
-    let oninput = edit(form, |form, event: InputEvent| {
+        .extend(Workload::ALL.map(|own| SelectOption::new(own.name(), format!("{} workload", own.name()))));
+    let oninput = edit(form, on_change, |form, event: InputEvent| {
         form.arguments = event.target_unchecked_into::<HtmlInputElement>().value();
     });
     html! {
         <>
             <label class="module-field">
-                { "Test" }
-                <Select label="Test" {options} value={form.test.clone()} on_change={edit(form, |form, test| form.test = test)} />
+                { LABEL }
+                <Select label={LABEL} {options} value={form.test.clone()} on_change={edit(form, on_change, |form, test| form.test = test)} />
             </label>
             if Workload::named(&form.test).is_some() {
                 <div class="row" role="group" aria-label="Nodes and faults">
-                    { number("module-nodes", "Nodes", form.nodes, 25, edit(form, |form, count| form.nodes = count)) }
+                    { number("module-nodes", "Nodes", form.nodes, 25, edit(form, on_change, |form, count| form.nodes = count)) }
                     <div class="module-faults">
                         for fault in Nemesis::ALL {
                             <Checkbox
                                 label={fault.name()}
                                 checked={form.faults.contains(&fault)}
-                                on_change={edit(form, move |form, is_on| form.set_fault(fault, is_on))}
+                                on_change={edit(form, on_change, move |form, is_on| form.set_fault(fault, is_on))}
                             />
                         }
                     </div>
@@ -114,8 +112,8 @@ pub(super) fn fields(form: &UseStateHandle<Form>) -> Html {
                 </div>
             }
             <div class="row">
-                { number("module-seeds", "Seeds", form.seed_count, 1_000_000, edit(form, |form, count| form.seed_count = count)) }
-                { number("module-first-seed", "First seed", form.first_seed, 1_000_000_000, edit(form, |form, seed| form.first_seed = seed)) }
+                { number("module-seeds", "Seeds", form.seed_count, 1_000_000, edit(form, on_change, |form, count| form.seed_count = count)) }
+                { number("module-first-seed", "First seed", form.first_seed, 1_000_000_000, edit(form, on_change, |form, seed| form.first_seed = seed)) }
                 <label class="module-field module-arguments">
                     { "Arguments" }
                     <input id="module-arguments" value={form.arguments.clone()} autocomplete="off" autocapitalize="none" spellcheck="false" {oninput} />
@@ -128,13 +126,4 @@ pub(super) fn fields(form: &UseStateHandle<Form>) -> Html {
 
 fn number(id: &'static str, label: &str, value: u64, max: u64, on_change: Callback<u64>) -> Html {
     html! { <label class="module-field">{ label }<NumberField {id} {value} range={1..=max} {on_change} /></label> }
-}
-
-fn edit<T: 'static>(form: &UseStateHandle<Form>, change: impl Fn(&mut Form, T) + 'static) -> Callback<T> {
-    let form = form.clone();
-    Callback::from(move |value| {
-        let mut changed = (*form).clone();
-        change(&mut changed, value);
-        form.set(changed);
-    })
 }

@@ -7,7 +7,7 @@ use super::loader::{Loader, Status};
 use crate::components::panel::{ToolPanel, worker_failure};
 use crate::state::Phase;
 use crate::ui::file::{save_bytes, take_chosen};
-use crate::ui::{Button, Dialog, dom};
+use crate::ui::{Button, Dialog, dom, focus};
 use playground_module::BUILD_COMMAND;
 use playground_service::module::{Plan, Progress, Report, RunSummary};
 use tester::{Problem, Tester, use_tester};
@@ -16,6 +16,7 @@ use yew::prelude::*;
 
 const LIMITS: &str = "Go and single-threaded Rust work; Python and threads need quorum. In virtual time, goroutines are never \
     preempted and computing takes no time, so this test cannot find data races or slow code. ";
+const TEST_BUTTON_ID: &str = "module-start";
 const STATUS_ID: &str = "module-status";
 
 /// Renders the dialog for testing a module, or nothing while it is closed.
@@ -92,17 +93,21 @@ fn test_form(tester: &Tester) -> Html {
         event.prevent_default();
         tester.task.cancel();
     });
+    let replay = tester.callback(|tester, _| {
+        focus::focus_id(TEST_BUTTON_ID);
+        tester.replay();
+    });
     html! {
         <form {onsubmit}>
-            { form::fields(&tester.form) }
+            { form::fields(&tester.form, &tester.form.setter().into()) }
             <div class="button-row">
                 if is_busy {
                     <button type="button" class="button" onclick={cancel}>{ "Cancel" }</button>
                 } else {
-                    <button type="submit" class="button primary">{ "Test" }</button>
+                    <button id={TEST_BUTTON_ID} type="submit" class="button primary">{ "Test" }</button>
                 }
                 if !is_busy && tester.can_replay() {
-                    <Button label="Play the same case" onclick={tester.callback(|tester, _| tester.replay())} />
+                    <Button label="Play the same case" onclick={replay} />
                 }
             </div>
         </form>

@@ -50,9 +50,14 @@ pub(super) fn step_facts(step: &TracedStep, head: u64, go_to: &Callback<Origin>)
 }
 
 /// Renders `label` followed by one line per value. Returns `None` if `values` is empty.
-fn fact(label: &'static str, values: impl IntoIterator<Item = Html>) -> Option<Html> {
+/// An empty node keeps the later rows in their places, so that a focused link stays the same link from step to step.
+fn fact(label: &'static str, values: impl IntoIterator<Item = Html>) -> Html {
     let lines = Vec::from_iter(values.into_iter().map(|value| html! { <p>{ value }</p> }));
-    (!lines.is_empty()).then(|| html! { <Fact {label}>{ Html::from_iter(lines) }</Fact> })
+    if lines.is_empty() {
+        Html::default()
+    } else {
+        html! { <Fact {label}>{ Html::from_iter(lines) }</Fact> }
+    }
 }
 
 /// Renders links to a step's handler and to the lines that ran.
