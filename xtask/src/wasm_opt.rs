@@ -9,6 +9,7 @@ use crate::folder::for_each_module;
 use crate::tools::{Tool, Toolbox, is_ci};
 
 /// The options for `wasm-opt`. `--debuginfo` preserves the function names, which [`crate::function_order`] sorts by.
+/// `-O2` and `-Os` take several times as long as `-O1`. `-O2` gives no faster code, and the output of `-Os` compresses worse.
 const OPTIONS: [&str; 4] = ["-O1", "--debuginfo", "--shrink-level=1", "--duplicate-function-elimination"];
 
 /// Runs `wasm-opt` on all wasm modules under `site`, in parallel. Outside CI, only prints a warning if `wasm-opt` is unavailable.
