@@ -25,7 +25,7 @@ pub(crate) struct Part {
     tests: &'static [&'static str],
 }
 
-/// The groups of generating tests, in the order they run. The docs come last, because their generator embeds the catalogue's thumbnails.
+/// The groups of generated files, in order. The docs need the catalogue's thumbnails. Lessons come last, because they fail most often.
 pub(crate) const PARTS: [Part; 5] = [
     Part {
         name: "protocols",
@@ -67,20 +67,21 @@ pub(crate) const PARTS: [Part; 5] = [
         ],
     },
     Part {
-        name: "lessons",
-        targets: &["--test=learner"],
-        tests: &[
-            "each_lesson_matches_its_listing_handout_and_prechecked_file_and_its_tasks_say_what_is_missing",
-        ],
-    },
-    Part {
         name: "docs",
-        targets: &["--lib", "--test=all"],
+        // `--lib` would also compile the unit tests of the crates that have none.
+        targets: &["--tests"],
         tests: &[
             "the_pages_of_the_systems_match_the_catalogue",
             "the_page_of_the_api_matches_the_type_declarations",
             "the_page_of_options_matches_the_help",
             "the_documentation_plays_as_it_is_written",
+        ],
+    },
+    Part {
+        name: "lessons",
+        targets: &["--test=learner"],
+        tests: &[
+            "each_lesson_matches_its_listing_handout_and_prechecked_file_and_its_tasks_say_what_is_missing",
         ],
     },
 ];
@@ -94,7 +95,10 @@ pub(crate) fn write(only: Option<&str>) -> Result<()> {
         fs::write(root().join(NAMES), current)?;
     }
     for part in PARTS.iter().filter(|part| only.is_none_or(|name| name == part.name)) {
-        run(native_test(&FULL_TEST).args(part.targets).arg("--").args(part.tests).env("UPDATE_EXPECT", "1"))?;
+        let mut command = native_test(&FULL_TEST);
+        // With `CHAOS_OF`, a snapshot would lose the other systems.
+        command.env("UPDATE_EXPECT", "1").env_remove("CHAOS_OF").env_remove("CHAOS_SEEDS");
+        run(command.args(part.targets).arg("--").args(part.tests))?;
     }
     println!("The files are up to date. Read `git diff`: every changed line must follow from your change.");
     Ok(())

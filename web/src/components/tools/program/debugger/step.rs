@@ -49,8 +49,8 @@ pub(super) fn step_facts(step: &TracedStep, head: u64, go_to: &Callback<Origin>)
     }
 }
 
-/// Renders `label` followed by one line per value. Returns `None` if `values` is empty.
-/// An empty node keeps the later rows in their places, so that a focused link stays the same link from step to step.
+/// Renders `label` followed by one line per value. Returns an empty node if `values` is empty.
+/// That node keeps the later rows in their places, so that a focused link stays the same link from step to step.
 fn fact(label: &'static str, values: impl IntoIterator<Item = Html>) -> Html {
     let lines = Vec::from_iter(values.into_iter().map(|value| html! { <p>{ value }</p> }));
     if lines.is_empty() {
