@@ -55,10 +55,10 @@ macro_rules! jobs {
     (
         tasks { $($task:ident;)* }
         parallel tasks { $($parallel:ident $(then $extend:path)?;)* }
-        calls { $(#[$doc:meta] $call:ident($request:ty) -> $report:ty, $progress:ty = $answer:expr;)* }
+        calls { $($(#[$doc:meta])+ $call:ident($request:ty) -> $report:ty, $progress:ty = $answer:expr;)* }
     ) => {
         jobs!(@tasks $($task)* $($parallel)*);
-        $(#[$doc] pub struct $call;
+        $($(#[$doc])+ pub struct $call;
         impl Job for $call {
             const NAME: &'static str = stringify!($call);
             type Request = $request;

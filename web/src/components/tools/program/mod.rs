@@ -29,7 +29,6 @@ use crate::ui::{Button, Fold, Icon, IconButton, dom};
 use editor::CodeEditor;
 use files::FileButtons;
 use output::{handler_of_step, status, step_log};
-use playground_program::ProgramError;
 use playground_program::spec;
 use reference::Reference;
 use stages::{stage_list, stage_result};
