@@ -181,6 +181,7 @@ fn find_a_random_run_or_be_offered_a_scenario(page: &Page) -> Result<()> {
     switch_to(page, "lock/twin-no-fencing@0")?;
     open_check(page)?;
     bound(page, "states", "5000")?;
+    bound(page, "random-runs", "2000")?;
     page.click(".explore .start")?;
     page.wait_for(".outcome.broken")?;
     let said = page.text(".outcome.broken")?;
