@@ -3,9 +3,10 @@
 //! The runtime adds checks to every program. They help a program's author, but say nothing about a built-in system until they fail.
 
 use crate::catalogue::is_built_in_program;
-use crate::definition::checks::{NO_ERRORS, SMALL_HISTORY, id_of};
+use crate::definition::checks::{NO_ERRORS, SMALL_HISTORY, VALID_REPLIES, id_of};
 use crate::program::Program;
 use crate::properties::WORKING_DISKS;
+use crate::workload::Workload;
 use playground_engine::entry::Entry;
 use playground_engine::view::{AssumptionView, Findings};
 
@@ -13,14 +14,19 @@ use playground_engine::view::{AssumptionView, Findings};
 const RESTART_MARKER: &str = "hasStarted";
 
 /// Returns whether the property `id` of the system `slug` is listed even if it has not failed.
-pub fn lists_property(slug: &str, id: &str) -> bool {
-    id != NO_ERRORS || !is_built_in_program(slug)
+///
+/// `text` is the property's sentence. A standard workload promises something about the system, such as linearizability, so its
+/// `valid-replies` is listed.
+pub fn lists_property(slug: &str, id: &str, text: &str) -> bool {
+    let [generic_promise, _] = Workload::Own(&[]).promises();
+    let is_generic = id == NO_ERRORS || (id == VALID_REPLIES && text == generic_promise);
+    !is_generic || !is_built_in_program(slug)
 }
 
 /// Returns `findings` with only the properties that are listed and counted.
 pub fn listed_findings(slug: &str, findings: &Findings) -> Findings {
     let mut listed = findings.clone();
-    listed.properties.retain(|own| own.failure.is_some() || lists_property(slug, own.id));
+    listed.properties.retain(|own| own.failure.is_some() || lists_property(slug, own.id, own.text));
     listed
 }
 

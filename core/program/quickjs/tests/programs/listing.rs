@@ -40,3 +40,11 @@ fn a_named_condition_is_defined_in_words() {
         session.vocabulary().situations.into_iter().find(|own| own.names[0] == "a set is refused").unwrap();
     assert_eq!(named.meaning, "The cache refuses a set whose token is no longer valid.");
 }
+
+#[test]
+fn a_built_in_program_lists_valid_replies_only_if_a_workload_checks_their_content() {
+    for (system, slug, expected) in [("gfs", "gfs", false), ("gfs", "js-0", true), ("chain", "chain", true)] {
+        let listed = listed_findings(slug, &play_system(system).findings());
+        assert_eq!(listed.property("valid-replies").is_some(), expected, "{slug}");
+    }
+}
