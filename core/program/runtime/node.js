@@ -45,6 +45,7 @@ const REPLACEMENTS = new Map([
  * @property {TimerRequest[]} timers
  * @property {string[]} logs
  * @property {string[][]} [whys]
+ * @property {{ reason: number, text: string, holds: boolean, skipped: boolean }[]} [checks]
  * @property {string} [given] The JSON of what the handler has got besides the node and a message.
  * @property {string} [context] The JSON of the context of the call that the message answers.
  * @property {boolean} [isLateReply]
@@ -208,6 +209,19 @@ const NODE = {
     if (!WEIGHTS.includes(weight)) fail(`there is no weight ${stringify(weight)}: wanted one of ${WEIGHTS.join(", ")}`);
     const whys = (current().effects.whys ??= []);
     if (whys.length < LOGS_MAX) whys.push([text.toWellFormed(), section.toWellFormed(), weight]);
+  },
+  check(text, holds, skipped = false) {
+    const texts = typeof text === "string" ? [text, `it is not true that ${text}`] : text;
+    if (!Array.isArray(texts) || texts.length !== 2 || typeof texts[0] !== "string" || typeof texts[1] !== "string") {
+      fail(`wanted a text or a pair of texts first, as in node.check("the term is current", msg.term === term)`);
+    }
+    if (typeof holds !== "boolean") fail(`wanted true or false for whether “${texts[0]}” holds, not a value of type ${typeof holds}`);
+    if (typeof skipped !== "boolean") fail(`wanted true or false for whether “${texts[0]}” is skipped, not a value of type ${typeof skipped}`);
+    const { effects } = current();
+    const checks = (effects.checks ??= []);
+    const reason = effects.whys?.length ?? 0;
+    if (checks.length < LOGS_MAX && reason < LOGS_MAX) checks.push({ reason, text: (holds ? texts[0] : texts[1]).toWellFormed(), holds, skipped });
+    return holds || skipped;
   },
   log(...values) {
     const logs = running?.effects.logs;

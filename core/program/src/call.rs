@@ -12,6 +12,7 @@ use crate::program::Program;
 use playground_engine::fingerprint::Fingerprint;
 use playground_engine::internal::{ProgramSource, is_built_in_program};
 use playground_engine::rule::{Weight, Wording};
+use playground_engine::view::GuardView;
 use serde::Deserialize;
 use serde_json::Value as Json;
 use std::any::Any;
@@ -119,6 +120,24 @@ pub(crate) fn call_for_json(program: &'static Program, input: String) -> Result<
     })
 }
 
+/// A call of `node.check`.
+#[derive(Debug, Deserialize)]
+struct Check {
+    /// The index of the next call of `node.why`.
+    reason: usize,
+    /// A statement of what the node has found.
+    text: String,
+    holds: bool,
+    skipped: bool,
+}
+
+impl Check {
+    fn guard(&self) -> GuardView {
+        let ending = if self.skipped && !self.holds { "; the node acts anyway" } else { "" };
+        GuardView { text: one_line(&self.text) + ending, holds: self.holds }
+    }
+}
+
 /// What a handler has done.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
@@ -146,6 +165,11 @@ pub(crate) struct Handled {
     /// The handler's `node.why` explanations, each as a sentence template and the text that completes the sentence.
     #[serde(skip)]
     pub(crate) reasons: Vec<(&'static Wording, Arc<str>)>,
+    /// The calls of `node.check`.
+    checks: Vec<Check>,
+    /// The guards of each of `reasons`. Without reasons, the only element has the guards of the step's default sentence.
+    #[serde(skip)]
+    pub(crate) guards: Vec<Arc<[GuardView]>>,
     /// The exception that the handler has thrown, if any. Such a handler has no effect except its logs.
     pub(crate) thrown: Option<Exception>,
     /// The new state: a line of JSON for each field.
@@ -190,6 +214,15 @@ impl Handled {
         Ok(Self { fields: fields.into(), ..handled }.described(&changes))
     }
 
+    /// Groups the checks by the explanation that lists them: the next explanation, or else the last.
+    fn guards_by_reason(&self) -> Vec<Arc<[GuardView]>> {
+        let last = self.whys.len().saturating_sub(1);
+        let guards_of = |index: usize| -> Arc<[GuardView]> {
+            self.checks.iter().filter(|check| check.reason.min(last) == index).map(Check::guard).collect()
+        };
+        (0..=last).map(guards_of).collect()
+    }
+
     /// Adds the sentences. `changes` has the name, the old and the new JSON of each changed field.
     fn described(self, changes: &[(&str, &str, &str)]) -> Self {
         let mut reports = Vec::from_iter(self.given.iter().map(|json| format!("gets {}", one_line(json))));
@@ -223,6 +256,7 @@ impl Handled {
         Self {
             effects: effects.into_iter().map(|name| Fingerprint::of(&name)).fold(0, u64::wrapping_add),
             reasons: reasons.collect(),
+            guards: self.guards_by_reason(),
             summary: summary.into(),
             reports: reports.into_iter().map(Arc::from).collect(),
             is_routine,

@@ -49,10 +49,11 @@ impl Interpreted {
                 self.give_reasons(ctx, state, handled);
                 // A reason or an error takes the place of the step's usual sentence.
                 let is_minor = handled.is_routine || handled.thrown.is_some() || !handled.reasons.is_empty();
-                ctx.why_with_text(
-                    if is_minor { &handler.runs_routinely } else { &handler.runs },
-                    &handled.summary,
-                );
+                let rule = if is_minor { &handler.runs_routinely } else { &handler.runs };
+                match handled.guards.first().filter(|_| handled.reasons.is_empty()) {
+                    Some(guards) => ctx.why_with_guards(rule, &handled.summary, guards),
+                    None => ctx.why_with_text(rule, &handled.summary),
+                }
                 if let Trigger::Message(src, json) = trigger {
                     ctx.why_with_text(
                         &handler.reports,
@@ -82,9 +83,9 @@ impl Interpreted {
                     (&own.fields, &own.sent, &own.timers) != (&handled.fields, &handled.sent, &handled.timers)
                 })
             });
-        for (rule, text) in &handled.reasons {
+        for ((rule, text), guards) in handled.reasons.iter().zip(&handled.guards) {
             let faulty = || reason(&format!("a faulty variant; compare {}", rule.section), rule.weight);
-            ctx.why_with_text(if is_faulty { faulty() } else { rule }, text);
+            ctx.why_with_guards(if is_faulty { faulty() } else { rule }, text, guards);
         }
     }
 

@@ -23,7 +23,7 @@ use crate::base::fingerprint::Fingerprint;
 use crate::base::id::{MessageId, NodeId, OperationId};
 use crate::base::operation::{Operation, Outcome};
 use crate::base::time::{LocalTime, Time};
-use crate::view::{CutLink, MarkKind, Status};
+use crate::view::{CutLink, GuardView, MarkKind, Status};
 use network::Network;
 use node::Node;
 use queue::{Entry, Queue};
@@ -348,8 +348,8 @@ impl Kernel {
         if self.script.is_some() { 0 } else { self.queue.len().min(self.slots.len() - self.free.len()) }
     }
 
-    pub(crate) fn because_with_text(&mut self, why: Why, text: Arc<str>) {
-        self.log.texts.push((self.log.whys.len(), text));
+    pub(crate) fn because_with_text(&mut self, why: Why, text: Arc<str>, guards: Arc<[GuardView]>) {
+        self.log.texts.push(WhyText { index: self.log.whys.len(), text, guards });
         self.because(why);
     }
 

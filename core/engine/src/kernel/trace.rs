@@ -5,7 +5,8 @@ use crate::base::id::{MessageId, NodeId, OperationId};
 use crate::base::time::Time;
 use crate::base::value::Value;
 use crate::spec::rule::{Rule, VALUES_MAX, Values, Wording};
-use crate::view::Loss;
+use crate::view::{GuardView, Loss};
+use std::sync::Arc;
 
 pub use crate::view::{Mark, MarkKind, MarkSet};
 
@@ -129,8 +130,15 @@ pub(crate) struct Effects<'a> {
     pub(crate) texts: &'a [WhyText],
 }
 
-/// The index of one of a step's rules, and the text with which its sentences go on.
-pub(crate) type WhyText = (usize, std::sync::Arc<str>);
+/// The parts of an explanation that are worded at run time.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct WhyText {
+    /// Index into the step's rules.
+    pub(crate) index: usize,
+    /// The text with which the rule's sentences go on.
+    pub(crate) text: Arc<str>,
+    pub(crate) guards: Arc<[GuardView]>,
+}
 
 /// The record of one step. Its effects are stored in the step log or in the timeline.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -8,7 +8,7 @@ use crate::base::time::LocalTime;
 use crate::kernel::Kernel;
 use crate::kernel::trace::{MilestoneKind, Why};
 use crate::spec::rule::{Rule, Values, Wording};
-use crate::view::{MarkKind, Weight};
+use crate::view::{GuardView, MarkKind, Weight};
 use std::hash::Hash;
 use std::sync::Arc;
 
@@ -134,7 +134,19 @@ impl<P: Protocol> Ctx<'_, P> {
     #[doc(hidden)]
     pub fn why_with_text(&mut self, rule: &'static Wording, text: &Arc<str>) {
         if self.kernel.is_recording() {
-            self.kernel.because_with_text(Why { rule, values: ().told(), holds: 0 }, text.clone());
+            self.why_with_guards(rule, text, &Arc::default());
+        }
+    }
+
+    /// Like [`Ctx::why_with_text`], with guards that are worded at run time.
+    #[doc(hidden)]
+    pub fn why_with_guards(&mut self, rule: &'static Wording, text: &Arc<str>, guards: &Arc<[GuardView]>) {
+        if self.kernel.is_recording() {
+            self.kernel.because_with_text(
+                Why { rule, values: ().told(), holds: 0 },
+                text.clone(),
+                guards.clone(),
+            );
         }
     }
 

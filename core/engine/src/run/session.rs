@@ -162,6 +162,13 @@ impl dyn Session + '_ {
         self.timeline_mut().illustrate(frame)
     }
 
+    /// Returns the title of `step`, with its message named as in the pictures: `c1 receives “has data” from s1`.
+    /// Returns `None` unless the step delivers or loses a message.
+    #[doc(hidden)]
+    pub fn labelled_title(&mut self, step: u64) -> Option<crate::view::Sentence> {
+        self.timeline_mut().labelled_title(step)
+    }
+
     /// Returns the steps of the current branch after `since`, up to `until` or the head, for a full space-time diagram.
     pub fn excerpt(&mut self, since: u64, until: u64) -> RunExcerpt {
         self.timeline_mut().excerpt(since, until)

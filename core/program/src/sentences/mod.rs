@@ -52,6 +52,8 @@ impl<'s> Scan<'s> {
                 ([.., Word("why")], Group('(', arguments)) => {
                     self.sentences.extend(self.texts(expression(arguments)))
                 }
+                // Conditions cannot quote the text of a check.
+                ([.., Word("node"), Sign('.'), Word("check")], Group('(', _)) => {}
                 ([.., Word(_)], Group('(', arguments)) => {
                     for argument in arguments.split(|own| *own == Sign(',')) {
                         self.note(None, argument);

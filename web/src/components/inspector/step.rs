@@ -25,10 +25,16 @@ pub(super) fn StepDetails(props: &StepDetailsProps) -> Html {
     let (scene, number) = (&props.scene, props.number);
     let dispatcher = &scene.dispatcher;
     let step = scene.session.borrow_mut().steps(number..number + 1).pop();
+    // The author of a program needs the message's type, but a reader knows only the pictures.
+    let title = if scene.meta.is_built_in_program() {
+        scene.session.borrow_mut().labelled_title(number)
+    } else {
+        None
+    };
     html! {
         <DetailsCard title={format!("Step {number}")}>
             if let Some(step) = step {
-                <p>{ linked_sentence(&step.title, dispatcher) }{ format!(", at {}.", step.at) }</p>
+                <p>{ linked_sentence(title.as_ref().unwrap_or(&step.title), dispatcher) }{ format!(", at {}.", step.at) }</p>
                 <div class="button-row">
                     if number != scene.frame.step {
                         { seek_button(dispatcher, number, "Go there".into()) }

@@ -75,7 +75,7 @@ impl Action {
             Self::Says(sentence) => log
                 .texts
                 .iter()
-                .any(|(at, text)| log.whys[*at].rule.id == SENTENCE_RULE && sentence.is_in(text)),
+                .any(|own| log.whys[own.index].rule.id == SENTENCE_RULE && sentence.is_in(&own.text)),
             Self::Message { event, kind: wanted, alias, peer } => {
                 let fits = |node, kind| {
                     (wanted.is_none_or(|own| own == kind) || *alias == Some(Alias::Kind(kind)))

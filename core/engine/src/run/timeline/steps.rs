@@ -6,7 +6,8 @@ use crate::base::id::{MessageId, NodeId};
 use crate::base::sentence::Span;
 use crate::base::sentence::{Sentence, SentenceBuilder};
 use crate::base::time::Time;
-use crate::kernel::trace::{About, Effect, Effects, StepRecord, Trigger};
+use crate::kernel::trace::{About, Effect, Effects, StepRecord, Trigger, WhyText};
+use crate::run::session::Session as _;
 use crate::view::{Loss, MarkKind, MessageView, StepKind, StepView, StrokeEnd, WhyView};
 
 /// Maximum number of steps after a send that are searched for the message's delivery or loss.
@@ -34,7 +35,7 @@ impl Timeline {
             at: record.at,
             node: record.node,
             kind: self.step_kind(record),
-            title: self.step_title(step, record),
+            title: self.step_title(step, record, None),
             whys: whys(effects, me, self.world.roster()),
             cause: (record.cause > 0).then_some(record.cause),
             message: match record.trigger {
@@ -71,7 +72,20 @@ impl Timeline {
         }
     }
 
-    fn step_title(&self, step: u64, record: &StepRecord) -> Sentence {
+    /// Returns the title of `step` with the label of its message. Returns `None` unless the step delivers or loses a message.
+    pub(crate) fn labelled_title(&mut self, step: u64) -> Option<Sentence> {
+        let id = self.steps(step..step + 1).pop()?.message?;
+        let (record, _) = self.store.get(step)?;
+        let world = self.world_at(step - 1, false);
+        let mut flights = world.flight_frames(true).into_iter().zip(world.kernel().slots_by_message());
+        let (_, slot) = flights.find(|(flight, _)| flight.id == id)?;
+        Some(self.step_title(step, record, Some(&world.message_label(slot))))
+    }
+
+    /// Describes a step. A delivered or lost message is named by `label`, or else by its kind.
+    fn step_title(&self, step: u64, record: &StepRecord, label: Option<&str>) -> Sentence {
+        let name =
+            |kind| label.map_or_else(|| self.world.meta().message_name(kind), |label| format!("“{label}”"));
         let roster = self.world.roster();
         let me = record.node.unwrap_or_default();
         let words = SentenceBuilder::default();
@@ -79,13 +93,11 @@ impl Timeline {
             if self.current_branch().command_after(step - 1).is_some() { " (forced to go next)" } else { "" };
         match record.trigger {
             Trigger::Delivered { from, kind, .. } => {
-                let words = words
-                    .node(roster, me)
-                    .text(format!(" receives {} from ", self.world.meta().message_name(kind)));
+                let words = words.node(roster, me).text(format!(" receives {} from ", name(kind)));
                 words.node(roster, from).text(by_hand)
             }
             Trigger::Dropped { from, kind, how, .. } => {
-                self.named(About { from, to: me, kind }).text(match how {
+                self.with_route(name(kind), from, me).text(match how {
                     Loss::Chance => " is lost in transit",
                     Loss::Cut => " is lost in the partition",
                     Loss::Down => " is lost: its receiver is down",
@@ -120,11 +132,12 @@ impl Timeline {
 
     /// Describes a message by its kind, sender and receiver: `AppendEntries from n3 to n2`.
     pub(super) fn named(&self, About { from, to, kind }: About) -> SentenceBuilder {
+        self.with_route(self.world.meta().message_name(kind), from, to)
+    }
+
+    fn with_route(&self, name: String, from: NodeId, to: NodeId) -> SentenceBuilder {
         let roster = self.world.roster();
-        let words = SentenceBuilder::default()
-            .text(self.world.meta().message_name(kind))
-            .text(" from ")
-            .node(roster, from);
+        let words = SentenceBuilder::default().text(name).text(" from ").node(roster, from);
         words.text(" to ").node(roster, to)
     }
 
@@ -201,6 +214,7 @@ fn reason_for_sending(
     for next in all.take_while(|why| why.rule == first.rule) {
         first.sentence.0.push(Span::Text(". ".into()));
         first.sentence.0.extend(next.sentence.0);
+        first.guards.extend(next.guards);
     }
     Some(first)
 }
@@ -226,7 +240,8 @@ pub(super) fn whys(effects: Effects<'_>, me: NodeId, roster: &[crate::base::memb
         }
         follows_why = matches!(effect, Effect::Because);
     }
-    for (index, text) in effects.texts {
+    for WhyText { index, text, guards } in effects.texts {
+        whys[*index].guards.extend_from_slice(guards);
         let WhyView { thought, sentence, .. } = &mut whys[*index];
         [thought, sentence].into_iter().for_each(|own| own.0.push(Span::Text(text.to_string())));
     }

@@ -381,7 +381,7 @@ fn a_mistake_at_the_start_or_in_a_property_fails_the_test() {
         edited(ELECTION, "state.role = \"leader\"", "state.role = \"boss\""),
     ];
     expect![[r#"
-        Error at step 0: n1, line 3: start fails: there is no node.go: a node has id, nodes, peers, params, state, send, broadcast, reply, call, setTimer, clearTimer, now, random, why, log.
+        Error at step 0: n1, line 3: start fails: there is no node.go: a node has id, nodes, peers, params, state, send, broadcast, reply, call, setTimer, clearTimer, now, random, why, check, log.
         Failed: “never” is violated at step 0: the function at line 1 returns false.
         Error at step 4: line 42: a property fails: there is no field “trem” under “state”.
         Error at step 0: line 41: a property fails: “one leader in a term” returns undefined: wanted true or false.
@@ -443,6 +443,6 @@ fn what_is_refused_comes_with_its_replacement() {
         line 2: “helper” is a function beside “on”: put a handler of messages inside “on”, and declare any other function outside “export default”
         1: n1, line 4: timers.tick fails: there is no node.rpc: use node.call(), and handle the reply under “on”
         1: n1, line 4: timers.tick fails: there is no node.x: use node.state.x
-        1: n1, line 4: timers.tick fails: there is no node.sendAll: a node has id, nodes, peers, params, state, send, broadcast, reply, call, setTimer, clearTimer, now, random, why, log
+        1: n1, line 4: timers.tick fails: there is no node.sendAll: a node has id, nodes, peers, params, state, send, broadcast, reply, call, setTimer, clearTimer, now, random, why, check, log
         1: n1, line 5: timers.tick fails: cannot read property 'a' of null"#]].assert_eq(&[&loaded[..], &run[..]].concat().join("\n"));
 }

@@ -180,3 +180,50 @@ fn under_a_spec_a_program_cannot_assume_anything() {
     let findings = play(&source, "run 1 s").findings();
     assert_eq!(findings.property("ordered").unwrap().standing(), playground_core::view::Standing::Broken);
 }
+
+/// Returns the guards of the first two explanations of a handler with this body.
+fn guards(body: &str) -> [Vec<String>; 2] {
+    let frame = play(&with_handler("", body), "step").frame(&playground_core::view::Lens::default());
+    let whys = &frame.last.as_ref().unwrap().whys;
+    [0, 1].map(|index: usize| {
+        let all = whys.get(index).into_iter().flat_map(|why| &why.guards);
+        all.map(|guard| format!("{}: {}", guard.holds, guard.text)).collect()
+    })
+}
+
+#[test]
+fn a_check_is_listed_under_the_next_reason_or_else_the_last() {
+    let body = "node.check('a', true); node.why('votes'); node.check('b', false); node.why('waits'); node.check(['c', 'no c'], false)";
+    assert_eq!(guards(body), [vec!["true: a"], vec!["false: it is not true that b", "false: no c"]]);
+    assert_eq!(guards("node.check('a', true); node.why('votes')"), [vec!["true: a"], vec![]]);
+}
+
+#[test]
+fn a_skipped_check_passes_and_says_so_if_it_fails() {
+    let body = "node.check('b', node.check(['a', 'no a'], false, true), true)";
+    assert_eq!(guards(body)[0], ["false: no a; the node acts anyway", "true: b"]);
+}
+
+#[test]
+fn a_step_keeps_twenty_checks() {
+    assert_eq!(guards("for (let i = 0; i < 30; i++) node.check('a', true)")[0].len(), 20);
+}
+
+#[test]
+fn a_check_refuses_wrong_arguments() {
+    for (body, expected) in [
+        ("node.check(true, 'a')", "wanted a text or a pair of texts first"),
+        ("node.check('a')", "whether “a” holds, not a value of type undefined"),
+        ("node.check('a', true, 'off')", "whether “a” is skipped, not a value of type string"),
+    ] {
+        let error = failure(&*play(&with_handler("", body), "step"));
+        assert!(error.contains(expected), "{error}");
+    }
+}
+
+#[test]
+fn a_labelled_title_names_the_message_as_the_pictures_do() {
+    let keys = "start(node) { if (node.id === 'n1') node.send('n2', { type: 'ping' }) }, show: { label: () => 'has data' }";
+    let title = play(&program(keys), "run 500 ms").labelled_title(1).unwrap();
+    assert_eq!(title.plain(), "n2 receives “has data” from n1");
+}
