@@ -58,7 +58,7 @@ const locking = {
   protectsReads: true,
   read(node, msg) {
     const { txn, key } = msg;
-    if (rivalOf(node, msg)) return waitOrDie(node, msg);
+    if (!isFree(node, msg)) return waitOrDie(node, msg);
     const { value } = sendValue(node, msg, latest(node, key));
     if (node.params.earlyUnlock) {
       const text = `lets T${short(txn)} read ${key} = ${value}, and releases the shared lock at once`;
@@ -70,7 +70,7 @@ const locking = {
     retryWaiting(node);
   },
   write(node, msg) {
-    if (rivalOf(node, msg)) return waitOrDie(node, msg);
+    if (!isFree(node, msg)) return waitOrDie(node, msg);
     lock(node, msg);
     confirmWrite(node, msg, "under an exclusive lock");
   },
@@ -79,7 +79,7 @@ const locking = {
     if (!isWrite(msg)) {
       return voteYes(node, msg, `votes yes on T${short(txn)}, which only reads ${key}`);
     }
-    if (rivalOf(node, msg)) return waitOrDie(node, msg);
+    if (!isFree(node, msg)) return waitOrDie(node, msg);
     lock(node, msg);
     voteYes(node, msg, `votes yes on T${short(txn)}, and locks ${key} exclusively`);
   },
@@ -90,8 +90,10 @@ function waitOrDie(node, msg) {
   const { txn, key } = msg;
   const holders = rivalsOf(node.state, msg).map((rival) => rival.txn);
   const oldest = holders.reduce((a, b) => (birthOf(a) < birthOf(b) ? a : b));
-  if (!node.params.waitDie) return wait(node, msg, oldest, locking.source);
-  if (birthOf(txn) < birthOf(oldest)) return wait(node, msg, oldest, WAIT_DIE);
+  if (!node.params.waitDie) return wait(node, msg, oldest);
+  if (node.check(`T${short(txn)} is older than T${short(oldest)}`, birthOf(txn) < birthOf(oldest))) {
+    return wait(node, msg, oldest, WAIT_DIE);
+  }
   const reason = `the older T${short(oldest)} has a lock on ${key}`;
   voteNo(node, msg, `refuses T${short(txn)}, because ${reason}`, WAIT_DIE);
 }
@@ -112,12 +114,12 @@ const optimistic = {
   },
   prepare(node, msg) {
     const { txn, key, seen } = msg;
-    const rival = rivalOf(node, msg);
-    if (rival) {
+    if (!isFree(node, msg)) {
+      const rival = rivalOf(node, msg);
       return voteNo(node, msg, `votes no on T${short(txn)}: T${short(rival)} has reserved ${key}`);
     }
     const { writer } = latest(node, key);
-    if (seen !== undefined && seen !== writer) {
+    if (seen !== undefined && !node.check(`T${short(txn)} read the latest version`, seen === writer)) {
       const cause = writer ? `T${short(writer)}` : "a crash";
       const text = `votes no on T${short(txn)}: ${cause} has overwritten the ${key} that it read`;
       return voteNo(node, msg, text);
@@ -141,20 +143,18 @@ const snapshot = {
   read(node, msg) {
     const { txn, key, start } = msg;
     // A prepared writer may commit with a timestamp inside this snapshot.
-    const rival = rivalOf(node, msg);
-    if (rival) return wait(node, msg, rival, snapshot.source);
+    if (!isFree(node, msg)) return wait(node, msg, rivalOf(node, msg));
     const { value } = sendValue(node, msg, latest(node, key, start));
     explain(node, `lets T${short(txn)} read ${key} = ${value} from the snapshot at ${start}`);
   },
   prepare(node, msg) {
     const { txn, key, start } = msg;
-    const rival = rivalOf(node, msg);
-    if (rival) {
+    if (!isFree(node, msg)) {
+      const rival = rivalOf(node, msg);
       return voteNo(node, msg, `votes no on T${short(txn)}: T${short(rival)} has reserved ${key}`);
     }
-    // The first committer wins.
     const { writer, timestamp } = latest(node, key);
-    if (timestamp > start && !node.params.noWriteCheck) {
+    if (!node.check(`T${short(txn)} is the first committer`, timestamp <= start, node.params.noWriteCheck)) {
       const text = `votes no on T${short(txn)}: T${short(writer)} has written ${key} since its snapshot`;
       return voteNo(node, msg, text);
     }
@@ -183,8 +183,7 @@ const readCommitted = {
     explain(node, `lets T${short(txn)} read ${key} = ${value} from its latest committed version`);
   },
   write(node, msg) {
-    const rival = rivalOf(node, msg);
-    if (rival) return wait(node, msg, rival, readCommitted.source);
+    if (!isFree(node, msg)) return wait(node, msg, rivalOf(node, msg));
     lock(node, msg);
     confirmWrite(node, msg, "under an exclusive lock");
   },
@@ -244,6 +243,12 @@ function rivalOf({ state }, msg) {
   return rivalsOf(state, msg)[0]?.txn;
 }
 
+/** @type {(node: Node<State>, msg: Message) => boolean} */
+function isFree(node, msg) {
+  const kind = modeOf(node).write ? "lock" : "reservation";
+  return node.check(`no ${kind} conflicts with T${short(msg.txn)}`, !rivalOf(node, msg));
+}
+
 /** Takes or upgrades a lock. An exclusive lock holds the new value. @type {Handler} */
 function lock(node, msg) {
   const { txn, key, value } = msg;
@@ -256,7 +261,7 @@ function unlock({ state }, { txn, key }) {
   state.locks = state.locks.filter((own) => own.txn !== txn || !isOf(own, key));
 }
 
-/** @type {(node: Node<State>, msg: Message, holder: Id, source: string) => void} */
+/** @type {(node: Node<State>, msg: Message, holder?: Id, source?: string) => void} */
 function wait(node, msg, holder, source) {
   const { src, txn, key, nth } = msg;
   node.state.waiting.push(msg);
@@ -681,6 +686,9 @@ function inStory(text, suffix = "") {
     .replace(/(?:the )?\b([xy])\b/g, (_, key) => doctorOf(key) + suffix);
 }
 
+const inLabel = (/** @type {string} */ text) =>
+  text.includes("←") ? inStory(text).replace(" call", "") : inStory(text);
+
 /** @type {(txns: Outline[]) => string[]} */
 const keysOf = (txns) =>
   distinct(txns.flatMap(({ reads, writes }) => Object.keys({ ...reads, ...writes }))).sort();
@@ -732,11 +740,11 @@ function answer({ text, txn }, { type, key }) {
 /** @type {(body: Body, params: Run["params"]) => { text: string, tone?: number | null }} */
 function label({ type, txn, key, value, version, yes, timestamp, holder }, { doctors }) {
   const name = nameOf(txn);
-  const word = (/** @type {string} */ text) => (doctors && !isTyped(txn) ? inStory(text) : text);
+  const word = (/** @type {string} */ text) => (doctors && !isTyped(txn) ? inLabel(text) : text);
   if (type === "read") return { text: `${name}: read ${word(key)}`, tone: READ_TONE };
   if (type === "value") return { text: word(`${key} = ${version.value}`), tone: READ_TONE };
   if (value !== undefined) {
-    return { text: word(`${type} ${key} ← ${value}`).replace(" call", ""), tone: WRITE_TONE };
+    return { text: word(`${type} ${key} ← ${value}`), tone: WRITE_TONE };
   }
   if (type === "vote") return { text: `${name}: ${yes ? "yes" : "refused"}` };
   if (type === "wait") return { text: `wait for ${nameOf(holder)}` };
@@ -781,12 +789,9 @@ function topology(nodes, run) {
       const value = modeOf(run) === snapshot ? `timestamp ${node.state.timestamp}` : "not needed";
       return { role: "oracle", value };
     }),
-    relabel: (hasDoctors(run) ? ["x", "y"] : []).flatMap((key) => [
-      [`${key} = 1`, `${key} on call`],
-      [`${key} = 0`, `${key} off call`],
-      [`${key} ← 0`, `${key} off`],
-      [key, doctorOf(key)],
-    ]),
+    relabel: (hasDoctors(run) ? ["x", "y"] : [])
+      .flatMap((key) => [`${key} = 1`, `${key} = 0`, `${key} ← 0`, key])
+      .map((text) => [text, inLabel(text)]),
     subject: subjectOf(id),
     phases: {
       title: id ? nameOf(id) : "transaction",
@@ -823,19 +828,8 @@ function shardCard({ id, up, state }, run) {
   }
   if (keys.length > 1) return { role: `shard: ${value}`, value: others.join(", "), epoch };
   const old = modeOf(run) === snapshot && state.versions.at(-2);
-  const isShown = old && isOf(old, keys[0] ?? "");
-  return { role: isShown ? `older ${keys[0]} = ${old.value}` : "shard", value, epoch };
-}
-
-/** Returns the panel that compares storage here with the real system. */
-function storageNote() {
-  return {
-    title: "Simplified storage",
-    facts: {
-      "in a database": "committed and prepared writes are on disk",
-      here: "a crash loses them",
-    },
-  };
+  const role = old && isOf(old, keys[0] ?? "") ? `older ${keys[0]} = ${old.value}` : "shard";
+  return { role, value, epoch };
 }
 
 /** @type {(node: Snapshot<State>, run: Calls) => Inspection} */
@@ -885,7 +879,12 @@ function inspect({ id, state }, run) {
       ],
     },
   ];
-  return { role: "shard", panels: [...(modeOf(run) === none ? panels.slice(0, 1) : panels), storageNote()] };
+  const facts = {
+    "in a database": "committed and prepared writes are on disk",
+    here: "a crash loses them",
+  };
+  if (modeOf(run) === none) panels.pop();
+  return { role: "shard", panels: [...panels, { title: "Simplified storage", facts }] };
 }
 
 /** @type {(txn: Outline, nodes: Nodes) => string} */
@@ -1051,21 +1050,19 @@ function figure(nodes, drawn) {
   const alive = shown.filter(({ outcome }) => outcome !== "aborted");
   const conflicts = dependenciesOf(nodes, alive, true);
   const { title, variant } = modeOf(run);
-  const isFaulty = variant && run.params[variant];
   const isStuck = run.example?.name === "deadlock";
   const stuck = blamed.flatMap((name) => shown.find(({ id }) => nameOf(id) === name)?.id ?? []);
-  const look = /** @type {const} */ ("harm");
   const waits = stuck.map((to, index) => ({
     from: stuck.at(index - 1) ?? to,
     to,
     text: "waits for",
-    look,
+    look: /** @type {const} */ ("harm"),
   }));
   const part =
     shown.length < all.length ? ` of ${shown.length} of the ${all.length} transactions` : "";
   return [
     {
-      title: `${title}${isFaulty ? " (faulty)" : ""}: the schedule${part}`,
+      title: `${title}${variant && run.params[variant] ? " (faulty)" : ""}: the schedule${part}`,
       subject: subjectOf(current),
       legend: modeOf(run) === locking ? [{ text: "S: shared, X: exclusive", look: "text" }] : [],
       graph: schedule(shown, conflicts, run),
@@ -1139,7 +1136,7 @@ function precedenceGraph(shown, conflicts, nodes, run) {
       const own = conflicts.filter((edge) => edge.from.txn === from && edge.to.txn === to);
       const looks = own.map((edge) => lookOf(edge, run));
       const text = distinct(own.map(({ key }) => itemOf(key, from))).join(", ");
-      const look = looks.find((one) => one === "harm") ?? looks[0];
+      const look = looks.includes("harm") ? "harm" : looks[0];
       return look ? [{ from: from.id, to: to.id, text, look }] : [];
     }),
   );
@@ -1178,8 +1175,7 @@ function verdictOf(all, nodes, run) {
   const blamed =
     run.example && cyclesOf(nodes, run)[run.example.name] && run.example.data.transactions;
   const path = blamed ? [...blamed, blamed[0]].join(" → ") : pathOf(committed.cycle);
-  const isAllowed = run.example?.isAnomaly && !modeOf(run).protectsReads;
-  const note = isAllowed ? " This mode allows it." : "";
+  const note = run.example?.isAnomaly && !modeOf(run).protectsReads ? " This mode allows it." : "";
   if (path) return `Not conflict serializable: ${path} is a cycle.${note}`;
   if (alive.cycle.length > 0) {
     return `Not conflict serializable if these all commit: ${pathOf(alive.cycle)} is a cycle.`;
@@ -1794,8 +1790,7 @@ export default {
       unit: "share",
       value(nodes, run) {
         const decided = transactionsOf(nodes, run).filter(({ outcome }) => outcome !== "unknown");
-        const aborted = decided.filter(isAborted);
-        return decided.length > 0 ? aborted.length / decided.length : null;
+        return decided.length > 0 ? decided.filter(isAborted).length / decided.length : null;
       },
     },
     waits: {

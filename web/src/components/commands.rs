@@ -2,7 +2,7 @@
 
 use crate::playback::lesson::Permissions;
 use crate::state::{Scene, Selection};
-use playground_course::arguments::{default_arguments, task_arguments};
+use playground_course::arguments::{default_arguments, story_operation, task_arguments};
 use playground_engine::action::{Command, CutFate, Ways};
 use playground_engine::id::{MessageId, NodeId};
 use playground_engine::internal::schedule_operations;
@@ -92,12 +92,18 @@ fn node_commands(scene: &Scene, node: &NodeFrame) -> Vec<OfferedCommand> {
     };
     // If the node serves requests, its own operations are seldom wanted, and outside a task have only their forms.
     if is_up && (is_task || offers.is_empty()) {
+        let story = story_operation(scene.meta, &scene.annotations.cards).filter(|_| !is_task);
         for (operation, spec) in operations(scene).filter(|(_, spec)| spec.on == node.kind) {
+            if story.is_some_and(|story| story != operation) {
+                continue;
+            }
             if !is_task && scene.meta.is_program() && offers.len() >= REQUESTS_MAX {
                 break;
             }
             let argument_lists = match spec.args {
-                _ if is_task => task_arguments(&*scene.session.borrow(), node.id, operation),
+                _ if is_task || story.is_some() => {
+                    task_arguments(&*scene.session.borrow(), node.id, operation)
+                }
                 // A control operation with two or three choices gets a button for each.
                 [only] if !spec.is_command() && (2..=3).contains(&only.words.len()) => {
                     (0..=only.max).map(|value| vec![value]).collect()
@@ -133,13 +139,16 @@ fn node_commands(scene: &Scene, node: &NodeFrame) -> Vec<OfferedCommand> {
 }
 
 /// Returns the operations read, write, commit and abort, if the selected node runs transactions that the user may freely enter.
+///
+/// Returns `None` while the picture tells a story, because a statement would name keys that the picture does not show.
 pub fn statement_operations(scene: &Scene) -> Option<[u8; 4]> {
     let Selection::Node(id) = scene.selection else { return None };
     let operations = schedule_operations(scene.meta)?;
     let node = scene.frame.nodes.get(id.index())?;
     let is_performer =
         node.status == Status::Up && scene.meta.operations[usize::from(operations[0])].on == node.kind;
-    (is_performer && matches!(scene.permissions, Permissions::All)).then_some(operations)
+    let has_story = story_operation(scene.meta, &scene.annotations.cards).is_some();
+    (is_performer && !has_story && matches!(scene.permissions, Permissions::All)).then_some(operations)
 }
 
 /// Returns a transaction's statements. They read and write the keys that the run has used, and a write has a new value.
