@@ -679,7 +679,7 @@ const error = (/** @type {string} */ text) => ({ type: "error", code: 14, text }
 /** @type {<T>(items: T[]) => T[]} */
 const distinct = (items) => [...new Set(items)];
 
-/** Replaces the keys x and y by the doctors. @param {string} text */
+/** Names x and y as doctors. @param {string} text */
 function inStory(text, suffix = "") {
   return text
     .replace(/\b([xy]) [=←] ([01])\b/g, (_, key, value) => `${doctorOf(key)} ${dutyOf(value)}`)
