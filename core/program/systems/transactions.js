@@ -245,8 +245,7 @@ function rivalOf({ state }, msg) {
 
 /** @type {(node: Node<State>, msg: Message) => boolean} */
 function isFree(node, msg) {
-  const kind = modeOf(node).write ? "lock" : "reservation";
-  return node.check(`no ${kind} conflicts with T${short(msg.txn)}`, !rivalOf(node, msg));
+  return node.check(`the key is available to T${short(msg.txn)}`, !rivalOf(node, msg));
 }
 
 /** Takes or upgrades a lock. An exclusive lock holds the new value. @type {Handler} */
