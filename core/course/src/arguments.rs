@@ -6,9 +6,10 @@
 use crate::values::{self, Labelled};
 use playground_engine::action::Command;
 use playground_engine::id::NodeId;
-use playground_engine::protocol::{AT, ArgSpec, Member, OperationSpec, TO};
+use playground_engine::internal::schedule_operations;
+use playground_engine::protocol::{AT, ArgSpec, Member, Meta, OperationSpec, TO};
 use playground_engine::session::{Forecast, Session};
-use playground_engine::view::{Lens, MemberKind, NodeFrame, Rank, Status};
+use playground_engine::view::{Lens, MemberKind, NodeCard, NodeFrame, Rank, Status};
 use std::collections::BTreeMap;
 
 /// When suggesting arguments, only the first this many nodes, and the operation's own node, are inspected for stored values.
@@ -48,6 +49,20 @@ pub fn task_arguments(session: &dyn Session, node: NodeId, operation: u8) -> Vec
     } else {
         vec![default_arguments(session, node, operation)]
     }
+}
+
+/// Returns the operation to offer in place of a transaction's statements: the first whose declared words appear on a card.
+///
+/// Returns `None` if the system has no statements, or if the cards tell no story.
+pub fn story_operation(meta: &Meta, cards: &[NodeCard]) -> Option<u8> {
+    let statements = schedule_operations(meta)?;
+    let is_shown = |word: &str| {
+        cards.iter().any(|card| card.story_name == word || values::words(&card.value).any(|own| own == word))
+    };
+    let is_in_story = |spec: &OperationSpec| spec.details().words.concat().into_iter().any(is_shown);
+    let operation = u8::try_from(meta.operations.iter().position(is_in_story)?).ok()?;
+    // Statements that declare the story's words need no replacement.
+    (!statements.contains(&operation)).then_some(operation)
 }
 
 /// Returns the values to list for an argument; empty if it is typed in.

@@ -34,6 +34,10 @@ fn a_typed_schedule_is_played_and_continued_by_hand() {
 
         // The list follows the next run, whose mode is option 0.
         page.eval("location.hash = 'transactions/locking'")?;
-        page.wait_until("return document.querySelector('.schedule-form select')?.value === '0'")
+        page.wait_until("return document.querySelector('.schedule-form select')?.value === '0'")?;
+
+        page.click(".node > [aria-label^='c1']")?;
+        any_says(page, ".toolbar > button", "Sign off Alice")?;
+        any_says(page, ".toolbar > button", "Sign off Bob")
     });
 }

@@ -131,7 +131,7 @@ const fn keys_of(kind: BlockKind) -> &'static [&'static str] {
             "hint",
         ],
         BlockKind::Stop => &["expect"],
-        BlockKind::Predict => &["question", "option", "expect", "was"],
+        BlockKind::Predict => &["question", "option", "expect", "was", "added"],
         BlockKind::Task => &[
             "id",
             "question",

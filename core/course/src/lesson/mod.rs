@@ -181,4 +181,6 @@ pub struct Prediction {
     pub correct: usize,
     /// The `was:` lines: the original wording of the question and, if there are more lines, of each option.
     pub original_wording: Vec<String>,
+    /// The `added:` lines: the ids of the parameters that the original run did not set.
+    pub added_params: Vec<String>,
 }

@@ -150,7 +150,22 @@ impl LessonRun {
             }
         };
         let options = options.iter().map(|option| option.text.into()).collect();
-        Ok(Some(Prediction { line: block.position.line, question, options, correct, original_wording }))
+        let added_params =
+            fields.all("added").map(|field| self.added_param(field)).collect::<Result<_, _>>()?;
+        let line = block.position.line;
+        Ok(Some(Prediction { line, question, options, correct, original_wording, added_params }))
+    }
+
+    /// Reads an `added:` line, which must name a parameter that the run sets.
+    fn added_param(&self, field: &Field) -> Result<String, Diagnostic> {
+        let ids = Vec::from_iter(self.recipe().params.into_iter().map(|(id, _)| id));
+        if ids.contains(&field.value) {
+            return Ok(field.value.clone());
+        }
+        let known = if ids.is_empty() { "none".into() } else { ids.join(", ") };
+        Err(field
+            .position
+            .error(format!("wanted a parameter that this run sets ({known}), not {}", quoted(&field.value))))
     }
 
     /// Plays the run-language lines of `block`, unless the run is already halted.

@@ -130,14 +130,23 @@ impl SavedRun {
 }
 
 /// Returns a hash of a page's run and of what it asks. Prose, hints and sample solutions do not count.
-/// A reworded prediction is hashed in its original wording.
+/// A reworded prediction is hashed in its original wording. Its page and the next page are hashed without the added parameters.
 ///
 /// It must not change: stored answers find their page by it.
 fn fingerprint(lesson: &Lesson, index: usize) -> String {
     let page = &lesson.pages[index];
+    let original_link = |run: &Recipe| {
+        let mut run = run.clone();
+        for page in &lesson.pages[index.saturating_sub(1)..=index] {
+            if let Next::Predict(prediction) = &page.next {
+                run.params.retain(|(id, _)| !prediction.added_params.contains(id));
+            }
+        }
+        run.to_link()
+    };
     let asked = match &page.next {
         Next::Predict(prediction) => {
-            let outcome = lesson.pages.get(index + 1).map(|next| next.run.to_link());
+            let outcome = lesson.pages.get(index + 1).map(|next| original_link(&next.run));
             let (question, options) = match prediction.original_wording.as_slice() {
                 [] => (&prediction.question, prediction.options.as_slice()),
                 [question] => (question, prediction.options.as_slice()),
@@ -151,7 +160,7 @@ fn fingerprint(lesson: &Lesson, index: usize) -> String {
         Next::Play | Next::NewRun | Next::End => Ok(String::new()),
     };
     // FNV-1a: the standard library's hash may change from one release to the next.
-    let text = page.run.to_link() + &asked.unwrap_or_default();
+    let text = original_link(&page.run) + &asked.unwrap_or_default();
     let mix = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
     format!("{:016x}", text.bytes().fold(0xcbf2_9ce4_8422_2325, mix))
 }

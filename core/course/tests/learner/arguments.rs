@@ -8,7 +8,7 @@ use playground_core::id::NodeId;
 use playground_core::script::play_on;
 use playground_core::session::Session;
 use playground_core::view::{Lens, Rank, Status};
-use playground_course::arguments::{default_arguments, task_arguments};
+use playground_course::arguments::{default_arguments, story_operation, task_arguments};
 use playground_course::lesson::Grader;
 use std::fmt::Write;
 
@@ -86,4 +86,25 @@ fn a_task_has_a_button_for_each_of_a_few_choices() {
     assert_eq!(buttons(0), [[0], [1]]);
     assert_eq!(buttons(1), [[0]]);
     assert_eq!(buttons(2), [Vec::<u64>::new()]);
+}
+
+#[test]
+fn the_operation_of_a_story_replaces_the_statements_while_the_cards_tell_that_story() {
+    playground_quickjs::install();
+    for (lines, expected) in [
+        ("", None),
+        ("with doctors on", Some("sign off")),
+        ("c1 leaves x", Some("sign off")),
+        ("with doctors on\nr1(x)", None),
+    ] {
+        let markdown = format!("# Story\n~~~run\nprotocol transactions\n{lines}\n~~~\nThe end.");
+        let run = crate::checked(&markdown).lesson.unwrap().pages.remove(0).run;
+        let mut session = playground_core::registry::open(&run).unwrap();
+        session.seek(run.length);
+        let frame = session.frame(&Lens::BARE);
+        let meta = session.meta();
+        let operation = story_operation(meta, &session.illustrate(&frame).1.cards);
+        let verb = operation.and_then(|index| meta.operations[usize::from(index)].details().verb);
+        assert_eq!(verb, expected, "{lines}");
+    }
 }

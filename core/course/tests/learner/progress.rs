@@ -153,3 +153,34 @@ fn the_original_wording_needs_all_options_or_none() {
     let diagnostics = crate::checked(&partial).diagnostics;
     assert!(format!("{diagnostics:?}").contains("either none or one for each of the 2 options"));
 }
+
+#[test]
+fn a_parameter_that_is_declared_as_added_keeps_the_answer_and_the_page() {
+    let original = "# Doctors\n~~~run\nprotocol transactions\n~~~\n\
+        ~~~predict\nquestion: Who stays?\noption: Nobody => nobody is on call\noption: Bob => otherwise\n\
+        c1 leaves x\nrun 1 s\n~~~\nThe end.";
+    playground_quickjs::install();
+    let before = Progress::new(&checked(original));
+    let mut after = before.clone();
+    after.page = 1;
+    after.pages[0].answer = Some(1);
+    for (setup, added, expected) in [
+        ("with doctors on", "added: doctors", (1, Some(1))),
+        ("with doctors on", "", (0, None)),
+        ("with doctors on\nseed 9", "added: doctors", (0, None)),
+    ] {
+        let mut record = Record::default();
+        record.update(&before, &after);
+        let edited = original
+            .replace("protocol transactions", &format!("protocol transactions\n{setup}"))
+            .replace("run 1 s", &format!("{added}\nrun 1 s"));
+        let Progress { page, pages } = visit(&mut record, &edited);
+        assert_eq!((page, pages[0].answer), expected, "{edited}");
+    }
+}
+
+#[test]
+fn an_added_parameter_must_be_set_in_the_run() {
+    let diagnostics = crate::checked(&LESSON.replace("run 1 s", "added: n\nrun 1 s")).diagnostics;
+    assert!(format!("{diagnostics:?}").contains("wanted a parameter that this run sets (none), not “n”"));
+}

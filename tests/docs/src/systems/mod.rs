@@ -69,7 +69,7 @@ fn write_system(out: &mut Markdown, entry: &Entry) {
     out.raw(&html::figure(meta));
     out.paragraph(&locations(meta));
     let mut guarantees = guarantees(entry, &[]);
-    guarantees.retain(|own| lists_property(meta.slug, own.id));
+    guarantees.retain(|own| own.cases.iter().any(|case| lists_property(meta.slug, own.id, case.text)));
     let cases = guarantees
         .iter()
         .flat_map(|own| own.cases.iter().map(move |case| guarantee_item(entry, own.id, case)));
