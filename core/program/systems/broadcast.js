@@ -41,6 +41,7 @@ const LAMPORT = "Lamport 1978";
 function deliverReady(node) {
   const { state } = node;
   for (let update = nextToDeliver(node); update; update = nextToDeliver(node)) {
+    checkOrder(node, update);
     state.held.splice(state.held.indexOf(update), 1);
     state.delivered.push(update);
     state.value = resultOf(state.value, update);
@@ -49,6 +50,21 @@ function deliverReady(node) {
     if (isNamed(update)) node.why(`delivers ${update.operation} (${update.id})${more}`, source, "key");
     else node.why(`delivers ${update.id}: ${signOf(update)} gives ${state.value}${more}`, source, "key");
   }
+}
+
+/** Returns whether the mode's order lets a held update be delivered. @type {(node: Node<State>, update: Update) => boolean} */
+function checkOrder(node, update) {
+  const { peers, params, state } = node;
+  const { id, sender, stamp } = update;
+  const isReady = !modeOf(node).waitsFor(node, update);
+  if (params.mode === "fifo") return node.check(`every earlier message of ${sender} is delivered`, isReady);
+  if (params.mode === "sequencer") return node.check(`every number below ${stamp} is delivered`, isReady);
+  if (params.mode !== "lamport") return isReady;
+  const hasHeardAll = silentPeers(state, peers, stamp).length === 0;
+  return (
+    node.check(`${id} is first in the queue`, state.held[0]?.id === id) &&
+    node.check(`a timestamp of at least ${stamp} has come from every peer`, hasHeardAll, params.noWait)
+  );
 }
 
 /** @param {Node<State>} node */
@@ -178,7 +194,7 @@ function onRequest(node, request) {
 
 /** @type {(node: Node<State>, msg: Message) => void} */
 function onUpdate(node, { src, update }) {
-  if (hasReceived(node.state, update.id) && !node.params.noFilter) {
+  if (!node.check(`${update.id} is new`, !hasReceived(node.state, update.id), node.params.noFilter)) {
     return node.why(`already has ${update.id}`, NOTES, "routine");
   }
   modeOf(node).receive(node, update, src);
@@ -203,7 +219,7 @@ function enqueue(node, update) {
     (a, b) => a.stamp - b.stamp || node.nodes.indexOf(a.sender) - node.nodes.indexOf(b.sender),
   );
   deliverReady(node);
-  if (!held.includes(update)) return;
+  if (!held.includes(update) || checkOrder(node, update)) return;
   const awaited = modeOf(node).waitsFor(node, update);
   node.why(`holds back ${update.id}, which needs ${awaited}`, NOTES, "key");
 }

@@ -38,6 +38,8 @@ function receive(node, path, value) {
   node.clearTimer("round");
   if (node.state.role === "traitor") return;
   node.state.obeys = majority(node, [COMMANDER]);
+  const quorum = node.params.unanimous ? "every value" : "the majority of the values";
+  node.check(`${quorum} for the commander's order is “attack”`, node.state.obeys === "attack");
   node.why(`has all values, and obeys “${node.state.obeys}”`, `${PAPER}, step 3`, "key");
 }
 
@@ -56,7 +58,7 @@ function majority(node, path) {
 
 /** @type {(node: Node<State>, msg: Message) => void} */
 function onOrder(node, { src, path, value }) {
-  if (node.state.heard[path.join()]) {
+  if (!node.check(["the value for this path is still missing", "it already has a value for this path"], !node.state.heard[path.join()])) {
     return node.why(`ignores a late or repeated order from ${src}`, PAPER);
   }
   node.why(`notes that ${path.toReversed().join(" says ")} says “${value}”`, `${PAPER}, step 2`);
@@ -72,7 +74,9 @@ function onRoundEnd(node) {
   node.state.round += 1;
   node.setTimer("round", ROUND_MS);
   const missing = awaited(node).filter(({ length }) => length === node.state.round);
-  if (missing.length === 0) node.why(`ends round ${node.state.round}`, PAPER, "routine");
+  if (node.check(`every order of round ${node.state.round} has arrived`, missing.length === 0)) {
+    node.why(`ends round ${node.state.round}`, PAPER, "routine");
+  }
   for (const path of missing) {
     node.state.absent.push(path);
     node.why(`has no order from ${path.at(-1)} in time, and uses “retreat”`, PAPER);

@@ -65,7 +65,10 @@ function grantLease(node, msg) {
   const { termMs } = node.params;
   const value = valueOf(state);
   // Grant no lease while a write waits, or a stream of readers could delay the write for ever.
-  if (state.pending.length > 0 || state.isRecovering) {
+  if (
+    !node.check(["no write is waiting", "a write is waiting"], state.pending.length === 0) ||
+    !node.check(["no recovery is in progress", "it is recovering from a crash"], !state.isRecovering)
+  ) {
     node.reply(msg, { value, termMs: 0 });
     return node.why(`sends ${msg.src} the value ${value}, without a lease`, LEASES);
   }
@@ -85,6 +88,7 @@ function requestApprovals(node, msg) {
   if (state.isRecovering) {
     node.why("holds the write back: leases from before its crash may still run", LEASES, "key");
   } else if (holders.length > 0) {
+    node.check("every known lease has expired or been given up", false);
     node.why(`holds the write back for ${list(holders)}`, LEASES, "key");
   }
   applyIfFree(node);
@@ -92,7 +96,7 @@ function requestApprovals(node, msg) {
 
 /** @type {Handler} */
 function onApprove(node, { src, untilMs }) {
-  if (node.state.leases[src] !== untilMs) {
+  if (!node.check(`the approval is for a current lease of ${src}`, node.state.leases[src] === untilMs)) {
     return node.why("ignores an old approval", LEASES, "routine");
   }
   node.why(`has the approval of ${src}`, LEASES);
@@ -111,7 +115,10 @@ function onLeaseExpired(node, holder) {
 function applyIfFree(node) {
   const { state } = node;
   if (state.isRecovering || Object.keys(state.leases).length > 0) return;
-  for (const msg of state.pending.splice(0)) applyWrite(node, msg);
+  for (const msg of state.pending.splice(0)) {
+    node.check("every known lease has expired or been given up", true);
+    applyWrite(node, msg);
+  }
 }
 
 /** A crash erases the leases, but none lasts longer than a term. @param {Node<State>} node */
@@ -134,7 +141,8 @@ function endRecovery(node) {
 /** @param {Node<State>} node */
 function readOwnCopy(node) {
   const { copy, invalidations } = node.state;
-  if (copy && node.now() < Number(copy.untilMs)) {
+  const isValid = copy !== null && node.now() < Number(copy.untilMs);
+  if (node.check("it has a copy whose lease is valid by its own clock", isValid) && copy) {
     node.why(`reads ${copy.value} from its own copy, without a message`, LEASES, "key");
     return answer(node, copy.value, "hits");
   }
@@ -148,8 +156,11 @@ function keepCopy(node, { value, termMs }, { sentMs, invalidations }) {
   // The store's term began after the request was sent, so the holder's term ends first.
   const untilMs = (node.params.countFromArrival ? node.now() : sentMs) + termMs;
   // An invalidation can overtake the grant that it cancels.
-  const isCancelled = invalidations !== state.invalidations;
-  if (!isCancelled && termMs > 0 && untilMs >= node.now() + 1) {
+  if (
+    node.check(["no invalidation has arrived since the request", "an invalidation has arrived since the request"], invalidations === state.invalidations) &&
+    node.check("the reply grants a lease", termMs > 0) &&
+    node.check("some of the term is left by its own count", untilMs >= node.now() + 1)
+  ) {
     state.copy = { value, untilMs };
     node.setTimer("expiry", Math.min(untilMs - node.now(), termMs));
     const endMs = Math.floor(untilMs);
@@ -180,7 +191,7 @@ function onCopyExpired(node) {
 /** @type {Handler} */
 function onGet(node, msg) {
   const { state } = node;
-  if (state.copy) {
+  if (node.check("the value is cached", state.copy !== null) && state.copy) {
     node.reply(msg, { value: state.copy.value });
     return node.why(`has ${state.copy.value} for ${msg.src}: a hit`, MEMCACHE);
   }
@@ -198,7 +209,7 @@ function onGet(node, msg) {
 
 /** @type {Handler} */
 function onSet(node, { value, token }) {
-  if (token !== node.state.token && !node.params.anySet) {
+  if (!node.check(`token ${token} is still valid`, token === node.state.token, node.params.anySet)) {
     return node.why(`refuses the value ${value}: token ${token} is no longer valid`, TOKENS, "key");
   }
   node.state.copy = { value };

@@ -31,10 +31,12 @@ const PING_MS = 300;
 /** @type {(node: Node<State>, msg: Message) => void} */
 function onUpdate(node, { src, seq, request }) {
   const { role, chain } = node.state;
-  if (role === "failed") node.why("counts as failed, and ignores the update", DETAILS);
-  else if (!chain.includes(src)) node.why(`ignores the removed server ${src}`, DETAILS);
-  else if (seq <= node.state.seq) node.why(`already has update ${seq}`, DETAILS);
-  else apply(node, { seq, request });
+  if (role === "failed") return node.why("counts as failed, and ignores the update", DETAILS);
+  if (!node.check(`${src} is in the chain that it knows`, chain.includes(src))) {
+    return node.why(`ignores the removed server ${src}`, DETAILS);
+  }
+  if (node.check(`update ${seq} is new`, seq > node.state.seq)) apply(node, { seq, request });
+  else node.why(`already has update ${seq}`, DETAILS);
 }
 
 /** @type {(node: Node<State>, update: Update) => void} */
@@ -78,7 +80,9 @@ function acknowledge(node, seq) {
 function onWrite(node, request) {
   const { chain, role, seq } = node.state;
   const head = chain[0];
-  if (head && head !== node.id) return redirect(node, request, head);
+  if (head && !node.check("it is the head of the chain that it knows", head === node.id)) {
+    return redirect(node, request, head);
+  }
   if (role === "failed") return refuse(node, request);
   apply(node, { seq: seq + 1, request });
 }
@@ -87,7 +91,8 @@ function onWrite(node, request) {
 function onRead(node, request) {
   const { chain, role, hist } = node.state;
   const tail = chain.at(-1);
-  const mayAnswer = node.params.readAnywhere ? chain.includes(node.id) : node.id === tail;
+  const isExempt = node.params.readAnywhere && chain.includes(node.id);
+  const mayAnswer = node.check("it is the tail of the chain that it knows", node.id === tail, isExempt);
   if (tail && !mayAnswer) return redirect(node, request, tail);
   if (role === "failed") return refuse(node, request);
   const value = hist.findLast((update) => update.request.key === request.key)?.request.value;
@@ -155,6 +160,10 @@ function reconfigure(node, chain) {
     acknowledge(node, state.seq - state.sent.length);
   }
   if (old.successor && old.successor !== successor) {
+    if (successor && state.sent.length > 0) {
+      const { noResend } = node.params;
+      node.check(["its unacknowledged updates are sent again", "its unacknowledged updates are not sent again"], !noResend, noResend);
+    }
     node.why(successor ? `now precedes ${successor}` : "becomes the tail", DETAILS, "key");
     if (successor && node.params.noResend) return;
     for (const update of state.sent) passOn(node, update);

@@ -46,8 +46,8 @@ function findSuccessor(node, lookup) {
   const { key, path, purpose } = lookup;
   const successor = successorOf(node.state);
   const weight = purpose === "finger" ? "routine" : "key";
-  // Is the key in (n, successor]?
-  if (inHalfOpen(key, idOf(node.id), idOf(successor))) {
+  const isOwner = inHalfOpen(key, idOf(node.id), idOf(successor));
+  if (node.check(`key ${key} is in (n, successor] = (${idOf(node.id)}, ${idOf(successor)}]`, isOwner)) {
     const answer = `names its successor ${successor} as the owner of key ${key}`;
     node.why(`${answer}, which is in (${idOf(node.id)}, ${idOf(successor)}]`, LOOKUP, weight);
     const result = { type: "found", lookup, successors: node.state.successors, src: node.id };
@@ -169,14 +169,14 @@ function onNeighbours(node, { src, successors, predecessor }) {
   const n = idOf(node.id);
   const old = successorOf(state);
   node.clearTimer("timeout", { peer: src, about: "query" });
-  if (!inHalfOpen(idOf(src), n, idOf(old))) {
+  if (!node.check(`${src} is its successor, or closer`, inHalfOpen(idOf(src), n, idOf(old)))) {
     return node.why(`ignores ${src}, because its successor ${old} is closer`, JOIN, "routine");
   }
-  const isCloser = predecessor && inOpen(idOf(predecessor), n, idOf(src));
+  const isCloser = Boolean(predecessor) && inOpen(idOf(predecessor), n, idOf(src));
   if (isCloser && node.params.original) return adoptUnchecked(node, predecessor);
   state.successors = [src, successors[0]];
   if (src !== old) node.why(`takes ${src} as its successor, now that it has answered`, ZAVE, "key");
-  if (isCloser) {
+  if (node.check(`${src} reports a predecessor in (${n}, ${idOf(src)})`, isCloser)) {
     ask(node, predecessor, { type: "query" });
     node.why(`learns that ${predecessor} lies before its successor ${src}, and asks it`, ZAVE, "key");
   } else {
@@ -187,6 +187,7 @@ function onNeighbours(node, { src, successors, predecessor }) {
 
 /** The rule of 2001, a faulty variant. @type {(node: Node<State>, successor: string) => void} */
 function adoptUnchecked(node, successor) {
+  node.check(`${successor} has confirmed that it is alive`, false, node.params.original);
   node.state.successors[0] = successor;
   node.send(successor, { type: "notify" });
   node.why(`takes ${successor} as its successor, without asking whether it is alive`, JOIN, "key");
@@ -195,7 +196,8 @@ function adoptUnchecked(node, successor) {
 /** The sender believes that it is this node's predecessor. @type {Handler} */
 function onNotify(node, { src }) {
   const { predecessor } = node.state;
-  if (predecessor && !inOpen(idOf(src), idOf(predecessor), idOf(node.id))) {
+  const isCloser = !predecessor || inOpen(idOf(src), idOf(predecessor), idOf(node.id));
+  if (!node.check(predecessor ? `${src} is closer than its predecessor so far` : "it has no predecessor", isCloser)) {
     return node.why("keeps its predecessor", JOIN, "routine");
   }
   node.state.predecessor = src;
@@ -259,7 +261,7 @@ function onTimeout(node, { peer }, { type, lookup }) {
   state.fingers = state.fingers.map((finger) => (finger === peer ? null : finger));
   if (state.predecessor === peer) state.predecessor = null;
   if (successorOf(state) === peer) {
-    if (state.successors.every((other) => other === peer)) {
+    if (!node.check("its successor list has another node", state.successors.some((other) => other !== peer))) {
       return node.why("has no successor left", FAILURES, "key");
     }
     state.successors.shift();

@@ -66,8 +66,8 @@ const STALE = "GFS §4.5";
 function onOrder(node, { src: client, attempt, id }) {
   const { state } = node;
   const record = state.pushed[client];
-  const hasLease = node.now() < state.leaseEndMs;
-  if (!hasLease || !record || record.id !== id) {
+  const hasLease = node.check("it holds a lease that is valid by its own clock", node.now() < state.leaseEndMs);
+  if (!hasLease || !node.check("it has the pushed data", record?.id === id) || !record) {
     node.send(client, { type: "result", attempt, error: "not primary" });
     if (hasLease) return node.why("refuses the append: it lacks the data", LEASES);
     return node.why("refuses the append: it has no lease", LEASES);
@@ -85,9 +85,17 @@ function onOrder(node, { src: client, attempt, id }) {
   }
   const forwarding = append.awaited.length > 0 ? ", and tells the secondaries to write it there" : "";
   node.why(`appends ${record.text} at offset ${offset}${forwarding}`, APPEND, "key");
-  if (append.awaited.length === 0 || node.params.earlyReply) return succeed(node, append);
+  if (append.awaited.length === 0 || node.params.earlyReply) {
+    checkConfirmed(node, append.awaited);
+    return succeed(node, append);
+  }
   state.appends.push(append);
   node.setTimer("forward", TIMEOUT_MS, { offset });
+}
+
+/** @type {(node: Pick<Node, "check" | "params">, awaited: string[]) => boolean} */
+function checkConfirmed(node, awaited) {
+  return node.check("every secondary has confirmed the write", awaited.length === 0, node.params.earlyReply);
 }
 
 /** Reports success once every secondary has confirmed. @type {Handler<Chunkserver>} */
@@ -97,7 +105,7 @@ function onForwardOk(node, { src, version, offset }) {
   );
   if (!append) return node.why("no longer waits for this confirmation", APPEND, "routine");
   append.awaited = append.awaited.filter((secondary) => secondary !== src);
-  if (append.awaited.length > 0) return node.why(`has the confirmation of ${src}`, APPEND);
+  if (!checkConfirmed(node, append.awaited)) return node.why(`has the confirmation of ${src}`, APPEND);
   takeAppend(node, offset);
   succeed(node, append);
 }
@@ -159,7 +167,7 @@ function startChunkserver(node) {
 
 /** Takes a new version, which ends any older lease. @type {Handler<Chunkserver>} */
 function onVersion(node, { version }) {
-  if (version <= node.state.version) {
+  if (!node.check(`version ${version} is newer than its own`, version > node.state.version)) {
     return node.why("ignores an old version", STALE, "routine");
   }
   Object.assign(node.state, { version, raisedMs: node.now(), leaseEndMs: 0, appends: [] });
@@ -191,10 +199,12 @@ function onPush(node, { src, attempt, record }) {
 function onForward(node, { src, version, client, id, offset }) {
   const { chunk, pushed } = node.state;
   const record = pushed[client];
-  if (version !== node.state.version) {
+  if (!node.check(`the write is for its own version ${node.state.version}`, version === node.state.version)) {
     return node.why(`refuses a write of version ${version}`, STALE, "key");
   }
-  if (!record || record.id !== id) return node.why("lacks the data for this write", LEASES);
+  if (!node.check("it has the pushed data", record?.id === id) || !record) {
+    return node.why("lacks the data for this write", LEASES);
+  }
   while (chunk.length < offset) chunk.push(null);
   chunk[offset] = record;
   node.send(src, { type: "forward_ok", version, offset });
@@ -235,7 +245,8 @@ function onLocate(node, { src, isRead, hasTimedOut }) {
     node.send(src, { type: "locate_ok", primary: state.primary, replicas: state.replicas });
     return node.why(`tells ${src} the replicas`, READS);
   }
-  if (hasTimedOut && node.params.earlyLease) state.primary = null;
+  const isImpatient = hasTimedOut && node.params.earlyLease;
+  if (node.check(["it lists no unexpired lease", "it lists an unexpired lease"], !state.primary, isImpatient)) state.primary = null;
   if (!state.waiting.includes(src)) state.waiting.push(src);
   if (state.primary) answerClients(node);
   else if (!state.raising) raiseVersion(node, state.replicas);
@@ -263,7 +274,8 @@ function onVersionOk(node, { src, version }) {
     return node.why("ignores a late answer", STALE, "routine");
   }
   raising.answered = raising.asked.filter((id) => id === src || raising.answered.includes(id));
-  if (raising.answered.length === raising.asked.length) grantLease(node, raising.asked);
+  const isRaised = raising.answered.length === raising.asked.length;
+  if (node.check(`every replica asked has confirmed version ${version}`, isRaised)) grantLease(node, raising.asked);
   else node.why(`knows that ${src} has version ${version}`, STALE, "routine");
 }
 
@@ -311,7 +323,8 @@ function onLeaseExpired(node) {
 function onReport(node, { src, version }) {
   const { state } = node;
   const isListed = state.replicas.includes(src);
-  if (!isListed && version < state.version && !node.params.ignoreVersions) {
+  const isCurrent = version >= state.version;
+  if (!isListed && !node.check(`the version of ${src} is up to date`, isCurrent, node.params.ignoreVersions)) {
     return node.why(
       `finds ${src} stale: it has version ${version}, and not ${state.version}`,
       STALE,

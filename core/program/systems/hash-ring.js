@@ -77,7 +77,7 @@ function distinctFrom(servers, first, length) {
 /** @type {Handler} */
 function onLookup(node, request) {
   const list = placement(node.state.view, node.params)(request.key, PREFERENCE_LIST_LENGTH);
-  if (list.length === 0) {
+  if (!node.check("it knows the members", list.length > 0)) {
     node.reply(request, { type: "error", code: 11 });
     return node.why("does not know the members yet, and refuses the lookup", "Dynamo §4.8.1");
   }
@@ -97,10 +97,12 @@ function onView(node, { view, keys }) {
   node.state.keys.push(...keys);
   if (keys.length > 0) node.why(`takes over ${named(keys)}`, "Dynamo §4.9");
   if (view.number > node.state.view.number) {
+    node.check(`view ${view.number} is newer than its own`, true);
     node.state.view = view;
     node.state.role = view.members.includes(node.id) ? "member" : "spare";
     node.why(`learns that the members are ${view.members.join(", ")}`, "Dynamo §4.8.1");
   } else if (keys.length === 0) {
+    node.check(`view ${view.number} is newer than its own`, false);
     node.why(`already has view ${node.state.view.number}`, "Dynamo §4.8.1", "routine");
   }
   handOver(node);
@@ -134,8 +136,12 @@ function startDirectory(node) {
 function onChange(node, { src, joins }) {
   const old = node.state.view.members;
   const members = node.peers.filter((id) => (id === src ? joins : old.includes(id)));
-  if (members.length === 0) return node.why(`keeps ${src}, which is the last member`);
-  if (members.length === old.length) return node.why("has nothing to change");
+  if (!node.check("at least one member remains", members.length > 0)) {
+    return node.why(`keeps ${src}, which is the last member`);
+  }
+  if (!node.check(`${src} is a ${joins ? "spare" : "member"} so far`, members.length !== old.length)) {
+    return node.why("has nothing to change");
+  }
   node.state.previous = node.state.view;
   node.why(`announces that ${src} ${joins ? "joins" : "leaves"}`, "Dynamo §4.8.1", "key");
   announce(node, members);

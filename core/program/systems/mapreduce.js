@@ -85,7 +85,7 @@ function schedule(node) {
     const attempt = { task, worker, number: state.attempts, sources };
     state.running.push(attempt);
     node.send(worker, { type: "assign", attempt });
-    if (idle) node.why(`assigns ${task} to ${worker}`, OVERVIEW);
+    if (node.check(`${task} is idle`, task === idle)) node.why(`assigns ${task} to ${worker}`, OVERVIEW);
     else node.why(`starts a backup of ${task} at ${worker}`, BACKUPS, "key");
   }
 }
@@ -143,6 +143,7 @@ function pingWorkers(node) {
   for (const worker of state.silent.filter((id) => !state.failed.includes(id))) {
     state.failed.push(worker);
     state.running = state.running.filter((attempt) => attempt.worker !== worker);
+    node.check([`${worker} has answered the last ping`, `${worker} has not answered the last ping`], false);
     node.why(`marks ${worker} as failed: it has not answered a ping`, FAULTS, "key");
     resetMaps(node, (attempt) => attempt.worker === worker);
   }
@@ -164,12 +165,13 @@ function onReport(node, { type, task, src: worker, number, unfetched }) {
   const { state } = node;
   state.running = state.running.filter((attempt) => attempt.number !== number);
   const earlier = state.completed.filter((attempt) => attempt.task === task);
+  const acceptsAny = node.params.bothAttempts && isMap(task);
   if (type === "failed") {
     node.why(`learns that ${task} has failed at ${worker}`, FAULTS);
     resetMaps(node, (attempt) => unfetched.includes(attempt.number));
   } else if (earlier.some((attempt) => attempt.number === number)) {
     node.why(`already has this report of ${task}`, FAULTS, "routine");
-  } else if (earlier.length > 0 && !(node.params.bothAttempts && isMap(task))) {
+  } else if (!node.check(`this is the first completion of ${task}`, earlier.length === 0, acceptsAny)) {
     node.why(
       `ignores the ${task} of ${worker}, because another attempt has completed`,
       FAULTS,
@@ -210,7 +212,7 @@ function begin(node, attempt) {
 
 /** @type {Handler} */
 function onAssign(node, { attempt }) {
-  const isOld = attempt.number <= (node.state.job?.attempt.number ?? 0);
+  const isOld = !node.check("the assignment is new", attempt.number > (node.state.job?.attempt.number ?? 0));
   if (isOld) node.why(`skips an old assignment of ${attempt.task}`, FAULTS, "routine");
   begin(node, attempt);
 }
@@ -281,7 +283,9 @@ function finishMap(node, job) {
 /** Serves one partition of a map's output. @type {Handler} */
 function onFetch(node, { src, task, number, source }) {
   const output = node.state.outputs[source.task];
-  if (!output) return node.why(`no longer has the output of ${source.task}`, FAULTS, "key");
+  if (!node.check(`the output of ${source.task} is on its disk`, output !== undefined) || !output) {
+    return node.why(`no longer has the output of ${source.task}`, FAULTS, "key");
+  }
   const pairs = partFor(output, task, node.params);
   node.state.served += 1;
   node.send(src, { type: "fetch_ok", task, number, source, pairs });
@@ -307,7 +311,7 @@ function onFetched(node, job, { task, source, pairs }) {
   }
   job.pairs.push(...pairs);
   job.unfetched = job.unfetched.filter(({ number }) => number !== source.number);
-  if (job.unfetched.length > 0) {
+  if (!node.check("it has fetched from every map", job.unfetched.length === 0)) {
     return node.why(`has fetched ${source.task} for ${task}`, OVERVIEW, "routine");
   }
   job.phase = "reduce";
@@ -368,7 +372,7 @@ function onRename(node, { src, task, number, file }) {
   const { [String(file)]: pairs, ...others } = node.state.files;
   if (pairs) node.state.files = { ...others, [task]: pairs };
   node.send(src, { type: "rename_ok", task, number });
-  if (pairs) node.why(`renames ${file} to ${task}, in one atomic step`, FAULTS, "key");
+  if (node.check(`${file} exists`, pairs !== undefined)) node.why(`renames ${file} to ${task}, in one atomic step`, FAULTS, "key");
   else node.why(`has already renamed ${file}`, FAULTS, "routine");
 }
 

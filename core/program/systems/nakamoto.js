@@ -44,19 +44,24 @@ function onBlocks(node, { src, blocks }) {
   const oldTip = state.tip;
   const last = blocks.at(-1);
   if (state.blocks[last.id]) return node.why("already has this block", NETWORK, "routine");
-  if (!state.blocks[blocks[0].parent]) {
+  if (!node.check("it has the parent block", blocks[0].parent in state.blocks)) {
     node.send(src, { type: "fetch", tip: last.id });
     return node.why(`lacks the parent of this block, and asks ${src} for its chain`, NETWORK);
   }
+  const oldHeight = heightOf(state);
+  let areValid = true;
   for (const block of blocks) {
     if (state.blocks[block.id]) continue;
-    if (!isValid(state, block) && !params.noValidation) {
-      return node.why("rejects a block that spends the coin again", NETWORK, "key");
-    }
+    areValid &&= isValid(state, block);
+    if (!areValid && !params.noValidation) break;
     state.blocks[block.id] = block;
     // Of two chains of equal length, the node keeps the chain that came first.
     if (block.height > heightOf(state) || params.newestBlock) state.tip = block.id;
   }
+  if (!node.check(["no new block spends the coin again", "a new block spends the coin again"], areValid, params.noValidation)) {
+    return node.why("rejects a block that spends the coin again", NETWORK, "key");
+  }
+  node.check(`height ${last.height} is above its own height ${oldHeight}`, last.height > oldHeight, params.newestBlock);
   explainTip(node, oldTip);
   // Tell a sender that is behind, perhaps after a partition, about the longer chain.
   if (last.height < heightOf(state)) {
@@ -144,6 +149,7 @@ function shipIfConfirmed(node) {
   const count = confirmations(state, SHOP);
   const hasSeenPayment = count > 0 || state.payments.includes(SHOP);
   if (state.shipped || !hasSeenPayment || count < params.z) return;
+  node.check(`the payment has at least ${counted(params.z, "confirmation")}`, true);
   state.shipped = true;
   node.send(ATTACKER, { type: "goods" });
   node.why(`ships the goods: the payment has ${counted(count, "confirmation")}`, ATTACK, "key");

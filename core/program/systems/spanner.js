@@ -46,7 +46,7 @@ const READ_WRITE = "Spanner §4.2.1";
 
 /** The paper's rule Start. @type {(node: Shard, msg: Message) => void} */
 function onCommit(node, msg) {
-  if (node.state.write) return waitForLock(node, msg);
+  if (!node.check(["the lock is free", "the lock is held"], !node.state.write)) return waitForLock(node, msg);
   const { txn, client, prepared } = msg;
   const participant = prepared ? msg.src : null;
   const interval = ttNow(node);
@@ -59,7 +59,9 @@ function onCommit(node, msg) {
 /** The paper's rule Commit Wait. @type {(node: Shard, write: Write) => void} */
 function commitWait(node, write) {
   const { txn, timestamp } = write;
-  if (ttAfter(node, timestamp) || node.params.noCommitWait) return commit(node, write);
+  if (node.check(`${timestamp} has surely passed (TT.after)`, ttAfter(node, timestamp), node.params.noCommitWait)) {
+    return commit(node, write);
+  }
   write.phase = "commit wait";
   node.setTimer("commitWait", Math.min(timestamp - ttNow(node).earliest + 1, 60_000));
   node.why(`holds back T${txn}: TrueTime says ${explainWait(node, timestamp)}`, TIMESTAMPS, "key");
@@ -97,7 +99,7 @@ function notBeforeNow(node) {
 
 /** @type {(node: Shard, msg: Message) => void} */
 function onPrepare(node, msg) {
-  if (node.state.write) return waitForLock(node, msg);
+  if (!node.check(["the lock is free", "the lock is held"], !node.state.write)) return waitForLock(node, msg);
   const { txn, client } = msg;
   const interval = ttNow(node);
   const timestamp = node.state.assigned + 1;
@@ -156,7 +158,7 @@ function onReadAt(node, msg) {
   state.assigned = Math.max(state.assigned, timestamp);
   // A pending write commits at its present timestamp or later, so only earlier reads are safe.
   const safeTime = state.write ? state.write.timestamp - 1 : Infinity;
-  if (timestamp <= safeTime || node.params.ignorePrepared) {
+  if (node.check(`timestamp ${timestamp} is at most the safe time`, timestamp <= safeTime, node.params.ignorePrepared)) {
     const writer = writerAt(state.versions, timestamp);
     node.send(src, { type: "value", txn, key, writer });
     node.why(`answers T${txn} as of ${timestamp}: ${versionName(key, writer)}`, SAFE_TIME);

@@ -54,7 +54,9 @@ const algorithm = {
       if (!target) return;
       const candidates = shuffled(node, others(node).filter((id) => id !== target));
       const helpers = candidates.slice(0, node.params.k);
-      if (helpers.length === 0) node.why(`has no ack from ${target}, and no helper`, "SWIM §3.1");
+      if (!node.check("it can ask a member for an indirect probe", helpers.length > 0)) {
+        node.why(`has no ack from ${target}, and no helper`, "SWIM §3.1");
+      }
       for (const helper of helpers) {
         send(node, helper, { type: "ping-req", target, period });
         node.why(`has no ack from ${target}, and asks ${helper} to ping it`, "SWIM §3.1");
@@ -78,7 +80,10 @@ const algorithm = {
       if (asker) {
         send(node, asker, { type: "ack", period });
         node.why(`relays the ack of ${src} to ${asker}`, "SWIM §3.1");
-      } else if (period === node.state.period && node.state.target) {
+      } else if (
+        node.check("the ack is for this protocol period", period === node.state.period) &&
+        node.check(["the probe is still unanswered", "no probe is open"], node.state.target !== null)
+      ) {
         explainAck(node, src);
         node.state.target = null;
         node.clearTimer("ack");
@@ -113,11 +118,13 @@ function endPeriod(node) {
   for (const { id, status, inc, since } of members) {
     if (status === "alive" && id === target) {
       missed[id] ??= node.now();
-      adopt(node, { id, inc, status: node.params.noSuspicion ? "failed" : "suspect" });
-      const verdict = node.params.noSuspicion ? `confirms ${id} as failed at once` : `suspects ${id}`;
-      const source = node.params.noSuspicion ? "SWIM §3.1" : "SWIM §4.2";
+      const isFinal = node.check(`a suspicion of ${id} has timed out`, false, node.params.noSuspicion);
+      adopt(node, { id, inc, status: isFinal ? "failed" : "suspect" });
+      const verdict = isFinal ? `confirms ${id} as failed at once` : `suspects ${id}`;
+      const source = isFinal ? "SWIM §3.1" : "SWIM §4.2";
       node.why(`has had no ack in this period, and ${verdict}`, source, "key");
     } else if (status === "suspect" && period - since >= node.params.suspicion) {
+      node.check(`a suspicion of ${id} has timed out`, true);
       adopt(node, { id, inc, status: "failed" });
       node.why(`confirms ${id} as failed: no refutation came in time`, "SWIM §4.2", "key");
     }
@@ -133,6 +140,10 @@ function learn(node, update) {
   const { id, status } = update;
   const known = node.state.members.find((entry) => entry.id === id);
   if (!known || !overrides(update, known, node.params)) return;
+  if (status !== "failed") {
+    const claim = `“${status}” in incarnation ${update.inc} overrides “${known.status}” in incarnation ${known.inc}`;
+    node.check(claim, overrides(update, known, { noIncarnations: false }), node.params.noIncarnations);
+  }
   if (id === node.id && status === "suspect") {
     node.state.incarnation += 1;
     adopt(node, { id, status: "alive", inc: node.state.incarnation });

@@ -17,11 +17,12 @@
  * @property {number | null} threshold The level that an attack needs. g1 draws it.
  *
  * @typedef {Pick<Node<State>, "id" | "params" | "state">} View What a general knows.
- * @typedef {View & Pick<Node, "broadcast" | "setTimer" | "random" | "why">} General
+ * @typedef {View & Pick<Node, "broadcast" | "setTimer" | "random" | "why" | "check">} General
  * @typedef {{ attacks: boolean, reason: string }} Decision
  *
  * @typedef {object} Strategy
  * @property {string} source
+ * @property {string} [condition] What an attack needs, besides the order.
  * @property {(node: General) => void} start
  * @property {(node: General) => void} beginRound
  * @property {(node: General, msg: Message) => void} receive
@@ -40,7 +41,7 @@ const VARGHESE = "Varghese and Lynch 1992";
 const acks = {
   receive(node, msg) {
     accept(node, msg);
-    if (msg.number < node.params.k) {
+    if (node.check(`the plan has a message after message ${msg.number}`, msg.number < node.params.k)) {
       send(node, { type: "ack", number: msg.number + 1, hasOrder: node.state.hasOrder });
       node.why(`has message ${msg.number}, and acknowledges it`, GRAY);
     } else {
@@ -51,6 +52,7 @@ const acks = {
     const attacks = state.received.length === messagesFor(id, params.k);
     return { attacks, reason: `it ${attacks ? "has every" : "lacks a"} message meant for it` };
   },
+  condition: "every message meant for it has arrived",
   source: GRAY,
   start(node) {
     if (node.id === "g1") node.setTimer("round", 1);
@@ -102,7 +104,7 @@ const random = {
   },
   receive(node, msg) {
     const { state } = node;
-    if (msg.number !== state.round) {
+    if (!node.check("the message is of the current round", msg.number === state.round)) {
       return node.why(`ignores a message of round ${msg.number} in round ${state.round}`, VARGHESE);
     }
     accept(node, msg);
@@ -111,6 +113,7 @@ const random = {
     state.threshold ??= msg.threshold;
     node.why(`hears level ${msg.level} from ${msg.src}, and is at level ${state.level}`, VARGHESE);
   },
+  condition: "its level has reached the threshold",
   decide: ({ state: { level, threshold } }) => ({
     attacks: level >= Number(threshold),
     reason: `its level is ${level}, and the threshold is ${threshold}`,
@@ -152,15 +155,20 @@ function onRound(node) {
 /** @type {(node: General, msg: Message) => void} */
 function onMessage(node, msg) {
   const { source, receive } = strategyOf(node);
-  if (node.state.received.includes(msg.number)) node.why("already has this message", source);
-  else if (node.state.role !== "undecided") node.why("ignores a late message", source);
-  else receive(node, msg);
+  if (!node.check("the message is new", !node.state.received.includes(msg.number))) {
+    return node.why("already has this message", source);
+  }
+  if (node.check(["it has yet to decide", "it has already decided"], node.state.role === "undecided")) receive(node, msg);
+  else node.why("ignores a late message", source);
 }
 
 /** @param {General} node */
 function onDeadline(node) {
   const { attacks, reason } = decide(node);
-  const { source } = strategyOf(node);
+  const { source, condition } = strategyOf(node);
+  const { alwaysAttack, neverAttack } = node.params;
+  const hasOrder = !neverAttack && node.check("it knows of an order to attack", node.state.hasOrder, alwaysAttack);
+  if (hasOrder && condition && !alwaysAttack) node.check(condition, attacks);
   node.state.role = attacks ? "attacking" : "waiting";
   if (attacks) node.why(`attacks: ${reason}`, source, "key");
   else node.why(`waits: ${reason}`, source, "key");
@@ -554,6 +562,7 @@ function replay(nodes, params, fateOf) {
     random: () => Number(actual.threshold) - 1,
     setTimer() {},
     why() {},
+    check: (/** @type {unknown} */ _, /** @type {boolean} */ holds, skipped = false) => holds || skipped,
     broadcast(/** @type {Body} */ body) {
       const to = otherGeneral(nodes, id).id;
       messages.push({ from: id, to, body, sent: steps.length, received: null, lost: false });
