@@ -4,6 +4,7 @@ mod broadcast;
 mod byzantine_generals;
 mod cache_leases;
 mod chain;
+mod checks;
 mod chord;
 mod exams;
 mod gfs;
