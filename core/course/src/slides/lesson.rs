@@ -1,0 +1,84 @@
+//! The slides of a lesson.
+
+use super::{Content, Deck, DeckPage, caption};
+use crate::lesson::{Lesson, Next, Page, Prose, Tag};
+use playground_engine::recipe::Recipe;
+
+impl Deck {
+    /// Returns a lesson's slides, without playing any run. A lesson that is only a lab has no slides.
+    ///
+    /// A page gives the answer to the previous page's prediction, a caption, and then its own prediction or task.
+    pub fn of_lesson(lesson: &Lesson) -> Self {
+        let mut deck = Self { language: lesson.language.clone(), ..Self::new(&lesson.title) };
+        let mut arrival = None;
+        for page in &lesson.pages {
+            deck.push_lesson_page(page, arrival);
+            arrival = Some(&page.next);
+        }
+        deck
+    }
+
+    /// Appends a page and its slides. `arrival` is what leads to the page; `None` for the first page.
+    fn push_lesson_page(&mut self, page: &Page, arrival: Option<&Next>) {
+        let first_slide = self.slides.len();
+        let prose =
+            if arrival.is_none() { caption::after_introduction(&page.prose) } else { &page.prose[..] };
+        let caption = caption::excerpt(prose).or_else(|| caption::heading(&page.prose));
+        let label = label(page, arrival).or_else(|| caption.clone()).unwrap_or_else(|| self.title.clone());
+        self.pages.push(DeckPage { label, notes: page.prose.clone() });
+
+        if let Some(Next::Predict(prediction)) = arrival {
+            self.push_slide(&page.run, Content::Answer(prediction.clone()));
+        }
+        let asks = matches!(page.next, Next::Predict(_) | Next::Task(_));
+        let needs_slide = !asks && self.slides.len() == first_slide;
+        if let Some(caption) = caption.or_else(|| needs_slide.then(|| self.title.clone())) {
+            self.push_slide(discussed_run(page, arrival), Content::Caption(caption));
+        }
+        self.push_question(page);
+        // A new run starts afresh, even if it happens to begin with the steps of the previous run.
+        if matches!(arrival, Some(Next::NewRun)) {
+            self.slides[first_slide].plays_from = None;
+        }
+    }
+
+    /// Appends the slides of the prediction or task that ends a page, if any.
+    fn push_question(&mut self, page: &Page) {
+        match &page.next {
+            Next::Predict(prediction) => self.push_slide(&page.run, Content::Question(prediction.clone())),
+            Next::Task(task) => {
+                self.push_slide(
+                    &task.start,
+                    Content::Task { id: task.id.clone(), question: task.question.clone() },
+                );
+                if let Some(solution) = &task.solution {
+                    self.push_slide(&solution.run, Content::Solution(solution.text.clone()));
+                }
+            }
+            Next::Play | Next::NewRun | Next::End => {}
+        }
+    }
+}
+
+/// Returns a page's label, unless its caption is the label. The caption after a question would give the answer away.
+fn label(page: &Page, arrival: Option<&Next>) -> Option<String> {
+    let question = |next: &Next| match next {
+        Next::Predict(prediction) => Some(prediction.question.clone()),
+        Next::Task(task) => Some(task.question.clone()),
+        Next::Play | Next::NewRun | Next::End => None,
+    };
+    question(&page.next)
+        .or_else(|| Some(format!("After: {}", question(arrival?)?)))
+        .or_else(|| caption::heading(&page.prose))
+}
+
+/// Returns the run that a page's first words are about. After a task that is the solution, unless a heading changes the subject.
+fn discussed_run<'a>(page: &'a Page, arrival: Option<&'a Next>) -> &'a Recipe {
+    let has_new_subject = matches!(page.prose.first(), Some(Prose::Element(Tag::Heading(_), _)));
+    match arrival {
+        Some(Next::Task(task)) if !has_new_subject && task.start == page.run => {
+            task.solution.as_ref().map_or(&page.run, |solution| &solution.run)
+        }
+        _ => &page.run,
+    }
+}

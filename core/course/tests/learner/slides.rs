@@ -1,0 +1,124 @@
+//! The slides of lessons, tours and scenarios.
+
+use crate::checked;
+use expect_test::expect_file;
+use playground_core::recipe::Recipe;
+use playground_core::registry;
+use playground_course::lesson::Lesson;
+use playground_course::slides::{CAPTION_WIDTH_MAX, Content, Deck, option_letter, turning_points};
+use std::fmt::Write;
+
+const RUN: &str = "```run\nprotocol ping-pong\n```\n";
+
+/// Checks the slides of a built-in lesson.
+pub(crate) fn check_slides(file: &str, lesson: &Lesson) {
+    let deck = Deck::of_lesson(lesson);
+    assert_eq!(deck.pages.len(), lesson.pages.len(), "{file}");
+    assert_eq!(captions(&deck).len(), lesson.pages.len(), "{file}: each page has a caption");
+    for caption in captions(&deck) {
+        assert_ne!(caption, lesson.title, "{file}: a page's first sentence is too long for a caption");
+        assert!(caption.chars().count() <= CAPTION_WIDTH_MAX, "{file}: {caption}");
+    }
+    for pair in deck.slides.windows(2) {
+        if let Content::Question(prediction) = &pair[0].content {
+            assert_eq!(pair[1].content, Content::Answer(prediction.clone()), "{file}");
+            let start = Some(pair[0].run.length).filter(|start| *start < pair[1].run.length);
+            assert_eq!(pair[1].plays_from, start, "{file}");
+        }
+    }
+    if file == "raft.md" {
+        expect_file!["slides.txt"].assert_eq(&outline(&deck));
+    }
+}
+
+#[test]
+fn a_caption_is_the_whole_sentences_that_fit() {
+    let long = "word ".repeat(32);
+    for sentences in
+        ["It waits 1.5 s. n1 leads.", "It says “no.”", "24 is in (21, 32].", "It tolerates f.", "Who leads?"]
+    {
+        for rest in ["See Fig. 8", "Take e.g. Raft", "Nimm z. B. Raft", "Logs etc. and", "So (why? Look)"] {
+            assert_eq!(caption(&format!("{sentences} {rest} {long}.")), sentences);
+        }
+    }
+    assert_eq!(caption(&format!("他说：“好。”{}。", "字".repeat(80))), "他说：“好。”");
+    assert_eq!(caption("It fails. The reasons are:"), "It fails.");
+}
+
+#[test]
+fn a_caption_keeps_the_meaning_of_formulas_or_ends_before_them() {
+    assert_eq!(caption(r"It needs $\frac{n+1}{2}$ of $2^k$."), "It needs ((n+1)/2) of 2^k.");
+    assert_eq!(caption(r"Count. There are $\binom{n}{2}$."), "Count.");
+    assert_eq!(caption("Look. It is ~~safe~~ lost."), "Look.");
+}
+
+#[test]
+fn the_first_caption_skips_the_introduction_and_an_empty_page_shows_the_title() {
+    assert_eq!(caption("Servers fail.\n\nHere n1 waits.\n\nWatch."), "Here n1 waits.");
+    assert_eq!(caption(""), "Title");
+}
+
+#[test]
+fn every_tour_reaches_its_last_step() {
+    for entry in registry::catalogue() {
+        let Some(tour) = entry.tour else { continue };
+        let actions = tour.beats.iter().filter_map(|step| step.turn.as_ref());
+        let count = tour.beats.len() + actions.filter(|turn| !turn.then.is_empty()).count();
+        assert_eq!(Deck::of_tour(entry).unwrap().slides.len(), count, "{}", entry.meta.slug);
+    }
+}
+
+#[test]
+fn a_changed_run_does_not_claim_the_outcome_of_its_scenario() {
+    let entry = registry::find("raft").unwrap();
+    let scenario = entry.scenarios.iter().find(|scenario| scenario.id == "figure-8").unwrap();
+    let run = entry.scenario(scenario.id).unwrap().session.recipe();
+    let deck = Deck::of_run(entry, &run, Some(scenario)).unwrap();
+    assert_eq!(deck.title, scenario.title);
+    assert_eq!(deck.slides.last().unwrap().run, run);
+    assert!(deck.slides[1..].iter().all(|slide| slide.plays_from.is_some()));
+
+    let changed = Recipe { commands: vec![], ..run };
+    assert_eq!(
+        Deck::of_run(entry, &changed, Some(scenario)).unwrap(),
+        Deck::of_run(entry, &changed, None).unwrap()
+    );
+}
+
+fn caption(prose: &str) -> String {
+    let lesson = checked(&format!("# Title\n{RUN}{prose}")).lesson.unwrap();
+    captions(&Deck::of_lesson(&lesson)).concat()
+}
+
+fn captions(deck: &Deck) -> Vec<&str> {
+    let captions = deck.slides.iter().filter_map(|slide| match &slide.content {
+        Content::Caption(text) => Some(text.as_str()),
+        _ => None,
+    });
+    captions.collect()
+}
+
+/// Returns one line for each click through a lesson.
+fn outline(deck: &Deck) -> String {
+    let mut text = String::new();
+    for slide in &deck.slides {
+        if let Some(start) = slide.plays_from {
+            let mut session = registry::open(&slide.run).unwrap();
+            session.seek(start);
+            for point in turning_points(&mut *session, start, slide.run.length) {
+                writeln!(text, "    @{} {}", point.step, point.sentence).unwrap();
+            }
+            assert_eq!(session.present(), start);
+            assert_eq!(session.length(), slide.run.length);
+        }
+        let content = match &slide.content {
+            Content::Caption(caption) => caption.clone(),
+            Content::Question(prediction) => format!("Question: {}", prediction.question),
+            Content::Answer(prediction) => format!("Answer: {}", option_letter(prediction.correct)),
+            Content::Task { id, .. } => format!("Task: {id}"),
+            Content::Solution(lines) => format!("Solution: {lines:?}"),
+        };
+        writeln!(text, "{} @{} {content}", slide.page + 1, slide.run.length).unwrap();
+    }
+    text
+}
