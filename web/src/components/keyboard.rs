@@ -18,7 +18,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// The letters that apply a command to the focused or selected thing: those of [`commands::shortcut`].
-const COMMAND_LETTERS: [&str; 10] = ["c", "z", "i", "r", "f", "o", "d", "g", "u", "y"];
+pub(super) const COMMAND_LETTERS: [&str; 10] = ["c", "z", "i", "r", "f", "o", "d", "g", "u", "y"];
 
 const NO_LINKS_HINT: &str = "Select a node first, with the keys 1 to 9.";
 const PARTITION_HINT: &str =
@@ -30,6 +30,9 @@ const FOCUSED_CUT_HINT: &str = "A partition has the focus: r or Enter heals it."
 pub fn use_keyboard_shortcuts() {
     let (scene, run, layout) = (use_scene(), use_run(), use_layout());
     use_shortcuts(Callback::from(move |shortcut: Shortcut| {
+        if run.presentation.is_some() && !shortcut.acts_on_stage() {
+            return;
+        }
         let is_run_hidden = run.shown_lab().is_some() && !layout.shows_lab_run;
         if !is_run_hidden || matches!(shortcut, Shortcut::OpenHelp | Shortcut::CloseTopmost) {
             shortcut.perform(&scene, &run);
@@ -119,6 +122,11 @@ impl Shortcut {
         !matches!(self, Self::Playback(_) | Self::CloseTopmost)
     }
 
+    /// Returns whether the shortcut selects or commands a part of the cluster. Only such shortcuts work in a presentation.
+    fn acts_on_stage(&self) -> bool {
+        matches!(self, Self::SelectNode(_) | Self::Command(_) | Self::FocusNextLink | Self::ExplainPartition)
+    }
+
     fn perform(self, scene: &Scene, run: &RunState) {
         let dispatcher = &scene.dispatcher;
         match self {
@@ -196,6 +204,11 @@ impl FocusKind {
             Self::Other => false,
         }
     }
+}
+
+/// Returns whether `element` is a form field that needs `key`.
+pub(super) fn is_kept_by_field(element: &Element, key: &str) -> bool {
+    element.matches("input, select, textarea") == Ok(true) && FocusKind::of(element).keeps(key)
 }
 
 /// Calls `handle` with each key event and its target, unless the event belongs to the browser or to the focused element.

@@ -6,8 +6,8 @@ use crate::components::controls::ScenarioList;
 use crate::components::course::lesson_line;
 use crate::components::site_header::SiteHeader;
 use crate::state::{
-    Action, DialogKind, GuideAction, LayoutAction, LessonAction, SidePanel, Tool, use_dispatcher, use_query,
-    use_run,
+    Action, DialogKind, GuideAction, LayoutAction, LessonAction, PresentAction, SidePanel, Tool,
+    use_dispatcher, use_query, use_run,
 };
 use crate::ui::{Menu, menu_item};
 use playground_scene::words::counted;
@@ -65,7 +65,8 @@ pub(super) fn Header() -> Html {
     let open = |dialog| dispatcher.callback(LayoutAction::OpenDialog(dialog));
     let buttons = vec![("Share", open(DialogKind::Share)), ("Help", open(DialogKind::Help))];
     let tagline = is_tour.then(|| format!(" {} and a course", counted(system_count(), "system")));
-    html! { <SiteHeader {tagline} tools={Some(tools)} {buttons} folds_buttons={is_guided} is_frame={query.embed}><Title /></SiteHeader> }
+    let on_present = run.can_present.then(|| dispatcher.callback::<MouseEvent>(PresentAction::Start));
+    html! { <SiteHeader {tagline} {on_present} tools={Some(tools)} {buttons} folds_buttons={is_guided} is_frame={query.embed}><Title /></SiteHeader> }
 }
 
 /// A guide's title and page, or the run's title, which opens the list of scenarios.

@@ -13,6 +13,7 @@ mod header;
 mod lab;
 mod lesson;
 mod notices;
+mod present;
 mod related;
 mod side_panel;
 mod tour;
@@ -28,6 +29,7 @@ use header::Header;
 use lab::LabPage;
 use lesson::{LessonCard, LoadingPage, TaskHead};
 use notices::NoticeList;
+use present::PresentPage;
 use side_panel::Side;
 use yew::prelude::*;
 
@@ -42,6 +44,9 @@ pub fn Page() -> Html {
 fn RunPage() -> Html {
     use_keyboard_shortcuts();
     let (layout, query, run) = (use_layout(), use_query(), use_run());
+    if let Some(view) = run.presentation.clone() {
+        return html! { <PresentPage {view} /> };
+    }
     if run.lesson_loading.is_some() {
         return html! { <LoadingPage /> };
     }

@@ -198,6 +198,14 @@ impl Player {
         }
     }
 
+    /// Pauses, and keeps a tour from going on by itself.
+    pub fn hold(&mut self) {
+        if matches!(self.reading, Reading::InProgress { .. }) {
+            self.reading = Reading::Held;
+        }
+        self.pause();
+    }
+
     /// Pauses if the run plays or a tour's sentence is being read, and else plays.
     pub fn toggle(&mut self) {
         if self.playing || self.hold_tour() {

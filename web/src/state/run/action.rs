@@ -93,6 +93,8 @@ pub enum RunAction {
     LessonLoad(LoadEvent),
     /// Does something that only a tour offers.
     Tour(TourAction),
+    /// Starts or controls a presentation.
+    Present(PresentAction),
     /// Checks a lesson and opens it.
     OpenLesson(LessonSource),
     /// Fetches a lesson from an address of this site, which may be relative, and opens it.
@@ -110,6 +112,31 @@ pub enum RunAction {
     /// The user's preference for reduced motion has changed.
     SetReducedMotion(bool),
     /// One of the player's timers has fired.
+    Timer(Timer),
+}
+
+/// An action in a presentation.
+#[derive(Debug, Clone, PartialEq)]
+pub enum PresentAction {
+    /// Presents the lesson, tour or run on the screen from its first page.
+    Start,
+    /// Fetches the lesson with this address, and presents that lesson instead.
+    FetchLesson(String),
+    /// Goes to the next slide or turning point; in a what-if, to the next event.
+    Next,
+    /// Goes to the previous slide or turning point, or leaves the what-if.
+    Back,
+    /// Goes straight to the question's answer or the task's solution.
+    Reveal,
+    /// Goes to the page with this index.
+    ShowPage(usize),
+    /// Starts a what-if. Any command does so too.
+    WhatIf,
+    /// Leaves the what-if for the slide at which it started.
+    Return,
+    /// Ends the presentation.
+    Exit,
+    /// A timer of the presentation's player has fired.
     Timer(Timer),
 }
 

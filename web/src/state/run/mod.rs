@@ -9,13 +9,14 @@ mod guide;
 mod loader;
 mod prechecked;
 
-pub use action::{GuideAction, LessonAction, LessonSource, RunAction, TourAction};
+pub use action::{GuideAction, LessonAction, LessonSource, PresentAction, RunAction, TourAction};
 pub(super) use controller::{Controller, Outputs};
 pub use guide::GuideView;
 pub use loader::{LessonLoading, LoadEvent};
 
 use crate::navigation::{fragment, lesson, location};
 use crate::playback::lesson::{LabState, LessonState, Mode};
+use crate::playback::presentation::PresentationView;
 use crate::playback::speed::Speed;
 use crate::playback::tour::TourView;
 use crate::playback::{Painter, Seek, SharedSession, StepRange, TimeWindow};
@@ -78,6 +79,10 @@ pub struct RunState {
     pub lesson: Option<LessonState>,
     /// The open lab, also while the student has left it.
     pub lab: Option<LabState>,
+    /// The presentation, if any. The other fields then describe the slide's run, with no tour, lesson or lab.
+    pub presentation: Option<PresentationView>,
+    /// Whether [`PresentAction::Start`] is possible.
+    pub can_present: bool,
     /// The lesson that is being opened, if any.
     pub lesson_loading: Option<LessonLoading>,
     /// Whether another run opens once the interpreter has loaded.
@@ -139,7 +144,8 @@ impl RunState {
 
     fn snapshot(shared: &Rc<RefCell<Controller>>, version: u64) -> Self {
         let controller = shared.borrow();
-        let player = &controller.player;
+        let presentation = controller.presentation.as_ref();
+        let player = presentation.map_or(&controller.player, |shown| &shown.player);
         let run = player.run();
         Self {
             id: controller.run_id,
@@ -162,8 +168,10 @@ impl RunState {
             is_at_end: run.is_at_end(),
             pending_seek: run.pending_seek.clone(),
             tour: player.tour_view(),
-            lesson: controller.lesson.clone(),
-            lab: controller.lab.clone(),
+            lesson: controller.lesson.clone().filter(|_| presentation.is_none()),
+            lab: controller.lab.clone().filter(|_| presentation.is_none()),
+            presentation: presentation.map(|shown| shown.view.clone()),
+            can_present: controller.can_present(),
             lesson_loading: controller.lesson_loading().cloned(),
             awaits_interpreter: controller.awaits_interpreter(),
             playing: player.is_playing(),

@@ -4,6 +4,7 @@ mod lab;
 mod lesson;
 mod lesson_opening;
 mod lesson_progress;
+mod presentation;
 mod replacing;
 mod screen;
 
@@ -13,6 +14,7 @@ use crate::navigation::embed::{self, PageMessage};
 use crate::navigation::query::Query;
 use crate::navigation::{AddressError, BrowserHistory, EarlierRun, Opening, location};
 use crate::playback::lesson::{Grading, LabState, LessonState};
+use crate::playback::presentation::Presentation;
 use crate::playback::speed::Speed;
 use crate::playback::{Player, PlayerEvent, Run, tour};
 use crate::state::{LayoutAction, Notice, NoticeAction, Offer, Selection, Severity};
@@ -45,6 +47,10 @@ pub(in crate::state) struct Controller {
     pub(super) lesson: Option<LessonState>,
     /// The open lab. While a lab is open, there is no `lesson`.
     pub(super) lab: Option<LabState>,
+    /// The presentation that is shown in the place of the player's run.
+    pub(super) presentation: Option<Presentation>,
+    /// The query to restore after the presentation; `None` if the presented lesson was not open before.
+    query_before_presentation: Option<String>,
     /// Whether the lesson has opened a run that is still to be set up, which must wait until the run has loaded.
     is_lesson_run_new: bool,
     /// Grades the run, if it answers a task.
@@ -93,6 +99,8 @@ impl Controller {
             is_embedded: query.embed,
             lesson: None,
             lab: None,
+            presentation: None,
+            query_before_presentation: None,
             is_lesson_run_new: false,
             grading: None,
             loader: None,
@@ -105,6 +113,10 @@ impl Controller {
         }
         if !controller.player.has_tour() && !query.embed {
             controller.check_storage();
+        }
+        if presentation::is_requested(&query) {
+            controller.present_address(&query);
+            return controller;
         }
         controller.player.advance_tour();
         controller.load_first_lesson(&query, fragment);
@@ -127,6 +139,9 @@ impl Controller {
 
     /// Carries out an action, and returns whether the page must render.
     pub(super) fn handle(&mut self, action: RunAction) -> bool {
+        if let Some(has_changed) = self.handle_in_presentation(&action) {
+            return has_changed;
+        }
         if !crate::protocols::PROGRAMS.has_interpreter() && action.opens_program() {
             self.defer(action);
             return true;
@@ -198,6 +213,7 @@ impl Controller {
             RunAction::Restore(earlier) => self.restore(&earlier),
             RunAction::Tour(TourAction::Start) => self.start_tour(),
             RunAction::Tour(TourAction::Act) => self.player.take_tour_action(),
+            RunAction::Present(_) => {}
             RunAction::Guide(action) => self.guide_tour(action),
             RunAction::Lesson(action) => self.apply_lesson_action(action),
             RunAction::OpenLesson(source) => self.new_loader().check(source),

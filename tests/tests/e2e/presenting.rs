@@ -1,0 +1,75 @@
+//! Giving a lecture.
+
+use crate::lessons::{LESSON, open};
+use crate::steps::{axe, click_text, labels, press_until, says, until_gone};
+use anyhow::Result;
+use playground_tests::{Page, Visit};
+
+const CAPTION: &str = ".present-caption";
+const PLACE: &str = ".present-place";
+const STORAGE: &str = "return Object.entries(localStorage).sort()";
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_lecture_with_a_what_if_survives_a_reload_and_records_no_progress() {
+    Visit::wide().still().run("present", "#raft", |page| {
+        open(page, LESSON)?;
+        says(page, ".guide-place", "1 of 3")?;
+        let stored = page.eval(STORAGE)?;
+        page.click(".present-button")?;
+        says(page, PLACE, "Page 1 of 3")?;
+        page.key("PageDown")?;
+        says(page, CAPTION, "Predict")?;
+        assert_eq!(page.count(".present-options li:not(.is-correct)")?, 2);
+        axe(page)?;
+        crash_a_node_and_return(page)?;
+        for key in ["Escape", ".", "PageDown"] {
+            page.key(key)?;
+        }
+        until_gone(page, ".present-blank")?;
+        says(page, CAPTION, "Predict")?;
+        page.key("r")?;
+        says(page, ".present-options .is-correct", "Another server")?;
+        assert_eq!(page.eval("return location.search")?, "?lesson=week1.md&present&page=2");
+        page.reload()?;
+        says(page, PLACE, "Page 2 of 3")?;
+        press_until(page, "PageDown", "return !!document.querySelector('.present-end')")?;
+        assert_eq!(page.eval(STORAGE)?, stored);
+        click_text(page, ".present-bar button", "Exit")?;
+        says(page, ".guide-place", "1 of 3")
+    });
+}
+
+fn crash_a_node_and_return(page: &Page) -> Result<()> {
+    let step = page.attribute(".present", "data-step")?;
+    page.key("w")?;
+    says(page, CAPTION, "What if?")?;
+    let nodes = labels(page)?;
+    page.key("1")?;
+    page.key("c")?;
+    says(page, CAPTION, "n1")?;
+    assert_ne!(labels(page)?, nodes);
+    page.key("PageDown")?;
+    page.key("PageUp")?;
+    says(page, CAPTION, "Predict")?;
+    assert_eq!(page.attribute(".present", "data-step")?, step);
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_clicker_reaches_the_next_lesson_and_the_end_of_a_tour_and_a_scenario() {
+    Visit::wide().still().run("present-next", "?lesson=course/raft.md&present&page=99", |page| {
+        page.wait_for(PLACE)?;
+        press_until(page, "PageDown", "return !!document.querySelector('.present-end')")?;
+        page.key("PageDown")?;
+        says(page, PLACE, "Page 1 of")?;
+        assert_eq!(page.eval("return location.search.includes('/raft.md')")?, false);
+        for address in ["?present#raft/tour", "?present#raft/first-election"] {
+            page.goto(&page.server().url(address))?;
+            says(page, PLACE, "Page 1 of")?;
+            press_until(page, "PageDown", "return !!document.querySelector('.present-end')")?;
+        }
+        Ok(())
+    });
+}
