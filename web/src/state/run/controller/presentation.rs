@@ -30,13 +30,15 @@ pub(super) fn is_requested(query: &Query) -> bool {
 impl Controller {
     /// Returns whether what is on the screen can be presented.
     pub(in crate::state::run) fn can_present(&self) -> bool {
+        let run = self.player.run();
+        // The scenarios of a user's program open as plain links.
+        let is_scenario = run.scenario.is_some() || crate::protocols::is_user_program(run.entry.meta.slug);
         match (&self.loader, self.shown_lesson()) {
             _ if self.is_embedded || self.presentation.is_some() => false,
             (Some(loader), _) => loader.is_presentable,
             (None, Some(state)) => !state.lesson.is_homework && !self.is_showing_answer(),
             (None, None) => {
-                self.lab.as_ref().is_none_or(|state| state.is_away)
-                    && (self.player.has_tour() || self.player.run().scenario.is_some())
+                self.lab.as_ref().is_none_or(|state| state.is_away) && (self.player.has_tour() || is_scenario)
             }
         }
     }
