@@ -14,6 +14,7 @@ pub mod path;
 pub mod recording;
 pub mod scale;
 mod shape;
+pub mod slide;
 pub mod space_time;
 pub mod stage;
 mod story;

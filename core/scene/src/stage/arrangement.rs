@@ -20,14 +20,14 @@ const RING_SHARE: f64 = 0.6;
 /// The length by which rounding may make a drawing exceed its canvas.
 const TOLERANCE: f64 = 1.0;
 /// The height that a layout may add to its canvas for the outlines of its last row.
-const OVERHANG: f64 = 3.0;
+pub(crate) const OVERHANG: f64 = 3.0;
 
 /// A picture that is to be shown at `zoom` times its size.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Magnified {
     /// The picture, in its own coordinates.
     pub picture: Picture,
-    /// The factor, at least 1.
+    /// The factor. Only a slide's picture can have a factor below 1.
     pub zoom: f64,
 }
 

@@ -1,8 +1,9 @@
 //! Divides the stage between the topology and the figures, and fits the figures into their part.
 
 mod arrangement;
-mod zoom;
+pub(crate) mod zoom;
 
+pub(crate) use arrangement::OVERHANG;
 pub use arrangement::{Arrangement, Magnified};
 
 use playground_engine::view::TopologyPlace;

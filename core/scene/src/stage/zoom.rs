@@ -14,13 +14,14 @@ pub(super) fn is_better(small: &Picture, zoom: f64, plain: &Picture) -> bool {
     let before = texts(plain);
     let after = texts(small);
     before.len() <= TEXTS_MAX
-        && keeps_words(&before, &after)
+        && lost_share(&before, &after) == 0.0
         && mean_size(&after) * zoom >= mean_size(&before)
         && collisions(&after, small) <= collisions(&before, plain)
         && !is_transposed(&before, &after)
 }
 
-fn texts(picture: &Picture) -> Vec<Placed<'_>> {
+/// Returns the visible, upright texts of a picture.
+pub(crate) fn texts(picture: &Picture) -> Vec<Placed<'_>> {
     let mut found = vec![];
     collect_texts(&picture.shapes, Point::default(), &mut found);
     found
@@ -40,14 +41,16 @@ fn collect_texts<'a>(shapes: &'a [Shape], origin: Point, found: &mut Vec<Placed<
     }
 }
 
-/// Returns whether `after` has every word of `before`. Line breaks may differ, and a shorter time axis may have fewer ticks.
-fn keeps_words(before: &[Placed<'_>], after: &[Placed<'_>]) -> bool {
+/// Returns the share of the words of `before` that `after` lacks. Line breaks may differ, and a shorter time axis may have fewer ticks.
+pub(crate) fn lost_share(before: &[Placed<'_>], after: &[Placed<'_>]) -> f64 {
     let mut unmatched = Vec::from_iter(after.iter().flat_map(|(text, _)| text.content.split_whitespace()));
     let needed = before.iter().filter(|(text, _)| !is_time_tick(text));
-    needed.flat_map(|(text, _)| text.content.split_whitespace()).all(|word| {
-        let index = unmatched.iter().position(|other| *other == word);
-        index.map(|index| unmatched.swap_remove(index)).is_some()
-    })
+    let words = Vec::from_iter(needed.flat_map(|(text, _)| text.content.split_whitespace()));
+    let lost = words.iter().filter(|word| {
+        let index = unmatched.iter().position(|other| other == *word);
+        index.map(|index| unmatched.swap_remove(index)).is_none()
+    });
+    lost.count() as f64 / words.len().max(1) as f64
 }
 
 fn is_time_tick(text: &Text) -> bool {
@@ -60,7 +63,7 @@ fn mean_size(texts: &[Placed<'_>]) -> f64 {
 }
 
 /// Counts the texts that leave the picture or overlap an earlier text.
-fn collisions(texts: &[Placed<'_>], picture: &Picture) -> usize {
+pub(crate) fn collisions(texts: &[Placed<'_>], picture: &Picture) -> usize {
     let colliding = texts.iter().enumerate().filter(|(index, (_, area))| {
         !area.is_inside(picture.width, picture.height)
             || texts[..*index].iter().any(|(_, other)| other.overlaps(area))

@@ -51,6 +51,7 @@ pub use layout::roster::{Roster, Spot};
 pub use motion::Pose;
 pub use node::{TimerBar, draw_halos};
 pub use routes::{Attention, Route, unfolded};
+pub(crate) use still::without_legend;
 pub use still::{Still, still};
 pub use view::{Interaction, View};
 

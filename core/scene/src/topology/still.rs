@@ -26,6 +26,20 @@ pub struct Still<'a> {
 
 /// Draws a frame as the paused page shows it.
 pub fn still(meta: &Meta, frame: &Frame, annotations: &Annotations, options: &Still<'_>) -> Picture {
+    let (Picture { width, height, mut shapes }, entries) = without_legend(meta, frame, annotations, options);
+    let legend = legend::draw(entries, width);
+    let total = height + legend.height;
+    shapes.push(legend.at(Point::new(0.0, height)));
+    Picture::new(width, total, shapes)
+}
+
+/// Like [`still`], but returns the legend's entries instead of drawing the legend.
+pub(crate) fn without_legend(
+    meta: &Meta,
+    frame: &Frame,
+    annotations: &Annotations,
+    options: &Still<'_>,
+) -> (Picture, Vec<legend::Entry>) {
     let Still { width, height, placement, now_us, marked } = *options;
     let (mut shapes, entries) = if large_cluster::is_needed(frame) {
         let cluster = Cluster { meta, frame, positions: &Positions::of(frame, width, height), marked };
@@ -48,10 +62,7 @@ pub fn still(meta: &Meta, frame: &Frame, annotations: &Annotations, options: &St
         (view.layers(), legend::entries(&view))
     };
     retain_visible(&mut shapes);
-    let legend = legend::draw(entries, width);
-    let total = height + legend.height;
-    shapes.push(legend.at(Point::new(0.0, height)));
-    Picture::new(width, total, shapes)
+    (Picture::new(width, height, shapes), entries)
 }
 
 /// Removes the shapes that only the page's pointer, focus and transitions use.

@@ -6,6 +6,7 @@ mod cycle;
 mod figures;
 mod findings;
 mod intervals;
+mod slide;
 mod space_time;
 mod stage;
 mod support;

@@ -42,11 +42,14 @@ pub struct StageProps {
     pub scene: Scene,
     /// How the nodes are placed.
     pub placement: Placement,
+    /// The magnification on a slide, where the stage has no legend. Elsewhere the theme's font size sets the magnification.
+    #[prop_or_default]
+    pub slide_zoom: Option<f64>,
 }
 
 /// The drawing of the run, with its legend.
 #[component]
-pub fn Stage(StageProps { scene, placement }: &StageProps) -> Html {
+pub fn Stage(StageProps { scene, placement, slide_zoom }: &StageProps) -> Html {
     let root = use_node_ref();
     let size = use_element_size(&root);
     let input = use_mut_ref(Input::default);
@@ -56,7 +59,7 @@ pub fn Stage(StageProps { scene, placement }: &StageProps) -> Html {
     let marked = use_concerned_nodes(scene);
 
     let drawing = size.zip(root.cast::<Element>()).map(|(size, root)| {
-        let geometry = geometries.borrow_mut().geometry(&root, scene, *placement, size);
+        let geometry = geometries.borrow_mut().geometry(&root, scene, *placement, size, *slide_zoom);
         drawings.borrow_mut().drawing(scene, geometry, &mut input.borrow_mut())
     });
     use_input_listeners(
@@ -71,7 +74,8 @@ pub fn Stage(StageProps { scene, placement }: &StageProps) -> Html {
         drawing.as_ref().map(|drawing| View { marked: &marked, ..view(scene, drawing, &input.borrow()) });
     let guide =
         scene.suggested_cut.as_ref().zip(view).map(|(cut, view)| draw_guide(cut, &view.drawing.geometry));
-    let legend = legend.borrow_mut().draw(scene, view.as_ref());
+    let legend =
+        if slide_zoom.is_some() { Html::default() } else { legend.borrow_mut().draw(scene, view.as_ref()) };
     html! {
         <div class="stage">
             <div class="stage-figure" ref={root}>

@@ -29,7 +29,7 @@ pub fn StillStage(StillStageProps { scene, marked }: &StillStageProps) -> Html {
     let drawings = use_mut_ref(DrawingCache::default);
     let mut input = Input::default();
     let drawing = size.zip(root.cast::<Element>()).map(|(size, root)| {
-        let geometry = geometries.borrow_mut().geometry(&root, scene, placement, size);
+        let geometry = geometries.borrow_mut().geometry(&root, scene, placement, size, None);
         drawings.borrow_mut().drawing(scene, geometry, &mut input)
     });
     use_animation(&root, scene, drawing.clone());

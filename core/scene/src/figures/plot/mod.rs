@@ -30,13 +30,17 @@ const HEIGHT_MAX: f64 = 300.0;
 
 /// Lays out the line chart of a panel, without its heading.
 pub fn draw_series(series: &SeriesView, width: f64) -> Picture {
+    draw(&of_series(series), width, (width * ASPECT).clamp(HEIGHT_MIN, HEIGHT_MAX))
+}
+
+/// Converts the line chart of a panel to a plot.
+pub(crate) fn of_series(series: &SeriesView) -> Plot {
     let mut plot = Plot::new(series.axes[0], series.axes[1]);
     for curve in &series.curves {
         let kind = if curve.is_theory { LineKind::Theory } else { LineKind::Measured };
         plot = plot.line(&curve.label, kind, curve.points.clone());
     }
-    let plot = series.limits.iter().fold(plot, |plot, (name, level)| plot.limit(*name, *level));
-    draw(&plot, width, (width * ASPECT).clamp(HEIGHT_MIN, HEIGHT_MAX))
+    series.limits.iter().fold(plot, |plot, (name, level)| plot.limit(*name, *level))
 }
 
 /// Lays out a plot. Lines are named at their ends, or in a legend below `height` if there is no room.
