@@ -110,7 +110,7 @@ impl Survey {
             _ if self.has_fault() && !self.changes(index) => true,
             // Logs show no partition, and there is nothing to compare until two logs have entries.
             FigureBody::Logs(logs) => {
-                !frame.cuts.is_empty() || logs.rows.iter().filter(|row| row.last_index > 0).count() < 2
+                self.makes_first_cut() || logs.rows.iter().filter(|row| row.last_index > 0).count() < 2
             }
             // A record of events is empty at the start, where a lesson introduces the nodes.
             FigureBody::Sequence(_) | FigureBody::Stamped(_) | FigureBody::Intervals(_) => frame.step == 0,
@@ -121,6 +121,12 @@ impl Survey {
     /// Returns whether the figure at `index` changes during the slide.
     fn changes(&self, index: usize) -> bool {
         self.earlier.iter().any(|sample| sample.figures.get(index) != self.last.figures.get(index))
+    }
+
+    /// Returns whether the network is whole at the start of the slide, and cut at the end.
+    fn makes_first_cut(&self) -> bool {
+        !self.last.frame.cuts.is_empty()
+            && self.earlier.first().is_some_and(|first| first.frame.cuts.is_empty())
     }
 
     /// Returns whether a link or a node fails or recovers during the slide.

@@ -37,3 +37,10 @@ fn swapping_shows_the_other_picture_but_never_hides_a_needed_topology() {
     assert_eq!(parts(COMMITTED, Room { needs_topology: true, ..SMALL }), (true, 0));
     assert_eq!(parts(COMMITTED, Room { needs_topology: true, ..swapped }), (true, 1));
 }
+
+#[test]
+fn a_cut_from_before_the_slide_does_not_hide_the_logs() {
+    let mut session = registry::open(&Recipe::new("raft")).unwrap();
+    script::play_on(&mut *session, &format!("{COMMITTED}\ncut n1 | n2")).unwrap();
+    assert!(!Survey::of(&mut *session, None).layout(&SMALL).has_topology());
+}
