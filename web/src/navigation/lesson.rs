@@ -1,12 +1,13 @@
 //! Lessons in addresses: `?lesson=`, hand-in links, fetching, and what a reload must remember.
 
 use super::location;
+use super::query::Query;
 use crate::playback::lesson::{LessonState, Origin};
 use crate::ui::dom;
 use crate::ui::file::read_bytes;
 use crate::ui::storage::Storage;
 use playground_course::hand_in::Answers;
-use playground_course::lesson::{LESSON_BYTES_MAX, Task};
+use playground_course::lesson::{LESSON_BYTES_MAX, StudentId, Task};
 use playground_course::text;
 use playground_engine::id::NodeId;
 use wasm_bindgen::JsCast;
@@ -116,12 +117,41 @@ pub fn remember(origin: Option<&Origin>, is_away: bool) {
     }
 }
 
-/// Sets or removes `lesson` in the address bar, and removes `task` and `student`. A sandboxed frame may refuse.
+/// Sets or removes `lesson` in the address bar, and removes `page`, `vote`, `task` and `student`. A sandboxed frame may refuse.
 pub fn write_address(address: Option<&str>) {
     let (query, own) = (location::query(), address.map(|address| format!("lesson={}", encoded(address))));
-    let is_kept = |pair: &&str| !matches!(pair.split('=').next(), Some("" | "lesson" | "task" | "student"));
+    let is_kept = |pair: &&str| {
+        !matches!(pair.split('=').next(), Some("" | "lesson" | "page" | "vote" | "task" | "student"))
+    };
     let pairs = own.as_deref().into_iter().chain(query.split('&').filter(is_kept));
     location::replace_query(&location::join_query(pairs));
+}
+
+/// Returns the index of the page that the address bar names, if any. The lesson may have no such page.
+pub fn page_in_address() -> Option<usize> {
+    Query::parse(&location::query()).0.page.map(|number| number - 1)
+}
+
+/// Names the page with this index in the address bar. A sandboxed frame may refuse.
+pub fn write_page(page: usize) {
+    if page_in_address() == Some(page) {
+        return;
+    }
+    let query = location::query();
+    let own = format!("page={}", page + 1);
+    let others = query.split('&').filter(|pair| pair.split('=').next() != Some("page"));
+    location::replace_query(&location::join_query(others.chain([own.as_str()])));
+}
+
+/// Returns the URL that opens the page with this index; `None` unless the lesson is a file on this site.
+pub fn page_url(origin: &Origin, page: usize) -> Option<String> {
+    Some(format!("{}&page={}", file_url(origin)?, page + 1))
+}
+
+/// Like [`page_url`], but for a vote on the page's prediction in the variant of `student`, or else in the example variant.
+pub fn vote_url(origin: &Origin, page: usize, student: Option<&StudentId>) -> Option<String> {
+    let student = student.map(|id| format!("&student={}", encoded(id.as_str()))).unwrap_or_default();
+    Some(format!("{}&vote{student}", page_url(origin, page)?))
 }
 
 /// Returns the link that hands in the run of `fragment` as an answer to a task. `name_of` names the nodes of the task's run.

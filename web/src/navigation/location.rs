@@ -97,6 +97,15 @@ pub(super) fn write_entry(id: u32, fragment: &str, is_new: bool) {
     }
 }
 
+/// Adds a history entry that equals the current entry. Does nothing in a frame, which shares its host's history.
+pub fn duplicate_entry() {
+    let window = dom::window();
+    let is_top = window.parent().is_ok_and(|parent| parent.as_ref() == Some(&window));
+    if let Some(history) = window.history().ok().filter(|_| is_top) {
+        let _ = history.state().and_then(|state| history.push_state(&state, ""));
+    }
+}
+
 /// Goes back in the browser's history, and returns whether that was allowed.
 pub(super) fn go_back() -> bool {
     dom::window().history().is_ok_and(|history| history.back().is_ok())

@@ -58,6 +58,14 @@ pub struct Query {
     pub task: Option<String>,
     /// `student`: whose variant of the lesson the fragment answers.
     pub student: Option<StudentId>,
+    /// `page`: the number of the page to open, from 1.
+    pub page: Option<usize>,
+    /// `vote`: show only the lesson's questions, for a phone in a lecture.
+    pub vote: bool,
+    /// `present`: open as a presentation.
+    pub present: bool,
+    /// `homework`: the ids of the lesson's tasks that are set as homework, separated by commas.
+    pub homework: Option<String>,
 }
 
 /// Which playback controls are shown. Pause and “Open in full” always are.
@@ -183,6 +191,13 @@ impl Query {
             "student" => {
                 self.student = Some(text().and_then(|id| StudentId::parse(&id).ok()).ok_or("a student id")?)
             }
+            "page" => {
+                let number = value.parse().ok().filter(|number| *number > 0);
+                self.page = Some(number.ok_or("a page number, 1 or more")?);
+            }
+            "vote" => self.vote = flag("0", "1").ok_or("0, 1")?,
+            "present" => self.present = flag("0", "1").ok_or("0, 1")?,
+            "homework" => self.homework = Some(text().ok_or("the ids of tasks")?),
             _ => return Ok(false),
         }
         Ok(true)
@@ -246,7 +261,7 @@ mod tests {
     use super::*;
 
     /// A valid value other than the default for each parameter.
-    const EXAMPLES: [(&str, &str); 17] = [
+    const EXAMPLES: [(&str, &str); 21] = [
         ("embed", "1"),
         ("controls", "min"),
         ("panel", "stage,log"),
@@ -264,6 +279,10 @@ mod tests {
         ("maelstrom-verdict", "valid"),
         ("task", "1"),
         ("student", "s1234"),
+        ("page", "3"),
+        ("vote", "1"),
+        ("present", "1"),
+        ("homework", "1,lose-write"),
     ];
 
     fn parse(name: &str, value: &str) -> (Query, Vec<QueryError>) {
@@ -288,6 +307,8 @@ mod tests {
             ("speed", "NaN"),
             ("step", "-1"),
             ("step", ""),
+            ("page", "0"),
+            ("page", "two"),
             ("panel", "stage,lasers"),
             ("host", "evil.example"),
         ];

@@ -17,6 +17,7 @@ use super::StepRange;
 use playground_course::lesson::{GoalStatus, Grade, Lesson, Next, Page, Prediction, Task};
 use playground_course::progress::{PageProgress, Progress};
 use playground_engine::recipe::Recipe;
+use playground_scene::words::counted;
 use std::rc::Rc;
 use store::ProgressStore;
 
@@ -46,6 +47,8 @@ pub struct LessonState {
     own_solution: Option<Rc<Recipe>>,
     /// Whether `progress` holds the answers of a link for all tasks.
     pub has_all_answers: bool,
+    /// Whether the lesson is open only for voting on its questions. No progress is read or stored.
+    pub is_vote: bool,
     store: Rc<ProgressStore>,
 }
 
@@ -100,6 +103,7 @@ impl LessonState {
             lesson: Rc::new(lesson),
             origin: Rc::new(origin),
             has_all_answers: false,
+            is_vote: false,
             before_reset: None,
             mode: Mode::OnPage,
             choice: None,
@@ -141,6 +145,13 @@ impl LessonState {
     /// Returns the current page.
     pub fn page(&self) -> &Page {
         &self.lesson.pages[self.progress.page]
+    }
+
+    /// Returns a message for the user if the lesson has no page with this index.
+    pub fn missing_page(&self, page: usize) -> Option<String> {
+        let count = self.lesson.pages.len();
+        (page >= count)
+            .then(|| format!("This lesson has no page {}: it has {}.", page + 1, counted(count, "page")))
     }
 
     /// Returns the index of the page whose text is shown.
@@ -249,16 +260,16 @@ impl LessonState {
         self.lesson.tasks().any(|task| task.points != 1).then_some((earned, total))
     }
 
-    /// Stores the progress, unless the run is a handed-in answer.
+    /// Stores the progress, except for a handed-in answer or a vote.
     pub fn save(&mut self) {
-        if self.mode != Mode::HandedIn {
+        if self.mode != Mode::HandedIn && !self.is_vote {
             Rc::make_mut(&mut self.store).save(&self.lesson, &self.progress);
         }
     }
 
     /// Takes in what other tabs or an import have stored, and returns whether there was any. The run on the screen stays.
     pub fn refresh(&mut self) -> bool {
-        if self.mode == Mode::HandedIn {
+        if self.mode == Mode::HandedIn || self.is_vote {
             return false;
         }
         self.save();

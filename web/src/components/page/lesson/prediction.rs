@@ -1,6 +1,7 @@
 //! A prediction: the question with its options, and afterwards the student's answer beside what happened.
 
 use crate::components::course::lesson_line;
+use crate::components::join::option_badge;
 use crate::state::{Dispatcher, LessonAction};
 use playground_course::lesson::Prediction;
 use yew::prelude::*;
@@ -25,6 +26,7 @@ pub(super) fn question(
                     disabled={answer.is_some()}
                     onclick={dispatcher.callback(LessonAction::Choose(index))}
                 >
+                    { option_badge(index) }
                     { lesson_line(option, language) }
                 </button>
             }

@@ -1,10 +1,10 @@
 //! Plays an open lesson: turns its pages, keeps the run within their rules, and grades its tasks.
 //!
-//! All pages share one entry in the browser's history. An action that opens another run leaves the lesson, which keeps its place.
+//! Turning a page adds an entry to the browser's history. An action that opens another run leaves the lesson, which keeps its place.
 
 use super::Controller;
 use crate::navigation::embed::{self, PageMessage, ReaderResult};
-use crate::navigation::lesson;
+use crate::navigation::{lesson, location};
 use crate::playback::Run;
 use crate::playback::lesson::{Grading, LessonState, Mode, PAGE_ENDS, Permissions};
 use crate::state::{GuideAction, LessonAction, Notice, NoticeAction, RunAction};
@@ -230,7 +230,17 @@ impl Controller {
         }
     }
 
+    /// Shows a page in a new history entry. The entries of a lesson's pages share one run id, and differ in the query.
     fn turn_to(&mut self, page: usize, mode: Mode) {
+        let is_other = |state: &LessonState| page != state.progress.page && page < state.lesson.pages.len();
+        if !self.is_embedded && mode != Mode::HandedIn && self.lesson.as_ref().is_some_and(is_other) {
+            location::duplicate_entry();
+        }
+        self.show_page(page, mode);
+    }
+
+    /// Shows a page in the current history entry.
+    pub(super) fn show_page(&mut self, page: usize, mode: Mode) {
         self.save_attempt();
         if let Some(state) = self.lesson.as_mut().filter(|state| page < state.lesson.pages.len()) {
             state.refresh();
@@ -239,7 +249,7 @@ impl Controller {
         }
     }
 
-    /// Opens the run that the current page has in a mode. All pages share one history entry.
+    /// Opens the run that the current page has in a mode.
     pub(super) fn show_current_page(&mut self, mode: Mode) {
         let Some(state) = &mut self.lesson else { return };
         state.go_to(state.progress.page, mode);

@@ -38,11 +38,12 @@ impl Controller {
         let arrival = match query.task.clone() {
             Some(id) if fragment == FirstFragment::Empty => Arrival::Task(id),
             Some(id) => Arrival::HandedIn(id),
+            None if query.vote => Arrival::Vote,
             None if !query.embed && was_away => Arrival::Away,
             None => Arrival::AtStart,
         };
         let mut loader = Loader::new(arrival, &self.outputs.run);
-        if loader.arrival.is_handed_in() {
+        if loader.arrival.is_handed_in() || loader.arrival == Arrival::Vote {
             loader.student.clone_from(&query.student);
         }
         let before_reload =
@@ -157,21 +158,28 @@ impl Controller {
         if let Some(state) = LabState::new(&lesson, &origin).filter(is_lab_wanted) {
             return self.open_lab(state, &arrival);
         }
-        let is_own = source.page.is_none() && !arrival.is_handed_in();
+        let is_own = source.page.is_none() && !arrival.is_handed_in() && arrival != Arrival::Vote;
         let mut state =
             if is_own { LessonState::resume(lesson, origin) } else { LessonState::new(lesson, origin) };
+        state.is_vote = arrival == Arrival::Vote;
+        let named_page = lesson::page_in_address().filter(|_| arrival == Arrival::AtStart);
+        let missing_page = named_page.and_then(|page| state.missing_page(page));
+        let wanted_page = source.page.or(named_page.filter(|_| missing_page.is_none()));
         let page = match &arrival {
             Arrival::Task(id) | Arrival::HandedIn(id) => page_of_task(&state.lesson, id)?,
-            _ => source.page.unwrap_or(state.progress.page).min(state.lesson.pages.len() - 1),
+            _ => wanted_page.unwrap_or(state.progress.page).min(state.lesson.pages.len() - 1),
         };
         state.go_to(page, if arrival.is_handed_in() { Mode::HandedIn } else { Mode::Away });
         (self.lesson, self.lab, self.grading) = (Some(state), None, None);
         match arrival {
-            Arrival::Away => {}
+            Arrival::Away | Arrival::Vote => {}
             Arrival::HandedIn(_) => self.adopt_run(),
             Arrival::Answers(answers) => self.show_answers(&answers),
             Arrival::Opened => self.enter_lesson(true),
             Arrival::AtStart | Arrival::Task(_) => self.enter_lesson(false),
+        }
+        if let Some(reason) = missing_page {
+            self.notify(Notice::error(format!("{reason} Here is page {} instead.", page + 1)));
         }
         if !self.is_embedded && !Storage::Local.is_available() {
             self.notify(Notice::hint(NO_STORAGE));

@@ -4,12 +4,12 @@ use super::Controller;
 use crate::navigation::entry::{self, Screen};
 use crate::navigation::query::Query;
 use crate::navigation::{Index, lesson, location};
-use crate::playback::lesson::Origin;
+use crate::playback::lesson::{Mode, Origin};
 use crate::state::LessonSource;
 use crate::state::run::loader::Arrival;
 
 impl Controller {
-    /// Records in the current history entry whether a run, a lesson or a lab is shown.
+    /// Records in the current history entry whether a run, a lesson or a lab is shown, and which page of a lesson.
     pub(super) fn record_screen(&self) {
         let is_changing = self.loader.is_some() || self.deferred.is_some();
         if self.is_embedded || is_changing || Index::current().is_some() {
@@ -20,6 +20,9 @@ impl Controller {
         // The entry of an index, to which Back has led, may name another lesson.
         if lesson_in_address() != origin.address {
             lesson::write_address(origin.address.as_deref());
+        }
+        if let Some(state) = self.shown_lesson() {
+            lesson::write_page(state.progress.page);
         }
     }
 
@@ -35,8 +38,13 @@ impl Controller {
                 self.leave_lesson();
                 self.leave_lab();
             }
-            _ if self.shown_guide().is_some_and(|(shown, origin)| shown == screen && is_wanted(origin)) => {}
-            (Screen::Lesson, Some(state), _) if is_wanted(&state.origin) => self.enter_own_lesson(false),
+            _ if self.shown_guide().is_some_and(|(shown, origin)| shown == screen && is_wanted(origin)) => {
+                self.follow_page_in_address()
+            }
+            (Screen::Lesson, Some(state), _) if is_wanted(&state.origin) => {
+                self.follow_page_in_address();
+                self.enter_own_lesson(false);
+            }
             (Screen::Lab, _, Some(state)) if is_wanted(&state.origin) => self.enter_lab(false),
             _ => {
                 let loader = self.new_loader();
@@ -49,6 +57,16 @@ impl Controller {
                     (None, None) => self.loader = None,
                 }
             }
+        }
+    }
+
+    /// Makes the page that the address names the lesson's current page.
+    fn follow_page_in_address(&mut self) {
+        let Some((state, page)) = self.lesson.as_mut().zip(lesson::page_in_address()) else { return };
+        match state.mode {
+            _ if page == state.progress.page || page >= state.lesson.pages.len() => {}
+            Mode::Away | Mode::HandedIn => state.go_to(page, state.mode),
+            _ => self.show_page(page, Mode::OnPage),
         }
     }
 

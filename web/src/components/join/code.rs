@@ -1,0 +1,95 @@
+//! The QR code that opens a lesson's page on a phone, or the reason why phones cannot open the page.
+
+use super::qr::QrPath;
+use crate::navigation::{lesson, location};
+use crate::playback::lesson::Origin;
+use crate::ui::dom;
+use playground_course::lesson::StudentId;
+use std::rc::Rc;
+use yew::prelude::*;
+
+const SAVED_FILE: &str = "This page is a saved file. Present the lesson from a website.";
+const LOCAL_LESSON: &str =
+    "This lesson has no web address. Put its file on a website with the playground, and open it there.";
+const LOCAL_SITE: &str = "Only this computer can reach this site. Present from a public copy: “quorum site” writes one for any web server.";
+const LONG_ADDRESS: &str = "The lesson’s address is too long for a code. Give its file a shorter address.";
+
+/// Properties of [`JoinCode`].
+#[derive(Properties, PartialEq)]
+pub struct JoinCodeProps {
+    /// Where the lesson came from.
+    pub origin: Rc<Origin>,
+    /// The index of the page, from 0.
+    pub page: usize,
+    /// Whether the code opens a vote on the page's prediction, instead of the page itself.
+    pub is_vote: bool,
+    /// The student whose variant is presented; `None` for the example variant.
+    #[prop_or_default]
+    pub student: Option<StudentId>,
+}
+
+/// A QR code as wide as its parent, with a caption. If phones cannot open the page, says why and what to do.
+#[component]
+pub fn JoinCode(props: &JoinCodeProps) -> Html {
+    let code = join_url(props).and_then(|url| Ok((QrPath::new(&url).ok_or(LONG_ADDRESS)?, url)));
+    match code {
+        Ok((QrPath { size, path }, url)) => html! {
+            <figure class="join-code">
+                <svg viewBox={format!("0 0 {size} {size}")} role="img" aria-label={format!("QR code for {url}")}>
+                    <path d={path} />
+                </svg>
+                <figcaption>{ if props.is_vote { "Scan, choose, hold it up" } else { "Scan to try it yourself" } }</figcaption>
+            </figure>
+        },
+        Err(reason) => html! {
+            <p class="join-unavailable">
+                <b>{ "Phones can’t join. " }</b>
+                { reason }
+                { if props.is_vote { " A show of hands works too." } else { " Or let the class call out what to try." } }
+            </p>
+        },
+    }
+}
+
+/// Returns the URL for phones, or why phones could not open any.
+fn join_url(props: &JoinCodeProps) -> Result<String, &'static str> {
+    if location::site_of_saved_file().is_some() {
+        return Err(SAVED_FILE);
+    }
+    let url = if props.is_vote {
+        lesson::vote_url(&props.origin, props.page, props.student.as_ref())
+    } else {
+        lesson::page_url(&props.origin, props.page)
+    };
+    let url = url.ok_or(LOCAL_LESSON)?;
+    if is_loopback(&dom::window().location().hostname().unwrap_or_default()) {
+        return Err(LOCAL_SITE);
+    }
+    Ok(url)
+}
+
+/// Returns whether a host name, as normalised by the browser, means the device that looks the name up.
+fn is_loopback(host: &str) -> bool {
+    let host = host.trim_end_matches('.');
+    let is_ipv4 = host.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
+    matches!(host, "localhost" | "0.0.0.0" | "[::1]" | "[::]")
+        || host.ends_with(".localhost")
+        || (is_ipv4 && host.starts_with("127."))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_names_of_the_device_itself_are_loopback() {
+        for host in ["localhost", "localhost.", "a.localhost", "127.0.0.1", "127.9.8.7", "[::1]", "0.0.0.0"] {
+            assert!(is_loopback(host), "{host}");
+        }
+        for host in
+            ["example.org", "127.example.org", "localhost.example.org", "192.0.2.127", "[2001:db8::1]"]
+        {
+            assert!(!is_loopback(host), "{host}");
+        }
+    }
+}

@@ -1,0 +1,16 @@
+//! The class's phones in a lecture: the code that students scan, and the screen on which they vote.
+
+mod code;
+mod qr;
+mod vote;
+
+pub use code::{JoinCode, JoinCodeProps};
+pub use vote::VotePage;
+
+use playground_course::slides::option_letter;
+use yew::prelude::*;
+
+/// Renders the letter of a prediction's option in the letter's colour. The badge scales with the font size.
+pub fn option_badge(index: usize) -> Html {
+    html! { <b class="option-badge" data-letter={option_letter(index).to_string()} /> }
+}
