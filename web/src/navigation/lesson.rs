@@ -7,7 +7,7 @@ use crate::ui::dom;
 use crate::ui::file::read_bytes;
 use crate::ui::storage::Storage;
 use playground_course::hand_in::Answers;
-use playground_course::lesson::{LESSON_BYTES_MAX, StudentId, Task};
+use playground_course::lesson::{LESSON_BYTES_MAX, Task};
 use playground_course::text;
 use playground_engine::id::NodeId;
 use wasm_bindgen::JsCast;
@@ -146,12 +146,6 @@ pub fn write_page(page: usize) {
 /// Returns the URL that opens the page with this index; `None` unless the lesson is a file on this site.
 pub fn page_url(origin: &Origin, page: usize) -> Option<String> {
     Some(format!("{}&page={}", file_url(origin)?, page + 1))
-}
-
-/// Like [`page_url`], but for a vote on the page's prediction in the variant of `student`, or else in the example variant.
-pub fn vote_url(origin: &Origin, page: usize, student: Option<&StudentId>) -> Option<String> {
-    let student = student.map(|id| format!("&student={}", encoded(id.as_str()))).unwrap_or_default();
-    Some(format!("{}&vote{student}", page_url(origin, page)?))
 }
 
 /// Returns the link that hands in the run of `fragment` as an answer to a task. `name_of` names the nodes of the task's run.

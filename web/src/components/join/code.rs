@@ -4,7 +4,6 @@ use super::qr::QrPath;
 use crate::navigation::{lesson, location};
 use crate::playback::lesson::Origin;
 use crate::ui::dom;
-use playground_course::lesson::StudentId;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -23,9 +22,6 @@ pub struct JoinCodeProps {
     pub page: usize,
     /// Whether the code opens a vote on the page's prediction, instead of the page itself.
     pub is_vote: bool,
-    /// The student whose variant is presented; `None` for the example variant.
-    #[prop_or_default]
-    pub student: Option<StudentId>,
 }
 
 /// A QR code as wide as its parent, with a caption. If phones cannot open the page, says why and what to do.
@@ -56,16 +52,11 @@ fn join_url(props: &JoinCodeProps) -> Result<String, &'static str> {
     if location::site_of_saved_file().is_some() {
         return Err(SAVED_FILE);
     }
-    let url = if props.is_vote {
-        lesson::vote_url(&props.origin, props.page, props.student.as_ref())
-    } else {
-        lesson::page_url(&props.origin, props.page)
-    };
-    let url = url.ok_or(LOCAL_LESSON)?;
+    let url = lesson::page_url(&props.origin, props.page).ok_or(LOCAL_LESSON)?;
     if is_loopback(&dom::window().location().hostname().unwrap_or_default()) {
         return Err(LOCAL_SITE);
     }
-    Ok(url)
+    Ok(if props.is_vote { url + "&vote" } else { url })
 }
 
 /// Returns whether a host name, as normalised by the browser, means the device that looks the name up.

@@ -43,8 +43,10 @@ impl Controller {
             None => Arrival::AtStart,
         };
         let mut loader = Loader::new(arrival, &self.outputs.run);
-        if loader.arrival.is_handed_in() || loader.arrival == Arrival::Vote {
+        if loader.arrival.is_handed_in() {
             loader.student.clone_from(&query.student);
+        } else if loader.arrival == Arrival::Vote {
+            loader.student = None;
         }
         let before_reload =
             lesson::markdown_before_reload().or_else(entry::stored_markdown).filter(|_| !query.embed);
