@@ -114,3 +114,22 @@ fn variants_are_checked_for_a_list_of_students() {
             .starts_with("ids.txt, line 2: wanted one id")
     );
 }
+
+#[test]
+fn the_slides_of_a_lesson_on_a_built_in_program_are_a_pdf() {
+    let folder = Folder::new("lesson-slides");
+    folder.write("a.md", "# Chain\n```run\nprotocol chain\nrun 3 steps\n```\n");
+    assert_eq!(folder.run("lesson slides a.md --output a.pdf"), (0, String::new(), String::new()));
+    assert!(folder.read("a.pdf").starts_with(b"%PDF-1.4"));
+}
+
+#[test]
+fn slides_that_are_refused_overwrite_nothing() {
+    let folder = Folder::new("lesson-slides-refused");
+    folder.write("bad.md", LESSON.replace("crash leader", "crash ladder"));
+    folder.write("a.pdf", "earlier");
+    assert!(folder.refusal("lesson slides bad.md -o a.pdf").starts_with("bad.md, line 11"));
+    assert!(folder.refusal("lesson slides bad.md -o bad.md").contains("would be overwritten"));
+    assert!(folder.refusal("lesson slides bad.md -o -").starts_with("a PDF needs a file"));
+    assert_eq!(folder.read("a.pdf"), b"earlier");
+}

@@ -1,7 +1,7 @@
 //! Writes a run as pictures for slides and print, or as text for other programs. `docs/exports.md` describes the formats.
 //!
-//! The task [`Export`] is the only entry point. It does no I/O and has its own font, so the page's worker, `quorum` and the npm
-//! package write the same bytes.
+//! The tasks [`Export`] and [`ExportSlides`] are the only entry points. They do no I/O and have their own font, so the page's
+//! worker, `quorum` and the npm package write the same bytes.
 //!
 //! | module | job |
 //! |---|---|
@@ -9,6 +9,7 @@
 //! | `trace` | reads a range of steps, for the space-time diagram and the texts |
 //! | `sheet` | puts a picture of `playground_scene` between a heading and its step's sentence |
 //! | `series` | gives all sheets one size, and writes them one by one |
+//! | `slides` | lays out the slides of a presentation, and writes them as a PDF |
 //! | `paint` | SVG, PNG, PDF and GIF |
 //! | `text` | Mermaid and ShiViz |
 
@@ -17,6 +18,7 @@ mod report;
 mod request;
 mod series;
 mod sheet;
+mod slides;
 mod text;
 mod trace;
 mod words;
@@ -24,6 +26,7 @@ mod words;
 pub use paint::FontFile;
 pub use report::{Error, Exported, Progress, Size};
 pub use request::*;
+pub use slides::ExportSlides;
 
 use playground_service::Catalogue;
 use playground_service::{Status, Task};

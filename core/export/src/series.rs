@@ -3,7 +3,7 @@
 
 use crate::paint::{self, Gif, Glyphs, Page, Pdf};
 use crate::sheet::{Rows, Sheets};
-use crate::{Error, Exported, Format, Options, PICTURES_MAX, Progress, Size, Steps, file_numbers};
+use crate::{Error, Exported, Format, Options, PICTURES_MAX, Progress, Size, Steps, file_numbers, words};
 use flate2::Compression;
 use flate2::write::DeflateEncoder;
 use playground_course::stops;
@@ -152,15 +152,11 @@ impl Series {
         if let Some(stem) = options.archive_stem.as_ref().filter(|_| options.has_numbered_files()) {
             files = vec![zip(files, stem, options.format).map_err(Error::new)?];
         }
-        let missing = String::from_iter(self.glyphs.missing());
-        let warning = (!missing.is_empty()).then(|| match options.format {
-            Format::Svg => format!(
-                "the font lacks “{missing}”, so text with those characters depends on the viewer's fonts"
-            ),
-            _ => format!(
-                "the font lacks “{missing}”, so those characters are drawn as boxes; an SVG keeps them"
-            ),
-        });
+        let consequence = match options.format {
+            Format::Svg => "text with those characters depends on the viewer's fonts",
+            _ => "those characters are drawn as boxes; an SVG keeps them",
+        };
+        let warning = words::missing_glyphs(&self.glyphs, consequence);
         Ok(Exported {
             files,
             steps: self.steps.clone(),

@@ -1,5 +1,6 @@
 //! Sentences that several formats share.
 
+use crate::paint::Glyphs;
 use playground_engine::id::NodeId;
 use playground_engine::view::{AnomalyView, CutLink, Findings, Frame, Loss, PropertyView};
 use playground_service::text::property_name;
@@ -34,6 +35,12 @@ pub(crate) fn anomaly(findings: &Findings, step: u64) -> Option<String> {
 /// Returns a note that describes a harmless anomaly still present in `frame`, and says why the protocol allows it.
 pub(crate) fn note(findings: &Findings, frame: &Frame) -> Option<String> {
     findings.note(frame).map(|anomaly| format!("Note: {}. {}", anomaly.latest, anomaly.note))
+}
+
+/// Returns the warning about the characters that no font could draw, if there were any.
+pub(crate) fn missing_glyphs(glyphs: &Glyphs, consequence: &str) -> Option<String> {
+    let missing = String::from_iter(glyphs.missing());
+    (!missing.is_empty()).then(|| format!("the font lacks “{missing}”, so {consequence}"))
 }
 
 /// Returns what became of a lost message.

@@ -2,6 +2,7 @@
 
 mod mutants;
 mod report;
+mod slides;
 mod variants;
 
 use crate::error::{Result, Status, error};
@@ -23,9 +24,10 @@ Examples:
   quorum lesson check week1.md
   quorum lesson check --strict lessons/*.md
   quorum lesson check lab.md --mutants
-  quorum lesson handout week1.md --output week1-students.md";
+  quorum lesson handout week1.md --output week1-students.md
+  quorum lesson slides week1.md --output week1.pdf";
 
-/// Check lessons, or write the students' copy of one
+/// Check lessons, or write a lesson's slides or its students' copy
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct Lesson {
@@ -45,6 +47,10 @@ enum LessonCommand {
         /// A lesson in Markdown, or - for standard input
         file: PathBuf,
     },
+    /// Write a lesson as PDF slides
+    ///
+    /// Each prediction and its answer are on separate pages. The slides include the sample solutions.
+    Slides(slides::Slides),
 }
 
 #[derive(clap::Args)]
@@ -71,6 +77,7 @@ impl Lesson {
     pub(super) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
         match &self.command {
             LessonCommand::Check(check) => check.run(console),
+            LessonCommand::Slides(slides) => slides.run(console),
             LessonCommand::Handout { file } => {
                 let markdown = read(file, console)?;
                 let checked = lesson::check(catalogue(), &markdown, &mut |_| ());

@@ -2,7 +2,7 @@
 
 use super::glyphs::{EM, Glyph, Glyphs};
 use crate::Size;
-use playground_scene::geometry::Rect;
+use playground_scene::geometry::{Point, Rect};
 use playground_scene::{Form, Palette, Picture, Shape, Style, Text};
 use std::rc::Rc;
 use svgtypes::{SimplePathSegment, SimplifyingPathParser};
@@ -50,14 +50,24 @@ pub(super) struct Line {
 
 impl Page {
     pub(crate) fn new(picture: &Picture, palette: Palette, glyphs: &mut Glyphs) -> Self {
-        let marks = Painter { palette, glyphs }.group(&picture.shapes, Transform::identity());
+        let marks = Painter { palette, glyphs, scale: 1.0 }.group(&picture.shapes, Transform::identity());
         Self { size: Size::around(picture.width, picture.height), marks }
+    }
+
+    /// Paints another picture in colour, enlarged by `scale`, with its top left corner at a point.
+    pub(crate) fn add(&mut self, picture: &Picture, corner: Point, scale: f64, glyphs: &mut Glyphs) {
+        let scale = snap(scale);
+        let transform = Transform::from_row(scale, 0.0, 0.0, scale, snap(corner.x), snap(corner.y));
+        self.marks
+            .extend(Painter { palette: Palette::Color, glyphs, scale }.group(&picture.shapes, transform));
     }
 }
 
 struct Painter<'a> {
     palette: Palette,
     glyphs: &'a mut Glyphs,
+    /// The factor for the widths and dashes of lines, which a path's transform does not change.
+    scale: f32,
 }
 
 impl Painter<'_> {
@@ -84,9 +94,12 @@ impl Painter<'_> {
         let Style { dashes, has_round_caps, .. } = shape.style;
         let fill = self.fill(&shape.style).map(|ink| Mark::Fill(path.clone(), ink));
         let stroke = self.stroke(&shape.style).map(|(ink, width)| {
-            let dashes =
-                dashes.repeat(1 + dashes.len() % 2).into_iter().map(|length| length as f32).collect();
-            Mark::Stroke(path, ink, Pen { width, dashes, has_round_caps })
+            let dashes = dashes
+                .repeat(1 + dashes.len() % 2)
+                .into_iter()
+                .map(|length| length as f32 * self.scale)
+                .collect();
+            Mark::Stroke(path, ink, Pen { width: width * self.scale, dashes, has_round_caps })
         });
         fill.into_iter().chain(stroke).collect()
     }

@@ -115,3 +115,12 @@ fn a_pdf_maps_each_glyph_to_its_character_in_as_many_fonts_as_it_takes() {
         assert!(file.contains(pair), "{pair}");
     }
 }
+
+#[test]
+fn the_lines_of_an_enlarged_picture_are_thicker() {
+    let line = Shape::line(Point::new(0.0, 2.0), Point::new(5.0, 2.0)).stroke(Color::Ink, 2.0);
+    let mut page = page([], Palette::Color);
+    page.add(&Picture::new(5.0, 4.0, [line]), Point::new(10.0, 4.0), 3.0, &mut Glyphs::new());
+    let image = rasterise(&page, 1.0);
+    assert_eq!([6, 7, 12, 13].map(|y| image.pixel(20, y).unwrap().red()), [0xff, 0x1b, 0x1b, 0xff]);
+}

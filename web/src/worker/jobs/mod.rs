@@ -15,7 +15,7 @@ pub mod text;
 pub use history::{CheckHistory, CheckImport};
 pub use likelihood::MeasureCurve;
 pub use module::TestModule;
-pub use playground_export::Export;
+pub use playground_export::{Export, ExportSlides};
 pub use playground_service::check::Check as TestProgram;
 pub use playground_service::compare::protocols::CompareProtocols;
 pub use playground_service::explore::Explore;
@@ -90,6 +90,7 @@ jobs! {
         CompareProtocols;
         Explore;
         Export;
+        ExportSlides;
         Grading;
         OpenRecording;
         Shorten;

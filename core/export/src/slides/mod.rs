@@ -1,0 +1,112 @@
+//! Writes a presentation as a PDF, with one page for each slide.
+
+#[cfg(test)]
+mod tests;
+mod text;
+
+use crate::paint::{Glyphs, Page, Pdf};
+use crate::{Error, Exported, FontFile, Progress, Size, words};
+use playground_course::slides::{Deck, Slide};
+use playground_engine::session::Session;
+use playground_engine::view::Lens;
+use playground_scene::Palette;
+use playground_scene::geometry::Point;
+use playground_scene::slide::{Room, Survey};
+use playground_service::{Catalogue, Status, Task};
+
+/// The export of a [`Deck`] as 16:9 slides. A slice paints one slide.
+pub struct ExportSlides {
+    catalogue: Catalogue,
+    deck: Deck,
+    glyphs: Glyphs,
+    painted: usize,
+    /// The file that is being written; `None` once the report is final.
+    pdf: Option<Pdf>,
+    report: Result<Exported, Error>,
+}
+
+impl ExportSlides {
+    /// Sets the function that finds a font for a character that the site's font lacks. Without one, the report has a warning.
+    pub fn set_font_finder(&mut self, find_font: impl FnMut(char) -> Option<FontFile> + 'static) {
+        self.glyphs.find_font = Box::new(find_font);
+    }
+
+    fn finish(&self, pdf: Pdf) -> Exported {
+        Exported {
+            files: vec![pdf.finish()],
+            steps: self.deck.slides.iter().map(|slide| slide.run.length).collect(),
+            size: Some(Size::around(text::WIDTH, text::HEIGHT)),
+            warning: words::missing_glyphs(&self.glyphs, "those characters are drawn as boxes"),
+        }
+    }
+}
+
+impl Task for ExportSlides {
+    type Request = Deck;
+    type Error = Error;
+    type Progress = Progress;
+    /// An error if the task is not finished, or if a slide cannot be drawn.
+    type Report = Result<Exported, Error>;
+
+    fn start(catalogue: Catalogue, deck: Deck) -> Result<Self, Error> {
+        if deck.slides.is_empty() {
+            return Err(Error::new("there are no slides: a lesson needs a `run` block to have any"));
+        }
+        // The page's worker downloads programs only if a task looks for them while it starts.
+        for slide in &deck.slides {
+            catalogue.find(&slide.run.protocol).map_err(Error::new)?;
+        }
+        let pdf = Some(Pdf::new(&deck.title));
+        let report = Err(Error::new("the export is not finished"));
+        Ok(Self { catalogue, deck, glyphs: Glyphs::new(), painted: 0, pdf, report })
+    }
+
+    fn advance(&mut self) -> Status {
+        let Some(mut pdf) = self.pdf.take() else { return Status::Finished };
+        let slide = &self.deck.slides[self.painted];
+        match paint(self.catalogue, &self.deck, slide, &mut self.glyphs) {
+            Ok(page) => pdf.add(&page),
+            Err(why) => {
+                self.report = Err(Error(format!("page {}: {why}", slide.page + 1)));
+                return Status::Finished;
+            }
+        }
+        self.painted += 1;
+        if self.painted < self.deck.slides.len() {
+            self.pdf = Some(pdf);
+            return Status::Running;
+        }
+        self.report = Ok(self.finish(pdf));
+        Status::Finished
+    }
+
+    fn progress(&self) -> Progress {
+        Progress { done: self.painted, total: self.deck.slides.len() }
+    }
+
+    fn report(&self) -> Self::Report {
+        self.report.clone()
+    }
+}
+
+fn paint(catalogue: Catalogue, deck: &Deck, slide: &Slide, glyphs: &mut Glyphs) -> Result<Page, Error> {
+    let entry = catalogue.find(&slide.run.protocol).map_err(Error::new)?;
+    let mut session = entry.open(&slide.run).map_err(Error::new)?;
+    session.seek(slide.run.length);
+    let layout = text::lay_out(deck, slide, &warnings(&mut *session))?;
+    let mut page = Page::new(&layout.words, Palette::Color, glyphs);
+    let room = layout.room;
+    let still = Survey::of(&mut *session, slide.plays_from).still(&Room::new(room.w, room.h));
+    page.add(&still.picture, Point::new(room.x, room.y), still.zoom, glyphs);
+    Ok(page)
+}
+
+/// Returns a sentence for each faulty variant, and for the first failed property or else the latest harmful anomaly.
+fn warnings(session: &mut dyn Session) -> Vec<String> {
+    let frame = session.frame(&Lens { panels: false, ..Lens::default() });
+    let findings = session.findings();
+    let slug = session.meta().slug;
+    let failures = findings.properties.iter().filter_map(|property| words::violation(slug, property));
+    let failure = failures.min_by_key(|(step, _)| *step).map(|(_, text)| text + ".");
+    words::twins(&frame).chain(failure.or_else(|| words::anomaly(&findings, frame.step))).collect()
+}
