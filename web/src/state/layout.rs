@@ -137,6 +137,8 @@ pub enum DialogKind {
     Teaching,
     /// The editor of lessons.
     LessonEditor,
+    /// The form that sets tasks of a lesson as homework.
+    Homework,
     /// The marking view, which grades a list of answers.
     Marking,
     /// The viewer of recordings, which covers the whole page.

@@ -69,7 +69,9 @@ pub(super) fn compile(
             Ok(document) => document,
             Err(error) => return Checked { lesson: None, diagnostics: vec![error] },
         };
+    let is_homework = source.front_matter.is_homework;
     let mut compiler = Compiler {
+        is_homework,
         catalogue,
         student: student.cloned(),
         failed_solution,
@@ -96,14 +98,16 @@ pub(super) fn compile(
     diagnostics.sort_by_key(|diagnostic| (diagnostic.line, diagnostic.column));
     let is_sound = diagnostics.iter().all(|diagnostic| diagnostic.severity == Severity::Warning);
     let lesson = title.ok().filter(|_| is_sound).map(|title| {
-        let lesson = Lesson { title, language, student: None, unplayed: None, vacuous_goals, pages, lab };
+        let title = if is_homework { format!("Homework: {title}") } else { title };
+        let lesson =
+            Lesson { title, language, is_homework, student: None, unplayed: None, vacuous_goals, pages, lab };
         Lesson { student: student.filter(|_| lesson.is_varied()).cloned(), ..lesson }
     });
     Checked { lesson, diagnostics }
 }
 
 /// Checks that a lesson begins with a run, and returns its title: the first heading, which is removed, or else `declared`.
-fn take_title(blocks: &mut [Block], declared: Option<String>) -> Result<String, Diagnostic> {
+pub(super) fn take_title(blocks: &mut [Block], declared: Option<String>) -> Result<String, Diagnostic> {
     let Some(first) =
         blocks.iter_mut().find(|own| !matches!(own.kind, BlockKind::Spec | BlockKind::Solution))
     else {
@@ -121,6 +125,7 @@ fn take_title(blocks: &mut [Block], declared: Option<String>) -> Result<String, 
 }
 
 struct Compiler {
+    is_homework: bool,
     catalogue: Catalogue,
     student: Option<StudentId>,
     failed_solution: Severity,
@@ -193,8 +198,8 @@ impl Compiler {
             }
             _ => run.play_on(block, fields, &mut self.diagnostics).map(|()| Next::Play)?,
         };
-        // A stopped run has no step to play, so the page goes on.
-        if matches!(next, Next::Play) && run.recipe().length == before.length {
+        // A stopped run has no step to play, and homework opens at its tasks, so the page goes on.
+        if matches!(next, Next::Play) && (self.is_homework || run.recipe().length == before.length) {
             return Ok(());
         }
         self.push_page(before, next);

@@ -107,7 +107,7 @@ impl Fields {
 
 const fn keys_of(kind: BlockKind) -> &'static [&'static str] {
     match kind {
-        BlockKind::Run => &["scenario", "link", "expect", "vary"],
+        BlockKind::Run => &["scenario", "link", "expect", "vary", "homework-vary"],
         BlockKind::Starter | BlockKind::Spec | BlockKind::Solution => &[],
         BlockKind::Stage => &[
             "title",
@@ -147,11 +147,12 @@ const fn keys_of(kind: BlockKind) -> &'static [&'static str] {
     }
 }
 
-/// Reads a line that begins with one word and a colon. Returns `None` for any other line.
+/// Reads a line that begins with one word, perhaps after `homework-`, and a colon. Returns `None` for any other line.
 fn read_field(line: &str, start: Position, keys: &[&'static str]) -> Result<Option<Field>, Diagnostic> {
     let Some((word, value)) = line.split_once(':') else { return Ok(None) };
     let word = word.trim();
-    if word.is_empty() || !word.chars().all(|letter| letter.is_ascii_alphabetic()) {
+    let name = word.to_ascii_lowercase().replace("homework-", "");
+    if name.is_empty() || !name.chars().all(|letter| letter.is_ascii_alphabetic()) {
         return Ok(None);
     }
     let Some(key) = keys.iter().find(|key| key.eq_ignore_ascii_case(word)) else {

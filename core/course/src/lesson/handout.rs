@@ -10,7 +10,7 @@ use super::diagnostic::{Diagnostic, Position, Severity};
 use super::document::{self, Braced, Document};
 use super::fence::{BlockKind, language_of};
 use super::prose::{self, Prose};
-use super::source::{Source, has_lab, unmarked};
+use super::source::{HOMEWORK_LINE, Source, has_lab, unmarked};
 use super::{Checked, lab};
 use pulldown_cmark::{CodeBlockKind, Event, LinkType, Tag, TagEnd};
 use std::ops::Range;
@@ -46,14 +46,16 @@ pub fn without_solutions(markdown: &str) -> Result<String, Diagnostic> {
     mistakes.into_iter().next().map_or(Ok(handout), Err)
 }
 
-/// Returns front matter with the language, and with the title unless a heading takes its place.
+/// Returns front matter with the language and the mark of homework, and with the title unless a heading takes its place.
 fn front_matter(document: &Document) -> String {
     let mut opening = document.blocks.iter().take(1).flat_map(|block| &block.prose);
     let has_heading = opening
         .any(|part| matches!(part, Prose::Element(prose::Tag::Heading(_), title) if !title.is_empty()));
     let title = document.source.front_matter.title.iter().filter(|_| !has_heading);
     let title = title.map(|title| format!("title: '{}'\n", title.replace('\'', "''")));
-    let lines: String = title.chain(document.language.iter().map(|tag| format!("lang: {tag}\n"))).collect();
+    let homework = document.source.front_matter.is_homework.then(|| format!("{HOMEWORK_LINE}\n"));
+    let lines: String =
+        title.chain(homework).chain(document.language.iter().map(|tag| format!("lang: {tag}\n"))).collect();
     if lines.is_empty() { lines } else { format!("---\n{lines}---\n\n") }
 }
 

@@ -38,6 +38,7 @@ mod fence;
 mod fields;
 mod grader;
 mod handout;
+pub(crate) mod homework;
 mod lab;
 mod missing;
 mod prechecked;
@@ -105,7 +106,9 @@ pub struct Lesson {
     pub title: String,
     /// The language that the file declares, as a BCP 47 tag.
     pub language: Option<String>,
-    /// The student whose variant this is; `None` for the example variant, and if no task varies.
+    /// Whether the lesson was [derived as homework](crate::assignment).
+    pub is_homework: bool,
+    /// The student whose variant this is; `None` for the example variant, and unless the lesson [is varied](Self::is_varied).
     pub student: Option<StudentId>,
     /// Why the blocks with their kind in braces, such as `{.task}`, are only shown as code.
     pub unplayed: Option<Diagnostic>,
@@ -118,9 +121,9 @@ pub struct Lesson {
 }
 
 impl Lesson {
-    /// Returns whether a task depends on the student's id.
+    /// Returns whether the lesson depends on the student's id: a task varies, or the lesson is homework, which names its student.
     pub fn is_varied(&self) -> bool {
-        self.tasks().any(|task| task.is_varied)
+        self.is_homework || self.tasks().any(|task| task.is_varied)
     }
 
     /// Returns the tasks, in order.

@@ -17,14 +17,18 @@ const VALUE_CHARS_MAX: usize = 60;
 pub(super) struct Variant {
     /// Each placeholder, with its braces, and its value.
     values: Vec<(String, String)>,
+    /// Whether the block has a `vary:` line.
+    is_varied: bool,
 }
 
 impl Variant {
     /// Chooses the values of a `run` block's variables. Without a student, each has its first value.
+    ///
+    /// A `homework-vary:` variable always has its first value: in homework, the line has become a `vary:` line.
     pub(super) fn choose(block: &Block, student: Option<&StudentId>) -> Result<Self, Diagnostic> {
         let (fields, mut values) = (Fields::read(block)?, vec![]);
-        for field in fields.all("vary") {
-            let (name, value) = choose_value(field, student)?;
+        for field in fields.all("vary").chain(fields.all("homework-vary")) {
+            let (name, value) = choose_value(field, student.filter(|_| field.key == "vary"))?;
             let placeholder = format!("{{{name}}}");
             if values.iter().any(|(own, _)| *own == placeholder) {
                 return Err(field.position.error(format!("{} varies twice in this block", quoted(name))));
@@ -34,12 +38,13 @@ impl Variant {
             }
             values.push((placeholder, value));
         }
-        Ok(Self { values })
+        let is_varied = fields.all("vary").next().is_some();
+        Ok(Self { values, is_varied })
     }
 
     /// Returns whether the run depends on the student.
     pub(super) fn is_varied(&self) -> bool {
-        !self.values.is_empty()
+        self.is_varied
     }
 
     /// Replaces the placeholders in a block.

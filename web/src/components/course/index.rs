@@ -4,12 +4,10 @@ use super::ProgressFile;
 use super::built_in::{BuiltInLesson, LessonKind};
 use super::cards::lesson_list;
 use super::path::course_path;
-use crate::components::manual;
+use super::teaching::TeachingJobs;
 use crate::components::panel::ToolPanel;
 use crate::navigation::location;
-use crate::state::{
-    DialogKind, Dispatcher, LayoutAction, LessonSource, RunAction, use_dispatcher, use_layout,
-};
+use crate::state::{DialogKind, LayoutAction, LessonSource, RunAction, use_dispatcher, use_layout};
 use crate::ui::file::TextFileButton;
 use crate::ui::storage::Storage;
 use playground_course::lesson::LESSON_BYTES_MAX;
@@ -33,7 +31,7 @@ pub fn CourseIndex() -> Html {
     let on_read = dispatcher
         .reform(|markdown| RunAction::OpenLesson(LessonSource { markdown, address: None, page: None }));
     let content = match (layout.dialog, location::site_of_saved_file()) {
-        (Some(DialogKind::Teaching), _) => teaching_tools(&dispatcher),
+        (Some(DialogKind::Teaching), _) => html! { <TeachingJobs /> },
         (_, Some(href)) => html! {
             <p>
                 { "The course is not part of this saved file. " }
@@ -67,33 +65,6 @@ pub fn CourseIndex() -> Html {
                 <ProgressFile on_import={move |()| rerender.force_update()} />
             </div>
         </ToolPanel>
-    }
-}
-
-fn teaching_tools(dispatcher: &Dispatcher) -> Html {
-    let tools = [
-        (
-            DialogKind::LessonEditor,
-            "Write a lesson",
-            "A lesson is one Markdown file with runs, predictions and tasks. The editor checks it as you type.",
-        ),
-        (
-            DialogKind::Marking,
-            "Mark homework",
-            "Replay the links that students have handed in, and save the marks for Moodle or Canvas.",
-        ),
-    ];
-    let pages = [manual::TEACHING, manual::LESSONS, manual::HOMEWORK, manual::LABS, manual::EMBEDDING];
-    html! {
-        <>
-            <div class="teaching-tools">
-                for (dialog, label, text) in tools {
-                    <button type="button" class="button" onclick={dispatcher.callback(LayoutAction::OpenDialog(dialog))}>{ label }</button>
-                    <p>{ text }</p>
-                }
-            </div>
-            { manual::link_row(&pages) }
-        </>
     }
 }
 

@@ -3,17 +3,21 @@
 mod built_in;
 mod cards;
 mod editor;
+mod homework;
 mod index;
 mod lab;
 mod marking;
 mod path;
+mod picker;
 mod progress_file;
 mod prose;
 mod rules;
+mod teaching;
 
 pub use built_in::BuiltInLesson;
 pub use cards::lesson_list;
 pub use editor::LessonEditor;
+pub use homework::SetHomework;
 pub use index::{CourseIndex, LessonFileButton};
 pub use lab::lab_html;
 pub use marking::Marking;

@@ -1,7 +1,7 @@
 //! The modal dialogs.
 
 use crate::components::catalogue::Catalogue;
-use crate::components::course::{CourseIndex, LessonEditor, Marking};
+use crate::components::course::{CourseIndex, LessonEditor, Marking, SetHomework};
 use crate::components::help::Help;
 use crate::components::tools::SharePanel;
 use crate::state::{DialogKind, LayoutAction, use_dispatcher, use_layout};
@@ -21,6 +21,7 @@ pub(super) fn Dialogs() -> Html {
             ("Course", html! { <CourseIndex /> })
         }
         Some(DialogKind::LessonEditor) => ("Write a lesson", html! { <LessonEditor /> }),
+        Some(DialogKind::Homework) => ("Set as homework", html! { <SetHomework /> }),
         Some(DialogKind::Marking) => ("Mark homework", html! { <Marking /> }),
     };
     html! { <Dialog {title} on_close={dispatcher.callback(LayoutAction::CloseDialog)}>{ content }</Dialog> }

@@ -1,13 +1,18 @@
 //! Fetches a lesson, and has a worker check it unless the site includes the result.
 
 use super::{LessonSource, RunAction, prechecked};
+use crate::navigation::entry::Screen;
+use crate::navigation::homework;
 use crate::navigation::lesson::{IS_WEB_PAGE, fetch_text, resolve};
 use crate::playback::lesson::store;
 use crate::worker::jobs::CheckVariant;
+use crate::worker::jobs::variant::{VariantReport, VariantRequest};
 use crate::worker::messages::Request;
 use crate::worker::pool::{WorkerEvent, WorkerPool};
+use playground_course::assignment::Selection;
 use playground_course::hand_in::Answers;
 use playground_course::lesson::{Checked, Diagnostic, Lesson, Severity, StudentId};
+use playground_scene::words::capitalised;
 use std::rc::Rc;
 use yew::Callback;
 
@@ -23,7 +28,7 @@ pub enum LessonLoading {
         /// The number of blocks.
         total: usize,
     },
-    /// The page is prompting for the student's id, because the lesson's tasks vary by student.
+    /// The page is prompting for the student's id, because the lesson's tasks vary by student or are homework.
     NeedsStudent {
         /// Why the variant of the last id cannot be played, as a sentence.
         problem: Option<String>,
@@ -95,6 +100,8 @@ pub(super) struct Loader {
     address: Option<String>,
     /// Whose variant to open.
     pub(super) student: Option<StudentId>,
+    /// Whether homework may open with the stored id. A link that is newly followed asks, since students share computers.
+    is_student_confirmed: bool,
     /// Why the student's variant has failed its check.
     variant_problem: Option<String>,
     /// The lesson's source, once available.
@@ -113,6 +120,7 @@ impl Loader {
             arrival,
             address: None,
             student: store::student(),
+            is_student_confirmed: Screen::of_entry().is_some(),
             variant_problem: None,
             source: None,
             worker: None,
@@ -127,7 +135,8 @@ impl Loader {
         let on_event = self.on_event.clone();
         wasm_bindgen_futures::spawn_local(async move {
             let download = prechecked::download(&address);
-            let result = fetch_source(&address).await.map_err(|reason| format!("“{address}” {reason}."));
+            let file = homework::split(&address).0;
+            let result = fetch_source(&address).await.map_err(|reason| format!("“{file}” {reason}."));
             let checked = match (&result, download.await) {
                 (Ok(source), Some(file)) => prechecked::open(file, &source.markdown).await.map(Box::new),
                 _ => None,
@@ -138,11 +147,27 @@ impl Loader {
 
     /// Starts checking a lesson.
     pub(super) fn check(&mut self, source: LessonSource) {
+        let selection = source.address.as_deref().and_then(|address| homework::split(address).1);
+        let homework = match selection.map(Selection::parse).transpose() {
+            Ok(selection) => selection,
+            Err(why) => return self.fail(capitalised(&why) + ".", vec![]),
+        };
         let worker = WorkerPool::start(self.on_event.reform(|event| LoadEvent::Worker(Box::new(event))));
         // The editor's preview, which names a page, has the example variant.
         let student = self.student.clone().filter(|_| source.page.is_none());
-        worker.send(&Request::start::<CheckVariant>(&(source.markdown.to_string(), student)));
+        let request = VariantRequest { markdown: source.markdown.to_string(), student, homework };
+        worker.send(&Request::start::<CheckVariant>(&request));
         (self.status, self.source, self.worker) = (LessonLoading::Waiting, Some(source), Some(worker));
+    }
+
+    /// Opens the homework that a hand-in link answers if this browser has stored it, or else asks for the lesson.
+    pub(super) fn find_answered_lesson(&mut self) {
+        match homework::answered_markdown() {
+            Some(markdown) => {
+                self.check(LessonSource { markdown: markdown.into(), address: None, page: None })
+            }
+            None => self.status = LessonLoading::NeedsFile,
+        }
     }
 
     /// Waits for the student's id, and then checks a lesson.
@@ -191,6 +216,7 @@ impl Loader {
             LoadEvent::Student(id) => {
                 store::set_student(&id);
                 self.student = Some(id);
+                self.is_student_confirmed = true;
                 self.check(self.source.clone()?);
             }
             LoadEvent::File(markdown) => self.check(LessonSource { markdown, address: None, page: None }),
@@ -199,7 +225,13 @@ impl Loader {
                     if let Some((done, total)) = update.progress::<CheckVariant>() {
                         self.status = LessonLoading::Checking { done, total };
                     }
-                    return self.on_checked(update.report::<CheckVariant>()?);
+                    match update.report::<CheckVariant>()? {
+                        Ok(report) => return self.on_checked(report),
+                        Err(why) => self.fail(
+                            format!("The homework link does not fit its lesson. {}.", capitalised(&why)),
+                            vec![],
+                        ),
+                    }
                 }
                 WorkerEvent::Refused(reason) | WorkerEvent::Failed(reason) => {
                     self.interrupt(format!("It could not be checked: {reason}."));
@@ -209,12 +241,16 @@ impl Loader {
         None
     }
 
-    fn on_checked(&mut self, Checked { lesson, mut diagnostics }: Checked) -> Option<(Lesson, LessonSource)> {
-        let source = self.source.take()?;
+    fn on_checked(&mut self, report: VariantReport) -> Option<(Lesson, LessonSource)> {
+        let Checked { lesson, mut diagnostics } = report.checked;
+        let source = LessonSource { markdown: report.markdown.into(), ..self.source.take()? };
         let is_own = source.page.is_none() && !self.arrival.is_handed_in();
         diagnostics.retain(|diagnostic| diagnostic.severity == Severity::Error);
         match (lesson, self.student.take()) {
             (Some(lesson), None) if is_own && lesson.is_varied() => self.ask_for_student(source),
+            (Some(lesson), _) if is_own && lesson.is_homework && !self.is_student_confirmed => {
+                self.ask_for_student(source)
+            }
             (Some(lesson), _) => return Some((lesson, source)),
             // If only this variant is at fault, the student must still be able to correct the id.
             (None, Some(id)) if is_own => {
@@ -233,6 +269,6 @@ impl Loader {
 }
 
 async fn fetch_source(address: &str) -> Result<LessonSource, String> {
-    let url = resolve(address)?;
-    Ok(LessonSource { markdown: fetch_text(&url).await?.into(), address: Some(url.href()), page: None })
+    let markdown = fetch_text(&resolve(homework::split(address).0)?).await?.into();
+    Ok(LessonSource { markdown, address: Some(resolve(address)?.href()), page: None })
 }

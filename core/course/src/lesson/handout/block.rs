@@ -7,8 +7,8 @@ use crate::lesson::fields::{Fields, LineKind};
 use playground_engine::script::without_comment;
 
 /// Keys whose value is no run language, so that `#` begins no comment in it.
-const VERBATIM_KEYS: [&str; 8] =
-    ["title", "otherwise", "question", "hint", "link", "scenario", "vary", "was"];
+const VERBATIM_KEYS: [&str; 9] =
+    ["title", "otherwise", "question", "hint", "link", "scenario", "vary", "homework-vary", "was"];
 
 /// Returns a block's lines without its solution, its comments and its recorded output.
 ///

@@ -1,15 +1,21 @@
-//! The title and the language at the top of a file: in YAML, in TOML, or in pandoc's title block. Other keys are never read.
+//! The title and the language at the top of a file: in YAML, in TOML, or in pandoc's title block.
+//! The only other key that is read marks homework.
 
 use super::scan::{lines, parse};
 use crate::lesson::diagnostic::{Diagnostic, Position, quoted};
 use crate::lesson::fence::is_fence;
 use pulldown_cmark::Event;
 
+/// The line of front matter that marks a lesson as homework.
+pub(in crate::lesson) const HOMEWORK_LINE: &str = "quorum-homework: 1";
+
 /// What a file's front matter declares.
 #[derive(Default)]
 pub(in crate::lesson) struct FrontMatter {
     /// The title, in Markdown.
     pub(in crate::lesson) title: Option<String>,
+    /// Whether the front matter has [`HOMEWORK_LINE`].
+    pub(in crate::lesson) is_homework: bool,
     /// The language as it was typed.
     language: Option<(Position, String)>,
     /// Position of the first code fence inside the front matter, if any. It suggests that the `---` delimiters were meant as horizontal rules.
@@ -63,7 +69,9 @@ impl FrontMatter {
             inner.iter().find(|line| !line.is_empty()).is_some_and(|line| key_and_value(line).is_some());
         let title = value_of(&["title"], inner).map(|(_, title)| title);
         let language = value_of(&["lang", "language"], inner).map(|(index, tag)| (position(index), tag));
-        (is_certain || has_key && fence.is_none()).then_some((Self { title, language, fence }, end + 1))
+        let is_homework = inner.contains(&HOMEWORK_LINE);
+        (is_certain || has_key && fence.is_none())
+            .then_some((Self { title, is_homework, language, fence }, end + 1))
     }
 
     /// Reads `% Title`, `% Author` and `% Date`, and returns the number of those lines.

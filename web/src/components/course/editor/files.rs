@@ -22,11 +22,13 @@ pub(super) struct FileBarProps {
     pub(super) passed: Option<Rc<Passed>>,
     /// Whether that is the draft's text.
     pub(super) is_current: bool,
+    /// Called on a click on *Set as homework*.
+    pub(super) on_homework: Callback<MouseEvent>,
 }
 
 /// The row of buttons that open and save the lesson draft, and the status or error message of the last such action.
 #[component]
-pub(super) fn FileBar(FileBarProps { draft, passed, is_current }: &FileBarProps) -> Html {
+pub(super) fn FileBar(FileBarProps { draft, passed, is_current, on_homework }: &FileBarProps) -> Html {
     let error = use_state_eq(|| None::<String>);
     let has_replaced = use_state_eq(|| false);
     let on_replace = {
@@ -72,6 +74,7 @@ pub(super) fn FileBar(FileBarProps { draft, passed, is_current }: &FileBarProps)
                     onclick={handout.clone().map(|markdown| on_save(markdown, "-students.md")).unwrap_or_default()}
                     disabled_reason={handout.clone().err().map(AttrValue::from)}
                     on_disabled_click={on_refused} />
+                <Button label="Set as homework" onclick={on_homework.clone()} />
                 if let Ok(markdown) = handout {
                     <SaveAsHtml lesson={(AttrValue::from(title.to_owned()), AttrValue::from(markdown))} />
                 }

@@ -8,8 +8,10 @@ mod preview;
 mod snapshot;
 mod source;
 
+use super::homework::HomeworkForm;
 use crate::components::draft::{DraftAction, use_draft};
 use crate::components::panel::{ToolPanel, worker_failure};
+use crate::ui::Button;
 use check::{Check, use_check};
 use files::FileBar;
 use insert::InsertBar;
@@ -35,6 +37,19 @@ pub fn LessonEditor() -> Html {
     let (check, task) = use_check(draft.text.clone());
     let pane = use_state_eq(|| Pane::Source);
     let on_go_to = use_go_to(&area, pane.setter());
+    let is_setting_homework = use_state_eq(|| false);
+    let show_homework = |is_shown: bool| {
+        let setter = is_setting_homework.setter();
+        Callback::from(move |_: MouseEvent| setter.set(is_shown))
+    };
+    if *is_setting_homework {
+        return html! {
+            <ToolPanel id="lesson-editor" class="set-homework" label="Homework">
+                <div class="button-row"><Button label="Back to the editor" onclick={show_homework(false)} /></div>
+                <HomeworkForm markdown={draft.text.clone()} />
+            </ToolPanel>
+        };
+    }
     let is_current = check.passed.as_ref().is_some_and(|passed| passed.markdown == draft.text);
     let tab = |own: Pane, label: &'static str| {
         let set_pane = pane.setter();
@@ -47,7 +62,7 @@ pub fn LessonEditor() -> Html {
     html! {
         <ToolPanel id="lesson-editor" class={classes!("lesson-editor", (*pane == Pane::Preview).then_some("shows-preview"))}
             label="Lesson editor">
-            <FileBar draft={draft.clone()} passed={check.passed.clone()} {is_current} />
+            <FileBar draft={draft.clone()} passed={check.passed.clone()} {is_current} on_homework={show_homework(true)} />
             <div class="editor-tabs">{ tab(Pane::Source, "Markdown") }{ tab(Pane::Preview, "Preview") }</div>
             <div class="editor-source">
                 <InsertBar area={&area} on_edit={&on_edit} />

@@ -1,10 +1,12 @@
 //! The page while a lesson loads, and when it cannot be opened.
 
+use super::homework_link::HomeworkLinkForm;
 use super::student::StudentForm;
 use crate::components::course::LessonFileButton;
 use crate::components::manual;
 use crate::components::page::dialogs::Dialogs;
 use crate::components::page::guide::OPEN_COURSE;
+use crate::navigation::homework;
 use crate::state::{LessonAction, LessonLoading, LoadEvent, RunAction, use_dispatcher, use_query, use_run};
 use yew::prelude::*;
 
@@ -36,6 +38,7 @@ pub(in crate::components::page) fn LoadingPage() -> Html {
                 }
             </>
         },
+        LessonLoading::NeedsFile if homework::answered_id().is_some() => html! { <HomeworkLinkForm /> },
         LessonLoading::NeedsFile => html! {
             <p>{ "This link holds answers to a lesson that came from a file or another page. To see them, open the lesson’s Markdown file." }</p>
         },
@@ -65,7 +68,7 @@ pub(in crate::components::page) fn LoadingPage() -> Html {
                             { "Try again" }
                         </button>
                     }
-                    if *loading == LessonLoading::NeedsFile {
+                    if *loading == LessonLoading::NeedsFile && homework::answered_id().is_none() {
                         <LessonFileButton on_read={dispatcher.reform(|text| RunAction::LessonLoad(LoadEvent::File(text)))} />
                     }
                     if !(matches!(loading, LessonLoading::NeedsStudent { .. }) || has_failed && query.embed) {

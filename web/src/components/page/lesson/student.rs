@@ -39,7 +39,7 @@ pub(super) fn StudentForm() -> Html {
     html! {
         <>
             <p id="student-why">
-                { "Each student gets their own variant of this lesson’s tasks. Enter the id that your lecturer has asked for: \
+                { "Your tasks may differ from those of other students. Enter the id that your lecturer has asked for: \
                    answers count only under that id. It is kept in this browser, and in the links that you hand in." }
             </p>
             <div class="button-row student-form">

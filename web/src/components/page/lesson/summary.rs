@@ -22,11 +22,12 @@ pub(super) fn Summary() -> Html {
         Some(("Tasks solved", (state.passed_tasks(), state.lesson.tasks().count()))),
         state.points().map(|points| ("Points", points)),
     ];
+    let ending = if state.lesson.is_homework { "Hand in your homework" } else { "End of the lesson" };
     let file = (AttrValue::from(state.lesson.title.clone()), AttrValue::from(state.origin.markdown.clone()));
     let is_built_in = BuiltInLesson::all().iter().any(|own| Some(own.address()) == state.origin.address);
     html! {
         <div class={classes!("lesson-box", "lesson-summary", (!is_own).then_some("is-handed-in"))}>
-            <h2>{ if is_own { "End of the lesson" } else { "Handed-in answers" } }</h2>
+            <h2>{ if is_own { ending } else { "Handed-in answers" } }</h2>
             <dl>
                 for (label, (count, total)) in scores.into_iter().flatten().filter(|(_, (_, total))| *total > 0) {
                     <div><dt>{ label }</dt><dd>{ format!("{count} of {total}") }</dd></div>
@@ -35,12 +36,15 @@ pub(super) fn Summary() -> Html {
             if is_own && state.passed_tasks() > 0 {
                 { hand_in_button(state, &dispatcher) }
             }
+            if is_own && state.lesson.is_homework {
+                <p class="fine">{ "Nothing is sent from this page. When you have solved what you can, copy the link here and give it to your lecturer." }</p>
+            }
             <ul>{ for (0..state.lesson.pages.len()).filter_map(|page| row(state, page, &dispatcher)) }</ul>
             if !is_own {
                 <p class="fine">{ "Choose a task to see its run. Your own progress in the lesson is unchanged." }</p>
             } else if query.embed {
                 <ProgressFile />
-            } else {
+            } else if !state.lesson.is_homework {
                 <div class="button-row"><SaveAsHtml lesson={Some(file)} removes_solutions={!is_built_in} /></div>
             }
         </div>
@@ -80,7 +84,8 @@ pub(super) fn hand_in_button(state: &LessonState, dispatcher: &Dispatcher) -> Ht
     let class = classes!(
         "button",
         "hand-in",
-        (state.is_on_last_page() && state.points().is_some()).then_some("primary")
+        (state.is_on_last_page() && (state.points().is_some() || state.lesson.is_homework))
+            .then_some("primary")
     );
     let (state, dispatcher) = (state.clone(), dispatcher.clone());
     let onclick = move |_| {

@@ -104,6 +104,11 @@ pub(super) fn task_buttons(state: &LessonState, run: &RunState, dispatcher: &Dis
         let (run, dispatcher) = (run.clone(), dispatcher.clone());
         Callback::from(move |_| dispatcher.copy_link(&run.url(), run.frame.step))
     };
+    let title = if task.solution.is_some() {
+        "Try again, watch the solution, or skip the task"
+    } else {
+        "Try again, or skip the task"
+    };
     let items = [
         ("Try again", true, dispatcher.callback(LessonAction::TryAgain)),
         (
@@ -117,13 +122,13 @@ pub(super) fn task_buttons(state: &LessonState, run: &RunState, dispatcher: &Dis
             dispatcher.callback(LessonAction::SwapAttempts),
         ),
         ("Watch the solution", task.solution.is_some(), dispatcher.callback(LessonAction::WatchSolution)),
-        ("Copy link to hand in (unsolved)", !passes, on_copy.clone()),
+        ("Copy link to hand in (unsolved)", !passes && !state.lesson.is_homework, on_copy.clone()),
         ("Previous page", run.has_previous_page(), dispatcher.callback(GuideAction::Back)),
         ("Skip task", progress.passed.is_none(), dispatcher.callback(GuideAction::Next)),
     ];
     html! {
         <>
-            if passes && state.passed_tasks() > 1 {
+            if passes && (state.passed_tasks() > 1 || state.lesson.is_homework) {
                 { hand_in_button(state, dispatcher) }
             } else if passes {
                 <button type="button" class="button hand-in" title="Copies a link to the run on the screen" onclick={on_copy}>
@@ -132,7 +137,7 @@ pub(super) fn task_buttons(state: &LessonState, run: &RunState, dispatcher: &Dis
             } else if progress.hints < task.hints.len() {
                 { button(dispatcher, if progress.hints == 0 { "Hint" } else { "Another hint" }, LessonAction::Hint) }
             }
-            <Menu id="task-menu" label={html! { "More" }} title="Try again, watch the solution, or skip the task">
+            <Menu id="task-menu" label={html! { "More" }} {title}>
                 for (label, _, onclick) in items.into_iter().filter(|(_, is_offered, _)| *is_offered) {
                     { menu_item(label, "", onclick) }
                 }

@@ -1,0 +1,133 @@
+//! Derives homework from the students' copy of a lesson, which already lacks the solutions and the author's notes.
+
+use super::block::Block;
+use super::compile::take_title;
+use super::diagnostic::{Diagnostic, quoted};
+use super::document::{self, Braced, Document};
+use super::fence::BlockKind;
+use super::fields::{Fields, LineKind};
+use super::source::HOMEWORK_LINE;
+use super::without_solutions;
+use crate::assignment::Selection;
+
+/// Returns the Markdown of the homework that consists of some tasks of a lesson. Nothing is played.
+///
+/// Each task keeps its id, its start and the prose of its page, unless that prose follows another task, whose answer it may
+/// discuss. Every `homework-vary:` line becomes a `vary:` line.
+///
+/// # Errors
+/// Fails if the lesson has no tasks, lacks a selected task, or has no [students' copy](without_solutions).
+pub fn derive(markdown: &str, selection: &Selection) -> Result<String, String> {
+    let describe = |error: Diagnostic| error.to_string();
+    let handout = without_solutions(markdown).map_err(describe)?;
+    let mut document = document::split(&handout, Braced::Played).map_err(describe)?;
+    let mut tasks = list_tasks(&document.blocks).map_err(describe)?;
+    if tasks.is_empty() {
+        return Err("the lesson has no tasks, and homework needs at least one “task” block".into());
+    }
+    let ids: Vec<&str> = tasks.iter().map(|(_, id)| id.as_str()).collect();
+    if let Some(unknown) = selection.tasks.iter().find(|id| !ids.contains(&id.as_str())) {
+        return Err(format!("the lesson has no task {}: wanted one of {}", quoted(unknown), ids.join(", ")));
+    }
+    tasks.retain(|(_, id)| selection.tasks.is_empty() || selection.tasks.contains(id));
+    let mut homework = front_matter(&mut document).map_err(describe)?;
+    let blocks = &document.blocks;
+    let mut next_block = 0;
+    for (index, id) in tasks {
+        // The first page also has the prose before the first run.
+        if index == 1 {
+            homework += &prose_before(&handout, &document, 0);
+        }
+        let run = blocks[..index].iter().rposition(|block| block.kind == BlockKind::Run).unwrap_or(0);
+        for block in &blocks[run.max(next_block)..index] {
+            let opening = match block.kind {
+                BlockKind::Run => "run",
+                BlockKind::Stop | BlockKind::Predict => "stop",
+                _ => continue,
+            };
+            homework +=
+                &fenced(opening, block, &["question", "option", "was", "expect"]).map_err(describe)?;
+        }
+        if blocks[..index].last().is_some_and(|block| block.kind != BlockKind::Task) {
+            homework += &prose_before(&handout, &document, index);
+        }
+        let dropped: &[&str] = if selection.has_hints { &["id"] } else { &["id", "hint"] };
+        homework += &fenced(&format!("task\nid: {id}"), &blocks[index], dropped).map_err(describe)?;
+        next_block = index + 1;
+    }
+    Ok(homework)
+}
+
+/// Turns each `homework-vary:` line into a `vary:` line. Every value keeps its line and column, and the solutions stay, so
+/// a [`VariantCheck`](super::VariantCheck) of the result checks the variants of homework.
+pub fn with_homework_variants(markdown: &str) -> String {
+    let activate = |line: &str| match line.split_once(':') {
+        Some((key, value)) if key.trim_matches([' ', '\t', '>']).eq_ignore_ascii_case("homework-vary") => {
+            let active = key.to_ascii_lowercase().replace("homework-", "");
+            format!("{active}:{}{value}", " ".repeat(key.len() - active.len()))
+        }
+        _ => line.to_owned(),
+    };
+    markdown.split_inclusive(['\n', '\r']).map(activate).collect()
+}
+
+/// Returns the index and the id of each `task` block.
+fn list_tasks(blocks: &[Block]) -> Result<Vec<(usize, String)>, Diagnostic> {
+    let mut tasks = vec![];
+    for (index, block) in blocks.iter().enumerate().filter(|(_, block)| block.kind == BlockKind::Task) {
+        let id = Fields::read(block)?.optional("id")?.map(|field| field.value.clone());
+        let number = tasks.len() + 1;
+        tasks.push((index, id.unwrap_or_else(|| number.to_string())));
+    }
+    Ok(tasks)
+}
+
+/// Returns front matter that marks a lesson as homework, with the title and the language of `document`.
+fn front_matter(document: &mut Document) -> Result<String, Diagnostic> {
+    let mut title = String::new();
+    for letter in take_title(&mut document.blocks, document.source.front_matter.plain_title())?.chars() {
+        // The title is Markdown inside YAML's single quotes.
+        match letter {
+            '\'' => title.push('\''),
+            _ if letter.is_ascii_punctuation() => title.push('\\'),
+            _ => {}
+        }
+        title.push(letter);
+    }
+    let language = document.language.as_ref().map(|tag| format!("lang: {tag}\n")).unwrap_or_default();
+    Ok(format!("---\n{HOMEWORK_LINE}\ntitle: '{title}'\n{language}---\n"))
+}
+
+/// Returns the Markdown between the block at `index` and the previous block or the front matter.
+fn prose_before(markdown: &str, document: &Document, index: usize) -> String {
+    let previous = document.blocks[..index].last();
+    let first = previous.map_or_else(|| document.source.position(0).line, Block::line_after);
+    let range = first..document.blocks[index].position.line;
+    let lines = (1..).zip(markdown.split_inclusive('\n')).filter(|(number, _)| range.contains(number));
+    let prose: String = lines.map(|(_, line)| line).collect();
+    if prose.trim().is_empty() {
+        String::new()
+    } else {
+        format!("\n{}\n", prose.trim_start_matches('\n').trim_end())
+    }
+}
+
+/// Writes a block without the fields whose keys are `dropped`. `opening` follows the opening fence.
+fn fenced(opening: &str, block: &Block, dropped: &[&str]) -> Result<String, Diagnostic> {
+    let mut text = format!("\n```{opening}\n");
+    let mut is_kept = true;
+    for (line, kind) in block.text.lines().map(str::trim).zip(Fields::read(block)?.line_kinds) {
+        is_kept = match kind {
+            LineKind::Field(key) => !dropped.contains(&key),
+            LineKind::Wrapped => is_kept,
+            LineKind::Script => !line.is_empty(),
+        };
+        match kind {
+            _ if !is_kept => {}
+            LineKind::Field("homework-vary") => text.extend([&line["homework-".len()..], "\n"]),
+            LineKind::Wrapped => text.extend(["  ", line, "\n"]),
+            _ => text.extend([line, "\n"]),
+        }
+    }
+    Ok(text + "```\n")
+}
