@@ -23,6 +23,8 @@ enum MarksFormat {
     Canvas,
     /// For a spreadsheet, with the points for each task
     Totals,
+    /// For a spreadsheet, with the result, reason and link for each task
+    Class,
 }
 
 impl CsvOptions {
@@ -58,6 +60,12 @@ impl CsvOptions {
 fn marks(results: &Results, format: MarksFormat) -> Result<(String, Vec<String>)> {
     let (platform, list) = match format {
         MarksFormat::Totals => return Ok((results.totals_csv(), vec![])),
+        MarksFormat::Class if results.marks.iter().any(|mark| mark.tasks.is_empty()) => {
+            return Err(error!(
+                "--marks class is for a lesson's tasks: for a lab, use --csv or --marks totals"
+            ));
+        }
+        MarksFormat::Class => return Ok((results.class_csv(""), vec![])),
         MarksFormat::Moodle => {
             (Platform::Moodle, "the unedited grading worksheet of an assignment with points")
         }

@@ -1,5 +1,6 @@
 //! `quorum grade`.
 
+mod assignment;
 mod csv;
 mod files;
 mod lab;
@@ -14,7 +15,7 @@ use crate::output::{Console, FormatOptions, Page};
 use crate::protocols::catalogue;
 use crate::work::{self, Monitor, Threads, TimeLimit};
 use playground_course::homework::{Assignment, Choice, Input, Purpose};
-use playground_course::lesson::{self, Lab};
+use playground_course::lesson::Lab;
 use playground_service::Task;
 use playground_service::grade::{Grading, Progress, Request, Verdict};
 use report::Outcome;
@@ -24,20 +25,21 @@ const EXAMPLES: &str = "\
 Examples:
   quorum grade week1.md answers.csv
   quorum grade week1.md answers.csv --task lose-write --csv --output results.csv
+  quorum grade homework-link.txt answers.csv --marks class --output class.csv
   quorum grade week1.md worksheet.csv --marks moodle --output marks.csv
   quorum grade week1.md submissions.zip --roster gradebook.csv --marks canvas --output marks.csv
   quorum grade lab-raft.md submissions.zip --seed 48151 --csv --output results.csv";
 
 /// Grade students' links against a lesson's tasks, or their programs against its lab
 ///
-/// Each link is replayed. The goal, the budget of faults and the start come from the lesson, never from the link. The exit
+/// Each link is replayed. The goal, the budget of faults and the start come from the lesson, never from an answer. The exit
 /// status is 0 whatever the marks.
 ///
 /// Ctrl-C prints the results so far.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct Grade {
-    /// The teacher's lesson in Markdown, or - for standard input
+    /// The teacher's lesson in Markdown, a homework link in quotes, or - for standard input
     lesson: PathBuf,
     /// The answers: CSV, .xlsx, a list of links, a ZIP or folder of files, or - for standard input
     answers: PathBuf,
@@ -102,7 +104,7 @@ impl Grade {
         if let Some(((one, _), (other, _))) = piped.next().zip(piped.next()) {
             return Err(error!("only one of the {one} and the {other} can be standard input"));
         }
-        let (assignment, lab) = read_lesson(&self.lesson, console)?;
+        let (assignment, lab) = assignment::read(&self.lesson, console)?;
         let assignment = Assignment { selected: self.task.clone(), ..assignment };
         let input = Input {
             answers: files::read_source(&self.answers, console.input)?,
@@ -112,18 +114,6 @@ impl Grade {
         };
         Ok((Request { assignment, input }, lab))
     }
-}
-
-fn read_lesson(file: &Path, console: &mut Console<'_>) -> Result<(Assignment, Option<Lab>)> {
-    let markdown = super::lesson::read(file, console)?;
-    let checked = lesson::check(catalogue(), &markdown, &mut |_| ());
-    checked.lesson.as_ref().map(|lesson| (Assignment::new(lesson, &markdown), lesson.lab.clone())).ok_or_else(
-        || {
-            let mistake =
-                checked.first_error().map(|own| format!(":{}:{}: {}", own.line, own.column, own.text));
-            error!("the lesson has a mistake: {}{}", file.display(), mistake.unwrap_or_default())
-        },
-    )
 }
 
 fn unclear(choice: &Choice) -> Error {

@@ -2,7 +2,7 @@
 
 use crate::output::report::{BAD, FAINT, GOOD, PLAIN, Report, STRONG, WARNING, cell, number_cell};
 use crate::work::Partial;
-use playground_course::homework::{Answer, Mark, Purpose, Results, Verdict};
+use playground_course::homework::{Answer, Mark, Purpose, Results, Subject, TaskStatus, Verdict};
 use serde_json::{Value, json};
 
 /// The greatest width of a name in the summary, in characters.
@@ -40,6 +40,8 @@ impl Outcome {
         if self.results.points_max() > 1 {
             self.summarize_points(report);
         }
+        self.summarize_tasks(report);
+        report.paragraph(STRONG, &format!("{}.", self.results.class_heading()));
         report.paragraph(STRONG, &self.sentence);
         if let Some(partial) = self.partial {
             report.paragraph(WARNING, partial.notice());
@@ -53,9 +55,34 @@ impl Outcome {
             [
                 cell(PLAIN, shortened(mark.student.label())),
                 total.unwrap_or_else(|| cell(WARNING, "not graded")),
+                cell(PLAIN, self.shortfalls(mark)),
             ]
         });
-        report.table(std::iter::once(["student", "points"].map(|text| cell(FAINT, text))).chain(rows));
+        report.table(
+            std::iter::once(["student", "points", "remarks"].map(|text| cell(FAINT, text))).chain(rows),
+        );
+        report.blank();
+    }
+
+    /// Lists the tasks that a student has not passed, by status, and then the mark's remarks.
+    fn shortfalls(&self, mark: &Mark) -> String {
+        let statuses = TaskStatus::ALL.into_iter().filter(|status| *status != TaskStatus::Passed);
+        let clauses = statuses.filter_map(|status| {
+            let tasks = self.results.tasks.iter().zip(&mark.tasks);
+            let ids: Vec<_> =
+                tasks.filter(|(_, result)| result.status == status).map(|((id, _), _)| id.as_str()).collect();
+            (!ids.is_empty()).then(|| format!("{}: {}", status.name(), ids.join(", ")))
+        });
+        clauses.chain(mark.remarks.iter().cloned()).collect::<Vec<_>>().join("; ")
+    }
+
+    fn summarize_tasks(&self, report: &mut Report) {
+        let rows = self.results.tasks.iter().enumerate().map(|(task, (id, _))| {
+            let counts = TaskStatus::ALL
+                .map(|status| format!("{} {}", self.results.count_students(status, task), status.name()));
+            [cell(PLAIN, id.as_str()), cell(PLAIN, counts.join(", "))]
+        });
+        report.table(std::iter::once(["task", "students"].map(|text| cell(FAINT, text))).chain(rows));
         report.blank();
     }
 
@@ -72,7 +99,29 @@ impl Outcome {
     fn mark_json(&self, mark: &Mark) -> Value {
         let points: Value =
             self.results.tasks.iter().zip(&mark.points).map(|((id, _), points)| (id, *points)).collect();
-        json!({ "student": mark.student, "points": points, "total": mark.total() })
+        let tasks = self.results.tasks.iter().zip(&mark.tasks).map(
+            |((id, _), result)| json!({ "id": id, "status": result.status.name(), "answer": result.answer }),
+        );
+        json!({
+            "student": mark.student,
+            "points": points,
+            "total": mark.total(),
+            "tasks": tasks.collect::<Value>(),
+            "notes": mark.remarks,
+        })
+    }
+
+    fn task_json(&self, task: usize) -> Value {
+        let (id, points) = &self.results.tasks[task];
+        let count = |status| self.results.count_students(status, task);
+        json!({
+            "id": id,
+            "points": points,
+            "passed": count(TaskStatus::Passed),
+            "failed": count(TaskStatus::Failed),
+            "not_attempted": count(TaskStatus::NotAttempted),
+            "not_graded": count(TaskStatus::NotGraded),
+        })
     }
 
     pub(super) fn json(&self) -> Value {
@@ -85,6 +134,7 @@ impl Outcome {
             "answers": answers.iter().map(answer_json).collect::<Value>(),
             "identical_groups": groups.iter().map(lines).collect::<Value>(),
             "marks": self.results.marks.iter().map(|mark| self.mark_json(mark)).collect::<Value>(),
+            "tasks": (0..self.results.tasks.len()).map(|task| self.task_json(task)).collect::<Value>(),
             "points_max": self.results.points_max(),
             "answer_columns": self.columns(Purpose::Answers),
             "id_column": self.columns(Purpose::Ids).first(),
@@ -123,6 +173,7 @@ fn answer_json(answer: &Answer) -> Value {
         "faults": answer.faults,
         "start_changed": answer.has_changed_start,
         "settings_changed": answer.has_changed_settings,
+        "other_lesson": answer.subject == Subject::OtherLesson,
         "problems": answer.problems,
         "identical_group": answer.group,
         "same_as_sample_solution": answer.is_sample_solution,

@@ -86,6 +86,8 @@ impl Class {
         let mark = |own: &Member| Mark {
             student: own.student.clone(),
             points: points(own),
+            tasks: vec![],
+            remarks: vec![],
             record: own.record.clone(),
         };
         Results {

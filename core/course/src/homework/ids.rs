@@ -1,6 +1,6 @@
 //! Finds each student's id for a lesson with variants.
 //!
-//! An id is always read from the list. The ids in the links only show which column the class was told to enter.
+//! An id is read from the list, unless the list names nobody. The ids in the links only show which column the class was told to enter.
 //!
 //! That column must confirm at least half of the ids in the links. If no link has an id, a column such as “ID number” is used.
 //! Otherwise the teacher is asked.
@@ -53,6 +53,32 @@ pub(super) fn assign(
     let has_numbers = has_numbers(list, column);
     let id = |own| certain_id(own, column, has_numbers).ok_or_else(|| format!("there is no id in {name}"));
     Ok(list.submissions.iter().map(id).collect())
+}
+
+/// If `list` has nothing but links, names each student by the id in the link and returns `true`.
+///
+/// A student gains nothing by editing that id, since the points go to the id whose variant is graded.
+pub(super) fn name_by_links(list: &mut AnswerList) -> bool {
+    let is_anonymous = |row: &Submission| {
+        row.student.label().is_empty() && row.fields.iter().all(|cell| cell.trim().is_empty())
+    };
+    if !list.submissions.iter().all(is_anonymous) {
+        return false;
+    }
+    for row in &mut list.submissions {
+        row.student.id = claimed_id(row).map(StudentId::to_string).unwrap_or_default();
+        row.aliases.push(row.student.id.clone());
+    }
+    list.notes.push("The list has only links, so each mark goes to the id in the link.".into());
+    true
+}
+
+/// Returns the student id in each submission's links, for a list that [`name_by_links`] has accepted.
+pub(super) fn of_links(list: &AnswerList) -> Vec<Result<StudentId, String>> {
+    list.submissions
+        .iter()
+        .map(|row| claimed_id(row).cloned().ok_or_else(|| "the link has no student id".into()))
+        .collect()
 }
 
 /// Returns whether at least half of the student ids, in `column` and in the submitted links, have `NUMBER_DIGITS_MIN` or more digits.

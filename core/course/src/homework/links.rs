@@ -5,6 +5,8 @@
 
 use super::ROW_LINKS_MAX;
 use super::label::label;
+use super::origin::Origin;
+use crate::assignment::Selection;
 use crate::hand_in;
 use crate::lesson::StudentId;
 use percent_encoding::percent_decode_str;
@@ -40,6 +42,8 @@ pub(super) struct Link {
     pub(super) task: Option<String>,
     /// The value of `student=` in its address. Anyone can edit it, so it never makes an answer pass.
     pub(super) student: Option<StudentId>,
+    /// Where the address says that the answer was made.
+    pub(super) origin: Origin,
 }
 
 impl Link {
@@ -72,6 +76,7 @@ pub(super) fn find(entries: &[Entry], cell: &str) -> Vec<Link> {
     let count = declared_count(&text);
     let text = if count.is_some() { with_whole_versions(&text) } else { text };
     let (mut previous, mut student) = (0, None);
+    let mut origin = Origin::default();
     let runs = text.match_indices(VERSION).take(STARTS_MAX).filter_map(|(at, _)| {
         let before = &text[std::mem::replace(&mut previous, at)..at];
         let listed_task = count.and_then(|_| before.strip_suffix('/')?.rsplit('/').next());
@@ -81,9 +86,19 @@ pub(super) fn find(entries: &[Entry], cell: &str) -> Vec<Link> {
             student = parameter(before, "student=")
                 .filter(|id| !id.contains('*'))
                 .and_then(|id| StudentId::parse(id).ok());
+            origin = Origin {
+                lesson: parameter(before, "lesson=").map(label).filter(|address| !address.is_empty()),
+                selection: parameter(before, "homework=").and_then(|text| Selection::parse(text).ok()),
+                homework_id: parameter(before, "homework-id=").map(label),
+            };
         }
         let task = listed_task.map(String::from).or_else(|| task_of(before));
-        Some(Link { target: read_run(&text[at..], before)?, task, student: student.clone() })
+        Some(Link {
+            target: read_run(&text[at..], before)?,
+            task,
+            student: student.clone(),
+            origin: origin.clone(),
+        })
     });
     let scenarios = entries.iter().filter_map(|entry| find_scenario(&text, entry.meta.slug));
     // HTML has each link twice: as the address and as the text.
@@ -111,7 +126,7 @@ fn with_whole_versions(text: &str) -> String {
 fn missing_answers(links: &[Link], count: usize) -> Option<Link> {
     let found = distinct(links).iter().filter_map(Link::run).count();
     let target = Target::Damaged { text: hand_in::PREFIX.into(), error: hand_in::miscounted(found, count) };
-    (found < count).then_some(Link { target, task: None, student: None })
+    (found < count).then_some(Link { target, task: None, student: None, origin: Origin::default() })
 }
 
 /// Returns the different links, up to one more than [`ROW_LINKS_MAX`].
@@ -125,6 +140,9 @@ pub(super) fn distinct<'a>(links: impl IntoIterator<Item = &'a Link>) -> Vec<Lin
             Some(own) => {
                 own.task = own.task.take().or_else(|| link.task.clone());
                 own.student = own.student.take().or_else(|| link.student.clone());
+                if own.origin == Origin::default() {
+                    own.origin = link.origin.clone();
+                }
             }
             None => distinct.push(link.clone()),
         }
@@ -155,6 +173,7 @@ pub(super) fn text_before_link(cell: &str) -> &str {
         "<p>",
         "=HYPERLINK",
         "?lesson=",
+        "?homework",
         "?question=",
         "#",
         VERSION,
@@ -274,6 +293,11 @@ fn find_scenario(text: &str, slug: &str) -> Option<Link> {
         let rest = fragment.strip_prefix(slug).filter(|rest| !rest.starts_with(is_payload))?;
         let length = rest.strip_prefix('/').map_or(0, |id| 1 + split_payload(id).0.len());
         let address = label(&fragment[..slug.len() + length]);
-        Some(Link { target: Target::Scenario(address), task: task_of(before), student: None })
+        Some(Link {
+            target: Target::Scenario(address),
+            task: task_of(before),
+            student: None,
+            origin: Origin::default(),
+        })
     })
 }

@@ -40,7 +40,9 @@ mod links;
 mod list;
 mod marks;
 mod missing;
+mod origin;
 mod output;
+mod overview;
 mod plan;
 mod read;
 mod results;
@@ -52,8 +54,9 @@ pub use class::{Class, HandedIn, Member};
 pub use input::{Choice, Column, File, Input, Purpose, Refusal, Source, check_folder_size};
 pub use list::{Platform, Student};
 pub use marks::Import;
+pub use overview::{TaskResult, TaskStatus};
 pub use plan::{Assignment, Plan, Replayer};
-pub use results::{Answer, Mark, Results, Totals, Verdict};
+pub use results::{Answer, Mark, Results, Subject, Totals, Verdict};
 
 /// Maximum size of a list of answers, in bytes.
 pub const LIST_BYTES_MAX: usize = 8 * 1024 * 1024;

@@ -7,7 +7,7 @@ use super::input::{Input, Refusal};
 use super::links::Link;
 use super::list::AnswerList;
 use super::results::Results;
-use super::{ids, read, verdicts};
+use super::{ids, origin, read, verdicts};
 use crate::lesson::{Diagnostic, Grade, Grader, Lesson, StudentId, TASK_STEPS_MAX, Task, check_for};
 use playground_engine::recipe::Recipe;
 use playground_program::Catalogue;
@@ -33,6 +33,8 @@ pub struct Assignment {
     pub markdown: String,
     /// The lesson's warnings that affect grading: [`Lesson::unplayed`], [`Lesson::vacuous_goals`] and [`Task::ungraded`].
     pub warnings: Vec<Diagnostic>,
+    /// Whether the lesson comes from a [homework link](crate::assignment).
+    pub is_homework: bool,
     /// The id of the only task to grade.
     pub selected: Option<String>,
 }
@@ -51,6 +53,7 @@ impl Assignment {
                 .chain(lesson.tasks().filter_map(|task| task.ungraded.as_ref()))
                 .cloned()
                 .collect(),
+            is_homework: lesson.is_homework,
             selected: None,
         }
     }
@@ -100,6 +103,8 @@ pub(super) struct Outcome {
     pub(super) grades: Vec<(usize, Grade)>,
     /// If the run answers a different task from the one being graded, the index of that task.
     pub(super) other_task: Option<usize>,
+    /// Whether the run continues the start of any task. Only such a run can pass.
+    pub(super) is_continued: bool,
 }
 
 /// What one thread keeps between the jobs of one [`Plan`]: the graders of the last variant.
@@ -113,8 +118,8 @@ impl Plan {
     /// Reads the students' answers from `input`, and plans the jobs to grade them.
     ///
     /// # Errors
-    /// A file cannot be read, the user must choose between ambiguous columns, the selected task does not exist, or a protocol is
-    /// not in the catalogue.
+    /// A file cannot be read, the user must choose between ambiguous columns, the selected task does not exist, a protocol is
+    /// not in the catalogue, or the class answered a homework link and the assignment is a plain lesson.
     pub fn new(catalogue: Catalogue, assignment: Assignment, input: &Input) -> Result<Self, Refusal> {
         let tasks = &assignment.tasks;
         let only_task = select(tasks, assignment.selected.as_deref())?;
@@ -123,6 +128,9 @@ impl Plan {
         }
         let mut list = read::read(catalogue.protocols, input)?;
         list.notes.extend(assignment.warnings.iter().map(|why| format!("In the lesson's {why}.")));
+        let is_named_by_links =
+            assignment.is_homework && input.id_column.is_none() && ids::name_by_links(&mut list);
+        origin::check_homework(&assignment, &mut list)?;
         let mut plan = Self {
             catalogue,
             assignment,
@@ -134,10 +142,12 @@ impl Plan {
             order: vec![],
         };
         let ids = if plan.graded_tasks().any(|(_, task)| task.is_varied) {
-            ids::assign(&mut plan.list, input.id_column.as_deref())?
-                .into_iter()
-                .map(|id| id.map(Some))
-                .collect()
+            let ids = if is_named_by_links {
+                ids::of_links(&plan.list)
+            } else {
+                ids::assign(&mut plan.list, input.id_column.as_deref())?
+            };
+            ids.into_iter().map(|id| id.map(Some)).collect()
         } else {
             plan.list.notes.extend(
                 input.id_column.as_ref().map(|_| "No graded task varies, so no ids were needed.".into()),
@@ -252,6 +262,7 @@ impl Plan {
         Outcome {
             grades: tasks.into_iter().map(|task| (task, graders[task].grade(run))).collect(),
             other_task,
+            is_continued,
         }
     }
 }

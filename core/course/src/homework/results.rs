@@ -2,6 +2,7 @@
 
 use super::input::Choice;
 use super::list::{Gradebook, Student, Submission};
+use super::overview::{TaskResult, TaskStatus};
 use serde::{Deserialize, Serialize};
 
 /// Maximum number of other students to list when reporting an identical answer, since a whole class may have the same one.
@@ -39,6 +40,8 @@ pub struct Answer {
     pub mark: usize,
     /// The id of the task.
     pub task: Option<String>,
+    /// Whether the answer is an attempt at that task.
+    pub subject: Subject,
     /// Whether the answer passes.
     pub verdict: Verdict,
     /// Whether the run reaches the goal, even if it breaks the task's rules.
@@ -61,6 +64,22 @@ pub struct Answer {
     pub is_sample_solution: bool,
     /// The fragment that opens the run at the goal, or else at its end. It is encoded from the recipe, not copied from the list.
     pub link: Option<String>,
+}
+
+/// What an answer is about.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Subject {
+    /// The task under which the answer is listed, as far as is known.
+    #[default]
+    Task,
+    /// A task of the lesson other than the selected task.
+    OtherTask,
+    /// A task that the lesson or homework does not have.
+    UnknownTask,
+    /// Another lesson, or a system that no task uses.
+    OtherLesson,
+    /// The student handed in no link.
+    Nothing,
 }
 
 /// Whether an answer passes.
@@ -93,23 +112,45 @@ pub struct Mark {
     pub student: Student,
     /// The points for each task in [`Results::tasks`], in the same order; `None` for a task that was not graded.
     pub points: Vec<Option<u32>>,
+    /// The result in each task, in the same order; empty for a lab.
+    pub tasks: Vec<TaskResult>,
+    /// Clauses about the student's answers that count for no task, such as a link to another lesson.
+    pub remarks: Vec<String>,
     /// The cells that identify the student in a Moodle or Canvas grade import file; empty if the student is unknown there.
     pub(super) record: Vec<String>,
 }
 
 impl Mark {
-    pub(super) fn new(submission: &Submission, tasks: &[(String, u32)], answers: &[&Answer]) -> Self {
-        let points = tasks.iter().map(|(id, points)| {
-            let has = |verdict| {
-                answers
-                    .iter()
-                    .any(|own| own.verdict == verdict && own.task.as_ref().is_none_or(|task| task == id))
+    /// Creates the mark of the student who gave the `answers` at `indices`.
+    pub(super) fn new(
+        submission: &Submission,
+        tasks: &[(String, u32)],
+        answers: &[Answer],
+        indices: &[usize],
+    ) -> Self {
+        let results: Vec<_> = tasks.iter().map(|(id, _)| TaskResult::best(id, answers, indices)).collect();
+        let mut remarks = vec![];
+        for answer in indices.iter().map(|index| &answers[*index]) {
+            if tasks.iter().any(|(id, _)| TaskStatus::of(answer, id).is_some()) {
+                continue;
+            }
+            let remark = match answer.subject {
+                Subject::OtherTask => "a link is for a task that is not being graded".into(),
+                _ => answer.problems.join("; "),
             };
-            if has(Verdict::Pass) { Some(*points) } else { (!has(Verdict::NotGraded)).then_some(0) }
-        });
+            if !remarks.contains(&remark) {
+                remarks.push(remark);
+            }
+        }
         Self {
             student: submission.student.clone(),
-            points: points.collect(),
+            points: results
+                .iter()
+                .zip(tasks)
+                .map(|(result, (_, points))| result.status.points(*points))
+                .collect(),
+            tasks: results,
+            remarks,
             record: submission.record.clone(),
         }
     }

@@ -3,8 +3,9 @@
 use super::input::listed;
 use super::links::{Link, Target};
 use super::list::{Submission, by_student};
+use super::origin::{LessonNames, Stray};
 use super::plan::{Plan, Work, named_task};
-use super::results::{Answer, Mark, Results, Verdict};
+use super::results::{Answer, Mark, Results, Subject, Verdict};
 use crate::lesson::{GoalStatus, Grade, Problem, StudentId, Task};
 use playground_engine::action::Command;
 use playground_engine::recipe::Recipe;
@@ -17,6 +18,7 @@ enum Rank {
     /// It may be the question's own link: a scenario's address, or a run without an action.
     Question,
     OtherTask,
+    Stray,
     BuiltIn,
     Damaged,
     Failed,
@@ -34,6 +36,8 @@ struct Attempt<'a> {
     grade: Option<&'a Grade>,
     /// If the link does not belong to this student's variant of the lesson, the reason.
     mismatch: Option<String>,
+    /// The evidence, if any, that the link answers none of the tasks.
+    stray: Option<Stray>,
     /// Whether the task is [not graded](Task::ungraded).
     is_ungraded: bool,
 }
@@ -46,6 +50,7 @@ impl Attempt<'_> {
             (_, Some(grade)) if grade.passes() && self.mismatch.is_none() => Rank::Passed,
             (Target::Run(_), None) => Rank::NotGraded,
             _ if self.other_task.is_some() => Rank::OtherTask,
+            _ if self.stray.is_some() => Rank::Stray,
             (_, None) => Rank::Damaged,
             // An ungraded task must not outrank a graded task that the link may also answer.
             _ if self.is_ungraded => Rank::Failed,
@@ -61,19 +66,29 @@ type Likeness<'a> = (usize, Option<(u64, &'a [(String, u64)])>, &'a [(u64, Comma
 
 pub(super) fn results(plan: &Plan) -> Results {
     let (list, students) = (&plan.list, by_student(&plan.list.submissions));
-    let mut rows: Vec<_> =
-        list.submissions.iter().zip(&plan.work).map(|(own, work)| answers_of(plan, own, work)).collect();
+    let names = LessonNames::of(plan);
+    let mut rows: Vec<_> = list
+        .submissions
+        .iter()
+        .zip(&plan.work)
+        .map(|(own, work)| answers_of(plan, &names, own, work))
+        .collect();
     let tasks: Vec<_> = plan.graded_tasks().map(|(_, task)| (task.id.clone(), task.points)).collect();
-    let mut marks = vec![];
-    for indices in &students {
+    for (mark, indices) in students.iter().enumerate() {
         for index in indices {
-            rows[*index].iter_mut().for_each(|(answer, _)| answer.mark = marks.len());
+            rows[*index].iter_mut().for_each(|(answer, _)| answer.mark = mark);
         }
-        let answers: Vec<_> =
-            indices.iter().flat_map(|index| &rows[*index]).map(|(answer, _)| answer).collect();
-        marks.push(Mark::new(&list.submissions[indices[0]], &tasks, &answers));
     }
-    let (mut answers, likenesses): (Vec<_>, Vec<_>) = rows.into_iter().flatten().unzip();
+    let (mut answers, likenesses): (Vec<Answer>, Vec<_>) = rows.into_iter().flatten().unzip();
+    let mut answers_by_student = vec![vec![]; students.len()];
+    for (index, answer) in answers.iter().enumerate() {
+        answers_by_student[answer.mark].push(index);
+    }
+    let marks = students
+        .iter()
+        .zip(&answers_by_student)
+        .map(|(rows, indices)| Mark::new(&list.submissions[rows[0]], &tasks, &answers, indices))
+        .collect();
     let groups = group_identical(&mut answers, &likenesses);
     let repeated = students
         .iter()
@@ -113,6 +128,7 @@ fn group_identical(answers: &mut [Answer], likenesses: &[Option<Likeness<'_>>]) 
 /// Returns the answers of one submission, at least one.
 fn answers_of<'a>(
     plan: &'a Plan,
+    names: &LessonNames<'_>,
     submission: &'a Submission,
     work: &'a Result<Work, String>,
 ) -> Vec<(Answer, Option<Likeness<'a>>)> {
@@ -129,7 +145,7 @@ fn answers_of<'a>(
             }
         }
     }
-    row.answers(&row.attempts(work))
+    row.answers(&row.attempts(work, names))
 }
 
 /// A submission with the tasks of its student.
@@ -142,18 +158,21 @@ struct Row<'a> {
 
 impl<'a> Row<'a> {
     /// Returns the links that are answers, sorted by task.
-    fn attempts(&self, work: &Work) -> Vec<Attempt<'a>> {
+    fn attempts(&self, work: &Work, names: &LessonNames<'_>) -> Vec<Attempt<'a>> {
         let (plan, mut attempts) = (self.plan, Vec::<Attempt<'a>>::new());
         for (link, replay) in self.submission.links.iter().zip(&work.replays) {
             let outcome = replay.and_then(|index| plan.replays[index].outcome.get());
+            let stray =
+                outcome.filter(|outcome| !outcome.is_continued).and_then(|_| names.stray(link, self.tasks));
             let options = outcome.into_iter().flat_map(|outcome| {
                 outcome.grades.iter().map(|(task, grade)| Attempt {
                     link,
                     replay: *replay,
                     task: Some(*task),
-                    other_task: outcome.other_task,
+                    other_task: outcome.other_task.filter(|_| stray.is_none()),
                     grade: Some(grade),
-                    mismatch: self.mismatch(link, *task, grade),
+                    mismatch: self.mismatch(link, *task, grade).filter(|_| stray.is_none()),
+                    stray: stray.clone(),
                     is_ungraded: self.tasks[*task].ungraded.is_some(),
                 })
             });
@@ -174,6 +193,7 @@ impl<'a> Row<'a> {
                     other_task: named.filter(|_| named != task),
                     grade: None,
                     mismatch: None,
+                    stray: None,
                     is_ungraded: false,
                 }
             });
@@ -205,7 +225,11 @@ impl<'a> Row<'a> {
             // Of equally good links, this is the last.
             let Some(best) = same_task.iter().max_by_key(|attempt| attempt.rank()) else { continue };
             let mut answer = self.answer(best);
-            let count = same_task.iter().filter(|attempt| attempt.rank() > Rank::OtherTask).count();
+            if best.stray.is_none() {
+                let stray = same_task.iter().find_map(|attempt| attempt.stray.as_ref());
+                answer.notes.extend(stray.map(|stray| format!("a further link {}", stray.predicate)));
+            }
+            let count = same_task.iter().filter(|attempt| attempt.rank() > Rank::Stray).count();
             if count > 1 {
                 answer.notes.push(format!("the row has {count} links for this task, and the best counts"));
             }
@@ -219,7 +243,11 @@ impl<'a> Row<'a> {
         }
         if answers.is_empty() {
             answers.push((
-                Answer { problems: vec![self.submission.absence.into()], ..self.blank(self.plan.only_task) },
+                Answer {
+                    subject: Subject::Nothing,
+                    problems: vec![self.submission.absence.into()],
+                    ..self.blank(self.plan.only_task)
+                },
                 None,
             ));
         }
@@ -249,6 +277,12 @@ impl<'a> Row<'a> {
             (Target::Run(run), Some((task, grade))) => {
                 record(&mut answer, grade, run, &self.tasks[task].start)
             }
+        }
+        if let Some(stray) = &attempt.stray {
+            answer.subject = stray.subject;
+            answer.problems = vec![format!("the link {}", stray.predicate)];
+        } else if attempt.other_task.is_some() {
+            answer.subject = Subject::OtherTask;
         }
         if let Some(mismatch) = &attempt.mismatch {
             (answer.verdict, answer.problems) = (Verdict::Fail, vec![mismatch.clone()]);

@@ -3,6 +3,7 @@
 mod formats;
 mod grading;
 mod links;
+mod overview;
 
 use super::{Answer, Assignment, Input, Plan, Refusal, Replayer, Results, Verdict};
 use crate::catalogue;

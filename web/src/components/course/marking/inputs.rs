@@ -1,78 +1,58 @@
 //! The fields of the marking view: the lesson with its task, and the answers.
 
 use super::files::{self, Kind};
-use super::state::{MarkingAction, MarkingState};
+use super::lesson::LessonLoader;
+use super::state::{LessonChoice, MarkingAction, MarkingState};
 use crate::components::course::BuiltInLesson;
 use crate::components::course::index::LESSON_FILES;
-use crate::state::TaskHandle;
-use crate::ui::file::{TextFileButton, fetch_text};
+use crate::ui::file::TextFileButton;
 use crate::ui::{Button, Select, SelectOption};
-use crate::worker::jobs::CheckLesson;
 use playground_course::homework::Assignment;
 use playground_course::lesson::LESSON_BYTES_MAX;
-use std::cell::RefCell;
-use std::rc::Rc;
-use wasm_bindgen_futures::spawn_local;
-use web_sys::HtmlTextAreaElement;
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// Returns the fields of the lesson. `choices` counts the lessons chosen, so that a slow download cannot replace a later one.
-pub(super) fn lesson(
-    state: &MarkingState,
-    send: &Callback<MarkingAction>,
-    check: &TaskHandle<CheckLesson>,
-    choices: Rc<RefCell<u32>>,
-) -> Html {
-    let begin = {
-        let (send, check) = (send.clone(), check.clone());
-        Callback::from(move |address| {
-            let choice = choices.replace_with(|count| *count + 1) + 1;
-            check.clear();
-            send.emit(MarkingAction::LoadLesson(address));
-            let (send, check, choices) = (send.clone(), check.clone(), choices.clone());
-            Callback::from(move |text: Result<String, String>| match text {
-                _ if *choices.borrow() != choice => {}
-                Ok(markdown) => {
-                    let send = send.clone();
-                    check.start_then(markdown.clone(), move |checked| {
-                        if let Ok(checked) = checked {
-                            send.emit(MarkingAction::Checked(markdown.clone(), checked));
-                        }
-                    });
-                }
-                Err(why) => send.emit(MarkingAction::ShowError(why)),
-            })
-        })
-    };
+/// Returns the fields of the lesson.
+pub(super) fn lesson(state: &MarkingState, loader: &LessonLoader) -> Html {
     let on_read = {
-        let begin = begin.clone();
-        move |text: Result<String, String>| begin.emit(String::new()).emit(text)
+        let loader = loader.clone();
+        move |text: Result<String, String>| loader.open_file(text)
     };
-    let on_change = move |address: String| {
-        if !address.is_empty() {
-            let finish = begin.emit(address.clone());
-            spawn_local(async move {
-                finish.emit(fetch_text(&address).await.ok_or_else(|| {
-                    "The lesson could not be loaded. Check your connection, and choose it again.".into()
-                }));
-            });
-        }
+    let on_change = {
+        let loader = loader.clone();
+        move |address: String| loader.open_built_in(address)
     };
-    let own = state.lesson.as_ref().filter(|_| state.address.is_empty());
+    let oninput = {
+        let loader = loader.clone();
+        move |event: InputEvent| loader.open_link(&event.target_unchecked_into::<HtmlInputElement>().value())
+    };
+    let (address, link) = match &state.lesson_choice {
+        LessonChoice::File => ("", ""),
+        LessonChoice::BuiltIn(address) => (address.as_str(), ""),
+        LessonChoice::Link(link) => ("", link.as_str()),
+    };
+    let own = state.lesson.as_ref().filter(|_| matches!(state.lesson_choice, LessonChoice::File));
     let first =
         own.map_or("Choose a built-in lesson".into(), |lesson| format!("Your file: {}", lesson.title));
     let built_in = BuiltInLesson::all().iter().map(|own| SelectOption::new(own.address(), own.title.clone()));
     let options: Vec<_> = std::iter::once(SelectOption::new("", first)).chain(built_in).collect();
     html! {
         <fieldset>
-            <legend>{ "Lesson" }</legend>
+            <legend>{ "Homework link or lesson" }</legend>
+            <div class="marking-row">
+                <input id="marking-link" type="text" spellcheck="false" autocomplete="off" aria-label="Homework link"
+                    placeholder="Paste the homework link that you gave the class" value={link.to_owned()} {oninput} />
+            </div>
             <div class="marking-row">
                 <TextFileButton id="marking-lesson" label="Open a lesson file" accept={LESSON_FILES}
                     bytes_max={LESSON_BYTES_MAX} {on_read} />
-                <Select label="Lesson" {options} value={state.address.clone()} {on_change} />
+                <Select label="Lesson" {options} value={address.to_owned()} {on_change} />
             </div>
             if let Some(lesson) = &state.lesson {
-                { tasks(lesson, &state.task, send) }
+                if !link.is_empty() {
+                    <p>{ &lesson.title }</p>
+                }
+                { tasks(lesson, &state.task, &loader.send) }
             }
         </fieldset>
     }

@@ -1,8 +1,11 @@
 //! The marking view: grades a list of answers against the teacher's lesson.
 
+mod class;
 mod columns;
 mod files;
 mod inputs;
+mod lesson;
+mod results;
 mod state;
 mod table;
 
@@ -10,11 +13,12 @@ use crate::components::manual;
 use crate::components::panel::worker_failure;
 use crate::state::{TaskHandle, use_task};
 use crate::ui::{Button, dom};
-use crate::worker::jobs::{CheckLesson, Grading};
+use crate::worker::jobs::{CheckVariant, Grading};
+use lesson::LessonLoader;
 use playground_scene::words::{capitalised, grouped};
 use playground_service::grade::Progress;
+use results::MarkingResults;
 use state::{MarkingAction, MarkingState, Work};
-use table::ResultTable;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -24,7 +28,7 @@ use yew::prelude::*;
 pub fn Marking() -> Html {
     let state = use_reducer(MarkingState::restored);
     let send = Callback::from(state.dispatcher());
-    let (check, grading) = (use_task::<CheckLesson>(), use_task::<Grading>());
+    let (check, grading) = (use_task::<CheckVariant>(), use_task::<Grading>());
     let choices = use_mut_ref(|| 0);
     // Editing an input ends the grading too.
     let tasks = (check.clone(), grading.clone(), choices.clone());
@@ -49,13 +53,14 @@ pub fn Marking() -> Html {
             let _ = element.unchecked_into::<HtmlElement>().focus();
         }
     });
+    let loader = LessonLoader { send: send.clone(), check: check.clone(), choices };
     html! {
         <div class="marking">
             <p class="marking-intro">
                 { "Each student’s link is replayed against your lesson. The answers stay in this browser." }
             </p>
             <div class="marking-inputs">
-                { inputs::lesson(&state, &send, &check, choices) }
+                { inputs::lesson(&state, &loader) }
                 { inputs::answers(&state, &send) }
             </div>
             { columns::questions(&state, &send) }
@@ -70,7 +75,7 @@ pub fn Marking() -> Html {
                 { manual::link_row(&[manual::HOMEWORK]) }
             }
             if let Some(results) = &state.results {
-                <ResultTable results={results.clone()} />
+                <MarkingResults results={results.clone()} />
             }
         </div>
     }

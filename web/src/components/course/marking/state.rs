@@ -1,5 +1,6 @@
 //! The inputs and the results of the marking view.
 
+use crate::worker::jobs::VariantReport;
 use playground_course::homework::{Assignment, Choice, File, Input, Purpose, Results, Source};
 use playground_course::lesson::Checked;
 use playground_service::grade::Request;
@@ -19,10 +20,21 @@ pub(super) enum Work {
     Grading,
 }
 
+/// Where the lesson comes from.
+#[derive(Clone, Default)]
+pub(super) enum LessonChoice {
+    /// A file, if a lesson has been chosen at all.
+    #[default]
+    File,
+    /// The built-in lesson with this address.
+    BuiltIn(String),
+    /// A homework link, as typed.
+    Link(String),
+}
+
 #[derive(Clone, Default)]
 pub(super) struct MarkingState {
-    /// The address of the built-in lesson that is chosen; empty for a file.
-    pub(super) address: String,
+    pub(super) lesson_choice: LessonChoice,
     pub(super) lesson: Option<Rc<Assignment>>,
     /// The id of the only task to grade; empty for all.
     pub(super) task: String,
@@ -40,8 +52,8 @@ pub(super) struct MarkingState {
 }
 
 pub(super) enum MarkingAction {
-    /// A lesson is being loaded: the built-in one with this address, or a file if it is empty.
-    LoadLesson(String),
+    /// A lesson is being loaded.
+    LoadLesson(LessonChoice),
     SetTask(String),
     SetSource(Option<Source>),
     SetRoster(Option<File>),
@@ -51,8 +63,8 @@ pub(super) enum MarkingAction {
     Grade,
     Cancel,
     ShowError(String),
-    /// The lesson with this text has been checked.
-    Checked(String, Rc<Checked>),
+    /// The lesson has been checked.
+    Checked(Rc<VariantReport>),
     /// Grading needs this choice first.
     Ask(Choice),
     Graded(Rc<Results>),
@@ -68,7 +80,7 @@ impl MarkingState {
 
     /// Returns the request that grades the inputs, or else what is missing.
     pub(super) fn request(&self) -> Result<impl Fn() -> Request + use<>, &'static str> {
-        let lesson = self.lesson.clone().ok_or("Choose a lesson first.")?;
+        let lesson = self.lesson.clone().ok_or("Paste a homework link or choose a lesson first.")?;
         if self.source.is_none() && self.pasted.trim().is_empty() {
             return Err("Open a file of answers, or paste them.");
         }
@@ -111,8 +123,8 @@ impl MarkingState {
 
     fn stop(&mut self) {
         self.work = None;
-        if self.lesson.is_none() {
-            self.address.clear();
+        if self.lesson.is_none() && matches!(self.lesson_choice, LessonChoice::BuiltIn(_)) {
+            self.lesson_choice = LessonChoice::File;
         }
     }
 
@@ -153,9 +165,14 @@ impl Reducible for MarkingState {
             state.on_edit();
         }
         match action {
-            MarkingAction::LoadLesson(address) => {
-                state =
-                    Self { address, lesson: None, task: String::new(), work: Some(Work::Lesson), ..state };
+            MarkingAction::LoadLesson(lesson_choice) => {
+                state = Self {
+                    lesson_choice,
+                    lesson: None,
+                    task: String::new(),
+                    work: Some(Work::Lesson),
+                    ..state
+                };
                 state.forget_id_column();
             }
             MarkingAction::SetTask(task) => state.task = task,
@@ -170,7 +187,7 @@ impl Reducible for MarkingState {
             MarkingAction::Grade => state.work = Some(Work::Grading),
             MarkingAction::Cancel => state.stop(),
             MarkingAction::ShowError(error) => state.fail(error),
-            MarkingAction::Checked(markdown, checked) => state.on_checked(&markdown, &checked),
+            MarkingAction::Checked(report) => state.on_checked(&report.markdown, &report.checked),
             MarkingAction::Graded(results) => {
                 (state.choices, state.results) = (results.choices.clone(), Some(results))
             }

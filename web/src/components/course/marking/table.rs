@@ -1,11 +1,10 @@
-//! The results of the marking view: totals, filters and the table.
+//! The list of answers, with its filters.
 
+use super::results::ResultsProps;
 use crate::navigation::location;
-use crate::ui::file::save_text;
-use crate::ui::{Button, dom};
-use playground_course::homework::{Answer, Import, Results, Verdict};
+use crate::ui::Button;
+use playground_course::homework::{Answer, Results, Student, Verdict};
 use playground_scene::words::{capitalised, grouped};
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// The number of rows that are drawn at first. “Show more” doubles it.
@@ -33,13 +32,8 @@ impl Filter {
     }
 }
 
-#[derive(Properties, PartialEq)]
-pub(super) struct ResultTableProps {
-    pub(super) results: Rc<Results>,
-}
-
 #[component]
-pub(super) fn ResultTable(ResultTableProps { results }: &ResultTableProps) -> Html {
+pub(super) fn AnswerTable(ResultsProps { results }: &ResultsProps) -> Html {
     let view = use_state(|| (Filter::All, FIRST_ROWS));
     let (filter, shown) = *view;
     let show = |filter, shown| {
@@ -47,8 +41,6 @@ pub(super) fn ResultTable(ResultTableProps { results }: &ResultTableProps) -> Ht
         Callback::from(move |_: MouseEvent| view.set((filter, shown)))
     };
     let prefix = format!("{}#", location::base_url());
-    let import = results.import();
-    let notes = [&results.notes[..], import.as_ref().map_or(&[], |import| &import.notes)].concat();
     let (totals, answers) = (results.totals(), filter.apply(results));
     let filters = [
         (Filter::All, "All", totals.answers),
@@ -60,13 +52,8 @@ pub(super) fn ResultTable(ResultTableProps { results }: &ResultTableProps) -> Ht
     let has_tasks = results.answers.windows(2).any(|pair| pair[0].task != pair[1].task);
     let hidden = answers.len().saturating_sub(shown);
     html! {
-        <section class="marking-results" aria-labelledby="marking-totals">
+        <>
             <div class="marking-summary">
-                <h3 id="marking-totals" tabindex="-1">
-                    <span role="status">
-                        { format!("{} of {} answers passed", grouped(totals.passed as u64), grouped(totals.answers as u64)) }
-                    </span>
-                </h3>
                 <div class="button-row" role="group" aria-label="Filter">
                     for (own, label, count) in filters {
                         <button type="button" class="button" aria-pressed={(own == filter).to_string()} onclick={show(own, FIRST_ROWS)}>
@@ -74,11 +61,10 @@ pub(super) fn ResultTable(ResultTableProps { results }: &ResultTableProps) -> Ht
                         </button>
                     }
                 </div>
-                { downloads(results, import, prefix.clone()) }
+                <span class="fine marking-count">
+                    { format!("{} of {} answers passed", grouped(totals.passed as u64), grouped(totals.answers as u64)) }
+                </span>
             </div>
-            if !notes.is_empty() {
-                <p class="marking-notes">{ notes.join(" ") }</p>
-            }
             if answers.is_empty() {
                 <p>{ if filter == Filter::Failed { "No answer failed." } else { "No two students gave the same answer." } }</p>
             } else {
@@ -90,34 +76,7 @@ pub(super) fn ResultTable(ResultTableProps { results }: &ResultTableProps) -> Ht
                     <span class="fine">{ format!("{} of {} shown", grouped(shown as u64), grouped(answers.len() as u64)) }</span>
                 </div>
             }
-        </section>
-    }
-}
-
-/// Returns the buttons that save each answer's result, and each student's points.
-fn downloads(results: &Rc<Results>, import: Option<Import>, link_prefix: String) -> Html {
-    let label = import
-        .as_ref()
-        .map_or("Download totals".into(), |import| format!("Download marks for {}", import.platform.name()));
-    let (for_details, results) = (results.clone(), results.clone());
-    let save_details = move |_| save(&for_details.to_csv(&link_prefix), "marks.csv");
-    let save_marks = move |_| match &import {
-        Some(import) => {
-            save(&import.csv, &format!("marks-for-{}.csv", import.platform.name().to_lowercase()))
-        }
-        None => save(&results.totals_csv(), "totals.csv"),
-    };
-    html! {
-        <div class="button-row">
-            <Button label="Download CSV" onclick={save_details} />
-            <Button {label} class="primary" onclick={save_marks} />
-        </div>
-    }
-}
-
-fn save(csv: &str, file_name: &str) {
-    if save_text(csv, file_name).is_err() {
-        dom::warn("The browser refused to save the file.");
+        </>
     }
 }
 
@@ -154,7 +113,7 @@ fn table(results: &Results, answers: &[&Answer], has_tasks: bool, link_prefix: &
 }
 
 fn row(results: &Results, answer: &Answer, has_tasks: bool, link_prefix: &str) -> Html {
-    let name = Some(answer.student.label()).filter(|name| !name.is_empty()).unwrap_or("No name");
+    let name = name_of(&answer.student);
     let (class, mark) = match answer.verdict {
         Verdict::Pass => (None, "✓ "),
         Verdict::Fail => (Some("marking-failed"), "✗ "),
@@ -173,12 +132,7 @@ fn row(results: &Results, answer: &Answer, has_tasks: bool, link_prefix: &str) -
     html! {
         <tr {class}>
             <td class="marking-fact marking-line" data-label="Line">{ if answer.line > 0 { answer.line.to_string() } else { "–".into() } }</td>
-            <th scope="row">
-                <bdi>{ name }</bdi>
-                if !["", name].contains(&answer.student.id.as_str()) {
-                    { " " }<bdi class="fine">{ &answer.student.id }</bdi>
-                }
-            </th>
+            <th scope="row">{ student_heading(&answer.student) }</th>
             if results.points_max() > 1 {
                 { fact("Total", results.marks[answer.mark].total().map(|total| format!("{total} of {}", results.points_max()))) }
             }
@@ -196,5 +150,22 @@ fn row(results: &Results, answer: &Answer, has_tasks: bool, link_prefix: &str) -
                 }
             </td>
         </tr>
+    }
+}
+
+pub(super) fn name_of(student: &Student) -> &str {
+    Some(student.label()).filter(|name| !name.is_empty()).unwrap_or("No name")
+}
+
+/// Renders a student's name and id.
+pub(super) fn student_heading(student: &Student) -> Html {
+    let name = name_of(student);
+    html! {
+        <>
+            <bdi>{ name }</bdi>
+            if !["", name].contains(&student.id.as_str()) {
+                { " " }<bdi class="fine">{ &student.id }</bdi>
+            }
+        </>
     }
 }

@@ -1,0 +1,121 @@
+//! The class, links to other lessons, and answers to homework links.
+
+use super::*;
+use crate::assignment::{Selection, derive, id_of};
+use crate::homework::TaskStatus;
+use crate::lesson::{StudentId, check_for};
+
+const LESSON: &str = "# T\n~~~run\nhomework-vary: seed from 1 to 100000\nprotocol raft\nseed {seed}\n~~~\n\
+                      ~~~task\nid: a\nquestion: Q\ngoal: n1 is crashed\n~~~\n\
+                      ~~~task\nid: b\npoints: 2\nquestion: Q\ngoal: n2 is crashed\n~~~\n";
+
+fn crash(node: &str, seed: u64) -> String {
+    link_of(&format!("protocol raft\nseed {seed}\ncrash {node}"))
+}
+
+fn homework() -> String {
+    derive(LESSON, &Selection::parse("b").unwrap()).unwrap()
+}
+
+/// Returns the link with which a student hands in a right answer to [`homework`].
+fn hand_in(id: &str) -> String {
+    let student = StudentId::parse(id).unwrap();
+    let lesson = check_for(catalogue(), &homework(), Some(&student), &mut |_| ()).lesson.unwrap();
+    let run = crash("n2", lesson.tasks().next().unwrap().start.seed);
+    format!("https://a.example/?homework=b&lesson=t.md&student={id}#answers/1/b/{run}")
+}
+
+/// Returns each student's statuses and remarks.
+fn class(results: &Results) -> Vec<String> {
+    let rows = results.marks.iter().map(|mark| {
+        let statuses = mark.tasks.iter().map(|result| result.status.name().to_owned());
+        statuses.chain(mark.remarks.clone()).collect::<Vec<_>>().join(" | ")
+    });
+    rows.collect()
+}
+
+#[test]
+fn each_student_has_a_status_in_every_task() {
+    let [first, second, wrong] = ["n1", "n2", "n3"].map(|node| crash(node, 1));
+    let list = format!("Name,Link\nA,#answers/2/a/{first}/b/{second}\nB,?task=b#{wrong}\nC,\nD,#N/A");
+    let results = grade_against(LESSON, None, list);
+    assert_eq!(
+        class(&results),
+        [
+            "passed | passed",
+            "not attempted | failed",
+            "not attempted | not attempted | the row has no link to a run",
+            "not graded | not graded"
+        ]
+    );
+    assert_eq!(TaskStatus::ALL.map(|status| results.count_students(status, 0)), [1, 0, 2, 1]);
+    assert_eq!(results.class_heading(), "1 of 4 students passed every task");
+    assert_eq!(
+        results.class_csv("#").lines().nth(2).unwrap(),
+        format!(
+            "B,,,0,3,not attempted,,,failed,the run ends at step 1 without reaching the goal,#{wrong}@1,"
+        )
+    );
+}
+
+#[test]
+fn another_lesson_is_named_and_a_renamed_lesson_still_passes() {
+    let [right, changed] = [1, 2].map(|seed| crash("n1", seed));
+    let foreign = solution(1);
+    let links = [
+        format!("?lesson=renamed.md&task=a#{right}"),
+        format!("?lesson=moved/renamed.md&task=a#{changed}"),
+        format!("?lesson=week2.md&task=a#{changed}"),
+        format!("?lesson=renamed.md&task=c#{changed}"),
+        format!("#{foreign}"),
+    ];
+    let list = links.map(|link| format!("https://a.example/{link}\n")).concat();
+    assert_eq!(
+        class(&grade_against(LESSON, Some("a"), list)),
+        [
+            "passed",
+            "failed",
+            "not attempted | the link is for another lesson, “week2.md”",
+            "not attempted | the link is for the task “c” of “renamed.md”, which was not set",
+            "not attempted | the link is not for this lesson: no task uses its system, primary-backup",
+        ]
+    );
+    let alone = only_answer(&format!("?lesson=course%2Fraft.md#{right}"));
+    assert_eq!(alone.problems, ["the link is for another lesson, “course/raft.md”"]);
+}
+
+#[test]
+fn editing_a_link_changes_neither_the_tasks_nor_the_variant_of_homework() {
+    let right = hand_in("1001");
+    let copied = right.replace("student=1001", "student=1002");
+    let plain = format!("?lesson=t.md&task=b#{}", crash("n2", 1));
+    let easier = format!("?homework=a&lesson=t.md&student=1004#answers/1/a/{}", crash("n1", 1));
+    let list =
+        format!("Name,ID number,Link\nA,1001,{right}\nB,1002,{copied}\nC,1003,{plain}\nD,1004,{easier}");
+    let results = grade_against(&homework(), None, list);
+    let totals: Vec<_> = results.marks.iter().map(|mark| mark.total()).collect();
+    assert_eq!(totals, [2, 0, 0, 0].map(Some));
+    assert_eq!(
+        results.notes[0],
+        "Check these marks, because 1 of 4 students answered a homework link that is not being graded: D."
+    );
+}
+
+#[test]
+fn the_plain_lesson_is_refused_for_answers_to_homework() {
+    let hosted = hand_in("1001");
+    let carried = hosted.replace("homework=b&lesson=t.md", &format!("homework-id={}", id_of(&homework())));
+    for link in [hosted, carried] {
+        let refusal = plan(LESSON, None, &Input::of_file("a.csv", link)).err();
+        assert!(
+            matches!(refusal, Some(Refusal::Unusable(why)) if why.starts_with("1 of 1 students answered a homework link"))
+        );
+    }
+}
+
+#[test]
+fn bare_links_to_homework_are_credited_to_the_ids_in_them() {
+    let results = grade_against(&homework(), None, ["1001", "1002", "1001"].map(hand_in).join("\n"));
+    let marks: Vec<_> = results.marks.iter().map(|mark| (mark.student.label(), mark.total())).collect();
+    assert_eq!(marks, [("1001", Some(2)), ("1002", Some(2))]);
+}

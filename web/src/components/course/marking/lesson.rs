@@ -1,0 +1,93 @@
+//! Loads what the answers are graded against: a built-in lesson, a file or a homework link.
+
+use super::state::{LessonChoice, MarkingAction};
+use crate::navigation::lesson::{fetch_text, resolve};
+use crate::state::TaskHandle;
+use crate::worker::jobs::{CheckVariant, VariantRequest};
+use playground_course::assignment::{Link, Selection};
+use playground_scene::words::capitalised;
+use std::cell::RefCell;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// Fetches lessons, and has the worker check them.
+#[derive(Clone)]
+pub(super) struct LessonLoader {
+    pub(super) send: Callback<MarkingAction>,
+    pub(super) check: TaskHandle<CheckVariant>,
+    /// Counts the lessons chosen, so that a slow download cannot replace a later choice.
+    pub(super) choices: Rc<RefCell<u32>>,
+}
+
+impl LessonLoader {
+    pub(super) fn open_built_in(&self, address: String) {
+        if !address.is_empty() {
+            self.begin(LessonChoice::BuiltIn(address.clone()));
+            self.fetch(address, None);
+        }
+    }
+
+    pub(super) fn open_file(&self, text: Result<String, String>) {
+        self.begin(LessonChoice::File);
+        match text {
+            Ok(text) if Link::parse(&text).is_some() => self.open_link(&text),
+            Ok(markdown) => self.start_check(markdown, None),
+            Err(why) => self.send.emit(MarkingAction::ShowError(why)),
+        }
+    }
+
+    pub(super) fn open_link(&self, url: &str) {
+        self.begin(LessonChoice::Link(url.into()));
+        match Link::parse(url) {
+            Some(Ok(Link::Hosted { lesson, selection })) => self.fetch(lesson, Some(selection)),
+            Some(Ok(Link::Carried { markdown })) => self.start_check(markdown, None),
+            Some(Err(why)) => self.fail(&why),
+            None if url.trim().is_empty() => self.send.emit(MarkingAction::Cancel),
+            None => self.fail("this is no homework link: paste the whole link from “Set as homework”"),
+        }
+    }
+
+    fn begin(&self, choice: LessonChoice) {
+        *self.choices.borrow_mut() += 1;
+        self.check.clear();
+        self.send.emit(MarkingAction::LoadLesson(choice));
+    }
+
+    fn fetch(&self, address: String, homework: Option<Selection>) {
+        let Ok(url) = resolve(&address) else {
+            return self.fail(&format!(
+                "“{address}” is not on this site: mark the homework on the site that set it"
+            ));
+        };
+        let loader = self.clone();
+        let choice = *self.choices.borrow();
+        spawn_local(async move {
+            let text = fetch_text(&url).await;
+            if *loader.choices.borrow() != choice {
+                return;
+            }
+            match text {
+                Ok(markdown) => loader.start_check(markdown, homework),
+                Err(reason) => loader.fail(&format!("the lesson “{address}” {reason}")),
+            }
+        });
+    }
+
+    fn start_check(&self, markdown: String, homework: Option<Selection>) {
+        let loader = self.clone();
+        self.check.start_then(
+            VariantRequest { markdown, student: None, homework },
+            move |report| match report {
+                Ok(report) => loader.send.emit(MarkingAction::Checked(report)),
+                // The work stays open until the user tries again.
+                Err(_) if loader.check.phase().has_failed() => {}
+                Err(why) => loader.fail(&why),
+            },
+        );
+    }
+
+    fn fail(&self, clause: &str) {
+        self.send.emit(MarkingAction::ShowError(format!("{}.", capitalised(clause))));
+    }
+}
