@@ -1,6 +1,7 @@
 //! Splits the text of a list into rows and cells.
 
 use super::headings::known_headings;
+use crate::assignment::Selection;
 use crate::homework::{LIST_BYTES_MAX, ROWS_MAX};
 use crate::text::decode_export;
 use csv::{ReaderBuilder, StringRecord};
@@ -43,6 +44,7 @@ pub(super) fn parse(bytes: &[u8]) -> Result<Table, String> {
         decode_export(bytes).map_err(|why| format!("{why}: save the list as “CSV UTF-8”"))?;
     // The semicolon of `&amp;` is no delimiter, even where a link in HTML was pasted without quotes.
     let text = text.replace("\r\n", "\n").replace('\r', "\n").replace("&amp;", "&");
+    let text = with_encoded_selections(&text);
     let (delimiter, text) = declared_delimiter(&text).unwrap_or_else(|| (likely_delimiter(&text), &text));
     let mut table = split(text, delimiter);
     if table.rows.len() > TABLE_ROWS_MAX {
@@ -52,6 +54,19 @@ pub(super) fn parse(bytes: &[u8]) -> Result<Table, String> {
         table.notes.push("The list is not in UTF-8, and was read as Windows-1252. Check the names.".into());
     }
     Ok(table)
+}
+
+/// Percent-encodes the commas in each `?homework=ID,ID&`, which would split a link that was pasted without quotes.
+fn with_encoded_selections(text: &str) -> String {
+    const PARAMETER: &str = "?homework=";
+    let mut parts = text.split(PARAMETER);
+    let mut encoded = String::from(parts.next().unwrap_or_default());
+    for part in parts {
+        let selection = part.split_once('&').map(|(value, _)| value);
+        let selection = selection.filter(|value| Selection::parse(value).is_ok()).unwrap_or_default();
+        encoded.extend([PARAMETER, &selection.replace(',', "%2C"), &part[selection.len()..]]);
+    }
+    encoded
 }
 
 pub(super) fn too_large() -> String {

@@ -105,7 +105,8 @@ fn editing_a_link_changes_neither_the_tasks_nor_the_variant_of_homework() {
 fn the_plain_lesson_is_refused_for_answers_to_homework() {
     let hosted = hand_in("1001");
     let carried = hosted.replace("homework=b&lesson=t.md", &format!("homework-id={}", id_of(&homework())));
-    for link in [hosted, carried] {
+    let with_comma = hosted.replace("homework=b", "homework=a,b");
+    for link in [hosted, carried, with_comma] {
         let refusal = plan(LESSON, None, &Input::of_file("a.csv", link)).err();
         assert!(
             matches!(refusal, Some(Refusal::Unusable(why)) if why.starts_with("1 of 1 students answered a homework link"))

@@ -3,7 +3,8 @@
 use super::state::{LessonChoice, MarkingAction};
 use crate::navigation::lesson::{fetch_text, resolve};
 use crate::state::TaskHandle;
-use crate::worker::jobs::{CheckVariant, VariantRequest};
+use crate::worker::jobs::CheckVariant;
+use crate::worker::jobs::variant::VariantRequest;
 use playground_course::assignment::{Link, Selection};
 use playground_scene::words::capitalised;
 use std::cell::RefCell;
@@ -76,15 +77,13 @@ impl LessonLoader {
 
     fn start_check(&self, markdown: String, homework: Option<Selection>) {
         let loader = self.clone();
-        self.check.start_then(
-            VariantRequest { markdown, student: None, homework },
-            move |report| match report {
-                Ok(report) => loader.send.emit(MarkingAction::Checked(report)),
-                // The work stays open until the user tries again.
-                Err(_) if loader.check.phase().has_failed() => {}
-                Err(why) => loader.fail(&why),
-            },
-        );
+        let request = VariantRequest { markdown, student: None, homework };
+        self.check.start_then(request, move |report| match report.as_deref() {
+            Ok(Ok(report)) => loader.send.emit(MarkingAction::Checked(Box::new(report.clone()))),
+            Ok(Err(why)) => loader.fail(why),
+            // The worker has ended. The work stays open until the user tries again.
+            Err(_) => {}
+        });
     }
 
     fn fail(&self, clause: &str) {

@@ -1,6 +1,6 @@
 //! The inputs and the results of the marking view.
 
-use crate::worker::jobs::VariantReport;
+use crate::worker::jobs::variant::VariantReport;
 use playground_course::homework::{Assignment, Choice, File, Input, Purpose, Results, Source};
 use playground_course::lesson::Checked;
 use playground_service::grade::Request;
@@ -64,7 +64,7 @@ pub(super) enum MarkingAction {
     Cancel,
     ShowError(String),
     /// The lesson has been checked.
-    Checked(Rc<VariantReport>),
+    Checked(Box<VariantReport>),
     /// Grading needs this choice first.
     Ask(Choice),
     Graded(Rc<Results>),
