@@ -6,8 +6,8 @@ use std::path::PathBuf;
 
 const OUTPUT_ID: &str = "answer-file";
 /// Subcommands that do not get the shared `--output` option, because they print no result or define their own `--output`.
-const WITHOUT_OUTPUT: [&str; 6] =
-    ["serve", "site", "export", "maelstrom test", "maelstrom open", "maelstrom serve"];
+const WITHOUT_OUTPUT: [&str; 7] =
+    ["serve", "site", "export", "lesson slides", "maelstrom test", "maelstrom open", "maelstrom serve"];
 /// Subcommands that get the shared `--open` option, which shows their result in the browser.
 const WITH_OPEN: [&str; 13] = [
     "catalogue",

@@ -3,7 +3,7 @@
 use crate::error::{Error, Result, error};
 use same_file::Handle;
 use std::fs::File;
-use std::io::{self, BufWriter, Seek};
+use std::io::{self, BufWriter, Seek, Write};
 use std::path::{Path, PathBuf};
 
 /// The `--output` file. Output is buffered in a temporary file, so that a failing command does not overwrite an earlier result.
@@ -36,6 +36,13 @@ impl OutputFile {
     /// Returns a warning if the file's extension does not match the format of the output.
     pub(super) fn mismatch(&self) -> Option<String> {
         super::extension::mismatch(&self.path, self.format)
+    }
+
+    /// Writes `bytes` as the whole file. Returns a warning if the file's extension does not match `format`.
+    pub(crate) fn save(mut self, bytes: &[u8], format: &str) -> Result<Option<String>> {
+        self.writer.write_all(bytes).map_err(|error| write_error(&self.path, &error))?;
+        let warning = super::extension::mismatch(&self.path, format);
+        self.finish().map(|()| warning)
     }
 
     /// Copies the buffered output from the temporary file to the destination.

@@ -6,6 +6,8 @@
 //! | [`arguments`] | chooses useful arguments for an operation at the current step |
 //! | [`stops`] | goes from one event or phase of a run to the next |
 //! | [`lesson`] | reads a lesson's Markdown, plays its runs, and grades one answer to a task |
+//! | [`slides`] | turns a lesson, a tour or a run into slides |
+//! | [`assignment`] | derives homework from a lesson, and writes and reads the link that sets it |
 //! | [`hand_in`] | writes and reads the link that hands in all tasks of a lesson |
 //! | [`homework`] | reads a list of answers, grades them all, and writes the results |
 //! | [`progress`] | merges a student's stored work, and applies it to an edited lesson |
@@ -14,11 +16,13 @@
 
 pub mod address;
 pub mod arguments;
+pub mod assignment;
 pub mod hand_in;
 pub mod homework;
 pub mod lesson;
 pub mod progress;
 pub mod side_by_side;
+pub mod slides;
 pub mod stops;
 pub mod text;
 mod values;

@@ -18,6 +18,11 @@ pub(crate) fn grade(page: &Page) -> Result<()> {
     page.click(".marking-controls .primary:not([aria-disabled])")
 }
 
+pub(crate) fn show_answers(page: &Page) -> Result<()> {
+    click_text(page, ".marking-views button", "Answers")?;
+    page.wait_for(".marking-table")
+}
+
 fn shows_students(page: &Page, wanted: &str) -> Result<()> {
     let script = "return [...document.querySelectorAll('.marking tbody th bdi:first-child')].map(e => e.textContent.slice(8)).join() === arguments[0]";
     page.wait_until_with(script, &[json!(wanted)])
@@ -43,7 +48,10 @@ fn a_thousand_pasted_rows_fit_a_phone_and_stay_text() {
                    .observe(button, { subtree: true, characterData: true, childList: true }); button.click()")?;
         page.wait_until("return window.label === 'Cancel'")?;
         grade(page)?;
-        assert_eq!(page.text("#marking-totals")?, "375 of 1,000 answers passed");
+        assert_eq!(page.text(".marking-class bdi")?, "Student <b>1</b>");
+        page.wait_until("const dialog = document.querySelector('dialog'); return dialog.scrollWidth <= dialog.clientWidth")?;
+        show_answers(page)?;
+        assert_eq!(page.text(".marking-count")?, "375 of 1,000 answers passed");
         assert_eq!(page.text(".marking tbody th bdi:first-child")?, "Student <b>1</b>");
         assert_eq!(page.count(".marking tbody tr")?, 100);
         click_text(page, ".marking button", "Show more")?;
@@ -82,7 +90,9 @@ fn grade_filter_save_and_reopen(page: &Page) -> Result<String> {
     upload(page, "#marking-answers", "answers.csv", ANSWERS)?;
     until_gone(page, ".marking-error")?;
     grade(page)?;
-    assert_eq!(page.text("#marking-totals")?, "3 of 8 answers passed");
+    assert_eq!(page.text("#marking-totals")?, "3 of 8 students passed");
+    show_answers(page)?;
+    assert_eq!(page.text(".marking-count")?, "3 of 8 answers passed");
     axe(page)?;
     click_text(page, ".marking button", "Failed")?;
     shows_students(page, "4,5,6,7,8")?;
@@ -104,6 +114,7 @@ fn grade_filter_save_and_reopen(page: &Page) -> Result<String> {
     open_marking(page)?;
     assert_eq!(page.text(".marking-file")?, "answers.csv");
     shows_students(page, "1,2,3,4,5,6,7,8")?;
+    show_answers(page)?;
     // The list's addresses are on another site.
     let link = page.attribute(".marking-open a[target=_blank]", "href")?.unwrap_or_default();
     ensure!(link.starts_with("http://127.0.0.1:") && lines[1].ends_with(&link), "{link}");

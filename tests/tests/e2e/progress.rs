@@ -122,7 +122,7 @@ fn a_variant_is_handed_in_under_its_id_and_viewed_under_another() {
         assert_eq!(stored(page)?, work);
         click_text(page, ".guide-buttons .button", "Open the lesson")?;
         says(page, ".lesson-student", "s2")?;
-        assert_eq!(page.eval("return location.search")?, "?lesson=week1.md");
+        assert_eq!(page.eval("return location.search")?, "?lesson=week1.md&page=2");
         page.click(".lesson-student button")?;
         enter_id(page, "s1")?;
         says(page, ".task-status", "Solved at step")

@@ -18,6 +18,9 @@ pub(super) struct SiteHeaderProps {
     pub tools: Option<Html>,
     /// The label and click handler of each button at the right end of the header.
     pub buttons: Vec<(&'static str, Callback<MouseEvent>)>,
+    /// Starts a presentation. The button never folds into the menu.
+    #[prop_or_default]
+    pub on_present: Option<Callback<MouseEvent>>,
     /// Whether the buttons are in the menu even in a wide window.
     #[prop_or_default]
     pub folds_buttons: bool,
@@ -51,6 +54,9 @@ pub(super) fn SiteHeader(props: &SiteHeaderProps) -> Html {
                 if !is_compact {
                     { links(&[Program, other_page], if props.tools.is_some() { "quiet if-wide" } else { "quiet" }) }
                     { links(&[Manual], "quiet") }
+                }
+                if let Some(onclick) = props.on_present.clone() {
+                    <button type="button" class="quiet present-button" title="Show as slides, for a lecture" {onclick}>{ "Present" }</button>
                 }
                 if is_compact || props.folds_buttons {
                     <Menu id="main-menu" label={html! { "Menu" }} title="Menu">

@@ -1,11 +1,12 @@
 //! The addresses that name no run.
 
-use super::{fragment, lesson, location};
+use super::{fragment, homework, lesson, location};
 
-/// Returns whether the address bar holds an index, the editor or a lesson's answers. The run behind them does not write the address.
+/// Returns whether the address bar holds an index, the editor, homework or a lesson's answers. The run behind them does not write the address.
 pub(super) fn names_no_run() -> bool {
     Index::current().is_some()
         || location::fragment() == fragment::EDITOR
+        || homework::is_in_fragment()
         || lesson::answers_in_address().is_some()
 }
 

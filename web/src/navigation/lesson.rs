@@ -1,11 +1,12 @@
 //! Lessons in addresses: `?lesson=`, hand-in links, fetching, and what a reload must remember.
 
-use super::location;
 use super::query::Query;
+use super::{homework, location};
 use crate::playback::lesson::{LessonState, Origin};
 use crate::ui::dom;
 use crate::ui::file::read_bytes;
 use crate::ui::storage::Storage;
+use playground_course::assignment;
 use playground_course::hand_in::Answers;
 use playground_course::lesson::{LESSON_BYTES_MAX, Task};
 use playground_course::text;
@@ -117,11 +118,15 @@ pub fn remember(origin: Option<&Origin>, is_away: bool) {
     }
 }
 
-/// Sets or removes `lesson` in the address bar, and removes `page`, `vote`, `task` and `student`. A sandboxed frame may refuse.
+/// Sets or removes `lesson` and `homework` in the address bar, and removes
+/// `homework-id`, `page`, `vote`, `task` and `student`. A sandboxed frame may refuse.
 pub fn write_address(address: Option<&str>) {
-    let (query, own) = (location::query(), address.map(|address| format!("lesson={}", encoded(address))));
+    let (query, own) = (location::query(), address.map(homework::query_of));
     let is_kept = |pair: &&str| {
-        !matches!(pair.split('=').next(), Some("" | "lesson" | "page" | "vote" | "task" | "student"))
+        !matches!(
+            pair.split('=').next(),
+            Some("" | "lesson" | "homework" | "homework-id" | "page" | "vote" | "task" | "student")
+        )
     };
     let pairs = own.as_deref().into_iter().chain(query.split('&').filter(is_kept));
     location::replace_query(&location::join_query(pairs));
@@ -156,7 +161,7 @@ pub fn hand_in_url(
     name_of: &dyn Fn(NodeId) -> String,
 ) -> String {
     let query = match &state.origin.address {
-        Some(address) => format!("lesson={}&task={}", encoded(address), task.id),
+        Some(address) => format!("{}&task={}", homework::query_of(address), task.id),
         None => {
             let (question, goal) = (encoded_question(&task.question), encoded(&plain_goal(task, name_of)));
             format!("question={question}&goal={goal}&since={}", task.start.length)
@@ -167,7 +172,7 @@ pub fn hand_in_url(
 
 /// Returns the link that hands in all solved tasks.
 pub fn answers_url(state: &LessonState) -> String {
-    let query = state.origin.address.as_deref().map(|address| format!("lesson={}", encoded(address)));
+    let query = state.origin.address.as_deref().map(homework::query_of);
     url_with_student(state, query, &state.progress.answers().to_fragment())
 }
 
@@ -179,7 +184,7 @@ pub fn own_url(state: &LessonState) -> Option<String> {
 
 /// Returns the URL that opens the lesson; `None` unless the lesson is a file on this site.
 pub fn file_url(origin: &Origin) -> Option<String> {
-    Some(format!("{}?lesson={}", location::base_url(), encoded(origin.file_address()?)))
+    Some(format!("{}?{}", location::base_url(), homework::query_of(origin.file_address()?)))
 }
 
 /// Parses the current URL fragment as a student's answers to a lesson's tasks.
@@ -190,7 +195,9 @@ pub fn answers_in_address() -> Option<Result<Answers, String>> {
 
 fn url_with_student(state: &LessonState, query: Option<String>, fragment: &str) -> String {
     let student = state.lesson.student.as_ref().map(|id| format!("student={}", encoded(id.as_str())));
-    let query = location::join_query(query.as_deref().into_iter().chain(student.as_deref()));
+    let is_carried = state.lesson.is_homework && state.origin.address.is_none();
+    let homework = is_carried.then(|| format!("homework-id={}", assignment::id_of(&state.origin.markdown)));
+    let query = location::join_query([&query, &homework, &student].into_iter().filter_map(Option::as_deref));
     format!("{}{query}#{fragment}", location::base_url())
 }
 
@@ -219,7 +226,7 @@ fn encoded_question(question: &str) -> String {
 }
 
 /// Encodes a query's value. Slashes stay readable; brackets and quotes do not, since mail programs end a link there.
-fn encoded(value: &str) -> String {
+pub(super) fn encoded(value: &str) -> String {
     let encoded = String::from(js_sys::encode_uri_component(value));
     encoded.replace("%2F", "/").replace('(', "%28").replace(')', "%29").replace('\'', "%27")
 }

@@ -3,7 +3,7 @@
 use super::entry;
 use crate::protocols::PROGRAMS;
 use crate::ui::dom;
-use web_sys::PerformanceNavigation;
+use web_sys::{PerformanceNavigation, Url};
 
 /// The parameters that make up a question.
 const QUESTION_PARAMETERS: [&str; 3] = ["question", "goal", "since"];
@@ -111,9 +111,35 @@ pub(super) fn go_back() -> bool {
     dom::window().history().is_ok_and(|history| history.back().is_ok())
 }
 
+/// Returns whether links to this site open only on this machine.
+pub fn is_local_site() -> bool {
+    Url::new(&base_url()).is_ok_and(|url| is_loopback(&url.hostname()))
+}
+
+/// Returns whether a host name, as normalised by the browser, means the device that looks the name up.
+fn is_loopback(host: &str) -> bool {
+    let host = host.trim_end_matches('.');
+    let is_ipv4 = host.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
+    matches!(host, "localhost" | "0.0.0.0" | "[::1]" | "[::]")
+        || host.ends_with(".localhost")
+        || (is_ipv4 && host.starts_with("127."))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_names_of_the_device_itself_are_loopback() {
+        for host in ["localhost", "localhost.", "a.localhost", "127.0.0.1", "127.9.8.7", "[::1]", "0.0.0.0"] {
+            assert!(is_loopback(host), "{host}");
+        }
+        for host in
+            ["example.org", "127.example.org", "localhost.example.org", "192.0.2.127", "[2001:db8::1]"]
+        {
+            assert!(!is_loopback(host), "{host}");
+        }
+    }
 
     #[test]
     fn only_the_parameters_of_a_question_are_kept() {

@@ -2,6 +2,7 @@
 //!
 //! An unknown parameter is ignored with a warning in the console. A malformed value gives the default and a notice.
 
+use super::homework;
 use crate::playback::speed::Speed;
 use crate::ui::theme::Theme;
 use js_sys::Array;
@@ -48,7 +49,7 @@ pub struct Query {
     pub goal: Option<String>,
     /// `since`: the step from which the goal counts.
     pub since: Option<u64>,
-    /// `lesson`: the address of a lesson on this site.
+    /// `lesson`: the address of a lesson on this site. With `homework`, the [homework's address](homework::address).
     pub lesson: Option<String>,
     /// `recording`: the address of a recording on this site.
     pub recording: Option<String>,
@@ -66,6 +67,8 @@ pub struct Query {
     pub present: bool,
     /// `homework`: the ids of the lesson's tasks that are set as homework, separated by commas.
     pub homework: Option<String>,
+    /// `homework-id`: which homework the fragment answers, if a link has carried that homework.
+    pub homework_id: Option<String>,
 }
 
 /// Which playback controls are shown. Pause and “Open in full” always are.
@@ -145,6 +148,9 @@ impl Query {
                 }
             }
         }
+        if let (Some(lesson), Some(selection)) = (&mut query.lesson, &query.homework) {
+            *lesson = homework::address(lesson, selection);
+        }
         (query, errors)
     }
 
@@ -197,6 +203,7 @@ impl Query {
             }
             "vote" => self.vote = flag("0", "1").ok_or("0, 1")?,
             "present" => self.present = flag("0", "1").ok_or("0, 1")?,
+            "homework-id" => self.homework_id = Some(text().ok_or("the id of homework")?),
             "homework" => self.homework = Some(text().ok_or("the ids of tasks")?),
             _ => return Ok(false),
         }
@@ -261,7 +268,7 @@ mod tests {
     use super::*;
 
     /// A valid value other than the default for each parameter.
-    const EXAMPLES: [(&str, &str); 21] = [
+    const EXAMPLES: [(&str, &str); 22] = [
         ("embed", "1"),
         ("controls", "min"),
         ("panel", "stage,log"),
@@ -279,6 +286,7 @@ mod tests {
         ("maelstrom-verdict", "valid"),
         ("task", "1"),
         ("student", "s1234"),
+        ("homework-id", "0123abcd"),
         ("page", "3"),
         ("vote", "1"),
         ("present", "1"),

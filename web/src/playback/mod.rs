@@ -11,6 +11,7 @@ mod pacing;
 mod painter;
 pub mod params;
 mod player;
+pub mod presentation;
 pub mod rerun;
 mod run;
 mod second_session;

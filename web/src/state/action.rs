@@ -1,6 +1,9 @@
 //! The union of all reducers' actions.
 
-use super::{GuideAction, LayoutAction, LessonAction, NoticeAction, RunAction, SettingsAction, TourAction};
+use super::{
+    GuideAction, LayoutAction, LessonAction, NoticeAction, PresentAction, RunAction, SettingsAction,
+    TourAction,
+};
 
 /// An action for one of the reducers. Each of their action types converts into it.
 #[derive(Debug, Clone, PartialEq)]
@@ -36,6 +39,12 @@ impl From<GuideAction> for Action {
 impl From<LessonAction> for Action {
     fn from(action: LessonAction) -> Self {
         Self::Run(RunAction::Lesson(action))
+    }
+}
+
+impl From<PresentAction> for Action {
+    fn from(action: PresentAction) -> Self {
+        Self::Run(RunAction::Present(action))
     }
 }
 

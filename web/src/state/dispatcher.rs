@@ -104,7 +104,10 @@ impl Dispatcher {
         match action {
             Action::Run(action) => {
                 match action {
-                    RunAction::OpenProtocol(_) | RunAction::OpenLesson(_) | RunAction::FetchLesson(_) => {
+                    RunAction::OpenProtocol(_)
+                    | RunAction::OpenLesson(_)
+                    | RunAction::FetchLesson(_)
+                    | RunAction::Present(super::PresentAction::OpenLesson(_)) => {
                         self.layout.dispatch(LayoutAction::CloseDialog)
                     }
                     RunAction::OpenFragment(_) => self.layout.dispatch(LayoutAction::FollowAddress(None)),

@@ -32,8 +32,8 @@ pub use provider::{
     use_settings,
 };
 pub use run::{
-    GuideAction, GuideView, LessonAction, LessonLoading, LessonSource, LoadEvent, RunAction, RunState,
-    TourAction,
+    GuideAction, GuideView, LessonAction, LessonLoading, LessonSource, LoadEvent, PresentAction, RunAction,
+    RunState, TourAction,
 };
 pub use scene::{Scene, use_scene};
 pub use settings::{Placement, Settings, SettingsAction};

@@ -109,6 +109,9 @@ mod tests {
                     reaches(mark, ground, 3.0);
                 }
             }
+            for letter in 'a'..='h' {
+                reaches(&format!("on-option-{letter}"), &format!("option-{letter}"), 4.5);
+            }
             for tone in ["a", "b", "c", "d", "e"] {
                 reaches("on-tone", &format!("tone-{tone}"), 4.5);
             }

@@ -5,7 +5,7 @@ use playground_export::FontFile;
 use std::cell::LazyCell;
 
 /// Returns a function that finds a font with a character. It reads no font until it is first called.
-pub(super) fn finder() -> impl FnMut(char) -> Option<FontFile> {
+pub(crate) fn finder() -> impl FnMut(char) -> Option<FontFile> {
     let fonts = LazyCell::new(|| {
         let mut fonts = Database::new();
         fonts.load_system_fonts();

@@ -1,7 +1,7 @@
 //! `quorum export`.
 
 mod files;
-mod fonts;
+pub(super) mod fonts;
 
 use crate::args::values;
 use crate::error::{Result, Status, error};
@@ -9,7 +9,7 @@ use crate::input::run::{RUN_FORMS, Run};
 use crate::output::{Console, extension};
 use crate::protocols::catalogue;
 use crate::work::{self, Monitor, TimeLimit};
-use playground_export::{Format, Options, Request, Steps, Subject, WIDTH, WIDTH_MAX, WIDTH_MIN};
+use playground_export::{Format, Options, Progress, Request, Steps, Subject, WIDTH, WIDTH_MAX, WIDTH_MIN};
 use playground_service::Task;
 use std::path::{Path, PathBuf};
 
@@ -107,16 +107,9 @@ impl Export {
         };
         paths.iter().try_for_each(|path| files::check(path, &run))?;
 
-        let monitor = Monitor::start(console.environment, &TimeLimit::NONE);
-        monitor.phase("[{bar:30}] {pos} of {len} pictures, {eta} left");
-        let partial = work::drive(&mut task, &monitor, Task::advance, |progress| {
-            monitor.show(progress.done as u64, progress.total as u64, String::new);
-        });
-        if partial.or(monitor.stop()).is_some() {
-            console.note("interrupted: nothing was written".into());
+        if !draw(&mut task, console) {
             return Ok(Status::Interrupted);
         }
-        drop(monitor);
 
         let exported = task.report()?;
         if file.is_none() {
@@ -168,6 +161,20 @@ impl Export {
             Ok(options)
         }
     }
+}
+
+/// Runs an export with a progress bar. Returns `false`, and adds a note, if the user interrupts the export.
+pub(super) fn draw(task: &mut impl Task<Progress = Progress>, console: &mut Console<'_>) -> bool {
+    let monitor = Monitor::start(console.environment, &TimeLimit::NONE);
+    monitor.phase("[{bar:30}] {pos} of {len} pictures, {eta} left");
+    let partial = work::drive(task, &monitor, Task::advance, |progress| {
+        monitor.show(progress.done as u64, progress.total as u64, String::new);
+    });
+    let is_finished = partial.or(monitor.stop()).is_none();
+    if !is_finished {
+        console.note("interrupted: nothing was written".into());
+    }
+    is_finished
 }
 
 fn format_of(path: &Path) -> Option<Format> {

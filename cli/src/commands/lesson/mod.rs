@@ -9,6 +9,7 @@ use crate::error::{Result, Status, error};
 use crate::input::file::read_whole;
 use crate::output::{Console, FormatOptions, Page};
 use crate::protocols::catalogue;
+use playground_course::assignment::with_homework_variants;
 use playground_course::lesson::{
     self, LESSON_BYTES_MAX, ProtectionVerdict, Severity, StudentId, Task, VariantCheck,
 };
@@ -64,6 +65,9 @@ struct Check {
     /// For each challenge, search for a play that wins with its protecting rule on. One that does is an error
     #[arg(long)]
     protections: bool,
+    /// Also play the variants that `homework-vary:` lines give in homework
+    #[arg(long)]
+    homework: bool,
     /// Play the variants of these students, with one id on each line, instead of those of the ids 1 to 200
     #[arg(long, value_name = "FILE")]
     students: Option<PathBuf>,
@@ -102,6 +106,7 @@ impl Check {
         console.offer(|| texts.first().map(|text| Page::lesson(text)));
         let mut results = vec![];
         for (file, text) in self.files.iter().zip(texts) {
+            let text = if self.homework { with_homework_variants(&text) } else { text };
             let result = self.check_file(file, &text, &students, console)?;
             if self.format.wants_summary(console) {
                 console.report(|report| result.summarize(report))?;

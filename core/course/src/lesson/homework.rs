@@ -45,8 +45,8 @@ pub fn derive(markdown: &str, selection: &Selection) -> Result<String, String> {
                 BlockKind::Stop | BlockKind::Predict => "stop",
                 _ => continue,
             };
-            homework +=
-                &fenced(opening, block, &["question", "option", "was", "expect"]).map_err(describe)?;
+            homework += &fenced(opening, block, &["question", "option", "was", "added", "expect"])
+                .map_err(describe)?;
         }
         if blocks[..index].last().is_some_and(|block| block.kind != BlockKind::Task) {
             homework += &prose_before(&handout, &document, index);

@@ -68,6 +68,7 @@ pub use student::StudentId;
 pub use task::{Protection, Solution, Task};
 pub use variant_check::{TaskVariants, VariantCheck};
 pub use writing_system::is_right_to_left;
+pub(crate) use writing_system::is_wide;
 
 use playground_engine::recipe::Recipe;
 use serde::{Deserialize, Serialize};

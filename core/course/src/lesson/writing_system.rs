@@ -25,7 +25,7 @@ pub fn is_right_to_left(text: &str, language: Option<&str>) -> bool {
 }
 
 /// Returns whether a character is Chinese, Japanese or Korean, or their punctuation.
-pub(super) fn is_wide(letter: char) -> bool {
+pub(crate) fn is_wide(letter: char) -> bool {
     is_chinese_or_japanese(letter)
         || matches!(letter, '\u{1100}'..='\u{11ff}' | '\u{3130}'..='\u{318f}' | '\u{ac00}'..='\u{d7af}')
 }

@@ -1,10 +1,13 @@
 //! The built-in course. Each lesson is played once, and all checks use that result.
 //!
-//! `cargo xtask generate lessons` writes `missing.txt`, and the files in
+//! `cargo xtask generate lessons` writes `missing.txt`, `small_labels.txt`, and the files in
 //! `static/prechecked/`, with which the page opens a built-in lesson without its worker.
 
 use crate::handout::{as_students_see_it, handout_playing_as};
+use crate::homework::check_homework;
 use crate::released::check_released_work;
+use crate::slide_pictures::small_labels;
+use crate::slides::check_slides;
 use crate::{COURSE, catalogue};
 use expect_test::expect_file;
 use playground_core::recipe::Recipe;
@@ -46,6 +49,7 @@ impl Listing {
 fn each_lesson_matches_its_listing_handout_and_prechecked_file_and_its_tasks_say_what_is_missing() {
     playground_quickjs::install();
     let mut missing = String::new();
+    let mut too_small = String::new();
     for listing in Listing::all() {
         let file = &listing.file;
         let markdown = fs::read_to_string(format!("{COURSE}/{file}")).unwrap();
@@ -54,6 +58,9 @@ fn each_lesson_matches_its_listing_handout_and_prechecked_file_and_its_tasks_say
         let lesson = checked.lesson.unwrap();
         assert!(!lesson.is_varied(), "{file}: this test plays only one variant");
         check_listing(&listing, &lesson);
+        check_homework(file, &markdown, &lesson);
+        too_small.extend(small_labels(file, &lesson));
+        check_slides(file, &lesson);
         check_released_work(file, &markdown, &lesson);
         let handout = handout_playing_as(&markdown, &as_students_see_it(lesson.clone()));
         assert!(listing.is_lab() || handout.contains("```task"), "{file}");
@@ -61,6 +68,7 @@ fn each_lesson_matches_its_listing_handout_and_prechecked_file_and_its_tasks_say
         check_prechecked_file(file, &Prechecked::new(&markdown, lesson));
     }
     expect_file!["missing.txt"].assert_eq(&missing);
+    expect_file!["small_labels.txt"].assert_eq(&too_small);
 }
 
 #[test]

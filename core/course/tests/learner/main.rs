@@ -3,13 +3,17 @@
 mod arguments;
 mod budget;
 mod built_in;
+mod built_in_variants;
 mod handout;
+mod homework;
 mod inexact;
 mod lab;
 mod lesson_text;
 mod missing;
 mod progress;
 mod released;
+mod slide_pictures;
+mod slides;
 mod stops;
 mod variants;
 

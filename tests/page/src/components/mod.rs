@@ -15,6 +15,7 @@ mod question;
 mod search;
 mod share;
 mod sketch;
+mod slide_picture;
 mod spacetime;
 mod stage;
 mod ui;

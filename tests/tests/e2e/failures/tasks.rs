@@ -241,7 +241,7 @@ pub(super) const GRADE: Task = Task {
         grade(page)
     },
     panel: ".marking",
-    result: ("#marking-totals", "3 of 8 answers passed"),
+    result: ("#marking-totals", "3 of 8 students passed"),
 };
 
 /// Waits for a lesson to load. The page must already be at the lesson's address.
@@ -369,4 +369,15 @@ pub(super) const TEST_RIGHT_PROGRAM: Task = Task {
     },
     panel: ".worker-failure",
     result: (".program-status.passed", "Passed 2,186 runs"),
+};
+
+/// Saves a presentation as a PDF. The page must already be at the presentation's address.
+pub(super) const SLIDES: Task = Task {
+    start: |page| {
+        page.wait_for(".present-slide")?;
+        from_menu(page, "present-menu", "PDF slides")?;
+        page.click(".slides-export button")
+    },
+    panel: ".slides-export",
+    result: (".slides-export", "-slides.pdf: "),
 };

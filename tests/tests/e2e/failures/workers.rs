@@ -51,9 +51,10 @@ const TOOLS: &[Session] = &[
 ];
 const COURSE: &[Session] = &[
     ("#raft", &[("CheckDraft", WRITE_LESSON)]),
-    ("#raft", &[("CheckLesson", CHOOSE_HOMEWORK), ("Grading", GRADE)]),
+    ("#raft", &[("CheckVariant", CHOOSE_HOMEWORK), ("Grading", GRADE)]),
     ("?lesson=manual/examples/lost-write.md", &[("CheckVariant", OPEN_LESSON)]),
     ("?lesson=course/challenge-quorum.md", &[("CheckProtection", PROTECTION)]),
+    ("?lesson=course/challenge-quorum.md&present=1", &[("ExportSlides", SLIDES)]),
     (ECHO_LAB, &[("MakeHandout", HANDOUT)]),
 ];
 const PROGRAMS: &[Session] = &[(

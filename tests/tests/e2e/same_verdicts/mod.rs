@@ -1,6 +1,7 @@
 //! Gives the same questions to `quorum`, the npm package and the page, and requires the same verdicts.
 
 pub(crate) mod cli;
+mod homework;
 mod npm;
 mod page;
 mod questions;

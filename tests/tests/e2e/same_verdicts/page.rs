@@ -184,6 +184,7 @@ fn grade(page: &Page) -> Result<Answer> {
     upload(page, "#marking-lesson", "lost-write.md", marking::LESSON)?;
     upload(page, "#marking-answers", "answers.csv", marking::ANSWERS)?;
     marking::grade(page)?;
+    marking::show_answers(page)?;
     let text = page.text(".marking-table")?;
     // Each cell has a tick or a cross, and then the result.
     let results = "return [...document.querySelectorAll('.marking-verdict')].map(e => e.textContent.slice(2).toLowerCase())";

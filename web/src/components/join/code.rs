@@ -3,7 +3,6 @@
 use super::qr::QrPath;
 use crate::navigation::{lesson, location};
 use crate::playback::lesson::Origin;
-use crate::ui::dom;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -53,34 +52,8 @@ fn join_url(props: &JoinCodeProps) -> Result<String, &'static str> {
         return Err(SAVED_FILE);
     }
     let url = lesson::page_url(&props.origin, props.page).ok_or(LOCAL_LESSON)?;
-    if is_loopback(&dom::window().location().hostname().unwrap_or_default()) {
+    if location::is_local_site() {
         return Err(LOCAL_SITE);
     }
     Ok(if props.is_vote { url + "&vote" } else { url })
-}
-
-/// Returns whether a host name, as normalised by the browser, means the device that looks the name up.
-fn is_loopback(host: &str) -> bool {
-    let host = host.trim_end_matches('.');
-    let is_ipv4 = host.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
-    matches!(host, "localhost" | "0.0.0.0" | "[::1]" | "[::]")
-        || host.ends_with(".localhost")
-        || (is_ipv4 && host.starts_with("127."))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_names_of_the_device_itself_are_loopback() {
-        for host in ["localhost", "localhost.", "a.localhost", "127.0.0.1", "127.9.8.7", "[::1]", "0.0.0.0"] {
-            assert!(is_loopback(host), "{host}");
-        }
-        for host in
-            ["example.org", "127.example.org", "localhost.example.org", "192.0.2.127", "[2001:db8::1]"]
-        {
-            assert!(!is_loopback(host), "{host}");
-        }
-    }
 }

@@ -9,6 +9,7 @@ use crate::state::{LayoutAction, Scene, Selection};
 use crate::ui::hooks::use_element_size;
 use crate::ui::{dom, paint};
 use legend::legend;
+use playground_scene::geometry::Point;
 use playground_scene::path::px;
 use playground_scene::topology::large_cluster::{Cluster, Flights, Positions};
 use web_sys::Element;
@@ -22,14 +23,19 @@ const INITIAL_SIZE: (f64, f64) = (1_000.0, 600.0);
 pub struct LargeClusterProps {
     /// The frame and the selection to draw.
     pub scene: Scene,
+    /// The magnification.
+    #[prop_or(1.0)]
+    pub zoom: f64,
 }
 
 /// The nodes and messages of a large cluster, with a legend. A click selects the nearest node.
 #[component]
-pub fn LargeCluster(LargeClusterProps { scene }: &LargeClusterProps) -> Html {
+pub fn LargeCluster(LargeClusterProps { scene, zoom }: &LargeClusterProps) -> Html {
     let (frame, meta) = (&scene.frame, scene.meta);
     let root = use_node_ref();
-    let size @ (width, height) = use_element_size(&root).unwrap_or(INITIAL_SIZE);
+    let zoom = *zoom;
+    let measured = use_element_size(&root).unwrap_or(INITIAL_SIZE);
+    let size @ (width, height) = (measured.0 / zoom, measured.1 / zoom);
     let positions = use_memo((meta.slug, frame.nodes.len(), frame.cuts.clone(), size), |_| {
         Positions::of(frame, width, height)
     });
@@ -39,7 +45,8 @@ pub fn LargeCluster(LargeClusterProps { scene }: &LargeClusterProps) -> Html {
     let onclick = {
         let (root, positions) = (root.clone(), positions.clone());
         scene.dispatcher.reform(move |event: MouseEvent| {
-            let node = root.cast().and_then(|root| positions.node_near(dom::pointer_position(&root, &event)));
+            let at = root.cast::<Element>().map(|root| dom::pointer_position(&root, &event));
+            let node = at.and_then(|at| positions.node_near(Point::new(at.x / zoom, at.y / zoom)));
             LayoutAction::Select(node.map_or(Selection::Nothing, Selection::Node))
         })
     };

@@ -26,7 +26,7 @@ pub fn Finding() -> Html {
 
 /// Returns the verdict and a sentence for the most severe finding. From most to least severe: a violated guarantee,
 /// a failed property that was not guaranteed, an anomaly with lost or wrong data, a violated assumption, a harmless anomaly.
-fn worst_finding(slug: &str, findings: &Findings, frame: &Frame) -> Option<(Verdict, String)> {
+pub fn worst_finding(slug: &str, findings: &Findings, frame: &Frame) -> Option<(Verdict, String)> {
     if let Some(property) = findings.worst_failure(frame.step) {
         let step = property.failure.as_ref()?.step;
         let (verdict, name) = (Verdict::of(property), property_title(slug, property.id));

@@ -12,7 +12,7 @@ mod terms;
 pub use about::About;
 pub use announcer::{Announcer, AnnouncerProps};
 pub use caption::Caption;
-pub use findings::Finding;
+pub use findings::{Finding, worst_finding};
 pub use ribbon::PhaseRibbon;
 pub use step_summary::{StepSummary, is_step_narrated, variant_label};
 pub use suggestions::suggestion_buttons;

@@ -46,6 +46,9 @@ pub(super) fn Header() -> Html {
                 { guide_item("Explore freely", GuideAction::Leave.into()) }
                 { guide_item("Verdicts", LayoutAction::ShowPanel(SidePanel::Verdicts).into()) }
             }
+            if !query.embed && run.shown_lesson().is_some_and(|state| !state.lesson.is_homework) {
+                { guide_item("Set as homework", LayoutAction::OpenDialog(DialogKind::Homework).into()) }
+            }
             if is_lesson || is_tour {
                 { guide_item("Start over", GuideAction::Restart.into()) }
             } else if let Some(state) = run.shown_lab() {

@@ -18,6 +18,7 @@ mod related;
 mod side_panel;
 mod tour;
 
+use super::join::VotePage;
 use super::keyboard::use_keyboard_shortcuts;
 use super::recording::RecordingPage;
 use crate::navigation::query::PanelName;
@@ -36,7 +37,7 @@ use yew::prelude::*;
 /// The page of the open run, or the viewer of recordings in its place.
 #[component]
 pub fn Page() -> Html {
-    html! { <RecordingPage notices={html! { <NoticeList /> }}><RunPage /></RecordingPage> }
+    html! { <RecordingPage notices={html! { <NoticeList /> }}><VotePage><RunPage /></VotePage></RecordingPage> }
 }
 
 /// The header, the picture and the playback controls, with a lesson's text or the side panel beside them.

@@ -15,6 +15,7 @@ pub use history::HistoryTool;
 pub use measures::MeasuresTool;
 pub use question::Question;
 pub use search::SearchTool;
+pub(crate) use share::save_export;
 pub use share::{SaveAsHtml, SharePanel};
 pub use sketch::SketchTool;
 

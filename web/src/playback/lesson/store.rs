@@ -2,6 +2,7 @@
 //!
 //! A lesson's [`Record`] is JSON under `lesson-progress.PATH`,
 //! or `lesson-progress.HOST#TITLE` for a lesson that is no file of the site.
+//! The key of homework ends with `#homework-of=STUDENT`.
 //! The released key, `lesson.ADDRESS` or `lesson.TITLE`, is only read: it lacks the site's folder, so copies of the site share it.
 //!
 //! A tab merges only its own changes into the record, and reads other tabs' work when it gets the focus or turns a page.
@@ -10,6 +11,7 @@
 use super::Origin;
 use crate::protocols;
 use crate::ui::storage::Storage;
+use playground_course::assignment;
 use playground_course::lesson::{Lesson, StudentId};
 use playground_course::progress::{PageProgress, Progress, Record};
 use std::cell::RefCell;
@@ -19,6 +21,7 @@ use web_sys::Url;
 pub(super) const RECORD_PREFIX: &str = "lesson-progress.";
 const RELEASED_PREFIX: &str = "lesson.";
 pub(super) const STATUS_PREFIX: &str = "lesson-status.";
+const HOMEWORK_MARK: &str = "#homework-of=";
 const LATEST_KEY: &str = "latest-lesson";
 const STUDENT_KEY: &str = "student";
 
@@ -41,8 +44,10 @@ pub struct ProgressStore {
 impl ProgressStore {
     /// Opens the record of a lesson. Its progress is empty until [`ProgressStore::refresh`].
     pub fn new(lesson: &Lesson, origin: &Origin) -> Self {
+        let student = lesson.student.as_ref().map_or("", StudentId::as_str);
+        let owner = if lesson.is_homework { format!("{HOMEWORK_MARK}{student}") } else { String::new() };
         Self {
-            key: format!("{RECORD_PREFIX}{}", name_of(lesson, origin)),
+            key: format!("{RECORD_PREFIX}{}{owner}", name_of(lesson, origin)),
             released_key: format!("{RELEASED_PREFIX}{}", origin.address.as_ref().unwrap_or(&lesson.title)),
             saved: Progress::new(lesson),
             expected: Record::default(),
@@ -80,11 +85,18 @@ impl ProgressStore {
         // A tab with the released page may still be solving tasks.
         record.merge(read_record(&self.released_key).unwrap_or_default().only_solutions());
         // The same task may have been solved under another title or address.
-        for other in record_keys().iter().filter_map(|key| read_record(key)) {
+        // Homework shares solutions only with other homework of the same student.
+        let is_shared = |key: &&String| homework_owner(key) == homework_owner(&self.key);
+        for other in record_keys().iter().filter(is_shared).filter_map(|key| read_record(key)) {
             record.merge(other.solutions_for(&self.saved));
         }
         record
     }
+}
+
+/// Returns the student id in the key of a record; `None` unless the record is of homework.
+fn homework_owner(key: &str) -> Option<&str> {
+    key.split_once(HOMEWORK_MARK).map(|(_, student)| student)
 }
 
 /// Returns the name of a lesson in storage keys.
@@ -92,6 +104,8 @@ pub(super) fn name_of(lesson: &Lesson, origin: &Origin) -> String {
     let url = origin.address.as_ref().and(origin.base.as_ref()).and_then(|base| Url::new(base).ok());
     match url {
         Some(url) if origin.file_address().is_some() => url.pathname() + &url.search(),
+        // Several links can set different tasks under one title.
+        None if lesson.is_homework => assignment::id_of(&origin.markdown),
         host => format!("{}#{}", host.map(|url| url.pathname()).unwrap_or_default(), lesson.title),
     }
 }

@@ -122,6 +122,8 @@ pub enum PresentAction {
     Start,
     /// Fetches the lesson with this address, and presents that lesson instead.
     FetchLesson(String),
+    /// Checks a lesson that was chosen in the course dialog, and presents that lesson.
+    OpenLesson(LessonSource),
     /// Goes to the next slide or turning point; in a what-if, to the next event.
     Next,
     /// Goes to the previous slide or turning point, or leaves the what-if.

@@ -77,6 +77,8 @@ pub(super) enum Arrival {
     AtStart,
     /// The run with which the page started: the student had left the lesson before a reload.
     Away,
+    /// Only the questions, in the example variant, which a presentation shows too.
+    Vote,
     /// The task with this id, and the student's own attempt.
     Task(String),
     /// The task with this id, and the run with which the page started.
@@ -96,6 +98,10 @@ impl Arrival {
 pub(super) struct Loader {
     pub(super) status: LessonLoading,
     pub(super) arrival: Arrival,
+    /// The index of the page from which the lesson will be presented; `None` if the lesson opens for a student.
+    pub(super) presented_page: Option<usize>,
+    /// Whether the lesson has passed its check, and is not homework.
+    pub(super) is_presentable: bool,
     /// The address that is being fetched, or whose fetch has failed.
     address: Option<String>,
     /// Whose variant to open.
@@ -121,6 +127,8 @@ impl Loader {
             address: None,
             student: store::student(),
             is_student_confirmed: Screen::of_entry().is_some(),
+            presented_page: None,
+            is_presentable: false,
             variant_problem: None,
             source: None,
             worker: None,
@@ -244,7 +252,11 @@ impl Loader {
     fn on_checked(&mut self, report: VariantReport) -> Option<(Lesson, LessonSource)> {
         let Checked { lesson, mut diagnostics } = report.checked;
         let source = LessonSource { markdown: report.markdown.into(), ..self.source.take()? };
-        let is_own = source.page.is_none() && !self.arrival.is_handed_in();
+        self.is_presentable = lesson.as_ref().is_some_and(|lesson| !lesson.is_homework);
+        let is_own = self.presented_page.is_none()
+            && source.page.is_none()
+            && !self.arrival.is_handed_in()
+            && self.arrival != Arrival::Vote;
         diagnostics.retain(|diagnostic| diagnostic.severity == Severity::Error);
         match (lesson, self.student.take()) {
             (Some(lesson), None) if is_own && lesson.is_varied() => self.ask_for_student(source),

@@ -11,6 +11,7 @@ mod recording;
 mod schedule;
 pub mod sweep;
 pub mod text;
+pub mod variant;
 
 pub use history::{CheckHistory, CheckImport};
 pub use likelihood::MeasureCurve;
@@ -104,24 +105,19 @@ jobs! {
         TestProgram;
     }
     calls {
-        /// Checks a lesson as [`CheckLesson`] does. The report also has its Markdown without the sample solutions, or why not.
+        /// Checks a lesson as [`CheckVariant`] does. The report also has its Markdown without the sample solutions, or why not.
         CheckDraft(String) -> (Checked, Result<String, String>), (usize, usize) = |markdown, call| {
             let checked = lesson::check(protocols::catalogue(), &markdown, &mut |own| (call.on_progress)((own.done, own.total)));
             let handout = checked.handout(&markdown).map_err(|error| error.to_string());
             Ok((checked, handout))
         };
-        /// Reads a lesson's Markdown and plays its blocks. The progress is the number of blocks played, and their total.
-        CheckLesson(String) -> Checked, (usize, usize) = |markdown, call| {
-            Ok(lesson::check(protocols::catalogue(), &markdown, &mut |own| (call.on_progress)((own.done, own.total))))
-        };
         /// Returns the students' copy of a lesson's Markdown.
         MakeHandout(String) -> String, () = |markdown, _| {
             lesson::check(protocols::catalogue(), &markdown, &mut |_| ()).handout(&markdown).map_err(|error| error.to_string())
         };
-        /// Like [`CheckLesson`], for a student's variant.
-        CheckVariant((String, Option<lesson::StudentId>)) -> Checked, (usize, usize) = |(markdown, student), call| {
-            Ok(lesson::check_for(protocols::catalogue(), &markdown, student.as_ref(), &mut |own| (call.on_progress)((own.done, own.total))))
-        };
+        /// Plays and counts the blocks for a student's variant of a lesson or of homework from it. The error says why there is no such homework.
+        CheckVariant(variant::VariantRequest) -> Result<variant::VariantReport, String>, (usize, usize) =
+            |request, call| Ok(variant::check(request, call.on_progress));
         /// Returns completions for a partly typed condition. The request is the run's link, its node aliases and the text typed so far.
         CompleteCondition((String, Aliases, String)) -> Vec<Completion>, () = |(link, aliases, text), _| {
             let session = session_of(&link)?;

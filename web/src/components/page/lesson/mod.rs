@@ -1,5 +1,6 @@
 //! A lesson's text column.
 
+mod homework_link;
 mod loading;
 mod node_row;
 mod prediction;
@@ -131,7 +132,9 @@ fn main_button(state: &LessonState, next_lesson: Option<&BuiltInLesson>, is_embe
                 MainButton::primary(label, RunAction::FetchLesson(next.address()))
             }
             None if is_embedded => MainButton::plain("Replay", RunAction::Replay),
-            None if state.points().is_some() => MainButton::plain("All lessons", OPEN_COURSE),
+            None if state.points().is_some() || state.lesson.is_homework => {
+                MainButton::plain("All lessons", OPEN_COURSE)
+            }
             None => MainButton::primary("All lessons", OPEN_COURSE),
         },
         _ if is_unanswered && state.choice.is_none() => MainButton::plain("Check answer", GuideAction::Next),

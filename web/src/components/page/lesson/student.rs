@@ -1,7 +1,9 @@
 //! The student's id, in a lesson whose tasks depend on it.
 
 use crate::playback::lesson::{LessonState, Mode, store};
-use crate::state::{Dispatcher, LessonAction, LoadEvent, RunAction, use_dispatcher, use_query, use_run};
+use crate::state::{
+    Dispatcher, LessonAction, LoadEvent, PresentAction, RunAction, use_dispatcher, use_query, use_run,
+};
 use playground_course::lesson::StudentId;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -19,6 +21,7 @@ pub(super) fn StudentForm() -> Html {
             let _ = input.focus();
         }
     });
+    let on_present = dispatcher.callback(PresentAction::Start);
     let on_cancel = dispatcher.callback(LessonAction::CancelLoading);
     let (field, set_error) = (input.clone(), error.setter());
     let on_open = Callback::from(move |()| {
@@ -46,6 +49,9 @@ pub(super) fn StudentForm() -> Html {
                 <input ref={input} id="student-id" type="text" aria-label="Student id" aria-describedby="student-why"
                     autocomplete="off" autocapitalize="none" spellcheck="false" {onkeydown} />
                 <button type="button" class="button primary" onclick={on_open.reform(|_| ())}>{ "Open the lesson" }</button>
+                if run.can_present {
+                    <button type="button" class="button" onclick={on_present}>{ "Present" }</button>
+                }
                 // A frame has nothing to show but its lesson.
                 if !query.embed || run.shown_lesson().is_some() {
                     <button type="button" class="quiet" onclick={on_cancel}>{ "Cancel" }</button>

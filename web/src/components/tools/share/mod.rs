@@ -3,6 +3,7 @@
 mod clipboard;
 mod export;
 mod links;
+mod page_link;
 mod question_form;
 mod run_text;
 mod snippet;
@@ -10,12 +11,14 @@ mod snippet_form;
 mod standalone;
 
 pub(crate) use clipboard::copy_with_notice;
+pub(crate) use export::save_export;
 pub use standalone::SaveAsHtml;
 
 use crate::components::panel::ToolPanel;
 use crate::state::use_run;
 use export::ExportTab;
 use links::{EmbedTab, LinkTab, LongProgram};
+use page_link::PageLink;
 use question_form::QuestionForm;
 use run_text::RunText;
 use yew::prelude::*;
@@ -45,7 +48,7 @@ pub fn SharePanel() -> Html {
     let lacks_source = run.recipe.link_lacks_source();
     let content = match *open_tab {
         Tab::Link | Tab::Embed | Tab::Question if lacks_source => html! { <LongProgram /> },
-        Tab::Link => html! { <><LinkTab /><SaveAsHtml /></> },
+        Tab::Link => html! { <><PageLink /><LinkTab /><SaveAsHtml /></> },
         Tab::Embed => html! { <EmbedTab /> },
         Tab::Export => html! { <ExportTab /> },
         Tab::Text => html! { <RunText /> },

@@ -4,8 +4,8 @@ use super::Controller;
 use crate::navigation::Place;
 use crate::navigation::embed::{self, PageMessage};
 use crate::navigation::entry::{self, Screen};
-use crate::navigation::lesson;
 use crate::navigation::query::Query;
+use crate::navigation::{homework, lesson};
 use crate::playback::lesson::{LabState, LessonState, Mode, Origin, store};
 use crate::protocols;
 use crate::state::run::loader::{Arrival, LessonLoading, LoadEvent, Loader};
@@ -32,6 +32,9 @@ impl Controller {
     pub(super) fn load_first_lesson(&mut self, query: &Query, fragment: FirstFragment) {
         if let Some(answers) = lesson::answers_in_address() {
             return self.load_answers(answers, query);
+        }
+        if homework::is_in_fragment() || (query.homework.is_some() && query.lesson.is_none()) {
+            return self.load_homework();
         }
         // The frames of a tab share its session storage, so only a full page uses that.
         let was_away = lesson::was_away_before_reload() || Screen::of_entry() == Some(Screen::Run);
@@ -73,7 +76,7 @@ impl Controller {
         match (answers, &query.lesson) {
             (Err(why), _) => self.fail_loading(format!("The answers in this link can't be read: {why}.")),
             (Ok(_), Some(address)) => loader.fetch(address.clone()),
-            (Ok(_), None) => loader.status = LessonLoading::NeedsFile,
+            (Ok(_), None) => loader.find_answered_lesson(),
         }
     }
 
@@ -211,7 +214,7 @@ impl Controller {
         }
     }
 
-    fn fail_loading(&mut self, reason: String) {
+    pub(super) fn fail_loading(&mut self, reason: String) {
         if let Some(loader) = &mut self.loader {
             loader.fail(reason, vec![]);
         }

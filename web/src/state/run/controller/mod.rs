@@ -1,5 +1,6 @@
 //! Carries out [`RunAction`]s: drives the player, keeps the address in step, and tells the other reducers what concerns them.
 
+mod homework;
 mod lab;
 mod lesson;
 mod lesson_opening;

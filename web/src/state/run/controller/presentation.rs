@@ -81,6 +81,12 @@ impl Controller {
             (RunAction::Present(PresentAction::FetchLesson(address)), None) => {
                 self.presentation_loader(0).fetch(address.clone())
             }
+            (RunAction::Present(PresentAction::OpenLesson(source)), _) => {
+                self.player.hold();
+                self.history.show_index(&self.player, None);
+                self.close_lesson();
+                self.presentation_loader(0).check(source.clone());
+            }
             (RunAction::Present(PresentAction::Timer(timer)), _) => {
                 let has_changed = self.presentation.as_mut().is_some_and(|shown| shown.on_timer(*timer));
                 self.forward_presentation_events();

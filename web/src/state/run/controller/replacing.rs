@@ -2,6 +2,7 @@
 
 use super::Controller;
 use crate::navigation::entry::Screen;
+use crate::navigation::homework;
 use crate::navigation::query::Query;
 use crate::navigation::{
     AddressChange, AddressError, EarlierRun, Index, default_run, fragment, lesson, location, open_fragment,
@@ -164,6 +165,9 @@ impl Controller {
         }
         if location::fragment() == fragment::EDITOR {
             return self.open_editor();
+        }
+        if homework::is_in_fragment() {
+            return self.follow_homework_address();
         }
         if let Some(answers) = lesson::answers_in_address() {
             self.history.adopt_entry();

@@ -10,11 +10,12 @@ use crate::state::run::loader::Arrival;
 
 impl Controller {
     /// Records in the current history entry whether a run, a lesson or a lab is shown, and which page of a lesson.
-    pub(super) fn record_screen(&self) {
+    pub(super) fn record_screen(&mut self) {
         let is_changing = self.loader.is_some() || self.deferred.is_some();
         if self.is_embedded || is_changing || Index::current().is_some() {
             return;
         }
+        self.record_homework();
         let Some((screen, origin)) = self.shown_guide() else { return Screen::Run.store(None) };
         screen.store(origin.address.is_none().then_some(&*origin.markdown));
         // The entry of an index, to which Back has led, may name another lesson.

@@ -70,7 +70,7 @@ fn SaveButton(SaveButtonProps { options }: &SaveButtonProps) -> Html {
         let (name, outcome) = (name.clone(), outcome.setter());
         let request = Request { run: run.session.borrow().recipe(), options: options.clone() };
         task.start_then(request, move |report| {
-            let saved = report.and_then(|report| save(&report, &name));
+            let saved = report.and_then(|report| save_export(&report, &name, "picture"));
             outcome.set(Some(saved.unwrap_or_else(|why| format!("Not saved: {why}."))));
         });
     };
@@ -116,10 +116,15 @@ fn advice(options: &Options) -> &'static str {
 }
 
 /// Downloads the worker's answer. Returns a sentence that says so, or a clause that says why not.
-fn save(report: &Result<Exported, Error>, name: &str) -> Result<String, String> {
+/// `noun` is the sentence's word for one picture.
+pub(crate) fn save_export(
+    report: &Result<Exported, Error>,
+    name: &str,
+    noun: &str,
+) -> Result<String, String> {
     let Exported { files, steps, warning, .. } = report.as_ref().map_err(Error::to_string)?;
     save_bytes(&files[0], name).map_err(|_| "the browser refused the download")?;
-    let pictures = if steps.len() > 1 { counted(steps.len(), "picture") + ", " } else { String::new() };
+    let pictures = if steps.len() > 1 { counted(steps.len(), noun) + ", " } else { String::new() };
     let mut sentence =
         format!("Saved {name}: {pictures}{}\u{a0}kB.", grouped(files[0].len().div_ceil(1_000) as u64));
     sentence.extend(warning.as_ref().map(|warning| format!(" {}.", capitalised(warning))));
