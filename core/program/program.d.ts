@@ -75,7 +75,7 @@ export interface Actions {
   why(text: string, source?: string, weight?: "ordinary" | "key" | "routine"): void;
   /**
    * Returns `holds`, and lists the condition with ✓ or ✗ under the handler's next `why`, or else under its last `why` or default sentence.
-   * A failed condition reads “it is not true that …”, unless `text` is a pair of texts for holding and failing. If a faulty variant has
+   * `text` is a fact that is true either way, such as “2 of 3 have voted”, or a pair for holding and failing. If a faulty variant has
    * `skipped` the check, the result is `true`, and a failed condition ends in “the node acts anyway”. A step keeps its first 20 conditions.
    */
   check(text: string | [holds: string, fails: string], holds: boolean, skipped?: boolean): boolean;

@@ -211,9 +211,9 @@ const NODE = {
     if (whys.length < LOGS_MAX) whys.push([text.toWellFormed(), section.toWellFormed(), weight]);
   },
   check(text, holds, skipped = false) {
-    const texts = typeof text === "string" ? [text, `it is not true that ${text}`] : text;
+    const texts = typeof text === "string" ? [text, text] : text;
     if (!Array.isArray(texts) || texts.length !== 2 || typeof texts[0] !== "string" || typeof texts[1] !== "string") {
-      fail(`wanted a text or a pair of texts first, as in node.check("the term is current", msg.term === term)`);
+      fail(`wanted a text or a pair of texts first, as in node.check(["the term is current", "the term differs"], msg.term === term)`);
     }
     if (typeof holds !== "boolean") fail(`wanted true or false for whether “${texts[0]}” holds, not a value of type ${typeof holds}`);
     if (typeof skipped !== "boolean") fail(`wanted true or false for whether “${texts[0]}” is skipped, not a value of type ${typeof skipped}`);

@@ -57,13 +57,20 @@ function checkOrder(node, update) {
   const { peers, params, state } = node;
   const { id, sender, stamp } = update;
   const isReady = !modeOf(node).waitsFor(node, update);
-  if (params.mode === "fifo") return node.check(`every earlier message of ${sender} is delivered`, isReady);
-  if (params.mode === "sequencer") return node.check(`every number below ${stamp} is delivered`, isReady);
+  if (params.mode === "fifo") {
+    const earlier = `earlier message of ${sender}`;
+    return node.check([`every ${earlier} is delivered`, `an ${earlier} is undelivered`], isReady);
+  }
+  if (params.mode === "sequencer") {
+    return node.check([`number ${stamp} is next`, `number ${stamp} is out of turn`], isReady);
+  }
   if (params.mode !== "lamport") return isReady;
-  const hasHeardAll = silentPeers(state, peers, stamp).length === 0;
+  const first = state.held[0]?.id;
+  const silent = silentPeers(state, peers, stamp);
+  const heard = `timestamp of at least ${stamp} has come from`;
   return (
-    node.check(`${id} is first in the queue`, state.held[0]?.id === id) &&
-    node.check(`a timestamp of at least ${stamp} has come from every peer`, hasHeardAll, params.noWait)
+    node.check(`${first} is first in the queue`, first === id) &&
+    node.check([`a ${heard} every peer`, `no ${heard} ${silent.join(" or ")}`], !silent.length, params.noWait)
   );
 }
 
@@ -194,7 +201,8 @@ function onRequest(node, request) {
 
 /** @type {(node: Node<State>, msg: Message) => void} */
 function onUpdate(node, { src, update }) {
-  if (!node.check(`${update.id} is new`, !hasReceived(node.state, update.id), node.params.noFilter)) {
+  const isNew = !hasReceived(node.state, update.id);
+  if (!node.check(`${update.id} is ${isNew ? "new" : "a duplicate"}`, isNew, node.params.noFilter)) {
     return node.why(`already has ${update.id}`, NOTES, "routine");
   }
   modeOf(node).receive(node, update, src);
@@ -357,16 +365,16 @@ export default {
       title: "FIFO violation",
       condition: "messages of one sender are reordered",
       violates: "FIFO order",
-      note: `A message overtakes an earlier one of its sender. fifo prevents that. Over links that
-        keep order, so do sequencer and lamport.`,
+      note: `A message overtakes an earlier one of its sender. FIFO broadcast prevents that. Over
+        links that keep order, so do a sequencer and Lamport timestamps.`,
       detect: findFifoViolation,
     },
     "opposite-orders": {
       title: "total order violation",
       condition: "two nodes deliver in different orders",
       violates: "total order",
-      note: `Two nodes deliver two messages in opposite orders. sequencer prevents that. Over links
-        that keep order, so does lamport.`,
+      note: `Two nodes deliver two messages in opposite orders. A sequencer prevents that. Over
+        links that keep order, so do Lamport timestamps.`,
       detect: findOppositeOrders,
     },
   },

@@ -38,8 +38,9 @@ function receive(node, path, value) {
   node.clearTimer("round");
   if (node.state.role === "traitor") return;
   node.state.obeys = majority(node, [COMMANDER]);
-  const quorum = node.params.unanimous ? "every value" : "the majority of the values";
-  node.check(`${quorum} for the commander's order is “attack”`, node.state.obeys === "attack");
+  const values = valuesOf(node, [COMMANDER]);
+  const rule = `“attack” needs ${votesNeeded(node, values)} of ${values.length} votes`;
+  node.check(`${rule}, and has ${attacksIn(values)}`, true);
   node.why(`has all values, and obeys “${node.state.obeys}”`, `${PAPER}, step 3`, "key");
 }
 
@@ -50,11 +51,21 @@ function receive(node, path, value) {
  * @type {(node: General, path: string[]) => string}
  */
 function majority(node, path) {
-  const relayed = relays(node, path).map((longer) => majority(node, longer));
-  const values = [node.state.heard[path.join()], ...relayed];
-  const needed = node.params.unanimous ? values.length : Math.floor(values.length / 2) + 1;
-  return values.filter((value) => value === "attack").length >= needed ? "attack" : "retreat";
+  const values = valuesOf(node, path);
+  return attacksIn(values) >= votesNeeded(node, values) ? "attack" : "retreat";
 }
+
+/** @type {(node: General, path: string[]) => string[]} */
+function valuesOf(node, path) {
+  const relayed = relays(node, path).map((longer) => majority(node, longer));
+  return [node.state.heard[path.join()] ?? "retreat", ...relayed];
+}
+
+/** @type {(node: General, values: string[]) => number} */
+const votesNeeded = ({ params }, { length }) => (params.unanimous ? length : Math.floor(length / 2) + 1);
+
+/** @param {string[]} values */
+const attacksIn = (values) => values.filter((value) => value === "attack").length;
 
 /** @type {(node: Node<State>, msg: Message) => void} */
 function onOrder(node, { src, path, value }) {
@@ -74,11 +85,13 @@ function onRoundEnd(node) {
   node.state.round += 1;
   node.setTimer("round", ROUND_MS);
   const missing = awaited(node).filter(({ length }) => length === node.state.round);
-  if (node.check(`every order of round ${node.state.round} has arrived`, missing.length === 0)) {
+  if (missing.length === 0) {
+    node.check(`every order of round ${node.state.round} has arrived`, true);
     node.why(`ends round ${node.state.round}`, PAPER, "routine");
   }
   for (const path of missing) {
     node.state.absent.push(path);
+    node.check(`round ${node.state.round} has ended without this order`, true);
     node.why(`has no order from ${path.at(-1)} in time, and uses “retreat”`, PAPER);
     receive(node, path, "retreat");
   }

@@ -88,7 +88,7 @@ function requestApprovals(node, msg) {
   if (state.isRecovering) {
     node.why("holds the write back: leases from before its crash may still run", LEASES, "key");
   } else if (holders.length > 0) {
-    node.check("every known lease has expired or been given up", false);
+    node.check(`it still lists a lease for ${list(holders)}`, false);
     node.why(`holds the write back for ${list(holders)}`, LEASES, "key");
   }
   applyIfFree(node);
@@ -96,7 +96,8 @@ function requestApprovals(node, msg) {
 
 /** @type {Handler} */
 function onApprove(node, { src, untilMs }) {
-  if (!node.check(`the approval is for a current lease of ${src}`, node.state.leases[src] === untilMs)) {
+  const isCurrent = node.state.leases[src] === untilMs;
+  if (!node.check(`the approval is for ${isCurrent ? "the current" : "an earlier"} lease of ${src}`, isCurrent)) {
     return node.why("ignores an old approval", LEASES, "routine");
   }
   node.why(`has the approval of ${src}`, LEASES);
@@ -142,7 +143,8 @@ function endRecovery(node) {
 function readOwnCopy(node) {
   const { copy, invalidations } = node.state;
   const isValid = copy !== null && node.now() < Number(copy.untilMs);
-  if (node.check("it has a copy whose lease is valid by its own clock", isValid) && copy) {
+  if (isValid) {
+    node.check("it has a copy whose lease is valid by its own clock", true);
     node.why(`reads ${copy.value} from its own copy, without a message`, LEASES, "key");
     return answer(node, copy.value, "hits");
   }
@@ -158,8 +160,8 @@ function keepCopy(node, { value, termMs }, { sentMs, invalidations }) {
   // An invalidation can overtake the grant that it cancels.
   if (
     node.check(["no invalidation has arrived since the request", "an invalidation has arrived since the request"], invalidations === state.invalidations) &&
-    node.check("the reply grants a lease", termMs > 0) &&
-    node.check("some of the term is left by its own count", untilMs >= node.now() + 1)
+    node.check(["the reply grants a lease", "the reply grants no lease"], termMs > 0) &&
+    node.check(["the term still runs", "the term is over by its own count"], untilMs >= node.now() + 1)
   ) {
     state.copy = { value, untilMs };
     node.setTimer("expiry", Math.min(untilMs - node.now(), termMs));
@@ -191,7 +193,8 @@ function onCopyExpired(node) {
 /** @type {Handler} */
 function onGet(node, msg) {
   const { state } = node;
-  if (node.check("the value is cached", state.copy !== null) && state.copy) {
+  if (state.copy) {
+    node.check("the value is cached", true);
     node.reply(msg, { value: state.copy.value });
     return node.why(`has ${state.copy.value} for ${msg.src}: a hit`, MEMCACHE);
   }
@@ -209,7 +212,8 @@ function onGet(node, msg) {
 
 /** @type {Handler} */
 function onSet(node, { value, token }) {
-  if (!node.check(`token ${token} is still valid`, token === node.state.token, node.params.anySet)) {
+  const isValid = token === node.state.token;
+  if (!node.check(`token ${token} is ${isValid ? "still valid" : "void"}`, isValid, node.params.anySet)) {
     return node.why(`refuses the value ${value}: token ${token} is no longer valid`, TOKENS, "key");
   }
   node.state.copy = { value };

@@ -32,11 +32,14 @@ const PING_MS = 300;
 function onUpdate(node, { src, seq, request }) {
   const { role, chain } = node.state;
   if (role === "failed") return node.why("counts as failed, and ignores the update", DETAILS);
-  if (!node.check(`${src} is in the chain that it knows`, chain.includes(src))) {
+  if (!node.check([`${src} is in its chain`, `${src} has left its chain`], chain.includes(src))) {
     return node.why(`ignores the removed server ${src}`, DETAILS);
   }
-  if (node.check(`update ${seq} is new`, seq > node.state.seq)) apply(node, { seq, request });
-  else node.why(`already has update ${seq}`, DETAILS);
+  if (node.check(`this is update ${seq}, and it has applied ${node.state.seq} so far`, seq > node.state.seq)) {
+    apply(node, { seq, request });
+  } else {
+    node.why(`already has update ${seq}`, DETAILS);
+  }
 }
 
 /** @type {(node: Node<State>, update: Update) => void} */
@@ -80,7 +83,7 @@ function acknowledge(node, seq) {
 function onWrite(node, request) {
   const { chain, role, seq } = node.state;
   const head = chain[0];
-  if (head && !node.check("it is the head of the chain that it knows", head === node.id)) {
+  if (head && !node.check(`${head} is the head of the chain that it knows`, head === node.id)) {
     return redirect(node, request, head);
   }
   if (role === "failed") return refuse(node, request);
@@ -92,7 +95,8 @@ function onRead(node, request) {
   const { chain, role, hist } = node.state;
   const tail = chain.at(-1);
   const isExempt = node.params.readAnywhere && chain.includes(node.id);
-  const mayAnswer = node.check("it is the tail of the chain that it knows", node.id === tail, isExempt);
+  const fact = `${tail ?? "nobody"} is the tail of the chain that it knows`;
+  const mayAnswer = node.check(fact, node.id === tail, isExempt);
   if (tail && !mayAnswer) return redirect(node, request, tail);
   if (role === "failed") return refuse(node, request);
   const value = hist.findLast((update) => update.request.key === request.key)?.request.value;
@@ -161,8 +165,9 @@ function reconfigure(node, chain) {
   }
   if (old.successor && old.successor !== successor) {
     if (successor && state.sent.length > 0) {
-      const { noResend } = node.params;
-      node.check(["its unacknowledged updates are sent again", "its unacknowledged updates are not sent again"], !noResend, noResend);
+      const updates = state.sent.map(({ seq }) => `update ${seq}`).join(", ");
+      const gap = `${successor} may lack ${updates}`;
+      node.check([gap, `${gap}, which this variant never resends`], !node.params.noResend);
     }
     node.why(successor ? `now precedes ${successor}` : "becomes the tail", DETAILS, "key");
     if (successor && node.params.noResend) return;
@@ -491,7 +496,7 @@ function staleRead(_, { calls, spans }) {
   const written = Math.max(0, ...sources.map(({ end }) => end));
   const isOverwritten = writes.some(({ start, end }) => written < start && end < read.start);
   if (!isOverwritten && !read.invalid) return undefined;
-  const result = `a read of k${key} at ${read.node} returns ${value ?? "nothing"}`;
+  const result = `a read of key ${key} at ${read.node} returns ${value ?? "nothing"}`;
   return { text: `${result}, and misses a newer write`, nodes: [read.node], data: { read: id } };
 }
 

@@ -47,7 +47,9 @@ function findSuccessor(node, lookup) {
   const successor = successorOf(node.state);
   const weight = purpose === "finger" ? "routine" : "key";
   const isOwner = inHalfOpen(key, idOf(node.id), idOf(successor));
-  if (node.check(`key ${key} is in (n, successor] = (${idOf(node.id)}, ${idOf(successor)}]`, isOwner)) {
+  const range = `(n, successor] = (${idOf(node.id)}, ${idOf(successor)}]`;
+  node.check(`key ${key} is ${isOwner ? "in" : "beyond"} ${range}`, true);
+  if (isOwner) {
     const answer = `names its successor ${successor} as the owner of key ${key}`;
     node.why(`${answer}, which is in (${idOf(node.id)}, ${idOf(successor)}]`, LOOKUP, weight);
     const result = { type: "found", lookup, successors: node.state.successors, src: node.id };
@@ -169,14 +171,19 @@ function onNeighbours(node, { src, successors, predecessor }) {
   const n = idOf(node.id);
   const old = successorOf(state);
   node.clearTimer("timeout", { peer: src, about: "query" });
-  if (!node.check(`${src} is its successor, or closer`, inHalfOpen(idOf(src), n, idOf(old)))) {
+  if (!inHalfOpen(idOf(src), n, idOf(old))) {
+    node.check(`${idOf(src)} lies beyond (${n}, ${idOf(old)}]`, false);
     return node.why(`ignores ${src}, because its successor ${old} is closer`, JOIN, "routine");
   }
   const isCloser = Boolean(predecessor) && inOpen(idOf(predecessor), n, idOf(src));
   if (isCloser && node.params.original) return adoptUnchecked(node, predecessor);
   state.successors = [src, successors[0]];
-  if (src !== old) node.why(`takes ${src} as its successor, now that it has answered`, ZAVE, "key");
-  if (node.check(`${src} reports a predecessor in (${n}, ${idOf(src)})`, isCloser)) {
+  if (src !== old) {
+    node.check(`${idOf(src)} is in (${n}, ${idOf(old)})`, true);
+    node.why(`takes ${src} as its successor, now that it has answered`, ZAVE, "key");
+  }
+  node.check(`${src} reports ${isCloser ? "a" : "no"} predecessor in (${n}, ${idOf(src)})`, true);
+  if (isCloser) {
     ask(node, predecessor, { type: "query" });
     node.why(`learns that ${predecessor} lies before its successor ${src}, and asks it`, ZAVE, "key");
   } else {
@@ -187,7 +194,7 @@ function onNeighbours(node, { src, successors, predecessor }) {
 
 /** The rule of 2001, a faulty variant. @type {(node: Node<State>, successor: string) => void} */
 function adoptUnchecked(node, successor) {
-  node.check(`${successor} has confirmed that it is alive`, false, node.params.original);
+  node.check(`it knows of ${successor} only from its successor`, false, node.params.original);
   node.state.successors[0] = successor;
   node.send(successor, { type: "notify" });
   node.why(`takes ${successor} as its successor, without asking whether it is alive`, JOIN, "key");
@@ -197,7 +204,10 @@ function adoptUnchecked(node, successor) {
 function onNotify(node, { src }) {
   const { predecessor } = node.state;
   const isCloser = !predecessor || inOpen(idOf(src), idOf(predecessor), idOf(node.id));
-  if (!node.check(predecessor ? `${src} is closer than its predecessor so far` : "it has no predecessor", isCloser)) {
+  if (src === predecessor) node.check(`${src} is its predecessor already`, true);
+  else if (!predecessor) node.check("it has no predecessor", true);
+  else node.check(`${src} is ${isCloser ? "closer" : "farther"} than ${predecessor}`, isCloser);
+  if (!isCloser) {
     return node.why("keeps its predecessor", JOIN, "routine");
   }
   node.state.predecessor = src;
@@ -261,7 +271,8 @@ function onTimeout(node, { peer }, { type, lookup }) {
   state.fingers = state.fingers.map((finger) => (finger === peer ? null : finger));
   if (state.predecessor === peer) state.predecessor = null;
   if (successorOf(state) === peer) {
-    if (!node.check("its successor list has another node", state.successors.some((other) => other !== peer))) {
+    const hasOther = state.successors.some((other) => other !== peer);
+    if (!node.check(`its successor list has ${hasOther ? "another node" : `only ${peer}`}`, hasOther)) {
       return node.why("has no successor left", FAILURES, "key");
     }
     state.successors.shift();
@@ -332,26 +343,28 @@ const algorithm = {
   },
   timers: { period: onPeriod, timeout: onTimeout },
   on: {
-    find: asMember(onFind),
-    query: asMember(onQuery),
+    find: (node, msg) => asMember(onFind, node, msg),
+    query: (node, msg) => asMember(onQuery, node, msg),
     found: onFound,
-    notify: asMember(onNotify),
-    query_ok: asMember(onNeighbours),
-    ping: asMember(onPing),
+    notify: (node, msg) => asMember(onNotify, node, msg),
+    query_ok: (node, msg) => asMember(onNeighbours, node, msg),
+    ping: (node, msg) => asMember(onPing, node, msg),
     ack: onAck,
-    lookup: asMember(onLookup),
+    lookup: (node, msg) => asMember(onLookup, node, msg),
     join: onJoin,
-    showFingers: asMember(onShowFingers),
+    showFingers: (node, msg) => asMember(onShowFingers, node, msg),
   },
 };
 
-/** Returns a handler that only a member runs. @type {(handle: Handler) => Handler} */
-function asMember(handle) {
-  return (node, msg) => {
-    if (node.state.role === "member") return handle(node, msg);
-    if (msg.src === "client") node.reply(msg, { type: "error", code: 11 });
-    node.why("is not a member, and does nothing", FAILURES, "routine");
-  };
+/**
+ * Runs a handler only at a member.
+ *
+ * @type {(handle: Handler, ...args: Parameters<Handler>) => void}
+ */
+function asMember(handle, node, msg) {
+  if (node.state.role === "member") return handle(node, msg);
+  if (msg.src === "client") node.reply(msg, { type: "error", code: 11 });
+  node.why("is not a member, and does nothing", FAILURES, "routine");
 }
 
 // #region The initial ring

@@ -66,8 +66,9 @@ const STALE = "GFS §4.5";
 function onOrder(node, { src: client, attempt, id }) {
   const { state } = node;
   const record = state.pushed[client];
-  const hasLease = node.check("it holds a lease that is valid by its own clock", node.now() < state.leaseEndMs);
-  if (!hasLease || !node.check("it has the pushed data", record?.id === id) || !record) {
+  const hasLease = node.now() < state.leaseEndMs;
+  node.check(`it holds ${hasLease ? "a" : "no"} lease that is valid by its own clock`, hasLease);
+  if (!hasLease || !node.check(["it has the pushed data", "the data is missing"], record?.id === id) || !record) {
     node.send(client, { type: "result", attempt, error: "not primary" });
     if (hasLease) return node.why("refuses the append: it lacks the data", LEASES);
     return node.why("refuses the append: it has no lease", LEASES);
@@ -93,9 +94,12 @@ function onOrder(node, { src: client, attempt, id }) {
   node.setTimer("forward", TIMEOUT_MS, { offset });
 }
 
-/** @type {(node: Pick<Node, "check" | "params">, awaited: string[]) => boolean} */
+/** @type {(node: Node<Chunkserver>, awaited: string[]) => boolean} */
 function checkConfirmed(node, awaited) {
-  return node.check("every secondary has confirmed the write", awaited.length === 0, node.params.earlyReply);
+  const all = node.state.replicas.filter((other) => other !== node.id).length;
+  const only = awaited.length > 0 && awaited.length < all ? "only " : "";
+  const fact = `the write is confirmed by ${only}${all - awaited.length} of ${all} secondaries`;
+  return node.check(fact, awaited.length === 0, node.params.earlyReply);
 }
 
 /** Reports success once every secondary has confirmed. @type {Handler<Chunkserver>} */
@@ -105,7 +109,9 @@ function onForwardOk(node, { src, version, offset }) {
   );
   if (!append) return node.why("no longer waits for this confirmation", APPEND, "routine");
   append.awaited = append.awaited.filter((secondary) => secondary !== src);
-  if (!checkConfirmed(node, append.awaited)) return node.why(`has the confirmation of ${src}`, APPEND);
+  if (!checkConfirmed(node, append.awaited)) {
+    return node.why(`has the confirmation of ${src}, and waits for ${append.awaited.join(", ")}`, APPEND);
+  }
   takeAppend(node, offset);
   succeed(node, append);
 }
@@ -167,7 +173,7 @@ function startChunkserver(node) {
 
 /** Takes a new version, which ends any older lease. @type {Handler<Chunkserver>} */
 function onVersion(node, { version }) {
-  if (!node.check(`version ${version} is newer than its own`, version > node.state.version)) {
+  if (!node.check(`it has version ${node.state.version}, and is sent ${version}`, version > node.state.version)) {
     return node.why("ignores an old version", STALE, "routine");
   }
   Object.assign(node.state, { version, raisedMs: node.now(), leaseEndMs: 0, appends: [] });
@@ -199,10 +205,11 @@ function onPush(node, { src, attempt, record }) {
 function onForward(node, { src, version, client, id, offset }) {
   const { chunk, pushed } = node.state;
   const record = pushed[client];
-  if (!node.check(`the write is for its own version ${node.state.version}`, version === node.state.version)) {
+  const versions = `the write is for version ${version}, and it has version ${node.state.version}`;
+  if (!node.check(versions, version === node.state.version)) {
     return node.why(`refuses a write of version ${version}`, STALE, "key");
   }
-  if (!node.check("it has the pushed data", record?.id === id) || !record) {
+  if (!node.check(["it has the pushed data", "the data is missing"], record?.id === id) || !record) {
     return node.why("lacks the data for this write", LEASES);
   }
   while (chunk.length < offset) chunk.push(null);
@@ -246,7 +253,9 @@ function onLocate(node, { src, isRead, hasTimedOut }) {
     return node.why(`tells ${src} the replicas`, READS);
   }
   const isImpatient = hasTimedOut && node.params.earlyLease;
-  if (node.check(["it lists no unexpired lease", "it lists an unexpired lease"], !state.primary, isImpatient)) state.primary = null;
+  if (state.primary) node.check(`the lease of ${state.primary} still runs`, !isImpatient, isImpatient);
+  else node.check("it lists no unexpired lease", true);
+  if (isImpatient) state.primary = null;
   if (!state.waiting.includes(src)) state.waiting.push(src);
   if (state.primary) answerClients(node);
   else if (!state.raising) raiseVersion(node, state.replicas);
@@ -275,8 +284,9 @@ function onVersionOk(node, { src, version }) {
   }
   raising.answered = raising.asked.filter((id) => id === src || raising.answered.includes(id));
   const isRaised = raising.answered.length === raising.asked.length;
-  if (node.check(`every replica asked has confirmed version ${version}`, isRaised)) grantLease(node, raising.asked);
-  else node.why(`knows that ${src} has version ${version}`, STALE, "routine");
+  const count = `${isRaised ? "" : "only "}${raising.answered.length} of ${raising.asked.length} replicas`;
+  if (node.check(`version ${version} is confirmed by ${count}`, isRaised)) grantLease(node, raising.asked);
+  else node.why(`knows that ${src} has version ${version}, and waits`, STALE, "routine");
 }
 
 /**
@@ -324,7 +334,8 @@ function onReport(node, { src, version }) {
   const { state } = node;
   const isListed = state.replicas.includes(src);
   const isCurrent = version >= state.version;
-  if (!isListed && !node.check(`the version of ${src} is up to date`, isCurrent, node.params.ignoreVersions)) {
+  const versions = `${src} has version ${version}, and the current version is ${state.version}`;
+  if (!isListed && !node.check(versions, isCurrent, node.params.ignoreVersions)) {
     return node.why(
       `finds ${src} stale: it has version ${version}, and not ${state.version}`,
       STALE,

@@ -77,7 +77,7 @@ function distinctFrom(servers, first, length) {
 /** @type {Handler} */
 function onLookup(node, request) {
   const list = placement(node.state.view, node.params)(request.key, PREFERENCE_LIST_LENGTH);
-  if (!node.check("it knows the members", list.length > 0)) {
+  if (!node.check([`it has view ${node.state.view.number}`, "it has no view"], list.length > 0)) {
     node.reply(request, { type: "error", code: 11 });
     return node.why("does not know the members yet, and refuses the lookup", "Dynamo §4.8.1");
   }
@@ -102,7 +102,7 @@ function onView(node, { view, keys }) {
     node.state.role = view.members.includes(node.id) ? "member" : "spare";
     node.why(`learns that the members are ${view.members.join(", ")}`, "Dynamo §4.8.1");
   } else if (keys.length === 0) {
-    node.check(`view ${view.number} is newer than its own`, false);
+    node.check(`view ${view.number} is no newer than its own`, false);
     node.why(`already has view ${node.state.view.number}`, "Dynamo §4.8.1", "routine");
   }
   handOver(node);
@@ -136,10 +136,10 @@ function startDirectory(node) {
 function onChange(node, { src, joins }) {
   const old = node.state.view.members;
   const members = node.peers.filter((id) => (id === src ? joins : old.includes(id)));
-  if (!node.check("at least one member remains", members.length > 0)) {
+  if (!node.check(["the ring keeps a member", "no member would remain"], members.length > 0)) {
     return node.why(`keeps ${src}, which is the last member`);
   }
-  if (!node.check(`${src} is a ${joins ? "spare" : "member"} so far`, members.length !== old.length)) {
+  if (!node.check(`${src} is a ${old.includes(src) ? "member" : "spare"} so far`, members.length !== old.length)) {
     return node.why("has nothing to change");
   }
   node.state.previous = node.state.view;

@@ -85,7 +85,8 @@ function schedule(node) {
     const attempt = { task, worker, number: state.attempts, sources };
     state.running.push(attempt);
     node.send(worker, { type: "assign", attempt });
-    if (node.check(`${task} is idle`, task === idle)) node.why(`assigns ${task} to ${worker}`, OVERVIEW);
+    node.check(idle ? `${task} is idle` : `no task of this phase is idle, and ${task} still runs`, true);
+    if (idle) node.why(`assigns ${task} to ${worker}`, OVERVIEW);
     else node.why(`starts a backup of ${task} at ${worker}`, BACKUPS, "key");
   }
 }
@@ -143,7 +144,7 @@ function pingWorkers(node) {
   for (const worker of state.silent.filter((id) => !state.failed.includes(id))) {
     state.failed.push(worker);
     state.running = state.running.filter((attempt) => attempt.worker !== worker);
-    node.check([`${worker} has answered the last ping`, `${worker} has not answered the last ping`], false);
+    node.check(`${worker} has been silent since the last ping`, true);
     node.why(`marks ${worker} as failed: it has not answered a ping`, FAULTS, "key");
     resetMaps(node, (attempt) => attempt.worker === worker);
   }
@@ -171,7 +172,7 @@ function onReport(node, { type, task, src: worker, number, unfetched }) {
     resetMaps(node, (attempt) => unfetched.includes(attempt.number));
   } else if (earlier.some((attempt) => attempt.number === number)) {
     node.why(`already has this report of ${task}`, FAULTS, "routine");
-  } else if (!node.check(`this is the first completion of ${task}`, earlier.length === 0, acceptsAny)) {
+  } else if (!node.check(`${earlier[0]?.worker ?? "nobody"} has completed ${task} before`, earlier.length === 0, acceptsAny)) {
     node.why(
       `ignores the ${task} of ${worker}, because another attempt has completed`,
       FAULTS,
@@ -212,7 +213,8 @@ function begin(node, attempt) {
 
 /** @type {Handler} */
 function onAssign(node, { attempt }) {
-  const isOld = !node.check("the assignment is new", attempt.number > (node.state.job?.attempt.number ?? 0));
+  const isOld = attempt.number <= (node.state.job?.attempt.number ?? 0);
+  node.check(["the assignment is new", "it has had this assignment or a later one"], !isOld);
   if (isOld) node.why(`skips an old assignment of ${attempt.task}`, FAULTS, "routine");
   begin(node, attempt);
 }
@@ -283,7 +285,8 @@ function finishMap(node, job) {
 /** Serves one partition of a map's output. @type {Handler} */
 function onFetch(node, { src, task, number, source }) {
   const output = node.state.outputs[source.task];
-  if (!node.check(`the output of ${source.task} is on its disk`, output !== undefined) || !output) {
+  node.check(`the output of ${source.task} is ${output ? "on" : "gone from"} its disk`, Boolean(output));
+  if (!output) {
     return node.why(`no longer has the output of ${source.task}`, FAULTS, "key");
   }
   const pairs = partFor(output, task, node.params);
@@ -311,8 +314,10 @@ function onFetched(node, job, { task, source, pairs }) {
   }
   job.pairs.push(...pairs);
   job.unfetched = job.unfetched.filter(({ number }) => number !== source.number);
-  if (!node.check("it has fetched from every map", job.unfetched.length === 0)) {
-    return node.why(`has fetched ${source.task} for ${task}`, OVERVIEW, "routine");
+  const all = job.attempt.sources.length;
+  const count = `${all - job.unfetched.length} of ${all} map outputs`;
+  if (!node.check([`it has ${count}`, `it has only ${count}`], job.unfetched.length === 0)) {
+    return node.why(`has fetched ${source.task} for ${task}, and waits`, OVERVIEW, "routine");
   }
   job.phase = "reduce";
   node.clearTimer("stall");
@@ -372,7 +377,8 @@ function onRename(node, { src, task, number, file }) {
   const { [String(file)]: pairs, ...others } = node.state.files;
   if (pairs) node.state.files = { ...others, [task]: pairs };
   node.send(src, { type: "rename_ok", task, number });
-  if (node.check(`${file} exists`, pairs !== undefined)) node.why(`renames ${file} to ${task}, in one atomic step`, FAULTS, "key");
+  node.check([`${file} exists`, `${file} is gone`], pairs !== undefined);
+  if (pairs) node.why(`renames ${file} to ${task}, in one atomic step`, FAULTS, "key");
   else node.why(`has already renamed ${file}`, FAULTS, "routine");
 }
 

@@ -44,7 +44,7 @@ function onBlocks(node, { src, blocks }) {
   const oldTip = state.tip;
   const last = blocks.at(-1);
   if (state.blocks[last.id]) return node.why("already has this block", NETWORK, "routine");
-  if (!node.check("it has the parent block", blocks[0].parent in state.blocks)) {
+  if (!node.check(["it has the parent block", "the parent block is missing"], blocks[0].parent in state.blocks)) {
     node.send(src, { type: "fetch", tip: last.id });
     return node.why(`lacks the parent of this block, and asks ${src} for its chain`, NETWORK);
   }
@@ -61,7 +61,9 @@ function onBlocks(node, { src, blocks }) {
   if (!node.check(["no new block spends the coin again", "a new block spends the coin again"], areValid, params.noValidation)) {
     return node.why("rejects a block that spends the coin again", NETWORK, "key");
   }
-  node.check(`height ${last.height} is above its own height ${oldHeight}`, last.height > oldHeight, params.newestBlock);
+  const isLonger = last.height > oldHeight;
+  const heights = `height ${last.height} is ${isLonger ? "above" : "at most"} its own height ${oldHeight}`;
+  node.check(heights, isLonger || !params.newestBlock, params.newestBlock);
   explainTip(node, oldTip);
   // Tell a sender that is behind, perhaps after a partition, about the longer chain.
   if (last.height < heightOf(state)) {
@@ -322,7 +324,7 @@ export default {
   operations: {
     attack: {
       verb: "attack",
-      answer: ({ type }) => (type === "error" ? "the coin is already used" : "attack begun"),
+      answer: ({ type }) => (type === "error" ? "the coin is already used" : "begun"),
     },
     pay: {
       verb: "pay",

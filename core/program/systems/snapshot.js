@@ -27,7 +27,9 @@ const OPENING_BALANCE = 100;
 
 /** The marker-receiving rule: a marker ends the recording of its channel. @type {Handler} */
 function onMarker(node, { src }) {
-  if (node.check(["it has yet to record its state", "it has already recorded its state"], node.state.recorded === null)) record(node);
+  const isFirst = node.state.recorded === null;
+  node.check(isFirst ? "it has yet to record its state" : "it has already recorded its state", true);
+  if (isFirst) record(node);
   if (node.params.ignoreChannels) {
     return node.why(`has the marker from ${src}, but ignores that channel`, cite("3.2"));
   }
@@ -56,7 +58,8 @@ function onTransfer(node, { src, id, amount }) {
   node.state.balance += amount;
   node.state.received.push(id);
   const receipt = `receives $${amount} from ${src}`;
-  if (node.check(`it is recording the channel from ${src}`, node.state.awaited.includes(src))) {
+  if (node.state.awaited.includes(src)) {
+    node.check(`it is recording the channel from ${src}`, true);
     node.state.inTransit.push({ id, from: src, amount });
     node.why(`${receipt}, and records $${amount} as in transit: no marker yet`, cite("3.2"), "key");
   } else {
@@ -69,7 +72,7 @@ function onTransfer(node, { src, id, amount }) {
 /** Pays at the user's request. @type {Handler} */
 function onPay(node, request) {
   const { to, amount } = request;
-  if (!node.peers.includes(to) || !node.check(`its balance covers $${amount}`, amount <= node.state.balance)) {
+  if (!node.peers.includes(to) || !node.check(`its balance is $${node.state.balance}`, amount <= node.state.balance)) {
     node.why(`cannot pay $${amount} to ${to}`);
     return node.reply(request, { type: "error", code: 22 });
   }

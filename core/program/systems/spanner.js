@@ -46,7 +46,7 @@ const READ_WRITE = "Spanner §4.2.1";
 
 /** The paper's rule Start. @type {(node: Shard, msg: Message) => void} */
 function onCommit(node, msg) {
-  if (!node.check(["the lock is free", "the lock is held"], !node.state.write)) return waitForLock(node, msg);
+  if (!isUnlocked(node)) return waitForLock(node, msg);
   const { txn, client, prepared } = msg;
   const participant = prepared ? msg.src : null;
   const interval = ttNow(node);
@@ -56,10 +56,18 @@ function onCommit(node, msg) {
   node.why(`gives T${txn} the timestamp ${timestamp}: ${reason}`, TIMESTAMPS, "key");
 }
 
+/** @param {Shard} node */
+function isUnlocked(node) {
+  const { write } = node.state;
+  return node.check(write ? `T${write.txn} holds the lock` : "the lock is free", !write);
+}
+
 /** The paper's rule Commit Wait. @type {(node: Shard, write: Write) => void} */
 function commitWait(node, write) {
   const { txn, timestamp } = write;
-  if (node.check(`${timestamp} has surely passed (TT.after)`, ttAfter(node, timestamp), node.params.noCommitWait)) {
+  const hasPassed = ttAfter(node, timestamp);
+  const fact = `${timestamp} ${hasPassed ? "has surely passed" : "may not have passed yet"} (TT.after)`;
+  if (node.check(fact, hasPassed, node.params.noCommitWait)) {
     return commit(node, write);
   }
   write.phase = "commit wait";
@@ -99,7 +107,7 @@ function notBeforeNow(node) {
 
 /** @type {(node: Shard, msg: Message) => void} */
 function onPrepare(node, msg) {
-  if (!node.check(["the lock is free", "the lock is held"], !node.state.write)) return waitForLock(node, msg);
+  if (!isUnlocked(node)) return waitForLock(node, msg);
   const { txn, client } = msg;
   const interval = ttNow(node);
   const timestamp = node.state.assigned + 1;
@@ -158,7 +166,8 @@ function onReadAt(node, msg) {
   state.assigned = Math.max(state.assigned, timestamp);
   // A pending write commits at its present timestamp or later, so only earlier reads are safe.
   const safeTime = state.write ? state.write.timestamp - 1 : Infinity;
-  if (node.check(`timestamp ${timestamp} is at most the safe time`, timestamp <= safeTime, node.params.ignorePrepared)) {
+  const fact = state.write ? `reads are safe up to timestamp ${safeTime}` : "no write is pending";
+  if (node.check(fact, timestamp <= safeTime, node.params.ignorePrepared)) {
     const writer = writerAt(state.versions, timestamp);
     node.send(src, { type: "value", txn, key, writer });
     node.why(`answers T${txn} as of ${timestamp}: ${versionName(key, writer)}`, SAFE_TIME);
@@ -295,7 +304,7 @@ function nounsOf(request) {
 /** @type {(key: string, writer: number | null | undefined) => string} */
 function valueOf(key, writer) {
   if (key === "x") return writer ? "Bob removed" : "Bob is a friend";
-  return writer ? `post of T${writer}` : "no post";
+  return writer ? `post (T${writer})` : "no post";
 }
 
 /** @type {(key: string, writer: number | null) => string} */

@@ -45,6 +45,7 @@ const algorithm = {
       node.state.target = target;
       if (!target) return node.why("has no member left to probe", "SWIM §3.1", "routine");
       send(node, target, { type: "ping", period: node.state.period });
+      node.check(`period ${node.state.period} begins, and it has not removed ${target}`, true);
       node.why(`pings ${target}`, "SWIM §3.1", "routine");
       node.setTimer("ack", ACK_MS);
     },
@@ -54,7 +55,8 @@ const algorithm = {
       if (!target) return;
       const candidates = shuffled(node, others(node).filter((id) => id !== target));
       const helpers = candidates.slice(0, node.params.k);
-      if (!node.check("it can ask a member for an indirect probe", helpers.length > 0)) {
+      node.check(`${ACK_MS} ms have passed since the ping`, true);
+      if (helpers.length === 0) {
         node.why(`has no ack from ${target}, and no helper`, "SWIM §3.1");
       }
       for (const helper of helpers) {
@@ -81,7 +83,7 @@ const algorithm = {
         send(node, asker, { type: "ack", period });
         node.why(`relays the ack of ${src} to ${asker}`, "SWIM §3.1");
       } else if (
-        node.check("the ack is for this protocol period", period === node.state.period) &&
+        node.check(["the ack is for this period", `period ${period} is over`], period === node.state.period) &&
         node.check(["the probe is still unanswered", "no probe is open"], node.state.target !== null)
       ) {
         explainAck(node, src);
@@ -118,7 +120,9 @@ function endPeriod(node) {
   for (const { id, status, inc, since } of members) {
     if (status === "alive" && id === target) {
       missed[id] ??= node.now();
-      const isFinal = node.check(`a suspicion of ${id} has timed out`, false, node.params.noSuspicion);
+      const isFinal = node.params.noSuspicion;
+      if (isFinal) node.check(`${id} has had no time to refute a suspicion`, false, true);
+      else node.check(`the probe of ${id} is unanswered at the end of the period`, true);
       adopt(node, { id, inc, status: isFinal ? "failed" : "suspect" });
       const verdict = isFinal ? `confirms ${id} as failed at once` : `suspects ${id}`;
       const source = isFinal ? "SWIM §3.1" : "SWIM §4.2";
@@ -141,8 +145,10 @@ function learn(node, update) {
   const known = node.state.members.find((entry) => entry.id === id);
   if (!known || !overrides(update, known, node.params)) return;
   if (status !== "failed") {
-    const claim = `“${status}” in incarnation ${update.inc} overrides “${known.status}” in incarnation ${known.inc}`;
-    node.check(claim, overrides(update, known, { noIncarnations: false }), node.params.noIncarnations);
+    const isNewer = overrides(update, known, { noIncarnations: false });
+    const verb = isNewer ? "overrides" : "does not override";
+    const claim = `“${status}” in incarnation ${update.inc} ${verb} “${known.status}” in incarnation ${known.inc}`;
+    node.check(claim, isNewer, node.params.noIncarnations);
   }
   if (id === node.id && status === "suspect") {
     node.state.incarnation += 1;

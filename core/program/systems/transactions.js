@@ -91,7 +91,8 @@ function waitOrDie(node, msg) {
   const holders = rivalsOf(node.state, msg).map((rival) => rival.txn);
   const oldest = holders.reduce((a, b) => (birthOf(a) < birthOf(b) ? a : b));
   if (!node.params.waitDie) return wait(node, msg, oldest);
-  if (node.check(`T${short(txn)} is older than T${short(oldest)}`, birthOf(txn) < birthOf(oldest))) {
+  const isOlder = birthOf(txn) < birthOf(oldest);
+  if (node.check(`T${short(txn)} is ${isOlder ? "older" : "younger"} than T${short(oldest)}`, isOlder)) {
     return wait(node, msg, oldest, WAIT_DIE);
   }
   const reason = `the older T${short(oldest)} has a lock on ${key}`;
@@ -119,7 +120,8 @@ const optimistic = {
       return voteNo(node, msg, `votes no on T${short(txn)}: T${short(rival)} has reserved ${key}`);
     }
     const { writer } = latest(node, key);
-    if (seen !== undefined && !node.check(`T${short(txn)} read the latest version`, seen === writer)) {
+    const fact = `T${short(txn)} read ${seen === writer ? "the latest" : "an outdated"} version`;
+    if (seen !== undefined && !node.check(fact, seen === writer)) {
       const cause = writer ? `T${short(writer)}` : "a crash";
       const text = `votes no on T${short(txn)}: ${cause} has overwritten the ${key} that it read`;
       return voteNo(node, msg, text);
@@ -154,8 +156,9 @@ const snapshot = {
       return voteNo(node, msg, `votes no on T${short(txn)}: T${short(rival)} has reserved ${key}`);
     }
     const { writer, timestamp } = latest(node, key);
-    if (!node.check(`T${short(txn)} is the first committer`, timestamp <= start, node.params.noWriteCheck)) {
-      const text = `votes no on T${short(txn)}: T${short(writer)} has written ${key} since its snapshot`;
+    const isFirst = timestamp <= start;
+    if (!node.check(`T${short(isFirst ? txn : writer)} is the first committer`, isFirst, node.params.noWriteCheck)) {
+      const text = `votes no on T${short(txn)}: T${short(writer)} has written ${key} since T${short(txn)} began`;
       return voteNo(node, msg, text);
     }
     lock(node, msg);
@@ -245,7 +248,9 @@ function rivalOf({ state }, msg) {
 
 /** @type {(node: Node<State>, msg: Message) => boolean} */
 function isFree(node, msg) {
-  return node.check(`the key is available to T${short(msg.txn)}`, !rivalOf(node, msg));
+  const rival = rivalOf(node, msg);
+  const text = `${rival ? `T${short(rival)}` : "nobody"} has a conflicting lock on ${msg.key}`;
+  return node.check(node.params.doctors && !isTyped(msg.txn) ? inStory(text, "'s status") : text, !rival);
 }
 
 /** Takes or upgrades a lock. An exclusive lock holds the new value. @type {Handler} */
@@ -1956,13 +1961,13 @@ export default {
     },
     "lost-deposit": {
       title: "Read committed loses an update",
-      caption: "Both read 100. The second writer waits for the first, and then overwrites it.",
+      caption: "Both read 100 in account x. The second writer waits for the first, and then overwrites it.",
       params: { mode: "read committed", x: 100 },
       run: "r1(x) r2(x) w1(x, 110) w2(x, 120) c1 c2",
     },
     "read-skew": {
       title: "Read committed allows read skew",
-      caption: "The audit reads x before a transfer, and y after it. It counts 101 instead of 100.",
+      caption: "The audit reads account x before a transfer, and y after it. It counts 101 instead of 100.",
       params: { mode: "read committed", x: 50, y: 50 },
       run: SLOW_AUDIT,
     },

@@ -22,7 +22,7 @@
  *
  * @typedef {object} Strategy
  * @property {string} source
- * @property {string} [condition] What an attack needs, besides the order.
+ * @property {[string, string]} [condition] What an attack needs besides the order, met and unmet.
  * @property {(node: General) => void} start
  * @property {(node: General) => void} beginRound
  * @property {(node: General, msg: Message) => void} receive
@@ -41,7 +41,8 @@ const VARGHESE = "Varghese and Lynch 1992";
 const acks = {
   receive(node, msg) {
     accept(node, msg);
-    if (node.check(`the plan has a message after message ${msg.number}`, msg.number < node.params.k)) {
+    node.check(`this is message ${msg.number} of the ${node.params.k} in the plan`, true);
+    if (msg.number < node.params.k) {
       send(node, { type: "ack", number: msg.number + 1, hasOrder: node.state.hasOrder });
       node.why(`has message ${msg.number}, and acknowledges it`, GRAY);
     } else {
@@ -52,7 +53,7 @@ const acks = {
     const attacks = state.received.length === messagesFor(id, params.k);
     return { attacks, reason: `it ${attacks ? "has every" : "lacks a"} message meant for it` };
   },
-  condition: "every message meant for it has arrived",
+  condition: ["every message meant for it has arrived", "a message meant for it is missing"],
   source: GRAY,
   start(node) {
     if (node.id === "g1") node.setTimer("round", 1);
@@ -104,7 +105,7 @@ const random = {
   },
   receive(node, msg) {
     const { state } = node;
-    if (!node.check("the message is of the current round", msg.number === state.round)) {
+    if (!node.check(`it is in round ${state.round}`, msg.number === state.round)) {
       return node.why(`ignores a message of round ${msg.number} in round ${state.round}`, VARGHESE);
     }
     accept(node, msg);
@@ -113,7 +114,7 @@ const random = {
     state.threshold ??= msg.threshold;
     node.why(`hears level ${msg.level} from ${msg.src}, and is at level ${state.level}`, VARGHESE);
   },
-  condition: "its level has reached the threshold",
+  condition: ["its level has reached the threshold", "its level has not reached the threshold"],
   decide: ({ state: { level, threshold } }) => ({
     attacks: level >= Number(threshold),
     reason: `its level is ${level}, and the threshold is ${threshold}`,
@@ -155,7 +156,7 @@ function onRound(node) {
 /** @type {(node: General, msg: Message) => void} */
 function onMessage(node, msg) {
   const { source, receive } = strategyOf(node);
-  if (!node.check("the message is new", !node.state.received.includes(msg.number))) {
+  if (!node.check(["the message is new", "it is a duplicate"], !node.state.received.includes(msg.number))) {
     return node.why("already has this message", source);
   }
   if (node.check(["it has yet to decide", "it has already decided"], node.state.role === "undecided")) receive(node, msg);
@@ -167,7 +168,8 @@ function onDeadline(node) {
   const { attacks, reason } = decide(node);
   const { source, condition } = strategyOf(node);
   const { alwaysAttack, neverAttack } = node.params;
-  const hasOrder = !neverAttack && node.check("it knows of an order to attack", node.state.hasOrder, alwaysAttack);
+  const order = `it knows of ${node.state.hasOrder ? "an" : "no"} order to attack`;
+  const hasOrder = !neverAttack && node.check(order, node.state.hasOrder, alwaysAttack);
   if (hasOrder && condition && !alwaysAttack) node.check(condition, attacks);
   node.state.role = attacks ? "attacking" : "waiting";
   if (attacks) node.why(`attacks: ${reason}`, source, "key");

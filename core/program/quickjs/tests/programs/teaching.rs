@@ -194,7 +194,7 @@ fn guards(body: &str) -> [Vec<String>; 2] {
 #[test]
 fn a_check_is_listed_under_the_next_reason_or_else_the_last() {
     let body = "node.check('a', true); node.why('votes'); node.check('b', false); node.why('waits'); node.check(['c', 'no c'], false)";
-    assert_eq!(guards(body), [vec!["true: a"], vec!["false: it is not true that b", "false: no c"]]);
+    assert_eq!(guards(body), [vec!["true: a"], vec!["false: b", "false: no c"]]);
     assert_eq!(guards("node.check('a', true); node.why('votes')"), [vec!["true: a"], vec![]]);
 }
 

@@ -121,7 +121,7 @@ fn the_figure_words_the_example_whose_nodes_are_marked() {
         Vec::from_iter(session.figures().into_iter().map(|figure| figure.conclusion)),
         [
             "At step 16: no order of Alice's write T1 and Bob's read T3 fits both real time and what was read.",
-            "Bob has read as of 170: Bob is a friend, post of T2.",
+            "Bob has read as of 170: Bob is a friend, post (T2).",
         ]
     );
     session.seek(14);
