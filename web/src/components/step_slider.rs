@@ -1,7 +1,7 @@
 //! A slider over the steps of a run or a recording, with its marks.
 
-use crate::components::mark_shape::mark_shape;
-use crate::playback::marks::thinned;
+use crate::components::mark_shape::{anomaly_shape, mark_shape};
+use crate::playback::marks::{is_anomaly, thinned};
 use crate::ui::hooks::use_element_size;
 use crate::ui::{dom, paint};
 use playground_engine::trace::{Mark, MarkKind};
@@ -21,6 +21,8 @@ const NAMES_Y: f64 = 11.0;
 const NAME_GAP: f64 = 8.0;
 /// The kinds of event that are marked on the slider. When labels would overlap, earlier kinds take priority.
 const KINDS: [MarkKind; 3] = [MarkKind::Violation, MarkKind::Fault, MarkKind::Elected];
+/// The kinds of event that are also marked, without a label, in a run that has no election.
+const KEY_KINDS: [MarkKind; 2] = [MarkKind::Decided, MarkKind::Turn];
 /// The width that one mark needs, in pixels.
 const MARK_WIDTH: f64 = 14.0;
 /// On a track shorter than this, in pixels, marks keep a gap so that they do not hide the track.
@@ -141,7 +143,15 @@ impl Track {
 
     /// Returns the marks that fit on the track, with their x coordinates.
     fn visible_marks(&self, marks: &[Mark]) -> Vec<(f64, Mark)> {
-        let shown: Vec<Mark> = marks.iter().filter(|mark| KINDS.contains(&mark.kind)).copied().collect();
+        let is_key = |mark: &&Mark| KEY_KINDS.contains(&mark.kind);
+        // Key events that fill more than half of the track would single out nothing.
+        let shows_key_events = marks.iter().all(|mark| mark.kind != MarkKind::Elected)
+            && marks.iter().filter(is_key).count() as f64 * MARK_WIDTH <= self.length / 2.0;
+        let shown: Vec<Mark> = marks
+            .iter()
+            .filter(|mark| KINDS.contains(&mark.kind) || shows_key_events && is_key(mark))
+            .copied()
+            .collect();
         let pitch = if self.length < SHORT_TRACK { 1.6 * MARK_WIDTH } else { MARK_WIDTH };
         thinned(&shown, |mark| self.x(mark.step), pitch)
     }
@@ -162,9 +172,15 @@ fn drawing(props: &StepSliderProps, track: Track, width: f64) -> Html {
     let line_to =
         |step| PathData::polyline(&[Point::new(MARGIN, TRACK_Y), Point::new(track.x(step), TRACK_Y)]).0;
     let visible = track.visible_marks(&props.marks);
-    let marks = visible
-        .iter()
-        .map(|&(x, mark)| mark_shape(mark.kind, Point::new(x, TRACK_Y), props.describe.emit(mark)));
+    let marks = visible.iter().map(|&(x, mark)| {
+        let center = Point::new(x, TRACK_Y);
+        let tooltip = props.describe.emit(mark);
+        if is_anomaly(mark) {
+            anomaly_shape(center, &tooltip)
+        } else {
+            mark_shape(mark.kind, center, tooltip)
+        }
+    });
     html! {
         <svg width={px(width)} height="32" viewBox={format!("0 0 {} 32", px(width))} aria-hidden="true">
             { for props.backdrop.iter().map(|backdrop| backdrop.emit((Point::new(MARGIN, TRACK_Y), track.x(1) - MARGIN))) }
@@ -211,5 +227,22 @@ fn step_for_key(event: &KeyboardEvent, step: u64, head: u64) -> Option<u64> {
         "Home" => Some(0),
         "End" => Some(head),
         _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use playground_engine::time::Time;
+
+    #[test]
+    fn key_events_are_marked_if_they_are_few_and_the_run_has_no_election() {
+        let mark = |step, kind| Mark { step, at: Time(step), node: None, kind, number: 0 };
+        let track = Track::new(100, 400.0);
+        let shown =
+            |marks: &[Mark]| Vec::from_iter(track.visible_marks(marks).iter().map(|(_, mark)| mark.step));
+        assert_eq!(shown(&[mark(10, MarkKind::Turn), mark(50, MarkKind::Fault)]), [10, 50]);
+        assert_eq!(shown(&[mark(10, MarkKind::Turn), mark(50, MarkKind::Elected)]), [50]);
+        assert!(shown(&Vec::from_iter((0..14).map(|step| mark(step, MarkKind::Turn)))).is_empty());
     }
 }

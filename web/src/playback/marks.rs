@@ -1,6 +1,45 @@
 //! Chooses which marks to show where several would overlap. A mark is a step of interest, such as an election.
 
+use playground_engine::session::Session;
+use playground_engine::time::Time;
 use playground_engine::trace::{Mark, MarkKind};
+
+/// The `number` that tells the mark of an anomaly from the mark of a violation. The engine does not mark anomalies.
+const ANOMALY_NUMBER: u64 = u64::MAX;
+/// The length of the longest run that is replayed to find the anomalies after the current step.
+const LOOK_AHEAD_STEPS_MAX: u64 = 1_000;
+
+/// Returns the first step and the title of each harmful anomaly of the current branch. In a long run, anomalies after the current
+/// step are left out.
+pub fn first_harms(session: &mut dyn Session) -> Vec<(u64, &'static str)> {
+    let present = session.present();
+    let length = session.length();
+    let looks_ahead = present < length
+        && length <= LOOK_AHEAD_STEPS_MAX
+        && session.anomaly_specs().iter().any(|spec| spec.is_harmful());
+    if looks_ahead {
+        session.seek(length);
+    }
+    let findings = session.findings();
+    if looks_ahead {
+        session.seek(present);
+    }
+    findings.harms().map(|anomaly| (anomaly.first.step, anomaly.spec.title())).collect()
+}
+
+/// Inserts the mark of an anomaly into `marks`, which are sorted by step. The mark has no time, which would take a replay to find.
+pub fn insert_anomaly(marks: &mut Vec<Mark>, step: u64) {
+    let index = marks.partition_point(|mark| mark.step <= step);
+    marks.insert(
+        index,
+        Mark { step, at: Time(0), node: None, kind: MarkKind::Violation, number: ANOMALY_NUMBER },
+    );
+}
+
+/// Returns whether `mark` comes from [`insert_anomaly`].
+pub fn is_anomaly(mark: Mark) -> bool {
+    mark.kind == MarkKind::Violation && mark.number == ANOMALY_NUMBER
+}
 
 /// Thins out timeline markers so that their positions are at least `pitch` apart, keeping the more important of two that are too close.
 /// Returns each remaining marker with its position. `marks` must be sorted by position.
@@ -9,7 +48,7 @@ pub fn thinned(marks: &[Mark], position: impl Fn(&Mark) -> f64, pitch: f64) -> V
     for mark in marks {
         let x = position(mark);
         match kept.last_mut().filter(|last| x - last.0 < pitch) {
-            Some(last) if importance(mark.kind) > importance(last.1.kind) => *last = (x, *mark),
+            Some(last) if importance(*mark) > importance(last.1) => *last = (x, *mark),
             Some(_) => {}
             None => kept.push((x, *mark)),
         }
@@ -17,8 +56,9 @@ pub fn thinned(marks: &[Mark], position: impl Fn(&Mark) -> f64, pitch: f64) -> V
     kept
 }
 
-fn importance(kind: MarkKind) -> u8 {
-    match kind {
+fn importance(mark: Mark) -> u8 {
+    match mark.kind {
+        MarkKind::Violation if !is_anomaly(mark) => 7,
         MarkKind::Violation => 6,
         MarkKind::Elected => 5,
         MarkKind::Fault => 4,
@@ -32,7 +72,17 @@ fn importance(kind: MarkKind) -> u8 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use playground_engine::time::Time;
+
+    #[test]
+    fn an_anomaly_hides_a_fault_but_not_a_violation() {
+        let mark = |step, kind| Mark { step, at: Time(step), node: None, kind, number: 0 };
+        let mut marks = vec![mark(1, MarkKind::Fault), mark(51, MarkKind::Violation)];
+        insert_anomaly(&mut marks, 50);
+        insert_anomaly(&mut marks, 2);
+        let kept = thinned(&marks, |mark| mark.step as f64, 10.0);
+        let kept = Vec::from_iter(kept.iter().map(|(_, mark)| (mark.step, is_anomaly(*mark))));
+        assert_eq!(kept, [(2, true), (51, false)]);
+    }
 
     #[test]
     fn of_overlapping_marks_the_most_important_is_kept() {

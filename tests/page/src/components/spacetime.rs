@@ -29,3 +29,12 @@ async fn an_embedded_page_has_only_the_scrubber() {
     let page = mount("?embed=1#raft@40", html! { <Page /> }).await;
     assert_eq!([".scrubber", ".spacetime-figure", ".spacetime-zoom"].map(|part| page.count(part)), [1, 0, 0]);
 }
+
+#[wasm_bindgen_test]
+async fn the_scrubber_marks_an_anomaly_that_lies_ahead() {
+    let page = mount("#transactions/write-skew@2", html! { <Scrubber /> }).await;
+    page.wait_for(".scrubber .mark").await;
+    let tooltips = page.texts(".scrubber title");
+    assert!(tooltips.iter().any(|text| text.starts_with("write skew: step ")), "{tooltips:?}");
+    assert_eq!(page.run().session.borrow().present(), 2);
+}

@@ -2,6 +2,7 @@
 
 use crate::components::step_slider::StepSlider;
 use crate::components::tools::likelihood::ScrubberCurve;
+use crate::playback::marks::{first_harms, insert_anomaly, is_anomaly};
 use crate::state::{RunAction, use_run, use_scene};
 use playground_engine::action::{Command, DiskDeed};
 use playground_engine::trace::{Mark, MarkKind};
@@ -9,15 +10,42 @@ use playground_scene::geometry::Point;
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// The scrubber's marks, and the sources of their labels.
+struct Events {
+    commands: Vec<(u64, Command)>,
+    harms: Vec<(u64, &'static str)>,
+    /// The run's marks, with a mark for each of `harms`.
+    marks: Rc<Vec<Mark>>,
+    /// Keeps the run's marks alive, so that no other marks get their address.
+    _run_marks: Rc<Vec<Mark>>,
+}
+
 /// A slider from step 0 to the last computed step.
 #[component]
 pub fn Scrubber() -> Html {
-    let (scene, marks) = (use_scene(), use_run().marks.clone());
+    let scene = use_scene();
+    let run = use_run();
     let (meta, frame) = (scene.meta, &scene.frame);
-    // The memo holds the marks, so that no other marks get their address.
-    let memo = use_memo(Rc::as_ptr(&marks), |_| (scene.session.borrow().recipe().commands, marks.clone()));
+    let memo = use_memo((Rc::as_ptr(&run.marks), run.branch, run.findings.harms().count()), |_| {
+        let mut session = scene.session.borrow_mut();
+        let harms = first_harms(&mut *session);
+        let mut marks = run.marks.to_vec();
+        for (step, _) in &harms {
+            insert_anomaly(&mut marks, *step);
+        }
+        Events {
+            commands: session.recipe().commands,
+            harms,
+            marks: Rc::new(marks),
+            _run_marks: run.marks.clone(),
+        }
+    });
+    let marks = memo.marks.clone();
     let name = Callback::from(move |mark: Mark| {
-        let (commands, _) = &*memo;
+        let Events { commands, harms, .. } = &*memo;
+        if let Some(&(_, title)) = harms.iter().find(|(step, _)| is_anomaly(mark) && *step == mark.step) {
+            return title;
+        }
         match commands.binary_search_by_key(&mark.step, |(after, _)| after + 1) {
             Ok(index) if mark.kind == MarkKind::Fault => fault_name(&commands[index].1),
             // No other fault happens without a command.
@@ -27,7 +55,10 @@ pub fn Scrubber() -> Html {
     });
     let describe = {
         let name = name.clone();
-        Callback::from(move |mark: Mark| format!("{}: step {}, {}", name.emit(mark), mark.step, mark.at))
+        Callback::from(move |mark: Mark| {
+            let text = format!("{}: step {}", name.emit(mark), mark.step);
+            if is_anomaly(mark) { text } else { format!("{text}, {}", mark.at) }
+        })
     };
     let backdrop = Callback::from(
         |(origin, step_width): (Point, f64)| html! { <ScrubberCurve {origin} {step_width} /> },
