@@ -32,7 +32,7 @@ pub(super) fn reason(why: &WhyView, scene: &Scene) -> Html {
 }
 
 /// Renders a rule's section in the paper, or a link to its line in the program.
-pub(super) fn citation(why: &WhyView, scene: &Scene) -> Html {
+fn citation(why: &WhyView, scene: &Scene) -> Html {
     let dispatcher = &scene.dispatcher;
     let line = protocols::catalogue().program(scene.meta.slug).and_then(|program| program.line_of(why.rule));
     html! {

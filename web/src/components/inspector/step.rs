@@ -2,11 +2,8 @@
 
 use super::buttons::{cause_button, seek_button};
 use super::card::DetailsCard;
-use super::sentence::{citation, linked_sentence, reason};
-use crate::components::narration::is_step_narrated;
-use crate::playback::summary::sentence;
-use crate::state::{Scene, use_run};
-use playground_engine::view::StepView;
+use super::sentence::{linked_sentence, reason};
+use crate::state::Scene;
 use yew::prelude::*;
 
 /// Properties of [`StepDetails`].
@@ -21,7 +18,6 @@ pub(super) struct StepDetailsProps {
 /// What happened in a step, what caused it, and every rule that fired.
 #[component]
 pub(super) fn StepDetails(props: &StepDetailsProps) -> Html {
-    let run = use_run();
     let (scene, number) = (&props.scene, props.number);
     let dispatcher = &scene.dispatcher;
     let step = scene.session.borrow_mut().steps(number..number + 1).pop();
@@ -43,21 +39,10 @@ pub(super) fn StepDetails(props: &StepDetailsProps) -> Html {
                         { cause_button(dispatcher, cause) }
                     }
                 </div>
-                { reasons(&step, scene, is_step_narrated(&run, number)) }
+                { step.shown_whys(scene.meta.slug).iter().map(|why| reason(why, scene)).collect::<Html>() }
             } else {
                 <p>{ "The run has not reached this step." }</p>
             }
         </DetailsCard>
-    }
-}
-
-/// Renders the rules that fired in `step`. If the narration already says all of it, only the citation is left.
-fn reasons(step: &StepView, scene: &Scene, is_narrated: bool) -> Html {
-    let whys = step.shown_whys(scene.meta.slug);
-    match whys.as_slice() {
-        [why] if is_narrated && why.guards.is_empty() && why.sentence.plain() == sentence(step).plain() => {
-            citation(why, scene)
-        }
-        all => all.iter().map(|why| reason(why, scene)).collect(),
     }
 }
