@@ -7,6 +7,8 @@ use crate::lesson::{Prose, Tag, is_wide};
 
 /// Maximum width of a caption from a lesson's prose, in Latin characters. A Chinese, Japanese or Korean character counts twice.
 pub const CAPTION_WIDTH_MAX: usize = 160;
+/// Maximum width of a conclusion, in the same unit.
+const CONCLUSION_WIDTH_MAX: usize = 700;
 
 /// Stands for content that plain text would misrepresent, such as a matrix or text that is struck through.
 const UNPRINTABLE: char = '\u{fffc}';
@@ -20,14 +22,24 @@ const CLOSING: [char; 9] = ['"', '\'', '”', '’', '»', ')', '）', '」', '�
 pub(super) fn excerpt(prose: &[Prose]) -> Option<String> {
     let text = prose.iter().find_map(paragraph)?;
     let ends = text.char_indices().map(|(index, letter)| text.split_at(index + letter.len_utf8()));
-    let fitting = ends.take_while(|(start, _)| fits(start));
+    let fitting = ends.take_while(|(start, _)| fits(start, CAPTION_WIDTH_MAX));
     fitting.filter(|(start, rest)| ends_sentence(start, rest)).last().map(|(start, _)| start.into())
 }
 
 /// Returns the heading with which the prose begins, if the heading fits a caption.
 pub(super) fn heading(prose: &[Prose]) -> Option<String> {
     let Prose::Element(Tag::Heading(_), parts) = prose.first()? else { return None };
-    Some(line(parts)).filter(|text| fits(text))
+    Some(line(parts)).filter(|text| fits(text, CAPTION_WIDTH_MAX))
+}
+
+/// Returns the last paragraph with bold text; `None` if that paragraph is too long or only announces a list.
+pub(super) fn conclusion(prose: &[Prose]) -> Option<String> {
+    let is_bold = |part: &Prose| matches!(part, Prose::Element(Tag::Strong, _));
+    let text = prose.iter().rev().find_map(|part| match part {
+        Prose::Element(Tag::Paragraph, parts) if parts.iter().any(is_bold) => Some(line(parts)),
+        _ => None,
+    });
+    text.filter(|text| fits(text, CONCLUSION_WIDTH_MAX) && ends_sentence(text, ""))
 }
 
 /// Skips the introduction on a lesson's first page: up to the first paragraph that names a node, or else up to the last paragraph.
@@ -43,9 +55,9 @@ fn names_node(text: &str) -> bool {
     words.any(|word| matches!(word.as_bytes(), [b'a'..=b'z', b'0'..=b'9', ..]))
 }
 
-fn fits(text: &str) -> bool {
+fn fits(text: &str, width_max: usize) -> bool {
     let width: usize = text.chars().map(|letter| 1 + usize::from(is_wide(letter))).sum();
-    (1..=CAPTION_WIDTH_MAX).contains(&width) && !text.contains(UNPRINTABLE)
+    (1..=width_max).contains(&width) && !text.contains(UNPRINTABLE)
 }
 
 /// Returns whether a sentence ends between two parts of a paragraph.

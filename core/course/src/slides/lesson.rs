@@ -15,6 +15,7 @@ impl Deck {
             deck.push_lesson_page(page, arrival);
             arrival = Some(&page.next);
         }
+        deck.conclusion = lesson.pages.last().and_then(|page| caption::conclusion(&page.prose));
         deck
     }
 
@@ -52,12 +53,19 @@ impl Deck {
                     Content::Task { id: task.id.clone(), question: task.question.clone() },
                 );
                 if let Some(solution) = &task.solution {
-                    self.push_slide(&solution.run, Content::Solution(solution.text.clone()));
+                    self.push_slide(&solution.run, Content::Solution(without_final_waits(&solution.text)));
                 }
             }
             Next::Play | Next::NewRun | Next::End => {}
         }
     }
+}
+
+/// Removes the waits after a solution's last action. An earlier wait stays, because the timing of an action can be the point.
+fn without_final_waits(text: &str) -> String {
+    let lines = Vec::from_iter(text.split_inclusive('\n'));
+    let is_wait = |line: &str| matches!(line.split_whitespace().next(), None | Some("run" | "until"));
+    lines.iter().rposition(|line| !is_wait(line)).map_or_else(|| text.into(), |last| lines[..=last].concat())
 }
 
 /// Returns a page's label, unless its caption is the label. The caption after a question would give the answer away.

@@ -25,6 +25,8 @@ pub struct Deck {
     pub pages: Vec<DeckPage>,
     /// The slides in order, at least one for each page.
     pub slides: Vec<Slide>,
+    /// What a lesson teaches, for the end of the presentation: the last paragraph with bold text on its last page, if short enough.
+    pub conclusion: Option<String>,
 }
 
 /// Consecutive slides that share the speaker's notes.
@@ -65,13 +67,13 @@ pub enum Content {
         /// What the class is asked to do.
         question: String,
     },
-    /// A task's sample solution in the run language, at the step that reaches the goal.
+    /// A task's sample solution in the run language, without its final waits, at the step that reaches the goal.
     Solution(String),
 }
 
 impl Deck {
     fn new(title: &str) -> Self {
-        Self { title: title.into(), language: None, pages: vec![], slides: vec![] }
+        Self { title: title.into(), language: None, pages: vec![], slides: vec![], conclusion: None }
     }
 
     /// Appends a slide to the last page.

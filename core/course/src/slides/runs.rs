@@ -77,7 +77,7 @@ impl Deck {
             deck.push_page(&truncated(&run, point.step), &point.sentence, &notes);
         }
         let last = match outcome {
-            "" => sentence_at(session, run.length),
+            "" => sentence_at(session, start, run.length),
             _ => caption::excerpt(&[paragraph(outcome)]).or_else(|| Some(outcome.into())),
         };
         if let Some(last) = last {

@@ -26,9 +26,45 @@ pub(crate) fn check_slides(file: &str, lesson: &Lesson) {
             assert_eq!(pair[1].plays_from, start, "{file}");
         }
     }
-    if file == "raft.md" {
-        expect_file!["slides.txt"].assert_eq(&outline(&deck));
+    let (snapshot, events) = match file {
+        "raft.md" => (
+            expect_file!["slides.txt"],
+            ["n4 crashes. n5 crashes.", "n2 refuses n3", "n5 wins the election", "it conflicts with"],
+        ),
+        "paxos.md" => (
+            expect_file!["slides.paxos.txt"],
+            [
+                "a promise that reports apple",
+                "p2 must propose apple",
+                "p3 must propose banana",
+                "has promised a higher ballot",
+            ],
+        ),
+        _ => return,
+    };
+    let outline = outline(&deck);
+    snapshot.assert_eq(&outline);
+    for event in events {
+        assert!(
+            outline.lines().any(|line| line.starts_with(' ') && line.contains(event)),
+            "{file}: no stop says “{event}”"
+        );
     }
+}
+
+#[test]
+fn the_conclusion_is_the_last_paragraph_with_bold_text_whole_or_not_at_all() {
+    assert_eq!(deck("A **term**.\n\n**Rule.** Wait.\n\nSource.").conclusion.unwrap(), "Rule. Wait.");
+    assert_eq!(deck("**Rules:**\n\n- Wait.").conclusion, None);
+    assert_eq!(deck(&format!("A **term**.\n\n**Rule.** {}", "word ".repeat(140))).conclusion, None);
+}
+
+#[test]
+fn a_solution_keeps_only_the_waits_before_an_action() {
+    let task = "id: crash\nquestion: Crash n1.\ngoal: n1 is crashed\nfaults: 1\nallow: crash";
+    let deck = deck(&format!("```task\n{task}\nsolution:\n  run 1 ms\n  crash n1\n  run 1 ms\n```\n"));
+    let expected = Content::Solution("run 1 ms\ncrash n1\n".into());
+    assert!(deck.slides.iter().any(|slide| slide.content == expected));
 }
 
 #[test]
@@ -86,8 +122,11 @@ fn a_changed_run_does_not_claim_the_outcome_of_its_scenario() {
 }
 
 fn caption(prose: &str) -> String {
-    let lesson = checked(&format!("# Title\n{RUN}{prose}")).lesson.unwrap();
-    captions(&Deck::of_lesson(&lesson)).concat()
+    captions(&deck(prose)).concat()
+}
+
+fn deck(prose: &str) -> Deck {
+    Deck::of_lesson(&checked(&format!("# Title\n{RUN}{prose}")).lesson.unwrap())
 }
 
 fn captions(deck: &Deck) -> Vec<&str> {

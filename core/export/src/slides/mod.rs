@@ -1,4 +1,4 @@
-//! Writes a presentation as a PDF, with one page for each slide.
+//! Writes a presentation as a PDF, with one page for each slide and one for the conclusion.
 
 #[cfg(test)]
 mod tests;
@@ -32,9 +32,11 @@ impl ExportSlides {
     }
 
     fn finish(&self, pdf: Pdf) -> Exported {
+        // The conclusion's page counts as another page at the last slide's step.
+        let last = self.deck.slides.last().filter(|_| self.deck.conclusion.is_some());
         Exported {
             files: vec![pdf.finish()],
-            steps: self.deck.slides.iter().map(|slide| slide.run.length).collect(),
+            steps: self.deck.slides.iter().chain(last).map(|slide| slide.run.length).collect(),
             size: Some(Size::around(text::WIDTH, text::HEIGHT)),
             warning: words::missing_glyphs(&self.glyphs, "those characters are drawn as boxes"),
         }
@@ -75,6 +77,10 @@ impl Task for ExportSlides {
         if self.painted < self.deck.slides.len() {
             self.pdf = Some(pdf);
             return Status::Running;
+        }
+        if let Some(conclusion) = &self.deck.conclusion {
+            let words = text::conclusion(&self.deck.title, conclusion);
+            pdf.add(&Page::new(&words, Palette::Color, &mut self.glyphs));
         }
         self.report = Ok(self.finish(pdf));
         Status::Finished

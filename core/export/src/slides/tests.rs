@@ -66,6 +66,17 @@ fn each_slide_is_a_page_of_sixteen_by_nine() {
 }
 
 #[test]
+fn the_longest_conclusion_fits_a_page_of_its_own() {
+    let conclusion = "word ".repeat(140);
+    for (line, area) in lines(&text::conclusion("Elections", &conclusion).shapes, Point::default()) {
+        assert!(area.is_inside(text::WIDTH, text::HEIGHT), "{line}");
+    }
+    let exported = export(Deck { conclusion: Some(conclusion), ..deck() }).unwrap();
+    assert_eq!(String::from_utf8_lossy(&exported.files[0]).matches("/MediaBox [0 0 960 540]").count(), 3);
+    assert_eq!(exported.steps.len(), 3);
+}
+
+#[test]
 fn only_the_answers_page_marks_the_answer() {
     let deck = deck();
     assert_eq!(wording(&deck, 0), "Is there a new leader?|A|No|B|Yes|Elections|Question · Page 1 of 2");

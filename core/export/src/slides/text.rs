@@ -56,6 +56,15 @@ pub(super) fn lay_out(deck: &Deck, slide: &Slide, warnings: &[String]) -> Result
     })
 }
 
+/// Lays out the last page: a lesson's title above its conclusion.
+pub(super) fn conclusion(title: &str, text: &str) -> Picture {
+    let font = Font::new(f64::from(FONT_SIZE_MAX));
+    let title = flow::text(&font.bold().shorten(title, TEXT_WIDTH), font.bold(), Color::Ink);
+    let words = flow::column([title, paragraph(text, font, Color::Ink)], TEXT_MARGIN, Anchor::Start);
+    let corner = Point::new(TEXT_MARGIN, (HEIGHT - words.height) / 2.0);
+    Picture::new(WIDTH, HEIGHT, [words.at(corner)])
+}
+
 fn heading(content: &Content, size: f64) -> Picture {
     let large = |text: &str| paragraph(text, Font::new(size).bold(), Color::Ink);
     let font = Font::new((size * 0.75).max(size.min(READABLE_FONT_SIZE)));
