@@ -30,14 +30,48 @@ fn a_lecture_with_a_what_if_survives_a_reload_and_records_no_progress() {
         says(page, CAPTION, "Predict")?;
         page.key("r")?;
         says(page, ".present-options .is-correct", "Another server")?;
+        assert_eq!(page.count(".present-options li")?, 1);
         assert_eq!(page.eval("return location.search")?, "?lesson=week1.md&present&page=2");
         page.reload()?;
         says(page, PLACE, "Page 2 of 3")?;
+        choose_the_first_page_by_keys(page)?;
+        follow_in_the_notes(page)?;
         press_until(page, "PageDown", "return !!document.querySelector('.present-end')")?;
         assert_eq!(page.eval(STORAGE)?, stored);
         click_text(page, ".present-bar button", "Exit")?;
         says(page, ".guide-place", "1 of 3")
     });
+}
+
+fn choose_the_first_page_by_keys(page: &Page) -> Result<()> {
+    page.key("g")?;
+    page.wait_for("dialog[open] .present-pages")?;
+    for (key, index) in [("ArrowDown", 2), ("PageDown", 2), ("PageUp", 1), ("ArrowUp", 0)] {
+        page.key(key)?;
+        page.wait_until(&format!("return document.activeElement.id === 'present-page-{index}'"))?;
+    }
+    says(page, PLACE, "Page 2 of 3")?;
+    page.key("Enter")?;
+    says(page, PLACE, "Page 1 of 3")
+}
+
+fn follow_in_the_notes(page: &Page) -> Result<()> {
+    let notes_say = |words: &str| {
+        page.wait_until_with(
+            "return window.notes?.document.body.textContent.includes(arguments[0])",
+            &[words.into()],
+        )
+    };
+    page.eval(
+        "const open = window.open.bind(window); window.open = (...all) => window.notes = open(...all)",
+    )?;
+    page.key("n")?;
+    notes_say("Page 1 of 3")?;
+    page.eval("window.notes.document.querySelector('[data-key=PageDown]').click()")?;
+    says(page, CAPTION, "Predict")?;
+    page.key("r")?;
+    notes_say("Page 2 of 3")?;
+    page.eval("window.notes.close()").map(drop)
 }
 
 fn crash_a_node_and_return(page: &Page) -> Result<()> {
@@ -60,11 +94,14 @@ fn crash_a_node_and_return(page: &Page) -> Result<()> {
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_clicker_reaches_the_next_lesson_and_the_end_of_a_tour_and_a_scenario() {
     Visit::wide().still().run("present-next", "?lesson=course/raft.md&present&page=99", |page| {
-        page.wait_for(PLACE)?;
+        says(page, ".present-foot", "has no page 99")?;
         press_until(page, "PageDown", "return !!document.querySelector('.present-end')")?;
         page.key("PageDown")?;
         says(page, PLACE, "Page 1 of")?;
         assert_eq!(page.eval("return location.search.includes('/raft.md')")?, false);
+        page.key("PageUp")?;
+        says(page, ".present-end", "End of Raft")?;
+        assert_eq!(page.eval("return location.search.includes('/raft.md&present')")?, true);
         for address in ["?present#raft/tour", "?present#raft/first-election"] {
             page.goto(&page.server().url(address))?;
             says(page, PLACE, "Page 1 of")?;

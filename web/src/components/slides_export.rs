@@ -16,21 +16,17 @@ pub struct SlidesExportProps {
     pub deck: Rc<Deck>,
 }
 
-/// Starts and cancels the export, and shows its progress. One button does both, so that the button keeps the focus.
+/// Starts the export when mounted, and shows its progress. One button cancels and restarts, so that the button keeps the focus.
 #[component]
 pub fn SlidesExport(SlidesExportProps { deck }: &SlidesExportProps) -> Html {
     let task = use_task::<ExportSlides>();
     let outcome = use_state_eq(|| None::<String>);
     let is_busy = task.phase().is_busy();
     let progress = task.progress().filter(|_| is_busy).map(|progress| *progress);
-    let label = if is_busy { "Cancel" } else { task.phase().start_label("Save as PDF slides") };
+    let label = if is_busy { "Cancel" } else { task.phase().start_label("Save again") };
     let status = if is_busy { "Drawing…".to_owned() } else { (*outcome).clone().unwrap_or_default() };
     let deck = Rc::clone(deck);
-    let onclick = move |event: MouseEvent| {
-        // The second half of a double click would cancel what the first has started.
-        if event.detail() > 1 && is_busy {
-            return;
-        }
+    let start_or_cancel = Callback::from(move |()| {
         if is_busy {
             task.cancel();
             return outcome.set(Some("Cancelled. Nothing was saved.".into()));
@@ -41,6 +37,14 @@ pub fn SlidesExport(SlidesExportProps { deck }: &SlidesExportProps) -> Html {
             let saved = report.and_then(|report| save_export(&report, &name, "slide"));
             outcome.set(Some(saved.unwrap_or_else(|why| format!("Not saved: {why}."))));
         });
+    });
+    let start = start_or_cancel.clone();
+    use_effect_with((), move |()| start.emit(()));
+    let onclick = move |event: MouseEvent| {
+        // The second half of a double click would cancel what the first has started.
+        if event.detail() <= 1 || !is_busy {
+            start_or_cancel.emit(());
+        }
     };
     html! {
         <div class="export-save slides-export">

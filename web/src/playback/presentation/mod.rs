@@ -13,6 +13,14 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 use stops::Stop;
 
+const PROGRAM_STEPS_MAX: u64 = 2_000;
+const BUILT_IN_STEPS_MAX: u64 = 100_000;
+
+/// Returns the length of the longest run of a system that is searched for turning points. The search blocks the page.
+pub fn steps_max(slug: &str) -> u64 {
+    if protocols::is_user_program(slug) { PROGRAM_STEPS_MAX } else { BUILT_IN_STEPS_MAX }
+}
+
 /// A deck with at least one slide, and the lecturer's place in the deck.
 pub struct Presentation {
     /// Plays the run of the slide, or the what-if.
@@ -24,6 +32,8 @@ pub struct Presentation {
     points: Vec<OnceCell<Vec<TurningPoint>>>,
     /// The step to glide to once the run has loaded.
     pending_glide: Option<u64>,
+    /// The end slides of the lessons that led to this lesson, in order.
+    earlier_ends: Vec<PresentationView>,
 }
 
 /// What the screen shows of a presentation. It is cheap to clone.
@@ -83,6 +93,7 @@ impl Presentation {
             stop: Stop::at(reached),
             points: vec![OnceCell::new(); deck.slides.len()],
             pending_glide: None,
+            earlier_ends: vec![],
             view: PresentationView {
                 deck: Rc::new(deck),
                 origin,
@@ -94,6 +105,12 @@ impl Presentation {
                 what_if_start: 0,
             },
         })
+    }
+
+    /// Makes Back lead from the first slide to the end slide of `earlier`.
+    pub fn follow(&mut self, earlier: Self) {
+        self.earlier_ends = earlier.earlier_ends;
+        self.earlier_ends.push(earlier.view);
     }
 
     /// Glides to the next stop. In a what-if, goes to the next event.
@@ -109,12 +126,21 @@ impl Presentation {
         Ok(())
     }
 
-    /// Goes to the previous stop. In a what-if, returns to the stop that was left.
+    /// Goes to the previous stop, which may be in the previous lesson. In a what-if, returns to the stop that was left.
     ///
     /// # Errors
     /// The slide's run cannot be opened.
     pub fn go_back(&mut self) -> Result<(), OpenError> {
         let previous = self.stop.previous(&|slide| self.points(slide).len());
+        if previous.is_none()
+            && !self.view.is_what_if
+            && let Some(end) = self.earlier_ends.pop()
+        {
+            self.points = vec![OnceCell::new(); end.deck.slides.len()];
+            self.view.deck = end.deck;
+            self.view.origin = end.origin;
+            return self.show(Stop::at(self.view.deck.slides.len()), false);
+        }
         self.show(previous.filter(|_| !self.view.is_what_if).unwrap_or(self.stop), false)
     }
 
@@ -210,6 +236,9 @@ fn first_slide(deck: &Deck, page: usize) -> usize {
 }
 
 fn points_before(slide: &Slide) -> Option<Vec<TurningPoint>> {
+    if slide.run.length > steps_max(&slide.run.protocol) {
+        return None;
+    }
     let start = slide.plays_from.filter(|start| *start < slide.run.length)?;
     let mut session = protocols::find(&slide.run.protocol).ok()?.open(&slide.run).ok()?;
     Some(turning_points(&mut *session, start, slide.run.length))

@@ -7,8 +7,11 @@ use crate::components::help::shortcut_table;
 use crate::components::slides_export::SlidesExport;
 use crate::playback::presentation::PresentationView;
 use crate::state::{PresentAction, RunAction, RunState};
-use crate::ui::{Dialog, Menu, menu_item};
+use crate::ui::{Dialog, Menu, focus, menu_item};
 use yew::prelude::*;
+
+/// The id of a button in the list of pages, before the page's index.
+const PAGE_ID_PREFIX: &str = "present-page-";
 
 pub(super) fn render(view: &PresentationView, run: &RunState, on_control: &Callback<Control>) -> Html {
     let quiet = |label: &str, control| button("quiet", label, control, on_control);
@@ -63,13 +66,21 @@ pub(super) fn overlay(
     html! { <Dialog {title} on_close={on_control.reform(|()| Control::CloseOverlay)}>{ content }</Dialog> }
 }
 
+/// Moves the focus by `offset` pages, if that page exists. From outside the list, the focus goes to the current page.
+pub(super) fn move_in_page_list(view: &PresentationView, offset: isize) {
+    let focused = focus::active_element()
+        .and_then(|active| active.id().strip_prefix(PAGE_ID_PREFIX)?.parse::<usize>().ok());
+    let index = focused.map_or(view.page(), |index| index.saturating_add_signed(offset));
+    focus::focus_id(&format!("{PAGE_ID_PREFIX}{index}"));
+}
+
 fn page_list(view: &PresentationView, on_control: &Callback<Control>) -> Html {
     html! {
         <ol class="present-pages">
             for (index, page) in view.deck.pages.iter().enumerate() {
                 <li>
                     <button type="button" class="quiet" aria-current={(index == view.page()).then_some("page")} autofocus={index == view.page()}
-                        onclick={on_click(Control::Send(PresentAction::ShowPage(index)), on_control)}>
+                        id={format!("{PAGE_ID_PREFIX}{index}")} onclick={on_click(Control::Send(PresentAction::ShowPage(index)), on_control)}>
                         <b>{ index + 1 }</b>
                         <span>{ lesson_line(&page.label, view.deck.language.as_deref()) }</span>
                     </button>

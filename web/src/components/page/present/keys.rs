@@ -17,7 +17,7 @@ pub(super) const KEYS: &[(&str, &str, bool)] = &[
     ("F5", "Full screen; also f", false),
     ("b", "Blank the screen; also the full stop", false),
     ("Home", "Start again", false),
-    ("g", "List the pages", true),
+    ("g", "List the pages; choose with the arrows and Enter", true),
     ("n", "Open the speaker’s notes", true),
     ("r", "Reveal the answer", true),
     ("q", "Enlarge the QR code", true),

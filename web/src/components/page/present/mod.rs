@@ -66,8 +66,15 @@ pub(super) fn PresentPage(PresentPageProps { view }: &PresentPageProps) -> Html 
     };
     let for_notes = screen.clone();
     let on_notes_key = Callback::from(move |key: String| {
-        if let Some(control) = keymap.control(&key) {
-            for_notes.perform(control, &Callback::noop());
+        match keymap.control(&key) {
+            // The list's focus is invisible while another window is active.
+            Some(Control::Send(PresentAction::Next | PresentAction::Back))
+                if *for_notes.overlay == Some(Overlay::Pages) =>
+            {
+                for_notes.overlay.set(None)
+            }
+            Some(control) => for_notes.perform(control, &Callback::noop()),
+            None => {}
         }
     });
     let open_notes = use_speaker_notes(view.deck.clone(), view.reached, on_notes_key);
@@ -113,6 +120,11 @@ impl Screen {
                 if *self.overlay == Some(Overlay::Blank) =>
             {
                 self.overlay.set(None)
+            }
+            Control::Send(action @ (PresentAction::Next | PresentAction::Back))
+                if *self.overlay == Some(Overlay::Pages) =>
+            {
+                bar::move_in_page_list(&self.view, if action == PresentAction::Next { 1 } else { -1 });
             }
             Control::Send(action) => {
                 self.overlay.set(None);

@@ -107,17 +107,22 @@ fn length_class(chars: usize) -> &'static str {
     }
 }
 
+/// Renders all options, or only the right option once that is revealed.
 fn options(prediction: &Prediction, is_revealed: bool, language: Option<&str>) -> Html {
     let chars: usize = prediction.options.iter().map(|option| option.chars().count()).sum();
     let is_dense = prediction.options.len() > LARGE_OPTIONS_MAX || chars > MEDIUM_CHARS_MAX;
-    let correct = is_revealed.then_some(prediction.correct);
+    let shown = prediction
+        .options
+        .iter()
+        .enumerate()
+        .filter(|(index, _)| !is_revealed || *index == prediction.correct);
     html! {
-        <ol class="present-options" data-dense={is_dense.then_some("")}>
-            for (index, option) in prediction.options.iter().enumerate() {
-                <li class={(correct == Some(index)).then_some("is-correct")}>
+        <ol class="present-options" data-dense={(is_dense && !is_revealed).then_some("")}>
+            for (index, option) in shown {
+                <li class={is_revealed.then_some("is-correct")}>
                     { option_badge(index) }
                     <span>{ lesson_line(option, language) }</span>
-                    if correct == Some(index) {
+                    if is_revealed {
                         <b class="present-tick" role="img" aria-label="The right answer">{ "✓" }</b>
                     }
                 </li>
@@ -145,6 +150,9 @@ fn end_slide(view: &PresentationView, run: &RunState, on_control: &Callback<Cont
     html! {
         <main id="slide" class="present-end" tabindex="-1">
             <h2>{ "End of " }{ lesson_line(&view.deck.title, view.deck.language.as_deref()) }</h2>
+            if let Some(conclusion) = &view.deck.conclusion {
+                <p>{ lesson_line(conclusion, view.deck.language.as_deref()) }</p>
+            }
             if let Some(lesson) = next_lesson(view) {
                 { button("button primary", &format!("Next lesson: {}", lesson.title), Control::Send(PresentAction::Next), on_control) }
             }

@@ -6,7 +6,7 @@ use crate::navigation::entry::{self, Screen};
 use crate::navigation::query::Query;
 use crate::navigation::{lesson, location, presentation as address};
 use crate::playback::lesson::Origin;
-use crate::playback::presentation::Presentation;
+use crate::playback::presentation::{Presentation, steps_max};
 use crate::playback::speed::Speed;
 use crate::playback::{Player, PlayerEvent};
 use crate::state::run::loader::{Arrival, Loader};
@@ -17,6 +17,7 @@ use crate::state::{
 use crate::ui::dom;
 use playground_course::slides::Deck;
 use playground_engine::entry::OpenError;
+use playground_scene::words::counted;
 use std::rc::Rc;
 
 /// Returns whether the page's first address asks for a presentation. A link to homework or to an answer never does.
@@ -136,6 +137,11 @@ impl Controller {
             Deck::of_tour(run.entry)
         } else {
             let recipe = run.session.borrow().recipe();
+            let limit = steps_max(run.entry.meta.slug);
+            if recipe.length > limit {
+                return self
+                    .refuse_to_present(&format!("it has {} steps, and the limit is {limit}", recipe.length));
+            }
             Deck::of_run(run.entry, &recipe, run.scenario)
         };
         self.present(deck, None, page);
@@ -146,14 +152,34 @@ impl Controller {
         let reduced_motion = dom::matches_media(dom::REDUCED_MOTION);
         let new_player = |run| Player::new(run, Speed::default(), reduced_motion, on_timer.clone());
         match deck.and_then(|deck| Presentation::open(deck, origin, page, &new_player)) {
-            Ok(presentation) => {
+            Ok(mut presentation) => {
+                if let Some(earlier) = self.presentation.take() {
+                    presentation.follow(earlier);
+                }
+                let count = presentation.view.deck.pages.len();
                 address::write_page(Some(presentation.view.page()));
                 self.presentation = Some(presentation);
                 self.run_id += 1;
                 self.clear_slide();
+                if page >= count {
+                    let pages = counted(count, "page");
+                    self.notify(Notice::error(format!(
+                        "This presentation has no page {}: it has {pages}.",
+                        page + 1
+                    )));
+                }
             }
-            Err(error) => self.notify(Notice::error(format!("This run can't be presented: {error}."))),
+            Err(error) => self.refuse_to_present(&error.to_string()),
         }
+    }
+
+    fn refuse_to_present(&mut self, reason: &str) {
+        if self.presentation.is_none() {
+            // The address must not ask for the presentation again.
+            self.close_presentation();
+            self.query_before_presentation = None;
+        }
+        self.notify(Notice::error(format!("This run can't be presented: {reason}.")));
     }
 
     /// Returns a new loader, whose lesson will be presented in its example variant.
@@ -194,6 +220,7 @@ impl Controller {
     fn move_presentation(&mut self, action: &PresentAction) {
         let Some(shown) = &mut self.presentation else { return };
         let session = shown.player.run().session.clone();
+        let deck = shown.view.deck.clone();
         let moved = match action {
             PresentAction::Next => shown.advance(),
             PresentAction::Back => shown.go_back(),
@@ -208,6 +235,11 @@ impl Controller {
         // The lecturer no longer waits for the next lesson.
         self.loader = None;
         self.run_id += u32::from(session != shown.player.run().session);
+        if !Rc::ptr_eq(&deck, &shown.view.deck)
+            && let Some(origin) = &shown.view.origin
+        {
+            lesson::write_address(origin.address.as_deref());
+        }
         address::write_page(Some(shown.view.page()));
         match moved {
             Ok(()) if shown.view.is_what_if => {}
