@@ -8,41 +8,47 @@ use playground_tests::{Page, Visit};
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn homework_is_set_solved_handed_in_and_opened_by_the_lecturer() {
-    Visit::wide().still().run("homework-link", "?lesson=course/challenge-leader-election.md", |page| {
-        page.wait_for(".task")?;
-        from_header(page, "Set as homework")?;
-        says(page, ".set-homework", "solutions of built-in lessons are public")?;
-        says(page, ".set-homework", "served only to this machine")?;
-        axe(page)?;
-        let built_in = text_of(page, "document.querySelector('#homework-link').value")?;
-        assert!(built_in.ends_with("?homework=late-renewal&lesson=course/challenge-leader-election.md"));
-        upload(page, "#picked-lesson", "week1.md", LESSON)?;
-        says(page, ".set-homework", "Your solutions are not in the link")?;
-        let own = text_of(page, "document.querySelector('#homework-link').value")?;
+    Visit::wide().still().run(
+        "homework-link",
+        "?lesson=course/challenge-leader-election.md&page=2",
+        |page| {
+            page.wait_for(".lesson-summary")?;
+            assert_eq!(page.eval("return Object.values(localStorage).includes('finished')")?, false);
+            from_header(page, "Set as homework")?;
+            says(page, ".set-homework", "solutions of built-in lessons are public")?;
+            says(page, ".set-homework", "served only to this machine")?;
+            axe(page)?;
+            let built_in = text_of(page, "document.querySelector('#homework-link').value")?;
+            assert!(built_in.ends_with("?homework=late-renewal&lesson=course/challenge-leader-election.md"));
+            upload(page, "#picked-lesson", "week1.md", LESSON)?;
+            says(page, ".set-homework", "Your solutions are not in the link")?;
+            let own = text_of(page, "document.querySelector('#homework-link').value")?;
 
-        page.goto(&built_in)?;
-        enter_id(page, "ada")?;
-        says(page, "h1", "Homework: Renew a lease")?;
-        assert_eq!(page.count(".task-best")?, 0);
+            page.goto(&built_in)?;
+            says(page, ".lesson-loading h1", "Homework: Renew a lease")?;
+            enter_id(page, "ada")?;
+            says(page, "h1", "Homework: Renew a lease")?;
+            assert_eq!(page.count(".task-best")?, 0);
 
-        let answers = solve(page, &own)?;
-        assert!(
-            answers.contains("?homework-id=") && answers.contains("&student=ada#answers/1/"),
-            "{answers}"
-        );
-        click_text(page, ".lesson-student button", "Change id")?;
-        enter_id(page, "bob")?;
-        says(page, ".task-status", "Goal not reached yet")?;
+            let answers = solve(page, &own)?;
+            assert!(
+                answers.contains("?homework-id=") && answers.contains("&student=ada#answers/1/"),
+                "{answers}"
+            );
+            click_text(page, ".lesson-student button", "Change id")?;
+            enter_id(page, "bob")?;
+            says(page, ".task-status", "Goal not reached yet")?;
 
-        go(page, "?homework=late-ren")?;
-        says(page, ".lesson-loading", "cut off")?;
-        page.eval("localStorage.clear()")?;
-        page.goto(&answers)?;
-        page.wait_for("#answered-homework")?;
-        fill(page, "#answered-homework", &own)?;
-        says(page, ".lesson-summary dl", "Tasks solved1 of 1")?;
-        says(page, ".lesson-student", "ada")
-    });
+            go(page, "?homework=late-ren")?;
+            says(page, ".lesson-loading", "cut off")?;
+            page.eval("localStorage.clear()")?;
+            page.goto(&answers)?;
+            page.wait_for("#answered-homework")?;
+            fill(page, "#answered-homework", &own)?;
+            says(page, ".lesson-summary dl", "Tasks solved1 of 1")?;
+            says(page, ".lesson-student", "ada")
+        },
+    );
 }
 
 /// Solves the homework at `link`, with a reload on the way, and returns the link to hand in.
@@ -56,6 +62,8 @@ fn solve(page: &mut Page, link: &str) -> Result<String> {
     assert_eq!(text_of(page, "location.href")?.split('#').nth(1), link.split('#').nth(1));
     page.reload()?;
     says(page, ".task-status", "Solved at step")?;
+    click_text(page, ".guide-buttons button", "Next")?;
+    says(page, ".guide-buttons .primary", "Copy link to hand in")?;
     page.eval("navigator.clipboard.writeText = async text => { window.copied = text }")?;
     page.click(".guide-buttons .hand-in")?;
     text_of(page, "copied")

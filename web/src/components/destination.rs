@@ -11,6 +11,7 @@ pub(super) enum Destination {
     Systems,
     Course,
     Labs,
+    Teaching,
     Program,
     Maelstrom,
     /// The simulator. This link is offered in the recording viewer, and leads back to the open run.
@@ -20,8 +21,15 @@ pub(super) enum Destination {
 
 impl Destination {
     /// The destinations in the simulator's header.
-    pub(super) const ALL: [Self; 6] =
-        [Self::Systems, Self::Course, Self::Labs, Self::Program, Self::Maelstrom, Self::Manual];
+    pub(super) const ALL: [Self; 7] = [
+        Self::Systems,
+        Self::Course,
+        Self::Labs,
+        Self::Program,
+        Self::Maelstrom,
+        Self::Teaching,
+        Self::Manual,
+    ];
 
     /// Renders the button or link that leads to this destination.
     pub(super) fn control(self, class: &'static str, dispatcher: &Dispatcher) -> Html {
@@ -30,6 +38,11 @@ impl Destination {
             Self::Course => ("Course", "Lessons with predictions and tasks", DialogKind::Course),
             Self::Labs if location::site_of_saved_file().is_some() => return Html::default(),
             Self::Labs => ("Labs", "Build protocols yourself, from echo to Raft", DialogKind::Labs),
+            Self::Teaching => (
+                "Teaching",
+                "For lecturers: present a lesson, and set and mark homework",
+                DialogKind::Teaching,
+            ),
             Self::Maelstrom => (
                 "Maelstrom",
                 "Test a Maelstrom program, and step through its recording",

@@ -91,6 +91,14 @@ fn homework_has_only_the_picked_task_with_its_run_and_its_page() {
 }
 
 #[test]
+fn a_title_says_homework_only_once() {
+    for title in ["Homework: leaders", "Week 2 homework"] {
+        let markdown = SECOND.replace("Raft''s \\*leader\\*", title);
+        assert_eq!(played(&markdown, "").title, title);
+    }
+}
+
+#[test]
 fn hints_are_kept_on_request_and_deriving_again_changes_nothing() {
     let both = homework("1,2.hints").unwrap();
     assert!(both.contains("An introduction.") && !both.contains("crash"), "{both}");

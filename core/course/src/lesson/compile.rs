@@ -98,7 +98,8 @@ pub(super) fn compile(
     diagnostics.sort_by_key(|diagnostic| (diagnostic.line, diagnostic.column));
     let is_sound = diagnostics.iter().all(|diagnostic| diagnostic.severity == Severity::Warning);
     let lesson = title.ok().filter(|_| is_sound).map(|title| {
-        let title = if is_homework { format!("Homework: {title}") } else { title };
+        let needs_prefix = is_homework && !title.to_ascii_lowercase().contains("homework");
+        let title = if needs_prefix { format!("Homework: {title}") } else { title };
         let lesson =
             Lesson { title, language, is_homework, student: None, unplayed: None, vacuous_goals, pages, lab };
         Lesson { student: student.filter(|_| lesson.is_varied()).cloned(), ..lesson }

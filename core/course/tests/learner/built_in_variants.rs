@@ -1,8 +1,9 @@
 //! The `homework-vary:` lines of the built-in course. Every combination of values is played, since any student may draw it.
 
 use crate::{COURSE, catalogue, checked};
+use expect_test::expect_file;
 use playground_core::recipe::Recipe;
-use playground_course::assignment::{Selection, derive};
+use playground_course::assignment::{Selection, derive, id_of};
 use playground_course::lesson::{Grader, StudentId, Task, check_for};
 use std::fs;
 
@@ -10,26 +11,42 @@ const RUN_FENCE: &str = "```run\n";
 const VARY_KEY: &str = "homework-vary: ";
 
 #[test]
-fn every_homework_variant_is_solvable_and_differs_from_the_others() {
+fn every_homework_variant_is_solvable_distinct_and_unchanged() {
     playground_quickjs::install();
     let student = StudentId::parse("s1").unwrap();
+    let mut pins = vec![];
     for entry in fs::read_dir(COURSE).unwrap() {
         let file = entry.unwrap().file_name().into_string().unwrap();
         let markdown = fs::read_to_string(format!("{COURSE}/{file}")).unwrap();
         let runs = Vec::from_iter(markdown.split(RUN_FENCE).filter(|run| run.contains(VARY_KEY)));
-        if runs.is_empty() {
+        if !markdown.contains("```task\n") {
             continue;
         }
         let homework = derive(&markdown, &Selection::default()).expect(&file);
         let lesson = check_for(catalogue(), &homework, Some(&student), &mut |_| ()).lesson.expect(&file);
+        pins.extend(lesson.tasks().map(|task| format!("{file} {}: {}\n", task.id, describe(task))));
         let drawn = Vec::from_iter(lesson.tasks().filter(|task| task.is_varied));
         assert_eq!(drawn.len(), runs.len(), "{file}");
         for (run, task) in runs.into_iter().zip(drawn) {
             let variants = Vec::from_iter(combinations(run).iter().map(|run| solved_task(run)));
             check_differences(&variants);
             assert!(variants.iter().any(|variant| is_same_problem(variant, task)), "{file}: {}", task.id);
+            let hash = id_of(&String::from_iter(variants.iter().map(describe)));
+            pins.push(format!("{file} {}: {} variants, hash {hash}\n", task.id, variants.len()));
         }
     }
+    // Only add lines to this file: a changed line can fail answers that students have already handed in.
+    pins.sort();
+    expect_file!["homework_tasks.txt"].assert_eq(&pins.concat());
+}
+
+/// Describes what an answer to a task is graded against.
+fn describe(task: &Task) -> String {
+    let Task { start, goal, lasts, faults_max, allowed, points, .. } = task;
+    format!(
+        "{} | {goal} | lasts {lasts:?}, faults {faults_max:?}, allow {allowed:?}, points {points}",
+        start.to_link()
+    )
 }
 
 /// Returns the text of a run for each combination of its variables' values.

@@ -30,6 +30,8 @@ pub enum LessonLoading {
     },
     /// The page is prompting for the student's id, because the lesson's tasks vary by student or are homework.
     NeedsStudent {
+        /// The lesson's title.
+        title: String,
         /// Why the variant of the last id cannot be played, as a sentence.
         problem: Option<String>,
     },
@@ -179,8 +181,8 @@ impl Loader {
     }
 
     /// Waits for the student's id, and then checks a lesson.
-    pub(super) fn ask_for_student(&mut self, source: LessonSource) {
-        self.status = LessonLoading::NeedsStudent { problem: self.variant_problem.take() };
+    pub(super) fn ask_for_student(&mut self, title: String, source: LessonSource) {
+        self.status = LessonLoading::NeedsStudent { title, problem: self.variant_problem.take() };
         (self.source, self.worker) = (Some(source), None);
     }
 
@@ -259,9 +261,11 @@ impl Loader {
             && self.arrival != Arrival::Vote;
         diagnostics.retain(|diagnostic| diagnostic.severity == Severity::Error);
         match (lesson, self.student.take()) {
-            (Some(lesson), None) if is_own && lesson.is_varied() => self.ask_for_student(source),
+            (Some(lesson), None) if is_own && lesson.is_varied() => {
+                self.ask_for_student(lesson.title, source)
+            }
             (Some(lesson), _) if is_own && lesson.is_homework && !self.is_student_confirmed => {
-                self.ask_for_student(source)
+                self.ask_for_student(lesson.title, source)
             }
             (Some(lesson), _) => return Some((lesson, source)),
             // If only this variant is at fault, the student must still be able to correct the id.

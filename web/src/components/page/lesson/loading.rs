@@ -21,7 +21,7 @@ pub(in crate::components::page) fn LoadingPage() -> Html {
     let has_failed = matches!(loading, LessonLoading::Failed { .. });
     let title = match loading {
         LessonLoading::Waiting | LessonLoading::Checking { .. } => "Opening the lesson",
-        LessonLoading::NeedsStudent { .. } => "Your student id",
+        LessonLoading::NeedsStudent { title, .. } => title.as_str(),
         LessonLoading::NeedsFile => "Handed-in answers",
         LessonLoading::Failed { .. } => "This lesson can't be opened",
     };
@@ -30,7 +30,7 @@ pub(in crate::components::page) fn LoadingPage() -> Html {
         LessonLoading::Checking { done, total } => html! {
             <progress aria-label="Blocks played" max={total.to_string()} value={done.to_string()} />
         },
-        LessonLoading::NeedsStudent { problem } => html! {
+        LessonLoading::NeedsStudent { problem, .. } => html! {
             <>
                 <StudentForm />
                 if let Some(problem) = problem {

@@ -60,6 +60,8 @@ pub(super) fn LessonCard() -> Html {
     let main_button = if is_choosing && layout.is_column() && state.mode != Mode::HandedIn {
         let text = text.clone();
         button("button primary", "Choose an answer".into(), (move |_| reveal::show_options(&text)).into())
+    } else if state.lesson.is_homework && state.mode == Mode::OnPage && state.is_ready_to_hand_in() {
+        summary::hand_in_button(state, &dispatcher)
     } else {
         main_button(state, next_lesson, query.embed).render(&dispatcher)
     };
@@ -85,7 +87,8 @@ pub(super) fn LessonCard() -> Html {
                 </div>
                 if let Some(task) = state.task.as_ref().filter(|_| has_arrived) {
                     <TaskBox />
-                    if is_solved || !is_attempt {
+                    // A play that wins despite the rule could also solve the homework.
+                    if (is_solved || !is_attempt) && !state.lesson.is_homework {
                         <ProtectionSearch key={format!("{}:{}", state.lesson.title, task.id)} task={task.clone()} />
                     }
                 }
@@ -126,15 +129,16 @@ fn main_button(state: &LessonState, next_lesson: Option<&BuiltInLesson>, is_embe
         _ if state.is_on_last_page() && state.lesson.lab.is_some() => {
             MainButton::primary("Open the lab", LessonAction::OpenLab)
         }
+        _ if state.is_on_last_page() && state.lesson.is_homework => {
+            MainButton::primary("Back to the tasks", LessonAction::ShowPage(0))
+        }
         _ if state.is_on_last_page() => match next_lesson {
             Some(next) => {
                 let label = format!("Next {}", next.kind().name().to_lowercase());
                 MainButton::primary(label, RunAction::FetchLesson(next.address()))
             }
             None if is_embedded => MainButton::plain("Replay", RunAction::Replay),
-            None if state.points().is_some() || state.lesson.is_homework => {
-                MainButton::plain("All lessons", OPEN_COURSE)
-            }
+            None if state.points().is_some() => MainButton::plain("All lessons", OPEN_COURSE),
             None => MainButton::primary("All lessons", OPEN_COURSE),
         },
         _ if is_unanswered && state.choice.is_none() => MainButton::plain("Check answer", GuideAction::Next),

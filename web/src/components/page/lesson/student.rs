@@ -42,12 +42,12 @@ pub(super) fn StudentForm() -> Html {
     html! {
         <>
             <p id="student-why">
-                { "Your tasks may differ from those of other students. Enter the id that your lecturer has asked for: \
-                   answers count only under that id. It is kept in this browser, and in the links that you hand in." }
+                { "Enter the student id that your lecturer has asked for. Your tasks may differ from those of other students, \
+                   and answers count only under that id. It is kept in this browser, and in the links that you hand in." }
             </p>
             <div class="button-row student-form">
                 <input ref={input} id="student-id" type="text" aria-label="Student id" aria-describedby="student-why"
-                    autocomplete="off" autocapitalize="none" spellcheck="false" {onkeydown} />
+                    placeholder="Student id" autocomplete="off" autocapitalize="none" spellcheck="false" {onkeydown} />
                 <button type="button" class="button primary" onclick={on_open.reform(|_| ())}>{ "Open the lesson" }</button>
                 if run.can_present {
                     <button type="button" class="button" onclick={on_present}>{ "Present" }</button>

@@ -26,14 +26,14 @@ pub(super) fn Summary() -> Html {
     let file = (AttrValue::from(state.lesson.title.clone()), AttrValue::from(state.origin.markdown.clone()));
     let is_built_in = BuiltInLesson::all().iter().any(|own| Some(own.address()) == state.origin.address);
     html! {
-        <div class={classes!("lesson-box", "lesson-summary", (!is_own).then_some("is-handed-in"))}>
+        <div class={classes!("lesson-box", "lesson-summary", (!is_own).then_some("is-handed-in"), state.lesson.is_homework.then_some("is-homework"))}>
             <h2>{ if is_own { ending } else { "Handed-in answers" } }</h2>
             <dl>
                 for (label, (count, total)) in scores.into_iter().flatten().filter(|(_, (_, total))| *total > 0) {
                     <div><dt>{ label }</dt><dd>{ format!("{count} of {total}") }</dd></div>
                 }
             </dl>
-            if is_own && state.passed_tasks() > 0 {
+            if is_own && !state.lesson.is_homework && state.passed_tasks() > 0 {
                 { hand_in_button(state, &dispatcher) }
             }
             if is_own && state.lesson.is_homework {
