@@ -50,6 +50,7 @@ fn a_thousand_pasted_rows_fit_a_phone_and_stay_text() {
         grade(page)?;
         assert_eq!(page.text(".marking-class bdi")?, "Student <b>1</b>");
         page.wait_until("const dialog = document.querySelector('dialog'); return dialog.scrollWidth <= dialog.clientWidth")?;
+        page.wait_until("const table = document.querySelector('.marking-class'); return table.scrollWidth <= table.clientWidth")?;
         show_answers(page)?;
         assert_eq!(page.text(".marking-count")?, "375 of 1,000 answers passed");
         assert_eq!(page.text(".marking tbody th bdi:first-child")?, "Student <b>1</b>");

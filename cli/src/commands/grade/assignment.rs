@@ -13,7 +13,9 @@ use std::path::Path;
 static COURSE: &[(&str, &str)] = &include!(concat!(env!("OUT_DIR"), "/course.rs"));
 
 /// Reads and checks `argument`: a homework link, or a file that holds a lesson or such a link.
-pub(super) fn read(argument: &Path, console: &mut Console<'_>) -> Result<(Assignment, Option<Lab>)> {
+///
+/// Also returns the prefix that opens a run on the homework link's site; empty for a lesson.
+pub(super) fn read(argument: &Path, console: &mut Console<'_>) -> Result<(Assignment, Option<Lab>, String)> {
     let words = argument.to_string_lossy();
     let text = if Link::parse(&words).is_some() {
         words.to_string()
@@ -24,8 +26,13 @@ pub(super) fn read(argument: &Path, console: &mut Console<'_>) -> Result<(Assign
     } else {
         read_text(argument, console)?
     };
+    if text.trim().is_empty() {
+        return Err(error!("{words} is empty: wanted a lesson or a homework link"));
+    }
     let link = Link::parse(&text).transpose().map_err(|why| error!("{why}"))?;
     let name = if link.is_some() { "homework" } else { &*words };
+    let site = text.trim().trim_start_matches('<').split(['?', '#']).next();
+    let link_prefix = site.filter(|_| link.is_some()).map(|site| format!("{site}#")).unwrap_or_default();
     let markdown = match link {
         None => text,
         Some(Link::Carried { markdown }) => markdown,
@@ -39,7 +46,7 @@ pub(super) fn read(argument: &Path, console: &mut Console<'_>) -> Result<(Assign
         let mistake = checked.first_error().map(|own| format!(":{}:{}: {}", own.line, own.column, own.text));
         return Err(error!("the lesson has a mistake: {name}{}", mistake.unwrap_or_default()));
     };
-    Ok((Assignment::new(lesson, &markdown), lesson.lab.clone()))
+    Ok((Assignment::new(lesson, &markdown), lesson.lab.clone(), link_prefix))
 }
 
 /// Returns the built-in lesson at `address`, or else the file of the same name in the current folder. Nothing is downloaded.

@@ -34,7 +34,7 @@ impl CsvOptions {
 
     /// With `--marks moodle` or `--marks canvas`, fails unless the students have that platform's ids.
     pub(super) fn check(&self, results: &Results) -> Result<()> {
-        self.marks.map_or(Ok(()), |format| marks(results, format).map(drop))
+        self.marks.map_or(Ok(()), |format| marks(results, format, "").map(drop))
     }
 
     /// Prints the marks, or else the CSV of the `answers`, and the notes.
@@ -42,22 +42,29 @@ impl CsvOptions {
         &self,
         results: &Results,
         answers: impl FnOnce() -> String,
+        link_prefix: &str,
         partial: Option<Partial>,
         console: &mut Console<'_>,
     ) -> Result<()> {
         let (csv, notes) = match self.marks {
-            Some(format) => marks(results, format)?,
+            Some(format) => marks(results, format, link_prefix)?,
             None => (answers(), vec![]),
         };
         console.print_csv(&csv)?;
-        let notes = results.notes.iter().cloned().chain(notes).chain(partial.map(|own| own.notice().into()));
+        let notes = results
+            .notes
+            .iter()
+            .chain(&results.warnings)
+            .cloned()
+            .chain(notes)
+            .chain(partial.map(|own| own.notice().into()));
         notes.for_each(|note| console.note(note));
         Ok(())
     }
 }
 
 /// Returns the marks as CSV, and the notes about them.
-fn marks(results: &Results, format: MarksFormat) -> Result<(String, Vec<String>)> {
+fn marks(results: &Results, format: MarksFormat, link_prefix: &str) -> Result<(String, Vec<String>)> {
     let (platform, list) = match format {
         MarksFormat::Totals => return Ok((results.totals_csv(), vec![])),
         MarksFormat::Class if results.marks.iter().any(|mark| mark.tasks.is_empty()) => {
@@ -65,7 +72,7 @@ fn marks(results: &Results, format: MarksFormat) -> Result<(String, Vec<String>)
                 "--marks class is for a lesson's tasks: for a lab, use --csv or --marks totals"
             ));
         }
-        MarksFormat::Class => return Ok((results.class_csv(""), vec![])),
+        MarksFormat::Class => return Ok((results.class_csv(link_prefix), vec![])),
         MarksFormat::Moodle => {
             (Platform::Moodle, "the unedited grading worksheet of an assignment with points")
         }

@@ -28,7 +28,7 @@ impl ShardRecord {
         results.notes.extend(is_shard.then(|| format!("Only shard {} was tested.", self.part)));
         if csv.is_wanted() {
             results.notes.push(self.grading.sentence());
-            return csv.print(&results, || self.csv(&results), partial, console);
+            return csv.print(&results, || self.csv(&results), "", partial, console);
         }
         if format.wants_summary(console) {
             return console.report(|report| {

@@ -72,7 +72,7 @@ pub(crate) struct Grade {
 
 impl Grade {
     pub(super) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
-        let (request, lab) = self.request(console)?;
+        let (request, lab, link_prefix) = self.request(console)?;
         if let Some(lab) = self.lab_to_grade(&request.assignment, lab)? {
             return self.run_lab(request, &lab, console);
         }
@@ -85,7 +85,13 @@ impl Grade {
         let outcome = Outcome { results: report.results, sentence: report.sentence, partial };
         console.offer(|| outcome.results.answers.iter().find_map(|own| own.link.clone()).map(Page::link));
         if self.csv.is_wanted() {
-            self.csv.print(&outcome.results, || outcome.results.to_csv(""), partial, console)?;
+            self.csv.print(
+                &outcome.results,
+                || outcome.results.to_csv(&link_prefix),
+                &link_prefix,
+                partial,
+                console,
+            )?;
         } else if self.format.wants_summary(console) {
             console.report(|report| outcome.summarize(report))?;
         } else {
@@ -94,7 +100,7 @@ impl Grade {
         Ok(work::status(partial))
     }
 
-    fn request(&self, console: &mut Console<'_>) -> Result<(Request, Option<Lab>)> {
+    fn request(&self, console: &mut Console<'_>) -> Result<(Request, Option<Lab>, String)> {
         let piped = [
             ("lesson", Some(&self.lesson)),
             ("answers", Some(&self.answers)),
@@ -104,7 +110,7 @@ impl Grade {
         if let Some(((one, _), (other, _))) = piped.next().zip(piped.next()) {
             return Err(error!("only one of the {one} and the {other} can be standard input"));
         }
-        let (assignment, lab) = assignment::read(&self.lesson, console)?;
+        let (assignment, lab, link_prefix) = assignment::read(&self.lesson, console)?;
         let assignment = Assignment { selected: self.task.clone(), ..assignment };
         let input = Input {
             answers: files::read_source(&self.answers, console.input)?,
@@ -112,7 +118,7 @@ impl Grade {
             answer_columns: self.answer_column.clone(),
             id_column: self.id_column.clone(),
         };
-        Ok((Request { assignment, input }, lab))
+        Ok((Request { assignment, input }, lab, link_prefix))
     }
 }
 

@@ -20,6 +20,7 @@ impl Outcome {
     pub(super) fn summarize(&self, report: &mut Report) {
         report.paragraph(STRONG, &self.results.title);
         self.results.notes.iter().for_each(|note| report.paragraph(FAINT, note));
+        self.results.warnings.iter().for_each(|warning| report.paragraph(WARNING, warning));
         report.blank();
         let header =
             ["line", "student", "task", "result", "goal", "faults", "remarks"].map(|text| cell(FAINT, text));
@@ -37,12 +38,13 @@ impl Outcome {
         });
         report.table(std::iter::once(header).chain(rows));
         report.blank();
+        report.paragraph(FAINT, &self.sentence);
+        report.blank();
         if self.results.points_max() > 1 {
             self.summarize_points(report);
         }
         self.summarize_tasks(report);
         report.paragraph(STRONG, &format!("{}.", self.results.class_heading()));
-        report.paragraph(STRONG, &self.sentence);
         if let Some(partial) = self.partial {
             report.paragraph(WARNING, partial.notice());
         }
@@ -139,6 +141,7 @@ impl Outcome {
             "answer_columns": self.columns(Purpose::Answers),
             "id_column": self.columns(Purpose::Ids).first(),
             "notes": notes,
+            "warnings": self.results.warnings,
         });
         if let Some(partial) = self.partial {
             json["partial"] = json!(partial);

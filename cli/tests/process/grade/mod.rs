@@ -47,7 +47,8 @@ fn csv_goes_to_standard_output_and_its_notes_to_standard_error() {
 fn the_lesson_can_come_from_standard_input() {
     let lesson = include_str!("../../../../docs/examples/lost-write.md").replace("faults: 1", "faults: 2");
     let summary = output(&format!("grade - {ANSWERS} --summary"), &lesson);
-    assert!(summary.ends_with("8 answers: 4 passed, 4 failed, 2 identical to another.\n"), "{summary}");
+    assert!(summary.ends_with("4 of 8 students passed.\n"), "{summary}");
+    assert!(summary.contains("8 answers: 4 passed, 4 failed, 2 identical to another.\n"), "{summary}");
 }
 
 #[test]

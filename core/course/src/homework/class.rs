@@ -97,6 +97,7 @@ impl Class {
             answers: vec![],
             groups: vec![],
             notes: self.notes.clone(),
+            warnings: vec![],
             choices: vec![],
             gradebook: self.gradebook.clone(),
             has_semicolons: false,

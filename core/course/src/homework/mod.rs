@@ -46,6 +46,7 @@ mod overview;
 mod plan;
 mod read;
 mod results;
+mod review;
 #[cfg(test)]
 mod tests;
 mod verdicts;

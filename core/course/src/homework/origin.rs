@@ -3,7 +3,6 @@
 //! A student can edit an address, and a teacher can rename a file. So an address never changes a verdict: it only explains why a
 //! run continues the start of no task, or warns the teacher of having chosen the wrong lesson.
 
-use super::input::listed;
 use super::label::label;
 use super::links::Link;
 use super::list::{AnswerList, by_student};
@@ -86,43 +85,33 @@ impl<'a> LessonNames<'a> {
     }
 }
 
-/// Adds a note that names the students who answered a homework link other than `assignment`.
-///
-/// # Errors
-/// Fails if `assignment` is a plain lesson, but most students answered homework, which has its own tasks and variants.
-pub(super) fn check_homework(assignment: &Assignment, list: &mut AnswerList) -> Result<(), String> {
-    let id = id_of(&assignment.markdown);
+/// Returns whether the address of `link` states homework other than `assignment`, whose id is `homework_id`.
+pub(super) fn has_other_homework(link: &Link, assignment: &Assignment, homework_id: &str) -> bool {
     let has_same_tasks = |selection: &Selection| {
         selection.tasks.len() == assignment.tasks.len()
             && assignment.tasks.iter().all(|task| selection.tasks.contains(&task.id))
     };
-    let differs = |origin: &Origin| match &origin.selection {
+    match &link.origin.selection {
         Some(selection) => !(assignment.is_homework && has_same_tasks(selection)),
-        None => origin.homework_id.as_ref().is_some_and(|other| *other != id),
-    };
-    let mut students_with_links = 0;
-    let mut names: Vec<String> = vec![];
+        None => link.origin.homework_id.as_deref().is_some_and(|other| other != homework_id),
+    }
+}
+
+/// Fails if `assignment` is a plain lesson, but most students answered homework, which has its own tasks and variants.
+pub(super) fn check_homework(assignment: &Assignment, list: &AnswerList) -> Result<(), String> {
+    let id = id_of(&assignment.markdown);
+    let mut with_links = 0;
+    let mut with_homework = 0;
     for rows in by_student(&list.submissions) {
         let mut links = rows.iter().flat_map(|row| &list.submissions[*row].links).peekable();
-        students_with_links += usize::from(links.peek().is_some());
-        if links.any(|link| differs(&link.origin)) {
-            let first = &list.submissions[rows[0]];
-            names.push(match first.student.label() {
-                "" => format!("line {}", first.line),
-                name => name.into(),
-            });
-        }
+        with_links += usize::from(links.peek().is_some());
+        with_homework += usize::from(links.any(|link| has_other_homework(link, assignment, &id)));
     }
-    let share = format!("{} of {students_with_links} students", names.len());
-    if !assignment.is_homework && 2 * names.len() > students_with_links {
+    if !assignment.is_homework && 2 * with_homework > with_links {
         return Err(format!(
-            "{share} answered a homework link, which has its own tasks and variants: give that link in the place of the \
-             lesson (“Set as homework” makes the same link again)"
+            "{with_homework} of {with_links} students answered a homework link, which has its own tasks and variants: give that \
+             link in the place of the lesson (“Set as homework” makes the same link again)"
         ));
-    }
-    if !names.is_empty() {
-        let names = listed(names.into_iter());
-        list.notes.insert(0, format!("Check these marks, because {share} answered a homework link that is not being graded: {names}."));
     }
     Ok(())
 }

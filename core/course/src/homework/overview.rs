@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 pub enum TaskStatus {
     /// The student handed in nothing for the task.
     NotAttempted,
-    /// Every answer to the task fails.
+    /// Every answer to the task fails, or a damaged link may have lost the answer.
     Failed,
     /// An answer could not be checked, and no answer passes.
     NotGraded,
@@ -65,6 +65,8 @@ impl TaskResult {
     pub(super) fn best(id: &str, answers: &[Answer], indices: &[usize]) -> Self {
         let best =
             indices.iter().filter_map(|index| Some((TaskStatus::of(&answers[*index], id)?, *index))).max();
+        let lost = indices.iter().find(|index| answers[**index].subject == Subject::Lost);
+        let best = best.or(lost.map(|index| (TaskStatus::Failed, *index)));
         Self {
             status: best.map_or(TaskStatus::NotAttempted, |(status, _)| status),
             answer: best.map(|(_, index)| index),

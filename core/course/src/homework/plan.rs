@@ -130,7 +130,7 @@ impl Plan {
         list.notes.extend(assignment.warnings.iter().map(|why| format!("In the lesson's {why}.")));
         let is_named_by_links =
             assignment.is_homework && input.id_column.is_none() && ids::name_by_links(&mut list);
-        origin::check_homework(&assignment, &mut list)?;
+        origin::check_homework(&assignment, &list)?;
         let mut plan = Self {
             catalogue,
             assignment,

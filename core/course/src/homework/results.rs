@@ -23,6 +23,8 @@ pub struct Results {
     pub groups: Vec<Vec<usize>>,
     /// Sentences about the file. They name each row that was not taken for a student's.
     pub notes: Vec<String>,
+    /// Sentences that name the students whose marks the teacher should check.
+    pub warnings: Vec<String>,
     /// The columns that were used, and the alternatives.
     pub choices: Vec<Choice>,
     pub(super) gradebook: Option<Gradebook>,
@@ -78,6 +80,8 @@ pub enum Subject {
     UnknownTask,
     /// Another lesson, or a system that no task uses.
     OtherLesson,
+    /// Any task that has no other answer: the link is damaged, and does not say which tasks it lost.
+    Lost,
     /// The student handed in no link.
     Nothing,
 }
@@ -114,7 +118,7 @@ pub struct Mark {
     pub points: Vec<Option<u32>>,
     /// The result in each task, in the same order; empty for a lab.
     pub tasks: Vec<TaskResult>,
-    /// Clauses about the student's answers that count for no task, such as a link to another lesson.
+    /// Clauses about the student's links that the teacher should check, such as a link to another lesson.
     pub remarks: Vec<String>,
     /// The cells that identify the student in a Moodle or Canvas grade import file; empty if the student is unknown there.
     pub(super) record: Vec<String>,
@@ -130,8 +134,11 @@ impl Mark {
     ) -> Self {
         let results: Vec<_> = tasks.iter().map(|(id, _)| TaskResult::best(id, answers, indices)).collect();
         let mut remarks = vec![];
-        for answer in indices.iter().map(|index| &answers[*index]) {
-            if tasks.iter().any(|(id, _)| TaskStatus::of(answer, id).is_some()) {
+        for index in indices {
+            let answer = &answers[*index];
+            if results.iter().any(|result| result.answer == Some(*index))
+                || tasks.iter().any(|(id, _)| TaskStatus::of(answer, id).is_some())
+            {
                 continue;
             }
             let remark = match answer.subject {

@@ -6,6 +6,7 @@ use super::list::{Submission, by_student};
 use super::origin::{LessonNames, Stray};
 use super::plan::{Plan, Work, named_task};
 use super::results::{Answer, Mark, Results, Subject, Verdict};
+use super::review::review;
 use crate::lesson::{GoalStatus, Grade, Problem, StudentId, Task};
 use playground_engine::action::Command;
 use playground_engine::recipe::Recipe;
@@ -84,11 +85,12 @@ pub(super) fn results(plan: &Plan) -> Results {
     for (index, answer) in answers.iter().enumerate() {
         answers_by_student[answer.mark].push(index);
     }
-    let marks = students
+    let mut marks: Vec<_> = students
         .iter()
         .zip(&answers_by_student)
         .map(|(rows, indices)| Mark::new(&list.submissions[rows[0]], &tasks, &answers, indices))
         .collect();
+    let warnings = review(plan, &students, &answers, &mut marks);
     let groups = group_identical(&mut answers, &likenesses);
     let repeated = students
         .iter()
@@ -104,6 +106,7 @@ pub(super) fn results(plan: &Plan) -> Results {
         answers,
         groups,
         notes: list.notes.iter().cloned().chain(note).collect(),
+        warnings,
         choices: list.choices.clone(),
         gradebook: list.gradebook.clone(),
         has_semicolons: list.has_semicolons,
@@ -262,7 +265,12 @@ impl<'a> Row<'a> {
                     .problems
                     .push(format!("#{address} is a scenario's address, not the student's own run"));
             }
-            (Target::Damaged { error, .. }, _) => answer.problems.push(error.clone()),
+            (Target::Damaged { error, .. }, _) => {
+                answer.problems.push(error.clone());
+                if attempt.task.is_none() {
+                    answer.subject = Subject::Lost;
+                }
+            }
             (Target::Run(_), None) => {
                 answer.verdict = Verdict::NotGraded;
                 match attempt.replay.map(|index| self.plan.replays[index].has_begun.load(Relaxed)) {

@@ -53,8 +53,8 @@ fn the_page_and_quorum_give_a_class_the_same_marks_for_a_homework_link() {
         )?;
         click_text(page, ".marking button", "Download CSV")?;
         page.wait_until("return !!window.saved")?;
-        // Only the page puts its own address before each run.
-        let saved = page.eval("return window.saved.replace(/http:[^#]*#/g, '')")?;
+        // The page puts its own address before each run, and `quorum` the homework link's.
+        let saved = page.eval("return window.saved.replace(/http:[^#]*#/g, 'https://example.org/#')")?;
         assert_eq!(saved.as_str().context("no CSV was saved")?, class_from_quorum()?);
         Ok(())
     });

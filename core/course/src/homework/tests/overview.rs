@@ -96,8 +96,8 @@ fn editing_a_link_changes_neither_the_tasks_nor_the_variant_of_homework() {
     let totals: Vec<_> = results.marks.iter().map(|mark| mark.total()).collect();
     assert_eq!(totals, [2, 0, 0, 0].map(Some));
     assert_eq!(
-        results.notes[0],
-        "Check these marks, because 1 of 4 students answered a homework link that is not being graded: D."
+        results.warnings[0],
+        "Check 1 student who handed in a link for another lesson or other homework: D."
     );
 }
 
@@ -119,4 +119,53 @@ fn bare_links_to_homework_are_credited_to_the_ids_in_them() {
     let results = grade_against(&homework(), None, ["1001", "1002", "1001"].map(hand_in).join("\n"));
     let marks: Vec<_> = results.marks.iter().map(|mark| (mark.student.label(), mark.total())).collect();
     assert_eq!(marks, [("1001", Some(2)), ("1002", Some(2))]);
+}
+
+#[test]
+fn a_link_with_a_classmates_id_gets_a_remark_and_keeps_its_status() {
+    let link = format!("https://a.example/?student=1001#{}", solution(1));
+    let results = grade(&format!("Name,ID number,Link\nA,1001,{link}\nB,1002,{link}"));
+    assert_eq!(
+        class(&results),
+        ["passed", "passed | the link names the id 1001, which is another student's"]
+    );
+    assert!(results.class_csv("").ends_with("which is another student's\"\r\n"));
+    let without_ids = grade(&format!("Name,Link\nA,{link}\nB,{link}"));
+    assert_eq!(
+        class(&without_ids),
+        ["passed | the link names the id 1001, which another student also uses"; 2]
+    );
+
+    // The run is from B's own variant, as if A and B shared a variant.
+    let shared = hand_in("1002").replace("student=1002", "student=1001");
+    let list = format!("Name,ID number,Link\nA,1001,{}\nB,1002,{shared}", hand_in("1001"));
+    assert_eq!(
+        class(&grade_against(&homework(), None, list)),
+        ["passed", "failed | the link names the id 1001, which is not this student's"]
+    );
+}
+
+#[test]
+fn a_task_lost_to_a_cut_fails_with_a_warning_and_the_total_stays() {
+    let link = format!("#answers/2/a/{}/b/{}", crash("n1", 1), crash("n2", 1));
+    for end in link.find("/b/").unwrap()..link.len() {
+        let results = grade_against(LESSON, None, format!("Name,Link\nA,{}", &link[..end]));
+        assert_eq!(class(&results), ["passed | failed"]);
+        assert_eq!(results.marks[0].total(), Some(1));
+        assert!(results.warnings[0].ends_with("(a form's field may be too short): A."));
+    }
+}
+
+#[test]
+fn a_single_run_for_homework_with_two_tasks_gets_a_remark() {
+    let lesson = LESSON.replace("homework-vary: seed from 1 to 100000\n", "").replace("{seed}", "1");
+    let homework = derive(&lesson, &Selection::parse("a,b").unwrap()).unwrap();
+    let run = crash("n1", 1);
+    assert_eq!(
+        class(&grade_against(&homework, None, format!("Name,Link\nA,#{run}\nB,#answers/1/a/{run}"))),
+        [
+            "passed | not attempted | the link holds a single run, and may be from the address bar",
+            "passed | not attempted"
+        ]
+    );
 }

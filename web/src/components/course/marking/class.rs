@@ -107,7 +107,7 @@ fn totals(results: &Results, task: usize, selection: &UseStateHandle<Selection>)
         }
     };
     html! {
-        <td>
+        <td data-task={results.tasks[task].0.clone()}>
             <div class="marking-task-totals" role="group" aria-label={format!("Totals of task {}", results.tasks[task].0)}>
                 for status in TaskStatus::ALL {
                     { button(status) }
@@ -149,7 +149,7 @@ fn task_cell(results: &Results, mark: &Mark, task: usize, link_prefix: &str) -> 
         results.tasks[task].0
     );
     html! {
-        <td {class}>
+        <td {class} data-task={results.tasks[task].0.clone()}>
             <span class="marking-status"><span aria-hidden="true">{ symbol }</span>{ capitalised(result.status.name()) }</span>
             if let Some(link) = link {
                 <a href={format!("{link_prefix}{link}")} target="_blank" rel="noopener" aria-label={description}>{ "Open" }</a>

@@ -43,6 +43,9 @@ pub(super) fn MarkingResults(ResultsProps { results }: &ResultsProps) -> Html {
             if !notes.is_empty() {
                 <p class="marking-notes">{ notes.join(" ") }</p>
             }
+            for warning in &results.warnings {
+                <p class="marking-warning">{ warning.clone() }</p>
+            }
             if *view == View::Class {
                 <ClassTable results={results.clone()} />
             } else {
