@@ -73,6 +73,16 @@ fn an_order_that_is_sent_twice_has_one_key_and_one_sale() {
 }
 
 #[test]
+fn the_attempts_show_a_key_only_if_the_server_checks_keys() {
+    assert_eq!(figures_at("retry", "lost-answer", 10)[0].title, "c1’s attempts with idempotency key 1");
+    let figures = figures_at("retry", "twin-no-key", 10);
+    assert_eq!(figures[0].title, "c1’s attempts at order 1");
+    let mut requests = figures[0].body.describe();
+    requests.retain(|line| line.contains(" from c1 "));
+    assert_eq!(requests, ["order 1 from c1 1 to s1 1", "order 1 from c1 2 to s1 2"]);
+}
+
+#[test]
 fn a_retry_is_labelled_as_the_same_order() {
     let annotations = annotations_at("retry", "lost-answer", 7);
     assert_eq!(annotations.message_labels, ["order 1 again"]);

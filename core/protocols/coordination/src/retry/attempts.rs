@@ -12,7 +12,8 @@ use playground_engine::view::figure::{Figure, FigureBody};
 /// Minimum number of event columns in the diagram, so that its layout stays stable as the first events are added.
 const SLOTS: usize = 5;
 
-pub(super) fn figure(past: &Past<'_, Retry>) -> Figure {
+/// Draws the current order. If the server ignores keys, no key is shown, or keys would seem not to prevent a second sale.
+pub(super) fn figure(past: &Past<'_, Retry>, ignores_keys: bool) -> Figure {
     let order = current_order(past);
     let (client, server) = (past.name(order.map_or(NodeId(1), |(id, _)| id)), past.name(SERVER));
     let mut diagram = Stamped::new(vec![server.clone(), client.clone()], SLOTS);
@@ -28,8 +29,13 @@ pub(super) fn figure(past: &Past<'_, Retry>) -> Figure {
         // The order is older than the known steps, so its sales cannot be counted.
         diagram.formulas.clear();
     }
-    draw(&mut diagram, past, &steps, key);
-    let title = format!("{client}’s attempts with idempotency key {key}");
+    let request_label = if ignores_keys { format!("order {key}") } else { format!("key {key}") };
+    draw(&mut diagram, past, &steps, &request_label);
+    let title = if ignores_keys {
+        format!("{client}’s attempts at order {key}")
+    } else {
+        format!("{client}’s attempts with idempotency key {key}")
+    };
     let figure = Figure::new(title, FigureBody::Stamped(diagram));
     figure.concluding(if count(rules::KNOWS.words.id) + count(rules::KNOWS_TOO.words.id) > 0 {
         format!("{server} recognised key {key}, and answered again without selling another ticket.")
@@ -43,7 +49,7 @@ pub(super) fn figure(past: &Past<'_, Retry>) -> Figure {
 }
 
 /// Adds the events and messages of one ticket order's `steps` to `diagram`, labelling each event with its attempt number.
-fn draw(diagram: &mut Stamped, past: &Past<'_, Retry>, steps: &[&PastStep<Retry>], key: u32) {
+fn draw(diagram: &mut Stamped, past: &Past<'_, Retry>, steps: &[&PastStep<Retry>], request_label: &str) {
     let row = |id: NodeId| usize::from(id != SERVER);
     // For each step that is drawn: its number, the index of its event, and the message that it sent.
     let mut drawn = vec![];
@@ -80,7 +86,7 @@ fn draw(diagram: &mut Stamped, past: &Past<'_, Retry>, steps: &[&PastStep<Retry>
             drawn.iter().find(|it| it.0 == end.step).map_or(Arrival::Lost, |it| Arrival::Received(it.1))
         });
         let label = match *message.msg {
-            Msg::Request { .. } => format!("key {key}"),
+            Msg::Request { .. } => request_label.to_owned(),
             Msg::Answer { .. } => "ticket".into(),
             _ => "error".into(),
         };

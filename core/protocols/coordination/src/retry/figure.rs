@@ -37,7 +37,7 @@ impl Retry {
         let busy = server.map(|server| &server.busy);
         // A queue and a rate say little about the single orders of one client.
         let (main, second) = match self.think_us {
-            0 if self.clients == 1 => (attempts::figure(past), None),
+            0 if self.clients == 1 => (attempts::figure(past, self.ignores_keys), None),
             _ if self.is_together => (self.queue(past, busy), Some(self.bursts(past))),
             _ => (self.queue(past, busy), Some(load_figure(past, busy, &self.capacity()))),
         };
