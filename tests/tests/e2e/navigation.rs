@@ -32,7 +32,7 @@ fn follow_the_header_to_the_editor(page: &Page) -> Result<()> {
     page.click("[popovertarget=main-menu]")?;
     page.wait_for("#main-menu a")?;
     let labels = text_of_all(page, ".top :is(a, button)")?;
-    for label in ["Systems", "Course", "Labs", "Your program", "Maelstrom", "Manual"] {
+    for label in ["Systems", "Course", "Labs", "Your program", "Maelstrom", "Teaching", "Manual"] {
         assert!(labels.iter().any(|own| own == label), "{label}");
     }
     click_text(page, "#main-menu a", "Your program")?;

@@ -68,7 +68,11 @@ fn after_one_visit_the_site_works_without_its_server() -> Result<()> {
         open_check(page)?;
         search(page, 1)?;
         page.goto(&page.server().url(&format!("?lesson={LESSON}")))?;
-        page.wait_for(".lesson-text")
+        page.wait_for(".lesson-text")?;
+        page.click(".present-button")?;
+        page.wait_for(".present-slide")?;
+        page.reload()?;
+        page.wait_for(".present-picture svg")
     });
     Ok(())
 }

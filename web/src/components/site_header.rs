@@ -10,7 +10,7 @@ use yew::prelude::*;
 pub(super) struct SiteHeaderProps {
     /// The page title, shown in the middle of the header.
     pub children: Html,
-    /// Text under the product's name.
+    /// Text under the product's name, for a new visitor. Such a header also shows the link for lecturers.
     #[prop_or_default]
     pub tagline: Option<String>,
     /// Menu items that are specific to the current page.
@@ -32,7 +32,7 @@ pub(super) struct SiteHeaderProps {
 /// The site's header: the product name, the page title and navigation links. In a narrow window, links and buttons collapse into one menu.
 #[component]
 pub(super) fn SiteHeader(props: &SiteHeaderProps) -> Html {
-    use Destination::{Course, Labs, Maelstrom, Manual, Program, Simulator, Systems};
+    use Destination::{Course, Labs, Maelstrom, Manual, Program, Simulator, Systems, Teaching};
     let layout = use_layout();
     let dispatcher = use_dispatcher();
     let is_compact = layout.is_narrow || props.is_frame;
@@ -53,6 +53,9 @@ pub(super) fn SiteHeader(props: &SiteHeaderProps) -> Html {
             <div class="top-right">
                 if !is_compact {
                     { links(&[Program, other_page], if props.tools.is_some() { "quiet if-wide" } else { "quiet" }) }
+                    if props.tagline.is_some() {
+                        { links(&[Teaching], "quiet") }
+                    }
                     { links(&[Manual], "quiet") }
                 }
                 if let Some(onclick) = props.on_present.clone() {
@@ -67,9 +70,9 @@ pub(super) fn SiteHeader(props: &SiteHeaderProps) -> Html {
                             }
                             <div class="menu-columns">
                                 if is_compact {
-                                    { links(&[Systems, Course, Labs, Program, other_page, Manual], "item") }
+                                    { links(&[Systems, Course, Labs, Program, other_page, Teaching, Manual], "item") }
                                 } else {
-                                    { links(&[Program, other_page], "item") }
+                                    { links(&[Program, other_page, Teaching], "item") }
                                 }
                                 { for props.buttons.iter().map(|(label, onclick)| menu_item(label, "", onclick.clone())) }
                             </div>

@@ -103,8 +103,19 @@ fn lessons_are_painted_and_take_an_answer(visit: Visit, name: &str) {
         says(page, ".revealed dl > :last-child dd", "25")?;
         assert_eq!(page.eval(visibility)?, "visible");
         painted(page, &[&[NODES, FIGURE_TEXTS, Part::of(".revealed dd")]])?;
+        present_and_crash_a_node(page)?;
         open_a_task_on_one_screen_of_a_narrow_window(page, visit)
     });
+}
+
+fn present_and_crash_a_node(page: &Page) -> Result<()> {
+    page.click(".present-button")?;
+    click_text(page, ".present-bar button", "What if?")?;
+    says(page, ".present-caption", "What if?")?;
+    painted(page, &[&[NODES]])?;
+    page.click(".stage-svg .node [role=button]")?;
+    click_text(page, ".present-picture button", "Crash")?;
+    says(page, ".present-caption", "n1 crashes")
 }
 
 fn open_a_task_on_one_screen_of_a_narrow_window(page: &mut Page, visit: Visit) -> Result<()> {

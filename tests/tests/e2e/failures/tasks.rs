@@ -375,8 +375,7 @@ pub(super) const TEST_RIGHT_PROGRAM: Task = Task {
 pub(super) const SLIDES: Task = Task {
     start: |page| {
         page.wait_for(".present-slide")?;
-        from_menu(page, "present-menu", "PDF slides")?;
-        page.click(".slides-export button")
+        from_menu(page, "present-menu", "PDF slides")
     },
     panel: ".slides-export",
     result: (".slides-export", "-slides.pdf: "),

@@ -14,5 +14,5 @@ pub use announcer::{Announcer, AnnouncerProps};
 pub use caption::Caption;
 pub use findings::{Finding, worst_finding};
 pub use ribbon::PhaseRibbon;
-pub use step_summary::{StepSummary, is_step_narrated, variant_label};
+pub use step_summary::{StepSummary, variant_label};
 pub use suggestions::suggestion_buttons;

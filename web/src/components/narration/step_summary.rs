@@ -51,11 +51,6 @@ pub fn StepSummary() -> Html {
     }
 }
 
-/// Returns whether [`StepSummary`] shows the sentence of the step `number`.
-pub fn is_step_narrated(run: &RunState, number: u64) -> bool {
-    run.narrated_frame.step == number && status_text(run, is_at_scenario_start(run)).is_none()
-}
-
 /// Returns whether a reason adds to a sentence. Short words do not count, and words that begin alike count as the same.
 fn says_more(reason: &str, sentence: &str) -> bool {
     let stems = |text: &str| -> BTreeSet<String> {

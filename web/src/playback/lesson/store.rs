@@ -74,9 +74,12 @@ impl ProgressStore {
         }
         set_latest_title(&lesson.title);
         // Only closing remarks follow the last task.
-        let is_finished =
+        let is_at_end =
             matches!(progress.pages[progress.page..], [_] | [PageProgress { passed: Some(_), .. }, _]);
-        write_status(&lesson.title, is_finished);
+        // An address can open the last page directly.
+        let has_answered = progress.pages.iter().any(|page| page.answer.is_some() || page.passed.is_some());
+        let asks_nothing = lesson.predictions().count() + lesson.tasks().count() == 0;
+        write_status(&lesson.title, is_at_end && (has_answered || asks_nothing));
     }
 
     fn read(&self) -> Record {

@@ -82,8 +82,8 @@ impl Controller {
 
     /// Asks for the student's id, and opens the lesson again with it.
     pub(super) fn change_student(&mut self) {
-        if let Some(source) = self.lesson.as_ref().map(source_of) {
-            self.new_loader().ask_for_student(source);
+        if let Some(state) = self.lesson.clone() {
+            self.new_loader().ask_for_student(state.lesson.title.clone(), source_of(&state));
         }
     }
 
