@@ -9,6 +9,8 @@ use playground_scene::{Form, Palette, Shape, svg};
 
 /// The room that the page leaves under a caption.
 const UNDER_CAPTION: Room = Room::new(1248.0, 560.0);
+/// The room that the page leaves under a question and its right option.
+const UNDER_ANSWER: Room = Room::new(1248.0, 510.0);
 /// The least room that the page leaves with a question or a task.
 const WITH_QUESTION: Room = Room::new(920.0, 420.0);
 
@@ -19,10 +21,11 @@ pub(crate) fn small_labels(file: &str, lesson: &Lesson) -> Vec<String> {
         let (kind, room) = match slide.content {
             Content::Caption(_) => ("caption", UNDER_CAPTION),
             Content::Question(_) => ("question", WITH_QUESTION),
-            Content::Answer(_) => ("answer", WITH_QUESTION),
+            Content::Answer(_) => ("answer", UNDER_ANSWER),
             Content::Task { .. } => ("task", WITH_QUESTION),
             Content::Solution(_) => ("solution", UNDER_CAPTION),
         };
+        let room = Room { needs_topology: slide.needs_topology(), is_question: slide.is_question(), ..room };
         let name = format!("{file} page {} {kind}", slide.page + 1);
         let mut session = catalogue().find(&slide.run.protocol).unwrap().open(&slide.run).unwrap();
         let Magnified { picture, zoom } = Survey::of(&mut *session, slide.plays_from).still(&room);

@@ -11,8 +11,8 @@ use crate::topology::{Geometry, large_cluster};
 const GAP: f64 = 12.0;
 /// The least width of a part that shares the canvas.
 const SHARED_WIDTH_MIN: f64 = 300.0;
-/// The shares of the width that are tried for the left part, in this order.
-const SHARES: [f64; 3] = [0.5, 0.4, 0.6];
+/// The shares of the width that are tried for the left part, in this order. The last is just over [`SHARED_WIDTH_MIN`] on a full screen.
+const SHARES: [f64; 4] = [0.5, 0.4, 0.6, 0.365];
 /// The share of its words that a figure may lose by sharing the canvas, such as the numbers of empty columns.
 const LOSS_MAX: f64 = 0.05;
 /// The most by which the magnification is lowered, in eighteenths: one pixel of the smallest label each.
@@ -90,10 +90,12 @@ impl Survey {
                     figures.map(|figure| warning(figure, slot.area.w).height).fold(0.0, f64::max);
                 let full = Slot { warning_height, has_key: true, ..*slot };
                 let without_key = Slot { has_key: false, ..full };
-                // A warning matters more than a second picture.
-                let bare = (is_alone && warning_height > 0.0).then_some(*slot);
-                *slot =
-                    [full, without_key].into_iter().chain(bare).find(|slot| self.figure_fits(slot, room))?;
+                let mut choices = vec![full, without_key];
+                // A strip or a warning matters more than a second picture.
+                if is_alone {
+                    choices.extend([full, without_key, *slot].map(|slot| Slot { has_strip: false, ..slot }));
+                }
+                *slot = choices.into_iter().find(|slot| self.figure_fits(slot, room))?;
             }
             Some(layout)
         })
@@ -123,7 +125,7 @@ impl Survey {
     /// Returns whether a figure says nearly as much in `slot` as the figure would say alone.
     fn can_share(&self, slot: &Slot, room: &Room) -> bool {
         let draw = |slot: &Slot| slot.draw(self.meta, &self.last.frame, &self.last.figures[slot.index]);
-        let alone = Slot::bare(slot.index, canvas(room, room.zoom));
+        let alone = Slot { area: canvas(room, room.zoom), ..*slot };
         slot.area.w >= SHARED_WIDTH_MIN
             && zoom::lost_share(&zoom::texts(&draw(&alone)), &zoom::texts(&draw(slot))) <= LOSS_MAX
     }
@@ -176,6 +178,11 @@ fn divide(plan: Plan, room: &Room, zoom: f64) -> Layout {
             layout.slots.push(Slot::bare(upper, Rect { h, ..whole }));
             layout.slots.push(Slot::bare(lower, Rect { y: h + GAP, h, ..whole }));
         }
+    }
+    let has_topology = layout.has_topology();
+    for (place, slot) in layout.slots.iter_mut().enumerate() {
+        slot.lists_faults = place == 0 && !has_topology;
+        slot.is_question = room.is_question;
     }
     layout
 }

@@ -1,12 +1,13 @@
 //! The places of a slide's topology and figures, and the drawing of the figures in their places.
 
+use super::adapt;
 use crate::figures::{self, Canvas};
 use crate::geometry::{Point, Rect};
 use crate::stage::{Magnified, OVERHANG, zoom};
 use crate::{Anchor, Color, Font, Picture, flow};
 use playground_engine::protocol::Meta;
-use playground_engine::view::Frame;
 use playground_engine::view::figure::{Figure, FigureBody};
+use playground_engine::view::{Frame, StepKind};
 
 /// The font of a figure's title and warning.
 const CAPTION_FONT: Font = Font::new(13.0).bold();
@@ -31,9 +32,20 @@ impl Layout {
         self.topology_width > 0.0
     }
 
-    /// Returns the figures that are shown, out of `all` figures of a step.
-    pub fn shown<'a>(&self, all: &'a [Figure]) -> Vec<&'a Figure> {
-        self.slots.iter().filter_map(|slot| all.get(slot.index)).collect()
+    /// Returns the figures as they are shown, out of `all` figures of a step.
+    pub fn shown(&self, frame: &Frame, all: &[Figure]) -> Vec<Figure> {
+        self.slots.iter().filter_map(|slot| Some(slot.adapt(frame, all.get(slot.index)?))).collect()
+    }
+
+    /// Returns whether the layout shows the frame's last step. Figures alone show no fault, and no step of a node that they do not name.
+    pub fn shows_step(&self, meta: &Meta, frame: &Frame, all: &[Figure]) -> bool {
+        let Some(step) = frame.last.as_ref().filter(|_| !self.has_topology()) else { return true };
+        let picture = self.compose(meta, frame, all);
+        let texts = zoom::texts(&picture);
+        let actor = step.node.and_then(|id| frame.nodes.get(id.index()));
+        step.kind != StepKind::Fault
+            && actor
+                .is_none_or(|node| texts.iter().any(|(text, _)| text.content.contains(node.name.as_str())))
     }
 
     /// Draws the shown figures of a step, in the width that the topology leaves. Figures that outgrow their room are magnified less.
@@ -73,16 +85,45 @@ pub(super) struct Slot {
     pub warning_height: f64,
     /// Whether the figure keeps the key to its colours and symbols.
     pub has_key: bool,
+    /// Whether the figure keeps the strip under its body.
+    pub has_strip: bool,
+    /// Whether the title lists the standing faults, in place of the topology.
+    pub lists_faults: bool,
+    /// See [`super::Room::is_question`].
+    pub is_question: bool,
 }
 
 impl Slot {
-    /// Returns a slot for only the title and the body of a figure.
+    /// Returns a slot for a figure without its key and its warning.
     pub(super) const fn bare(index: usize, area: Rect) -> Self {
-        Self { index, area, warning_height: 0.0, has_key: false }
+        Self {
+            index,
+            area,
+            warning_height: 0.0,
+            has_key: false,
+            has_strip: true,
+            lists_faults: false,
+            is_question: false,
+        }
+    }
+
+    fn adapt(&self, frame: &Frame, figure: &Figure) -> Figure {
+        let mut figure = figure.clone();
+        if !self.has_strip {
+            figure.strip = None;
+        }
+        if self.lists_faults {
+            figure.title.push_str(&adapt::standing_faults(frame));
+        }
+        if let FigureBody::Logs(logs) = &mut figure.body {
+            adapt::restyle_conflicts(logs, self.is_question);
+        }
+        figure
     }
 
     /// Draws a figure under its title. The result may be larger than the slot.
     pub(super) fn draw(&self, meta: &Meta, frame: &Frame, figure: &Figure) -> Picture {
+        let figure = &self.adapt(frame, figure);
         let width = (self.area.w - OVERHANG).floor();
         let title = flow::paragraph(&figure.title, CAPTION_FONT, Color::Ink, width, Anchor::Start);
         let height = self.area.h - title.height - self.warning_height - 2.0 * CAPTION_GAP - OVERHANG;

@@ -3,6 +3,7 @@
 //! A [`Survey`] samples the steps of a slide, and chooses one [`Layout`] for all the steps. The picture is laid out on a canvas that
 //! is smaller than its room, and then magnified. The page animates the topology; [`Survey::still`] draws the last step for a file.
 
+mod adapt;
 mod choice;
 mod layout;
 mod survey;
@@ -31,6 +32,8 @@ pub struct Room {
     pub placement: Placement,
     /// Whether the topology must be shown.
     pub needs_topology: bool,
+    /// Whether the class is asked what happens next, which the picture must not foretell.
+    pub is_question: bool,
     /// Whether to show what the slide normally leaves out.
     pub is_swapped: bool,
 }
@@ -44,6 +47,7 @@ impl Room {
             zoom: ZOOM,
             placement: Placement::Ring,
             needs_topology: false,
+            is_question: false,
             is_swapped: false,
         }
     }

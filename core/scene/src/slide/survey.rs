@@ -112,6 +112,7 @@ impl Survey {
             FigureBody::Logs(logs) => {
                 self.makes_first_cut() || logs.rows.iter().filter(|row| row.last_index > 0).count() < 2
             }
+            FigureBody::Grid(grid) => grid.rows.iter().all(|row| row.cells.is_empty()),
             // A record of events is empty at the start, where a lesson introduces the nodes.
             FigureBody::Sequence(_) | FigureBody::Stamped(_) | FigureBody::Intervals(_) => frame.step == 0,
             _ => false,

@@ -2,6 +2,7 @@
 
 use playground_core::recipe::Recipe;
 use playground_core::{registry, script};
+use playground_engine::view::Lens;
 use playground_scene::slide::{Room, Survey};
 
 const SMALL: Room = Room::new(900.0, 420.0);
@@ -14,7 +15,8 @@ fn parts(lines: &str, room: Room) -> (bool, usize) {
     let end = session.present();
     let layout = Survey::of(&mut *session, Some(0)).layout(&room);
     assert_eq!(session.present(), end);
-    (layout.has_topology(), layout.shown(&session.figures()).len())
+    let frame = session.frame(&Lens::default());
+    (layout.has_topology(), layout.shown(&frame, &session.figures()).len())
 }
 
 #[test]
@@ -43,4 +45,28 @@ fn a_cut_from_before_the_slide_does_not_hide_the_logs() {
     let mut session = registry::open(&Recipe::new("raft")).unwrap();
     script::play_on(&mut *session, &format!("{COMMITTED}\ncut n1 | n2")).unwrap();
     assert!(!Survey::of(&mut *session, None).layout(&SMALL).has_topology());
+}
+
+#[test]
+fn a_figure_alone_lists_the_standing_faults_but_does_not_show_a_fault_happening() {
+    let mut session = registry::open(&Recipe::new("raft")).unwrap();
+    script::play_on(&mut *session, &format!("{COMMITTED}\ncut n1 | n2 n3 n4 n5\ncrash n2")).unwrap();
+    let layout = Survey::of(&mut *session, None).layout(&SMALL);
+    let frame = session.frame(&Lens::default());
+    let figures = session.figures();
+    assert_eq!(
+        layout.shown(&frame, &figures)[0].title,
+        "The log of each server · partition: n1 | n2, n3, n4, n5 · crashed: n2"
+    );
+    assert!(!layout.shows_step(session.meta(), &frame, &figures));
+}
+
+#[test]
+fn a_ballot_of_paxos_fits_beside_the_topology() {
+    let mut session = registry::open(&Recipe::new("paxos")).unwrap();
+    script::play_on(&mut *session, "step 8").unwrap();
+    let layout = Survey::of(&mut *session, Some(0)).layout(&Room::new(1248.0, 560.0));
+    let frame = session.frame(&Lens::default());
+    assert!(layout.has_topology());
+    assert_eq!(layout.shown(&frame, &session.figures()).len(), 1);
 }

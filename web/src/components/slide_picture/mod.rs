@@ -21,13 +21,16 @@ pub struct SlidePictureProps {
     pub slide: Rc<Slide>,
     /// Whether the presenter is changing the run, which needs the topology.
     pub is_what_if: bool,
+    /// Whether the caption describes the run's last step, which the picture must then show.
+    pub is_turning_point: bool,
     /// Whether to show what the slide normally leaves out.
     pub is_swapped: bool,
 }
 
 /// The open run, with labels for the back row. It fills its parent, which must give it a size.
 #[component]
-pub fn SlidePicture(SlidePictureProps { slide, is_what_if, is_swapped }: &SlidePictureProps) -> Html {
+pub fn SlidePicture(props: &SlidePictureProps) -> Html {
+    let SlidePictureProps { slide, is_what_if, is_turning_point, is_swapped } = props;
     let run = use_run();
     let scene = use_scene();
     let placement = use_settings().placement;
@@ -43,12 +46,21 @@ pub fn SlidePicture(SlidePictureProps { slide, is_what_if, is_swapped }: &SlideP
         height,
         zoom: *wanted_zoom,
         placement,
-        needs_topology: *is_what_if,
+        needs_topology: *is_what_if || slide.needs_topology(),
+        is_question: slide.is_question() && !*is_what_if,
         is_swapped: *is_swapped,
     });
     let survey = use_memo(slide.clone(), |slide| survey_of(slide, &run));
     let layout = use_memo((slide.clone(), room), |_| Some((*survey).as_ref()?.layout(&room?)));
-    let layout = (*layout).as_ref();
+    let hides_step = *is_turning_point
+        && !*is_swapped
+        && !scene.playing
+        && (*layout).as_ref().is_some_and(|layout| {
+            !layout.shows_step(run.entry.meta, &run.frame, &figures_or_charts(&run.figures, &run.frame))
+        });
+    let step_room = room.filter(|_| hides_step).map(|room| Room { needs_topology: true, ..room });
+    let step_layout = use_memo((slide.clone(), step_room), |_| Some((*survey).as_ref()?.layout(&step_room?)));
+    let layout = (*step_layout).as_ref().or((*layout).as_ref());
 
     let figures = layout.and_then(|layout| render_figures(layout, &run));
     let has_topology = room.is_some() && (figures.is_none() || layout.is_some_and(Layout::has_topology));
@@ -84,7 +96,7 @@ fn survey_of(slide: &Slide, run: &RunState) -> Option<Survey> {
 /// Renders the layout's figures with their text for screen readers; `None` if the topology should take the whole room.
 fn render_figures(layout: &Layout, run: &RunState) -> Option<Html> {
     let all = figures_or_charts(&run.figures, &run.frame);
-    let shown = layout.shown(&all);
+    let shown = layout.shown(&run.frame, &all);
     // Beside the topology, the room stays free for a figure that appears later in the slide.
     if shown.is_empty() && !layout.has_topology() {
         return None;
