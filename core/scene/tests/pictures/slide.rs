@@ -64,7 +64,7 @@ fn a_figure_alone_lists_the_standing_faults_but_does_not_show_a_fault_happening(
 #[test]
 fn a_ballot_of_paxos_fits_beside_the_topology() {
     let mut session = registry::open(&Recipe::new("paxos")).unwrap();
-    script::play_on(&mut *session, "step 8").unwrap();
+    script::play_on(&mut *session, "run 8 steps").unwrap();
     let layout = Survey::of(&mut *session, Some(0)).layout(&Room::new(1248.0, 560.0));
     let frame = session.frame(&Lens::default());
     assert!(layout.has_topology());
