@@ -12,7 +12,7 @@ const GAP: f64 = 12.0;
 /// The least width of a part that shares the canvas.
 const SHARED_WIDTH_MIN: f64 = 300.0;
 /// The shares of the width that are tried for the left part, in this order. The last is just over [`SHARED_WIDTH_MIN`] on a full screen.
-const SHARES: [f64; 4] = [0.5, 0.4, 0.6, 0.365];
+const SHARES: [f64; 5] = [0.5, 0.45, 0.4, 0.6, 0.365];
 /// The share of its words that a figure may lose by sharing the canvas, such as the numbers of empty columns.
 const LOSS_MAX: f64 = 0.05;
 /// The most by which the magnification is lowered, in eighteenths: one pixel of the smallest label each.
