@@ -27,6 +27,7 @@ fn a_pipe_gets_json_that_does_not_depend_on_the_threads() {
         "line": 2, "student": { "name": "Student 1", "id": "1001", "email": "" }, "task": "lose-write", "result": "pass",
         "goal_reached": true, "goal_step": 48, "faults": 1, "start_changed": false, "settings_changed": false,
         "problems": [], "identical_group": 1, "same_as_sample_solution": false, "notes": [], "link": null,
+        "other_lesson": false,
     });
     assert_eq!(first, wanted);
 }

@@ -51,6 +51,22 @@ pub struct Slide {
     pub content: Content,
 }
 
+impl Slide {
+    /// Returns whether the picture must show the nodes: the opening slide introduces the nodes, and a task acts on them.
+    pub const fn needs_topology(&self) -> bool {
+        match self.content {
+            Content::Caption(_) => self.page == 0 && self.plays_from.is_none(),
+            Content::Task { .. } => true,
+            _ => false,
+        }
+    }
+
+    /// Returns whether the slide asks for a prediction.
+    pub const fn is_question(&self) -> bool {
+        matches!(self.content, Content::Question(_))
+    }
+}
+
 /// The text of a [`Slide`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Content {

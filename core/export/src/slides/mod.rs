@@ -102,7 +102,11 @@ fn paint(catalogue: Catalogue, deck: &Deck, slide: &Slide, glyphs: &mut Glyphs) 
     let layout = text::lay_out(deck, slide, &warnings(&mut *session))?;
     let mut page = Page::new(&layout.words, Palette::Color, glyphs);
     let room = layout.room;
-    let still = Survey::of(&mut *session, slide.plays_from).still(&Room::new(room.w, room.h));
+    let still = Survey::of(&mut *session, slide.plays_from).still(&Room {
+        needs_topology: slide.needs_topology(),
+        is_question: slide.is_question(),
+        ..Room::new(room.w, room.h)
+    });
     page.add(&still.picture, Point::new(room.x, room.y), still.zoom, glyphs);
     Ok(page)
 }

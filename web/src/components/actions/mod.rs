@@ -71,7 +71,7 @@ pub fn Toolbar() -> Html {
     let first = buttons.next();
     html! {
         if has_more || first.is_some() {
-            <div class="toolbar" role="toolbar" aria-label={format!("Actions for {name}")}>
+            <div class="toolbar" role="toolbar" aria-label={format!("Actions for {name}")} data-name={name.clone()}>
                 // Restart takes the place of Crash, and keeps its focus.
                 { first.unwrap_or_default() }
                 { lies.unwrap_or_default() }

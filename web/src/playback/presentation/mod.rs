@@ -230,9 +230,12 @@ impl Presentation {
 }
 
 /// Returns the index of the first slide of a page, or of the last page if the deck is shorter.
+///
+/// The answer to the previous page's question is skipped unless it is the only slide, because the class may not have seen the question.
 fn first_slide(deck: &Deck, page: usize) -> usize {
     let page = page.min(deck.pages.len() - 1);
-    deck.slides.iter().position(|slide| slide.page == page).unwrap_or(0)
+    let indexes = (0..deck.slides.len()).filter(|index| deck.slides[*index].page == page);
+    indexes.min_by_key(|index| matches!(deck.slides[*index].content, Content::Answer(_))).unwrap_or(0)
 }
 
 fn points_before(slide: &Slide) -> Option<Vec<TurningPoint>> {

@@ -49,7 +49,8 @@ pub(super) fn render(
             </p>
             { options }
             <div class="present-picture">
-                <SlidePicture slide={view.slide.clone()} is_what_if={view.is_what_if} {is_swapped} />
+                <SlidePicture slide={view.slide.clone()} is_turning_point={view.turning_point.is_some()}
+                    is_what_if={view.is_what_if} {is_swapped} />
             </div>
             if matches!(view.content(), Some(Content::Question(_) | Content::Task { .. })) {
                 <div class="present-ask">
