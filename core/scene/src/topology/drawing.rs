@@ -7,6 +7,7 @@ use super::routes::routes;
 use super::step_arrow::StepArrow;
 use super::symbols::{BUNDLE, MessageLabel};
 use super::{Fences, Geometry, Route, Spot, TimerBar};
+use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
 use crate::{Color, Shape, Story, Subject};
 use playground_engine::protocol::Meta;
@@ -147,7 +148,10 @@ fn cause_label(
     let wanted = label.area(spot.map_or(geometry.center(), |spot| spot.center));
     let avoided: Vec<Rect> = tails.chain(taken.iter().copied()).collect();
     let paths = Vec::from_iter(routes.iter().map(|route| SampledPath::of(&route.lane)));
-    let is_free = |area: &Rect| geometry.has_room(area, &avoided);
+    let is_free = |area: &Rect| {
+        geometry.has_room(area, &avoided)
+            && spot.is_none_or(|spot| !is_behind_a_card(area.center(), spot, geometry))
+    };
     // On a message's path, the label would seem to name the message.
     let is_clear = |area: &Rect| {
         spot.is_some_and(|spot| spot.outer().gap(area) <= CAUSE_GAP_MAX)
@@ -157,11 +161,21 @@ fn cause_label(
     let at =
         nearest_free(wanted, geometry, &is_clear).or_else(|| nearest_free(wanted, geometry, &is_free))?;
     taken.push(label.area(at));
-    let leader_line = spot.map(Spot::outer).map(|card| {
-        let edge = Point::new(at.x.clamp(card.x, card.right()), at.y.clamp(card.y, card.y + card.h));
-        Shape::line(edge, at).stroke(Color::Ink2, 2.0)
-    });
+    let leader_line = spot.map(|spot| Shape::line(nearest_edge(spot, at), at).stroke(Color::Ink2, 2.0));
     Some(Shape::group(leader_line.into_iter().chain([label.shape().translate(at)])))
+}
+
+/// Returns whether the line from `own` to a label at `at` crosses another card, to which the label would then seem to belong.
+fn is_behind_a_card(at: Point, own: &Spot, geometry: &Geometry) -> bool {
+    let line = SampledPath::of(&Arrow::straight(nearest_edge(own, at), at));
+    let mut cards = geometry.spots.iter().filter(|other| other.center != own.center && !other.size.is_dot());
+    cards.any(|other| line.crosses(&other.outer()))
+}
+
+/// Returns the point of a node's card that is nearest to `at`.
+fn nearest_edge(spot: &Spot, at: Point) -> Point {
+    let card = spot.outer();
+    Point::new(at.x.clamp(card.x, card.right()), at.y.clamp(card.y, card.y + card.h))
 }
 
 /// Returns `label`, prefixed with “lie: ” if the message is forged and suffixed with “ (copy)” if it is a duplicate.

@@ -280,6 +280,19 @@ fn an_earlier_duplicate_marks_no_node() {
 }
 
 #[test]
+fn the_cause_of_a_step_is_not_labelled_behind_another_node() {
+    // On a slide, the nearest free place for the label of p1 is under a1.
+    let mut session = scenario_at("paxos", Some("normal-case"), 1);
+    for width in [300.0, 340.0, 374.0, 416.0] {
+        let picture = draw(&mut *session, (width, 400.0), Placement::Ring, 0.0);
+        let top = |start: &str| {
+            texts(&picture).iter().find(|(text, _)| text.content.starts_with(start)).map(|(_, area)| area.y)
+        };
+        assert!(top("user: ").is_none_or(|label| label < top("a1").unwrap()), "{width}");
+    }
+}
+
+#[test]
 fn an_operation_is_named_in_a_cluster_of_any_size() {
     for (slug, id, step, label) in
         [("pbft", "normal-request", 1, "user: put x 5"), ("retry", "crowd", 146, "s1, user: slow 1")]

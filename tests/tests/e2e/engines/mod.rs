@@ -113,7 +113,8 @@ fn present_and_crash_a_node(page: &Page) -> Result<()> {
     click_text(page, ".present-bar button", "What if?")?;
     says(page, ".present-caption", "What if?")?;
     painted(page, &[&[NODES]])?;
-    page.click(".stage-svg .node [role=button]")?;
+    // WebKit's driver does not click an SVG element, so the mouse goes to the node's position.
+    page.drag(&[page.center(".stage-svg .node [role=button]")?])?;
     click_text(page, ".present-picture button", "Crash")?;
     says(page, ".present-caption", "n1 crashes")
 }
