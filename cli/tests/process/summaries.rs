@@ -135,5 +135,12 @@ fn control_characters_of_a_history_are_escaped() {
 fn a_sweep_without_values_shows_the_theory() {
     let run = "protocol nakamoto\nwith q 10 %\na1 attacks\nrun 1 s\n";
     let summary = output("sweep - --seeds 0..1 --measure confirmations-needed --summary", run);
-    assert!(summary.ends_with("Theory: 5\nNo run had anything to measure.\n"), "{summary}");
+    assert!(summary.ends_with("0 with a value\nTheory: 5\n"), "{summary}");
+}
+
+#[test]
+fn a_sweep_without_values_says_why_the_theory_is_missing() {
+    let run = "protocol nakamoto\nwith z 25\na1 attacks\nrun 1 s\n";
+    let summary = output("sweep - --seeds 0..1 --measure reversed-paper --summary", run);
+    assert!(summary.contains("The formula “") && summary.contains("--theory-only"), "{summary}");
 }

@@ -135,6 +135,21 @@ impl Ghost {
         self.results.0.all.get(index).map_or("{}", |own| &own.memory)
     }
 
+    /// Returns whether no request is open and every `eventually` property is true now, even if the run has not settled.
+    pub(crate) fn meets_goals(&self, protocol: &Interpreted, nodes: &Nodes<Interpreted>) -> bool {
+        let Definition { always, sometimes, eventually, .. } = protocol.program.definition;
+        if self.clients.calls.iter().any(|call| call.is_open()) {
+            return false;
+        }
+        if eventually.is_empty() {
+            return true;
+        }
+        let seen = self.what_properties_see(protocol, nodes);
+        let memories = vec!["{}"; eventually.len()];
+        let (results, _) = evaluate(protocol, always.len() + sometimes.len(), &memories, &seen);
+        results.iter().all(|own| own.verdict.is_ok())
+    }
+
     pub(crate) fn has_reached(&self, index: usize) -> bool {
         self.results.0.all.get(self.results.0.sometimes_start + index).is_some_and(|own| own.verdict.is_ok())
     }

@@ -3,12 +3,14 @@
 //! The runtime adds checks to every program. They help a program's author, but say nothing about a built-in system until they fail.
 
 use crate::catalogue::is_built_in_program;
-use crate::definition::checks::{NO_ERRORS, SMALL_HISTORY, VALID_REPLIES, id_of};
+use crate::definition::checks::{LIVENESS, NO_ERRORS, SMALL_HISTORY, VALID_REPLIES, id_of};
 use crate::program::Program;
 use crate::properties::WORKING_DISKS;
+use crate::protocol::Interpreted;
 use crate::workload::Workload;
 use playground_engine::entry::Entry;
-use playground_engine::view::{AssumptionView, Findings};
+use playground_engine::session::Session;
+use playground_engine::view::{AssumptionView, Findings, PropertyView, Standing};
 
 /// The durable field by which built-in programs tell a restart from the first start. The field holds none of the system's data.
 const RESTART_MARKER: &str = "hasStarted";
@@ -23,11 +25,68 @@ pub fn lists_property(slug: &str, id: &str, text: &str) -> bool {
     !is_generic || !is_built_in_program(slug)
 }
 
-/// Returns `findings` with only the properties that are listed and counted.
+/// Returns `findings` with only the properties that are listed.
 pub fn listed_findings(slug: &str, findings: &Findings) -> Findings {
     let mut listed = findings.clone();
     listed.properties.retain(|own| own.failure.is_some() || lists_property(slug, own.id, own.text));
     listed
+}
+
+/// Returns the [`listed_findings`] without a property that is shown as a goal. See [`goal_state`].
+pub fn counted_findings(slug: &str, findings: &Findings) -> Findings {
+    let is_program = findings.property(NO_ERRORS).is_some();
+    let mut counted = listed_findings(slug, findings);
+    counted.properties.retain(|own| !(is_program && is_goal(own)));
+    counted
+}
+
+fn is_goal(property: &PropertyView) -> bool {
+    property.id == LIVENESS && property.standing() == Standing::Holds
+}
+
+/// The state of a liveness goal at one step.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum GoalState {
+    /// The goal's condition is true at this step.
+    Reached,
+    /// The goal's condition is false at this step, which is no failure.
+    NotYet,
+    /// A request is open in a run with a fault.
+    Undecided,
+    /// The goal is about what reads would return, which the state of the nodes does not show.
+    CheckedByReads,
+}
+
+impl GoalState {
+    /// Returns the words that stand beside the goal's name.
+    pub const fn label(self) -> &'static str {
+        match self {
+            Self::Reached => "reached",
+            Self::NotYet => "not yet",
+            Self::Undecided => "undecided",
+            Self::CheckedByReads => "checked by reads",
+        }
+    }
+}
+
+/// Returns the state of a program's liveness at the current step, without affecting the run.
+///
+/// Returns `None` for any other property, and for liveness that has failed or is not guaranteed.
+pub fn goal_state(session: &dyn Session, property: &PropertyView) -> Option<GoalState> {
+    let world = session.timeline().world::<Interpreted>().filter(|_| is_goal(property))?;
+    let needs_reads = matches!(
+        world.protocol().program.definition.workload,
+        Some(Workload::Broadcast | Workload::GSet | Workload::GCounter | Workload::PnCounter)
+    );
+    Some(if session.timeline().why_undecided(property).is_some() {
+        GoalState::Undecided
+    } else if !world.ghost().meets_goals(world.protocol(), world.nodes()) {
+        GoalState::NotYet
+    } else if needs_reads {
+        GoalState::CheckedByReads
+    } else {
+        GoalState::Reached
+    })
 }
 
 /// Returns whether an assumption of the system `entry` is listed. A violated assumption is always listed.

@@ -96,6 +96,7 @@ pub fn summarise(findings: &Findings) -> String {
         |standing| findings.properties.iter().filter(|property| property.standing() == standing).count();
     let of_all = |count: usize| format!("{count} of {}", counted(all, "property"));
     let properties = match (count(Standing::Broken), count(Standing::NotGuaranteed)) {
+        (0, 0) if all == 0 => "No property is violated".into(),
         (0, 0) if all == 1 => "1 property holds".into(),
         (0, 0) => format!("{all} properties hold"),
         (0, 1) => format!("{} is not guaranteed here", of_all(1)),

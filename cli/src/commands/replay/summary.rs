@@ -10,7 +10,7 @@ use crate::output::text::{counted, grouped};
 use crate::protocols::catalogue;
 use playground_core::session::Session;
 use playground_core::view::{Findings, PropertyView, Standing, StepKind, StepView};
-use playground_program::listing::listed_findings;
+use playground_program::listing::{GoalState, goal_state, listed_findings};
 
 /// The most steps that are listed without `--all-steps`.
 const LISTED_STEPS_MAX: usize = 40;
@@ -115,8 +115,10 @@ fn verdicts(report: &mut Report, property_rows: Vec<[Cell; 2]>, findings: &Findi
 fn verdict(session: &dyn Session, property: &PropertyView) -> Vec<[Cell; 2]> {
     let undecided = session.timeline().why_undecided(property);
     let standing = match property.standing() {
-        Standing::Holds if undecided.is_some() => cell(WARNING, "undecided"),
-        Standing::Holds => cell(GOOD, "holds"),
+        Standing::Holds => match goal_state(session, property) {
+            Some(state) => cell(if state == GoalState::Reached { GOOD } else { WARNING }, state.label()),
+            None => cell(GOOD, "holds"),
+        },
         Standing::NotGuaranteed => cell(WARNING, "not guaranteed"),
         Standing::Broken => cell(BAD, "broken"),
     };

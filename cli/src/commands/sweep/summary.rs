@@ -37,9 +37,14 @@ pub(super) fn write(report: &mut Report, outcome: &Outcome) {
     let spread = tally.statistics();
     let (Some(min), Some(max)) = (spread.min(), spread.max()) else {
         if let Some(theory) = tally.theory() {
-            report.paragraph(PLAIN, &format!("Theory: {}", value_text(sweep.unit, theory)));
+            return report.paragraph(PLAIN, &format!("Theory: {}", value_text(sweep.unit, theory)));
         }
-        return report.paragraph(WARNING, "No run had anything to measure.");
+        report.paragraph(WARNING, "No run had anything to measure.");
+        if let Some(caveat) = tally.theory_caveat(&sweep.formula).filter(|_| tally.runs > 0) {
+            report.paragraph(PLAIN, &caveat);
+            report.paragraph(PLAIN, "--theory-only evaluates the formula without playing a run.");
+        }
+        return;
     };
     let scale = Scale::new(sweep.unit, spread.quantile(500).unwrap_or(max));
     let yes_count = tally.yes_count().filter(|_| sweep.unit == Unit::Share);

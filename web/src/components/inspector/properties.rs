@@ -1,14 +1,16 @@
 //! The list of properties with their verdicts, together with anomalies and goals.
 
 use super::buttons::seek_button;
-use super::goals::goal_row;
+use super::goals::{goal_icon, goal_row};
 use crate::components::verdict_icon::{Verdict, VerdictIcon, property_title, summarise};
 use crate::state::{LayoutAction, Scene, SidePanel, use_dispatcher, use_run, use_scene};
 use crate::ui::side;
 use playground_engine::entry::Entry;
 use playground_engine::internal::{Guarantee, guarantees, needed_assumptions};
-use playground_engine::view::{AnomalyView, Findings, PropertyView, Standing};
-use playground_program::listing::{cited_text, listed_findings, lists_assumption};
+use playground_engine::view::{AnomalyView, PropertyView, Standing};
+use playground_program::listing::{
+    GoalState, cited_text, counted_findings, goal_state, listed_findings, lists_assumption,
+};
 use playground_scene::words::capitalised;
 use playground_service::text::unpromised_properties;
 use std::cmp::Reverse;
@@ -32,10 +34,7 @@ pub fn PropertyList() -> Html {
         properties.into_iter().partition(|property| property.failure.is_some());
     let goals = scene.session.borrow().goals();
     let verdict = Verdict::worst(findings);
-    let mut decided = Findings::clone(findings);
-    decided.properties.retain(|own| scene.session.borrow().timeline().why_undecided(own).is_none());
-    let has_undecided = decided.properties.len() < findings.properties.len();
-    let summary = summarise(&decided) + if has_undecided { ", liveness is undecided" } else { "" };
+    let summary = summarise(&counted_findings(scene.meta.slug, &run.findings));
     let shared = shared_assumptions(&scene, run.entry, &findings.properties);
     let row = |property: &&PropertyView| {
         property_row(&scene, run.entry, property, all.iter().find(|own| own.id == property.id), &shared)
@@ -88,10 +87,12 @@ fn property_row(
     let mut assumed = assumptions(scene, entry, property);
     assumed.retain(|text| !shared.contains(text));
     let undecided = scene.session.borrow().timeline().why_undecided(property);
-    let verdict = if undecided.is_some() { Verdict::Note } else { Verdict::of(property) };
+    let goal = goal_state(&*scene.session.borrow(), property);
+    let is_reached = goal == Some(GoalState::Reached);
+    let verdict = Verdict::of(property);
+    let class = if goal.is_some() { "goal" } else { verdict.class() };
     let (standing_class, standing) = match property.standing() {
-        Standing::Holds if undecided.is_some() => ("goal-state", "undecided"),
-        Standing::Holds => ("hidden", " holds: "),
+        Standing::Holds => goal.map_or(("hidden", " holds: "), |state| ("goal-state", state.label())),
         Standing::NotGuaranteed => ("goal-state", "not guaranteed here"),
         Standing::Broken => ("hidden", " is violated: "),
     };
@@ -108,8 +109,12 @@ fn property_row(
         (_, None) => "Fails",
     };
     html! {
-        <li class={verdict.class()}>
-            <VerdictIcon {verdict} />
+        <li class={classes!(class, is_reached.then_some("reached"))}>
+            if goal.is_some() {
+                { goal_icon(is_reached) }
+            } else {
+                <VerdictIcon {verdict} />
+            }
             <div>
                 <b>{ property_title(scene.meta.slug, property.id) }</b>
                 <span class={standing_class}>{ standing }</span>

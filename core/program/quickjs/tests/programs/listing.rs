@@ -1,7 +1,9 @@
 //! The properties and assumptions that are listed for a reader, with their titles and citations.
 
 use crate::{catalogue, load, play, play_system, with_handler};
-use playground_program::listing::{cited_text, listed_findings, lists_assumption};
+use playground_program::listing::{
+    GoalState, cited_text, counted_findings, goal_state, listed_findings, lists_assumption,
+};
 
 #[test]
 fn a_built_in_program_lists_no_errors_only_after_an_error() {
@@ -46,5 +48,20 @@ fn a_built_in_program_lists_valid_replies_only_if_a_workload_checks_their_conten
     for (system, slug, expected) in [("gfs", "gfs", false), ("gfs", "js-0", true), ("chain", "chain", true)] {
         let listed = listed_findings(slug, &play_system(system).findings());
         assert_eq!(listed.property("valid-replies").is_some(), expected, "{slug}");
+    }
+}
+
+#[test]
+fn liveness_is_a_goal_outside_the_count_of_properties() {
+    let source = "export default { nodes: 2, state: { done: false },
+        start(node) { node.setTimer('go', 50) },
+        timers: { go(node) { node.state.done = true } },
+        eventually: { 'all are done': (nodes) => nodes.every((node) => node.state.done) } }";
+    for (lines, expected) in [("step", GoalState::NotYet), ("run 1 s", GoalState::Reached)] {
+        let session = play(source, lines);
+        let findings = session.findings();
+        let states = Vec::from_iter(findings.properties.iter().map(|own| goal_state(&*session, own)));
+        assert_eq!(states, [None, Some(expected)]);
+        assert_eq!(counted_findings("js-0", &findings).properties.len(), 1);
     }
 }

@@ -13,7 +13,7 @@ use crate::state::{RunAction, Scene, Selection, use_dispatcher};
 use crate::ui::{dom, select_all_text};
 use playground_engine::time::Time;
 use playground_engine::view::{Findings, Standing};
-use playground_program::listing::listed_findings;
+use playground_program::listing::counted_findings;
 use playground_scene::words::capitalised;
 use playground_service::text::property_name;
 use std::rc::Rc;
@@ -140,7 +140,7 @@ fn findings_list(slug: &str, findings: &Findings, letter: &str) -> Html {
     });
     html! {
         <ul class="side-by-side-findings" tabindex="0" aria-label={format!("Verdicts of run {letter}")}>
-            { item(Verdict::worst(findings), summarise(&listed_findings(slug, findings)), String::new()) }
+            { item(Verdict::worst(findings), summarise(&counted_findings(slug, findings)), String::new()) }
             { for failures.chain(anomalies) }
         </ul>
     }
