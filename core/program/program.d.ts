@@ -808,6 +808,8 @@ export interface Program<State = any> {
     fields?(body: Body, params: Node["params"]): Panel["facts"] | null;
     /** Returns the cards, links, phases and subject of the current step. */
     topology?(nodes: Snapshot<State>[], run: DrawnRun<State>): Topology;
+    /** Returns the bands of the space-time diagram: up to 32 tracks, one for each request or round, each with its own `title`. */
+    phases?(nodes: Snapshot<State>[], params: Node["params"]): Topology["phases"][];
     /** Returns what the inspector and `show n1` display in place of the node's fields. Conditions and the debugger still see the fields. */
     inspect?(node: Snapshot<State>, run: DrawnRun<State>): Inspection;
   };

@@ -10,7 +10,7 @@ const OTHER_GROUPS = ["nodes", "params", "operations", "requests", "scenarios", 
 /** The members of an operation, an assumption, a measure or an anomaly that are functions. */
 const FUNCTION_MEMBERS = ["answer", "holds", "value", "theory", "detect"];
 /** The members of `show` that are functions. */
-const SHOW_FUNCTIONS = ["label", "fields", "topology", "inspect"];
+const SHOW_FUNCTIONS = ["label", "fields", "topology", "phases", "inspect"];
 /** The keys that a program keeps under a spec. None of them can make a test easier. */
 const OWN_KEYS = ["title", "params", "state", "durable", "start", "on", "timers", "timeouts", "roles", "show", "scenarios"];
 

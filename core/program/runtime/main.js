@@ -2,7 +2,7 @@
 // `src/interpreter.rs` for the native interpreter, and by `xtask/src/bundle.rs` for the others.
 
 /* exported start */
-/* global NODE, checkProperties, endHandler, fail, isFifo, hooks, labelOf, limitWork, loadProgram, lockDown, query, runHandler, withLimits */
+/* global NODE, checkProperties, endHandler, fail, isFifo, hooks, labelOf, limitWork, loadProgram, lockDown, phasesOf, query, runHandler, withLimits */
 /* global detectAnomalies, fieldsOfMessage, indexOf, inspectNode, linesOfHandler, refusalOfParams, settleMsOf, slice, traceHandler, traceProperty, withHiddenIds, wordAnswer */
 
 const OUTPUT_CHARS_MAX = 1 << 20;
@@ -14,6 +14,7 @@ const ANSWERS = {
   detect: detectAnomalies,
   query,
   inspect: inspectNode,
+  phases: phasesOf,
   label: labelOf,
   fields: fieldsOfMessage,
   answer: wordAnswer,

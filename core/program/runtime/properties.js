@@ -1,6 +1,6 @@
 // Calls a program's properties, and its other functions of a whole run. `src/ghost.rs` and `src/call.rs` have the other side.
 
-/* exported refusalOfParams, checkProperties, detectAnomalies, fieldsOfMessage, inspectNode, isFifo, labelOf, query, settleMsOf */
+/* exported refusalOfParams, checkProperties, detectAnomalies, fieldsOfMessage, inspectNode, isFifo, labelOf, phasesOf, query, settleMsOf */
 /* global STRICT_NODE, STRICT_RUN, STRICT_STATE, UNTIMED_CALL, fail, fromJson, paramsOf, parse, stateOf, stringify, toJson */
 /* global BuiltInModule, indexOf, isRecord, slice, toUntaggedJson, watchReads */
 
@@ -59,6 +59,19 @@ function inspectNode({ ownerOf }, input) {
       if (panel?.facts) panel.facts = isRecord(panel.facts) && Object.entries(panel.facts);
     }
     return stringify(result);
+  }, input);
+}
+
+/**
+ * Returns the JSON of what `show.phases` returns.
+ *
+ * @param {LoadedProgram} program
+ * @param {string} input The setup, the field names and the states. It has no times or calls, so equal states share a cached result.
+ */
+function phasesOf({ ownerOf }, input) {
+  return ownerOf("show").run(({ show: { phases } }) => {
+    const seen = fromJson(input);
+    return toUntaggedJson(phases(argumentsOf(seen, {})[0], paramsOf(seen[0].params)) ?? null, "the result");
   }, input);
 }
 

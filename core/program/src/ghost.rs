@@ -191,7 +191,23 @@ impl Ghost {
         nodes: &Nodes<Interpreted>,
         spec_state: Option<&[(String, String)]>,
     ) -> String {
-        let Definition { state, is_timed, .. } = protocol.program.definition;
+        let Definition { is_timed, .. } = protocol.program.definition;
+        let calls = if has_calls(protocol.program.definition) {
+            self.clients.to_json(*is_timed, nodes.roster())
+        } else {
+            "null".into()
+        };
+        let times = if *is_timed { format!(",{}", times(nodes)) } else { String::new() };
+        format!("[{},{calls}{times}]", Self::setup_and_states(protocol, nodes, spec_state))
+    }
+
+    /// Serialises the setup, the field names and the nodes' states as three items of a JSON array, without its brackets.
+    pub(crate) fn setup_and_states(
+        protocol: &Interpreted,
+        nodes: &Nodes<Interpreted>,
+        spec_state: Option<&[(String, String)]>,
+    ) -> String {
+        let Definition { state, .. } = protocol.program.definition;
         let is_seen = |name: &str| spec_state.iter().all(|own| own.iter().any(|(own, _)| own == name));
         // Where a spec declares an array or an object, the program may have a set or a map.
         let in_specs_form = |name: &str, json: &'_ str| -> Option<String> {
@@ -209,14 +225,8 @@ impl Ghost {
                 Cell::Up(state) => format!("[true,[{}]]", values(&state.fields)),
                 Cell::Down(disk) => format!("[false,[{}]]", values(&protocol.restored(disk.clone()).fields)),
             });
-        let calls = if has_calls(protocol.program.definition) {
-            self.clients.to_json(*is_timed, nodes.roster())
-        } else {
-            "null".into()
-        };
         let fields = Json::from_iter(names(state).into_iter().filter(|name| is_seen(name)));
-        let times = if *is_timed { format!(",{}", times(nodes)) } else { String::new() };
-        format!("[{},{fields},[{}],{calls}{times}]", protocol.setup, Vec::from_iter(states).join(","))
+        format!("{},{fields},[{}]", protocol.setup, Vec::from_iter(states).join(","))
     }
 }
 

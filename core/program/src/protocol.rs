@@ -34,7 +34,9 @@ use playground_engine::recipe::Recipe;
 use playground_engine::rule::Wording;
 use playground_engine::timeline::params_of;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, ExampleDetails, ExampleSource, MessageLook, StepSubject};
+use playground_engine::view::{
+    Annotations, ExampleDetails, ExampleSource, MessageLook, PhaseTrack, StepSubject,
+};
 use std::sync::Arc;
 
 static IGNORES: Wording = wording("ignore", "{me} has no handler for ", "the program");
@@ -310,6 +312,10 @@ impl ProgramHooks<Self> for Interpreted {
             });
         }
         draws
+    }
+
+    fn diagram_phases(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
+        topology::phase_tracks(self, nodes)
     }
 
     fn has_fifo_links(&self) -> bool {

@@ -337,7 +337,7 @@ export default {
       run: "run at most 1 s",
     },
   },
-  show: { steps: 20, label, fields, topology, inspect },
+  show: { steps: 20, label, fields, topology, phases: tracks, inspect },
   figure,
   questions: questions(),
 };
@@ -415,6 +415,15 @@ function label({ path, value }) {
 /** @param {Body} body */
 function fields({ path, value }) {
   return { order: value, "relayed by": path.slice(1).join(" then ") || undefined };
+}
+
+/**
+ * Returns the phase of the slowest loyal lieutenant that is up.
+ *
+ * @type {(nodes: Snapshot<State>[], params: Node["params"]) => Topology["phases"][]}
+ */
+function tracks(nodes, params) {
+  return [phases(nodes, { current: null, params })];
 }
 
 /** @type {(nodes: Snapshot<State>[], run: DrawnRun<State>) => Topology} */

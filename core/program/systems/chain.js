@@ -423,7 +423,7 @@ export default {
         until violation`,
     },
   },
-  show: { headlineOf: "s", arrangement: "hub", label, fields, topology, inspect },
+  show: { headlineOf: "s", arrangement: "hub", label, fields, topology, phases: tracks, inspect },
   figure,
   questions: questions(),
 };
@@ -557,6 +557,17 @@ function updateOf(nodes, { current }) {
 /** The role in which a server acts, or has crashed. @type {(node: Snapshot<State>) => string} */
 function roleOf({ id, up, state }) {
   return up ? state.role : positionOf(id, state.chain);
+}
+
+/**
+ * Returns the phases of the oldest updates that are still in a list Sent.
+ *
+ * @type {(nodes: Snapshot<State>[], params: Node["params"]) => Topology["phases"][]}
+ */
+function tracks(nodes) {
+  const chain = chainOf(nodes);
+  const open = new Set(chain.flatMap(({ state }) => state.sent.map(({ seq }) => seq)));
+  return [...open].sort((a, b) => a - b).slice(0, 8).map((update) => phases(chain, update));
 }
 
 /** @type {(nodes: Snapshot<State>[], run: DrawnRun<State>) => Topology} */

@@ -853,7 +853,7 @@ export default {
         until c1 completes`,
     },
   },
-  show: { place: "beside", steps: 200, label, fields, topology, inspect },
+  show: { place: "beside", steps: 200, label, fields, topology, phases: tracks, inspect },
   figure,
   questions: questions(),
 };
@@ -1069,6 +1069,23 @@ function activityOf({ id, state: { open } }, { calls }) {
   if (last.reply.type === "error") return "gave up";
   if (last.reply.chunk) return `read ${lastRecords(last.reply.chunk, 5) || "nothing"}`;
   return `appended ${last.request.record}`;
+}
+
+/**
+ * Returns the phase of each open append. The state does not tell “order” from “reply”, so they have no band.
+ *
+ * @type {(nodes: Snapshot<State>[], params: Node["params"]) => Topology["phases"][]}
+ */
+function tracks(nodes) {
+  const appends = nodes.flatMap(({ state }) => state.appends);
+  return nodes.map(({ id, state: { open, cached, attempt } }) => {
+    if (!open?.request.record) return null;
+    const track = { title: `append by ${id}`, names: PHASES };
+    if (!cached) return { ...track, current: "locate" };
+    if (open.awaited.length > 0) return { ...track, current: "push data" };
+    const isWriting = appends.some((own) => own.client === id && own.attempt === attempt);
+    return isWriting ? { ...track, current: "write" } : null;
+  });
 }
 
 /** @type {(nodes: Nodes, run: DrawnRun<State>) => Topology} */

@@ -720,7 +720,7 @@ export default {
       run: "until m1 finishes",
     },
   },
-  show: { place: "beside", steps: 400, crash: { w: "its map output is lost" }, label, fields, topology, inspect },
+  show: { place: "beside", steps: 400, crash: { w: "its map output is lost" }, label, fields, topology, phases: tracks, inspect },
   figure,
   questions: questions(),
 };
@@ -883,6 +883,15 @@ function labelText({ type, task, attempt, source }) {
   return Reflect.get({ write_ok: "written", rename_ok: "renamed", ping_ok: "alive" }, type) ?? type;
 }
 
+/**
+ * Returns the phase of the job, which goes back to “map” if the master resets a map task.
+ *
+ * @type {(nodes: Snapshot<State>[], params: Node["params"]) => Topology["phases"][]}
+ */
+function tracks(nodes, params) {
+  return [{ title: "job", names: ["map", "shuffle", "reduce", "done"], current: jobPhase(nodes, params) }];
+}
+
 /** @type {(nodes: Snapshot<State>[], run: DrawnRun<State>) => Topology} */
 function topology(nodes, { params }) {
   const { master, workers } = roles(nodes);
@@ -893,7 +902,7 @@ function topology(nodes, { params }) {
   return {
     cards: nodes.map((node) => card(node, master, params)),
     rows: rows.filter((row) => row.length > 0),
-    phases: { title: "job", names: ["map", "shuffle", "reduce", "done"], current: jobPhase(nodes, params) },
+    phases: tracks(nodes, params)[0],
   };
 }
 

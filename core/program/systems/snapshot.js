@@ -301,7 +301,7 @@ export default {
         settle`,
     },
   },
-  show: { place: "narrow", steps: 200, label, fields, topology, inspect },
+  show: { place: "narrow", steps: 200, label, fields, topology, phases: (nodes, params) => [phases(nodes, params)], inspect },
   figure,
   questions: questions(),
 };

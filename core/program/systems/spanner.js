@@ -610,7 +610,7 @@ export default {
         run at most 1 s`,
     },
   },
-  show: { steps: 120, label, fields, topology, inspect },
+  show: { steps: 120, label, fields, topology, phases: tracks, inspect },
   figure,
   questions: questions(),
 };
@@ -853,6 +853,18 @@ function subjectOf({ current, calls }) {
   const latest = calls.findLast(({ reply }) => reply?.type !== "error")?.request.msg_id;
   const open = current?.before.write?.txn ?? current?.before.txn?.request.msg_id;
   return current?.body?.txn ?? open ?? latest;
+}
+
+/**
+ * Returns the phase of the write at each shard.
+ *
+ * @type {(nodes: Snapshot<State>[], params: Node["params"]) => Topology["phases"][]}
+ */
+function tracks(nodes) {
+  const names = ["Paxos", "prepared", "commit wait"];
+  return nodes.map(({ id, state: { write } }) => {
+    return write && { title: `T${write.txn} at ${id}`, names, current: PHASES[write.phase] };
+  });
 }
 
 /** @type {(nodes: Snapshot<State>[], run: DrawnRun<State>) => Topology} */

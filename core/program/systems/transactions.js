@@ -780,6 +780,18 @@ function currentId(nodes, { current, calls }) {
 
 const subjectOf = (/** @type {Id | undefined} */ id) => ({ transaction: isTyped(id) ? null : id });
 
+/** @param {Nodes} nodes */
+function tracks(nodes) {
+  return nodes.map(({ state: { txn } }) => {
+    if (!txn || txn.phase === "done") return null;
+    return {
+      title: nameOf(txn.id),
+      names: ["execute", "prepare", "decide", "done"],
+      current: txn.phase === "read" ? "execute" : txn.phase,
+    };
+  });
+}
+
 /** @type {(nodes: Nodes, run: DrawnRun<State>) => Topology} */
 function topology(nodes, run) {
   const id = currentId(nodes, run);
@@ -1984,7 +1996,7 @@ export default {
       run: "r1(x) r2(y) w1(y) w2(x)",
     },
   },
-  show: { place: "narrow", steps: FIGURE_STEPS, label, fields, topology, inspect },
+  show: { place: "narrow", steps: FIGURE_STEPS, label, fields, topology, phases: tracks, inspect },
   figure,
   questions: questions(),
 };

@@ -6,7 +6,7 @@ use crate::base::operation::Operation;
 use crate::history::History;
 use crate::run::coverage::ProgramCoverage;
 use crate::run::measure::{Disturbances, Evidence, Reading};
-use crate::view::NodeView;
+use crate::view::{NodeView, PhaseTrack};
 
 /// The methods that the protocol which runs programs has in addition to those of [`Protocol`].
 pub trait ProgramHooks<P: Protocol> {
@@ -43,6 +43,9 @@ pub trait ProgramHooks<P: Protocol> {
 
     /// Returns the clients' history, which replaces the engine's record of operations and outcomes.
     fn history(&self, ghost: &P::Ghost) -> History;
+
+    /// Returns the tracks of `show.phases`. Unlike [`Protocol::phases`], they are not part of a frame.
+    fn diagram_phases(&self, nodes: &Nodes<P>) -> Vec<PhaseTrack>;
 
     /// Replaces the raw fields in `view` with the program's own panels for `node`. Returns whether the fields were replaced.
     fn inspect(&self, past: &Past<'_, P>, node: NodeId, view: &mut NodeView) -> bool;

@@ -171,7 +171,13 @@ impl dyn Session + '_ {
 
     /// Returns the steps of the current branch after `since`, up to `until` or the head, for a full space-time diagram.
     pub fn excerpt(&mut self, since: u64, until: u64) -> RunExcerpt {
-        self.timeline_mut().excerpt(since, until)
+        self.timeline_mut().excerpt(since, until, false)
+    }
+
+    /// Like [`Self::excerpt`], but also has the phases of a program, which cost a call of `show.phases` for each new state.
+    #[doc(hidden)]
+    pub fn diagram_excerpt(&mut self, since: u64, until: u64) -> RunExcerpt {
+        self.timeline_mut().excerpt(since, until, true)
     }
 
     /// Returns the name of a node, or its formatted id if there is no such node.

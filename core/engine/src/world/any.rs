@@ -202,6 +202,12 @@ impl<P: Protocol> AnyWorld for World<P> {
         self.payloads.message(slot).map(|msg| self.label(msg)).unwrap_or_default()
     }
 
+    fn diagram_phases(&self) -> Vec<PhaseTrack> {
+        self.protocol
+            .program_hooks()
+            .map_or_else(|| self.protocol.phases(&self.nodes), |hooks| hooks.diagram_phases(&self.nodes))
+    }
+
     fn phases(&self) -> Vec<PhaseTrack> {
         self.protocol.phases(&self.nodes)
     }

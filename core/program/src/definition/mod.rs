@@ -300,6 +300,7 @@ impl Definition {
         keys.require("show", *topology != Some(false), "a function under topology")?;
         keys.require("show", self.show.fields != Some(false), "a function under fields")?;
         keys.require("show", self.show.inspect != Some(false), "a function under inspect")?;
+        keys.require("show", self.show.phases != Some(false), "a function under phases")?;
         let is_prefix = headline_of.as_deref().is_none_or(|own| names(&self.nodes).contains(&own));
         keys.require("show", is_prefix, "a prefix of “nodes” under headlineOf")?;
         for (prefix, clause) in &self.show.crash {

@@ -29,6 +29,8 @@ pub(crate) struct Show {
     pub(crate) fields: Option<bool>,
     /// Whether `show.topology` is a function; `None` if the key is missing.
     pub(crate) topology: Option<bool>,
+    /// Whether `show.phases` is a function; `None` if the key is missing.
+    pub(crate) phases: Option<bool>,
     /// Whether `show.inspect` is a function; `None` if the key is missing.
     pub(crate) inspect: Option<bool>,
 }

@@ -5,6 +5,7 @@ mod own;
 mod phases;
 
 pub(crate) use own::read_subject;
+pub(crate) use phases::phase_tracks;
 
 use crate::definition::show::{ArrangementKind, PlaceKind};
 use crate::protocol::Interpreted;

@@ -1,7 +1,11 @@
-//! Reads the phase strip that `show.topology` returns.
+//! Reads the phase strip that `show.topology` returns, and the tracks of `show.phases`.
 
 use super::shortened;
+use crate::call::call_for_json;
+use crate::ghost::Ghost;
+use crate::protocol::Interpreted;
 use crate::reader::Reader;
+use playground_engine::protocol::Nodes;
 use playground_engine::view::PhaseTrack;
 use std::sync::Mutex;
 
@@ -9,6 +13,32 @@ use std::sync::Mutex;
 const PHASES_MAX: usize = 6;
 /// Maximum number of distinct lists of phase names. Each list is leaked.
 const LISTS_MAX: usize = 1_000;
+/// Maximum number of tracks that `show.phases` returns.
+const TRACKS_MAX: usize = 32;
+
+/// Returns the tracks of `show.phases`. An error becomes a track, so that the diagram shows it at the steps where it occurs.
+pub(crate) fn phase_tracks(protocol: &Interpreted, nodes: &Nodes<Interpreted>) -> Vec<PhaseTrack> {
+    if protocol.program.definition.show.phases.is_none() {
+        return vec![];
+    }
+    read_tracks(protocol, nodes).unwrap_or_else(|title| {
+        vec![PhaseTrack { title, phases: &["error in show.phases"], current: Some(0) }]
+    })
+}
+
+fn read_tracks(protocol: &Interpreted, nodes: &Nodes<Interpreted>) -> Result<Vec<PhaseTrack>, String> {
+    let input = format!("phases [{}]", Ghost::setup_and_states(protocol, nodes, None));
+    let json = call_for_json(protocol.program, input)
+        .map_err(|error| error.within("show.phases", None).to_string())?;
+    let mut tracks: Vec<PhaseTrack> = vec![];
+    for item in Reader::new(&json, "show.phases").items(TRACKS_MAX)? {
+        let Some(track) = read(&item)? else { continue };
+        let is_new = tracks.iter().all(|other| other.title != track.title);
+        item.require(is_new && !track.title.is_empty(), "a title of its own")?;
+        tracks.push(track);
+    }
+    Ok(tracks)
+}
 
 /// Parses the optional `phases` object of `show.topology`: `{ title, names, current }`.
 pub(super) fn read(own: &Reader<'_>) -> Result<Option<PhaseTrack>, String> {

@@ -17,15 +17,21 @@ pub(super) struct CachedExcerpt {
 
 impl Timeline {
     /// Returns the steps after `since`, up to `until` or the head.
-    pub(crate) fn excerpt(&mut self, since: u64, until: u64) -> RunExcerpt {
+    ///
+    /// Only the diagram gets the phases of a program. It has its own cache, so that other callers do not make it replay.
+    pub(crate) fn excerpt(&mut self, since: u64, until: u64, is_for_diagram: bool) -> RunExcerpt {
         let until = until.min(self.current_branch().head);
         let since = since.min(until);
         let is_usable = |cached: &CachedExcerpt| {
             cached.branch == self.branch && cached.excerpt.since == since && cached.world.step() <= until
         };
-        let mut cached = self.excerpt.take().filter(is_usable).unwrap_or_else(|| self.start_excerpt(since));
+        let slot = usize::from(is_for_diagram);
+        let mut cached = self.excerpts[slot]
+            .take()
+            .filter(is_usable)
+            .unwrap_or_else(|| self.start_excerpt(since, is_for_diagram));
         while cached.world.step() < until && self.replay_step(&mut *cached.world) {
-            self.add_step(&mut cached.excerpt, &*cached.world);
+            self.add_step(&mut cached.excerpt, &*cached.world, is_for_diagram);
         }
         let spans = self.current_branch().spans.iter().filter(|span| span.status != Status::Up);
         let downtimes = spans
@@ -38,21 +44,21 @@ impl Timeline {
             .filter(|down| down.from <= until && down.until.is_none_or(|end| end > since))
             .collect();
         let excerpt = RunExcerpt { downtimes, ..cached.excerpt.clone() };
-        self.excerpt = Some(cached);
+        self.excerpts[slot] = Some(cached);
         excerpt
     }
 
-    fn start_excerpt(&self, since: u64) -> CachedExcerpt {
+    fn start_excerpt(&self, since: u64, is_for_diagram: bool) -> CachedExcerpt {
         let mut world = self.world_at(since, false);
         world.set_recording(true);
         let mut excerpt = RunExcerpt { since, since_at: world.now(), ..RunExcerpt::default() };
         add_messages(&mut excerpt, &*world);
-        add_phases(&mut excerpt, &*world);
+        add_phases(&mut excerpt, &*world, is_for_diagram);
         CachedExcerpt { branch: self.branch, world, excerpt }
     }
 
     /// Adds the step that `world` has just taken.
-    fn add_step(&self, excerpt: &mut RunExcerpt, world: &dyn AnyWorld) {
+    fn add_step(&self, excerpt: &mut RunExcerpt, world: &dyn AnyWorld, is_for_diagram: bool) {
         let (step, log) = (world.step(), world.log());
         let Some(record) = log.record else { return };
         let marks = log.effects_and_rules().all.iter().filter_map(|effect| match effect {
@@ -67,7 +73,7 @@ impl Timeline {
             excerpt.messages[index].end = end;
         }
         add_messages(excerpt, world);
-        add_phases(excerpt, world);
+        add_phases(excerpt, world, is_for_diagram);
     }
 }
 
@@ -101,10 +107,12 @@ fn add_messages(excerpt: &mut RunExcerpt, world: &dyn AnyWorld) {
 }
 
 /// Ends the phases that instances have left, and begins those that they have entered.
-fn add_phases(excerpt: &mut RunExcerpt, world: &dyn AnyWorld) {
-    let tracks = world.phases().into_iter();
-    let mut entered: Vec<(&'static str, String)> =
-        tracks.filter_map(|track| Some((*track.phases.get(track.current?)?, track.title))).collect();
+fn add_phases(excerpt: &mut RunExcerpt, world: &dyn AnyWorld, is_for_diagram: bool) {
+    let tracks = if is_for_diagram { world.diagram_phases() } else { world.phases() };
+    let mut entered: Vec<(&'static str, String)> = tracks
+        .into_iter()
+        .filter_map(|track| Some((*track.phases.get(track.current?)?, track.title)))
+        .collect();
     for open in excerpt.phases.iter_mut().filter(|interval| interval.until.is_none()) {
         match entered.iter().position(|(phase, instance)| *phase == open.phase && *instance == open.instance)
         {

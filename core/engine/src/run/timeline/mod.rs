@@ -67,8 +67,8 @@ pub struct Timeline {
     replayed: Cell<u64>,
     /// The steps that the figures were last drawn from.
     recording: Option<figures::Recording>,
-    /// The excerpt that was last asked for.
-    excerpt: Option<excerpt::CachedExcerpt>,
+    /// The last excerpt without the phases of a program, and the last with them.
+    excerpts: [Option<excerpt::CachedExcerpt>; 2],
     /// The looks of the messages that were last asked for.
     looks: Option<looks::CachedLooks>,
 }
@@ -105,7 +105,7 @@ impl Timeline {
             store: Store::default(),
             replayed: Cell::default(),
             recording: None,
-            excerpt: None,
+            excerpts: [None, None],
             looks: None,
         };
         timeline.branches[0].commands.clone_from(&recipe.commands);

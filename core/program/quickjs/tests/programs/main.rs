@@ -22,6 +22,7 @@ mod no_time;
 mod operations;
 mod own_names;
 mod parameters;
+mod phase_bands;
 mod requirements;
 mod reworded;
 mod shown_words;

@@ -33,7 +33,7 @@ pub(super) const fn excerpt_start(step: u64, head: u64) -> u64 {
 
 /// Returns an excerpt that also has the timeline's turning points, such as the key events of a program.
 fn marked_excerpt(session: &mut dyn Session, since: u64, until: u64) -> RunExcerpt {
-    let mut excerpt = session.excerpt(since, until);
+    let mut excerpt = session.diagram_excerpt(since, until);
     for mark in session.marks().iter().filter(|mark| mark.kind == MarkKind::Turn) {
         if let Ok(index) = excerpt.steps.binary_search_by_key(&mark.step, |step| step.step) {
             excerpt.steps[index].mark.get_or_insert(mark.kind);
