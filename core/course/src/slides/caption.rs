@@ -131,19 +131,42 @@ fn inline_text(part: &Prose) -> String {
 
 /// Writes a MathML element on one line: `2^(n+1)`.
 fn formula_text(name: &str, attributes: &[(String, String)], parts: &[Prose]) -> String {
-    let operand = |part: &Prose| {
-        let text = inline_text(part);
-        if text.chars().count() == 1 { text } else { format!("({text})") }
-    };
+    if let Some(text) = binomial(parts) {
+        return text;
+    }
     match (name, parts) {
-        ("math" | "mrow" | "mi" | "mn" | "mo" | "mtext", _) => parts.iter().map(inline_text).collect(),
+        ("mo", [Prose::Text(word)]) if word.starts_with(char::is_alphabetic) => format!(" {word} "),
+        ("math", _) => line(parts),
+        ("mrow" | "mi" | "mn" | "mo" | "mtext", _) => parts.iter().map(inline_text).collect(),
         ("mspace", _) => " ".into(),
-        // A binomial coefficient is a fraction with an attribute that hides the bar.
-        ("mfrac", [above, below]) if attributes.is_empty() => {
+        ("msqrt", _) => format!("√({})", line(parts)),
+        ("mfrac", [above, below]) if attributes.iter().all(|(key, _)| key != "linethickness") => {
             format!("({}/{})", operand(above), operand(below))
         }
-        ("msup", [base, power]) => format!("{}^{}", inline_text(base), operand(power)),
-        ("msub", [base, index]) => format!("{}_{}", inline_text(base), operand(index)),
+        ("msup", [base, power]) => with_script(base, '^', power),
+        ("msub", [base, index]) => with_script(base, '_', index),
         _ => UNPRINTABLE.into(),
     }
+}
+
+/// Writes a part of a formula, in parentheses unless the part is one character.
+fn operand(part: &Prose) -> String {
+    let text = line(std::slice::from_ref(part));
+    if text.chars().count() == 1 { text } else { format!("({text})") }
+}
+
+/// Writes a power or an index. The space after a function's name moves behind the script: `log_2 n`.
+fn with_script(base: &Prose, sign: char, script: &Prose) -> String {
+    let text = inline_text(base);
+    let (base, space) = text.split_at(text.trim_end().len());
+    format!("{base}{sign}{}{space}", operand(script))
+}
+
+/// Writes a fraction in parentheses that has no bar as `(n choose k)`; `None` for anything else.
+fn binomial(parts: &[Prose]) -> Option<String> {
+    let [open, Prose::Element(Tag::Math(_, attributes), terms), close] = parts else { return None };
+    let [above, below] = &terms[..] else { return None };
+    let has_no_bar = attributes.iter().any(|(key, value)| key == "linethickness" && value == "0");
+    (has_no_bar && inline_text(open) == "(" && inline_text(close) == ")")
+        .then(|| format!("({} choose {})", operand(above), operand(below)))
 }

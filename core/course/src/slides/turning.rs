@@ -2,6 +2,8 @@
 
 use crate::stops::{self, StepSummary};
 use crate::values::listed;
+use playground_engine::action::Command;
+use playground_engine::recipe::Recipe;
 use playground_engine::rule::Weight;
 use playground_engine::session::Session;
 use playground_engine::trace::MarkKind;
@@ -91,7 +93,10 @@ pub(super) fn sentence_at(session: &mut dyn Session, after: u64, step: u64) -> O
     let view = session.steps(step..step + 1).pop()?;
     let sentence = stops::sentence(&view).plain();
     if view.kind == StepKind::Fault {
-        let faults = describe_faults(&fault_series(session, after, step));
+        let run = session.recipe();
+        let mut series = fault_series(session, after, step);
+        series.retain(|fault| !is_healed_cut(&run, fault.step, step));
+        let faults = describe_faults(&series);
         return Some(if is_key(&view) { format!("{faults} {sentence}.") } else { faults });
     }
     Some(match &stops::others(session)[..] {
@@ -109,6 +114,13 @@ fn fault_series(session: &mut dyn Session, after: u64, step: u64) -> Vec<StepVie
         .filter(|view| view.kind != StepKind::Dropped)
         .take_while(|view| view.kind == StepKind::Fault)
         .collect()
+}
+
+/// Returns whether `step` makes a cut that is healed by the step `last`.
+fn is_healed_cut(run: &Recipe, step: u64, last: u64) -> bool {
+    let mut commands = run.commands.iter().filter(|(after, _)| (step..=last).contains(&(after + 1)));
+    matches!(commands.next(), Some((after, Command::Cut { .. })) if after + 1 == step)
+        && commands.any(|(_, command)| *command == Command::HealAll)
 }
 
 /// Returns the titles of a [`fault_series`] in order of time, without the explanations after their colons.

@@ -84,8 +84,25 @@ fn a_caption_is_the_whole_sentences_that_fit() {
 #[test]
 fn a_caption_keeps_the_meaning_of_formulas_or_ends_before_them() {
     assert_eq!(caption(r"It needs $\frac{n+1}{2}$ of $2^k$."), "It needs ((n+1)/2) of 2^k.");
-    assert_eq!(caption(r"Count. There are $\binom{n}{2}$."), "Count.");
+    assert_eq!(caption(r"Take $\binom{n}{2}$ or $\sqrt{n+1}$."), "Take (n choose 2) or √(n+1).");
+    assert_eq!(caption(r"Take $n \log n$ or $\log_2 n$."), "Take n log n or log_2 n.");
+    assert_eq!(caption(r"Count. There are $\overline{Q}$."), "Count.");
     assert_eq!(caption("Look. It is ~~safe~~ lost."), "Look.");
+}
+
+#[test]
+fn a_negation_is_drawn_or_its_formula_stays_text() {
+    for (tex, text) in [
+        (r"$a \not\to b$", "a↛b"),
+        (r"$a \not = b$", "a≠b"),
+        (r"$a \not< b$", "a≮b"),
+        (r"$a \not\cong b$", "a≇b"),
+        (r"$a \not\in b \notin c$", "a∉b∉c"),
+        (r"$a \not\mapsto b$", "a↦\u{338}b"),
+        (r"$a \not\sqrt b$", r"$a \not\sqrt b$"),
+    ] {
+        assert_eq!(caption(tex), text);
+    }
 }
 
 #[test]

@@ -61,6 +61,13 @@ const LAYOUTS: [(&str, &str); 6] = [
     ("border-right", "rule-right"),
 ];
 
+/// Symbols whose negation has its own character, which fonts draw better than a combining stroke.
+const NEGATABLE: &str = "=←→↔⇐⇒⇔∃∈∋∣∥∼≃≅≈≍≡≤≥≺≻≼≽⊂⊃⊆⊇⊑⊒⊢⊨⊩⊫";
+/// The negations of [`NEGATABLE`], in the same order.
+const NEGATED: &str = "≠↚↛↮⇍⇏⇎∄∉∌∤∦≁≄≇≉≭≢≰≱⊀⊁⋠⋡⊄⊅⊈⊉⋢⋣⊬⊭⊮⊯";
+/// The combining stroke, as the library writes it for `\slashed`.
+const STROKE: &str = "&#x0338;";
+
 /// Maximum length of a formula, in characters.
 const CHARS_MAX: usize = 2_000;
 /// Maximum number of commands in a formula. The library may recurse for each.
@@ -72,10 +79,58 @@ const DEPTH_MAX: usize = 20;
 pub(super) fn convert(tex: &str, is_block: bool) -> Result<Prose, String> {
     check_size(tex)?;
     let display = if is_block { MathDisplay::Block } else { MathDisplay::Inline };
-    let markup = LatexToMathML::default().convert_with_local_counter(tex, display);
-    let markup = markup.map_err(|error| error.error_message().trim_end_matches('.').to_owned())?;
+    let mut markup = to_markup(&rewrite_negations(tex)?, display)?;
+    for (symbol, negated) in NEGATABLE.chars().zip(NEGATED.chars()) {
+        markup = markup.replace(&format!("{symbol}{STROKE}"), &negated.to_string());
+    }
     let document = Document::parse(&markup).map_err(|_| "it has a character that cannot stand there")?;
     read_node(document.root_element(), 0)
+}
+
+fn to_markup(tex: &str, display: MathDisplay) -> Result<String, String> {
+    let markup = LatexToMathML::default().convert_with_local_counter(tex, display);
+    markup.map_err(|error| error.error_message().trim_end_matches('.').to_owned())
+}
+
+/// Replaces each `\not` with a command that takes effect. The library silently ignores `\not` before most relations.
+fn rewrite_negations(mut tex: &str) -> Result<String, String> {
+    let mut rewritten = String::new();
+    while !tex.is_empty() {
+        let (token, rest) = split_token(tex);
+        rewritten.push_str(if token == r"\not" {
+            negation(split_token(rest.trim_start()).0)?
+        } else {
+            token
+        });
+        tex = rest;
+    }
+    Ok(rewritten)
+}
+
+/// Returns a command with which the library negates a symbol.
+fn negation(symbol: &str) -> Result<&'static str, String> {
+    let markup = |command: &str| to_markup(&format!("{command} {symbol}"), MathDisplay::Inline);
+    if markup(r"\slashed").is_ok_and(|slashed| slashed.contains(STROKE)) {
+        return Ok(r"\slashed");
+    }
+    match (markup(r"\not"), markup("")) {
+        (Ok(negated), Ok(plain)) if negated != plain => Ok(r"\not"),
+        _ => Err(format!(r"\not cannot negate “{symbol}”: put one symbol after it, as in \not\Rightarrow")),
+    }
+}
+
+/// Splits off the first command, comment or character.
+fn split_token(tex: &str) -> (&str, &str) {
+    let mut letters = tex.chars();
+    let length = match (letters.next(), letters.next()) {
+        (Some('\\'), Some('a'..='z' | 'A'..='Z')) => {
+            2 + letters.take_while(char::is_ascii_alphabetic).count()
+        }
+        (Some('\\'), Some(escaped)) => 1 + escaped.len_utf8(),
+        (Some('%'), _) => tex.find(['\n', '\r']).unwrap_or(tex.len()),
+        (first, _) => first.map_or(0, char::len_utf8),
+    };
+    tex.split_at(length)
 }
 
 fn check_size(tex: &str) -> Result<(), String> {
