@@ -119,8 +119,9 @@ fn fault_series(session: &mut dyn Session, after: u64, step: u64) -> Vec<StepVie
 /// Returns whether `step` makes a cut that is healed by the step `last`.
 fn is_healed_cut(run: &Recipe, step: u64, last: u64) -> bool {
     let mut commands = run.commands.iter().filter(|(after, _)| (step..=last).contains(&(after + 1)));
-    matches!(commands.next(), Some((after, Command::Cut { .. })) if after + 1 == step)
-        && commands.any(|(_, command)| *command == Command::HealAll)
+    let Some((after, Command::Cut { from, to, ways, .. })) = commands.next() else { return false };
+    let heal = Command::Heal { from: from.clone(), to: to.clone(), ways: *ways };
+    after + 1 == step && commands.any(|(_, command)| *command == Command::HealAll || *command == heal)
 }
 
 /// Returns the titles of a [`fault_series`] in order of time, without the explanations after their colons.

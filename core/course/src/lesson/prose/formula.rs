@@ -127,7 +127,7 @@ fn split_token(tex: &str) -> (&str, &str) {
             2 + letters.take_while(char::is_ascii_alphabetic).count()
         }
         (Some('\\'), Some(escaped)) => 1 + escaped.len_utf8(),
-        (Some('%'), _) => tex.find(['\n', '\r']).unwrap_or(tex.len()),
+        (Some('%'), _) => tex.find('\n').unwrap_or(tex.len()),
         (first, _) => first.map_or(0, char::len_utf8),
     };
     tex.split_at(length)
