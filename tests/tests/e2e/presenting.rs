@@ -110,3 +110,28 @@ fn a_clicker_reaches_the_next_lesson_and_the_end_of_a_tour_and_a_scenario() {
         Ok(())
     });
 }
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn forward_returns_to_the_presented_page_and_records_no_progress() {
+    Visit::wide().still().run("present-forward", "#teaching", |page| {
+        page.wait_for(".teaching-job select")?;
+        page.eval(
+            "const list = document.querySelector('.teaching-job select');
+            list.selectedIndex = [...list.options].findIndex(option => option.text.includes('Raft'));
+            list.dispatchEvent(new Event('change', { bubbles: true }))",
+        )?;
+        page.wait_for(".teaching-job .primary:enabled")?;
+        page.click(".teaching-job .primary")?;
+        says(page, PLACE, "Page 1 of")?;
+        let stored = page.eval(STORAGE)?;
+        press_until(page, "PageDown", "return location.search.endsWith('page=2')")?;
+        page.back()?;
+        page.wait_for(".teaching-job")?;
+        page.forward()?;
+        says(page, PLACE, "Page 2 of")?;
+        until_gone(page, ".teaching-job")?;
+        assert_eq!(page.eval(STORAGE)?, stored);
+        Ok(())
+    });
+}

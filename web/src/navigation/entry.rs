@@ -45,7 +45,7 @@ pub fn stored_markdown() -> Option<String> {
 }
 
 /// Returns the run id stored in the current browser history entry, if any.
-pub(super) fn id() -> Option<u32> {
+pub fn id() -> Option<u32> {
     state().get(ID).as_f64().map(|id| id as u32)
 }
 

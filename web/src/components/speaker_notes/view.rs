@@ -25,6 +25,7 @@ pub(super) fn Notes(props: &NotesProps) -> Html {
         return html! {
             <main class="speaker-notes">
                 <h1>{ "The presentation has ended. You can close this window." }</h1>
+                <p>{ "If you reloaded the slides, press N in their window to open the notes again." }</p>
             </main>
         };
     };

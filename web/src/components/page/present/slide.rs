@@ -20,7 +20,7 @@ const MEDIUM_CHARS_MAX: usize = 300;
 /// The most options that are set in large type.
 const LARGE_OPTIONS_MAX: usize = 4;
 
-const WHAT_IF_HINT: &str = "Select a node or a link, or drag a line to partition the network.";
+const WHAT_IF_HINT: &str = "Select a node, or drag a line between nodes to cut them apart.";
 
 pub(super) fn render(
     view: &PresentationView,

@@ -159,6 +159,10 @@ impl Controller {
         }
         let is_tick = matches!(action, RunAction::Timer(_) | RunAction::WriteAddress | RunAction::PageHidden);
         let is_applied = self.apply_in_lesson(action).is_none_or(|action| self.apply(action));
+        if self.presentation.is_some() {
+            // Back or Forward has led to a presentation.
+            return true;
+        }
         let has_changed = is_applied | self.player.advance_tour() | self.follow_lesson();
         self.forward_player_events();
         if !is_tick {

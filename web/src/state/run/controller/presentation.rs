@@ -4,7 +4,7 @@ use super::Controller;
 use super::lesson_opening::FirstFragment;
 use crate::navigation::entry::{self, Screen};
 use crate::navigation::query::Query;
-use crate::navigation::{lesson, location, presentation as address};
+use crate::navigation::{Index, lesson, location, presentation as address};
 use crate::playback::lesson::Origin;
 use crate::playback::presentation::{Presentation, steps_max};
 use crate::playback::speed::Speed;
@@ -20,12 +20,19 @@ use playground_engine::entry::OpenError;
 use playground_scene::words::counted;
 use std::rc::Rc;
 
-/// Returns whether the page's first address asks for a presentation. A link to homework or to an answer never does.
+/// Returns whether an address asks for a presentation. A link to homework or to an answer never does.
 pub(super) fn is_requested(query: &Query) -> bool {
     query.present
         && query.task.is_none()
         && query.homework.is_none()
         && lesson::answers_in_address().is_none()
+}
+
+/// Returns the query of the history entry to which Back or Forward has led, if that entry is a presentation.
+pub(super) fn revisited_query() -> Option<Query> {
+    let query = Query::parse(&location::query()).0;
+    // A typed fragment inherits the query of the previous entry, but has no id.
+    (is_requested(&query) && entry::id().is_some() && Index::current().is_none()).then_some(query)
 }
 
 impl Controller {
@@ -44,7 +51,7 @@ impl Controller {
         }
     }
 
-    /// Presents the lesson, tour or run that the page's first address names.
+    /// Presents the lesson, tour or run that the address names.
     pub(super) fn present_address(&mut self, query: &Query) {
         let page = query.page.map_or(0, |number| number - 1);
         let markdown = entry::stored_markdown().or_else(lesson::in_document);
@@ -69,6 +76,13 @@ impl Controller {
         let awaited_page = self.loader.as_ref().and_then(|loader| loader.presented_page);
         match (action, awaited_page) {
             (RunAction::LessonLoad(event), Some(page)) => self.on_presentation_load(event.clone(), page),
+            (RunAction::AddressChanged, _) if revisited_query().is_some() => {
+                self.presentation = None;
+                self.loader = None;
+                self.query_before_presentation = None;
+                self.run_id += 1;
+                return None;
+            }
             (RunAction::AddressChanged, _) | (RunAction::Lesson(_) | RunAction::ShowIndex(_), Some(_)) => {
                 self.close_presentation();
                 self.query_before_presentation = None;

@@ -1,6 +1,6 @@
 //! Replaces the open run by another, and offers the old run back.
 
-use super::Controller;
+use super::{Controller, presentation};
 use crate::navigation::entry::Screen;
 use crate::navigation::homework;
 use crate::navigation::query::Query;
@@ -173,6 +173,7 @@ impl Controller {
             self.history.adopt_entry();
             return self.load_answers(answers, &Query::parse(&location::query()).0);
         }
+        let presented = presentation::revisited_query();
         let screen = Screen::of_entry();
         if screen.is_some() {
             // Cancelling would remove the lesson from the address of the entry that has just been reached.
@@ -197,7 +198,13 @@ impl Controller {
                 return self.notify(Notice { link, ..Notice::error(text) });
             }
         }
-        if let Some(screen) = screen {
+        if let Some(query) = presented {
+            if screen == Some(Screen::Run) {
+                self.restore_screen(Screen::Run);
+            }
+            self.player.hold();
+            self.present_address(&query);
+        } else if let Some(screen) = screen {
             self.restore_screen(screen);
         }
     }
