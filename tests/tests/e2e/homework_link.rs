@@ -1,7 +1,8 @@
 //! Homework that is set with one link.
 
 use crate::lessons::{LESSON, go, select};
-use crate::steps::{axe, click_text, fill, from_header, says, upload};
+use crate::marking::until_in_view;
+use crate::steps::{axe, click_text, fill, from_header, resize, says, upload};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 
@@ -66,7 +67,19 @@ fn solve(page: &mut Page, link: &str) -> Result<String> {
     says(page, ".guide-buttons .primary", "Copy link to hand in")?;
     page.eval("navigator.clipboard.writeText = async text => { window.copied = text }")?;
     page.click(".guide-buttons .hand-in")?;
+    copy_by_hand_on_a_narrow_screen(page)?;
     text_of(page, "copied")
+}
+
+fn copy_by_hand_on_a_narrow_screen(page: &mut Page) -> Result<()> {
+    resize(page, Visit::wide().sized(390, 760).still())?;
+    page.wait_for("[data-column]")?;
+    page.eval("navigator.clipboard.writeText = () => Promise.reject()")?;
+    page.click(".guide-buttons .hand-in")?;
+    until_in_view(page, ".notice-link")?;
+    click_text(page, ".notice button", "Close")?;
+    resize(page, Visit::wide().still())?;
+    page.wait_for(".layout:not([data-column])")
 }
 
 fn enter_id(page: &Page, id: &str) -> Result<()> {

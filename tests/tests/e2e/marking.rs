@@ -23,6 +23,13 @@ pub(crate) fn show_answers(page: &Page) -> Result<()> {
     page.wait_for(".marking-table")
 }
 
+/// Waits until the centre of an element is on the screen and not covered.
+pub(crate) fn until_in_view(page: &Page, selector: &str) -> Result<()> {
+    let script = "const element = document.querySelector(arguments[0]), box = element?.getBoundingClientRect(); \
+                  return !!box && element.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2))";
+    page.wait_until_with(script, &[json!(selector)])
+}
+
 fn shows_students(page: &Page, wanted: &str) -> Result<()> {
     let script = "return [...document.querySelectorAll('.marking tbody th bdi:first-child')].map(e => e.textContent.slice(8)).join() === arguments[0]";
     page.wait_until_with(script, &[json!(wanted)])
@@ -66,7 +73,7 @@ fn a_thousand_pasted_rows_fit_a_phone_and_stay_text() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn files_of_answers_are_graded_filtered_and_saved_and_an_answer_is_opened() {
-    Visit::wide().still().run("marking", "#raft", |page| {
+    Visit::wide().sized(1280, 720).still().run("marking", "#raft", |page| {
         ready(page)?;
         open_marking(page)?;
         leave_a_lab_to_the_command(page)?;
@@ -92,6 +99,10 @@ fn grade_filter_save_and_reopen(page: &Page) -> Result<String> {
     until_gone(page, ".marking-error")?;
     grade(page)?;
     assert_eq!(page.text("#marking-totals")?, "3 of 8 students passed");
+    for selector in ["#marking-totals", ".marking-task-totals", ".marking-class bdi"] {
+        until_in_view(page, selector)?;
+    }
+    assert_eq!(page.eval("return document.activeElement.id")?, "marking-totals");
     show_answers(page)?;
     assert_eq!(page.text(".marking-count")?, "3 of 8 answers passed");
     axe(page)?;

@@ -12,15 +12,13 @@ mod table;
 use crate::components::manual;
 use crate::components::panel::worker_failure;
 use crate::state::{TaskHandle, use_task};
-use crate::ui::{Button, dom};
+use crate::ui::{Button, dom, focus};
 use crate::worker::jobs::{CheckVariant, Grading};
 use lesson::LessonLoader;
 use playground_scene::words::{capitalised, grouped};
 use playground_service::grade::Progress;
 use results::MarkingResults;
 use state::{MarkingAction, MarkingState, Work};
-use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// The content of the marking dialog.
@@ -42,7 +40,7 @@ pub fn Marking() -> Html {
             grading.clear();
         }
     });
-    // What grading gives may lie outside a small screen.
+    // The form fills a small screen, so the results, or the question that grading asks, scroll to the top.
     use_effect_with((state.results.is_some(), state.choices.len()), |(has_results, _)| {
         let selector = if *has_results {
             "#marking-totals"
@@ -50,7 +48,10 @@ pub fn Marking() -> Html {
             ".marking-columns fieldset:not(:has(:checked)) input"
         };
         if let Ok(Some(element)) = dom::document().query_selector(selector) {
-            let _ = element.unchecked_into::<HtmlElement>().focus();
+            focus::focus_in_place(&element);
+            if let Ok(Some(section)) = element.closest(".marking-results, fieldset") {
+                section.scroll_into_view();
+            }
         }
     });
     let loader = LessonLoader { send: send.clone(), check: check.clone(), choices };
