@@ -189,8 +189,8 @@ function fileBody(original) {
 async function assemble(content, site, onProgress) {
   /** @param {string} name */
   const sibling = (name) => fetchSource(new URL(name, import.meta.url));
-  const sources = Promise.all([sibling("start.js"), sibling("inline.js"), fetchSource(site.loader), fetchStyles()]);
-  const icons = Promise.all(linkedUrls("icon").map((url) => fetchDataUrl(url, "image/svg+xml")));
+  const sources = /** @type {const} */ ([sibling("start.js"), sibling("inline.js"), fetchSource(site.loader), fetchStyles()]);
+  const icons = linkedUrls("icon").map((url) => fetchDataUrl(url, "image/svg+xml"));
   const blocks = [
     fetchSource("LICENSE-Inter.txt").then((text) => element("script", { type: "text/plain", id: "font-license" }, text)),
     sibling("start-worker.js").then((text) => element("script", { type: "text/plain", id: "start-worker" }, text)),
@@ -201,11 +201,11 @@ async function assemble(content, site, onProgress) {
     // This comes last, so that a file that is cut off fails at once, and not when a tool is first used.
     packedFile("page-wasm", site.pageWasm),
   ];
-  const parts = [sources, icons, ...blocks];
+  const parts = [...sources, ...icons, ...blocks];
   let doneCount = 0;
   await Promise.allSettled(parts.map((part) => part.then(() => onProgress(++doneCount / parts.length))));
 
-  const [start, inline, loader, styles] = await sources;
+  const [start, inline, loader, styles] = await Promise.all(sources);
   const head = element(
     "head",
     {},
@@ -216,7 +216,7 @@ async function assemble(content, site, onProgress) {
     element("meta", { name: "site", content: location.origin + location.pathname }),
     contentMeta(content),
     element("title", {}, content.title),
-    ...(await icons).map((href) => element("link", { rel: "icon", href })),
+    ...(await Promise.all(icons)).map((href) => element("link", { rel: "icon", href })),
     element("style", {}, styles),
     element("script", {}, start),
     element("script", {}, inline),
