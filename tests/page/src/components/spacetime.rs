@@ -32,9 +32,9 @@ async fn an_embedded_page_has_only_the_scrubber() {
 
 #[wasm_bindgen_test]
 async fn the_scrubber_marks_an_anomaly_that_lies_ahead() {
-    let page = mount("#transactions/write-skew@2", html! { <Scrubber /> }).await;
+    let page = mount("#partition/every-side@2", html! { <Scrubber /> }).await;
     page.wait_for(".scrubber text").await;
     let tooltips = page.texts(".scrubber title");
-    assert!(tooltips.iter().any(|text| text.starts_with("write skew: step ")), "{tooltips:?}");
+    assert!(tooltips.iter().any(|text| text == "lost acknowledged write: step 110"), "{tooltips:?}");
     assert_eq!(page.run().session.borrow().present(), 2);
 }
