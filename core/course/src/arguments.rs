@@ -51,9 +51,10 @@ pub fn task_arguments(session: &dyn Session, node: NodeId, operation: u8) -> Vec
     }
 }
 
-/// Returns the operation to offer in place of a transaction's statements: the first whose declared words appear on a card.
+/// Returns the operation to offer instead of a transaction's statements when the cards use the names of an example, such as
+/// the doctors on call. The result is the first operation whose declared words appear on a card.
 ///
-/// Returns `None` if the system has no statements, or if the cards tell no story.
+/// Returns `None` if the system has no statements, or if no card shows such a word.
 pub fn story_operation(meta: &Meta, cards: &[NodeCard]) -> Option<u8> {
     let statements = schedule_operations(meta)?;
     let is_shown = |word: &str| {

@@ -140,7 +140,8 @@ fn node_commands(scene: &Scene, node: &NodeFrame) -> Vec<OfferedCommand> {
 
 /// Returns the operations read, write, commit and abort, if the selected node runs transactions that the user may freely enter.
 ///
-/// Returns `None` while the picture tells a story, because a statement would name keys that the picture does not show.
+/// Returns `None` while the picture uses the names of an example, such as the doctors on call, because a statement would name
+/// keys that the picture does not show.
 pub fn statement_operations(scene: &Scene) -> Option<[u8; 4]> {
     let Selection::Node(id) = scene.selection else { return None };
     let operations = schedule_operations(scene.meta)?;

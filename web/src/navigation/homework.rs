@@ -11,7 +11,7 @@ use crate::ui::storage::Storage;
 use playground_course::assignment::{self, FRAGMENT_PREFIX};
 
 const SEPARATOR: &str = "?homework=";
-/// The local storage key of homework that a link has carried, before the homework's id.
+/// Prefix of the local storage key for the Markdown from a homework link. The homework's id follows.
 const KEY_PREFIX: &str = "homework.";
 
 /// Returns the address of the homework that is selected from the lesson at `lesson`.

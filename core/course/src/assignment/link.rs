@@ -89,14 +89,15 @@ fn unpack(text: &str) -> Result<String, &'static str> {
             "the homework link needs another version of the playground: open it on the site that made it",
         );
     }
-    // Mail programs wrap a long link, and take in the punctuation after it.
+    // Mail programs wrap a long link, and treat the punctuation that follows as part of the link.
     let payload: String = payload.trim_end_matches(['.', ',', ')']).split_whitespace().collect();
     let stream = Base64UrlUnpadded::decode_vec(&payload).map_err(|_| CUT_OFF)?;
     let bytes = decompress_to_vec_zlib_with_limit(&stream, LESSON_BYTES_MAX).map_err(|_| CUT_OFF)?;
     String::from_utf8(bytes).map_err(|_| CUT_OFF)
 }
 
-/// Returns the value of `?homework-id=` in the answers to homework that a link carries. It must never change.
+/// Returns the value of `?homework-id=` in the answers to homework that a link carries. Submitted links contain
+/// this hash, so the algorithm must never change.
 pub fn id_of(markdown: &str) -> String {
     let mut hasher = Fingerprint::default();
     markdown.bytes().for_each(|byte| hasher.write_u8(byte));

@@ -37,7 +37,7 @@ pub(super) struct Stray {
     pub(super) predicate: String,
 }
 
-/// The names under which the class knows the lesson: those in the links that continue a task's start.
+/// The file names and homework ids that identify this lesson, collected from the links whose runs continue a task's start.
 pub(super) struct LessonNames<'a> {
     names: Vec<&'a str>,
     is_homework: bool,

@@ -4,7 +4,7 @@ use super::output::or_empty;
 use super::results::{Answer, Mark, Results, Subject, Verdict};
 use serde::{Deserialize, Serialize};
 
-/// How a student did in a task. Of several answers, the greatest status counts.
+/// How a student did in a task. The variants are ordered from worst to best, and the best answer counts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum TaskStatus {
     /// The student handed in nothing for the task.

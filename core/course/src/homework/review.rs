@@ -11,7 +11,7 @@ use crate::assignment::id_of;
 use crate::lesson::StudentId;
 use std::collections::HashMap;
 
-/// What each warning says that students handed in, in the order of the findings in [`review`].
+/// The words after “handed in” in each warning, in the order of `findings` in [`review`].
 const CONCERNS: [&str; 4] = [
     "a link for another lesson or other homework",
     "a link with an id that may be another student's",

@@ -199,7 +199,7 @@ impl Compiler {
             }
             _ => run.play_on(block, fields, &mut self.diagnostics).map(|()| Next::Play)?,
         };
-        // A stopped run has no step to play, and homework opens at its tasks, so the page goes on.
+        // Do not end the page if the run has not advanced, or in homework, which opens directly at its tasks.
         if matches!(next, Next::Play) && (self.is_homework || run.recipe().length == before.length) {
             return Ok(());
         }

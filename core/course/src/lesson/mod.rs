@@ -109,7 +109,7 @@ pub struct Lesson {
     pub language: Option<String>,
     /// Whether the lesson was [derived as homework](crate::assignment).
     pub is_homework: bool,
-    /// The student whose variant this is; `None` for the example variant, and unless the lesson [is varied](Self::is_varied).
+    /// The student whose variant this is; `None` for the example variant, or if the lesson is not [varied](Self::is_varied).
     pub student: Option<StudentId>,
     /// Why the blocks with their kind in braces, such as `{.task}`, are only shown as code.
     pub unplayed: Option<Diagnostic>,

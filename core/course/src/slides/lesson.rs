@@ -68,7 +68,8 @@ fn without_final_waits(text: &str) -> String {
     lines.iter().rposition(|line| !is_wait(line)).map_or_else(|| text.into(), |last| lines[..=last].concat())
 }
 
-/// Returns a page's label, unless its caption is the label. The caption after a question would give the answer away.
+/// Returns a page's label for the list of pages; `None` if the caption should be used.
+/// A page after a question is labelled with that question, because the caption would reveal the answer.
 fn label(page: &Page, arrival: Option<&Next>) -> Option<String> {
     let question = |next: &Next| match next {
         Next::Predict(prediction) => Some(prediction.question.clone()),

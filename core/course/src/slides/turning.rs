@@ -1,4 +1,4 @@
-//! Chooses the few steps of a run that deserve a click, among its [stops](crate::stops), key rules and refusals.
+//! Chooses the few steps of a run at which a presentation pauses, among its [stops](crate::stops), key rules and refusals.
 
 use crate::stops::{self, StepSummary};
 use crate::values::listed;
@@ -20,7 +20,7 @@ const SEARCH_STEPS_MAX: u64 = 300;
 /// Maximum number of faults that one caption names.
 const NAMED_FAULTS_MAX: usize = 6;
 
-/// Why a step deserves a click, most important first.
+/// Why a presentation pauses at a step, most important first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Importance {
     Violation,
@@ -51,7 +51,7 @@ pub fn turning_points(session: &mut dyn Session, after: u64, before: u64) -> Vec
 
 /// Like [`turning_points`], with at most `count` results.
 ///
-/// An event that repeats gives way to every event that has not been shown. So do the faults that exceed half of `count`.
+/// The first occurrence of any event ranks above all repetitions. Faults after the first `count / 2` rank as repetitions.
 pub(super) fn most_important(
     session: &mut dyn Session,
     after: u64,

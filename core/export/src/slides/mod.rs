@@ -14,7 +14,7 @@ use playground_scene::geometry::Point;
 use playground_scene::slide::{Room, Survey};
 use playground_service::{Catalogue, Status, Task};
 
-/// The export of a [`Deck`] as 16:9 slides. A slice paints one slide.
+/// The export of a [`Deck`] as 16:9 slides. Each call of `advance` paints one slide.
 pub struct ExportSlides {
     catalogue: Catalogue,
     deck: Deck,

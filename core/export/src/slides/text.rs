@@ -96,7 +96,7 @@ fn commands(text: &str, font: Font) -> Picture {
     flow::column(flow::rows(lines, font.size, Anchor::Start, TEXT_WIDTH), 0.0, Anchor::Start)
 }
 
-/// Returns the options in the lowest grid of up to four columns. Marking an option moves nothing.
+/// Returns the options in a grid of one to four columns, whichever needs the least height. `marked` does not affect the layout.
 fn options(texts: &[String], marked: Option<usize>, font: Font) -> Picture {
     let grid = |columns: usize| {
         let width = (TEXT_WIDTH + GAP) / columns as f64 - GAP;

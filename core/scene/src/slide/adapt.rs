@@ -5,7 +5,7 @@ use playground_engine::view::figure::grid::Look;
 use playground_engine::view::figure::logs::Logs;
 use playground_engine::view::{Frame, NodeFrame, Status};
 
-/// Describes the standing faults as a suffix for a title: ` · partition: n1 | n2, n3 · crashed: n2`.
+/// Describes the active faults as a suffix for a title: ` · partition: n1 | n2, n3 · crashed: n2`.
 pub(super) fn standing_faults(frame: &Frame) -> String {
     if large_cluster::is_needed(frame) {
         return String::new();

@@ -15,7 +15,7 @@ const SHARED_WIDTH_MIN: f64 = 300.0;
 const SHARES: [f64; 5] = [0.5, 0.45, 0.4, 0.6, 0.365];
 /// The share of its words that a figure may lose by sharing the canvas, such as the numbers of empty columns.
 const LOSS_MAX: f64 = 0.05;
-/// The most by which the magnification is lowered, in eighteenths: one pixel of the smallest label each.
+/// Maximum number of steps by which the magnification is lowered. Each step is 1/18, or one pixel of an 18 px label.
 const REDUCTION_MAX: u8 = 8;
 
 /// The parts of a picture. A figure is given by its index, and `share` is the left part's share of the width.
@@ -101,7 +101,8 @@ impl Survey {
         })
     }
 
-    /// Returns whether the cards keep two rows of text beside a figure, or one row alone, as far as they have rows at their plain size.
+    /// Returns whether the node cards keep enough rows of text: two beside a figure, or one if the topology is alone.
+    /// Fewer rows are enough if the cards have no more rows without magnification.
     fn topology_fits(&self, layout: &Layout, room: &Room) -> bool {
         let Sample { frame, annotations, .. } = &self.last;
         let is_shared = !layout.slots.is_empty();
@@ -122,7 +123,7 @@ impl Survey {
         kept >= wanted || kept >= lines(plain.w, plain.h)
     }
 
-    /// Returns whether a figure says nearly as much in `slot` as the figure would say alone.
+    /// Returns whether a figure in `slot` keeps nearly all the words that the figure shows on the whole canvas.
     fn can_share(&self, slot: &Slot, room: &Room) -> bool {
         let draw = |slot: &Slot| slot.draw(self.meta, &self.last.frame, &self.last.figures[slot.index]);
         let alone = Slot { area: canvas(room, room.zoom), ..*slot };

@@ -87,7 +87,7 @@ pub(super) struct Slot {
     pub has_key: bool,
     /// Whether the figure keeps the strip under its body.
     pub has_strip: bool,
-    /// Whether the title lists the standing faults, in place of the topology.
+    /// Whether the title lists the active faults, in place of the topology.
     pub lists_faults: bool,
     /// See [`super::Room::is_question`].
     pub is_question: bool,

@@ -16,7 +16,7 @@ struct Events {
     harms: Vec<(u64, &'static str)>,
     /// The run's marks, with a mark for each of `harms`.
     marks: Rc<Vec<Mark>>,
-    /// Keeps the run's marks alive, so that no other marks get their address.
+    /// Keeps the run's marks alive, so that their memory address cannot be reused for other marks.
     _run_marks: Rc<Vec<Mark>>,
 }
 

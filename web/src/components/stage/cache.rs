@@ -69,7 +69,7 @@ impl GeometryCache {
     /// Returns the positions of the nodes on a stage of `size` CSS pixels.
     ///
     /// When a panel opens beside or under the stage, the nodes stay where they are as long as all remain visible.
-    /// On a slide the nodes are always placed for the present size.
+    /// On a slide the nodes are always placed for the current size.
     pub(super) fn geometry(
         &mut self,
         root: &Element,

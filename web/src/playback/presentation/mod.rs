@@ -144,7 +144,7 @@ impl Presentation {
         self.show(previous.filter(|_| !self.view.is_what_if).unwrap_or(self.stop), false)
     }
 
-    /// Goes to the first slide of a page.
+    /// Goes to the start of a page, skipping the answer to the previous page's question if the page has another slide.
     ///
     /// # Errors
     /// The slide's run cannot be opened.
@@ -178,7 +178,7 @@ impl Presentation {
         has_changed
     }
 
-    /// Returns the turning points that lead to a slide. Those of a tour or a scenario are slides themselves.
+    /// Returns the turning points that lead to a slide. Empty for a tour or a scenario, where each turning point is a slide.
     fn points(&self, index: usize) -> &[TurningPoint] {
         let Some(slide) = self.view.deck.slides.get(index).filter(|_| self.view.origin.is_some()) else {
             return &[];

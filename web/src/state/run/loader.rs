@@ -108,7 +108,7 @@ pub(super) struct Loader {
     address: Option<String>,
     /// Whose variant to open.
     pub(super) student: Option<StudentId>,
-    /// Whether homework may open with the stored id. A link that is newly followed asks, since students share computers.
+    /// Whether homework may open with the stored id. A newly opened link prompts for the id again, since students share computers.
     is_student_confirmed: bool,
     /// Why the student's variant has failed its check.
     variant_problem: Option<String>,

@@ -115,7 +115,8 @@ jobs! {
         MakeHandout(String) -> String, () = |markdown, _| {
             lesson::check(protocols::catalogue(), &markdown, &mut |_| ()).handout(&markdown).map_err(|error| error.to_string())
         };
-        /// Plays and counts the blocks for a student's variant of a lesson or of homework from it. The error says why there is no such homework.
+        /// Checks a student's variant of a lesson, or of homework derived from the lesson. The error says why the homework cannot be
+        /// derived. The progress is the number of blocks played, and their total.
         CheckVariant(variant::VariantRequest) -> Result<variant::VariantReport, String>, (usize, usize) =
             |request, call| Ok(variant::check(request, call.on_progress));
         /// Returns completions for a partly typed condition. The request is the run's link, its node aliases and the text typed so far.

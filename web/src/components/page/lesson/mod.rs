@@ -87,7 +87,7 @@ pub(super) fn LessonCard() -> Html {
                 </div>
                 if let Some(task) = state.task.as_ref().filter(|_| has_arrived) {
                     <TaskBox />
-                    // A play that wins despite the rule could also solve the homework.
+                    // Hidden in homework, because a run that reaches the goal despite the rule could reveal a solution.
                     if (is_solved || !is_attempt) && !state.lesson.is_homework {
                         <ProtectionSearch key={format!("{}:{}", state.lesson.title, task.id)} task={task.clone()} />
                     }

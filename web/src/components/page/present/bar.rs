@@ -10,7 +10,7 @@ use crate::state::{PresentAction, RunAction, RunState};
 use crate::ui::{Dialog, Menu, focus, menu_item};
 use yew::prelude::*;
 
-/// The id of a button in the list of pages, before the page's index.
+/// Prefix of the DOM id of a button in the list of pages. The page's index follows.
 const PAGE_ID_PREFIX: &str = "present-page-";
 
 pub(super) fn render(view: &PresentationView, run: &RunState, on_control: &Callback<Control>) -> Html {
