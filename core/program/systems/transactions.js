@@ -158,7 +158,7 @@ const snapshot = {
     const { writer, timestamp } = latest(node, key);
     const isFirst = timestamp <= start;
     if (!node.check(`T${short(isFirst ? txn : writer)} is the first committer`, isFirst, node.params.noWriteCheck)) {
-      const text = `votes no on T${short(txn)}: T${short(writer)} has written ${key} since T${short(txn)} began`;
+      const text = `votes no on T${short(txn)}: T${short(writer)} has written ${key} since its snapshot`;
       return voteNo(node, msg, text);
     }
     lock(node, msg);
