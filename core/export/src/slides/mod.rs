@@ -111,12 +111,12 @@ fn paint(catalogue: Catalogue, deck: &Deck, slide: &Slide, glyphs: &mut Glyphs) 
     Ok(page)
 }
 
-/// Returns a sentence for each faulty variant, and for the first failed property or else the latest harmful anomaly.
+/// Returns a sentence for each faulty variant, and for the failed property that the picture shows, or else the latest harmful anomaly.
 fn warnings(session: &mut dyn Session) -> Vec<String> {
     let frame = session.frame(&Lens { panels: false, ..Lens::default() });
     let findings = session.findings();
     let slug = session.meta().slug;
-    let failures = findings.properties.iter().filter_map(|property| words::violation(slug, property));
-    let failure = failures.min_by_key(|(step, _)| *step).map(|(_, text)| text + ".");
+    let violation = findings.worst_failure(frame.step).and_then(|property| words::violation(slug, property));
+    let failure = violation.map(|(_, text)| text + ".");
     words::twins(&frame).chain(failure.or_else(|| words::anomaly(&findings, frame.step))).collect()
 }
