@@ -142,5 +142,6 @@ fn a_sweep_without_values_shows_the_theory() {
 fn a_sweep_without_values_says_why_the_theory_is_missing() {
     let run = "protocol nakamoto\nwith z 25\na1 attacks\nrun 1 s\n";
     let summary = output("sweep - --seeds 0..1 --measure reversed-paper --summary", run);
+    assert!(summary.contains("No run had anything to measure."), "{summary}");
     assert!(summary.contains("The formula “") && summary.contains("--theory-only"), "{summary}");
 }

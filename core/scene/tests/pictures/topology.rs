@@ -283,6 +283,10 @@ fn an_earlier_duplicate_marks_no_node() {
 fn the_cause_of_a_step_is_not_labelled_behind_another_node() {
     // On a slide, the nearest free place for the label of p1 is under a1.
     let mut session = scenario_at("paxos", Some("normal-case"), 1);
+    assert_eq!(
+        words(&draw(&mut *session, FULL, Placement::Ring, 0.0), "step-label"),
+        ["user: propose apple"]
+    );
     for width in [300.0, 340.0, 374.0, 416.0] {
         let picture = draw(&mut *session, (width, 400.0), Placement::Ring, 0.0);
         let top = |start: &str| {
