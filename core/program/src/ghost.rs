@@ -66,7 +66,12 @@ impl Results {
             ..result.clone()
         });
         let later = later_always.iter().chain(later_sometimes).filter(|result| result.memory != "{}");
-        let all = always.iter().cloned().chain(sometimes).chain(later.cloned());
+        // The text of a failure may contain a source line, which must not affect the fingerprint.
+        let later = later.map(|result| Evaluated {
+            verdict: result.verdict.clone().map_err(|_| String::new()),
+            ..result.clone()
+        });
+        let all = always.iter().cloned().chain(sometimes).chain(later);
         Self { all: Arc::new(all.collect()), sometimes_start: released.always }
     }
 }
