@@ -162,7 +162,7 @@ fn with_script(base: &Prose, sign: char, script: &Prose) -> String {
     format!("{base}{sign}{}{space}", operand(script))
 }
 
-/// Writes a fraction in parentheses that has no bar as `(n choose k)`; `None` for anything else.
+/// Writes a binomial coefficient as `(n choose k)`; `None` for other formulas. In MathML it is a fraction without a bar, in parentheses.
 fn binomial(parts: &[Prose]) -> Option<String> {
     let [open, Prose::Element(Tag::Math(_, attributes), terms), close] = parts else { return None };
     let [above, below] = &terms[..] else { return None };

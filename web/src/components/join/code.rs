@@ -46,7 +46,7 @@ pub fn JoinCode(props: &JoinCodeProps) -> Html {
     }
 }
 
-/// Returns the URL for phones, or why phones could not open any.
+/// Returns the URL that the QR code opens, or a message that says why phones cannot reach the lesson.
 fn join_url(props: &JoinCodeProps) -> Result<String, &'static str> {
     if location::site_of_saved_file().is_some() {
         return Err(SAVED_FILE);

@@ -5,7 +5,7 @@ use qrcodegen::{QrCode, QrCodeEcc};
 /// The width of the blank margin that the standard requires, in modules.
 const QUIET_ZONE: i32 = 4;
 
-/// A QR code as an SVG path, in units of one module.
+/// A QR code as an SVG path, in which each square of the code (a module) is one unit wide.
 pub(super) struct QrPath {
     /// The width and height, including the quiet zone.
     pub size: i32,
