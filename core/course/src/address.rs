@@ -5,10 +5,10 @@
 use crate::lesson::truncated;
 use percent_encoding::percent_decode_str;
 use playground_engine::entry::{Entry, OpenError, Opened};
+use playground_engine::internal::{PROGRAM_NAMES, PROTOCOL_NAMES};
 use playground_engine::recipe::{LINK_CHARS_MAX, LinkError, Recipe};
 use playground_engine::script::{did_you_mean, protocol_slug};
 use playground_program::Catalogue;
-use playground_program::catalogue::PROGRAM_NAMES;
 use std::fmt;
 use std::num::IntErrorKind;
 
@@ -146,11 +146,8 @@ pub fn find_protocol(catalogue: Catalogue, name: &str) -> Result<&'static Entry,
     let slug = protocol_slug(name);
     let found = catalogue.find(name).or_else(|error| slug.map_or(Err(error), |slug| catalogue.find(slug)));
     found.map_err(|error| {
-        let slugs = catalogue
-            .protocols
-            .iter()
-            .map(|entry| entry.meta.slug)
-            .chain(PROGRAM_NAMES.iter().map(|(slug, _)| *slug));
+        // The page's catalogue has only the protocols that it has downloaded.
+        let slugs = PROTOCOL_NAMES.iter().chain(PROGRAM_NAMES).map(|(slug, _)| *slug);
         let suggestion = if slug.is_none() { did_you_mean(name, slugs) } else { String::new() };
         AddressError::Open { error, suggestion }
     })

@@ -99,10 +99,13 @@ impl Catalogue {
 /// A registry of JavaScript programs. It holds the interpreter, the built-in programs' sources, and the programs loaded so far.
 #[derive(Default)]
 pub struct Programs {
-    /// The interpreter, and the `Entry` that serves as a template for each loaded program's own `Entry`.
-    interpreter: OnceLock<(Interpreter, Entry)>,
+    /// Set when an interpreter is supplied. Code that only looks programs up thus does not link the code that loads them.
+    loader: OnceLock<Box<Loader>>,
     contents: Mutex<Contents>,
 }
+
+/// A function that loads a program in the front end's interpreter.
+type Loader = dyn Fn(&'static ProgramSource) -> Result<&'static Program, ProgramError> + Send + Sync;
 
 #[derive(Default)]
 struct Contents {
@@ -116,22 +119,22 @@ impl Programs {
     /// Creates an empty set of programs, without an interpreter.
     pub const fn new() -> Self {
         let contents = Contents { built_in: vec![], loaded: vec![], needs_download: false };
-        Self { interpreter: OnceLock::new(), contents: Mutex::new(contents) }
+        Self { loader: OnceLock::new(), contents: Mutex::new(contents) }
     }
 
     /// Supplies the interpreter. Further calls do nothing.
     pub fn set_interpreter(&self, interpreter: Interpreter) {
-        _ = self.interpreter.set((interpreter, Entry::of::<Interpreted>()));
+        self.set_loader(interpreter, Entry::of::<Interpreted>());
     }
 
     /// Like [`Self::set_interpreter`], but without support for model checking, so that the checker's code can be left out of the binary.
     pub fn set_interpreter_without_checker(&self, interpreter: Interpreter) {
-        _ = self.interpreter.set((interpreter, Entry::without_checker::<Interpreted>()));
+        self.set_loader(interpreter, Entry::without_checker::<Interpreted>());
     }
 
     /// Returns whether an interpreter has been supplied.
     pub fn has_interpreter(&self) -> bool {
-        self.interpreter.get().is_some()
+        self.loader.get().is_some()
     }
 
     /// Registers `text` as the source of the built-in program `slug`. For any other `slug`, registers it as a user's program, keyed by its hash.
@@ -162,13 +165,17 @@ impl Programs {
         (!self.contents().needs_download).then_some(result)
     }
 
+    /// Sets the loader. Each program's own `Entry` starts as a copy of `template`.
+    fn set_loader(&self, interpreter: Interpreter, template: Entry) {
+        _ = self.loader.set(Box::new(move |source| Program::load(interpreter, template, source)));
+    }
+
     fn load(&self, source: &'static ProgramSource) -> Result<&'static Program, ProgramError> {
         if let Some(program) = self.contents().loaded.iter().rfind(|own| own.source.slug == source.slug) {
             return Ok(program);
         }
-        let (interpreter, entry) =
-            *self.interpreter.get().unwrap_or_else(|| HostFault::NoInterpreter.abandon_work());
-        let program = Program::load(interpreter, entry, source)?;
+        let load = self.loader.get().unwrap_or_else(|| HostFault::NoInterpreter.abandon_work());
+        let program = load(source)?;
         self.contents().loaded.push(program);
         Ok(program)
     }

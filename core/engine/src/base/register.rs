@@ -133,5 +133,6 @@ pub(crate) fn value_phrase(value: u32) -> Phrase {
 
 /// Returns the word that a value stands for, or `None` if it is a number.
 fn word_for(value: u32) -> Option<&'static str> {
-    WORDS.get(value.checked_sub(WORDS_FROM)? as usize).copied()
+    // With an index, the compiler folds `WORDS_FROM` into the table's address, and the site's module can then not be split.
+    (WORDS_FROM..).zip(WORDS).find_map(|(own, word)| (own == value).then_some(word))
 }
