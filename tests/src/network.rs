@@ -32,6 +32,14 @@ impl Page {
         self.emulate_network(false, Some(bits_per_second / 8), latency_ms)
     }
 
+    /// Makes the page's processor `factor` times slower.
+    ///
+    /// # Errors
+    /// If the browser refuses.
+    pub fn throttle_processor(&self, factor: u32) -> Result<()> {
+        self.driver.devtools("Emulation.setCPUThrottlingRate", &json!({ "rate": factor })).map(drop)
+    }
+
     /// Returns the address of everything that the document has requested, in order. A worker's requests are not included.
     ///
     /// # Errors

@@ -1,4 +1,4 @@
-//! Measures a built site from outside, in headless Chromium: load time, requests when switching systems, frame rates and searches.
+//! Measures a built site from outside, in headless Chromium: requests when switching systems, frame rates and searches.
 //!
 //! `cargo run -p playground-tests --bin bench-site -- FOLDER` prints one JSON object for each result. It relies only on
 //! addresses and on a few selectors, so it can compare sites of different commits.
@@ -9,13 +9,6 @@ use std::path::PathBuf;
 use anyhow::{Context, Result, ensure};
 use playground_tests::{Host, Page, Server, Visit};
 use serde_json::{Value, json};
-
-const BITS_PER_SECOND: u32 = 10_000_000;
-const LATENCY_MS: u32 = 40;
-/// Number of measured loads, after one that warms up the server and the browser.
-const LOADS: usize = 5;
-/// The addresses whose load time is measured: a system in Rust, a system in JavaScript, and a lesson for each system.
-const LOADED: [&str; 4] = ["#pbft", "?lesson=course/byzantine.md", "#chain", "?lesson=course/chain.md"];
 
 /// Raft with 15 servers whose links take ten seconds, at a step with about 500 messages in flight.
 const BUSY_SERVERS: &str = "?speed=0.01#v1.BHJhZnQBAW4PAQH3AgwAAAEBAICt4gQAAAAAnANvtA@412";
@@ -72,13 +65,6 @@ const SET_FIELD: &str = "const field = document.querySelector(arguments[0]);
 /// The button that plays and pauses.
 const PLAY_BUTTON: &str = ".playback-buttons .primary";
 
-/// Sets `usableMs` to the time of the first frame that has the nodes and the play button.
-const RECORD_USABLE: &str = "new MutationObserver((_, observer) => {
-    if (!document.querySelector('.stage-svg .node') || !document.querySelector('.playback-buttons .primary')) return;
-    observer.disconnect();
-    requestAnimationFrame(() => { self.usableMs = performance.now(); });
-}).observe(document, { childList: true, subtree: true })";
-
 /// Returns the milliseconds between the next `arguments[0]` animation frames.
 const FRAME_GAPS: &str = "const count = arguments[0]; return (async () => {
     const gaps = [];
@@ -93,9 +79,6 @@ const FRAME_GAPS: &str = "const count = arguments[0]; return (async () => {
 fn main() -> Result<()> {
     let folder = PathBuf::from(env::args_os().nth(1).context("usage: bench-site FOLDER")?);
     let server = Server::start_as(&folder, "/", Host { uses_gzip: true, ..Host::default() })?;
-    for address in LOADED {
-        println!("{}", load_time(&server, address)?);
-    }
     println!("{}", switching(&server)?);
     println!("{}", frame_rate(&server, "15 busy servers", BUSY_SERVERS)?);
     println!("{}", frame_rate(&server, "1,000 gossip nodes", GOSSIP_NODES)?);
@@ -128,24 +111,6 @@ fn editing(server: &Server) -> Result<Value> {
         "bench": "editing a program", "test_ms": test_ms[0], "edit_ms": edit_ms, "status": status,
         "raft_test_ms": pass_ms[0], "raft_verdict": verdict,
     }))
-}
-
-/// Measures the time from navigating to `address` until the page is usable, with an empty cache and a throttled network.
-fn load_time(server: &Server, address: &str) -> Result<Value> {
-    let mut times_ms = Vec::new();
-    for _ in 0..=LOADS {
-        let mut page = Page::open(&Visit::wide(), "about:blank")?;
-        page.throttle_network(BITS_PER_SECOND, LATENCY_MS)?;
-        page.before_each_load(RECORD_USABLE)?;
-        page.goto(&server.url(address))?;
-        page.wait_until("return self.usableMs")?;
-        times_ms.push(page.eval("return usableMs")?.as_f64().context("no time")?.round());
-        page.close();
-    }
-    let times_ms = &times_ms[1..];
-    Ok(
-        json!({ "bench": format!("{address} usable"), "median_ms": percentile(times_ms, 50), "loads_ms": times_ms }),
-    )
 }
 
 /// Counts the requests for going from Raft to three other systems.
