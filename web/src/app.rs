@@ -1,19 +1,26 @@
 //! The root component.
 
+use crate::components::course::BuiltInLesson;
 use crate::components::page::Page;
-use crate::components::tools::{ToolProviders, program};
+use crate::components::question::QuestionProvider;
+use crate::components::tools::{ToolStates, program};
 use crate::navigation::embed::{self, PageMessage};
-use crate::navigation::{fragment, location};
-use crate::protocols;
+use crate::navigation::query::Query;
+use crate::navigation::{DOWNLOAD_FAILURE, Downloads, fragment, lesson, location};
+use crate::protocols::{self, Listing};
 use crate::state::StateProvider;
+use playground_program::catalogue::is_built_in_program;
 use yew::prelude::*;
 
-/// Renders the page. The protocols must have been [installed](crate::protocols::install).
+/// Renders the page. The systems must have been [listed](crate::protocols::Listing::install).
 pub fn start() {
     crate::ui::panic::install_hook();
     let root = crate::ui::dom::by_id("page").expect("index.html has an element with the id `page`");
+    if fragment::slug(&location::fragment()).is_some_and(|slug| protocols::is_user_program(&slug)) {
+        program::add_stored_sources();
+    }
     wasm_bindgen_futures::spawn_local(async {
-        if prepare().await {
+        if Downloads::of_first_address(default_protocol()).fetch().await {
             yew::Renderer::<App>::with_root(root).render();
         } else {
             show_load_failure();
@@ -21,20 +28,19 @@ pub fn start() {
     });
 }
 
-/// Loads the JavaScript interpreter and the stored sources if the URL refers to a program. Returns `false` if the download failed.
-async fn prepare() -> bool {
-    if !fragment::names_program(&location::fragment()) {
-        return true;
-    }
-    program::add_stored_sources();
-    protocols::enable_programs().await;
-    !location::needs_interpreter_download()
+/// Returns the protocol to open if the address names no run. A built-in lesson hides that run, so its own protocol saves a download.
+fn default_protocol() -> &'static Listing {
+    let address =
+        Query::parse(&location::query()).0.lesson.and_then(|address| lesson::short_address(&address));
+    let lesson = BuiltInLesson::all().iter().find(|own| address == Some(own.address()));
+    let mut systems = lesson.into_iter().flat_map(BuiltInLesson::systems);
+    systems.find(|listing| !is_built_in_program(listing.slug)).unwrap_or(Listing::first())
 }
 
 /// Shows the load-failure panel in `index.html`, which offers a retry.
 /// If the app were started instead, it would treat the link as invalid and open another run.
 fn show_load_failure() {
-    embed::post(&PageMessage::error(protocols::download_failure()));
+    embed::post(&PageMessage::error(String::from(DOWNLOAD_FAILURE)));
     if let Some(body) = crate::ui::dom::document().body() {
         _ = body.set_attribute("data-state", "no-load");
     }
@@ -45,9 +51,9 @@ fn show_load_failure() {
 pub fn App() -> Html {
     html! {
         <StateProvider>
-            <ToolProviders>
-                <Page />
-            </ToolProviders>
+            <ToolStates>
+                <QuestionProvider><Page /></QuestionProvider>
+            </ToolStates>
         </StateProvider>
     }
 }

@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const LAYERS: [&str; 8] =
-    ["protocols", "ui", "playback", "navigation", "worker", "state", "components", "app"];
+const LAYERS: [&str; 9] =
+    ["parts", "protocols", "ui", "playback", "navigation", "worker", "state", "components", "app"];
 
 const COMPONENTS: &[&str] = &[
     "manual",
@@ -14,6 +14,8 @@ const COMPONENTS: &[&str] = &[
     "highlight",
     "mark_shape",
     "panel",
+    "lazy",
+    "question",
     "step_slider",
     "verdict_icon",
     "charts",

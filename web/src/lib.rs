@@ -4,6 +4,7 @@
 //!
 //! | module | job |
 //! |---|---|
+//! | [`parts`] | the parts of the module that load on demand |
 //! | [`protocols`] | the protocols that this build includes |
 //! | [`ui`] | browser helpers, geometry, and small components that know nothing about runs |
 //! | [`playback`] | the open run: playing, stepping, seeking, tours, reruns |
@@ -21,6 +22,7 @@ pub mod components;
 #[cfg(test)]
 mod layers;
 pub mod navigation;
+pub mod parts;
 pub mod playback;
 pub mod protocols;
 pub mod state;

@@ -54,7 +54,6 @@ pub(crate) const PARTS: [Part; 6] = [
         name: "programs",
         targets: &["--test=all", "--test=programs"],
         tests: &[
-            "the_page_lists_each_as_its_source_describes_it",
             "scenarios_end_in_the_recorded_state",
             "scenarios_end_with_their_recorded_figures_and_verdicts",
         ],
@@ -68,6 +67,7 @@ pub(crate) const PARTS: [Part; 6] = [
             "the_catalogue_shows_each_system_by_its_current_figure",
             "the_page_begins_with_the_current_first_screen_of_each_system",
             "the_manual_shows_each_real_failure_by_its_current_figure",
+            "the_page_lists_each_system_as_its_source_describes_it",
             "the_search_of_the_site_knows_every_system_scenario_and_question",
         ],
     },

@@ -4,16 +4,12 @@
 
 use crate::support::built_in_programs;
 use expect_test::expect_file;
-use playground_core::protocol::Meta;
 use playground_core::recipe::Recipe;
 use playground_core::registry::find;
 use playground_core::script::Script;
 use playground_program::ProgramSource;
 use playground_program::catalogue::PROGRAM_NAMES;
-use serde_json::{Value, json};
 use std::fmt::Write;
-
-const DESCRIPTIONS_PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/catalogue/programs.json");
 
 #[test]
 fn each_loads_under_its_name_and_has_the_texts_of_a_card() {
@@ -24,23 +20,6 @@ fn each_loads_under_its_name_and_has_the_texts_of_a_card() {
         assert_eq!(Script::parse(&format!("protocol {title}")).unwrap().begins(), &Recipe::new(slug));
         assert!(meta.question.ends_with('?') && meta.without.ends_with('.'), "{slug}");
     }
-}
-
-#[test]
-fn the_page_lists_each_as_its_source_describes_it() {
-    let descriptions = built_in_programs().map(|entry| {
-        let Meta { slug, group, question, without, summary, .. } = entry.meta;
-        let scenarios = entry
-            .scenarios
-            .iter()
-            .map(|own| json!({ "id": own.id, "title": own.title, "caption": own.caption }));
-        let description = json!({
-            "group": group, "question": question, "without": without, "summary": summary,
-            "keywords": entry.keywords(), "scenarios": Value::from_iter(scenarios),
-        });
-        (*slug, description)
-    });
-    expect_file![DESCRIPTIONS_PATH].assert_eq(&format!("{:#}\n", Value::from_iter(descriptions)));
 }
 
 /// An end-to-end test compares the same file with the npm package, whose interpreter is wasm.

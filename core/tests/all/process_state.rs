@@ -66,16 +66,23 @@ const STATE: &[(&str, &str, &str)] = &[
         "KEPT",
         "It holds what the marker has entered, which is the input of grading.",
     ),
+    ("web/src/components/lazy.rs", "COMPONENTS", PARTS),
     ("web/src/navigation/embed/height.rs", "WIDTH_AND_TALLEST", "It only sets the height of the frame."),
+    ("web/src/parts.rs", "MISSING", PARTS),
     (
         "web/src/playback/lesson/store.rs",
         "UNSAVED",
         "It stands in for the browser's storage, and no run reads it.",
     ),
-    ("web/src/protocols/listing.rs", "DESCRIBED", "It is set once, from the site's own catalogue."),
-    ("web/src/protocols/mod.rs", "INCLUDED", "It is set once, when the page or the worker starts."),
+    ("web/src/protocols/listing.rs", "INCLUDED", "It is set once, when the page or the worker starts."),
+    ("web/src/protocols/mod.rs", "LOADED", PARTS),
     ("web/src/protocols/mod.rs", "PROGRAMS", PROGRAMS),
+    ("web/src/protocols/mod.rs", "PROGRAM_CODE", PARTS),
+    ("web/src/state/run/controller/on_demand.rs", "LESSON_CODE", PARTS),
+    ("web/src/state/run/controller/on_demand.rs", "SLIDE_CODE", PARTS),
 ];
+const PARTS: &str =
+    "It records which code of this build has loaded, and whatever needs that code waits for it.";
 const PROGRAMS: &str =
     "The key is a slug, and there is no limit. A program's own tables return what they were given.";
 const SIGNING: &str = "The result is a pure function of the key, so a miss only repeats the computation.";

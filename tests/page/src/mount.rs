@@ -1,7 +1,7 @@
 //! Renders components in the test page, with the real state around them.
 
 use js_sys::Promise;
-use playground_web::components::tools::ToolProviders;
+use playground_web::components::tools::ToolStates;
 use playground_web::navigation::location;
 use playground_web::state::{
     Action, Dispatcher, RunAction, RunState, StateProvider, use_dispatcher, use_run,
@@ -228,9 +228,9 @@ struct RootProps {
 fn Root(props: &RootProps) -> Html {
     html! {
         <StateProvider>
-            <ToolProviders>
+            <ToolStates>
                 <Probe content={props.content.clone()} on_render={&props.on_render} />
-            </ToolProviders>
+            </ToolStates>
         </StateProvider>
     }
 }

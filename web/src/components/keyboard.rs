@@ -10,7 +10,6 @@ use crate::state::{
     DialogKind, LayoutAction, NoticeAction, RunAction, RunState, Scene, Selection, Tool, use_dispatcher,
     use_layout, use_run, use_scene, use_settings,
 };
-use crate::ui::effect::use_effect_with;
 use crate::ui::hooks::use_latest;
 use crate::ui::{dom, focus, is_menu_open};
 use gloo_events::{EventListener, EventListenerOptions};

@@ -2,7 +2,6 @@
 
 use crate::navigation::location;
 use crate::state::{Dispatcher, Drafts, RunAction, use_dispatcher, use_drafts, use_run};
-use crate::ui::effect::use_effect_with;
 use crate::ui::{dom, focus};
 use js_sys::{Array, Function, Reflect};
 use wasm_bindgen::prelude::*;

@@ -2,7 +2,6 @@
 
 use crate::components::tools::save_export;
 use crate::state::use_task;
-use crate::ui::effect::use_effect_with;
 use crate::ui::file::file_stem;
 use crate::worker::jobs::ExportSlides;
 use playground_course::slides::Deck;

@@ -1,9 +1,7 @@
 //! The fragment of the page's address. It never reaches a server.
 
-use crate::protocols;
 use playground_engine::script::protocol_slug;
 use playground_engine::session::Session;
-use playground_program::catalogue::is_built_in_program;
 use playground_service::address::{Address, Target};
 
 /// The fragment that opens the editor of programs.
@@ -34,14 +32,12 @@ pub fn parse(text: &str) -> Result<Address, String> {
     }
 }
 
-/// Returns whether a fragment is the address of a program's run.
-pub fn names_program(text: &str) -> bool {
-    parse(text).is_ok_and(|address| match address.target {
-        Target::Link { recipe, .. } => {
-            protocols::is_user_program(&recipe.protocol) || is_built_in_program(&recipe.protocol)
-        }
-        Target::Named { protocol, .. } => protocol_slug(&protocol).is_some_and(is_built_in_program),
-    })
+/// Returns the slug of the system that a fragment names. The slug in a link may be unknown.
+pub fn slug(text: &str) -> Option<String> {
+    match parse(text).ok()?.target {
+        Target::Link { recipe, .. } => Some(recipe.protocol),
+        Target::Named { protocol, .. } => protocol_slug(&protocol).map(Into::into),
+    }
 }
 
 /// Returns the fragment of a run at a step: `v1.…@94`.

@@ -1,7 +1,6 @@
 //! Reads and writes the address bar.
 
 use super::entry;
-use crate::protocols::PROGRAMS;
 use crate::ui::dom;
 use web_sys::{PerformanceNavigation, Url};
 
@@ -21,11 +20,6 @@ pub fn base_url() -> String {
 /// Returns the address of the site from which this page was saved as one HTML file; `None` on the site itself.
 pub fn site_of_saved_file() -> Option<String> {
     dom::document().query_selector("meta[name=site]").ok()??.get_attribute("content")
-}
-
-/// Returns whether the JavaScript interpreter still has to be downloaded. Always false if the page was saved as a single file.
-pub fn needs_interpreter_download() -> bool {
-    !PROGRAMS.has_interpreter() && site_of_saved_file().is_none()
 }
 
 /// Returns the question of the current address as `?question=…&goal=…&since=…`; empty if it has none.

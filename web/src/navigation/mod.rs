@@ -2,6 +2,7 @@
 //!
 //! The query of an address says how the page looks ([`query`]), and the fragment which run it shows ([`fragment`]).
 
+mod downloads;
 pub mod embed;
 pub mod entry;
 pub mod fragment;
@@ -19,6 +20,7 @@ mod saved_branches;
 mod saved_position;
 mod text_error;
 
+pub use downloads::{DOWNLOAD_FAILURE, Downloads};
 pub use history::{AddressChange, BrowserHistory, EarlierRun};
 pub use index::Index;
 pub use opening::{AddressError, Opening, default_run, open_fragment, protocol_of};

@@ -4,12 +4,12 @@ use super::fragment::{self, FRAGMENT_BYTES_MAX};
 use super::query::{Query, QueryError, describe_malformed};
 use super::{index, lesson, location, saved_branches, saved_position};
 use crate::playback::{Run, tour};
-use crate::protocols;
+use crate::protocols::{self, Listing};
 use crate::ui::dom;
 use playground_engine::entry::{Entry, OpenError};
 use playground_engine::recipe::Recipe;
 use playground_scene::words::counted;
-use playground_service::address::{self, Address, TOUR_NAME, TOUR_SUFFIX, Target, find_protocol, parse_step};
+use playground_service::address::{self, Address, TOUR_NAME, TOUR_SUFFIX, Target, parse_step};
 
 /// What the page starts with.
 pub struct Opening {
@@ -38,7 +38,8 @@ impl Opening {
     /// Reads the address bar. Whatever is wrong with the address, the page gets a run to show.
     pub fn from_address_bar() -> Self {
         let (query, mut errors) = read_query();
-        let restored = saved_position::take();
+        let restored = saved_position::peek();
+        saved_position::clear();
         let is_restored = restored.is_some();
         let fragment = restored.unwrap_or_else(location::fragment);
         let has_no_run = !is_restored && index::names_no_run();
@@ -155,6 +156,6 @@ fn open_named(entry: &'static Entry, scenario: Option<&str>, step: Option<u64>) 
 }
 
 fn first_run_of_named_protocol(fragment: &str) -> Option<Run> {
-    let Target::Named { protocol, .. } = fragment::parse(fragment).ok()?.target else { return None };
-    open_named(find_protocol(protocols::catalogue(), &protocol).ok()?, None, None).ok()
+    let listing = Listing::find(&fragment::slug(fragment)?)?;
+    open_named(protocols::find(listing.slug).ok()?, None, None).ok()
 }

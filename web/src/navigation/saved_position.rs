@@ -20,10 +20,9 @@ pub(super) fn clear() {
     Storage::Session.remove(KEY);
 }
 
-/// Removes the saved position, and returns its fragment if it belongs to the current history entry.
-pub(super) fn take() -> Option<String> {
+/// Returns the fragment of the saved position if it belongs to the current history entry.
+pub(super) fn peek() -> Option<String> {
     let saved = Storage::Session.get(KEY)?;
-    clear();
     let mut parts = saved.splitn(3, ' ');
     let (id, fragment, earlier) = (parts.next()?, parts.next()?, parts.next()?);
     let current = location::fragment();

@@ -1,86 +1,53 @@
-//! What the indexes show and search of each system.
-//!
-//! The page's module has only the name of a built-in program. Its description is in a file that the catalogue loads.
+//! The names of the systems that this build includes. They are known before a system has been downloaded.
 
-use playground_engine::entry::Entry;
-use playground_engine::internal::PROGRAM_NAMES;
-use playground_engine::protocol::Meta;
-use playground_engine::scenario::Scenario;
-use serde_json::Value as Json;
-use std::sync::{LazyLock, OnceLock};
+use playground_engine::internal::{PROGRAM_NAMES, PROTOCOL_NAMES};
+use std::sync::OnceLock;
 
-static NAMED: LazyLock<Vec<Listing>> = LazyLock::new(|| Listing::list(&Json::Null));
-static DESCRIBED: OnceLock<Vec<Listing>> = OnceLock::new();
+/// The slug of the example for protocol authors.
+const EXAMPLE: &str = "ping-pong";
 
-/// A system in an index.
-#[derive(Clone, Copy)]
+static INCLUDED: OnceLock<Vec<Listing>> = OnceLock::new();
+
+/// A system of this build.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Listing {
-    /// The system's metadata. For a JavaScript program, only the names, the question, the problem and the summary are filled in.
-    pub meta: &'static Meta,
-    /// The system's scenarios. For a JavaScript program, only their ids, titles and captions are filled in.
-    pub scenarios: &'static [Scenario],
-    /// Keywords that match this system when the user searches the catalogue.
-    pub keywords: &'static [&'static str],
-    /// Whether the system has a tour.
-    pub has_tour: bool,
+    /// The system's name in addresses.
+    pub slug: &'static str,
+    /// The system's name for readers.
+    pub title: &'static str,
 }
 
 impl Listing {
-    /// Returns the systems of this build, in the order of the catalogue.
+    /// Lists the systems whose slugs `is_included` accepts. Call it first at start-up; later calls do nothing.
+    pub fn install(is_included: fn(&str) -> bool) {
+        let names = PROTOCOL_NAMES.iter().chain(PROGRAM_NAMES).filter(|(slug, _)| is_included(slug));
+        INCLUDED.get_or_init(|| names.map(|&(slug, title)| Self { slug, title }).collect());
+    }
+
+    /// Returns the systems of this build, in the order of the catalogue. The protocols in Rust come first.
     pub fn all() -> &'static [Self] {
         #[cfg(test)]
-        Self::describe_programs(include_str!("../../../static/catalogue/programs.json"));
-        DESCRIBED.get().unwrap_or(&NAMED)
+        Self::install(|_| true);
+        INCLUDED.get().expect("the entry point has listed the systems")
     }
 
-    /// Loads the descriptions of the built-in programs from the JSON in `text`. Does nothing if it is invalid or they are already loaded.
-    pub fn describe_programs(text: &str) {
-        if DESCRIBED.get().is_none()
-            && let Ok(json) = serde_json::from_str(text)
-        {
-            _ = DESCRIBED.set(Self::list(Box::leak(Box::new(json))));
-        }
-    }
-
-    /// Returns whether the system's description is available. A built-in program has only a name until the descriptions load.
-    pub fn is_described(&self) -> bool {
-        !self.scenarios.is_empty()
+    /// Returns the default protocol, which opens when the URL does not name one.
+    pub fn first() -> &'static Self {
+        Self::all().first().expect("a site has at least one protocol")
     }
 
     /// Returns the system of this build with a slug.
     pub fn find(slug: &str) -> Option<&'static Self> {
-        Self::all().iter().find(|listing| listing.meta.slug == slug)
+        Self::all().iter().find(|listing| listing.slug == slug)
     }
 
-    fn list(descriptions: &'static Json) -> Vec<Self> {
-        let programs = PROGRAM_NAMES.iter().filter(|(slug, _)| (super::included().lists_program)(slug));
-        let programs = programs.map(|&(slug, title)| Self::of_program(slug, title, &descriptions[slug]));
-        super::all().iter().map(Self::of).chain(programs).collect()
+    /// Returns the number of systems, without the example for protocol authors.
+    pub fn system_count() -> usize {
+        Self::all().iter().filter(|listing| !listing.is_example()).count()
     }
 
-    fn of_program(slug: &'static str, title: &'static str, description: &'static Json) -> Self {
-        let text = |json: &'static Json| json.as_str().unwrap_or_default();
-        let items = |key| description[key].as_array().into_iter().flatten();
-        let [group, question, without, summary] =
-            ["group", "question", "without", "summary"].map(|key| text(&description[key]));
-        let scenarios = items("scenarios").map(|own| {
-            let [id, title, caption] = ["id", "title", "caption"].map(|key| text(&own[key]));
-            Scenario { id, title, caption, ends: "", params: &[], seed: 1, text: "" }
-        });
-        Self {
-            meta: Box::leak(Box::new(Meta { group, question, without, summary, ..Meta::new(slug, title) })),
-            scenarios: Vec::from_iter(scenarios).leak(),
-            keywords: Vec::from_iter(items("keywords").map(text)).leak(),
-            has_tour: false,
-        }
-    }
-
-    fn of(entry: &Entry) -> Self {
-        Self {
-            meta: entry.meta,
-            scenarios: entry.scenarios,
-            keywords: entry.keywords(),
-            has_tour: entry.tour.is_some(),
-        }
+    /// Returns whether this is the example for protocol authors.
+    pub fn is_example(&self) -> bool {
+        self.slug == EXAMPLE
     }
 }

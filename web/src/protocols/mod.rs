@@ -4,61 +4,78 @@ mod listing;
 
 pub use listing::Listing;
 
+use crate::parts;
+use futures::future::join;
 use js_sys::Reflect;
 use playground_engine::entry::{Entry, OpenError};
 use playground_engine::internal::PROTOCOL_NAMES;
+use playground_engine::session::Session;
+use playground_engine::view::PropertyView;
 use playground_program::catalogue::is_built_in_program;
-use playground_program::interpreter::{HostFault, Interpreter};
+use playground_program::interpreter::Interpreter;
+use playground_program::listing::GoalState;
 use playground_program::{Catalogue, PROGRAM_PREFIX, Programs};
+use std::cell::Cell;
 use std::sync::OnceLock;
 use wasm_bindgen::{JsCast, JsValue};
 
-static INCLUDED: OnceLock<Included> = OnceLock::new();
 /// The registry of JavaScript programs. The registry has no interpreter until a program is needed.
 pub static PROGRAMS: Programs = Programs::new();
+/// Set by the part [`parts::PROGRAMS`].
+static PROGRAM_CODE: OnceLock<ProgramCode> = OnceLock::new();
 
-struct Included {
-    entries: Vec<Entry>,
-    /// Returns whether the built-in program with the given slug is listed on this site.
-    lists_program: fn(&str) -> bool,
+/// The page's entry points into the code that runs programs.
+struct ProgramCode {
+    set_interpreter: fn(&Programs, Interpreter),
+    goal_state: fn(&dyn Session, &PropertyView) -> Option<GoalState>,
 }
 
-/// Registers this build's protocols, and a filter for which built-in programs to list. Call it first at start-up; later calls do nothing.
-pub fn install(entries: Vec<Entry>, lists_program: fn(&str) -> bool) {
-    INCLUDED.get_or_init(|| Included { entries, lists_program });
+thread_local! {
+    /// The Rust protocols that have loaded. Their entries support model checking only in the worker.
+    static LOADED: Cell<&'static [Entry]> = const { Cell::new(&[]) };
 }
 
-fn included() -> &'static Included {
-    #[cfg(test)]
-    INCLUDED.get_or_init(|| Included {
-        entries: playground_core::registry::catalogue().into(),
-        lists_program: |_| true,
+/// Registers a Rust protocol, unless it is registered already.
+pub fn register(entry: &Entry) {
+    if LOADED.get().iter().all(|own| own.meta.slug != entry.meta.slug) {
+        // Open runs still refer to the earlier list.
+        LOADED.set([LOADED.get(), &[*entry]].concat().leak());
+    }
+}
+
+/// Registers the code that plays JavaScript programs in the page.
+pub fn register_programs() {
+    _ = PROGRAM_CODE.set(ProgramCode {
+        set_interpreter: Programs::set_interpreter_without_checker,
+        goal_state: playground_program::listing::goal_state,
     });
-    INCLUDED.get().expect("the entry point has installed the protocols")
 }
 
-/// Returns this build's Rust protocols, in catalogue order. Their entries support model checking only in the worker.
-pub fn all() -> &'static [Entry] {
-    &included().entries
+/// Returns the state of a program's liveness; `None` for any other property.
+pub fn goal_state(session: &dyn Session, property: &PropertyView) -> Option<GoalState> {
+    (PROGRAM_CODE.get()?.goal_state)(session, property)
 }
 
-/// Returns the catalogue of this build's Rust protocols and the JavaScript programs.
+/// Returns the catalogue of the Rust protocols and the JavaScript programs that have loaded.
 pub fn catalogue() -> Catalogue {
-    Catalogue::new(all(), &PROGRAMS)
+    #[cfg(test)]
+    LOADED.set(playground_core::registry::catalogue());
+    Catalogue::new(LOADED.get(), &PROGRAMS)
 }
 
-/// Returns the default protocol, which opens when the URL does not name one.
+/// Returns the protocol that opens when the URL names no run: the catalogue's first that has loaded.
 ///
 /// # Panics
-/// Panics if no protocol is installed.
+/// Panics if no protocol has loaded.
 pub fn first() -> &'static Entry {
-    all().first().expect("a site has at least one protocol")
+    let mut loaded = Listing::all().iter().filter_map(|listing| find(listing.slug).ok());
+    loaded.next().expect("an address without a run waits for a protocol")
 }
 
-/// Returns the included protocol with this slug.
+/// Returns the protocol with this slug.
 ///
 /// # Errors
-/// No included protocol has the slug.
+/// No protocol with the slug has loaded.
 pub fn find(slug: &str) -> Result<&'static Entry, OpenError> {
     catalogue().find(slug)
 }
@@ -70,15 +87,11 @@ pub fn is_user_program(slug: &str) -> bool {
 
 /// Loads the interpreter and the built-in programs, so that [`find`] can return programs. A failure is reported later, when one is opened.
 pub async fn enable_programs() {
-    if let Some(interpreter) = load_interpreter().await {
+    let (interpreter, _) = join(load_interpreter(), parts::load(parts::PROGRAMS)).await;
+    if let Some((interpreter, code)) = interpreter.zip(PROGRAM_CODE.get()) {
         playground_interpreter::add_sources(&PROGRAMS, &from_loader("systems").unwrap_or_default());
-        PROGRAMS.set_interpreter_without_checker(interpreter);
+        (code.set_interpreter)(&PROGRAMS, interpreter);
     }
-}
-
-/// Returns the message for a run that cannot be opened because [`enable_programs`] has failed.
-pub fn download_failure() -> String {
-    format!("This run can't be opened: {}. Check your connection.", HostFault::NoInterpreter)
 }
 
 /// Downloads and starts the interpreter, unless it runs already.
@@ -94,10 +107,10 @@ fn from_loader(name: &str) -> Option<JsValue> {
 /// Returns the message for an error. For an unknown protocol it lists those of this build, not those of the whole catalogue.
 pub fn describe(error: &OpenError) -> String {
     let OpenError::UnknownProtocol { slug } = error else { return error.to_string() };
-    let included = Listing::all().iter().map(|listing| listing.meta.slug).collect::<Vec<_>>().join(", ");
+    let included = Listing::all().iter().map(|listing| listing.slug).collect::<Vec<_>>().join(", ");
     if is_user_program(slug) {
         "it does not hold its program. Open the program's file in the editor, and then this link again".into()
-    } else if is_built_in_program(slug) {
+    } else if is_built_in_program(slug) || !parts::is_loaded(slug) {
         format!("“{slug}” has not been downloaded. Open it once on the site, with a connection")
     } else if PROTOCOL_NAMES.iter().any(|(own, _)| own == slug) {
         format!("this site was built without the protocol “{slug}”: it has {included}")

@@ -90,9 +90,7 @@ impl FocusTracker {
         for &opened in self.open.iter().filter(|layer| !were_open.contains(layer)) {
             self.opened_by_user.push((opened, origin.clone()));
             if before.is_by_keyboard && matches!(opened, Layer::Tool(_)) {
-                let first_in =
-                    |tool: Element| tool.query_selector("[data-first-focus]").ok().flatten().unwrap_or(tool);
-                target = dom::by_id(opened.element_id()).map(first_in).or_else(stage);
+                target = dom::by_id(SIDE_ID).and_then(|side| focus::start_of_tool(&side)).or_else(stage);
             }
         }
         let is_focus_lost =

@@ -33,7 +33,7 @@ pub use provider::{
 };
 pub use run::{
     GuideAction, GuideView, LessonAction, LessonLoading, LessonSource, LoadEvent, PresentAction, RunAction,
-    RunState, TourAction,
+    RunState, TourAction, register_lessons, register_slides,
 };
 pub use scene::{Scene, use_scene};
 pub use settings::{Placement, Settings, SettingsAction};

@@ -12,7 +12,6 @@ use crate::navigation::Opening;
 use crate::navigation::embed::HostReporter;
 use crate::navigation::query::Query;
 use crate::playback::lesson::store;
-use crate::ui::effect::{use_effect, use_effect_with};
 use crate::ui::hooks::use_media_listener;
 use crate::ui::{dom, focus};
 use gloo_events::{EventListener, EventListenerOptions};

@@ -1,6 +1,5 @@
 //! A modal dialog.
 
-use super::effect::use_effect_with;
 use super::{Icon, IconButton, focus};
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;

@@ -79,6 +79,12 @@ pub fn move_to_tool_panel() {
     }
 }
 
+/// Returns the element in `container` that gets the focus when a tool opens there: its first field, or else its panel.
+pub fn start_of_tool(container: &Element) -> Option<Element> {
+    let find = |selector| container.query_selector(selector).ok().flatten();
+    find("[data-first-focus]").or_else(|| find("[data-tool-panel]"))
+}
+
 /// Returns whether a button has a visible focus, which means that it was reached by keyboard.
 pub fn is_on_button() -> bool {
     active_element().is_some_and(|active| active.matches("button:focus-visible").unwrap_or(false))

@@ -1,6 +1,5 @@
 //! General-purpose hooks.
 
-use super::effect::{use_effect, use_effect_with};
 use super::{dom, focus};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;

@@ -4,7 +4,6 @@ mod button;
 mod by_address;
 mod dialog;
 pub mod dom;
-pub mod effect;
 mod fields;
 pub mod file;
 pub mod focus;

@@ -1,6 +1,5 @@
 //! Long lists whose rows have one height. Only the rows near the visible ones are rendered.
 
-use super::effect::use_effect_with;
 use super::hooks::{use_element_size, use_latest};
 use gloo_timers::callback::Timeout;
 use std::cmp::Ordering;

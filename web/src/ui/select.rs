@@ -1,6 +1,5 @@
 //! A drop-down list.
 
-use super::effect::use_effect_with;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

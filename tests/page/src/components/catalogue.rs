@@ -7,17 +7,14 @@ use playground_web::ui::storage::Storage;
 use wasm_bindgen_test::wasm_bindgen_test;
 use yew::prelude::*;
 
-/// Mounts the `Catalogue` component, with the built-in programs' descriptions preloaded instead of downloaded.
 async fn mount_catalogue(fragment: &str) -> Mounted {
-    playground_site::install_for_page();
-    protocols::Listing::describe_programs(include_str!("../../../../static/catalogue/programs.json"));
     mount(fragment, html! { <Catalogue /> }).await
 }
 
 #[wasm_bindgen_test]
 async fn every_included_protocol_has_a_card_with_a_thumbnail() {
     let page = mount_catalogue("#raft").await;
-    let mut titles: Vec<_> = protocols::Listing::all().iter().map(|own| own.meta.title).collect();
+    let mut titles: Vec<_> = protocols::Listing::all().iter().map(|own| own.title).collect();
     let mut shown = page.texts(".card b");
     titles.sort_unstable();
     shown.sort_unstable();

@@ -1,38 +1,56 @@
-//! Downloads the descriptions of the built-in programs. `core/tests/all/built_in_programs.rs` generates their file.
+//! What the catalogue shows and searches of each system, without downloading the system.
+//!
+//! `cargo xtask generate catalogue` writes the descriptions from the systems' own declarations.
 
-use crate::navigation::lesson::{fetch_text, resolve};
 use crate::protocols::Listing;
-use crate::ui::effect::use_effect_with;
-use yew::prelude::*;
+use serde::Deserialize;
+use std::sync::LazyLock;
 
-const ADDRESS: &str = "catalogue/programs.json";
+static INCLUDED: LazyLock<Vec<Description>> = LazyLock::new(|| {
+    let mut all: Vec<Description> =
+        serde_json::from_str(include_str!("descriptions.json")).expect("a test reads the file");
+    all.retain(|description| Listing::find(&description.slug).is_some());
+    all
+});
 
-/// The state of the download of the programs' descriptions.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Download {
-    Pending,
-    Done,
-    Failed,
+/// The texts of a system. Most are those of its `Meta`.
+#[derive(Deserialize)]
+pub(super) struct Description {
+    pub(super) slug: String,
+    pub(super) title: String,
+    pub(super) group: String,
+    pub(super) question: String,
+    pub(super) without: String,
+    pub(super) summary: String,
+    pub(super) keywords: Vec<String>,
+    /// The terms that the system explains, and the titles of its faulty variants.
+    pub(super) details: Vec<String>,
+    pub(super) scenarios: Vec<Scenario>,
+    pub(super) has_tour: bool,
 }
 
-/// A hook that downloads the built-in programs' descriptions if necessary. Returns the download's state and a callback that retries it.
-#[hook]
-pub(super) fn use_descriptions() -> (Download, Callback<MouseEvent>) {
-    let is_done = || Listing::all().iter().all(Listing::is_described);
-    let state = use_state(|| if is_done() { Download::Done } else { Download::Pending });
-    let set_state = state.setter();
-    use_effect_with(*state, move |state| {
-        if *state != Download::Pending {
-            return;
-        }
-        wasm_bindgen_futures::spawn_local(async move {
-            if let Ok(url) = resolve(ADDRESS)
-                && let Ok(text) = fetch_text(&url).await
-            {
-                Listing::describe_programs(&text);
-            }
-            set_state.set(if is_done() { Download::Done } else { Download::Failed });
-        });
-    });
-    (*state, Callback::from(move |_| state.set(Download::Pending)))
+/// The texts of a scenario.
+#[derive(Deserialize)]
+pub(super) struct Scenario {
+    pub(super) id: String,
+    pub(super) title: String,
+    pub(super) caption: String,
+    pub(super) ends: String,
+}
+
+impl Description {
+    /// Returns the systems of this build, in the order of the catalogue.
+    pub(super) fn all() -> &'static [Self] {
+        &INCLUDED
+    }
+
+    /// Returns the system of this build with a slug.
+    pub(super) fn find(slug: &str) -> Option<&'static Self> {
+        Self::all().iter().find(|description| description.slug == slug)
+    }
+
+    /// Returns whether this is the example for protocol authors.
+    pub(super) fn is_example(&self) -> bool {
+        Listing::find(&self.slug).is_some_and(Listing::is_example)
+    }
 }

@@ -8,13 +8,10 @@ use super::course::{BuiltInLesson, lesson_list};
 use crate::components::panel::ToolPanel;
 use crate::navigation::{fragment, location};
 use crate::playback::tour;
-use crate::protocols::Listing;
 use crate::state::{DialogKind, LayoutAction, RunAction, use_dispatcher, use_drafts};
-use crate::ui::effect::use_effect_with;
 use crate::ui::storage::Storage;
 use crate::ui::{Icon, IconImage};
-use descriptions::{Download, use_descriptions};
-use playground_engine::scenario::Scenario;
+use descriptions::{Description, Scenario};
 use playground_service::address::TOUR_NAME;
 use search::Query;
 use web_sys::HtmlInputElement;
@@ -47,19 +44,8 @@ const SCENARIOS_MAX: usize = 12;
 
 const NO_MATCH: &str =
     "No system or scenario matches. Try fewer words, or a term such as “quorum” or “vector clock”.";
-const NO_DESCRIPTIONS: &str = "Some systems are missing here, because their list could not be downloaded.";
 const NO_STORAGE: &str =
     "This browser blocks storage, so the tours that you finish are not marked. Links still work.";
-
-/// Returns the number of systems, without the examples for protocol authors.
-pub fn system_count() -> usize {
-    Listing::all().iter().filter(|listing| is_system(listing)).count()
-}
-
-/// Returns `true` unless `listing` is one of the examples for protocol authors.
-pub fn is_system(listing: &Listing) -> bool {
-    listing.meta.group != "Examples"
-}
 
 /// The content of the catalogue dialog.
 #[component]
@@ -67,7 +53,6 @@ pub fn Catalogue() -> Html {
     let (dispatcher, drafts) = (use_dispatcher(), use_drafts());
     let search = use_state(|| drafts.get(SEARCH_DRAFT));
     use_effect_with((), |()| thumbnails::load());
-    let (descriptions, on_retry) = use_descriptions();
     let oninput = {
         let (drafts, set_search) = (drafts.clone(), search.setter());
         move |event: InputEvent| {
@@ -100,7 +85,8 @@ pub fn Catalogue() -> Html {
         .filter(|_| location::site_of_saved_file().is_none())
         .map(Query::lessons)
         .unwrap_or_default();
-    let sections: Vec<_> = sections.into_iter().filter(|(_, listings)| !listings.is_empty()).collect();
+    let sections: Vec<_> =
+        sections.into_iter().filter(|(_, descriptions)| !descriptions.is_empty()).collect();
     html! {
         <ToolPanel id={PANEL_ID} class="catalogue" label="All systems">
             <div class="catalogue-find">
@@ -119,22 +105,18 @@ pub fn Catalogue() -> Html {
                 <a class="button" href={format!("#{}", fragment::EDITOR)}>{ "Write your own" }</a>
             </div>
             <div class="fine" role="status">
-                if sections.is_empty() && lessons.is_empty() && scenarios.is_empty() && descriptions == Download::Done {
+                if sections.is_empty() && lessons.is_empty() && scenarios.is_empty() {
                     <p>{ NO_MATCH }</p>
                     <button type="button" class="button primary" onclick={on_search_site}>{ "Search the whole site" }</button>
-                }
-                if descriptions == Download::Failed {
-                    <p>{ NO_DESCRIPTIONS }</p>
-                    <button type="button" class="button" onclick={on_retry}>{ "Try again" }</button>
                 }
                 if !Storage::Local.is_available() {
                     <p>{ NO_STORAGE }</p>
                 }
             </div>
-            for (heading, listings) in &sections {
+            for (heading, descriptions) in &sections {
                 <section>
                     <h3>{ *heading }</h3>
-                    <ul class="cards">{ for listings.iter().map(|listing| card(listing, query.as_ref(), &on_open)) }</ul>
+                    <ul class="cards">{ for descriptions.iter().map(|description| card(description, query.as_ref(), &on_open)) }</ul>
                 </section>
             }
             if !lessons.is_empty() {
@@ -151,45 +133,45 @@ pub fn Catalogue() -> Html {
 }
 
 /// Returns the included protocols under their headings.
-fn course_sections() -> Vec<(&'static str, Vec<&'static Listing>)> {
+fn course_sections() -> Vec<(&'static str, Vec<&'static Description>)> {
     let mut sections: Vec<_> = SECTIONS.iter().map(|(heading, _)| (*heading, Vec::new())).collect();
-    for listing in
-        Listing::all().iter().filter(|own| own.is_described() && !FEATURED.contains(&own.meta.slug))
-    {
-        let index = SECTIONS.iter().position(|(_, groups)| groups.contains(&listing.meta.group));
-        sections[index.unwrap_or(SECTIONS.len() - 1)].1.push(listing);
+    for description in Description::all().iter().filter(|own| !FEATURED.contains(&own.slug.as_str())) {
+        let index = SECTIONS.iter().position(|(_, groups)| groups.contains(&description.group.as_str()));
+        sections[index.unwrap_or(SECTIONS.len() - 1)].1.push(description);
     }
-    sections.insert(0, ("Start here", FEATURED.into_iter().filter_map(Listing::find).collect()));
+    sections.insert(0, ("Start here", FEATURED.into_iter().filter_map(Description::find).collect()));
     sections
 }
 
 /// Renders the button that opens a protocol's tour, or its first scenario if it has no tour.
-fn card(listing: &Listing, query: Option<&Query>, on_open: &Callback<String>) -> Html {
-    let meta = listing.meta;
-    let fragment =
-        if listing.has_tour { format!("#{}/{}", meta.slug, TOUR_NAME) } else { format!("#{}", meta.slug) };
+fn card(description: &Description, query: Option<&Query>, on_open: &Callback<String>) -> Html {
+    let fragment = if description.has_tour {
+        format!("#{}/{}", description.slug, TOUR_NAME)
+    } else {
+        format!("#{}", description.slug)
+    };
     html! {
-        <li key={meta.slug}>
+        <li key={description.slug.as_str()}>
             <button type="button" class="card" onclick={on_open.reform(move |_| fragment.clone())}>
-                { thumbnails::thumbnail(meta.slug) }
+                { thumbnails::thumbnail(&description.slug) }
                 <span class="card-head">
-                    <b>{ meta.title }</b>
-                    if tour::was_finished(meta.slug) {
+                    <b>{ &description.title }</b>
+                    if tour::was_finished(&description.slug) {
                         <small>{ "✓ tour done" }</small>
                     }
                 </span>
-                <span class="card-question">{ meta.question }</span>
-                <span>{ problem(listing) }</span>
-                <small class="card-foot">{ shown_keywords(listing, query).join(" · ") }</small>
+                <span class="card-question">{ &description.question }</span>
+                <span>{ problem(description) }</span>
+                <small class="card-foot">{ shown_keywords(description, query).join(" · ") }</small>
             </button>
         </li>
     }
 }
 
 /// Returns the keywords for a card, without those that its title contains. Those that match the query come first.
-fn shown_keywords(listing: &Listing, query: Option<&Query>) -> Vec<&'static str> {
-    let title = listing.meta.title.to_lowercase();
-    let mut keywords = listing.keywords.to_vec();
+fn shown_keywords(description: &Description, query: Option<&Query>) -> Vec<String> {
+    let title = description.title.to_lowercase();
+    let mut keywords = description.keywords.clone();
     keywords.retain(|keyword| !title.contains(&keyword.to_lowercase()));
     keywords.sort_by_key(|keyword| !query.is_some_and(|query| query.matches(keyword)));
     keywords.truncate(KEYWORDS_MAX);
@@ -199,17 +181,19 @@ fn shown_keywords(listing: &Listing, query: Option<&Query>) -> Vec<&'static str>
 /// Returns the problem that a system is about: `The problem: two servers take orders at once`.
 ///
 /// The example protocol for authors is about none and gets no prefix.
-fn problem(listing: &Listing) -> String {
-    match listing.meta.without.split_at_checked(1) {
-        Some((first, rest)) if is_system(listing) => format!("The problem: {}{rest}", first.to_lowercase()),
-        _ => listing.meta.without.to_owned(),
+fn problem(description: &Description) -> String {
+    match description.without.split_at_checked(1) {
+        Some((first, rest)) if !description.is_example() => {
+            format!("The problem: {}{rest}", first.to_lowercase())
+        }
+        _ => description.without.to_owned(),
     }
 }
 
 /// Renders links to the best of the scenarios that a search has found.
-fn scenario_results(found: &[(&Listing, &Scenario)], on_open: &Callback<String>) -> Html {
-    let link = |(listing, scenario): &(&Listing, &Scenario)| {
-        let href = format!("#{}/{}", listing.meta.slug, scenario.id);
+fn scenario_results(found: &[(&Description, &Scenario)], on_open: &Callback<String>) -> Html {
+    let link = |(description, scenario): &(&Description, &Scenario)| {
+        let href = format!("#{}/{}", description.slug, scenario.id);
         let (fragment, on_open) = (href.clone(), on_open.clone());
         let onclick = move |event: MouseEvent| {
             // With a modifier key the browser opens the link in another tab or window.
@@ -220,8 +204,8 @@ fn scenario_results(found: &[(&Listing, &Scenario)], on_open: &Callback<String>)
         };
         html! {
             <li>
-                <a {href} {onclick}>{ format!("{} · {}", listing.meta.title, scenario.title) }</a>
-                <p class="fine">{ scenario.caption }</p>
+                <a {href} {onclick}>{ format!("{} · {}", description.title, scenario.title) }</a>
+                <p class="fine">{ &scenario.caption }</p>
             </li>
         }
     };
@@ -243,9 +227,10 @@ mod tests {
     #[test]
     fn every_heading_has_systems_and_only_the_example_is_under_the_last() {
         let sections = course_sections();
-        assert!(sections.iter().all(|(_, listings)| !listings.is_empty()));
-        let slugs =
-            |index: usize| sections[index].1.iter().map(|listing| listing.meta.slug).collect::<Vec<_>>();
+        assert!(sections.iter().all(|(_, descriptions)| !descriptions.is_empty()));
+        let slugs = |index: usize| {
+            sections[index].1.iter().map(|description| description.slug.as_str()).collect::<Vec<_>>()
+        };
         assert_eq!(slugs(0), ["raft", "paxos", "pbft", "quorum"]);
         assert_eq!(slugs(1), ["clocks", "clock-sync", "snapshot", "broadcast"]);
         assert_eq!(slugs(sections.len() - 1), ["ping-pong"]);

@@ -2,9 +2,8 @@
 //!
 //! Words are compared by their [`stem`], so case, hyphens, plurals and British or American spelling make no difference.
 
+use super::descriptions::{Description, Scenario};
 use crate::components::course::BuiltInLesson;
-use crate::protocols::Listing;
-use playground_engine::scenario::Scenario;
 use std::cmp::Reverse;
 
 /// The weights of a system's texts: a match in its name counts most.
@@ -27,7 +26,7 @@ pub(super) struct Query {
     words: Vec<String>,
     /// The stem of the query without its spaces and hyphens, so that “fail-over” finds “failover”.
     joined: [String; 1],
-    /// The search index, which covers the systems whose descriptions had loaded when the query was parsed.
+    /// The searchable texts of each system.
     index: Vec<IndexedSystem>,
 }
 
@@ -42,20 +41,21 @@ impl Query {
         (!words.is_empty()).then(|| Self {
             words: words.iter().map(|word| stem(word)).collect(),
             joined,
-            index: Listing::all().iter().filter(|own| own.is_described()).map(IndexedSystem::new).collect(),
+            index: Description::all().iter().map(IndexedSystem::new).collect(),
         })
     }
 
     /// Returns the systems that match every word.
-    pub(super) fn systems(&self) -> Vec<&'static Listing> {
-        ranked(self.index.iter().map(|system| (self.score(&system.texts, &[]), system.listing)))
+    pub(super) fn systems(&self) -> Vec<&'static Description> {
+        ranked(self.index.iter().map(|system| (self.score(&system.texts, &[]), system.description)))
     }
 
     /// Returns the scenarios that match every word. Some of the words, but not all, may be found in the system's name.
-    pub(super) fn scenarios(&self) -> Vec<(&'static Listing, &'static Scenario)> {
+    pub(super) fn scenarios(&self) -> Vec<(&'static Description, &'static Scenario)> {
         ranked(self.index.iter().flat_map(|system| {
-            let scenarios = system.listing.scenarios.iter().zip(&system.scenarios);
-            scenarios.map(|(scenario, texts)| (self.score(texts, &system.name), (system.listing, scenario)))
+            let scenarios = system.description.scenarios.iter().zip(&system.scenarios);
+            scenarios
+                .map(|(scenario, texts)| (self.score(texts, &system.name), (system.description, scenario)))
         }))
     }
 
@@ -63,10 +63,10 @@ impl Query {
     pub(super) fn lessons(&self) -> Vec<usize> {
         ranked(BuiltInLesson::all().iter().enumerate().map(|(index, lesson)| {
             let mut texts = vec![Text::new(&lesson.title, NAME), Text::new(&lesson.summary, DESCRIPTION)];
-            for listing in lesson.systems() {
-                texts.push(Text::new(listing.meta.title, KEYWORD));
+            for description in lesson.systems().filter_map(|own| Description::find(own.slug)) {
+                texts.push(Text::new(&description.title, KEYWORD));
                 texts.extend(
-                    listing.keywords.iter().take(MAIN_KEYWORDS).map(|keyword| Text::new(keyword, DETAIL)),
+                    description.keywords.iter().take(MAIN_KEYWORDS).map(|keyword| Text::new(keyword, DETAIL)),
                 );
             }
             texts.push(Text::new("course lesson", DETAIL));
@@ -100,7 +100,7 @@ impl Query {
 
 /// The searchable texts of a system.
 struct IndexedSystem {
-    listing: &'static Listing,
+    description: &'static Description,
     name: [Text; 1],
     texts: Vec<Text>,
     /// The texts of each scenario.
@@ -108,28 +108,32 @@ struct IndexedSystem {
 }
 
 impl IndexedSystem {
-    fn new(listing: &'static Listing) -> Self {
-        let meta = listing.meta;
-        let mut texts = vec![Text::new(meta.title, NAME), Text::new(meta.slug, KEYWORD)];
+    fn new(description: &'static Description) -> Self {
+        let mut texts = vec![Text::new(&description.title, NAME), Text::new(&description.slug, KEYWORD)];
         let weight = |index: usize| if index < MAIN_KEYWORDS { MAIN_KEYWORD } else { KEYWORD };
         texts.extend(
-            listing.keywords.iter().enumerate().map(|(index, keyword)| Text::new(keyword, weight(index))),
+            description.keywords.iter().enumerate().map(|(index, keyword)| Text::new(keyword, weight(index))),
         );
         texts.extend(
-            [meta.question, meta.group, meta.summary, meta.without].map(|text| Text::new(text, DESCRIPTION)),
+            [&description.question, &description.group, &description.summary, &description.without]
+                .map(|text| Text::new(text, DESCRIPTION)),
         );
-        let details = meta.terms.iter().map(|(forms, _)| *forms);
-        let details = details.chain(meta.twins.iter().map(|twin| twin.title));
-        let details = details.chain(listing.scenarios.iter().map(|scenario| scenario.title));
+        let details =
+            description.details.iter().chain(description.scenarios.iter().map(|scenario| &scenario.title));
         texts.extend(details.map(|text| Text::new(text, DETAIL)));
-        let scenarios = listing.scenarios.iter().map(|scenario| {
+        let scenarios = description.scenarios.iter().map(|scenario| {
             [
-                Text::new(scenario.title, KEYWORD),
-                Text::new(scenario.caption, DETAIL),
-                Text::new(scenario.ends, DETAIL),
+                Text::new(&scenario.title, KEYWORD),
+                Text::new(&scenario.caption, DETAIL),
+                Text::new(&scenario.ends, DETAIL),
             ]
         });
-        Self { listing, name: [Text::new(meta.title, NAME)], texts, scenarios: scenarios.collect() }
+        Self {
+            description,
+            name: [Text::new(&description.title, NAME)],
+            texts,
+            scenarios: scenarios.collect(),
+        }
     }
 }
 
@@ -203,18 +207,18 @@ mod tests {
     use super::*;
 
     fn systems(query: &str) -> Vec<&'static str> {
-        Query::parse(query).unwrap().systems().iter().map(|listing| listing.meta.slug).collect()
+        Query::parse(query).unwrap().systems().iter().map(|description| description.slug.as_str()).collect()
     }
 
     fn scenarios(query: &str) -> Vec<String> {
         let found = Query::parse(query).unwrap().scenarios();
-        found.iter().map(|(listing, scenario)| format!("{}/{}", listing.meta.slug, scenario.id)).collect()
+        found.iter().map(|(description, scenario)| format!("{}/{}", description.slug, scenario.id)).collect()
     }
 
     #[test]
     fn a_system_is_the_first_result_for_its_name() {
-        for listing in Listing::all() {
-            assert_eq!(systems(listing.meta.title).first(), Some(&listing.meta.slug));
+        for description in Description::all() {
+            assert_eq!(systems(&description.title).first(), Some(&description.slug.as_str()));
         }
     }
 

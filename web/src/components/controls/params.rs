@@ -2,7 +2,6 @@
 
 use crate::playback::params::{choice_labels, value_of, with_value};
 use crate::state::{Dispatcher, RunAction, RunState, use_dispatcher, use_run};
-use crate::ui::effect::use_effect_with;
 use crate::ui::{Checkbox, CorrectionOutput, NumberField, Select, SelectOption, text_being_typed};
 use playground_engine::param::{ParamGroup, ParamKind, ParamSpec, node_numbers};
 use playground_engine::recipe::Recipe;

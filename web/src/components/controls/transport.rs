@@ -7,7 +7,6 @@ use crate::playback::Painter;
 use crate::playback::lesson::{LessonState, PAGE_ENDS};
 use crate::playback::summary::why_no_step;
 use crate::state::{Dispatcher, RunAction, RunState, use_dispatcher, use_layout, use_query, use_run};
-use crate::ui::effect::use_effect_with;
 use crate::ui::{Icon, IconImage};
 use playground_engine::time::{MS, Time};
 use playground_engine::view::Idle;

@@ -53,7 +53,7 @@ pub(super) fn entry_link(lesson: &'static BuiltInLesson, dispatcher: &Dispatcher
     let status = is_finished.map(|is_finished| if is_finished { "finished" } else { "started" });
     let kind = lesson.kind().name();
     let system = lesson.systems().next().filter(|_| lesson.kind() == LessonKind::Challenge);
-    let detail = system.map_or_else(|| duration(lesson.minutes), |listing| listing.meta.title.to_owned());
+    let detail = system.map_or_else(|| duration(lesson.minutes), |listing| listing.title.to_owned());
     let dispatcher = dispatcher.clone();
     let onclick = move |event: MouseEvent| {
         if !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {

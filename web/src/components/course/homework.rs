@@ -7,7 +7,6 @@ use crate::components::panel::{ToolPanel, worker_failure};
 use crate::navigation::lesson::short_address;
 use crate::navigation::{homework, location};
 use crate::state::{LessonSource, TaskHandle, use_dispatcher, use_run, use_task};
-use crate::ui::effect::use_effect_with;
 use crate::ui::{Button, Checkbox, select_all_text};
 use crate::worker::jobs::CheckVariant;
 use crate::worker::jobs::variant::VariantRequest;

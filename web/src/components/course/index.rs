@@ -7,7 +7,6 @@ use super::path::{challenge_path, course_path};
 use super::teaching::TeachingJobs;
 use crate::navigation::location;
 use crate::state::{DialogKind, LayoutAction, LessonSource, RunAction, use_dispatcher, use_layout};
-use crate::ui::effect::use_effect_with;
 use crate::ui::file::TextFileButton;
 use crate::ui::storage::Storage;
 use crate::ui::{dom, focus};

@@ -16,4 +16,4 @@ mod step;
 pub use events::EventList;
 pub use overview::{OverviewFacts, OverviewPanels};
 pub use properties::{ClosableVerdicts, PropertyList, listed_assumptions};
-pub use selection::SelectionDetails;
+pub use selection::{SelectionDetails, nothing_selected};

@@ -3,7 +3,6 @@
 use super::card::DetailsCard;
 use super::panels::{self, EMPTY, LogPanel, value};
 use crate::state::{Scene, use_run};
-use crate::ui::effect::use_effect_with;
 use crate::ui::{Fact, Section};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::Meta;

@@ -3,6 +3,7 @@
 use super::buttons::seek_button;
 use super::goals::{goal_icon, goal_row};
 use crate::components::verdict_icon::{Verdict, VerdictIcon, property_title, summarise};
+use crate::protocols::goal_state;
 use crate::state::{LayoutAction, Scene, SidePanel, use_dispatcher, use_run, use_scene};
 use crate::ui::side;
 use playground_engine::entry::Entry;
@@ -11,8 +12,7 @@ use playground_engine::session::Session;
 use playground_engine::timeline::MARKS_MAX;
 use playground_engine::view::{AnomalyView, PropertyView, Standing};
 use playground_program::listing::{
-    GoalState, cited_text, counted_findings, goal_name, goal_state, listed_findings, lists_assumption,
-    repeats_goal_name,
+    GoalState, cited_text, counted_findings, goal_name, listed_findings, lists_assumption, repeats_goal_name,
 };
 use playground_scene::words::{capitalised, grouped};
 use playground_service::text::unpromised_properties;

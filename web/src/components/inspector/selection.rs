@@ -23,7 +23,8 @@ pub fn SelectionDetails() -> Html {
     }
 }
 
-fn nothing_selected() -> Html {
+/// Renders the hint that stands in the place of the details.
+pub fn nothing_selected() -> Html {
     html! {
         <p class="fine nothing">
             { "Select a node or a message to see its state and act on it. " }

@@ -6,7 +6,6 @@ pub use playground_scene::topology::large_cluster::is_needed;
 
 use super::stage::{children, use_concerned_nodes};
 use crate::state::{LayoutAction, Scene, Selection};
-use crate::ui::effect::use_effect;
 use crate::ui::hooks::use_element_size;
 use crate::ui::{dom, paint};
 use legend::legend;

@@ -3,6 +3,7 @@
 use super::dialogs::Dialogs;
 use super::notices::NoticeList;
 use crate::components::course::CourseIndex;
+use crate::components::lazy::Lazy;
 use crate::components::site_header::SiteHeader;
 use crate::navigation::Index;
 use crate::state::{DialogKind, Dispatcher, LayoutAction};
@@ -17,7 +18,7 @@ pub(super) fn course_page(view: Index, is_narrow: bool, dispatcher: &Dispatcher)
     html! {
         <div class="course-page" data-column={is_narrow.then_some("")}>
             <SiteHeader {buttons}><h1>{ view.title() }</h1></SiteHeader>
-            <CourseIndex />
+            <Lazy<CourseIndex> />
             <footer><NoticeList /></footer>
             <Dialogs />
         </div>

@@ -3,11 +3,11 @@
 use crate::components::catalogue::Catalogue;
 use crate::components::course::{LessonEditor, Marking, SetHomework};
 use crate::components::help::Help;
+use crate::components::lazy::Lazy;
 use crate::components::search::SiteSearch;
 use crate::components::tools::SharePanel;
 use crate::state::{DialogKind, LayoutAction, RunAction, use_dispatcher, use_layout, use_run};
 use crate::ui::Dialog;
-use crate::ui::effect::use_effect_with;
 use yew::prelude::*;
 
 /// Renders the open dialog, if any. Pauses the run and its tour while a dialog or the course hides the run.
@@ -40,12 +40,12 @@ pub(super) fn Dialogs() -> Html {
             | DialogKind::Teaching,
         ) => return Html::default(),
         Some(DialogKind::Help) => ("Help", html! { <Help /> }),
-        Some(DialogKind::Share) => ("Share", html! { <SharePanel /> }),
-        Some(DialogKind::Catalogue) => ("All systems", html! { <Catalogue /> }),
+        Some(DialogKind::Share) => ("Share", html! { <Lazy<SharePanel> /> }),
+        Some(DialogKind::Catalogue) => ("All systems", html! { <Lazy<Catalogue> /> }),
         Some(DialogKind::Search) => ("Search the site", html! { <SiteSearch /> }),
-        Some(DialogKind::LessonEditor) => ("Write a lesson", html! { <LessonEditor /> }),
-        Some(DialogKind::Homework) => ("Set as homework", html! { <SetHomework /> }),
-        Some(DialogKind::Marking) => ("Mark homework", html! { <Marking /> }),
+        Some(DialogKind::LessonEditor) => ("Write a lesson", html! { <Lazy<LessonEditor> /> }),
+        Some(DialogKind::Homework) => ("Set as homework", html! { <Lazy<SetHomework> /> }),
+        Some(DialogKind::Marking) => ("Mark homework", html! { <Lazy<Marking> /> }),
     };
     html! { <Dialog {title} on_close={dispatcher.callback(LayoutAction::CloseDialog)}>{ content }</Dialog> }
 }

@@ -8,10 +8,11 @@ use crate::components::controls::Switches;
 use crate::components::figures::{FigureList, needs_topology, use_typical_figures};
 use crate::components::inspector::{OverviewFacts, OverviewPanels};
 use crate::components::large_cluster::{self, LargeCluster};
+use crate::components::lazy::Lazy;
 use crate::components::narration::{Announcer, Finding, PhaseRibbon, StepSummary, variant_label};
+use crate::components::question::Question;
 use crate::components::spacetime::{FullDiagram, Timeline};
 use crate::components::stage::Stage;
-use crate::components::tools::Question;
 use crate::components::tools::program::{DebuggerPicture, has_debugger};
 use crate::navigation::query::Controls;
 use crate::playback::lesson::Mode;
@@ -20,7 +21,6 @@ use crate::state::{
     use_run, use_scene, use_settings,
 };
 use crate::ui::dom;
-use crate::ui::effect::use_effect_with;
 use crate::ui::focus::STAGE_ID;
 use crate::ui::hooks::use_change;
 use playground_analysis::drawing;
@@ -179,9 +179,9 @@ fn StageBox() -> Html {
             if picture == MainPicture::Figure {
                 <FigureList figures={run.figures.clone()} {scene} {typical} label="Figure" />
             } else if picture == MainPicture::SpaceTime {
-                <FullDiagram />
+                <Lazy<FullDiagram> />
             } else if picture == MainPicture::Debugger {
-                <DebuggerPicture />
+                <Lazy<DebuggerPicture> />
             } else if let Some(panels) = overview(&run).filter(|_| has_room_for_overview(&run, &layout)) {
                 <div class="overview" tabindex="0">
                     <h2 class="hidden">{ "The run as a whole" }</h2>

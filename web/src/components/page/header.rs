@@ -1,10 +1,10 @@
 //! What the simulator puts in the header: the title of the run or the guide, and the tools.
 
 use super::related::systems_of_lesson;
-use crate::components::catalogue::system_count;
 use crate::components::controls::ScenarioList;
 use crate::components::course::lesson_line;
 use crate::components::site_header::SiteHeader;
+use crate::protocols::Listing;
 use crate::state::{
     Action, DialogKind, GuideAction, LayoutAction, LessonAction, PresentAction, SidePanel, Tool,
     use_dispatcher, use_layout, use_query, use_run,
@@ -72,7 +72,7 @@ pub(super) fn Header() -> Html {
     };
     let open = |dialog| dispatcher.callback(LayoutAction::OpenDialog(dialog));
     let buttons = vec![("Share", open(DialogKind::Share)), ("Help", open(DialogKind::Help))];
-    let tagline = is_tour.then(|| format!(" {} and a course", counted(system_count(), "system")));
+    let tagline = is_tour.then(|| format!(" {} and a course", counted(Listing::system_count(), "system")));
     let on_present = run.can_present.then(|| dispatcher.callback::<MouseEvent>(PresentAction::Start));
     let title =
         run.guide().map_or_else(|| run.title(), |guide| format!("{} {}", guide.title, guide.subtitle));

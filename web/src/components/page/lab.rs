@@ -12,13 +12,12 @@ use crate::components::tools::program::ProgramProvider;
 use crate::playback::lesson::LabState;
 use crate::state::{Dispatcher, LayoutAction, RunAction, use_dispatcher, use_layout, use_query, use_run};
 use crate::ui::dom;
-use crate::ui::effect::use_effect_with;
 use crate::ui::focus::{self, SIDE_ID};
 use yew::prelude::*;
 
 const TEXT_ID: &str = "lab-text";
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub(super) struct LabProps {
     pub(super) state: LabState,
 }

@@ -14,6 +14,7 @@ mod header;
 mod lab;
 mod lesson;
 mod notices;
+pub mod parts;
 mod present;
 mod related;
 mod side_panel;
@@ -21,6 +22,7 @@ mod tour;
 
 use super::keyboard::{use_keyboard_shortcuts, use_search_shortcut};
 use super::recording::RecordingPage;
+use crate::components::lazy::Lazy;
 use crate::navigation::query::PanelName;
 use crate::state::{use_dispatcher, use_layout, use_query, use_run};
 use dialogs::Dialogs;
@@ -53,13 +55,13 @@ fn RunPage() -> Html {
     use_keyboard_shortcuts();
     let (layout, query, run) = (use_layout(), use_query(), use_run());
     if let Some(view) = run.presentation.clone() {
-        return html! { <PresentPage {view} /> };
+        return html! { <Lazy<PresentPage> {view} /> };
     }
     if run.lesson_loading.is_some() {
         return html! { <LoadingPage /> };
     }
     if let Some(state) = run.shown_lab() {
-        return html! { <LabPage state={state.clone()} /> };
+        return html! { <Lazy<LabPage> state={state.clone()} /> };
     }
     let lesson = run.shown_lesson();
     let is_guided = lesson.is_some() || run.tour.is_some();
@@ -79,7 +81,7 @@ fn RunPage() -> Html {
                 <Header />
             }
             if lesson.is_some() {
-                <LessonCard />
+                <Lazy<LessonCard> />
             }
             <Figure />
             <Footer />

@@ -1,15 +1,19 @@
 //! The notices over the playback controls.
 
-use crate::state::{NoticeAction, Severity, use_dispatcher, use_notices};
+use crate::components::lazy::download_progress;
+use crate::state::{NoticeAction, Severity, use_dispatcher, use_notices, use_run};
 use yew::prelude::*;
 
-/// The latest notice, in a live region.
+/// The latest notice, or the sign that an action waits for a download, in a live region.
 #[component]
 pub(super) fn NoticeList() -> Html {
     let (notices, dispatcher) = (use_notices(), use_dispatcher());
+    let awaits_download = use_run().awaits_download;
     html! {
         <div class="notices" role="status" aria-live="polite">
-            if let Some((index, notice)) = notices.list.iter().enumerate().next_back() {
+            if awaits_download {
+                <div class="notice">{ download_progress() }</div>
+            } else if let Some((index, notice)) = notices.list.iter().enumerate().next_back() {
                 <div class={classes!("notice", (notice.severity == Severity::Error).then_some("is-failure"))}>
                     <p>{ &notice.text }</p>
                     if let Some(link) = &notice.link {

@@ -1,6 +1,5 @@
 //! The links between a system and its lessons, challenges, labs and real failures.
 
-use crate::components::catalogue::is_system;
 use crate::components::course::BuiltInLesson;
 use crate::components::manual;
 use crate::navigation::location;
@@ -11,14 +10,13 @@ use yew::prelude::*;
 
 /// Renders a collapsible section with links to the lessons, labs and manual page about the system `slug`.
 pub(super) fn lessons_of_system(slug: &str, dispatcher: &Dispatcher) -> Html {
-    let lessons =
-        BuiltInLesson::all().iter().filter(|own| own.systems().any(|listing| listing.meta.slug == slug));
+    let lessons = BuiltInLesson::all().iter().filter(|own| own.systems().any(|listing| listing.slug == slug));
     let item = |lesson: &BuiltInLesson| {
         let label = format!("{}: {}", lesson.kind().name(), lesson.short_title());
         menu_item(&label, "", dispatcher.callback(RunAction::FetchLesson(lesson.address())))
     };
     html! {
-        if Listing::find(slug).is_some_and(is_system) && location::site_of_saved_file().is_none() {
+        if Listing::find(slug).is_some_and(|listing| !listing.is_example()) && location::site_of_saved_file().is_none() {
             <Fold title="In the course and the manual">
                 <div class="related">
                     { for lessons.map(item) }
@@ -37,8 +35,8 @@ pub(super) fn systems_of_lesson(run: &RunState, dispatcher: &Dispatcher) -> Html
         .or(run.shown_lesson().map(|state| &state.origin.address));
     let lesson = BuiltInLesson::all().iter().find(|own| address == Some(&Some(own.address())));
     let item = |listing: &Listing| {
-        let open = RunAction::OpenFragment(format!("#{}", listing.meta.slug));
-        menu_item(&format!("System: {}", listing.meta.title), "", dispatcher.callback(open))
+        let open = RunAction::OpenFragment(format!("#{}", listing.slug));
+        menu_item(&format!("System: {}", listing.title), "", dispatcher.callback(open))
     };
     lesson.into_iter().flat_map(BuiltInLesson::systems).map(item).collect()
 }

@@ -6,7 +6,9 @@ use crate::components::actions::schedule_form;
 use crate::components::controls::Chooser;
 use crate::components::inspector::{
     ClosableVerdicts, EventList, OverviewFacts, OverviewPanels, PropertyList, SelectionDetails,
+    nothing_selected,
 };
+use crate::components::lazy::Lazy;
 use crate::components::narration::{About, Caption, PhaseRibbon};
 use crate::components::tools::program::ProgramTool;
 use crate::components::tools::{HistoryTool, MeasuresTool, SearchTool, SketchTool};
@@ -51,13 +53,13 @@ pub(super) fn Side(&SideProps { is_lab }: &SideProps) -> Html {
     };
     let content = match panel {
         SidePanel::Tool(tool) if is_lab => vec![tool_panel(tool)],
-        _ if is_lab => vec![html! { <ClosableVerdicts /> }],
+        _ if is_lab => vec![html! { <Lazy<ClosableVerdicts> /> }],
         _ if query.embed => frame_content(&layout, &query, shows_selection),
-        _ if shows_selection => vec![html! { <SelectionDetails /> }],
+        _ if shows_selection => vec![html! { <Lazy<SelectionDetails> /> }],
         SidePanel::Run => vec![html! { <RunNotes /> }],
-        SidePanel::Verdicts => vec![html! { <OutcomeOffers /> }, html! { <PropertyList /> }],
-        SidePanel::Events => vec![html! { <EventList /> }],
-        SidePanel::Setup => vec![html! { <Chooser /> }],
+        SidePanel::Verdicts => vec![html! { <OutcomeOffers /> }, html! { <Lazy<PropertyList> /> }],
+        SidePanel::Events => vec![html! { <Lazy<EventList> /> }],
+        SidePanel::Setup => vec![html! { <Lazy<Chooser> /> }],
         SidePanel::Tool(tool) => vec![tool_panel(tool)],
     };
     let tool = if let SidePanel::Tool(tool) = panel { Some(tool.element_id()) } else { None };
@@ -99,14 +101,14 @@ fn use_reveal(layout: &Layout) -> NodeRef {
 fn frame_content(layout: &Layout, query: &Query, shows_selection: bool) -> Vec<Html> {
     let is_named = |panel| query.shows(panel, false);
     let opened = match layout.panel {
-        SidePanel::Verdicts if !is_named(PanelName::Properties) => Some(html! { <ClosableVerdicts /> }),
+        SidePanel::Verdicts if !is_named(PanelName::Properties) => Some(html! { <Lazy<ClosableVerdicts> /> }),
         SidePanel::Tool(tool) => Some(tool_panel(tool)),
         _ => None,
     };
     let panels = [
-        (shows_selection || is_named(PanelName::State)).then(|| html! { <SelectionDetails /> }),
-        is_named(PanelName::Properties).then(|| html! { <PropertyList /> }),
-        is_named(PanelName::Log).then(|| html! { <EventList /> }),
+        (shows_selection || is_named(PanelName::State)).then(|| html! { <Lazy<SelectionDetails> /> }),
+        is_named(PanelName::Properties).then(|| html! { <Lazy<PropertyList> /> }),
+        is_named(PanelName::Log).then(|| html! { <Lazy<EventList> /> }),
         opened,
     ];
     panels.into_iter().flatten().collect()
@@ -114,11 +116,11 @@ fn frame_content(layout: &Layout, query: &Query, shows_selection: bool) -> Vec<H
 
 fn tool_panel(tool: Tool) -> Html {
     match tool {
-        Tool::Search => html! { <SearchTool /> },
-        Tool::Measures => html! { <MeasuresTool /> },
-        Tool::History => html! { <HistoryTool /> },
-        Tool::Program => html! { <ProgramTool /> },
-        Tool::Sketch => html! { <SketchTool /> },
+        Tool::Search => html! { <Lazy<SearchTool> /> },
+        Tool::Measures => html! { <Lazy<MeasuresTool> /> },
+        Tool::History => html! { <Lazy<HistoryTool> /> },
+        Tool::Program => html! { <Lazy<ProgramTool> /> },
+        Tool::Sketch => html! { <Lazy<SketchTool> /> },
     }
 }
 
@@ -136,7 +138,7 @@ fn RunNotes() -> Html {
             }
             <OverviewFacts />
             if layout.selection == Selection::Nothing {
-                <SelectionDetails />
+                { nothing_selected() }
             }
             <div>
                 if has_overview(&run) && !has_room_for_overview(&run, &layout) {

@@ -7,9 +7,10 @@ use crate::components::destination::Destination;
 use crate::components::narration::suggestion_buttons;
 use crate::navigation::location;
 use crate::playback::tour::TourView;
-use crate::protocols;
+use crate::protocols::Listing;
 use crate::state::{GuideAction, RunAction, Scene, TourAction, use_query, use_run, use_scene};
 use crate::ui::ByAddress;
+use playground_program::catalogue::is_built_in_program;
 use yew::prelude::*;
 
 /// The current sentence and the buttons, and at the end what to try next.
@@ -83,8 +84,8 @@ fn real_failure_button(scene: &Scene) -> Option<MainButton> {
 }
 
 fn next_system_button(scene: &Scene) -> MainButton {
-    let protocols = protocols::all().iter().map(|entry| entry.meta);
-    match protocols.skip_while(|meta| meta.slug != scene.meta.slug).nth(1) {
+    let protocols = Listing::all().iter().filter(|listing| !is_built_in_program(listing.slug));
+    match protocols.skip_while(|listing| listing.slug != scene.meta.slug).nth(1) {
         Some(next) => {
             MainButton::primary(format!("Next: {}", next.title), RunAction::OpenProtocol(next.slug))
         }

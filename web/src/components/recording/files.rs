@@ -21,7 +21,8 @@ extern "C" {
     #[wasm_bindgen(method, js_name = webkitGetAsEntry)]
     fn entry(this: &DataTransferItem) -> Option<Entry>;
 
-    pub(super) type Entry;
+    #[derive(Clone, PartialEq)]
+    pub(in crate::components) type Entry;
     #[wasm_bindgen(method, getter, js_name = isDirectory)]
     fn is_directory(this: &Entry) -> bool;
     #[wasm_bindgen(method, getter, js_name = fullPath)]
@@ -37,7 +38,8 @@ extern "C" {
 }
 
 /// Where files come from.
-pub(super) enum Source {
+#[derive(Clone, PartialEq)]
+pub(in crate::components) enum Source {
     Files(Vec<File>),
     /// Dropped folders, and any files that were dropped with them.
     Entries(Vec<Entry>),

@@ -2,7 +2,6 @@
 
 use super::details::{bounded, exact_time, heading, note};
 use super::state::{Action, Viewer, ViewerHandle};
-use crate::ui::effect::use_effect_with;
 use playground_recording::{EndpointId, LogLine, text};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};

@@ -14,68 +14,62 @@ mod loader;
 mod log;
 mod module;
 mod opener;
+mod page;
 mod picture;
 mod side;
 mod state;
 mod transport;
 mod verdict;
 
+pub use page::RecordingPage;
+
 use crate::components::site_header::SiteHeader;
-use crate::state::{
-    DialogKind, LayoutAction, RecordingOpener, RunAction, use_dispatcher, use_layout, use_query, use_run,
-};
-use crate::ui::effect::use_effect_with;
+use crate::state::{DialogKind, RunAction, use_dispatcher, use_layout, use_query, use_run};
+use crate::ui::Dialog;
 use crate::ui::focus::{self, STAGE_ID};
 use crate::ui::hooks::use_change;
-use crate::ui::{Dialog, dom};
 use files::Source;
-use gloo_events::{EventListener, EventListenerOptions};
 use loader::{Loader, Status, use_loader};
 use state::{Action, State, ViewerHandle};
-use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-/// Properties of [`RecordingPage`].
-#[derive(Properties, PartialEq)]
-pub struct RecordingPageProps {
-    /// The list of notices.
-    pub notices: Html,
-    /// The page of the run.
-    pub children: Html,
+/// Properties of [`RecordingViewer`].
+#[derive(Properties, Clone, PartialEq)]
+pub(super) struct RecordingViewerProps {
+    notices: Html,
+    /// The files that the viewer has yet to open.
+    source: Option<Source>,
+    /// Called when the viewer has taken `source`.
+    on_taken: Callback<()>,
 }
 
-/// The viewer, or else the page of the run. The open recording and its step stay while the user is away.
+/// The viewer. It shows nothing while the user is away, but keeps the open recording and its step.
 #[component]
-pub fn RecordingPage(RecordingPageProps { notices, children }: &RecordingPageProps) -> Html {
-    let (layout, dispatcher, state) = (use_layout(), use_dispatcher(), use_reducer(State::default));
+pub(super) fn RecordingViewer(
+    RecordingViewerProps { notices, source, on_taken }: &RecordingViewerProps,
+) -> Html {
+    let (layout, state) = (use_layout(), use_reducer(State::default));
     let send = Callback::from(state.dispatcher());
     let loader = use_loader(send.reform(Action::Open));
     let is_shown = layout.dialog == Some(DialogKind::Recording);
     let module_dialog = module::use_module_dialog(loader.clone(), is_shown);
-    let open = {
-        let loader = loader.clone();
-        dispatcher.reform(move |source| {
-            loader.open(source);
-            LayoutAction::OpenDialog(DialogKind::Recording)
-        })
-    };
-    let opener = use_memo((), |()| RecordingOpener(open.reform(|file| Source::Files(vec![file]))));
     let query = use_query();
-    use_drop(is_shown, query.embed, open);
     let address = use_mut_ref(|| query.recording.clone());
     {
-        let (loader, send) = (loader.clone(), send.clone());
-        use_effect_with(is_shown, move |&is_shown| {
+        let (loader, send, on_taken) = (loader.clone(), send.clone(), on_taken.clone());
+        use_effect_with((is_shown, source.clone()), move |(is_shown, source)| {
             if !is_shown {
-                send.emit(Action::Pause);
-            } else if let Some(address) = address.take().filter(|_| matches!(loader.status(), Status::Closed))
-            {
-                loader.open(Source::Address(address, query.maelstrom_verdict));
+                return send.emit(Action::Pause);
+            }
+            let linked = address.take().map(|address| Source::Address(address, query.maelstrom_verdict));
+            if let Some(source) = source.clone().or(linked) {
+                loader.open(source);
+                on_taken.emit(());
             }
         });
     }
     if !is_shown {
-        return html! { <ContextProvider<RecordingOpener> context={(*opener).clone()}>{ children.clone() }</ContextProvider<RecordingOpener>> };
+        return Html::default();
     }
     let handle = state.viewer.clone().map(|viewer| ViewerHandle { viewer, send });
     html! { <><Shown {handle} {loader} notices={notices.clone()} />{ module_dialog }</> }
@@ -133,41 +127,6 @@ fn Shown(ShownProps { handle, loader, notices }: &ShownProps) -> Html {
             }
         </div>
     }
-}
-
-/// Opens the files that are dropped on the window. Outside the viewer, opens only files that [`is_for_viewer`] accepts.
-#[hook]
-fn use_drop(is_shown: bool, is_embedded: bool, open: Callback<Source>) {
-    use_effect_with(is_shown, move |_| {
-        let options = EventListenerOptions::enable_prevent_default();
-        let listeners = (is_shown || !is_embedded).then(|| {
-            [
-                EventListener::new_with_options(&dom::window(), "dragover", options, |event| {
-                    let data = event.unchecked_ref::<DragEvent>().data_transfer();
-                    if data.is_some_and(|data| data.types().includes(&"Files".into(), 0)) {
-                        event.prevent_default();
-                    }
-                }),
-                EventListener::new_with_options(&dom::window(), "drop", options, move |event| {
-                    let source =
-                        Source::dropped(event.unchecked_ref()).filter(|_| !event.default_prevented());
-                    if let Some(source) =
-                        source.filter(|own| is_shown || own.file_named(is_for_viewer).is_some())
-                    {
-                        event.prevent_default();
-                        open.emit(source);
-                    }
-                }),
-            ]
-        });
-        move || drop(listeners)
-    });
-}
-
-/// Returns whether `name` looks like a module (`.wasm`), a recording (`.gz`) or a native executable (`.exe` or no extension).
-/// Executables are accepted only so that the viewer can show an error message.
-fn is_for_viewer(name: &str) -> bool {
-    name.rsplit_once('.').is_none_or(|(_, ending)| matches!(ending, "wasm" | "gz" | "exe"))
 }
 
 /// Restores the focus when a dialog closes: to the drop-down list of consistency models if that opened the dialog,

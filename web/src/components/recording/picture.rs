@@ -4,7 +4,6 @@ use super::state::{Action, Picture, Selection, Tab, Viewer, ViewerHandle};
 use super::verdict;
 use crate::components::cycle::CycleFigure;
 use crate::components::highlight::{Subject, subject_of};
-use crate::ui::effect::use_effect_with;
 use crate::ui::focus::{self, STAGE_ID};
 use crate::ui::hooks::use_element_size;
 use crate::ui::paint;

@@ -3,7 +3,6 @@
 use super::grid;
 use crate::playback::PaintGuard;
 use crate::state::{Scene, Selection};
-use crate::ui::effect::use_effect;
 use crate::ui::paint;
 use playground_engine::time::Time;
 use playground_engine::view::SpaceTime;

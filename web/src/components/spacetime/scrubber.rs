@@ -1,7 +1,8 @@
 //! The scrubber: a slider over all steps of the run, with its marks.
 
+use crate::components::lazy::Lazy;
 use crate::components::step_slider::StepSlider;
-use crate::components::tools::likelihood::ScrubberCurve;
+use crate::components::tools::likelihood::{ScrubberCurve, use_has_likelihood};
 use crate::playback::marks::{first_harms, insert_anomaly, is_anomaly};
 use crate::state::{RunAction, use_run, use_scene};
 use playground_engine::action::{Command, DiskDeed};
@@ -63,9 +64,10 @@ pub fn Scrubber() -> Html {
             if is_anomaly(mark) { text } else { format!("{text}, {}", mark.at) }
         })
     };
-    let backdrop = Callback::from(
-        |(origin, step_width): (Point, f64)| html! { <ScrubberCurve {origin} {step_width} /> },
-    );
+    let has_likelihood = use_has_likelihood();
+    let backdrop = Callback::from(move |(origin, step_width): (Point, f64)| {
+        html! { if has_likelihood { <Lazy<ScrubberCurve> {origin} {step_width} /> } }
+    });
     html! {
         <StepSlider step={frame.step} head={frame.head} time={frame.now.to_string()} {marks} {labels} {name} {describe} {backdrop}
             on_seek={scene.dispatcher.reform(RunAction::Seek)} />

@@ -8,7 +8,6 @@ mod window;
 
 use crate::state::{Notice, NoticeAction, use_dispatcher, use_query, use_settings};
 use crate::ui::dom;
-use crate::ui::effect::use_effect_with;
 use crate::ui::hooks::use_latest;
 use gloo_events::EventListener;
 use playground_course::slides::Deck;

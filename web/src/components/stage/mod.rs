@@ -21,7 +21,6 @@ pub use still::StillStage;
 use super::narration::Announcer;
 use crate::playback::PaintGuard;
 use crate::state::{Placement, Scene, use_run};
-use crate::ui::effect::{use_effect, use_effect_with};
 use crate::ui::hooks::{use_element_size, use_latest};
 use animation::Animation;
 use cache::{DrawingCache, GeometryCache};

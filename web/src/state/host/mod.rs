@@ -7,7 +7,6 @@ mod queue;
 use super::{Dispatcher, RunState, TaskHandle, use_task};
 use crate::navigation::embed::{self, HostMessage, HostReporter, PageMessage};
 use crate::ui::dom;
-use crate::ui::effect::{use_effect, use_effect_with};
 use crate::worker::jobs::PlayText;
 use gloo_events::EventListener;
 use keys::HostKeys;

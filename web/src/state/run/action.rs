@@ -1,7 +1,8 @@
 //! The actions that change the run or its playback.
 
 use super::LoadEvent;
-use crate::navigation::{EarlierRun, Index, fragment, location};
+use crate::navigation::{Downloads, EarlierRun, Index};
+use crate::parts;
 use crate::playback::speed::Speed;
 use crate::playback::{Timer, Zoom};
 use playground_engine::action::Command;
@@ -81,8 +82,8 @@ pub enum RunAction {
     OpenAnswer(String),
     /// Replaces the run by the one with this fragment, which repeats it with an edited program. It keeps its history entry.
     OpenEdited(String),
-    /// The loading of the interpreter, for which another action waits, has ended.
-    InterpreterLoaded,
+    /// These downloads, for which another action waits, have ended. The flag says whether they have succeeded.
+    Downloaded(Downloads, bool),
     /// Shows an earlier run again.
     Restore(EarlierRun),
     /// Controls the tour or lesson on the screen.
@@ -91,6 +92,8 @@ pub enum RunAction {
     Lesson(LessonAction),
     /// The loading of a lesson has come further.
     LessonLoad(LoadEvent),
+    /// Stops loading a lesson, or closes the message that says why it cannot be opened.
+    CancelLessonLoad,
     /// Does something that only a tour offers.
     Tour(TourAction),
     /// Starts or controls a presentation.
@@ -195,8 +198,6 @@ pub enum LessonAction {
     OpenLab,
     /// Closes the lesson or the lab.
     Close,
-    /// Stops loading a lesson, or closes the message that says why it cannot be opened.
-    CancelLoading,
 }
 
 impl RunAction {
@@ -205,14 +206,18 @@ impl RunAction {
         Self::Apply(vec![command])
     }
 
-    /// Returns whether the action can be the first to open a program's run.
-    pub(super) fn opens_program(&self) -> bool {
+    /// Returns what must be downloaded before the action can be carried out.
+    pub(super) fn downloads(&self) -> Downloads {
         match self {
-            Self::OpenFragment(text) | Self::OpenEdited(text) | Self::OpenPlayed(text, _) => {
-                fragment::names_program(text)
-            }
-            Self::AddressChanged => fragment::names_program(&location::fragment()),
-            _ => false,
+            Self::OpenFragment(text)
+            | Self::OpenEdited(text)
+            | Self::OpenPlayed(text, _)
+            | Self::OpenAnswer(text) => Downloads::of_run(text),
+            Self::OpenProtocol(slug) => Downloads::of_run(slug),
+            Self::AddressChanged => Downloads::of_changed_address(),
+            Self::Lesson(_) => Downloads::of_part(parts::LESSONS),
+            Self::Present(_) => Downloads::of_part(parts::SLIDES),
+            _ => Downloads::default(),
         }
     }
 

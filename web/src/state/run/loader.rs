@@ -1,9 +1,10 @@
-//! Fetches a lesson, and has a worker check it unless the site includes the result.
+//! Fetches a lesson, has a worker check it unless the site includes the result, and downloads its systems.
 
 use super::{LessonSource, RunAction, prechecked};
 use crate::navigation::entry::Screen;
-use crate::navigation::homework;
 use crate::navigation::lesson::{IS_WEB_PAGE, fetch_text, resolve};
+use crate::navigation::{DOWNLOAD_FAILURE, Downloads, homework};
+use crate::parts;
 use crate::playback::lesson::store;
 use crate::worker::jobs::CheckVariant;
 use crate::worker::jobs::variant::{VariantReport, VariantRequest};
@@ -19,7 +20,7 @@ use yew::Callback;
 /// How far a lesson has come that is being opened.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum LessonLoading {
-    /// The lesson is being fetched, or the worker is starting.
+    /// The lesson or its systems are being fetched, or the worker is starting.
     Waiting,
     /// The worker is checking the lesson by playing its code blocks.
     Checking {
@@ -62,6 +63,8 @@ pub enum LoadEvent {
     },
     /// The worker has reported.
     Worker(Box<WorkerEvent>),
+    /// These downloads have ended. The flag says whether they have succeeded.
+    Downloaded(Downloads, bool),
     /// The student has entered an id.
     Student(StudentId),
     /// The user has chosen the file with this Markdown.
@@ -116,6 +119,8 @@ pub(super) struct Loader {
     source: Option<LessonSource>,
     /// The worker that is checking the lesson.
     worker: Option<WorkerPool>,
+    /// The checked lesson, while it waits for its downloads.
+    checked: Option<(Lesson, LessonSource)>,
     on_event: Callback<LoadEvent>,
 }
 
@@ -134,6 +139,7 @@ impl Loader {
             variant_problem: None,
             source: None,
             worker: None,
+            checked: None,
             on_event,
         }
     }
@@ -148,7 +154,7 @@ impl Loader {
             let file = homework::split(&address).0;
             let result = fetch_source(&address).await.map_err(|reason| format!("“{file}” {reason}."));
             let checked = match (&result, download.await) {
-                (Ok(source), Some(file)) => prechecked::open(file, &source.markdown).await.map(Box::new),
+                (Ok(source), Some(file)) => prechecked::open(file, &source.markdown).map(Box::new),
                 _ => None,
             };
             on_event.emit(LoadEvent::Fetched { address, result, checked });
@@ -201,12 +207,16 @@ impl Loader {
     /// Handles an event, and returns the lesson once it is ready.
     pub(super) fn handle(&mut self, event: LoadEvent) -> Option<(Lesson, LessonSource)> {
         match event {
+            LoadEvent::Downloaded(downloads, _) if downloads != self.downloads() => {}
+            LoadEvent::Downloaded(_, true) => return self.checked.take(),
+            LoadEvent::Downloaded(_, false) => self.interrupt(DOWNLOAD_FAILURE.into()),
+            LoadEvent::Retry if self.checked.is_some() => self.download(),
             // A fetch outlives the loader that started it.
             LoadEvent::Fetched { address, result, checked } => {
                 self.address.take_if(|own| *own == address)?;
                 match result {
                     Ok(source) => match checked {
-                        Some(lesson) => return Some((*lesson, source)),
+                        Some(lesson) => return self.accept(*lesson, source),
                         None => self.check(source),
                     },
                     // A lesson that is written inside an element has the address of its host page.
@@ -251,6 +261,38 @@ impl Loader {
         None
     }
 
+    /// Returns a checked lesson if it can be shown at once. Otherwise keeps the lesson, and starts its downloads.
+    fn accept(&mut self, lesson: Lesson, source: LessonSource) -> Option<(Lesson, LessonSource)> {
+        self.checked = Some((lesson, source));
+        if self.downloads().is_complete() {
+            return self.checked.take();
+        }
+        self.download();
+        None
+    }
+
+    /// Returns what must be downloaded to show the checked lesson.
+    fn downloads(&self) -> Downloads {
+        let part = if self.presented_page.is_some() { parts::SLIDES } else { parts::LESSONS };
+        match &self.checked {
+            Some((lesson, _)) if self.arrival != Arrival::Vote => {
+                Downloads::of_lesson(lesson).with_part(part)
+            }
+            _ => Downloads::default(),
+        }
+    }
+
+    fn download(&mut self) {
+        self.status = LessonLoading::Waiting;
+        self.worker = None;
+        let downloads = self.downloads();
+        let on_event = self.on_event.clone();
+        wasm_bindgen_futures::spawn_local(async move {
+            let has_succeeded = downloads.fetch().await;
+            on_event.emit(LoadEvent::Downloaded(downloads, has_succeeded));
+        });
+    }
+
     fn on_checked(&mut self, report: VariantReport) -> Option<(Lesson, LessonSource)> {
         let Checked { lesson, mut diagnostics } = report.checked;
         let source = LessonSource { markdown: report.markdown.into(), ..self.source.take()? };
@@ -267,7 +309,7 @@ impl Loader {
             (Some(lesson), _) if is_own && lesson.is_homework && !self.is_student_confirmed => {
                 self.ask_for_student(lesson.title, source)
             }
-            (Some(lesson), _) => return Some((lesson, source)),
+            (Some(lesson), _) => return self.accept(lesson, source),
             // If only this variant is at fault, the student must still be able to correct the id.
             (None, Some(id)) if is_own => {
                 let describe =

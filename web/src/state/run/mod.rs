@@ -10,6 +10,7 @@ mod loader;
 mod prechecked;
 
 pub use action::{GuideAction, LessonAction, LessonSource, PresentAction, RunAction, TourAction};
+pub use controller::on_demand::{register_lessons, register_slides};
 pub(super) use controller::{Controller, Outputs};
 pub use guide::GuideView;
 pub use loader::{LessonLoading, LoadEvent};
@@ -87,8 +88,8 @@ pub struct RunState {
     pub can_present: bool,
     /// The lesson that is being opened, if any.
     pub lesson_loading: Option<LessonLoading>,
-    /// Whether another run opens once the interpreter has loaded.
-    pub awaits_interpreter: bool,
+    /// Whether another run or a presentation opens once a download has ended.
+    pub awaits_download: bool,
     /// Whether time runs.
     pub playing: bool,
     /// The chosen speed.
@@ -176,7 +177,7 @@ impl RunState {
             presentation: presentation.map(|shown| shown.view.clone()),
             can_present: controller.can_present(),
             lesson_loading: controller.lesson_loading().cloned(),
-            awaits_interpreter: controller.awaits_interpreter(),
+            awaits_download: controller.awaits_download(),
             playing: player.is_playing(),
             speed: player.speed(),
             painter: player.painter().clone(),

@@ -1,7 +1,7 @@
 //! Loads the result of a built-in lesson's check, which the site includes. It saves the download of the worker.
 
 use crate::navigation::lesson::short_address;
-use crate::protocols;
+use crate::protocols::Listing;
 use crate::ui::dom;
 use crate::worker::messages::unpack;
 use js_sys::Uint8Array;
@@ -20,14 +20,10 @@ pub(super) fn download(address: &str) -> impl Future<Output = Option<Prechecked>
     }
 }
 
-/// Returns the lesson in `prechecked` if it was made from `markdown` and this build has all its protocols. Loads the interpreter if needed.
-pub(super) async fn open(prechecked: Prechecked, markdown: &str) -> Option<Lesson> {
+/// Returns the lesson in `prechecked` if it was made from `markdown` and this build has all its protocols.
+pub(super) fn open(prechecked: Prechecked, markdown: &str) -> Option<Lesson> {
     let lesson = prechecked.into_lesson(markdown)?;
-    let can_open = || lesson.pages.iter().all(|page| protocols::find(&page.run.protocol).is_ok());
-    if !can_open() {
-        protocols::enable_programs().await;
-    }
-    can_open().then_some(lesson)
+    lesson.pages.iter().all(|page| Listing::find(&page.run.protocol).is_some()).then_some(lesson)
 }
 
 fn address_of_file(address: &str) -> Option<String> {

@@ -4,7 +4,6 @@ mod runner;
 
 pub use runner::Phase;
 
-use crate::ui::effect::{use_effect, use_effect_with};
 use crate::ui::focus;
 use crate::worker::messages::{Job, Request};
 use crate::worker::pool::WorkerPool;

@@ -7,6 +7,7 @@ mod assumptions;
 mod built_in;
 mod calls;
 mod collections;
+mod descriptions;
 mod edits;
 mod evidence;
 mod figures;

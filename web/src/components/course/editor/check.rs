@@ -1,7 +1,6 @@
 //! Has a worker check the draft, shortly after each change.
 
 use crate::state::{TaskHandle, use_task};
-use crate::ui::effect::use_effect_with;
 use crate::worker::jobs::CheckDraft;
 use gloo_timers::callback::Timeout;
 use playground_course::lesson::{Checked, Diagnostic, Lesson, Severity};

@@ -12,7 +12,6 @@ use super::homework::HomeworkForm;
 use crate::components::draft::{DraftAction, use_draft};
 use crate::components::panel::{ToolPanel, worker_failure};
 use crate::ui::Button;
-use crate::ui::effect::use_effect;
 use check::{Check, use_check};
 use files::FileBar;
 use insert::InsertBar;

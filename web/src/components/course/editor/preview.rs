@@ -3,6 +3,8 @@
 use super::check::Passed;
 use super::snapshot::Snapshot;
 use crate::components::course::{allowed_actions, lab_html, lesson_line, prose_html};
+use crate::components::lazy::use_placeholder;
+use crate::navigation::Downloads;
 use crate::protocols;
 use crate::state::{Dispatcher, LessonSource, RunAction, use_dispatcher};
 use playground_course::lesson::{Next, Page, Prediction, Task};
@@ -24,6 +26,8 @@ pub(super) struct PreviewProps {
 #[component]
 pub(super) fn Preview(PreviewProps { passed, has_errors, on_go_to }: &PreviewProps) -> Html {
     let dispatcher = use_dispatcher();
+    let downloads = passed.as_ref().map(|passed| Downloads::of_lesson(&passed.lesson));
+    let placeholder = use_placeholder(downloads.unwrap_or_default());
     let page = |passed: &Passed, index: usize, page: &Page| {
         let source = LessonSource { markdown: passed.markdown.clone(), address: None, page: Some(index) };
         let (dispatcher, line) = (dispatcher.clone(), page.line);
@@ -56,7 +60,9 @@ pub(super) fn Preview(PreviewProps { passed, has_errors, on_go_to }: &PreviewPro
             if let Some(note) = note {
                 <p class="preview-note">{ note }</p>
             }
-            if let Some(passed) = passed {
+            if let Some(placeholder) = placeholder {
+                { placeholder }
+            } else if let Some(passed) = passed {
                 <h3 class="preview-title">{ lesson_line(&passed.lesson.title, passed.lesson.language.as_deref()) }</h3>
                 <ol>{ for passed.lesson.pages.iter().enumerate().map(|(index, own)| page(passed, index, own)) }</ol>
                 { lab_preview(passed, &dispatcher) }

@@ -2,7 +2,6 @@
 
 use crate::protocols;
 use crate::ui::dom;
-use crate::ui::effect::use_effect_with;
 use gloo_timers::callback::Interval;
 use playground_engine::recipe::Recipe;
 use playground_engine::session::Session;

@@ -4,7 +4,6 @@
 //! also gives the text area its height, and marks the lines that have a mistake.
 
 use super::draft::TEXT_DRAFT;
-use crate::ui::effect::use_effect_with;
 use crate::ui::{dom, focus};
 use playground_course::lesson::{Diagnostic, Severity};
 use std::rc::Rc;

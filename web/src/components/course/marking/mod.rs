@@ -12,7 +12,6 @@ mod table;
 use crate::components::manual;
 use crate::components::panel::worker_failure;
 use crate::state::{TaskHandle, use_task};
-use crate::ui::effect::use_effect_with;
 use crate::ui::{Button, dom, focus};
 use crate::worker::jobs::{CheckVariant, Grading};
 use lesson::LessonLoader;

@@ -7,7 +7,7 @@ use crate::components::manual;
 use crate::components::page::dialogs::Dialogs;
 use crate::components::page::guide::OPEN_COURSE;
 use crate::navigation::homework;
-use crate::state::{LessonAction, LessonLoading, LoadEvent, RunAction, use_dispatcher, use_query, use_run};
+use crate::state::{LessonLoading, LoadEvent, RunAction, use_dispatcher, use_query, use_run};
 use yew::prelude::*;
 
 /// The most mistakes that are listed.
@@ -72,7 +72,7 @@ pub(in crate::components::page) fn LoadingPage() -> Html {
                         <LessonFileButton on_read={dispatcher.reform(|text| RunAction::LessonLoad(LoadEvent::File(text)))} />
                     }
                     if !(matches!(loading, LessonLoading::NeedsStudent { .. }) || has_failed && query.embed) {
-                        <button type="button" class="button" onclick={dispatcher.callback(LessonAction::CancelLoading)}>
+                        <button type="button" class="button" onclick={dispatcher.callback(RunAction::CancelLessonLoad)}>
                             { if has_failed { "Close" } else { "Cancel" } }
                         </button>
                     }

@@ -20,6 +20,7 @@ pub(super) use node_row::NodeRow;
 use super::guide::{MainButton, OPEN_BREAK_IT, OPEN_COURSE, button, previous_button};
 use crate::components::course::{BuiltInLesson, next_entry, prose_html};
 use crate::components::inspector::{ClosableVerdicts, SelectionDetails};
+use crate::components::lazy::Lazy;
 use crate::playback::lesson::{LessonState, Mode, store};
 use crate::state::{
     Dispatcher, GuideAction, LessonAction, RunAction, RunState, Selection, SidePanel, use_dispatcher,
@@ -54,9 +55,9 @@ pub(super) fn LessonCard() -> Html {
     });
     let Some(state) = state else { return Html::default() };
     let details = match (layout.selection, layout.panel) {
-        (Selection::Nothing, SidePanel::Verdicts) => Some(html! { <ClosableVerdicts /> }),
+        (Selection::Nothing, SidePanel::Verdicts) => Some(html! { <Lazy<ClosableVerdicts> /> }),
         (Selection::Nothing, _) => None,
-        _ => Some(html! { <SelectionDetails /> }),
+        _ => Some(html! { <Lazy<SelectionDetails> /> }),
     };
     let details =
         details.map(|details| html! { <div class="lesson-details">{ details }</div> }).unwrap_or_default();

@@ -1,9 +1,11 @@
 //! Keeps in view what the student needs next, since a page is often taller than its card.
 
 use super::view::View;
+use crate::components::inspector::SelectionDetails;
+use crate::components::lazy::{InPart, use_placeholder};
+use crate::navigation::Downloads;
 use crate::playback::lesson::{LessonState, Mode};
 use crate::state::{Selection, SidePanel, use_layout, use_notices, use_query, use_run};
-use crate::ui::effect::use_effect_with;
 use crate::ui::hooks::use_change;
 use crate::ui::{dom, focus};
 use web_sys::Element;
@@ -44,7 +46,11 @@ pub(super) fn use_reveal(text: NodeRef, view: View) {
     // What the student has asked for is under the prose. A selected node is not: its actions are in the picture.
     let is_explaining = matches!(layout.selection, Selection::Step(_)) || layout.panel == SidePanel::Verdicts;
     let is_inspecting = layout.selection != Selection::Nothing && !has_task && !is_column;
-    use_change(is_explaining || is_inspecting, move |is_open| {
+    let is_open = is_explaining || is_inspecting;
+    // The details are taller than their placeholder, so the text scrolls again when they have loaded.
+    let downloads = if is_open { Downloads::of_part(SelectionDetails::PART) } else { Downloads::default() };
+    let is_loading = use_placeholder(downloads).is_some();
+    use_change((is_open, is_loading), move |(is_open, _)| {
         if *is_open {
             scroll_to(".lesson-text", ".lesson-details", is_column);
         }

@@ -4,7 +4,6 @@ use crate::playback::lesson::{LessonState, Mode, store};
 use crate::state::{
     Dispatcher, LessonAction, LoadEvent, PresentAction, RunAction, use_dispatcher, use_query, use_run,
 };
-use crate::ui::effect::use_effect_with;
 use playground_course::lesson::StudentId;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -23,7 +22,7 @@ pub(super) fn StudentForm() -> Html {
         }
     });
     let on_present = dispatcher.callback(PresentAction::Start);
-    let on_cancel = dispatcher.callback(LessonAction::CancelLoading);
+    let on_cancel = dispatcher.callback(RunAction::CancelLessonLoad);
     let (field, set_error) = (input.clone(), error.setter());
     let on_open = Callback::from(move |()| {
         match StudentId::parse(

@@ -3,7 +3,6 @@
 use super::{Control, Overlay};
 use crate::components::keyboard::is_kept_by_field;
 use crate::state::PresentAction;
-use crate::ui::effect::use_effect_with;
 use crate::ui::hooks::use_latest;
 use crate::ui::{dom, is_menu_open};
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};

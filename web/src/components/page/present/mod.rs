@@ -12,7 +12,6 @@ use crate::state::{
     Dispatcher, LayoutAction, PresentAction, RunAction, Selection, use_dispatcher, use_layout, use_run,
     use_settings,
 };
-use crate::ui::effect::use_effect_with;
 use crate::ui::{dom, focus};
 use keys::{Keymap, use_keys};
 use yew::prelude::*;
@@ -44,7 +43,7 @@ enum Overlay {
 }
 
 /// Properties of [`PresentPage`].
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub(super) struct PresentPageProps {
     /// The presentation.
     pub view: PresentationView,

@@ -7,7 +7,6 @@ use super::details::note;
 use super::loader::{Loader, Status};
 use crate::components::panel::{ToolPanel, worker_failure};
 use crate::state::Phase;
-use crate::ui::effect::use_effect_with;
 use crate::ui::file::{save_bytes, take_chosen};
 use crate::ui::{Button, Dialog, dom, focus};
 use playground_module::BUILD_COMMAND;

@@ -4,7 +4,6 @@ use super::form::Form;
 use crate::components::recording::files::Source;
 use crate::components::recording::loader::Loader;
 use crate::state::{TaskHandle, use_task};
-use crate::ui::effect::use_effect_with;
 use crate::ui::file::read_bytes;
 use crate::worker::jobs::TestModule;
 use js_sys::{Array, Date, Uint8Array};

@@ -3,7 +3,6 @@
 use super::completion::{Offers, use_completions};
 use crate::state::use_run;
 use crate::ui::dom;
-use crate::ui::effect::use_effect_with;
 use playground_engine::internal::Completion;
 use playground_engine::script::{Aliases, Predicate};
 use playground_engine::session::Session;

@@ -7,7 +7,6 @@ use super::find_answer::find_answer;
 use super::start::use_start_session;
 use super::{TabContext, use_tab};
 use crate::state::{RunAction, RunState, use_dispatcher, use_run};
-use crate::ui::effect::use_effect_with;
 use crate::ui::{edit, focus};
 use crate::worker::jobs::Find;
 use playground_engine::script::{Aliases, Correction, Predicate};
@@ -19,7 +18,7 @@ use yew::prelude::*;
 
 /// What the user has entered in the tab that finds a run.
 #[derive(Clone, Default, PartialEq)]
-pub(super) struct FindForm {
+pub(in crate::components::tools) struct FindForm {
     /// The slug of the protocol for which the condition was typed.
     slug: &'static str,
     condition: String,

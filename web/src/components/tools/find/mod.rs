@@ -20,8 +20,8 @@ pub use protection::ProtectionSearch;
 pub use questions_tab::QuestionsTab;
 pub use shorten_tab::ShortenTab;
 
+use crate::components::tools::kept::ToolState;
 use crate::state::{RunState, TaskHandle, use_task};
-use crate::ui::effect::use_effect_with;
 use crate::worker::jobs::{Find, Shorten};
 use crate::worker::messages::Job;
 use find_tab::FindForm;
@@ -32,8 +32,15 @@ use std::rc::Rc;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 
+/// The state of [`QuestionsTab`].
+pub(super) type QuestionsContext = TabContext<QuestionsForm, Find>;
+/// The state of [`FindTab`].
+pub(super) type FindContext = TabContext<FindForm, Find>;
+/// The state of [`ShortenTab`].
+pub(super) type ShortenContext = TabContext<ShortenForm, Shorten>;
+
 /// A tab's form and its task.
-struct TabContext<Form, J: Job> {
+pub(super) struct TabContext<Form, J: Job> {
     form: UseStateHandle<Form>,
     task: TaskHandle<J>,
     /// The run that was open when the task was started.
@@ -67,32 +74,26 @@ struct Subject {
     title: String,
 }
 
-/// Holds the forms and the results while the panel is closed. A task goes on meanwhile.
-#[component]
-pub fn FindProvider(props: &ChildrenProps) -> Html {
-    let questions = use_new_tab::<QuestionsForm, Find>();
-    let find = use_new_tab::<FindForm, Find>();
-    let shorten = use_new_tab::<ShortenForm, Shorten>();
-    html! {
-        <ContextProvider<TabContext<FindForm, Find>> context={find}>
-            <ContextProvider<TabContext<ShortenForm, Shorten>> context={shorten}>
-                <ContextProvider<TabContext<QuestionsForm, Find>> context={questions}>
-                    { props.children.clone() }
-                </ContextProvider<TabContext<QuestionsForm, Find>>>
-            </ContextProvider<TabContext<ShortenForm, Shorten>>>
-        </ContextProvider<TabContext<FindForm, Find>>>
+impl<Form: Default + PartialEq + 'static, J: Job> ToolState for TabContext<Form, J> {
+    fn provider(children: Html) -> Html {
+        html! { <TabProvider<Form, J>>{ children }</TabProvider<Form, J>> }
     }
 }
 
-#[hook]
-fn use_new_tab<Form: Default + PartialEq + 'static, J: Job>() -> TabContext<Form, J> {
-    TabContext { form: use_state_eq(Form::default), task: use_task(), subject: use_state(|| None) }
+/// Holds a tab's form and result while the tab is closed. Its task goes on meanwhile.
+#[component]
+fn TabProvider<Form: Default + PartialEq + 'static, J: Job>(props: &ChildrenProps) -> Html {
+    let context =
+        TabContext { form: use_state_eq(Form::default), task: use_task(), subject: use_state(|| None) };
+    html! {
+        <ContextProvider<TabContext<Form, J>> {context}>{ props.children.clone() }</ContextProvider<TabContext<Form, J>>>
+    }
 }
 
 /// Returns a tab's context. A task about another protocol than `slug` is discarded.
 #[hook]
 fn use_tab<Form: PartialEq + 'static, J: Job>(slug: &'static str) -> TabContext<Form, J> {
-    let context = use_context::<TabContext<Form, J>>().expect("the tab is inside a FindProvider");
+    let context = use_context::<TabContext<Form, J>>().expect("the tab is inside a TabProvider");
     let TabContext { task, subject, .. } = context.clone();
     use_effect_with(slug, move |slug| {
         if subject.as_ref().is_some_and(|subject| subject.run.protocol != *slug) {

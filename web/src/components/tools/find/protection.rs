@@ -4,7 +4,6 @@ use super::answer::{VerdictKind, fragment_at_end, verdict_box};
 use super::progress::{Activity, effort, task_status};
 use crate::protocols;
 use crate::state::{Dispatcher, Phase, RunAction, use_dispatcher, use_task};
-use crate::ui::effect::use_effect_with;
 use crate::worker::jobs::CheckProtection;
 use playground_analysis::search::FindProgress;
 use playground_course::lesson::{ProtectionVerdict, Task};

@@ -10,7 +10,6 @@ use crate::navigation::location;
 use crate::state::{
     LayoutAction, RunAction, RunState, SearchTab, use_dispatcher, use_query, use_run, use_task_for,
 };
-use crate::ui::effect::use_effect_with;
 use crate::ui::focus;
 use crate::ui::hooks::use_change;
 use crate::worker::jobs::{Find, ListQuestions};
@@ -25,7 +24,7 @@ const HEADING_ID: &str = "question-asked";
 
 /// The user's input in the Questions tab.
 #[derive(Clone, Default, PartialEq)]
-pub(super) struct QuestionsForm {
+pub(in crate::components::tools) struct QuestionsForm {
     /// The slug of the system that this form was filled in for.
     slug: &'static str,
     filter: String,

@@ -20,7 +20,7 @@ const NOTHING_BAD: &str = "nothing goes wrong in this run so far: no property fa
 
 /// What the user has entered in the tab that shortens a run.
 #[derive(Clone, PartialEq, Default)]
-pub(super) struct ShortenForm {
+pub(in crate::components::tools) struct ShortenForm {
     /// The slug of the protocol for which the condition was typed.
     slug: &'static str,
     /// The condition to keep; empty for the worst thing in the run.

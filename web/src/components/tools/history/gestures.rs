@@ -1,6 +1,5 @@
 //! Input for the diagram of all events: a click selects an event, a drag pans, and a pinch or the wheel zooms. Keys pan and zoom too.
 
-use crate::ui::effect::use_effect_with;
 use crate::ui::hooks::use_latest;
 use crate::worker::viewport::Viewport;
 use gloo_events::{EventListener, EventListenerOptions};

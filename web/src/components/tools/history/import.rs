@@ -5,7 +5,6 @@ use super::state::{HistoryAction, HistoryFile, HistoryState};
 use crate::components::panel::worker_failure;
 use crate::state::use_task;
 use crate::state::{RecordingOpener, use_drafts};
-use crate::ui::effect::use_effect_with;
 use crate::ui::file::{read_bytes, take_chosen};
 use crate::ui::focus;
 use crate::worker::jobs::IsRecording;

@@ -13,6 +13,7 @@ mod transactions;
 
 use crate::components::manual;
 use crate::components::panel::ToolPanel;
+use crate::components::tools::kept::{Kept, ToolState};
 use crate::state::{LayoutAction, Phase, Tool, use_dispatcher, use_drafts};
 use crate::ui::{Icon, IconButton, focus};
 use events::EventsTab;
@@ -39,6 +40,11 @@ struct HistoryContext {
 /// The history panel with its four tabs.
 #[component]
 pub fn HistoryTool() -> Html {
+    html! { <Kept<HistoryContext>><HistoryPanel /></Kept<HistoryContext>> }
+}
+
+#[component]
+fn HistoryPanel() -> Html {
     let context = use_context::<HistoryContext>().expect("the tool is inside a HistoryProvider");
     let (dispatcher, text_area) = (use_dispatcher(), use_node_ref());
     let tasks = use_tasks(&context, &text_area);
@@ -98,9 +104,15 @@ pub fn HistoryTool() -> Html {
     }
 }
 
+impl ToolState for HistoryContext {
+    fn provider(children: Html) -> Html {
+        html! { <HistoryProvider>{ children }</HistoryProvider> }
+    }
+}
+
 /// Keeps the import's options and file while the panel is closed.
 #[component]
-pub fn HistoryProvider(props: &ChildrenProps) -> Html {
+fn HistoryProvider(props: &ChildrenProps) -> Html {
     let drafts = use_drafts();
     let state = use_reducer(|| HistoryState::new(drafts.load(options::OPTIONS_DRAFT).unwrap_or_default()));
     let context = HistoryContext { state: Rc::new((*state).clone()), actions: state.dispatcher() };

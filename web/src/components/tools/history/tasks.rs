@@ -4,7 +4,6 @@ use super::HistoryContext;
 use super::state::{HistoryAction, Tab};
 use crate::state::{Phase, RunState, TaskHandle, Tool, use_run, use_task, use_task_for};
 use crate::ui::dom;
-use crate::ui::effect::use_effect_with;
 use crate::worker::jobs::history::CheckedImport;
 use crate::worker::jobs::{CheckHistory, CheckImport, DrawDiagram, ExportHistory};
 use crate::worker::viewport::Viewport;

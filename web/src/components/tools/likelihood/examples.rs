@@ -1,7 +1,7 @@
 //! Runs whose curves are worth seeing.
 
 use super::state::{Action, LikelihoodContext, Options};
-use crate::protocols;
+use crate::protocols::Listing;
 use crate::state::{RunAction, use_dispatcher, use_run};
 use yew::prelude::*;
 
@@ -67,7 +67,7 @@ pub(super) fn Examples() -> Html {
             </li>
         }
     };
-    let included = EXAMPLES.iter().filter(|example| protocols::find(example.protocol).is_ok());
+    let included = EXAMPLES.iter().filter(|example| Listing::find(example.protocol).is_some());
     let items: Vec<Html> = included.map(item).collect();
     html! {
         if !items.is_empty() {

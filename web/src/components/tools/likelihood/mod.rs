@@ -11,15 +11,16 @@ mod text;
 
 use crate::components::panel::WorkerFailure;
 use crate::components::tools::find::alias_phrases;
+use crate::components::tools::kept::{ToolState, use_kept};
 use crate::state::{Phase, RunAction, RunState, use_dispatcher, use_run, use_task};
-use crate::ui::effect::use_effect_with;
 use examples::Examples;
 use form::OptionsForm;
 use playground_analysis::search::SearchError;
 use playground_scene::geometry::Point;
 use playground_scene::words::grouped;
 use result::CurveResult;
-use state::{Action, LikelihoodContext, Measurement, State};
+pub(super) use state::LikelihoodContext;
+use state::{Action, Measurement, State};
 use std::rc::Rc;
 use web_sys::Element;
 use yew::html::ChildrenProps;
@@ -80,9 +81,15 @@ pub fn LikelihoodTab() -> Html {
     }
 }
 
+impl ToolState for LikelihoodContext {
+    fn provider(children: Html) -> Html {
+        html! { <LikelihoodProvider>{ children }</LikelihoodProvider> }
+    }
+}
+
 /// Holds the state while the panel is closed.
 #[component]
-pub fn LikelihoodProvider(props: &ChildrenProps) -> Html {
+fn LikelihoodProvider(props: &ChildrenProps) -> Html {
     let (state, task) = (use_reducer(State::default), use_task());
     let (actions, measurement) = (state.dispatcher(), Measurement::of(&state, &task));
     let context = LikelihoodContext { state: Rc::new((*state).clone()), actions, task, measurement };
@@ -91,8 +98,14 @@ pub fn LikelihoodProvider(props: &ChildrenProps) -> Html {
     }
 }
 
+/// Returns whether the tab has been used. Until then, there is no [`ScrubberCurve`] to show.
+#[hook]
+pub fn use_has_likelihood() -> bool {
+    use_kept::<LikelihoodContext>().is_some()
+}
+
 /// Properties of [`ScrubberCurve`].
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct ScrubberCurveProps {
     /// The position of step 0 on the track.
     pub origin: Point,
@@ -103,8 +116,8 @@ pub struct ScrubberCurveProps {
 /// The open run's curve as an SVG shape over the scrubber's track, while the tab is open.
 #[component]
 pub fn ScrubberCurve(&ScrubberCurveProps { origin, step_width }: &ScrubberCurveProps) -> Html {
-    let (context, run) = (use_context::<LikelihoodContext>(), use_run());
-    let measurement = context.filter(|own| own.state.is_tab_open).and_then(|own| own.measurement);
+    let (context, run) = (use_kept::<LikelihoodContext>(), use_run());
+    let measurement = context.filter(|own| own.state.is_tab_open).and_then(|own| own.measurement.clone());
     let curve = measurement.filter(|own| own.subject.is_start_of(&run.recipe)).and_then(|own| own.curve);
     let Some(curve) = &curve else { return Html::default() };
     let scale = plot::Scale { origin, step_width, height: SCRUBBER_CURVE_HEIGHT };

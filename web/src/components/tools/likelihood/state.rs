@@ -147,7 +147,7 @@ impl Reducible for State {
 
 /// The state, its dispatcher, and the task with its results.
 #[derive(Clone, PartialEq)]
-pub(super) struct LikelihoodContext {
+pub(in crate::components::tools) struct LikelihoodContext {
     pub(super) state: Rc<State>,
     pub(super) actions: UseReducerDispatcher<State>,
     pub(super) task: TaskHandle<MeasureCurve>,

@@ -1,17 +1,17 @@
 //! Compares protocols under the same commands and faults. A worker simulates them one after the other.
 
 use super::start_or_cancel_button;
-use crate::protocols;
+use crate::components::tools::kept::{Kept, ToolState};
+use crate::protocols::Listing;
 use crate::state::{Dispatcher, Phase, RunAction, TaskHandle, use_dispatcher, use_task};
-use crate::ui::effect::use_effect_with;
 use crate::ui::{Fact, Select, SelectOption, focus};
 use crate::worker::jobs::CompareProtocols;
 use crate::worker::jobs::measure::format_value;
-use playground_analysis::compare::{FAULTY_MAX, SCRIPTS};
+use playground_analysis::compare::{CONTESTANTS, FAULTY_MAX, SCRIPTS};
 use playground_engine::measure::{Milli, Unit};
 use playground_engine::recipe::Recipe;
 use playground_scene::words::grouped;
-use playground_service::compare::protocols::{CAVEAT, Request, Row, Verdict, systems};
+use playground_service::compare::protocols::{CAVEAT, Request, Row, Verdict};
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 
@@ -51,9 +51,15 @@ struct Comparison {
     task: TaskHandle<CompareProtocols>,
 }
 
+impl ToolState for Comparison {
+    fn provider(children: Html) -> Html {
+        html! { <MeasuresProvider>{ children }</MeasuresProvider> }
+    }
+}
+
 /// Holds the comparison. It does not depend on the open run, so it outlives both the run and the panel.
 #[component]
-pub(crate) fn MeasuresProvider(props: &ChildrenProps) -> Html {
+fn MeasuresProvider(props: &ChildrenProps) -> Html {
     let context =
         Comparison { form: use_state(|| Request { script: 0, faulty: 1, seed: 1 }), task: use_task() };
     use_effect_with(context.task.clone(), TaskHandle::end_idle_worker);
@@ -63,9 +69,16 @@ pub(crate) fn MeasuresProvider(props: &ChildrenProps) -> Html {
 /// The comparison's form and results. It is left out of a build that includes none of the compared protocols.
 #[component]
 pub(super) fn ComparisonSection() -> Html {
+    html! { <Kept<Comparison>><Content /></Kept<Comparison>> }
+}
+
+#[component]
+fn Content() -> Html {
     let Comparison { form, task } = use_context().expect("a MeasuresProvider is an ancestor");
     let dispatcher = use_dispatcher();
-    let Some((_, first)) = systems(protocols::catalogue()).next() else { return Html::default() };
+    let Some(first) = CONTESTANTS.iter().find(|system| Listing::find(system.slug).is_some()) else {
+        return Html::default();
+    };
     let edit = |apply: fn(&mut Request, u64)| {
         let (form, task) = (form.clone(), task.clone());
         Callback::from(move |value: String| {
@@ -202,7 +215,7 @@ mod tests {
     #[test]
     fn a_row_has_a_value_for_each_label() {
         let mut task =
-            CompareProtocols::start(protocols::catalogue(), Request { script: 0, faulty: 1, seed: 1 })
+            CompareProtocols::start(crate::protocols::catalogue(), Request { script: 0, faulty: 1, seed: 1 })
                 .unwrap();
         task.advance();
         let raft = &task.report().rows[0];

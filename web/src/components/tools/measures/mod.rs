@@ -4,8 +4,6 @@ mod comparison;
 mod sweep;
 mod tables;
 
-pub(super) use comparison::MeasuresProvider;
-
 use crate::components::charts::SeriesFigure;
 use crate::components::panel::{ToolPanel, worker_failure};
 use crate::state::{LayoutAction, Phase, TaskHandle, Tool, use_dispatcher, use_run, use_task_for};

@@ -5,7 +5,6 @@ use crate::state::{
     Layout, RunAction, RunState, SidePanel, TaskHandle, Tool, use_dispatcher, use_layout, use_run,
     use_task_for,
 };
-use crate::ui::effect::use_effect_with;
 use crate::ui::hooks::{use_change, use_latest};
 use crate::worker::jobs::TraceRun;
 use playground_engine::recipe::Recipe;

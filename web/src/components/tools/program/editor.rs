@@ -6,7 +6,6 @@ use super::splitter::{Dimension, Splitter};
 use super::state::{ProgramState, use_program};
 use crate::components::draft::DraftAction;
 use crate::state::{LayoutAction, RunState, use_dispatcher, use_layout, use_run};
-use crate::ui::effect::use_effect_with;
 use crate::ui::{Button, dom};
 use gloo_timers::callback::Timeout;
 use playground_program::ProgramError;

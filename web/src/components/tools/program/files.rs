@@ -5,7 +5,6 @@ use crate::components::draft::{Draft, DraftAction, DraftKind};
 use crate::playback::lesson::lab::{EARLIER_PREFIX, LabState, TEXT_PREFIX};
 use crate::protocols::{self, Listing, enable_programs};
 use crate::state::{Dispatcher, Drafts, Notice, NoticeAction, use_dispatcher};
-use crate::ui::effect::use_effect_with;
 use crate::ui::file::{TextFileButton, file_stem, save_text};
 use crate::ui::storage::Storage;
 use crate::ui::{Button, Menu, menu_item};
@@ -30,9 +29,9 @@ const PROGRAMS: DraftKind = DraftKind {
 
 /// Returns the source and a short description of each built-in program. Empty until the interpreter has loaded.
 fn systems() -> impl Iterator<Item = (&'static str, &'static str)> {
-    Listing::all().iter().filter_map(|Listing { meta, .. }| {
-        Some((&*protocols::PROGRAMS.source(meta.slug)?.text, "A built-in system"))
-    })
+    Listing::all()
+        .iter()
+        .filter_map(|listing| Some((&*protocols::PROGRAMS.source(listing.slug)?.text, "A built-in system")))
 }
 
 /// Returns the kind of a lab's drafts, or of those outside any lab.

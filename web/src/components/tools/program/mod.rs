@@ -21,10 +21,10 @@ pub use state::ProgramProvider;
 use crate::components::draft::not_stored_warning;
 use crate::components::inspector::SelectionDetails;
 use crate::components::panel::ToolPanel;
+use crate::components::tools::kept::Kept;
 use crate::state::{
     LayoutAction, MainPicture, Phase, RunState, Selection, Tool, use_dispatcher, use_layout, use_run,
 };
-use crate::ui::effect::use_effect_with;
 use crate::ui::hooks::use_change;
 use crate::ui::{Button, Fold, Icon, IconButton, dom};
 use editor::CodeEditor;
@@ -40,6 +40,11 @@ use yew::prelude::*;
 /// The editor's panel.
 #[component]
 pub fn ProgramTool() -> Html {
+    html! { <Kept<ProgramState>><ProgramPanel /></Kept<ProgramState>> }
+}
+
+#[component]
+fn ProgramPanel() -> Html {
     let (state, run, layout, dispatcher) = (use_program(), use_run(), use_layout(), use_dispatcher());
     // The run's lines mean nothing in a text that has changed since.
     let program = run.program().filter(|_| state.is_current);

@@ -10,6 +10,7 @@ use super::debugger_state::{DebuggerState, use_debugger};
 use super::files::{WITH_SPECS_KEY, draft_kind, title_of};
 use super::stage_tests::{StageTests, use_stage_tests};
 use crate::components::draft::{Draft, DraftAction, use_draft};
+use crate::components::tools::kept::ToolState;
 use crate::navigation::fragment::{EDITOR, with_step};
 use crate::navigation::location;
 use crate::playback::lesson::lab::{LabState, specs_of};
@@ -18,7 +19,6 @@ use crate::state::{
     LayoutAction, MainPicture, RunAction, RunState, TaskHandle, Tool, use_dispatcher, use_drafts, use_layout,
     use_run, use_task,
 };
-use crate::ui::effect::use_effect_with;
 use crate::ui::hooks::{use_change, use_latest};
 use crate::ui::storage::Storage;
 use crate::worker::jobs::program::Edit;
@@ -155,7 +155,13 @@ pub struct ProgramProviderProps {
     pub children: Html,
 }
 
-/// Provides the editor's state. A lab has a provider of its own, inside that of the page.
+impl ToolState for ProgramState {
+    fn provider(children: Html) -> Html {
+        html! { <ProgramProvider>{ children }</ProgramProvider> }
+    }
+}
+
+/// Provides the editor's state. A lab has a provider of its own.
 #[component]
 pub fn ProgramProvider(ProgramProviderProps { lab, next_lab, children }: &ProgramProviderProps) -> Html {
     let (run, drafts, dispatcher) = (use_run(), use_drafts(), use_dispatcher());

@@ -10,10 +10,10 @@ mod text;
 pub use panel::SearchTool;
 
 use super::find::later_actions_note;
+use crate::components::tools::kept::ToolState;
 use crate::state::{
     Phase, RunAction, RunState, TaskHandle, use_dispatcher, use_drafts, use_run, use_task, use_task_for,
 };
-use crate::ui::effect::use_effect_with;
 use crate::ui::focus;
 use crate::worker::jobs::{Explore, IsSymmetric};
 use form::{BoundsForm, DEFAULT_BOUNDS};
@@ -82,9 +82,15 @@ fn CheckTab() -> Html {
     }
 }
 
+impl ToolState for SearchContext {
+    fn provider(children: Html) -> Html {
+        html! { <SearchProvider>{ children }</SearchProvider> }
+    }
+}
+
 /// Keeps the bounds and a finished search while the panel is closed.
 #[component]
-pub fn SearchProvider(props: &ChildrenProps) -> Html {
+fn SearchProvider(props: &ChildrenProps) -> Html {
     let drafts = use_drafts();
     let bounds =
         use_state_eq(|| drafts.load(BOUNDS_DRAFT).filter(form::is_within_limits).unwrap_or(DEFAULT_BOUNDS));

@@ -1,10 +1,13 @@
 //! The search panel's heading and tabs.
 
-use super::CheckTab;
+use super::{CheckTab, SearchContext};
 use crate::components::panel::ToolPanel;
-use crate::components::tools::find::{FindTab, QuestionsTab, ShortenTab};
-use crate::components::tools::likelihood::LikelihoodTab;
-use crate::components::tools::side_by_side::CompareTab;
+use crate::components::tools::find::{
+    FindContext, FindTab, QuestionsContext, QuestionsTab, ShortenContext, ShortenTab,
+};
+use crate::components::tools::kept::Kept;
+use crate::components::tools::likelihood::{LikelihoodContext, LikelihoodTab};
+use crate::components::tools::side_by_side::{CompareTab, Opener};
 use crate::state::{LayoutAction, SearchTab, Tool, use_dispatcher, use_layout};
 use crate::ui::side;
 use yew::prelude::*;
@@ -24,11 +27,15 @@ const TABS: [(SearchTab, &str, &str); 6] = [
 pub fn SearchTool() -> Html {
     let (open_tab, dispatcher) = (use_layout().search_tab, use_dispatcher());
     let content = match open_tab {
-        SearchTab::Questions => html! { <QuestionsTab /> },
-        SearchTab::Check => html! { <CheckTab /> },
-        SearchTab::Find => html! { <FindTab /> },
-        SearchTab::Shorten => html! { <ShortenTab /> },
-        SearchTab::Likelihood => html! { <LikelihoodTab /> },
+        SearchTab::Questions => {
+            html! { <Kept<QuestionsContext>><Kept<FindContext>><QuestionsTab /></Kept<FindContext>></Kept<QuestionsContext>> }
+        }
+        SearchTab::Check => html! { <Kept<SearchContext>><CheckTab /></Kept<SearchContext>> },
+        SearchTab::Find => html! { <Kept<FindContext>><FindTab /></Kept<FindContext>> },
+        SearchTab::Shorten => html! { <Kept<ShortenContext>><ShortenTab /></Kept<ShortenContext>> },
+        SearchTab::Likelihood => {
+            html! { <Kept<LikelihoodContext>><LikelihoodTab /></Kept<LikelihoodContext>> }
+        }
         SearchTab::Compare => html! { <CompareTab /> },
     };
     let on_close = dispatcher.callback(LayoutAction::ToggleTool(Tool::Search));
@@ -43,7 +50,7 @@ pub fn SearchTool() -> Html {
                     </button>
                 }
             </div>
-            { content }
+            <Kept<Opener>>{ content }</Kept<Opener>>
         </ToolPanel>
     }
 }

@@ -8,7 +8,6 @@ use crate::state::{
     Dispatcher, LayoutAction, NoticeAction, RunAction, TaskHandle, use_dispatcher, use_drafts, use_run,
     use_task,
 };
-use crate::ui::effect::{use_effect, use_effect_with};
 use crate::ui::focus;
 use crate::worker::jobs::text::Played;
 use crate::worker::jobs::{PlayText, WriteRun};

@@ -2,9 +2,12 @@
 
 use super::comparison::read_link;
 use super::{RunPair, use_side_by_side};
+use crate::components::lazy::use_placeholder;
+use crate::navigation::Downloads;
 use crate::playback::params::value_of;
 use crate::playback::rerun::with_same_times;
 use crate::state::{RunState, use_run};
+use crate::ui::hooks::use_change;
 use playground_engine::protocol::Twin;
 use playground_scene::words::counted;
 use web_sys::HtmlInputElement;
@@ -41,13 +44,23 @@ pub fn CompareTab() -> Html {
             Err(message) => set_error.set(Some((run.id, message))),
         })
     };
+    // A submitted link waits here until its system has been downloaded.
+    let link = use_state(|| None::<String>);
     let onsubmit = {
-        let field = field.clone();
-        compare.reform(move |event: SubmitEvent| {
+        let (field, set_link) = (field.clone(), link.setter());
+        move |event: SubmitEvent| {
             event.prevent_default();
-            Other::Link(field.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default())
-        })
+            set_link.set(field.cast::<HtmlInputElement>().map(|field| field.value()));
+        }
     };
+    let placeholder = use_placeholder(link.as_deref().map(Downloads::of_run).unwrap_or_default());
+    let on_link = compare.reform(Other::Link);
+    use_change((*link).clone().filter(|_| placeholder.is_none()), move |ready| {
+        if let Some(text) = ready.clone() {
+            link.set(None);
+            on_link.emit(text);
+        }
+    });
     let button = |(label, other): (String, Other)| {
         let onclick = compare.reform(move |_: MouseEvent| other.clone());
         html! { <li><button type="button" class="button" {onclick}>{ label }</button></li> }
@@ -74,6 +87,7 @@ pub fn CompareTab() -> Html {
                     <button type="submit" class="button">{ "Compare" }</button>
                 </div>
             </form>
+            { placeholder }
             if let Some((_, message)) = error.as_ref().filter(|(id, _)| *id == run.id) {
                 <p class="side-by-side-error" role="alert">{ message }</p>
             }

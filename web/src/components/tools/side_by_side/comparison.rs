@@ -5,7 +5,6 @@ use crate::navigation::{fragment, protocol_of};
 use crate::playback::SharedSession;
 use crate::protocols;
 use crate::ui::dom;
-use crate::ui::effect::use_effect;
 use gloo_timers::callback::Timeout;
 use playground_course::side_by_side::Alignment;
 use playground_engine::recipe::Recipe;

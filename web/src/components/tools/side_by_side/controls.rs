@@ -1,7 +1,6 @@
 //! The buttons, the scrubber and the keys that move both runs.
 
 use crate::state::{NoticeAction, use_dispatcher};
-use crate::ui::effect::use_effect_with;
 use crate::ui::{Button, Icon, dom, focus};
 use gloo_events::{EventListener, EventListenerOptions};
 use playground_engine::time::Time;

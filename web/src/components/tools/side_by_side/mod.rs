@@ -9,8 +9,8 @@ mod view;
 
 pub use choice::CompareTab;
 
+use crate::components::tools::kept::ToolState;
 use crate::state::{RunAction, use_dispatcher};
-use crate::ui::effect::use_effect_with;
 use crate::ui::{Dialog, focus};
 use comparison::{Loading, use_comparison};
 use std::rc::Rc;
@@ -23,7 +23,7 @@ pub type RunPair = [(String, String); 2];
 
 /// The callback that opens the dialog.
 #[derive(Clone, PartialEq)]
-struct Opener(Callback<RunPair>);
+pub(super) struct Opener(Callback<RunPair>);
 
 /// Returns the callback that shows two runs side by side.
 #[hook]
@@ -31,9 +31,15 @@ pub fn use_side_by_side() -> Callback<RunPair> {
     use_context::<Opener>().expect("a SideBySideProvider is above every tool").0
 }
 
+impl ToolState for Opener {
+    fn provider(children: Html) -> Html {
+        html! { <SideBySideProvider>{ children }</SideBySideProvider> }
+    }
+}
+
 /// Provides [`use_side_by_side`], and renders the dialog while it is open.
 #[component]
-pub fn SideBySideProvider(props: &ChildrenProps) -> Html {
+fn SideBySideProvider(props: &ChildrenProps) -> Html {
     let dispatcher = use_dispatcher();
     let pair = use_state(|| None::<Rc<RunPair>>);
     let opened_from = use_mut_ref(|| None);

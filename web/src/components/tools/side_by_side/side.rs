@@ -10,7 +10,6 @@ use crate::navigation::{fragment, location};
 use crate::playback::Painter;
 use crate::playback::lesson::Permissions;
 use crate::state::{RunAction, Scene, Selection, use_dispatcher};
-use crate::ui::effect::use_effect_with;
 use crate::ui::{dom, select_all_text};
 use playground_engine::time::Time;
 use playground_engine::view::{Findings, Standing};

@@ -5,7 +5,6 @@ use super::controls::{Controls, Move};
 use super::difference::DifferenceNote;
 use super::side::Side;
 use crate::playback::summary::is_routine;
-use crate::ui::effect::use_effect_with;
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use yew::prelude::*;

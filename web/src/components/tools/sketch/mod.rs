@@ -11,7 +11,6 @@ use crate::navigation::fragment;
 use crate::protocols;
 use crate::state::{LayoutAction, RunAction, Tool, use_dispatcher, use_drafts};
 use crate::ui::Checkbox;
-use crate::ui::effect::use_effect_with;
 use diagram::Diagram;
 use model::SketchAction;
 use playground_analysis::drawing::SLUG;

@@ -28,8 +28,12 @@ impl Controller {
         self.lesson.as_ref().is_some_and(|state| state.mode == Mode::HandedIn)
     }
 
-    /// Carries out an action that means something else in a lesson. Returns any other action, to be carried out as usual.
+    /// Carries out a lesson's own action, or one that means something else in a lesson. Returns any other action.
     pub(super) fn apply_in_lesson(&mut self, action: RunAction) -> Option<RunAction> {
+        if let RunAction::Lesson(action) = action {
+            self.apply_lesson_action(action);
+            return None;
+        }
         let Some(state) = self.shown_lesson() else { return Some(action) };
         let (step, is_loading) = (self.player.target_step(), self.player.run().is_loading());
         let end = state.steps().map(|steps| steps.end);
@@ -75,12 +79,8 @@ impl Controller {
         }
     }
 
-    pub(super) fn apply_lesson_action(&mut self, action: LessonAction) {
+    fn apply_lesson_action(&mut self, action: LessonAction) {
         match (action, &mut self.lesson) {
-            (LessonAction::CancelLoading, _) => {
-                self.cancel_loading();
-                self.history.show_index(&self.player, None);
-            }
             (LessonAction::Close, _) => self.close_lesson(),
             (LessonAction::ExportProgress, _) => self.export_progress(),
             (LessonAction::OpenLab, _) => self.enter_lab(true),

@@ -1,10 +1,12 @@
 //! Carries out [`RunAction`]s: drives the player, keeps the address in step, and tells the other reducers what concerns them.
 
+mod deferring;
 mod homework;
 mod lab;
 mod lesson;
 mod lesson_opening;
 mod lesson_progress;
+pub(super) mod on_demand;
 mod presentation;
 mod replacing;
 mod screen;
@@ -23,6 +25,7 @@ use crate::ui::dom;
 use crate::ui::storage::Storage;
 use crate::worker::pool::WorkerPool;
 use lesson_opening::FirstFragment;
+use on_demand::{LESSON_CODE, SLIDE_CODE};
 use playground_service::address::TOUR_NAME;
 use yew::Callback;
 
@@ -57,8 +60,8 @@ pub(in crate::state) struct Controller {
     /// Grades the run, if it answers a task.
     grading: Option<Grading>,
     loader: Option<Loader>,
-    /// The action that waits for the interpreter.
-    deferred: Option<RunAction>,
+    /// The action that waits for a download.
+    deferred: Option<deferring::Deferred>,
     /// The worker that plays a program's scenario.
     scenario_worker: Option<WorkerPool>,
     outputs: Outputs,
@@ -115,8 +118,8 @@ impl Controller {
         if !controller.player.has_tour() && !query.embed {
             controller.check_storage();
         }
-        if presentation::is_requested(&query) {
-            controller.present_address(&query);
+        if let Some(code) = SLIDE_CODE.get().filter(|_| presentation::is_requested(&query)) {
+            (code.present_address)(&mut controller, &query);
             return controller;
         }
         controller.player.advance_tour();
@@ -134,18 +137,16 @@ impl Controller {
         self.loader.as_ref().map(|loader| &loader.status)
     }
 
-    pub(super) fn awaits_interpreter(&self) -> bool {
+    pub(super) fn awaits_download(&self) -> bool {
         self.deferred.is_some()
     }
 
-    /// Carries out an action, and returns whether the page must render.
-    pub(super) fn handle(&mut self, action: RunAction) -> bool {
-        if let Some(has_changed) = self.handle_in_presentation(&action) {
+    /// Carries out an action that needs no further download, and returns whether the page must render.
+    fn handle_now(&mut self, action: RunAction) -> bool {
+        if let Some(has_changed) =
+            SLIDE_CODE.get().and_then(|code| (code.handle_in_presentation)(self, &action))
+        {
             return has_changed;
-        }
-        if !crate::protocols::PROGRAMS.has_interpreter() && action.opens_program() {
-            self.defer(action);
-            return true;
         }
         // The run is hidden while a lesson loads.
         if self.loader.is_some()
@@ -158,12 +159,18 @@ impl Controller {
             return false;
         }
         let is_tick = matches!(action, RunAction::Timer(_) | RunAction::WriteAddress | RunAction::PageHidden);
-        let is_applied = self.apply_in_lesson(action).is_none_or(|action| self.apply(action));
+        let unhandled = match LESSON_CODE.get() {
+            Some(code) => (code.apply_in_lesson)(self, action),
+            None => Some(action),
+        };
+        let is_applied = unhandled.is_none_or(|action| self.apply(action));
         if self.presentation.is_some() {
             // Back or Forward has led to a presentation.
             return true;
         }
-        let has_changed = is_applied | self.player.advance_tour() | self.follow_lesson();
+        let has_changed = is_applied
+            | self.player.advance_tour()
+            | LESSON_CODE.get().is_some_and(|code| (code.follow_lesson)(self));
         self.forward_player_events();
         if !is_tick {
             self.record_screen();
@@ -214,13 +221,16 @@ impl Controller {
             RunAction::OpenPlayed(fragment, aliases) => self.open_with_aliases(&fragment, aliases),
             RunAction::OpenAnswer(fragment) => self.open_answer(&fragment),
             RunAction::OpenEdited(fragment) => self.open_edited(&fragment),
-            RunAction::InterpreterLoaded => return self.apply_deferred(),
             RunAction::Restore(earlier) => self.restore(&earlier),
             RunAction::Tour(TourAction::Start) => self.start_tour(),
             RunAction::Tour(TourAction::Act) => self.player.take_tour_action(),
-            RunAction::Present(_) => {}
+            // These have been handled before.
+            RunAction::Present(_) | RunAction::Lesson(_) | RunAction::Downloaded(..) => {}
             RunAction::Guide(action) => self.guide_tour(action),
-            RunAction::Lesson(action) => self.apply_lesson_action(action),
+            RunAction::CancelLessonLoad => {
+                self.cancel_loading();
+                self.history.show_index(&self.player, None);
+            }
             RunAction::OpenLesson(source) => self.new_loader().check(source),
             RunAction::FetchLesson(address) => self.new_loader().fetch(address),
             RunAction::LessonLoad(event) => self.on_load_event(event),

@@ -83,7 +83,8 @@ impl Controller {
                 self.run_id += 1;
                 return None;
             }
-            (RunAction::AddressChanged, _) | (RunAction::Lesson(_) | RunAction::ShowIndex(_), Some(_)) => {
+            (RunAction::AddressChanged, _)
+            | (RunAction::Lesson(_) | RunAction::CancelLessonLoad | RunAction::ShowIndex(_), Some(_)) => {
                 self.close_presentation();
                 self.query_before_presentation = None;
                 return None;

@@ -1,5 +1,6 @@
 //! Replaces the open run by another, and offers the old run back.
 
+use super::on_demand::SLIDE_CODE;
 use super::{Controller, presentation};
 use crate::navigation::entry::Screen;
 use crate::navigation::homework;
@@ -120,27 +121,6 @@ impl Controller {
         self.clear_selection();
     }
 
-    /// Loads the interpreter, and then carries out an action unless another run has been opened meanwhile.
-    pub(super) fn defer(&mut self, action: RunAction) {
-        self.deferred = Some(action);
-        let dispatch = self.outputs.run.clone();
-        wasm_bindgen_futures::spawn_local(async move {
-            protocols::enable_programs().await;
-            dispatch.emit(RunAction::InterpreterLoaded);
-        });
-    }
-
-    /// Applies the action that was deferred until the interpreter loaded, or offers a retry if the download failed.
-    /// Returns whether the page must re-render.
-    pub(super) fn apply_deferred(&mut self) -> bool {
-        let Some(action) = self.deferred.take() else { return false };
-        if !location::needs_interpreter_download() {
-            return self.apply(action);
-        }
-        self.notify(Notice::failure(protocols::download_failure(), action));
-        true
-    }
-
     pub(super) fn open(&mut self, opened: Result<Run, OpenError>) {
         match opened {
             Ok(run) => self.replace_and_offer_back(run, None, true, REPLACED),
@@ -198,12 +178,12 @@ impl Controller {
                 return self.notify(Notice { link, ..Notice::error(text) });
             }
         }
-        if let Some(query) = presented {
+        if let Some((query, code)) = presented.zip(SLIDE_CODE.get()) {
             if screen == Some(Screen::Run) {
                 self.restore_screen(Screen::Run);
             }
             self.player.hold();
-            self.present_address(&query);
+            (code.present_address)(self, &query);
         } else if let Some(screen) = screen {
             self.restore_screen(screen);
         }

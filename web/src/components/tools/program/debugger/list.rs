@@ -2,7 +2,6 @@
 
 use super::links::on_go;
 use crate::components::tools::program::debugger_state::ListFilter;
-use crate::ui::effect::use_effect_with;
 use crate::ui::hooks::{use_element_size, use_focus_fallback};
 use crate::ui::{Select, SelectOption};
 use playground_program::trace::{Origin, Trace, TracedStep};

@@ -7,8 +7,9 @@ mod step;
 mod time_line;
 
 use super::debugger_state::{DebuggerState, next_stop};
-use super::state::use_program;
+use super::state::{ProgramState, use_program};
 use crate::components::panel::worker_failure;
+use crate::components::tools::kept::Kept;
 use crate::state::{NoticeAction, Phase, use_dispatcher, use_run};
 use crate::ui::Button;
 use crate::ui::hooks::use_focus_fallback;
@@ -22,6 +23,11 @@ use yew::prelude::*;
 /// The debugger view, shown in the page's main area.
 #[component]
 pub fn DebuggerPicture() -> Html {
+    html! { <Kept<ProgramState>><Debugger /></Kept<ProgramState>> }
+}
+
+#[component]
+fn Debugger() -> Html {
     let debugger = use_program().debugger;
     let run = use_run();
     let step_pane = use_focus_fallback();

@@ -1,7 +1,6 @@
 //! The time line of a failure's evidence.
 
 use super::links::on_go;
-use crate::ui::effect::{use_effect, use_effect_with};
 use playground_program::trace::{Origin, Row, Span};
 use std::collections::BTreeSet;
 use web_sys::{Element, HtmlElement};

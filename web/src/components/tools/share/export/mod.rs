@@ -5,7 +5,6 @@ mod preview;
 
 use crate::protocols;
 use crate::state::{Placement, use_layout, use_run, use_settings, use_task};
-use crate::ui::effect::use_effect_with;
 use crate::ui::file::{self, save_bytes};
 use crate::worker::jobs::Export;
 use form::{Choices, form};

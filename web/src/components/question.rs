@@ -8,7 +8,6 @@ use crate::navigation::embed::{self, PageMessage, ReaderResult};
 use crate::navigation::location;
 use crate::navigation::query::Query;
 use crate::state::{RunAction, RunState, use_dispatcher, use_query, use_run, use_task};
-use crate::ui::effect::use_effect;
 use crate::worker::jobs::FindGoal;
 use crate::worker::jobs::text::Goal;
 use playground_engine::recipe::Recipe;
@@ -50,7 +49,7 @@ pub fn Question() -> Html {
 
 /// Checks the address's question, if there is one, also while [`Question`] is not shown.
 #[component]
-pub(super) fn QuestionProvider(ChildrenProps { children }: &ChildrenProps) -> Html {
+pub fn QuestionProvider(ChildrenProps { children }: &ChildrenProps) -> Html {
     if use_query().question.is_some() {
         html! { <GoalChecker>{ children.clone() }</GoalChecker> }
     } else {

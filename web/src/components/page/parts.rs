@@ -1,0 +1,53 @@
+//! The components that load on demand, by [part](crate::parts).
+//!
+//! Render each of them as `<Lazy<Name> />`. Any other use from outside its part would put its code into the caller's download.
+
+use super::lab::LabPage;
+use super::lesson::LessonCard;
+use super::present::PresentPage;
+use crate::components::catalogue::Catalogue;
+use crate::components::controls::Chooser;
+use crate::components::course::{CourseIndex, LessonEditor, Marking, SetHomework};
+use crate::components::inspector::{ClosableVerdicts, EventList, PropertyList, SelectionDetails};
+use crate::components::lazy::{InPart, register};
+use crate::components::recording::RecordingViewer;
+use crate::components::spacetime::FullDiagram;
+use crate::components::tools::likelihood::ScrubberCurve;
+use crate::components::tools::program::{DebuggerPicture, ProgramTool};
+use crate::components::tools::{HistoryTool, MeasuresTool, SearchTool, SharePanel, SketchTool};
+use crate::state::{register_lessons, register_slides};
+
+pub use crate::protocols::register_programs as programs;
+
+/// For each line `name: Component, …;`, defines the part's function `name`. `web/site` makes that function a split point.
+/// After `=>` comes a function that registers further code of the part.
+macro_rules! parts {
+    ($($part:ident: $($component:ty),+ $(=> $more:path)?;)*) => {$(
+        /// Registers the components of this part.
+        pub fn $part() {
+            $(register::<$component>();)+
+            $($more();)?
+        }
+
+        $(impl InPart for $component {
+            const PART: &'static str = stringify!($part);
+        })+
+    )*};
+}
+
+parts! {
+    catalogue: Catalogue;
+    course: CourseIndex;
+    diagram: FullDiagram;
+    editor: ProgramTool, DebuggerPicture, LabPage;
+    history: HistoryTool;
+    inspector: SelectionDetails, PropertyList, ClosableVerdicts, EventList, Chooser;
+    lessons: LessonCard => register_lessons;
+    measures: MeasuresTool;
+    recording: RecordingViewer;
+    search: SearchTool, ScrubberCurve;
+    share: SharePanel;
+    sketch: SketchTool;
+    slides: PresentPage => register_slides;
+    teaching: LessonEditor, Marking, SetHomework;
+}

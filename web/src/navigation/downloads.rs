@@ -1,0 +1,123 @@
+//! What must be downloaded before an address, a lesson or a component can be shown.
+
+use super::query::Query;
+use super::{Index, entry, fragment, location, saved_position};
+use crate::parts;
+use crate::protocols::{self, Listing, PROGRAMS};
+use futures::future::{join, join_all};
+use playground_course::lesson::Lesson;
+use playground_program::catalogue::is_built_in_program;
+
+/// What the user is told after a failed download.
+pub const DOWNLOAD_FAILURE: &str =
+    "A part of the site could not be loaded. Check the connection. If the site was updated, reload the page.";
+
+/// Some [parts](crate::parts) of the page, and perhaps the JavaScript interpreter.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Downloads {
+    parts: Vec<&'static str>,
+    has_interpreter: bool,
+}
+
+impl Downloads {
+    /// Returns the download of the part `name`.
+    pub fn of_part(name: &'static str) -> Self {
+        Self::default().with_part(name)
+    }
+
+    /// Returns the downloads for the run that a fragment or a whole URL names.
+    pub fn of_run(text: &str) -> Self {
+        Self::default().with_system(&fragment::slug(text).unwrap_or_default())
+    }
+
+    /// Returns the downloads for the runs of a lesson.
+    pub fn of_lesson(lesson: &Lesson) -> Self {
+        lesson.pages.iter().fold(Self::default(), |downloads, page| downloads.with_system(&page.run.protocol))
+    }
+
+    /// Returns the downloads for the address with which the page starts. If it names no run, the protocol `default` opens.
+    pub fn of_first_address(default: &Listing) -> Self {
+        Self::of_address(&saved_position::peek().unwrap_or_else(location::fragment), default)
+    }
+
+    /// Returns the downloads for the address bar after Back, Forward or a typed fragment.
+    pub fn of_changed_address() -> Self {
+        match Index::current() {
+            Some(_) => entry::run_behind().map(|(_, fragment)| Self::of_run(&fragment)).unwrap_or_default(),
+            None => Self::of_address(&location::fragment(), Listing::first()),
+        }
+    }
+
+    /// Adds the part `name`.
+    #[must_use]
+    pub fn with_part(mut self, name: &'static str) -> Self {
+        if !self.parts.contains(&name) {
+            self.parts.push(name);
+        }
+        self
+    }
+
+    /// Returns whether nothing is left to download.
+    pub fn is_complete(&self) -> bool {
+        self.has_all_parts() && (!self.has_interpreter || PROGRAMS.has_interpreter())
+    }
+
+    /// Downloads what is missing, all at the same time. Returns `false` if a download has failed, so that trying again may help.
+    pub async fn fetch(&self) -> bool {
+        let interpreter = async {
+            if self.has_interpreter && !PROGRAMS.has_interpreter() {
+                protocols::enable_programs().await;
+            }
+        };
+        join(interpreter, join_all(self.parts.iter().map(|name| parts::load(name)))).await;
+        // A file that was saved without the interpreter says so when a program is opened.
+        self.is_complete() || self.has_all_parts() && location::site_of_saved_file().is_some()
+    }
+
+    /// Like [`Self::of_run`], but includes the protocol `default` if its run may take the place of the fragment's run.
+    fn of_address(fragment: &str, default: &Listing) -> Self {
+        let mut downloads = Self::of_run(fragment);
+        let is_listed = fragment::slug(fragment).is_some_and(|slug| Listing::find(&slug).is_some());
+        if !is_listed || location::site_of_saved_file().is_some() {
+            downloads = downloads.with_part(default.slug);
+        }
+        if Query::parse(&location::query()).0.present {
+            downloads.with_part(parts::SLIDES)
+        } else {
+            downloads
+        }
+    }
+
+    /// Adds the system `slug`. An unknown slug adds nothing: opening its run reports the mistake.
+    fn with_system(self, slug: &str) -> Self {
+        if protocols::is_user_program(slug) || is_built_in_program(slug) {
+            Self { has_interpreter: true, ..self }
+        } else if let Some(listing) = Listing::find(slug) {
+            self.with_part(listing.slug)
+        } else {
+            self
+        }
+    }
+
+    fn has_all_parts(&self) -> bool {
+        self.parts.iter().all(|name| parts::is_loaded(name))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use playground_engine::recipe::Recipe;
+
+    #[test]
+    fn a_run_needs_only_its_own_system_in_each_spelling_of_its_address() {
+        let link = format!("https://example.org/?embed=1#{}@3", Recipe::new("multi-paxos").to_link());
+        for address in ["multi-paxos", "#Multi-Paxos/first-minute", &link] {
+            assert_eq!(Downloads::of_run(address), Downloads::of_part("multi-paxos"), "{address}");
+        }
+        assert_eq!(Downloads::of_run("#chain"), Downloads { parts: vec![], has_interpreter: true });
+        for address in ["", "#rafts", "#v1.!", "#slides"] {
+            assert_eq!(Downloads::of_run(address), Downloads::default(), "{address}");
+        }
+    }
+}

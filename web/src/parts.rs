@@ -1,0 +1,43 @@
+//! The parts of the page's WebAssembly module that load on demand.
+//!
+//! A part is a function that registers a protocol or some components, with all the code that only this function reaches. A
+//! release declares how to download each part. Any other build calls all these functions at its start, and declares nothing.
+
+use futures::future::LocalBoxFuture;
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
+/// The part that plays JavaScript programs.
+pub const PROGRAMS: &str = "programs";
+/// The part that shows a lesson.
+pub const LESSONS: &str = "lessons";
+/// The part that shows a presentation.
+pub const SLIDES: &str = "slides";
+
+/// Downloads a part and calls its function. Yields whether the download has succeeded.
+pub type Download = fn() -> LocalBoxFuture<'static, bool>;
+
+thread_local! {
+    /// The parts that have not loaded yet, by name. A protocol's part is named by its slug.
+    static MISSING: RefCell<BTreeMap<&'static str, Download>> = const { RefCell::new(BTreeMap::new()) };
+}
+
+/// Declares that the part `name` must be downloaded before it is used.
+pub fn declare(name: &'static str, download: Download) {
+    MISSING.with_borrow_mut(|missing| missing.insert(name, download));
+}
+
+/// Returns whether the part `name` can be used without a download.
+pub fn is_loaded(name: &str) -> bool {
+    MISSING.with_borrow(|missing| !missing.contains_key(name))
+}
+
+/// Downloads the part `name` unless it has loaded, and returns whether it can be used. After a failure, the next call tries again.
+pub async fn load(name: &str) -> bool {
+    if let Some(download) = MISSING.with_borrow(|missing| missing.get(name).copied())
+        && download().await
+    {
+        MISSING.with_borrow_mut(|missing| missing.remove(name));
+    }
+    is_loaded(name)
+}
