@@ -1,6 +1,6 @@
 // Loads the page's WebAssembly module: shows a first picture and the progress, waits for a click if the address asks for that, and reports a
-// failure. It also starts the worker, registers the service worker, and loads on first use the interpreter, the editor, and the
-// script that saves the page as one file.
+// failure. It also starts the worker, registers the service worker, and loads on first use the module's parts, the interpreter,
+// the editor, and the script that saves the page as one file.
 
 /**
  * The JavaScript that wasm-bindgen generates for a module.
@@ -31,7 +31,7 @@
  *
  * @typedef {object} Modules
  * @property {<Name extends keyof Scripts>(name: Name) => Promise<Scripts[Name]>} importScript
- * @property {(name: "page" | "worker" | "interpreter") => Promise<Response>} fetchWasm
+ * @property {(name: string) => Promise<Response>} fetchWasm Fetches `page`, `worker`, `interpreter` or a part of the page.
  * @property {() => Worker} startWorker Starts a Web Worker, which waits for a message with a port to serve.
  */
 
@@ -41,6 +41,8 @@ const IN_PAGE_SLICE_MS = 6;
 const ELEMENT_FRAME = "quorum-playground-element";
 /** How the slug of a program begins. */
 const PROGRAM_PREFIX = "js-";
+/** The protocol that opens if the address names no system. */
+const DEFAULT_PROTOCOL = "raft";
 const DOWNLOAD_FAILURE = "A part of the site could not be loaded. Check the connection. If the site was updated, reload the page.";
 
 /**
@@ -64,6 +66,24 @@ function find(selector, type) {
  */
 function builtUrl(name) {
   return new URL(find(`meta[name="${name}"]`, HTMLMetaElement).content, document.baseURI).href;
+}
+
+/**
+ * Returns the names that the build has written into a `<meta>` element. A saved file has none.
+ *
+ * @param {"parts" | "first-screens"} list
+ */
+function builtNames(list) {
+  return document.querySelector(`meta[name="${list}"]`)?.getAttribute("content")?.match(/[^,]+/g) ?? /** @type {string[]} */ ([]);
+}
+
+/**
+ * Returns the address of a part of the page's module. The part lies beside its own base, in a folder with a hash.
+ *
+ * @param {string} name
+ */
+function partUrl(name) {
+  return new URL(`${name}.wasm`, builtUrl("page-wasm")).href;
 }
 
 /**
@@ -146,7 +166,7 @@ const siteModules = {
       page: builtUrl("page-wasm"),
       worker: `${builtUrl("worker-folder")}worker_bg.wasm`,
       interpreter: `${builtUrl("programs-folder")}quickjs.wasm`,
-    }[name];
+    }[name] ?? partUrl(name);
     const response = await fetchModule(url);
     if (!response.ok) throw Object.assign(new Error(`${url} answered ${response.status}`), { status: response.status });
     return response;
@@ -267,6 +287,45 @@ function withProgress(response) {
   return new Response(response.body.pipeThrough(counter), { headers: { "content-type": "application/wasm" } });
 }
 
+/** @type {Map<string, Promise<ArrayBuffer>>} The downloads that `prefetch` has started, until the page asks for them. */
+const prefetched = new Map();
+
+/**
+ * Returns the bytes of the interpreter or of a part. After a failure, the next call requests them again.
+ *
+ * @param {string} name
+ */
+function fetchBytes(name) {
+  const download = prefetched.get(name) ?? modules.fetchWasm(name).then((response) => response.arrayBuffer());
+  prefetched.delete(name);
+  return download;
+}
+
+/** Starts the downloads that the address seems to need, beside that of the base. A wrong guess costs only time. */
+function prefetch() {
+  const parts = builtNames("parts");
+  const query = new URLSearchParams(location.search);
+  const slug = guessSlug(location.hash);
+  const isSystem = builtNames("first-screens").includes(slug);
+  const isProgram = slug.startsWith(PROGRAM_PREFIX) || (isSystem && !parts.includes(slug));
+  const wanted = [];
+  if (isSystem) wanted.push(slug);
+  else if (!query.has("lesson")) wanted.push(DEFAULT_PROTOCOL);
+  if (isProgram) wanted.push("programs");
+  if (query.has("present")) wanted.push("slides");
+  else if (query.has("lesson")) wanted.push("lessons");
+  const names = wanted.filter((name) => parts.includes(name));
+  if (names.includes("programs")) names.push("interpreter");
+  for (const name of names) prefetched.set(name, fetchBytes(name));
+  // The page reports a failure when it asks for the download.
+  prefetched.forEach((download) => download.catch(() => undefined));
+}
+
+/** Resolves when the page has loaded its first parts, or has failed to. */
+function endOfLoading() {
+  return new Promise((resolve) => new MutationObserver(resolve).observe(document.body, { attributeFilter: ["data-state"] }));
+}
+
 /** Loads and runs the page's module. */
 async function loadPage() {
   show("loading");
@@ -274,11 +333,13 @@ async function loadPage() {
     const importing = modules.importScript("page");
     // Both requests run at once. The module's failure is reported first, because only it has a status.
     importing.catch(() => undefined);
+    prefetch();
+    const loading = endOfLoading();
     const wasm = await modules.fetchWasm("page");
     const bindings = await importing;
     await bindings.default({ module_or_path: withProgress(wasm) });
     // The page works without a service worker, and the next visit tries again.
-    storeSite().catch(() => undefined);
+    loading.then(storeSite).catch(() => undefined);
   } catch (error) {
     // A panic has already shown its own panel.
     if (document.body.dataset.state === "panic") return;
@@ -319,9 +380,10 @@ async function downloadSearch() {
   return script.load(await texts.json());
 }
 
-/** The functions that the Rust code in `web/src/` imports. */
+/** The functions that the Rust code in `web/src/` and `parts.js` call. */
 const playgroundLoader = {
   startWorker: modules.startWorker,
+  fetchPart: fetchBytes,
 
   /** @type {Scripts["systems"]["default"] | undefined} Set by `loadInterpreter`. */
   systems: undefined,
@@ -349,8 +411,7 @@ const playgroundLoader = {
    * @param {import("./programs/interpreter.js").Settings} settings
    */
   async loadInterpreter(...settings) {
-    const fetching = modules.fetchWasm("interpreter").then((response) => response.arrayBuffer());
-    const download = Promise.all([modules.importScript("interpreter"), modules.importScript("systems"), fetching]);
+    const download = Promise.all([modules.importScript("interpreter"), modules.importScript("systems"), fetchBytes("interpreter")]);
     const [{ startInterpreter }, systems, wasm] = await loadForProgram(download);
     playgroundLoader.systems = systems.default;
     return startInterpreter(wasm, settings);
@@ -404,7 +465,8 @@ const playgroundLoader = {
     });
     const [pageScript, pageWasm, workerFolder] = [builtUrl("page-script"), builtUrl("page-wasm"), builtUrl("worker-folder")];
     const programsFolder = mayNeedPrograms(content) ? builtUrl("programs-folder") : undefined;
-    return save(content, { body: initialBody, loader: import.meta.url, pageScript, pageWasm, workerFolder, programsFolder }, onProgress);
+    const parts = new Map(builtNames("parts").map((name) => [name, partUrl(name)]));
+    return save(content, { body: initialBody, loader: import.meta.url, pageScript, pageWasm, parts, workerFolder, programsFolder }, onProgress);
   },
 };
 
@@ -456,7 +518,7 @@ async function showFirstScreen() {
   if (isSavedFile || waitsForElement || ["lesson", "homework", "present"].some((parameter) => query.has(parameter))) return;
   const home = !location.search && isFirstVisit() ? "home-tour" : "home";
   const name = location.hash ? guessSlug(location.hash) : home;
-  if (!find('meta[name="first-screens"]', HTMLMetaElement).content.split(",").includes(name)) return;
+  if (!builtNames("first-screens").includes(name)) return;
   first.toggleAttribute("data-other-run", query.has("step") || !["", `#${name}`].includes(location.hash));
   const markup = await (await fetch(`${builtUrl("first-screens-folder")}${name}.html`, { priority: "high" })).text();
   const screen = first.querySelector(".first-screen");

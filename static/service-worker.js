@@ -32,6 +32,8 @@ const MANUAL_MARK = `quorum-playground manual ${FOLDER}`;
 const MANUAL_EXTRAS = /^manual\/(searchindex|pictures\/|examples\/)/;
 /** Matches a file or folder, of any build, whose name has a hash. Trunk drops a hash's leading zeros. */
 const HASHED_PATH = /^[\w-]+-[0-9a-f]{10,16}[._/]/;
+/** The most files that are downloaded at once. A browser opens six connections to a server, and the page needs some for its parts. */
+const DOWNLOADS_MAX = 4;
 /** How long a page may take to name its build, in milliseconds. */
 const REPLY_MS = 10_000;
 /** How long a page waits for the server before it gets the stored copy of a lesson, in milliseconds. */
@@ -110,7 +112,11 @@ async function storeBuild() {
   // The page comes last, so a cache that has it is complete.
   const missing = [...paths, PAGE].filter((path) => !stored.some(({ url }) => url === new URL(path, FOLDER).href));
   const newestFirst = (await buildCaches()).reverse();
-  const files = await Promise.all(missing.map((path) => obtain(path, newestFirst)));
+  const files = [];
+  for (let start = 0; start < missing.length; start += DOWNLOADS_MAX) {
+    const batch = missing.slice(start, start + DOWNLOADS_MAX);
+    files.push(...(await Promise.all(batch.map((path) => obtain(path, newestFirst)))));
+  }
   try {
     const cache = await caches.open(CACHE);
     for (const { path, response } of files) await cache.put(FOLDER + path, response);

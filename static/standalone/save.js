@@ -11,13 +11,14 @@
  */
 
 /**
- * The parts of this build that the loader knows.
+ * The files of this build that the loader knows.
  *
  * @typedef {object} Site
  * @property {HTMLElement} body The page's body as it was before the module ran.
  * @property {string} loader The address of `loader.js`.
  * @property {string} pageScript
  * @property {string} pageWasm
+ * @property {Map<string, string>} parts The address of each part of the page's module, by name.
  * @property {string} workerFolder
  * @property {string} [programsFolder] Set only if the file needs the interpreter and the editor.
  */
@@ -195,6 +196,7 @@ async function assemble(content, site, onProgress) {
     fetchSource("LICENSE-Inter.txt").then((text) => element("script", { type: "text/plain", id: "font-license" }, text)),
     sibling("start-worker.js").then((text) => element("script", { type: "text/plain", id: "start-worker" }, text)),
     ...Object.entries(PROGRAM_FILES).flatMap(([id, name]) => (site.programsFolder ? packedFile(id, site.programsFolder + name) : [])),
+    ...Array.from(site.parts, ([name, url]) => packedFile(`${name}-wasm`, url)),
     packedFile("worker-script", `${site.workerFolder}worker.js`),
     packedFile("worker-wasm", `${site.workerFolder}worker_bg.wasm`),
     packedFile("page-script", site.pageScript),

@@ -16,6 +16,8 @@ use crate::visit::Visit;
 
 /// How long a wait may last before the test fails, unless told otherwise. It is generous: no test relies on it to tell fast from slow.
 pub(crate) const PATIENCE_DEFAULT: Duration = Duration::from_secs(90);
+/// The sign that a part of the page is on its way.
+const DOWNLOADING: &str = ".downloading";
 /// The key under which WebDriver names an element.
 const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
 
@@ -187,11 +189,12 @@ impl Page {
         self.poll(script, arguments).map(drop)
     }
 
-    /// Runs a script until it returns something true, and returns that.
+    /// Runs a script until it returns something true, and returns that. Like a user, it first waits for any part that is loading.
     fn poll(&self, script: &str, arguments: &[Value]) -> Result<Value> {
+        let guarded = format!("if (document.querySelector('{DOWNLOADING}')) return false; {script}");
         let start = Instant::now();
         loop {
-            let answer = self.driver.execute(script, arguments)?;
+            let answer = self.driver.execute(&guarded, arguments)?;
             if ![Value::Null, json!(false), json!(0), json!("")].contains(&answer) {
                 return Ok(answer);
             }
@@ -373,8 +376,16 @@ impl Page {
     /// Waits until the page has rendered what an input caused. Yew postpones a render that follows 16 ms of work to a later task, so
     /// on a slow machine the driver would otherwise see the page as it was before.
     fn settle(&self) {
-        let tasks = "const task = () => new Promise(done => setTimeout(done, 0)); return task().then(task).then(task)";
-        // This fails if the input has left the document. Then there is nothing to wait for.
-        let _ = self.driver.execute(tasks, &[]);
+        let is_downloading = format!(
+            "const task = () => new Promise(done => setTimeout(done, 0)); \
+             return task().then(task).then(task).then(() => !!document.querySelector('{DOWNLOADING}'))"
+        );
+        let start = Instant::now();
+        // The script fails if the input has left the document. Then there is nothing to wait for.
+        while self.driver.execute(&is_downloading, &[]).is_ok_and(|answer| answer == true)
+            && start.elapsed() < self.patience
+        {
+            let _ = self.wait_until("return true");
+        }
     }
 }

@@ -9,6 +9,7 @@ use std::io::{BufRead, BufReader, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::mpsc::{self, Receiver, Sender};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread;
 use std::time::Duration;
@@ -72,6 +73,7 @@ impl Server {
             overrides: Mutex::default(),
             requests: Mutex::default(),
             outage: Mutex::default(),
+            delay: Mutex::default(),
             has_prelude: AtomicBool::new(false),
             is_stopped: AtomicBool::new(false),
         });
@@ -116,6 +118,14 @@ impl Server {
         self.site.outage().refused
     }
 
+    /// Holds back the next answer for `path` until the result is dropped, as a slow network would.
+    #[must_use]
+    pub fn delay(&self, path: &str) -> Sender<()> {
+        let (release, gate) = mpsc::channel();
+        *self.site.delay.lock().unwrap_or_else(PoisonError::into_inner) = Some((path.into(), gate));
+        release
+    }
+
     /// Resumes serving `path` normally, undoing [`Self::refuse`] or [`Self::answer_with`].
     pub fn restore(&self, path: &str) {
         self.site.overrides.lock().unwrap_or_else(PoisonError::into_inner).remove(path);
@@ -136,6 +146,12 @@ impl Server {
     #[must_use]
     pub fn requests(&self) -> Vec<String> {
         self.site.requests.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    /// Returns the size of the body that the server sends for one of its [requests](Self::requests), in bytes.
+    #[must_use]
+    pub fn body_bytes(&self, target: &str) -> usize {
+        self.site.response(target).1.len()
     }
 
     /// Closes the port. A connection that is already open is closed at its next request, without an answer.
@@ -186,6 +202,8 @@ struct Site {
     /// The target of each request so far.
     requests: Mutex<Vec<String>>,
     outage: Mutex<Outage>,
+    /// A path whose next answer waits until the channel closes.
+    delay: Mutex<Option<(String, Receiver<()>)>>,
     /// Whether to inject the script at [`PRELUDE_PATH`] into each HTML page, before the page's own scripts.
     has_prelude: AtomicBool,
     is_stopped: AtomicBool,
@@ -206,6 +224,14 @@ impl Site {
                 return;
             }
             self.requests.lock().unwrap_or_else(PoisonError::into_inner).push(target.clone());
+            let delay = self
+                .delay
+                .lock()
+                .unwrap_or_else(PoisonError::into_inner)
+                .take_if(|(path, _)| *path == target);
+            if let Some((_, gate)) = delay {
+                let _ = gate.recv();
+            }
             let (head, body) = self.response(&target);
             let body = if method == "HEAD" { &[][..] } else { &body[..] };
             if stream.write_all(head.as_bytes()).and_then(|()| stream.write_all(body)).is_err() {

@@ -37,6 +37,11 @@ pub(crate) fn write_for_vote(folder: &Path) -> Result<()> {
     bundle(&Libraries::install()?, &["vote/vote.js", "vote/vote.css"], folder)
 }
 
+/// Bundles wasm-bindgen's script at the absolute path `bindings` into `folder`, with the scripts that it imports.
+pub(crate) fn write_bindings(bindings: &Path, folder: &Path) -> Result<()> {
+    bundle(&Libraries::install()?, &[bindings], folder)
+}
+
 /// Compiles `web/example-module` to `example.wasm` in `folder`.
 pub(crate) fn write_example_module(folder: &Path) -> Result<()> {
     fs::create_dir_all(folder)?;
@@ -54,10 +59,12 @@ pub(crate) fn minify(scripts: &[PathBuf]) -> Result<()> {
     Ok(())
 }
 
-fn bundle(libraries: &Libraries, scripts: &[&str], folder: &Path) -> Result<()> {
+fn bundle(libraries: &Libraries, scripts: &[impl AsRef<Path>], folder: &Path) -> Result<()> {
     let mut esbuild = program(libraries.esbuild());
     esbuild.args(scripts.iter().map(|path| root().join("static").join(path)));
     esbuild.args(OPTIONS).args(["--bundle", "--loader:.d.ts=text"]);
+    // wasm-bindgen repeats the name of a script for each function that a module imports from it.
+    esbuild.arg("--log-override:duplicate-object-key=silent");
     esbuild.arg(format!("--outdir={}", std::path::absolute(folder)?.display()));
     // An alias is resolved in the working folder. The workspace's own `node_modules` may be absent or outdated.
     esbuild.args(libraries.packages.iter().map(|package| format!("--alias:{0}={0}", package.name())));

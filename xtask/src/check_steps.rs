@@ -10,7 +10,7 @@ use crate::command::{Log, WASM_TARGET, cargo, npm, root, target_folder};
 use crate::report::Outcome;
 use crate::test_output::TestResults;
 use crate::tools::Toolbox;
-use crate::{imports, npm_package, site, size};
+use crate::{base_check, imports, npm_package, site, size};
 
 /// The cargo profile for both tests and linters, so that they share compiled build scripts and procedural macros.
 const PROFILE: &str = "--profile=ci";
@@ -149,6 +149,10 @@ pub(crate) fn page_tests(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {
         command.env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", path);
     }
     run_tests(toolbox.equip(&mut command), log)
+}
+
+pub(crate) fn base_contents(_: &Toolbox, _: &Log) -> Result<Outcome> {
+    base_check::check().map(|()| Outcome::pass())
 }
 
 pub(crate) fn size_budget(toolbox: &Toolbox, log: &Log) -> Result<Outcome> {

@@ -123,7 +123,7 @@ const NATIVE_STEPS: [Step; 2] = [
     Step::new("native tests", &[Tool::Node, Tool::WasmTarget, Tool::WasiTarget], check_steps::native_tests),
 ];
 
-const BROWSER_STEPS: [Step; 9] = [
+const BROWSER_STEPS: [Step; 10] = [
     Step::new("ESLint and tsc", &[Tool::Node, Tool::NodePackages], check_steps::javascript),
     Step::new(RELEASE_BUILD, &site::RELEASE_TOOLS, check_steps::release_build),
     Step::new("npm package", &npm_package::TOOLS, check_steps::npm_tarball),
@@ -133,6 +133,7 @@ const BROWSER_STEPS: [Step; 9] = [
         &[Tool::WasmTarget, Tool::WasmBindgen, Tool::Chromium],
         check_steps::page_tests,
     ),
+    Step::new("base has no part", &[], check_steps::base_contents).on_site(),
     Step::new("size budget", &size::TOOLS, check_steps::size_budget).on_site(),
     Step::new(
         "end to end in Chromium",

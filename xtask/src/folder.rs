@@ -1,9 +1,10 @@
 //! Lists and reads the files in a folder.
 
+use std::fs;
 use std::path::{Path, PathBuf};
-use std::{fs, thread};
 
 use anyhow::{Context, Result};
+use rayon::prelude::*;
 use walkdir::{DirEntry, WalkDir};
 
 use crate::archive::Files;
@@ -29,13 +30,9 @@ pub(crate) fn read(path: &Path) -> Result<Vec<u8>> {
     fs::read(path).with_context(|| format!("cannot read {}", path.display()))
 }
 
-/// Calls `action` for each wasm module under a folder, on one thread per module.
+/// Calls `action` for each wasm module under a folder, on all cores.
 pub(crate) fn for_each_module(folder: &Path, action: impl Fn(&Path) -> Result<()> + Sync) -> Result<()> {
     let mut modules = files_under(folder)?;
     modules.retain(|path| path.extension().is_some_and(|ending| ending == "wasm"));
-    thread::scope(|scope| {
-        let action = &action;
-        let jobs = Vec::from_iter(modules.iter().map(|path| scope.spawn(move || action(path))));
-        jobs.into_iter().try_for_each(|job| job.join().expect("the action does not panic"))
-    })
+    modules.par_iter().with_max_len(1).try_for_each(|path| action(path))
 }

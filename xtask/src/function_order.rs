@@ -20,6 +20,11 @@ pub(crate) fn sort(path: &Path) -> Result<()> {
     rewrite().with_context(|| format!("cannot sort {}", path.display()))
 }
 
+/// Returns the names of the functions that the wasm module in `bytes` defines, without their hashes.
+pub(crate) fn names(bytes: &[u8]) -> Result<Vec<&str>> {
+    Ok(read_functions(bytes)?.1.iter().map(|function| function.name).collect())
+}
+
 fn sorted(bytes: &[u8]) -> Result<Vec<u8>> {
     let (imports, mut functions) = read_functions(bytes)?;
     functions.sort_by_key(|own| (own.name, own.body.as_bytes().len(), own.body.as_bytes()));

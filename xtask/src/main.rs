@@ -28,6 +28,7 @@
 //! | [`command`], [`folder`] | run programs, and read folders |
 
 mod archive;
+mod base_check;
 mod browser;
 mod bundle;
 mod check_steps;
@@ -57,6 +58,7 @@ mod site;
 mod size;
 mod smoke_test;
 mod specs;
+mod split;
 mod test_output;
 mod tools;
 mod wasm_opt;
@@ -105,6 +107,7 @@ Installs the tools, and serves, builds, packages and tests Quorum Playground. Se
                            check the tag, and publish the archives in the folder: see docs/releasing.md
       --dry-run            only write the checksums, and print the commands
   cargo xtask bench-page   measure the page and the simulation in headless Chromium
+      --against FOLDER     also measure the loading of this built site, such as that of another commit
   cargo xtask setup        only install the tools
       --sudo               use sudo to install Node.js and the browsers with apt
 
@@ -128,7 +131,8 @@ enum Task {
     /// Regenerates the generated files: only the named group if one is given, otherwise all of them.
     Generate(Option<String>),
     Test(checks::Options),
-    BenchPage,
+    /// With the value of `--against`.
+    BenchPage(Option<PathBuf>),
     /// Trunk's hook: see `Trunk.toml`.
     PostBuild,
 }
@@ -174,7 +178,7 @@ fn perform(task: Task) -> Result<ExitCode> {
         Task::Size => size::print(&site::dist())?,
         Task::Generate(part) => generate::write(part.as_deref())?,
         Task::Test(options) => return Ok(exit_code(checks::run(options))),
-        Task::BenchPage => site::bench_page()?,
+        Task::BenchPage(other_site) => site::bench_page(other_site.as_deref())?,
         Task::PostBuild => post_build::run()?,
     }
     Ok(ExitCode::SUCCESS)
@@ -204,7 +208,7 @@ fn parse(mut arguments: lexopt::Parser) -> Result<Task, lexopt::Error> {
             Some("size") => Task::Size,
             Some("generate") => Task::Generate(None),
             Some("test") => Task::Test(checks::Options::default()),
-            Some("bench-page") => Task::BenchPage,
+            Some("bench-page") => Task::BenchPage(None),
             Some("post-build") => Task::PostBuild,
             _ => return Err(format!("no command {name:?}").into()),
         },
@@ -229,6 +233,7 @@ fn parse(mut arguments: lexopt::Parser) -> Result<Task, lexopt::Error> {
             ) => {
                 *protocols = arguments.value()?.string()?.parse::<site::Protocols>()?;
             }
+            (Long("against"), Task::BenchPage(site)) => *site = Some(arguments.value()?.into()),
             (Long("npm"), Task::Package(options)) => options.has_npm = true,
             (Long("site"), Task::Package(options)) => options.has_site = true,
             (Long("quorum"), Task::Package(options)) => options.has_quorum = true,

@@ -1,9 +1,9 @@
 //! Trunk's hook. It adds the [bundled scripts](crate::bundle) and the [manual](crate::manual), joins the style sheets, so that a visitor makes one request for
-//! them, [optimises](crate::wasm_opt) and [sorts the functions](crate::function_order) of a release, minifies its scripts,
+//! them, [splits](crate::split), [optimises](crate::wasm_opt) and [sorts the functions](crate::function_order) of a release, minifies its scripts,
 //! and adds hashes to the built site.
 //!
 //! **The hashes of folders.** Trunk puts a hash into the name of every file but a worker's and those that it copies. The hook
-//! puts one into the names of the folders `programs`, `modules`, `search`, `worker`, `standalone`, `prechecked`, `first-screens` and `vote`, and writes them into the pages. A page
+//! puts one into the names of the folders `page`, `programs`, `modules`, `search`, `worker`, `standalone`, `prechecked`, `first-screens` and `vote`, and writes them into the pages. A page
 //! therefore gets its own scripts or none, even if the site is updated while it is open or the browser has cached older ones.
 //!
 //! **The inline script's hash.** The content policy allows that script by its SHA-256, because `'unsafe-inline'` would also allow
@@ -23,11 +23,14 @@ use sha2::{Digest, Sha256};
 use walkdir::WalkDir;
 
 use crate::hash::sha256;
+use crate::split::SplitPage;
 
 /// Stands for the scripts' hashes in the content policy of `static/index.html`.
 const SCRIPT_HASHES: &str = "'sha256-INLINE-SCRIPTS'";
 /// Stands for the name of the folder `programs` in `static/index.html` and `static/start-worker.js`.
 const PROGRAMS_FOLDER: &str = "PROGRAMS-FOLDER";
+/// Stands for the names of the page's parts in `static/index.html`.
+const PART_NAMES: &str = "PART-NAMES";
 /// Stands for the build's hash in `static/index.html`.
 const BUILD_HASH: &str = "BUILD-HASH";
 /// Stands for the build's hash and files in `static/service-worker.js`.
@@ -53,8 +56,11 @@ pub(crate) fn run() -> Result<()> {
     let site = PathBuf::from(env::var_os("TRUNK_STAGING_DIR").context("`post-build` is for Trunk to call")?);
     let is_release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
     if is_release {
+        let unsplit = remove_unsplit_page(&site)?;
+        let page = SplitPage::write(&site.join("page"))?;
         crate::wasm_opt::optimise_modules(&site)?;
         crate::folder::for_each_module(&site, crate::function_order::sort)?;
+        link_split_page(&site, &unsplit, &page.pack()?)?;
         minify_scripts(&site)?;
     }
     crate::bundle::write(&site.join("programs"))?;
@@ -67,7 +73,24 @@ pub(crate) fn run() -> Result<()> {
     complete(&site)
 }
 
-/// Minifies the page's scripts that Trunk's minifier cannot parse: the loader and wasm-bindgen's bindings.
+/// Deletes the page's module and its script as Trunk has built them. Returns the start that their names share.
+fn remove_unsplit_page(site: &Path) -> Result<String> {
+    let mut names = fs::read_dir(site)?.flatten().map(|entry| entry.file_name());
+    let stem = names.find_map(|name| Some(name.to_str()?.strip_suffix("_bg.wasm")?.to_owned()));
+    let stem = stem.context("Trunk built no module for the page")?;
+    fs::remove_file(site.join(format!("{stem}_bg.wasm")))?;
+    fs::remove_file(site.join(format!("{stem}.js")))?;
+    Ok(stem)
+}
+
+/// Makes `index.html` name the base and its `parts`, in the place of the files whose names start with `unsplit`.
+fn link_split_page(site: &Path, unsplit: &str, parts: &[String]) -> Result<()> {
+    let base = format!("{}/base", add_hash(site, "page")?);
+    let page = replace(&fs::read_to_string(site.join(PAGE))?, unsplit, &base)?;
+    Ok(fs::write(site.join(PAGE), replace(&page, PART_NAMES, &parts.join(","))?)?)
+}
+
+/// Minifies the loader, which Trunk's minifier cannot parse.
 fn minify_scripts(site: &Path) -> Result<()> {
     let mut scripts = crate::folder::files_under(site)?;
     scripts.retain(|path| path.parent() == Some(site));
@@ -92,7 +115,8 @@ fn complete(site: &Path) -> Result<()> {
     let page = replace(&page, "MODULES-FOLDER", &add_hash(site, "modules")?)?;
     let page = replace(&page, "FIRST-SCREEN-NAMES", &first_screens(&site.join("first-screens"))?)?;
     let page = replace(&page, "FIRST-SCREENS-FOLDER", &add_hash(site, "first-screens")?)?;
-    let page = allow_inline_scripts(&page)?;
+    // Only a release has parts.
+    let page = allow_inline_scripts(&page.replace(PART_NAMES, ""))?;
     if page.contains(RELOAD_SCRIPT_MARK) {
         fs::write(site.join(PAGE), replace(&page, BUILD_HASH, "")?)?;
         return Ok(fs::write(site.join(SERVICE_WORKER), RETIRING_SERVICE_WORKER)?);

@@ -134,7 +134,9 @@ pub(crate) fn dist() -> PathBuf {
 }
 
 /// Builds the site and the simulation's benchmark page, measures both in headless Chromium, and prints the results.
-pub(crate) fn bench_page() -> Result<()> {
+/// Also measures how long `other_site` takes to load.
+pub(crate) fn bench_page(other_site: Option<&Path>) -> Result<()> {
+    let other_site = other_site.map(std::path::absolute).transpose()?;
     let toolbox = Toolbox::gather_all(&[&RELEASE_TOOLS[..], &[Tool::Chromium]].concat())?;
     let (site, simulation) = (target_folder().join("bench-site"), target_folder().join("bench-simulation"));
     run(trunk(&toolbox, "build", &site, &Protocols::All).arg("--release"))?;
@@ -146,6 +148,7 @@ pub(crate) fn bench_page() -> Result<()> {
         toolbox.equip(command.args(["run", "--quiet", "--package", "playground-tests", "--bin", name, "--"]));
         command
     };
+    run(harness("bench-loading").arg(&site).args(other_site))?;
     run(harness("bench-site").arg(&site))?;
     run(harness("bench-labs").arg(&site))?;
     run(harness("bench-questions").arg(site))?;

@@ -1,17 +1,18 @@
-//! Prints the compressed sizes of a built site, and fails if they exceed `tests/budget.toml`.
+//! Prints the compressed sizes of the files that load after the page, and fails if they exceed `tests/budget.toml`.
+//!
+//! The page itself has ceilings on journeys, which `tests/tests/e2e/journeys.rs` measures in a browser.
 
 use std::fmt::Write;
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::{fs, thread};
 
 use anyhow::{Context, Result, ensure};
 
 use crate::command::{output_of, program, root};
 use crate::folder::files_under;
-use crate::package::LICENCES;
+use crate::manual;
 use crate::tools::{Tool, Toolbox};
-use crate::{manual, notices};
 
 /// Node.js compresses, because it has an optimised brotli. Compiling one would take longer than measuring.
 pub(crate) const TOOLS: [Tool; 1] = [Tool::Node];
@@ -54,7 +55,6 @@ struct Size {
 /// The sizes of a site.
 #[derive(Debug)]
 pub(crate) struct Sizes {
-    page: Size,
     worker: Size,
     /// The interpreter and the editor.
     programs: Size,
@@ -83,15 +83,13 @@ impl Sizes {
         let search_folder = folder_with("texts.json")?;
         let manual_folder = site.join(manual::FOLDER);
         let service_worker = site.join("service-worker.js");
-        let mut page_files = files(site)?;
-        let is_licence =
-            |path: &Path| LICENCES.iter().chain([&notices::FILE_NAME]).any(|name| path.ends_with(name));
-        page_files.retain(|path| *path != service_worker && !is_licence(path));
+        let page_folder = folder_with("base_bg.wasm")?;
         let mut other_files = vec![service_worker];
         // The service worker does not store `hosts/`, and the link previews have a test of their size.
         let is_stored = |path: &&PathBuf| {
             path.is_dir()
                 && ![
+                    &page_folder,
                     &worker_folder,
                     &programs_folder,
                     &modules_folder,
@@ -107,28 +105,14 @@ impl Sizes {
             other_files.extend(files(folder)?);
         }
         let measure = |paths: &[PathBuf]| measure(toolbox.equip(&mut program("node")), quality, paths);
-        let (page, worker) = thread::scope(|scope| {
-            let worker = scope.spawn(|| measure(&files(&worker_folder)?));
-            (measure(&page_files), worker.join().expect("measuring does not panic"))
-        });
+        let worker = measure(&files(&worker_folder)?)?;
         let budget = fs::read_to_string(root().join("tests/budget.toml"))?.parse()?;
         let programs = measure(&files(&programs_folder)?)?;
         let modules = measure(&files(&modules_folder)?)?;
         let search = measure(&files(&search_folder)?)?;
         let manual = measure(&files_under(&manual_folder)?)?;
         let (lessons, rest) = (measure(&files(&lessons_folder)?)?, measure(&other_files)?);
-        Ok(Self {
-            page: page?,
-            worker: worker?,
-            programs,
-            modules,
-            manual,
-            search,
-            lessons,
-            rest,
-            quality,
-            budget,
-        })
+        Ok(Self { worker, programs, modules, manual, search, lessons, rest, quality, budget })
     }
 
     /// Returns each part with its size and its ceiling in bytes.
@@ -139,7 +123,6 @@ impl Sizes {
             Ok((name, size, bytes_max.with_context(|| format!("tests/budget.toml lacks {key}"))?.try_into()?))
         };
         [
-            ("page", self.page),
             ("worker", self.worker),
             ("programs", self.programs),
             ("modules", self.modules),
@@ -174,8 +157,7 @@ impl Sizes {
         let over: Vec<_> =
             parts.filter(|(_, size, max)| size.brotli_bytes > *max).map(|(name, ..)| name).collect();
         ensure!(over.is_empty(), "larger than tests/budget.toml allows: {}", over.join(" and "));
-        let [page, worker] = [self.page, self.worker].map(|size| kilobytes(size.brotli_bytes));
-        Ok(format!("page {page} KB, worker {worker} KB (brotli {})", self.quality as u8))
+        Ok(format!("worker {} KB (brotli {})", kilobytes(self.worker.brotli_bytes), self.quality as u8))
     }
 }
 
@@ -212,13 +194,12 @@ mod tests {
 
     #[test]
     fn a_part_may_reach_its_ceiling_but_not_exceed_it() {
-        let check = |page, worker, programs| {
+        let check = |worker, programs| {
             let size = |brotli_bytes| Size { raw_bytes: 0, gzip_bytes: 0, brotli_bytes };
-            let budget = "page_brotli_bytes_max = 2000\nworker_brotli_bytes_max = 1500\n\
+            let budget = "worker_brotli_bytes_max = 1500\n\
                           programs_brotli_bytes_max = 300\nsearch_brotli_bytes_max = 1\nmanual_brotli_bytes_max = 1\n\
                           lessons_brotli_bytes_max = 1\nrest_brotli_bytes_max = 1\nmodules_brotli_bytes_max = 1";
             let sizes = Sizes {
-                page: size(page),
                 worker: size(worker),
                 programs: size(programs),
                 modules: size(1),
@@ -231,7 +212,7 @@ mod tests {
             };
             sizes.check().unwrap_or_else(|error| error.to_string())
         };
-        assert_eq!(check(2_000, 1_001, 300), "page 2 KB, worker 2 KB (brotli 5)");
-        assert_eq!(check(2_000, 1_501, 301), "larger than tests/budget.toml allows: worker and programs");
+        assert_eq!(check(1_001, 300), "worker 2 KB (brotli 5)");
+        assert_eq!(check(1_501, 301), "larger than tests/budget.toml allows: worker and programs");
     }
 }

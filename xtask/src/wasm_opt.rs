@@ -2,17 +2,19 @@
 
 use std::path::Path;
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 
-use crate::command::{program, run};
+use crate::command::program;
 use crate::folder::for_each_module;
 use crate::tools::{Tool, Toolbox, is_ci};
 
 /// The options for `wasm-opt`. `--debuginfo` preserves the function names, which [`crate::function_order`] sorts by.
 /// `-O2` and `-Os` take several times as long as `-O1`. `-O2` gives no faster code, and the output of `-Os` compresses worse.
 const OPTIONS: [&str; 4] = ["-O1", "--debuginfo", "--shrink-level=1", "--duplicate-function-elimination"];
+/// Smaller modules are left as they are. The page has hundreds of tiny chunks, and npm's `wasm-opt` is slow to start.
+const MODULE_BYTES_MIN: u64 = 8_000;
 
-/// Runs `wasm-opt` on all wasm modules under `site`, in parallel. Outside CI, only prints a warning if `wasm-opt` is unavailable.
+/// Runs `wasm-opt` on the wasm modules under `site`, in parallel. Outside CI, only prints a warning if `wasm-opt` is unavailable.
 pub(crate) fn optimise_modules(site: &Path) -> Result<()> {
     let toolbox = match Toolbox::gather_all(&[Tool::WasmOpt]) {
         Err(error) if !is_ci() => {
@@ -23,6 +25,12 @@ pub(crate) fn optimise_modules(site: &Path) -> Result<()> {
     };
     let wasm_opt = toolbox.path_of("wasm-opt")?;
     for_each_module(site, |module| {
-        run(program(&wasm_opt).arg(module).args(OPTIONS).arg("--output").arg(module))
+        if module.metadata()?.len() >= MODULE_BYTES_MIN {
+            // The output is shown only after a failure, because it has a harmless warning about the names in each chunk.
+            let output = program(&wasm_opt).arg(module).args(OPTIONS).arg("--output").arg(module).output()?;
+            let errors = String::from_utf8_lossy(&output.stderr);
+            ensure!(output.status.success(), "wasm-opt failed on {}: {errors}", module.display());
+        }
+        Ok(())
     })
 }

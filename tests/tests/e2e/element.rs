@@ -192,7 +192,7 @@ fn ten_figures_download_the_engine_once_and_rest_off_screen() {
         }
         let mut modules = page.server().requests();
         modules.retain(|target| target.contains(".wasm"));
-        assert_eq!(modules.len(), 2, "the page's module and the worker's: {modules:?}");
+        assert_eq!(modules.len(), 3, "the base, Raft and the worker: {modules:?}");
 
         // The page requests no animation frames while it is paused.
         let playing = "events.findLast(event => event.id === 'f0' && event.type === 'state').playing";

@@ -1,10 +1,10 @@
 //! The title, picture and sentence that the page shows before its module has arrived.
 
 use crate::element::IDLE_PAGE;
-use crate::hosts::find_entry;
+use crate::hosts::base_module;
 use crate::steps::{axe, ready, says, settle};
 use anyhow::{Result, ensure};
-use playground_tests::{Page, Visit, site_folder};
+use playground_tests::{Page, Visit};
 use serde_json::json;
 use std::collections::BTreeMap;
 
@@ -24,7 +24,7 @@ fn texts_under(page: &Page, selector: &str) -> Result<BTreeMap<String, [f64; 2]>
 
 /// Opens an address while the server withholds the page's module. Returns the module's path.
 fn open_without_module(page: &mut Page, address: &str) -> Result<String> {
-    let module = format!("/{}", find_entry(&site_folder()?, "playground-web-", ".wasm")?);
+    let module = format!("/{}", base_module()?);
     page.goto(&page.server().url(IDLE_PAGE))?;
     page.server().answer_with(&module, "");
     page.goto(&page.server().url(address))?;

@@ -40,6 +40,11 @@ pub(crate) fn copy_of_site(name: &str) -> Result<PathBuf> {
     Ok(folder)
 }
 
+/// Returns the path of the base of the page's module, relative to the site.
+pub(crate) fn base_module() -> Result<String> {
+    Ok(find_entry(&site_folder()?, "page-", "")? + "/base_bg.wasm")
+}
+
 /// Returns the name of the site's file or folder that has a hash between `prefix` and `suffix`.
 pub(crate) fn find_entry(site: &Path, prefix: &str, suffix: &str) -> Result<String> {
     let mut names =
@@ -174,14 +179,7 @@ fn check_the_hashes_in_paths() -> Result<()> {
     unhashed.sort();
     assert_eq!(
         unhashed,
-        [
-            "LICENSE-Inter.txt",
-            "catalogue/programs.json",
-            "catalogue/thumbnails.svg",
-            "index.html",
-            "service-worker.js",
-            "vote.html"
-        ]
+        ["LICENSE-Inter.txt", "catalogue/thumbnails.svg", "index.html", "service-worker.js", "vote.html"]
     );
     Ok(())
 }
@@ -196,8 +194,8 @@ fn each_mistake_in_hosting_the_site_is_named_as_the_cause() -> Result<()> {
         serve_a_script_with_the_wrong_type(page, &site)?;
         // The local file can report errors until the browser has left it.
         page.expect_errors(&["file://"])?;
-        for (prefix, suffix) in [("loader-", ".js"), ("playground-web-", ".wasm")] {
-            restore_a_missing_file_and_try_again(page, &site.join(find_entry(&site, prefix, suffix)?))?;
+        for file in [find_entry(&site, "loader-", ".js")?, base_module()?] {
+            restore_a_missing_file_and_try_again(page, &site.join(file))?;
         }
         Ok(())
     });

@@ -7,7 +7,7 @@ use crate::errors::enter_sandbox;
 use crate::hosts::{copy_folder, copy_of_site, find_entry};
 use crate::lessons::go;
 use crate::search_and_history::bound;
-use crate::steps::{at_step, open_check, ready, says, step, titled, until_gone};
+use crate::steps::{at_step, from_header, open_check, ready, says, step, titled, until_gone};
 use anyhow::Result;
 use playground_tests::{Page, Server, Visit, site_folder};
 use serde_json::json;
@@ -57,22 +57,31 @@ fn in_a_frame_without_an_origin_the_worker_runs_in_the_pages_thread() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_page_that_is_open_during_an_update_does_not_use_the_new_worker() -> Result<()> {
-    // The site of an older build: its worker has another hash.
-    const OLD_WORKER: &str = "worker-01d01d01d01d01d0";
+fn a_page_that_is_open_during_an_update_uses_no_part_and_no_worker_of_the_new_build() -> Result<()> {
+    // The site of an older build: its folders have other hashes.
     let site = copy_of_site("updated-site")?;
-    let new_worker = find_entry(&site, "worker-", "")?;
-    fs::rename(site.join(&new_worker), site.join(OLD_WORKER))?;
-    let index = site.join("index.html");
-    fs::write(&index, fs::read_to_string(&index)?.replace(&new_worker, OLD_WORKER))?;
+    let old_folders = ["page-01d01d01d01d01d0", "worker-01d01d01d01d01d0"];
+    let new_folders = [find_entry(&site, "page-", "")?, find_entry(&site, "worker-", "")?];
+    for (old, new) in old_folders.iter().zip(&new_folders) {
+        fs::rename(site.join(new), site.join(old))?;
+        let index = site.join("index.html");
+        fs::write(&index, fs::read_to_string(&index)?.replace(new, old))?;
+    }
 
     Visit::wide().still().kept().run_of(&site, "/", "updated", "#gossip", |page| {
         ready(page)?;
-        fs::remove_dir_all(site.join(OLD_WORKER))?;
         copy_folder(&site_folder()?, &site)?;
+        fs::remove_dir_all(site.join(old_folders[1]))?;
         open_check(page)?;
         says(page, ".explore", "reload the page")?;
-        assert!(!has_requested(page, &new_worker)?);
+        fs::remove_dir_all(site.join(old_folders[0]))?;
+        from_header(page, "Share")?;
+        says(page, "dialog .placeholder", "reload the page")?;
+        let requests = page.server().requests();
+        assert!(
+            !requests.iter().any(|path| new_folders.iter().any(|new| path.contains(new))),
+            "{requests:?}"
+        );
         titled(page, "ossip")?;
 
         page.reload()?;
@@ -112,23 +121,24 @@ fn a_worker_that_could_not_be_loaded_is_fetched_again_on_request() -> Result<()>
 fn in_a_sub_folder_the_page_loads_only_its_own_files_and_only_when_it_needs_them() {
     Visit::wide().still().run_under("/courses/7/files/", "requests", "#raft", |page| {
         ready(page)?;
-        switch_systems_without_a_request(page)?;
+        switch_systems_with_one_request_each(page)?;
         open_the_help_without_a_network(page)?;
         load_the_worker_on_first_use_into_its_own_thread(page)?;
         check_that_the_content_policy_forbids_other_sources(page)
     });
 }
 
-fn switch_systems_without_a_request(page: &Page) -> Result<()> {
-    let requests = page.requests()?;
+fn switch_systems_with_one_request_each(page: &Page) -> Result<()> {
     for (slug, title) in [("pbft", "PBFT"), ("gossip", "ossip"), ("lock", "ock"), ("raft", "Raft")] {
         page.eval(&format!("location.hash = '{slug}'"))?;
         titled(page, title)?;
         ready(page)?;
     }
-    assert_eq!(page.requests()?, requests);
-    let modules = requests.iter().filter(|address| address.ends_with(".wasm"));
-    assert_eq!(modules.count(), 1, "the preloaded module is not requested again");
+    let requests = page.server().requests();
+    let mut modules =
+        Vec::from_iter(requests.iter().filter_map(|path| path.strip_suffix(".wasm")?.rsplit('/').next()));
+    modules.sort_unstable();
+    assert_eq!(modules, ["base_bg", "gossip", "lock", "pbft", "raft"]);
     Ok(())
 }
 
@@ -206,12 +216,12 @@ fn check_that_the_theme_is_set_before_the_first_paint(page: &mut Page) -> Result
 fn load_the_module_by_a_click(page: &mut Page) -> Result<()> {
     go(page, "?load=click#pbft")?;
     page.wait_for("#run")?;
-    assert!(!has_requested(page, "playground-web")? && !has_requested(page, "worker")?);
+    assert!(!has_requested(page, "/page-")? && !has_requested(page, "worker")?);
     page.eval("self.bar = document.getElementById('progress')")?;
     assert_eq!(page.eval("return bar.position")?, -1, "the bar is indeterminate");
     page.click("#run")?;
     ready(page)?;
-    assert!(has_requested(page, "playground-web")?);
+    assert!(has_requested(page, "/page-")?);
     assert_eq!(page.eval("return bar.value")?, 100);
     Ok(())
 }

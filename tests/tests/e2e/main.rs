@@ -20,6 +20,7 @@ mod first_screen;
 mod frameworks;
 mod homework_link;
 mod hosts;
+mod journeys;
 mod keyboard;
 mod large_cluster;
 mod lesson_editor;

@@ -9,6 +9,7 @@ use crate::steps::{at_step, click_text, fill, from_header, open_check, ready, st
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit, site_folder};
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
@@ -42,7 +43,8 @@ fn after_one_visit_the_site_works_without_its_server() -> Result<()> {
         ready(page)?;
         wait_until_stored(page)?;
         let modules = page.server().requests().into_iter().filter(|target| target.ends_with(".wasm"));
-        assert_eq!(modules.count(), 2, "the page's module and the worker's are each downloaded once");
+        let modules = Vec::from_iter(modules);
+        assert_eq!(modules.len(), BTreeSet::from_iter(&modules).len(), "each is downloaded once: {modules:?}");
         for text in ["# Week 1", "# Week 1, corrected"] {
             fs::write(site.join("week1.md"), text)?;
             assert_eq!(fetched(page, "week1.md")?, text, "a lecturer's lesson is never stale");
@@ -128,8 +130,7 @@ fn an_update_is_stored_only_whole_an_open_page_keeps_its_build_and_the_site_is_r
         ready(page)?;
         wait_until_stored(page)?;
         let old_build = page.eval(BUILD_OF_PAGE)?;
-        let downloads =
-            page.server().requests().iter().filter(|target| target.contains("/playground-web-")).count();
+        let downloads = page.server().requests().iter().filter(|target| target.contains("/page-")).count();
 
         publish_new_build(page, &site, "# A new lesson")?;
         fs::write(site.join(LESSON), "# A new")?;
@@ -147,8 +148,7 @@ fn an_update_is_stored_only_whole_an_open_page_keeps_its_build_and_the_site_is_r
         open_check(page)?;
         search(page, 1)?;
         assert_eq!(stored_builds(page)?, json!([old_build, NEW_BUILD]));
-        let modules =
-            page.server().requests().into_iter().filter(|target| target.contains("/playground-web-"));
+        let modules = page.server().requests().into_iter().filter(|target| target.contains("/page-"));
         assert_eq!(modules.count(), downloads, "an unchanged file is not downloaded again");
 
         page.reload()?;
@@ -195,7 +195,7 @@ fn frames_do_not_store_the_site() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_phone_that_joins_a_task_and_a_browser_that_saves_data_do_not_store_the_site() {
-    // The loader registers the service worker as soon as the module has started, which is before a lesson has loaded.
+    // The loader registers the service worker as soon as the page has started, which is before a lesson has loaded.
     const COUNT: &str =
         "self.registered = 0; ServiceWorkerContainer.prototype.register = async () => void registered++";
     const LESSON_QUERY: &str = "?lesson=course/raft.md";
@@ -251,6 +251,8 @@ fn a_saved_run_opens_from_a_file_with_its_step_its_question_and_the_tools() {
         search(page, 1)?;
         save_run(page)?;
         assert!(page.text(".save-as-html [role=alert]")?.contains("itself a saved file"));
+        page.eval("location.hash = 'pbft'")?;
+        titled(page, "PBFT")?;
 
         let whole = fs::read(&file)?;
         let cut_off = file.with_file_name("cut-off.html");

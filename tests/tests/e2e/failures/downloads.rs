@@ -14,9 +14,16 @@ type Download = (&'static str, &'static str, Task);
 
 /// Required files: if one fails to download, the page must offer *Try again*.
 const NEEDED: &[Download] = &[
-    ("catalogue/programs.json", "#systems", OPEN_CATALOGUE),
     ("course/quorums.md", "?lesson=course/quorums.md", OPEN_LESSON),
     ("modules/example.wasm", "#recording", CHOOSE_EXAMPLE_MODULE),
+    ("page/catalogue.wasm", "#systems", OPEN_CATALOGUE),
+    ("page/lessons.wasm", "?lesson=course/quorums.md", OPEN_LESSON),
+    ("page/measures.wasm", "#raft@174", MEASURES.failing_in(".side")),
+    ("page/multi-paxos.wasm", "?lesson=course/raft-and-paxos.md#raft", OPEN_LESSON),
+    ("page/paxos.wasm", "#raft", COMPARE_WITH_PAXOS),
+    ("page/pbft.wasm", "#pbft", OPEN_PBFT_LINK),
+    ("page/programs.wasm", "#raft", SWITCH_TO_PROGRAM),
+    ("page/slides.wasm", "#raft", PRESENT),
     ("programs/editor.js", "#program", OPEN_EDITOR),
     ("programs/interpreter.js", "#program", PLAY_PROGRAM),
     ("programs/quickjs.wasm", "#chain", OPEN_PROGRAM_LINK),
@@ -42,10 +49,11 @@ const DISPENSABLE: &[Download] = &[
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn every_file_that_loads_on_demand_is_refused_by_some_test() -> Result<()> {
-    // Skip these folders: one lesson is tested in place of all lessons, `element`, `first-screens` and `vote` have their own
-    // tests, and the page loads nothing from `hosts`, `manual` or `share`.
+    // Skip these folders: one lesson is tested in place of all lessons, and one part for each way of loading parts.
+    // `element`, `first-screens` and `vote` have their own tests, and the page loads nothing from `hosts`, `manual` or `share`.
     let is_listed = |folder: &str| {
-        !["course", "prechecked", "element", "first", "vote", "hosts", "manual", "share"].contains(&folder)
+        !["course", "prechecked", "page", "element", "first", "vote", "hosts", "manual", "share"]
+            .contains(&folder)
     };
     let mut files = BTreeSet::new();
     for (folder, hashed) in folders()?.into_iter().filter(|(folder, _)| is_listed(folder)) {

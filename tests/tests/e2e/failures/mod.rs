@@ -3,6 +3,7 @@
 
 mod downloads;
 mod interpreter;
+mod slow_parts;
 mod tasks;
 mod workers;
 

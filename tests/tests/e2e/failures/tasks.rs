@@ -3,7 +3,7 @@
 use crate::lesson_editor::choose_file;
 use crate::marking::{ANSWERS, LESSON, grade};
 use crate::steps::{
-    click_text, fill, for_lecturers, from_header, from_menu, history_tab, ready, says, upload,
+    click_text, enter, fill, for_lecturers, from_header, from_menu, history_tab, ready, says, upload,
 };
 use anyhow::Result;
 use playground_tests::Page;
@@ -22,6 +22,11 @@ pub(super) struct Task {
 }
 
 impl Task {
+    /// Returns the same task, with *Try again* in another element.
+    pub(super) const fn failing_in(self, panel: &'static str) -> Self {
+        Self { panel, ..self }
+    }
+
     pub(super) fn wait_for_result(&self, page: &Page) -> Result<()> {
         let script = "const e = document.querySelector(arguments[0]); return (e?.value || e?.textContent)?.includes(arguments[1])";
         page.wait_until_with(script, &[self.result.0.into(), self.result.1.into()])
@@ -261,6 +266,21 @@ pub(super) const PROTECTION: Task = Task {
 /// Waits for a run of the chain replication program to load. The page must already be at the run's address.
 pub(super) const OPEN_PROGRAM_LINK: Task =
     Task { start: |_| Ok(()), panel: "#no-load", result: (".top h1", "Chain") };
+
+pub(super) const OPEN_PBFT_LINK: Task = Task { result: (".top h1", "PBFT"), ..OPEN_PROGRAM_LINK };
+
+pub(super) const PRESENT: Task =
+    Task { start: |page| page.click(".present-button"), panel: ".notice", result: (".present-place", "1") };
+
+pub(super) const COMPARE_WITH_PAXOS: Task = Task {
+    start: |page| {
+        (QUESTIONS.start)(page)?;
+        page.click("#search-tab-compare")?;
+        enter(page, "#compare-link", "#paxos")
+    },
+    panel: ".compare-tab",
+    result: ("dialog", "The run of the link"),
+};
 
 pub(super) const SWITCH_TO_PROGRAM: Task = Task {
     start: |page| {
