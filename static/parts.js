@@ -33,7 +33,7 @@ async function loadPart(name, base) {
   const file = await WebAssembly.compile(await loader.fetchPart(name));
   /** @type {string[]} */
   const chunks = JSON.parse(new TextDecoder().decode(section(file, "chunks")));
-  for (const chunk of chunks.filter((chunk) => !instances.has(chunk))) {
+  for (const chunk of chunks.filter((own) => !instances.has(own))) {
     const instance = WebAssembly.instantiate(section(file, chunk), { __wasm_split: base });
     instances.set(chunk, instance);
     instance.catch(() => instances.delete(chunk));

@@ -11,6 +11,12 @@ use std::collections::BTreeMap;
 pub const PROGRAMS: &str = "programs";
 /// The part that shows a lesson.
 pub const LESSONS: &str = "lessons";
+/// The part that shows the editor of programs, and a lab.
+pub const EDITOR: &str = "editor";
+/// The part that shows the selection, the verdicts, the events and the setup.
+pub const INSPECTOR: &str = "inspector";
+/// The part that shows the metrics.
+pub const MEASURES: &str = "measures";
 /// The part that shows a presentation.
 pub const SLIDES: &str = "slides";
 

@@ -1,6 +1,6 @@
 //! What must be downloaded before an address, a lesson or a component can be shown.
 
-use super::query::Query;
+use super::query::{PanelName, Query};
 use super::{Index, entry, fragment, location, saved_position};
 use crate::parts;
 use crate::protocols::{self, Listing, PROGRAMS};
@@ -11,6 +11,14 @@ use playground_program::catalogue::is_built_in_program;
 /// What the user is told after a failed download.
 pub const DOWNLOAD_FAILURE: &str =
     "A part of the site could not be loaded. Check the connection. If the site was updated, reload the page.";
+
+/// The panels that the query can ask for, with their parts.
+const PANEL_PARTS: [(PanelName, &str); 4] = [
+    (PanelName::State, parts::INSPECTOR),
+    (PanelName::Properties, parts::INSPECTOR),
+    (PanelName::Log, parts::INSPECTOR),
+    (PanelName::Measures, parts::MEASURES),
+];
 
 /// Some [parts](crate::parts) of the page, and perhaps the JavaScript interpreter.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -74,18 +82,18 @@ impl Downloads {
         self.is_complete() || self.has_all_parts() && location::site_of_saved_file().is_some()
     }
 
-    /// Like [`Self::of_run`], but includes the protocol `default` if its run may take the place of the fragment's run.
+    /// Like [`Self::of_run`], but adds what the query asks for, and the protocol `default` if it may have to open instead.
     fn of_address(fragment: &str, default: &Listing) -> Self {
         let mut downloads = Self::of_run(fragment);
         let is_listed = fragment::slug(fragment).is_some_and(|slug| Listing::find(&slug).is_some());
         if !is_listed || location::site_of_saved_file().is_some() {
             downloads = downloads.with_part(default.slug);
         }
-        if Query::parse(&location::query()).0.present {
-            downloads.with_part(parts::SLIDES)
-        } else {
-            downloads
-        }
+        // A host page may look at these panels as soon as it is told that the frame is ready.
+        let query = Query::parse(&location::query()).0;
+        let panels = PANEL_PARTS.into_iter().filter(|(panel, _)| query.shows(*panel, false));
+        let named = panels.map(|(_, part)| part).chain(query.present.then_some(parts::SLIDES));
+        named.fold(downloads, Self::with_part)
     }
 
     /// Adds the system `slug`. An unknown slug adds nothing: opening its run reports the mistake.

@@ -84,7 +84,7 @@ async fn nothing_has_a_style_attribute() {
 async fn every_scenario_opens_with_its_title_and_an_event_list() {
     let page = open("#raft").await;
     page.send(LayoutAction::ShowPanel(SidePanel::Events)).await;
-    for entry in protocols::all() {
+    for entry in protocols::catalogue().protocols {
         for scenario in entry.scenarios {
             page.send(RunAction::OpenFragment(format!("{}/{}", entry.meta.slug, scenario.id))).await;
             assert_eq!(page.text("h1"), format!("{} · {}", entry.meta.title, scenario.title));

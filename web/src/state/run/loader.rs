@@ -273,13 +273,12 @@ impl Loader {
 
     /// Returns what must be downloaded to show the checked lesson.
     fn downloads(&self) -> Downloads {
+        let Some((lesson, _)) = self.checked.as_ref().filter(|_| self.arrival != Arrival::Vote) else {
+            return Downloads::default();
+        };
         let part = if self.presented_page.is_some() { parts::SLIDES } else { parts::LESSONS };
-        match &self.checked {
-            Some((lesson, _)) if self.arrival != Arrival::Vote => {
-                Downloads::of_lesson(lesson).with_part(part)
-            }
-            _ => Downloads::default(),
-        }
+        let downloads = Downloads::of_lesson(lesson).with_part(part);
+        if lesson.lab.is_some() { downloads.with_part(parts::EDITOR) } else { downloads }
     }
 
     fn download(&mut self) {

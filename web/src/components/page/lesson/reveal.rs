@@ -1,9 +1,9 @@
 //! Keeps in view what the student needs next, since a page is often taller than its card.
 
 use super::view::View;
-use crate::components::inspector::SelectionDetails;
-use crate::components::lazy::{InPart, use_placeholder};
+use crate::components::lazy::use_placeholder;
 use crate::navigation::Downloads;
+use crate::parts;
 use crate::playback::lesson::{LessonState, Mode};
 use crate::state::{Selection, SidePanel, use_layout, use_notices, use_query, use_run};
 use crate::ui::hooks::use_change;
@@ -48,7 +48,7 @@ pub(super) fn use_reveal(text: NodeRef, view: View) {
     let is_inspecting = layout.selection != Selection::Nothing && !has_task && !is_column;
     let is_open = is_explaining || is_inspecting;
     // The details are taller than their placeholder, so the text scrolls again when they have loaded.
-    let downloads = if is_open { Downloads::of_part(SelectionDetails::PART) } else { Downloads::default() };
+    let downloads = if is_open { Downloads::of_part(parts::INSPECTOR) } else { Downloads::default() };
     let is_loading = use_placeholder(downloads).is_some();
     use_change((is_open, is_loading), move |(is_open, _)| {
         if *is_open {
