@@ -383,7 +383,18 @@ async function downloadSearch() {
 /** The functions that the Rust code in `web/src/` and `parts.js` call. */
 const playgroundLoader = {
   startWorker: modules.startWorker,
-  fetchPart: fetchBytes,
+
+  /**
+   * Returns the file of a part of the page.
+   *
+   * @param {string} name
+   */
+  async fetchPart(name) {
+    const bytes = await fetchBytes(name);
+    if (isSavedFile || WebAssembly.validate(bytes)) return bytes;
+    // The browser may have cached the file while it was only half uploaded.
+    return (await fetch(partUrl(name), { cache: "reload" })).arrayBuffer();
+  },
 
   /** @type {Scripts["systems"]["default"] | undefined} Set by `loadInterpreter`. */
   systems: undefined,

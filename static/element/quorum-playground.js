@@ -389,6 +389,8 @@
     #onMessage(message) {
       const detail = Object.fromEntries(Object.entries(message).filter(([name]) => !["source", "v", "type"].includes(name)));
       if (message.type === "ready") void this.#open();
+      // A frame that cannot start has its own button to try again.
+      if (message.type === "error" && this.#timers.length) this.#uncover();
       if (message.type === "redirected") this.#loadFromFolder();
       if (message.type === "reply") this.#sendNext();
       // With the focus on the box, Tab goes on from here.

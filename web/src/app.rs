@@ -6,7 +6,7 @@ use crate::components::question::QuestionProvider;
 use crate::components::tools::{ToolStates, program};
 use crate::navigation::embed::{self, PageMessage};
 use crate::navigation::query::Query;
-use crate::navigation::{DOWNLOAD_FAILURE, Downloads, fragment, lesson, location};
+use crate::navigation::{Downloads, fragment, lesson, location};
 use crate::protocols::{self, Listing};
 use crate::state::StateProvider;
 use playground_program::catalogue::is_built_in_program;
@@ -20,10 +20,11 @@ pub fn start() {
         program::add_stored_sources();
     }
     wasm_bindgen_futures::spawn_local(async {
-        if Downloads::of_first_address(default_protocol()).fetch().await {
+        let downloads = Downloads::of_first_address(default_protocol());
+        if downloads.fetch().await {
             yew::Renderer::<App>::with_root(root).render();
         } else {
-            show_load_failure();
+            show_load_failure(&downloads);
         }
     });
 }
@@ -39,8 +40,8 @@ fn default_protocol() -> &'static Listing {
 
 /// Shows the load-failure panel in `index.html`, which offers a retry.
 /// If the app were started instead, it would treat the link as invalid and open another run.
-fn show_load_failure() {
-    embed::post(&PageMessage::error(String::from(DOWNLOAD_FAILURE)));
+fn show_load_failure(downloads: &Downloads) {
+    embed::post(&PageMessage::error(downloads.failure_text()));
     if let Some(body) = crate::ui::dom::document().body() {
         _ = body.set_attribute("data-state", "no-load");
     }

@@ -2,7 +2,8 @@
 //!
 //! `<Lazy<Help> />` names only the type `Help`, and so links none of its code. `page/parts.rs` lists each part's components.
 
-use crate::navigation::{DOWNLOAD_FAILURE, Downloads};
+use crate::navigation::Downloads;
+use crate::state::{LayoutAction, use_dispatcher};
 use crate::ui::focus;
 use std::any::{Any, TypeId};
 use std::cell::RefCell;
@@ -40,6 +41,15 @@ pub(super) fn Lazy<C: InPart>(props: &C::Properties) -> Html {
         .unwrap_or_else(|| COMPONENTS.with_borrow(|components| components[&TypeId::of::<C>()])(props))
 }
 
+/// The action of a placeholder's *Close* button.
+#[derive(Clone, PartialEq)]
+struct Close(LayoutAction);
+
+/// Gives the placeholders in `content` a button that sends `close`. Use it where only the missing component has a way back.
+pub(super) fn closable(close: LayoutAction, content: Html) -> Html {
+    html! { <ContextProvider<Close> context={Close(close)}>{ content }</ContextProvider<Close>> }
+}
+
 /// Fetches `downloads`. Until they are complete, returns what to show instead: a progress bar, or a button that tries again.
 #[hook]
 pub(super) fn use_placeholder(downloads: Downloads) -> Option<Html> {
@@ -47,7 +57,7 @@ pub(super) fn use_placeholder(downloads: Downloads) -> Option<Html> {
     let is_complete = downloads.is_complete();
     let has_failed = failed.as_ref() == Some(&downloads);
     let set_failed = failed.setter();
-    use_effect_with((!is_complete && !has_failed).then_some(downloads), |wanted| {
+    use_effect_with((!is_complete && !has_failed).then(|| downloads.clone()), |wanted| {
         if let Some(downloads) = wanted.clone() {
             wasm_bindgen_futures::spawn_local(async move {
                 downloads.fetch().await;
@@ -56,6 +66,8 @@ pub(super) fn use_placeholder(downloads: Downloads) -> Option<Html> {
         }
     });
     let node = use_focus_handover(is_complete);
+    let dispatcher = use_dispatcher();
+    let close = use_context::<Close>();
     let onclick = move |_| {
         focus::move_to_tool_panel();
         failed.set(None);
@@ -64,22 +76,29 @@ pub(super) fn use_placeholder(downloads: Downloads) -> Option<Html> {
         html! {
             <div ref={node} class="placeholder" data-tool-panel="" tabindex="-1" role="status">
                 if has_failed {
-                    <p>{ DOWNLOAD_FAILURE }</p>
-                    <button type="button" class="button" {onclick}>{ "Try again" }</button>
+                    <p>{ downloads.failure_text() }</p>
                 } else {
-                    { download_progress() }
+                    { download_progress(&downloads) }
                 }
+                <div class="button-row">
+                    if has_failed {
+                        <button type="button" class="button primary" {onclick}>{ "Try again" }</button>
+                    }
+                    if let Some(Close(action)) = close {
+                        <button type="button" class="button" onclick={dispatcher.callback(action)}>{ "Close" }</button>
+                    }
+                </div>
             </div>
         }
     })
 }
 
 /// Renders the sign that a part is on its way.
-pub(super) fn download_progress() -> Html {
-    html! { <p class="loading downloading"><progress aria-label="Loading" />{ "Loading" }</p> }
+pub(super) fn download_progress(downloads: &Downloads) -> Html {
+    html! { <p class="loading downloading"><progress aria-label="Loading" />{ downloads.progress_text() }</p> }
 }
 
-/// Returns the reference for a placeholder. If the placeholder has the focus when a tool replaces it, the tool gets the focus.
+/// Returns the reference for a placeholder. If it has the focus when it is replaced, the new tool or the area around it gets the focus.
 #[hook]
 fn use_focus_handover(is_replaced: bool) -> NodeRef {
     let node = use_node_ref();
@@ -87,7 +106,10 @@ fn use_focus_handover(is_replaced: bool) -> NodeRef {
         node.cast::<Element>().filter(|own| is_replaced && own.contains(focus::active_element().as_deref()));
     let container = focused.and_then(|placeholder| placeholder.parent_element());
     use_effect(move || {
-        if let Some(start) = container.as_ref().and_then(focus::start_of_tool) {
+        let Some(container) = container else { return };
+        if let Some(start) =
+            focus::start_of_tool(&container).or_else(|| container.closest("[tabindex]").ok()?)
+        {
             focus::focus(&start);
         }
     });

@@ -8,10 +8,6 @@ use futures::future::{join, join_all};
 use playground_course::lesson::Lesson;
 use playground_program::catalogue::is_built_in_program;
 
-/// What the user is told after a failed download.
-pub const DOWNLOAD_FAILURE: &str =
-    "A part of the site could not be loaded. Check the connection. If the site was updated, reload the page.";
-
 /// The panels that the query can ask for, with their parts.
 const PANEL_PARTS: [(PanelName, &str); 4] = [
     (PanelName::State, parts::INSPECTOR),
@@ -25,6 +21,8 @@ const PANEL_PARTS: [(PanelName, &str); 4] = [
 pub struct Downloads {
     parts: Vec<&'static str>,
     has_interpreter: bool,
+    /// The title of the system, if these are the downloads for one run of a built-in system.
+    title: Option<&'static str>,
 }
 
 impl Downloads {
@@ -35,7 +33,9 @@ impl Downloads {
 
     /// Returns the downloads for the run that a fragment or a whole URL names.
     pub fn of_run(text: &str) -> Self {
-        Self::default().with_system(&fragment::slug(text).unwrap_or_default())
+        let slug = fragment::slug(text).unwrap_or_default();
+        Self { title: Listing::find(&slug).map(|listing| listing.title), ..Self::default() }
+            .with_system(&slug)
     }
 
     /// Returns the downloads for the runs of a lesson.
@@ -65,6 +65,19 @@ impl Downloads {
         self
     }
 
+    /// Returns what the user is told during the downloads.
+    pub fn progress_text(&self) -> String {
+        self.title.map_or("Loading".into(), |title| format!("Loading {title}"))
+    }
+
+    /// Returns what the user is told if a download has failed.
+    pub fn failure_text(&self) -> String {
+        let subject = self.title.unwrap_or("A part of the site");
+        format!(
+            "{subject} could not be loaded. Check the connection. If the site was updated, reload the page."
+        )
+    }
+
     /// Returns whether nothing is left to download.
     pub fn is_complete(&self) -> bool {
         self.has_all_parts() && (!self.has_interpreter || PROGRAMS.has_interpreter())
@@ -85,7 +98,7 @@ impl Downloads {
     /// Like [`Self::of_run`], but adds what the query asks for, and the protocol `default` if it may have to open instead.
     fn of_address(fragment: &str, default: &Listing) -> Self {
         let mut downloads = Self::of_run(fragment);
-        let is_listed = fragment::slug(fragment).is_some_and(|slug| Listing::find(&slug).is_some());
+        let is_listed = downloads.title.is_some();
         if !is_listed || location::site_of_saved_file().is_some() {
             downloads = downloads.with_part(default.slug);
         }
@@ -121,9 +134,12 @@ mod tests {
     fn a_run_needs_only_its_own_system_in_each_spelling_of_its_address() {
         let link = format!("https://example.org/?embed=1#{}@3", Recipe::new("multi-paxos").to_link());
         for address in ["multi-paxos", "#Multi-Paxos/first-minute", &link] {
-            assert_eq!(Downloads::of_run(address), Downloads::of_part("multi-paxos"), "{address}");
+            assert_eq!(Downloads::of_run(address).parts, ["multi-paxos"], "{address}");
         }
-        assert_eq!(Downloads::of_run("#chain"), Downloads { parts: vec![], has_interpreter: true });
+        assert_eq!(
+            Downloads::of_run("#chain"),
+            Downloads { parts: vec![], has_interpreter: true, title: Some("Chain replication") }
+        );
         for address in ["", "#rafts", "#v1.!", "#slides"] {
             assert_eq!(Downloads::of_run(address), Downloads::default(), "{address}");
         }

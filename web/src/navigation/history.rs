@@ -189,6 +189,11 @@ impl BrowserHistory {
             Some(InvalidLink { fragment: location::fragment(), substitute: address_fragment(player) });
     }
 
+    /// Undoes [`BrowserHistory::keep_invalid_link`], because the address is about to be read again.
+    pub fn forget_invalid_link(&mut self) {
+        self.invalid_link = None;
+    }
+
     /// Saves what a reload needs. Call it when the page is hidden, since it may then be closed without another event.
     pub fn on_page_hidden(&mut self, player: &Player) {
         if self.invalid_link.is_some() {
@@ -269,13 +274,14 @@ impl BrowserHistory {
 
     fn write(&mut self, player: &Player, mut is_new_entry: bool) {
         set_recovery_link(player);
-        if !is_new_entry && index::names_no_run() {
+        let is_invalid = self.invalid_link.as_ref().is_some_and(|link| link.fragment == location::fragment());
+        if !is_new_entry && !is_invalid && index::names_no_run() {
             return;
         }
         // The editor's address leads to a run at once, so Back could never get past it.
         is_new_entry &= location::fragment() != fragment::EDITOR;
         let fragment = address_fragment(player);
-        if let Some(link) = self.invalid_link.take().filter(|link| link.fragment == location::fragment()) {
+        if let Some(link) = self.invalid_link.take().filter(|_| is_invalid) {
             if !is_new_entry && link.substitute == fragment {
                 self.invalid_link = Some(link);
                 return;

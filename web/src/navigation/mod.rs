@@ -20,7 +20,7 @@ mod saved_branches;
 mod saved_position;
 mod text_error;
 
-pub use downloads::{DOWNLOAD_FAILURE, Downloads};
+pub use downloads::Downloads;
 pub use history::{AddressChange, BrowserHistory, EarlierRun};
 pub use index::Index;
 pub use opening::{AddressError, Opening, default_run, open_fragment, protocol_of};

@@ -17,6 +17,7 @@ const NEEDED: &[Download] = &[
     ("course/quorums.md", "?lesson=course/quorums.md", OPEN_LESSON),
     ("modules/example.wasm", "#recording", CHOOSE_EXAMPLE_MODULE),
     ("page/catalogue.wasm", "#systems", OPEN_CATALOGUE),
+    ("page/editor.wasm", ECHO_LAB, OPEN_EDITOR.failing_in(".lesson-loading")),
     ("page/lessons.wasm", "?lesson=course/quorums.md", OPEN_LESSON),
     ("page/measures.wasm", "#raft@174", MEASURES.failing_in(".side")),
     ("page/multi-paxos.wasm", "?lesson=course/raft-and-paxos.md#raft", OPEN_LESSON),
@@ -158,6 +159,11 @@ fn an_element_is_tried_again_and_does_without_shared_downloads() {
         page.wait_until(retry)?;
         event(page, "a", "ready")?;
         assert!(page.server().refused_count() > 0);
+
+        page.server().refuse(&path_of("page/pbft.wasm")?, 0);
+        open_host(page, &host_folder("refused")?, "<quorum-playground id=a scenario=pbft></quorum-playground>")?;
+        event(page, "a", "error")?;
+        assert_eq!(page.eval("return a.shadowRoot.querySelector('iframe').inert")?, false, "Try again is covered");
         page.expect_errors(&["503"])
     });
 }

@@ -3,7 +3,7 @@
 
 mod downloads;
 mod interpreter;
-mod slow_parts;
+mod parts;
 mod tasks;
 mod workers;
 

@@ -2,7 +2,7 @@
 
 use crate::navigation::lesson::site_folder;
 use crate::playback::lesson::transfer;
-use crate::state::{LessonAction, RunAction, use_dispatcher};
+use crate::state::{RunAction, use_dispatcher};
 use crate::ui::file::TextFileButton;
 use yew::prelude::*;
 
@@ -18,7 +18,7 @@ pub struct ProgressFileProps {
 #[component]
 pub fn ProgressFile(props: &ProgressFileProps) -> Html {
     let (dispatcher, outcome) = (use_dispatcher(), use_state(|| None));
-    let on_export = dispatcher.callback(LessonAction::ExportProgress);
+    let on_export = dispatcher.callback(RunAction::ExportProgress);
     let (set_outcome, on_import) = (outcome.setter(), props.on_import.clone());
     let on_read = move |text: Result<String, String>| {
         set_outcome.set(Some(text.and_then(|text| import(&text))));

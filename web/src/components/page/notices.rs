@@ -8,11 +8,11 @@ use yew::prelude::*;
 #[component]
 pub(super) fn NoticeList() -> Html {
     let (notices, dispatcher) = (use_notices(), use_dispatcher());
-    let awaits_download = use_run().awaits_download;
+    let run = use_run();
     html! {
         <div class="notices" role="status" aria-live="polite">
-            if awaits_download {
-                <div class="notice">{ download_progress() }</div>
+            if let Some(downloads) = &run.awaited_downloads {
+                <div class="download-sign">{ download_progress(downloads) }</div>
             } else if let Some((index, notice)) = notices.list.iter().enumerate().next_back() {
                 <div class={classes!("notice", (notice.severity == Severity::Error).then_some("is-failure"))}>
                     <p>{ &notice.text }</p>

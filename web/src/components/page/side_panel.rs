@@ -8,7 +8,7 @@ use crate::components::inspector::{
     ClosableVerdicts, EventList, OverviewFacts, OverviewPanels, PropertyList, SelectionDetails,
     nothing_selected,
 };
-use crate::components::lazy::Lazy;
+use crate::components::lazy::{Lazy, closable};
 use crate::components::narration::{About, Caption, PhaseRibbon};
 use crate::components::tools::program::ProgramTool;
 use crate::components::tools::{HistoryTool, MeasuresTool, SearchTool, SketchTool};
@@ -115,13 +115,14 @@ fn frame_content(layout: &Layout, query: &Query, shows_selection: bool) -> Vec<H
 }
 
 fn tool_panel(tool: Tool) -> Html {
-    match tool {
+    let panel = match tool {
         Tool::Search => html! { <Lazy<SearchTool> /> },
         Tool::Measures => html! { <Lazy<MeasuresTool> /> },
         Tool::History => html! { <Lazy<HistoryTool> /> },
         Tool::Program => html! { <Lazy<ProgramTool> /> },
         Tool::Sketch => html! { <Lazy<SketchTool> /> },
-    }
+    };
+    closable(LayoutAction::ToggleTool(tool), panel)
 }
 
 /// What the run is about or how it ended, its phases and facts, and what is seldom needed.

@@ -2,7 +2,7 @@
 
 use super::RecordingViewer;
 use super::files::Source;
-use crate::components::lazy::{InPart, Lazy};
+use crate::components::lazy::{InPart, Lazy, closable};
 use crate::parts;
 use crate::state::{DialogKind, LayoutAction, RecordingOpener, use_dispatcher, use_layout, use_query};
 use crate::ui::dom;
@@ -34,6 +34,8 @@ pub fn RecordingPage(RecordingPageProps { notices, children }: &RecordingPagePro
     let opener = use_memo((), |()| RecordingOpener(open.reform(|file| Source::Files(vec![file]))));
     let query = use_query();
     use_drop(is_shown, query.embed, open);
+    let viewer =
+        html! { <Lazy<RecordingViewer> notices={notices.clone()} source={(*source).clone()} {on_taken} /> };
     let has_viewer = is_shown || parts::is_loaded(RecordingViewer::PART);
     html! {
         <>
@@ -41,7 +43,7 @@ pub fn RecordingPage(RecordingPageProps { notices, children }: &RecordingPagePro
                 <ContextProvider<RecordingOpener> context={(*opener).clone()}>{ children.clone() }</ContextProvider<RecordingOpener>>
             }
             if has_viewer {
-                <Lazy<RecordingViewer> notices={notices.clone()} source={(*source).clone()} {on_taken} />
+                { closable(LayoutAction::CloseDialog, viewer) }
             }
         </>
     }

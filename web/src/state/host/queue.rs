@@ -82,7 +82,7 @@ impl CommandQueue {
     /// Replies to finished commands, and returns the next batch of actions to dispatch. Call this after each render.
     /// `play` is called to send a run-language text to a worker.
     pub(super) fn advance(&mut self, run: &RunState, play: &Callback<String>) -> Vec<Action> {
-        let is_busy = run.pending_seek.is_some() || is_loading_lesson(run) || run.awaits_download;
+        let is_busy = run.pending_seek.is_some() || is_loading_lesson(run) || run.awaited_downloads.is_some();
         if !is_busy && self.opening.is_none_or(|(id, _)| id != run.id) {
             self.opening = Some((run.id, run.frame.step));
         }
@@ -177,7 +177,7 @@ impl End {
         match self {
             Self::Known(ok) => Some(*ok),
             Self::Worker(_) => None,
-            Self::Replaced(id) => (!run.awaits_download).then_some(run.id != *id),
+            Self::Replaced(id) => run.awaited_downloads.is_none().then_some(run.id != *id),
             Self::Lesson => (!is_loading_lesson(run))
                 .then_some(!matches!(run.lesson_loading, Some(LessonLoading::Failed { .. }))),
             Self::Reaches(recipe) => {

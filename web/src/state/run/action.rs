@@ -112,6 +112,8 @@ pub enum RunAction {
     PageHidden,
     /// Another tab or an import may have changed the stored progress.
     RefreshProgress,
+    /// Saves the progress in all lessons as a file.
+    ExportProgress,
     /// The user's preference for reduced motion has changed.
     SetReducedMotion(bool),
     /// One of the player's timers has fired.
@@ -184,8 +186,6 @@ pub enum LessonAction {
     SwapAttempts,
     /// Asks for the student's id again.
     ChangeStudent,
-    /// Saves the progress in all lessons as a file.
-    ExportProgress,
     /// Plays the task's sample solution.
     WatchSolution,
     /// Plays the student's winning actions with the protecting rule in place.

@@ -3,7 +3,7 @@
 use super::{LessonSource, RunAction, prechecked};
 use crate::navigation::entry::Screen;
 use crate::navigation::lesson::{IS_WEB_PAGE, fetch_text, resolve};
-use crate::navigation::{DOWNLOAD_FAILURE, Downloads, homework};
+use crate::navigation::{Downloads, homework};
 use crate::parts;
 use crate::playback::lesson::store;
 use crate::worker::jobs::CheckVariant;
@@ -209,7 +209,7 @@ impl Loader {
         match event {
             LoadEvent::Downloaded(downloads, _) if downloads != self.downloads() => {}
             LoadEvent::Downloaded(_, true) => return self.checked.take(),
-            LoadEvent::Downloaded(_, false) => self.interrupt(DOWNLOAD_FAILURE.into()),
+            LoadEvent::Downloaded(downloads, false) => self.interrupt(downloads.failure_text()),
             LoadEvent::Retry if self.checked.is_some() => self.download(),
             // A fetch outlives the loader that started it.
             LoadEvent::Fetched { address, result, checked } => {

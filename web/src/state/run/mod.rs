@@ -15,7 +15,7 @@ pub(super) use controller::{Controller, Outputs};
 pub use guide::GuideView;
 pub use loader::{LessonLoading, LoadEvent};
 
-use crate::navigation::{fragment, lesson, location};
+use crate::navigation::{Downloads, fragment, lesson, location};
 use crate::playback::lesson::{LabState, LessonState, Mode};
 use crate::playback::presentation::PresentationView;
 use crate::playback::speed::Speed;
@@ -88,8 +88,8 @@ pub struct RunState {
     pub can_present: bool,
     /// The lesson that is being opened, if any.
     pub lesson_loading: Option<LessonLoading>,
-    /// Whether another run or a presentation opens once a download has ended.
-    pub awaits_download: bool,
+    /// The downloads after which another run or a presentation opens, if any.
+    pub awaited_downloads: Option<Downloads>,
     /// Whether time runs.
     pub playing: bool,
     /// The chosen speed.
@@ -177,7 +177,7 @@ impl RunState {
             presentation: presentation.map(|shown| shown.view.clone()),
             can_present: controller.can_present(),
             lesson_loading: controller.lesson_loading().cloned(),
-            awaits_download: controller.awaits_download(),
+            awaited_downloads: controller.awaited_downloads().cloned(),
             playing: player.is_playing(),
             speed: player.speed(),
             painter: player.painter().clone(),

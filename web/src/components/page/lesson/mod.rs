@@ -105,7 +105,7 @@ fn page_text(state: &LessonState, run: &RunState, prose: Html, dispatcher: &Disp
             if store::is_full() || store::has_unsaved_work() && state.passed_tasks() > 0 {
                 <div class="not-saved" role="alert">
                     <p>{ "This browser’s storage is full or blocked, so your progress is not saved." }</p>
-                    <button type="button" class="button" onclick={dispatcher.callback(LessonAction::ExportProgress)}>
+                    <button type="button" class="button" onclick={dispatcher.callback(RunAction::ExportProgress)}>
                         { "Download progress" }
                     </button>
                 </div>

@@ -3,7 +3,7 @@
 //! The open run stays usable meanwhile. Whatever the user opens next takes the place of the waiting action.
 
 use super::Controller;
-use crate::navigation::{DOWNLOAD_FAILURE, Downloads};
+use crate::navigation::{Downloads, entry, fragment, location};
 use crate::state::{Notice, RunAction};
 
 /// An action, and the downloads for which it waits.
@@ -23,10 +23,14 @@ impl Controller {
             self.defer(action, downloads);
             return true;
         }
-        if action == RunAction::AddressChanged {
-            self.deferred = None;
-        }
-        self.handle_now(action)
+        let goes_elsewhere = matches!(action, RunAction::AddressChanged | RunAction::ShowIndex(Some(_)));
+        let is_cancelled = self.deferred.take_if(|_| goes_elsewhere).is_some();
+        self.handle_now(action) || is_cancelled
+    }
+
+    /// Returns the downloads for which an action waits.
+    pub(in crate::state::run) fn awaited_downloads(&self) -> Option<&Downloads> {
+        self.deferred.as_ref().map(|deferred| &deferred.downloads)
     }
 
     fn defer(&mut self, action: RunAction, downloads: Downloads) {
@@ -43,12 +47,32 @@ impl Controller {
         let Some(Deferred { action, .. }) = self.deferred.take_if(|own| own.downloads == *downloads) else {
             return false;
         };
-        if !has_succeeded {
-            self.notify(Notice::failure(DOWNLOAD_FAILURE, action));
-        } else if action.downloads() == *downloads {
-            // They differ if the user has left the address that was being opened.
+        if action.downloads() != *downloads {
+            // The user has left the address that was being opened.
+            return true;
+        }
+        if has_succeeded {
+            if action == RunAction::AddressChanged {
+                self.history.forget_invalid_link();
+            }
             self.handle_now(action);
+        } else {
+            let retry = self.stay_with_run(action);
+            self.notify(Notice::failure(downloads.failure_text(), retry));
         }
         true
+    }
+
+    /// Lets the address follow the open run again, so that a reload loses nothing. Returns the action that repeats `failed`.
+    fn stay_with_run(&mut self, failed: RunAction) -> RunAction {
+        if failed != RunAction::AddressChanged {
+            // The catalogue or the course has closed already.
+            self.history.show_index(&self.player, None);
+            return failed;
+        }
+        let address = location::fragment();
+        let is_typed_run = entry::id().is_none() && fragment::slug(&address).is_some();
+        self.history.keep_invalid_link(&self.player);
+        if is_typed_run { RunAction::OpenFragment(address) } else { failed }
     }
 }

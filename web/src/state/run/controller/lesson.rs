@@ -82,7 +82,6 @@ impl Controller {
     fn apply_lesson_action(&mut self, action: LessonAction) {
         match (action, &mut self.lesson) {
             (LessonAction::Close, _) => self.close_lesson(),
-            (LessonAction::ExportProgress, _) => self.export_progress(),
             (LessonAction::OpenLab, _) => self.enter_lab(true),
             (LessonAction::Return, None) => self.return_to_pages(),
             (_, None) => {}

@@ -74,7 +74,7 @@ impl Controller {
             self.clear_selection();
             self.outputs.notices.emit(NoticeAction::Clear);
             if passed && store::has_unsaved_work() {
-                self.offer(NOT_SAVED, "Download progress", RunAction::Lesson(LessonAction::ExportProgress));
+                self.offer(NOT_SAVED, "Download progress", RunAction::ExportProgress);
             }
         }
     }

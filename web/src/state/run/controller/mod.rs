@@ -137,10 +137,6 @@ impl Controller {
         self.loader.as_ref().map(|loader| &loader.status)
     }
 
-    pub(super) fn awaits_download(&self) -> bool {
-        self.deferred.is_some()
-    }
-
     /// Carries out an action that needs no further download, and returns whether the page must render.
     fn handle_now(&mut self, action: RunAction) -> bool {
         if let Some(has_changed) =
@@ -237,6 +233,7 @@ impl Controller {
             RunAction::AddressChanged => self.on_address_changed(),
             RunAction::SetReducedMotion(reduced_motion) => self.player.set_reduced_motion(reduced_motion),
             RunAction::Timer(timer) => return self.player.on_timer(timer),
+            RunAction::ExportProgress => self.export_progress(),
             RunAction::RefreshProgress => return self.lesson.as_mut().is_some_and(LessonState::refresh),
             RunAction::ShowIndex(index) => {
                 self.history.show_index(&self.player, index);
