@@ -31,7 +31,7 @@ impl Listing {
         INCLUDED.get().expect("the entry point has listed the systems")
     }
 
-    /// Returns the default protocol, which opens when the URL does not name one.
+    /// Returns the protocol of the home page.
     pub fn first() -> &'static Self {
         Self::all().first().expect("a site has at least one protocol")
     }
