@@ -6,7 +6,7 @@ updates:
     groups:
       compatible: { update-types: [minor, patch] }
     # Its version is also in xtask/tools.toml.
-    ignore: [{ dependency-name: "wasm-bindgen*" }]
+    ignore: [{ dependency-name: "wasm-bindgen*" }, { dependency-name: "wasm_split*" }]
   - package-ecosystem: npm
     directory: /
     schedule: { interval: monthly }

@@ -1,4 +1,4 @@
-//! Checks that the base of the [split](crate::split) page, which every visitor loads, has no code of a protocol or a tool.
+//! Checks that the base of the [split] page, which every visitor loads, has no code of a protocol or a tool.
 
 use anyhow::{Result, ensure};
 
