@@ -24,7 +24,7 @@ fn symbols() -> [(Shape, &'static str); 10] {
     [
         (
             Shape::rect(card, 3.0).stroke(Color::Edge, 2.0),
-            "A card is a node, and glows if it took this step. Its tab is its term or view. “votes 2 of 3” means that it has two votes and needs three. A thin bar is the timer that expires next.",
+            "A card is a node, and glows if it took this step. Its tab is its term or view. “votes 2 of 3” means that it has two votes and needs three. A bar is the time left on its next timer.",
         ),
         (
             crown(20.0).fill(Color::Ink),

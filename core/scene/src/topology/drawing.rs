@@ -1,4 +1,4 @@
-//! The layout of one frame: the routes and labels of its messages, and its timer.
+//! The layout of one frame: the routes and labels of its messages, and its timers.
 
 use super::fill::is_redundant;
 use super::label_placement::{SampledPath, head_area, nearest_free};
@@ -31,8 +31,8 @@ pub struct Drawing {
     pub routes: Vec<Route>,
     /// The messages, or groups of messages, that are drawn as dots because there are too many to draw as arrows.
     pub dots: Vec<Dot>,
-    /// The countdown bar of the timer that expires next in the cluster, if it is shown.
-    pub timer: Option<TimerBar>,
+    /// The countdown bar of each node's next timer.
+    pub timers: Vec<TimerBar>,
     pub(super) flights: Vec<Flight>,
     pub(super) step_arrow: Option<StepArrow>,
     /// The label that says what caused the current step, such as a message or a timer.
@@ -120,8 +120,8 @@ impl Drawing {
             .map(StepArrow::label)
             .or_else(|| cause_label(frame, annotations.step_cause.as_ref()?, &geometry, &routes, &mut taken));
         let obstacles = taken.split_off(flights.len());
-        let timer = TimerBar::of(meta, frame, annotations, &geometry);
-        Self { geometry, fences, routes, dots, timer, flights, step_arrow, step_label, obstacles }
+        let timers = TimerBar::all(meta, frame, annotations, &geometry);
+        Self { geometry, fences, routes, dots, timers, flights, step_arrow, step_label, obstacles }
     }
 
     pub(super) fn flight_index(&self, subject: Option<Subject>) -> Option<usize> {

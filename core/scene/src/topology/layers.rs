@@ -6,7 +6,7 @@ use super::link_stops::draw_link_stops;
 use super::links::draw_links;
 use super::markup::decoration;
 use super::messages::{draw_flights, draw_lanes, draw_shafts};
-use super::node::{draw_actor, draw_nodes, draw_timer};
+use super::node::{draw_actor, draw_nodes, draw_timers};
 use super::step_arrow::StepArrow;
 use super::unsimulated::draw_unsimulated;
 use crate::Shape;
@@ -33,7 +33,7 @@ impl View<'_> {
             decoration("dots", self.now_us.into_iter().flat_map(dots_at)),
             decoration("step-arrow", step_arrow.map(StepArrow::line)),
             draw_nodes(self),
-            draw_timer(self),
+            draw_timers(self),
             draw_link_stops(self),
             draw_cut_stops(&drawing.fences, frame),
             draw_flights(self, poses),

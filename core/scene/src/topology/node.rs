@@ -1,4 +1,4 @@
-//! Draws the nodes of a run, and the bar of the timer that expires next.
+//! Draws the nodes of a run, and the bars of their timers.
 
 use super::card::Card;
 use super::fill::Fill;
@@ -18,35 +18,39 @@ pub struct TimerBar {
     node: NodeId,
     label: String,
     area: Rect,
+    color: Color,
     set_us: f64,
     due_us: f64,
 }
 
 impl TimerBar {
-    /// Returns the countdown bar for the cluster's next timer to expire; `None` if no timer is running, or its node has no room for the bar.
-    pub(super) fn of(
+    /// Returns the countdown bar of each running node's next timer. A node that is drawn as a dot has none.
+    pub(super) fn all(
         meta: &Meta,
         frame: &Frame,
         annotations: &Annotations,
         geometry: &Geometry,
-    ) -> Option<Self> {
-        let hides_timers = |index: usize| annotations.cards.get(index).is_some_and(|card| card.hides_timers);
-        let running =
-            frame.nodes.iter().filter(|node| node.status == Status::Up && !hides_timers(node.id.index()));
-        let timers = running.flat_map(|node| node.timers.iter().map(move |timer| (node, timer)));
-        let (node, timer) =
-            timers.min_by_key(|(_, timer)| timer.due).filter(|(_, timer)| timer.due < Time::NEVER)?;
-        let spot = geometry.spot(node.id)?;
-        let label = meta.shown_name(timer.label);
-        let bar = Card { timer: Some(&label), ..card(meta, annotations, node, spot) }.timer_bar()?;
-        let area = Rect { x: bar.x + spot.center.x, y: bar.y + spot.center.y, ..bar };
-        Some(Self {
-            node: node.id,
-            label,
-            area,
-            set_us: timer.set_at.us() as f64,
-            due_us: timer.due.us() as f64,
-        })
+    ) -> Vec<Self> {
+        let bar = |(node, spot): (&NodeFrame, &Spot)| {
+            let content = annotations.cards.get(node.id.index())?;
+            if node.status != Status::Up || content.hides_timers || spot.size.is_dot() {
+                return None;
+            }
+            let timer =
+                node.timers.iter().min_by_key(|timer| timer.due).filter(|own| own.due < Time::NEVER)?;
+            let label = meta.shown_name(timer.label);
+            let card = Card { timer: Some(&label), ..card(meta, annotations, node, spot) };
+            let (area, color) = (card.timer_bar(), card.ink());
+            Some(Self {
+                node: node.id,
+                label,
+                area: Rect { x: area.x + spot.center.x, y: area.y + spot.center.y, ..area },
+                color,
+                set_us: timer.set_at.us() as f64,
+                due_us: timer.due.us() as f64,
+            })
+        };
+        frame.nodes.iter().zip(&geometry.spots).filter_map(bar).collect()
     }
 
     /// Returns the bar's width at `now_us`, in pixels. The width shrinks to 0 as the timer runs out.
@@ -55,12 +59,12 @@ impl TimerBar {
     }
 }
 
-pub(super) fn draw_timer(view: &View<'_>) -> Shape {
-    let bars = view.drawing.timer.iter().flat_map(|bar| {
+pub(super) fn draw_timers(view: &View<'_>) -> Shape {
+    let bars = view.drawing.timers.iter().flat_map(|bar| {
         let left = Rect { w: view.now_us.map_or(bar.area.w, |now_us| bar.width(now_us)), ..bar.area };
         [
-            Shape::rect(bar.area, 0.0).tint(Color::Edge, 0.25),
-            Shape::rect(left, 0.0).fill(Color::Edge).class("timer-bar"),
+            Shape::rect(bar.area, 0.0).tint(bar.color, 0.18),
+            Shape::rect(left, 0.0).fill(bar.color).class("timer-bar"),
         ]
     });
     decoration("timers", bars)
@@ -115,7 +119,7 @@ fn card<'a>(meta: &Meta, annotations: &'a Annotations, node: &'a NodeFrame, spot
 fn draw_node(view: &View<'_>, node: &NodeFrame, spot: &Spot) -> Shape {
     let (subject, drawing) = (Subject::Node(node.id), view.drawing);
     let card = Card {
-        timer: drawing.timer.as_ref().filter(|bar| bar.node == node.id).map(|bar| bar.label.as_str()),
+        timer: drawing.timers.iter().find(|bar| bar.node == node.id).map(|bar| bar.label.as_str()),
         is_marked: view.marked.contains(&node.id),
         ..card(view.meta, view.annotations, node, spot)
     };

@@ -384,6 +384,25 @@ fn a_nickname_a_stack_and_an_unsimulated_part_are_drawn_and_byzantine_displaces_
 }
 
 #[test]
+fn each_running_server_of_raft_shows_its_timer_and_a_heartbeat_refills_it() {
+    let mut session = scenario_at("raft", Some("first-election"), 0);
+    let mut bars = |line: &str| {
+        playground_engine::script::play_on(&mut *session, line).unwrap();
+        let frame = session.frame(&Lens::default());
+        let (_, annotations) = session.illustrate(&frame);
+        let picture = still(session.meta(), &frame, &annotations, &options(&frame, FULL));
+        let width = |bar: Shape| if let Form::Rect(area, _) = bar.form { area.w } else { panic!("{bar:?}") };
+        Vec::from_iter(with_class(&picture.shapes, "timer-bar").into_iter().map(width))
+    };
+    let full = bars("");
+    assert_eq!(full, [full[0]; 5]);
+    let racing = bars("wait 100 ms");
+    assert!(racing.iter().all(|width| *width < full[0]) && racing[0] != racing[1], "{racing:?}");
+    assert_eq!(bars("until there is a leader\nrun 100 ms\nuntil n1 receives a heartbeat")[0], full[0]);
+    assert_eq!(bars("crash n1").len(), 4);
+}
+
+#[test]
 fn no_miner_has_a_countdown_to_its_next_block() {
     playground_quickjs::install();
     let mut session = scenario_at("nakamoto", Some("fork"), 20);

@@ -1,4 +1,4 @@
-//! Moves arrows, dots, the timer's bar and the toolbar between steps.
+//! Moves arrows, dots, the timers' bars and the toolbar between steps.
 //!
 //! Their elements are looked up once after each render. From then on they are moved by attributes, outside the virtual DOM.
 
@@ -19,7 +19,7 @@ pub(super) struct Animation {
     selected: Option<Subject>,
     flights: Vec<Flight>,
     dots: Vec<SvgTransform>,
-    timer: Option<Element>,
+    timers: Vec<Element>,
     toolbar: Option<ToolbarPosition>,
 }
 
@@ -39,7 +39,9 @@ impl Animation {
                 .map_while(Flight::of)
                 .collect(),
             dots: find(".dots").map_or_else(Vec::new, |pool| fill_pool(&pool, &drawing.dots)),
-            timer: find(".timer-bar"),
+            timers: children(find(".timers"))
+                .filter(|shape| shape.matches(".timer-bar") == Ok(true))
+                .collect(),
             drawing,
             toolbar,
         }
@@ -53,7 +55,7 @@ impl Animation {
         for (transform, dot) in self.dots.iter().zip(&self.drawing.dots) {
             set_position(transform, dot.route.at(now_us));
         }
-        if let Some((element, bar)) = self.timer.as_ref().zip(self.drawing.timer.as_ref()) {
+        for (element, bar) in self.timers.iter().zip(&self.drawing.timers) {
             let _ = element.set_attribute("width", &px(bar.width(now_us)));
         }
         if let Some(toolbar) = &self.toolbar {

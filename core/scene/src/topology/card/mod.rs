@@ -33,7 +33,7 @@ pub(crate) struct Card<'a> {
     pub belief: Option<String>,
     /// A caption that names the term, ballot or other round that the node's counters refer to. Empty if the current step concerns that round.
     pub counted_for: String,
-    /// The name of the node's timer, if that timer is the next in the cluster to expire.
+    /// The name of the node's next timer, if that timer has a countdown bar.
     pub timer: Option<&'a str>,
     pub fill: Option<Fill>,
     /// Whether the node is involved in a violation or a harmful anomaly, and so gets a warning icon.
@@ -83,7 +83,7 @@ impl<'a> Card<'a> {
     }
 
     /// Returns the colour of the text.
-    fn ink(&self) -> Color {
+    pub(crate) fn ink(&self) -> Color {
         match self.fill {
             _ if self.status == Status::Crashed => Color::Ink2,
             _ if self.is_leader() => Color::Surface,

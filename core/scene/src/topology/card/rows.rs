@@ -65,13 +65,12 @@ impl Card<'_> {
         shapes
     }
 
-    /// Returns the rectangle of the timer's countdown bar at full length; `None` if the node's box shows no timer.
-    pub(crate) fn timer_bar(&self) -> Option<Rect> {
-        let at = Point::new(0.0, self.size.h / 2.0 - 0.3 * self.size.font.size);
-        self.chosen_rows()
-            .iter()
-            .any(|(kind, _)| *kind == Kind::Timer)
-            .then(|| Rect::around(at, self.size.w * 0.76, 2.5))
+    /// Returns the rectangle of the timer's countdown bar at full length. Without the timer's name, the bar is thin enough to lie under any row.
+    pub(crate) fn timer_bar(&self) -> Rect {
+        let size = self.size.font.size;
+        let is_named = self.chosen_rows().iter().any(|(kind, _)| *kind == Kind::Timer);
+        let (height, margin) = if is_named { (0.25 * size, 0.3 * size) } else { (2.5, 2.25) };
+        Rect::around(Point::new(0.0, self.size.h / 2.0 - margin), self.size.w * 0.76, height)
     }
 
     fn text_width(&self) -> f64 {
