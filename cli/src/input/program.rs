@@ -52,7 +52,7 @@ pub(super) fn run(file: &str, run: Option<&str>, console: &mut Console<'_>) -> R
         Some(scenario) => format!("{slug}/{scenario}"),
     };
     Ok(match Run::named(&word, console)? {
-        Run::Address(Address { target: Target::Link { recipe, .. }, step, has_tour }) => {
+        Run::Address(Address { target: Target::Link { recipe, .. }, step, has_tour, is_live }) => {
             let (recipe, step) = if recipe.protocol == slug || ProgramSource::find(&recipe.protocol).is_none()
             {
                 (Recipe { protocol: slug.into(), ..recipe }, step)
@@ -62,7 +62,12 @@ pub(super) fn run(file: &str, run: Option<&str>, console: &mut Console<'_>) -> R
                 console.note(format!("the link is of another version of {file}. {}", replayed.sentence));
                 (replayed.recipe, step.map(|_| replayed.step))
             };
-            Run::Address(Address { target: Target::Link { link: recipe.to_link(), recipe }, step, has_tour })
+            Run::Address(Address {
+                target: Target::Link { link: recipe.to_link(), recipe },
+                step,
+                has_tour,
+                is_live,
+            })
         }
         Run::Text { text, name } => match edit::with_protocol(&text, slug) {
             Some(text) => Run::Text { text, name },

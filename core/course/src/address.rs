@@ -1,4 +1,4 @@
-//! The address of a run: a link or a scenario's name, then optionally `@STEP`, then optionally `!` for a tour.
+//! The address of a run: a link or a scenario's name, then optionally `@STEP`, then optionally `!` for a tour or `/live`.
 //!
 //! It may stand alone, or after the `#` of a URL. The page, `quorum`, the npm package and lessons all read it here.
 
@@ -16,6 +16,8 @@ use std::num::IntErrorKind;
 pub const TOUR_SUFFIX: char = '!';
 /// The name of a protocol's tour, in the place of a scenario's id: `raft/first-minute`.
 pub const TOUR_NAME: &str = "first-minute";
+/// The name of a protocol's [live cluster](crate::live), in the place of a scenario's id: `raft/live`. It may also follow a link.
+pub const LIVE_NAME: &str = "live";
 
 /// A run, and the step at which to open it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -26,6 +28,8 @@ pub struct Address {
     pub step: Option<u64>,
     /// Whether the address ends in [`TOUR_SUFFIX`]. Only the page shows tours.
     pub has_tour: bool,
+    /// Whether the address is a link that ends in `/live`. Only the page goes on playing such a run.
+    pub is_live: bool,
 }
 
 /// What an address names.
@@ -42,7 +46,7 @@ pub enum Target {
     Named {
         /// The protocol's slug or title.
         protocol: String,
-        /// The scenario's id, or [`TOUR_NAME`]; `None` for the first scenario.
+        /// The scenario's id, [`TOUR_NAME`] or [`LIVE_NAME`]; `None` for the first scenario.
         scenario: Option<String>,
     },
 }
@@ -58,7 +62,11 @@ impl Address {
         let (page, fragment) = text.rsplit_once('#').unwrap_or(("", text));
         let fragment = percent_decode_str(fragment).decode_utf8_lossy();
         let has_tour = fragment.ends_with(TOUR_SUFFIX);
-        let (name, own_step) = split(fragment.trim_end_matches(TOUR_SUFFIX), '@');
+        let live_link =
+            fragment.rsplit_once('/').filter(|(link, end)| link.contains('.') && *end == LIVE_NAME);
+        let is_live = live_link.is_some();
+        let run = live_link.map_or(fragment.trim_end_matches(TOUR_SUFFIX), |(link, _)| link);
+        let (name, own_step) = split(run, '@');
         if name.is_empty() || name.contains("://") {
             return Err(AddressError::NoRun);
         }
@@ -70,7 +78,7 @@ impl Address {
             let (protocol, scenario) = split(name, '/');
             Target::Named { protocol: protocol.into(), scenario: scenario.map(Into::into) }
         };
-        Ok(Self { target, step: step_of_query(page).or(own_step?), has_tour })
+        Ok(Self { target, step: step_of_query(page).or(own_step?), has_tour, is_live })
     }
 
     /// Looks up the protocol of the addressed run in `catalogue`.
@@ -163,6 +171,11 @@ pub fn link_overflow(run: &Recipe) -> Option<(u64, String)> {
     Some((fitting, format!("from here on, the run does not fit in a link: {error}")))
 }
 
+/// Returns whether `id` names the live cluster of `entry`. A program's own scenario of that name comes first.
+pub fn names_live_cluster(entry: &Entry, id: &str) -> bool {
+    id == LIVE_NAME && entry.scenarios.iter().all(|scenario| scenario.id != id)
+}
+
 /// Parses a step number. A number too large for `u64` becomes `u64::MAX`, which is beyond the end of every run.
 pub fn parse_step(text: &str) -> Option<u64> {
     let is_digits = text.bytes().all(|byte| byte.is_ascii_digit());
@@ -193,6 +206,9 @@ fn open_scenario(entry: &Entry, id: Option<&str>) -> Result<Opened, AddressError
         return open_recipe(entry, &Recipe { params, seed: tour.seed, ..Recipe::new(entry.meta.slug) });
     }
     let ids = || entry.scenarios.iter().map(|scenario| scenario.id);
+    if id.is_some_and(|id| names_live_cluster(entry, id)) {
+        return open_recipe(entry, &Recipe::new(entry.meta.slug));
+    }
     // The first scenario stands in for a missing tour.
     let Some(id) = id.filter(|id| *id != TOUR_NAME).or_else(|| ids().next()) else {
         return open_recipe(entry, &Recipe::new(entry.meta.slug));
@@ -227,6 +243,7 @@ mod tests {
             "LINK@94",
             "#LINK@94",
             " LINK@94!\n",
+            "LINK@94/live",
             "LINK%4094",
             "LINK%4094%21",
             "https://user@example.org/play/?theme=dark#LINK@94",
@@ -245,7 +262,7 @@ mod tests {
 
     #[test]
     fn an_address_keeps_its_link_and_its_tour() {
-        let Address { target, step, has_tour } = Address::parse(&format!("#{}@0!", link())).unwrap();
+        let Address { target, step, has_tour, .. } = Address::parse(&format!("#{}@0!", link())).unwrap();
         assert!(matches!(target, Target::Link { link: own, .. } if own == link()));
         assert_eq!((step, has_tour), (Some(0), true));
         assert!(!Address::parse("raft").unwrap().has_tour);
@@ -264,6 +281,16 @@ mod tests {
         let recipe = address.open(catalogue()).unwrap().session.recipe();
         let tour = address.entry(catalogue()).unwrap().tour.unwrap();
         assert_eq!((recipe.seed, recipe.length), (tour.seed, 0));
+    }
+
+    #[test]
+    fn a_live_cluster_has_no_script_and_its_link_says_that_it_is_live() {
+        let recipe = Address::parse("raft/live").unwrap().open(catalogue()).unwrap().session.recipe();
+        assert_eq!(recipe, Recipe::new("raft"));
+        assert_eq!(
+            ["@9/live", "@9"].map(|end| Address::parse(&(link() + end)).unwrap().is_live),
+            [true, false]
+        );
     }
 
     #[test]

@@ -4,6 +4,7 @@
 //! |---|---|
 //! | [`address`] | parses and opens the address of a run: a link or a scenario, and a step |
 //! | [`arguments`] | chooses useful arguments for an operation at the current step |
+//! | [`live`] | chooses the main actions, the speed and the sentence of a live cluster |
 //! | [`stops`] | goes from one event or phase of a run to the next |
 //! | [`lesson`] | reads a lesson's Markdown, plays its runs, and grades one answer to a task |
 //! | [`slides`] | turns a lesson, a tour or a run into slides |
@@ -22,6 +23,7 @@ pub mod failure;
 pub mod hand_in;
 pub mod homework;
 pub mod lesson;
+pub mod live;
 pub mod offers;
 pub mod progress;
 pub mod side_by_side;

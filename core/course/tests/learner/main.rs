@@ -12,6 +12,7 @@ mod inexact;
 mod lab;
 mod lesson_text;
 mod link_limits;
+mod live;
 mod missing;
 mod offers;
 mod progress;
