@@ -28,6 +28,7 @@ mod lesson_text;
 mod lessons;
 mod likelihood;
 mod links;
+mod live;
 mod loading;
 mod manual;
 mod marking;

@@ -4,7 +4,7 @@ use crate::steps::{
     TOGGLE, at_step, click_text, flights, focus, from_menu, place, ready, says, set_value, step, texts,
     titled, until_label, until_playing,
 };
-use anyhow::{Context, Result};
+use anyhow::Result;
 use playground_tests::{Page, Visit};
 
 #[test]
@@ -109,17 +109,11 @@ fn a_run_is_played_faster_and_faster_to_its_end() {
     Visit::wide().manual_clock().run("speeds", "?speed=0.001", |page| {
         ready(page)?;
         watch_the_time_between_two_events(page)?;
-        set_speed(page, "Clock 1:10")?;
+        set_value(page, ".speed-pick", "Clock 1:30")?;
         pause_and_resume(page)?;
-        set_speed(page, "Clock 1:1")?;
+        set_value(page, ".speed-pick", "Clock 1:5")?;
         play_to_the_end_replay_and_go_on(page)
     });
-}
-
-fn set_speed(page: &Page, label: &str) -> Result<()> {
-    let labels = texts(page, "return [...document.querySelector('.speed-pick').options].map(e => e.text)")?;
-    let index = labels.iter().position(|own| own == label).context("no such speed")?;
-    set_value(page, ".speed-pick", &index.to_string())
 }
 
 fn watch_the_time_between_two_events(page: &Page) -> Result<()> {

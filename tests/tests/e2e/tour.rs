@@ -144,9 +144,9 @@ fn follow_the_tour_on_a_still_stage(page: &Page) -> Result<()> {
 fn leave_at_the_start_and_reload(page: &mut Page) -> Result<()> {
     page.click(".tour .quiet:last-child")?;
     page.wait_for(".transport")?;
-    says(page, ".readout", "step 0 of 2")?;
+    page.wait_for(".main-actions")?;
     page.reload()?;
-    page.wait_for(".transport")?;
+    page.wait_for(".main-actions")?;
     assert_eq!(page.count(".tour")?, 0);
     Ok(())
 }

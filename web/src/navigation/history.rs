@@ -10,7 +10,7 @@ use super::{Index, entry, index, lesson, location, saved_branches, saved_positio
 use crate::playback::{Player, Run};
 use crate::ui::{dom, panic};
 use gloo_timers::callback::Timeout;
-use playground_service::address::{Address, TOUR_NAME, TOUR_SUFFIX, Target};
+use playground_service::address::{Address, LIVE_NAME, TOUR_NAME, TOUR_SUFFIX, Target};
 use yew::Callback;
 
 /// The most earlier runs that stay in memory.
@@ -314,14 +314,20 @@ impl BrowserHistory {
     }
 }
 
-/// Returns the fragment for the address bar. Unlike a shared link, it says whether a tour is under way.
+/// Returns the fragment for the address bar. Unlike a shared link, it says whether the run has a tour or is live.
 fn address_fragment(player: &Player) -> String {
     let (run, session) = (player.run(), player.run().session.borrow());
     if run.has_tour && session.present() == 0 {
         return format!("{}/{}", run.entry.meta.slug, TOUR_NAME);
     }
     let fragment = fragment::of_session(&*session, player.target_step());
-    if run.has_tour { format!("{fragment}{TOUR_SUFFIX}") } else { fragment }
+    if run.has_tour {
+        format!("{fragment}{TOUR_SUFFIX}")
+    } else if run.is_live() {
+        format!("{fragment}/{LIVE_NAME}")
+    } else {
+        fragment
+    }
 }
 
 fn set_recovery_link(player: &Player) {

@@ -90,6 +90,9 @@ pub fn open_fragment(fragment: &str, step: Option<u64>) -> Result<Option<Run>, A
     let address = fragment::parse(text).map_err(invalid)?;
     let (step, entry) = (step.or(address.step), protocol_of(&address).map_err(invalid)?);
     let run = match &address.target {
+        Target::Link { link, recipe } if address.is_live => {
+            open_link(link, recipe, step, false).map(Run::into_live)
+        }
         Target::Link { link, recipe } => open_link(link, recipe, step, address.has_tour),
         Target::Named { scenario, .. } => open_named(entry, scenario.as_deref(), step),
     };
@@ -146,6 +149,9 @@ fn open_link(link: &str, recipe: &Recipe, step: Option<u64>, has_tour: bool) -> 
 fn open_named(entry: &'static Entry, scenario: Option<&str>, step: Option<u64>) -> Result<Run, OpenError> {
     let mut run = match scenario {
         Some(TOUR_NAME) => return tour::open(entry),
+        Some(id) if address::names_live_cluster(entry, id) => {
+            return Run::open(&Recipe::new(entry.meta.slug), None).map(Run::into_live);
+        }
         Some(id) => Run::scenario(entry, id)?,
         None => Run::first(entry)?,
     };

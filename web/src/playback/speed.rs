@@ -1,4 +1,4 @@
-//! The playback speeds that the user can choose.
+//! The playback speeds. The page lists five, and an address or an earlier visit can set any.
 
 /// Story speeds: the factor on wall time, the label, and the name that browsers have stored.
 const STORY_SPEEDS: [(f64, &str, &str); 3] = [
@@ -10,6 +10,9 @@ const STORY_SPEEDS: [(f64, &str, &str); 3] = [
 /// Clock speeds, in simulated seconds per second.
 const CLOCK_SPEEDS: [f64; 15] =
     [0.001, 0.002, 0.005, 0.01, 0.02, 1.0 / 30.0, 0.05, 0.1, 0.2, 0.5, 1.0, 2.0, 4.0, 8.0, 16.0];
+
+/// The clock speeds that the page lists.
+const LISTED_CLOCK_SPEEDS: [f64; 2] = [1.0 / 30.0, 0.2];
 
 /// How wall time becomes simulated time.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -25,19 +28,28 @@ impl Speed {
     pub const CLOCK_RANGE: std::ops::RangeInclusive<f64> =
         CLOCK_SPEEDS[0]..=CLOCK_SPEEDS[CLOCK_SPEEDS.len() - 1];
 
-    /// Returns the speeds on offer, in the order of the list.
-    pub fn all() -> impl Iterator<Item = Self> {
+    /// Returns the five speeds that the page lists, followed by `current` if that is another.
+    pub fn listed(current: Self) -> Vec<Self> {
+        let stories = STORY_SPEEDS.into_iter().map(|(factor, ..)| Self::Story(factor));
+        let mut listed = Vec::from_iter(stories.chain(LISTED_CLOCK_SPEEDS.map(Self::Clock)));
+        if !listed.contains(&current) {
+            listed.push(current);
+        }
+        listed
+    }
+
+    fn all() -> impl Iterator<Item = Self> {
         STORY_SPEEDS.into_iter().map(|(factor, ..)| Self::Story(factor)).chain(CLOCK_SPEEDS.map(Self::Clock))
     }
 
-    /// Returns the clock speed on offer that is nearest to `ratio`, on a logarithmic scale.
+    /// Returns the clock speed that is nearest to `ratio`, on a logarithmic scale.
     pub fn nearest_clock(ratio: f64) -> Self {
         let distance = |offered: &f64| (offered / ratio).max(ratio / offered);
         let nearest = CLOCK_SPEEDS.into_iter().min_by(|a, b| distance(a).total_cmp(&distance(b)));
         Self::Clock(nearest.unwrap_or(ratio))
     }
 
-    /// Returns the speed on offer that is stored under this name.
+    /// Returns the speed that is stored under this name.
     pub fn from_stored(name: &str) -> Option<Self> {
         Self::all().find(|speed| speed.stored_name() == name)
     }

@@ -1,6 +1,8 @@
 //! Chooses the sentence that summarises a step, and explains why a run is idle.
 
+use playground_course::live::MainAction;
 pub use playground_course::stops::{append_other_nodes, breaks_rule, is_routine, main_reason, sentence};
+use playground_engine::protocol::Meta;
 use playground_engine::view::{Frame, Idle, MemberKind};
 
 /// Returns what the user must do at step 0 of a run in which nothing happens by itself; `None` in any other state.
@@ -12,6 +14,17 @@ pub fn start_hint(frame: &Frame) -> Option<&'static str> {
             "Nothing happens by itself here: select a node and choose an operation."
         }
     })
+}
+
+/// Returns whether a live cluster is idle or running, and which button gives it work.
+pub fn live_status(meta: &Meta, frame: &Frame) -> String {
+    let state = if frame.next_at.is_none() { "idle" } else { "running" };
+    match MainAction::of(meta)[0] {
+        request @ MainAction::Request(_) => {
+            format!("The cluster is {state}. Press “{}” to give it work.", request.label(meta))
+        }
+        _ => format!("The cluster is {state}."),
+    }
 }
 
 /// Returns why no step can be taken from a frame.

@@ -32,8 +32,8 @@ pub use provider::{
     use_settings,
 };
 pub use run::{
-    GuideAction, GuideView, LessonAction, LessonLoading, LessonSource, LoadEvent, PresentAction, RunAction,
-    RunState, TourAction, register_lessons, register_slides,
+    GuideAction, GuideView, LIVE_TITLE, LessonAction, LessonLoading, LessonSource, LoadEvent, PresentAction,
+    RunAction, RunState, TourAction, register_lessons, register_slides,
 };
 pub use scene::{Scene, use_scene};
 pub use settings::{Placement, Settings, SettingsAction};

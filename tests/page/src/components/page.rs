@@ -14,13 +14,12 @@ async fn open(address: &str) -> Mounted {
 }
 
 #[wasm_bindgen_test]
-async fn a_first_visit_starts_the_tour_and_leaving_it_shows_the_first_scenario() {
+async fn a_first_visit_starts_the_tour_and_exploring_opens_a_live_cluster() {
     let page = open("").await;
     assert_eq!((page.count(".tour"), page.count(".transport")), (1, 0));
     page.click_button("Explore freely").await;
-    let first = protocols::first();
-    assert_eq!(page.text("h1"), format!("{} · {}", first.meta.title, first.scenarios[0].title));
-    assert_eq!(page.text(".playback-buttons .primary .word"), "Play");
+    assert_eq!(page.text("h1"), format!("{} · Live cluster", protocols::first().meta.title));
+    assert_eq!(page.texts(".main-actions button"), ["Write", "Read", "Crash the leader", "Partition"]);
 }
 
 #[wasm_bindgen_test]

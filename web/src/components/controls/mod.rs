@@ -3,6 +3,7 @@
 mod branch;
 mod chooser;
 mod cut;
+mod live;
 mod more;
 mod network;
 mod params;
@@ -12,6 +13,7 @@ mod transport;
 
 pub use chooser::Chooser;
 pub use cut::{CutForm, CutFormProps};
+pub use live::LiveControls;
 pub use network::NetworkForm;
 pub use params::Switches;
 pub use playback_row::{PlaybackButton, PlaybackRow, ThemeButton, rewind_buttons};

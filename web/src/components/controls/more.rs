@@ -2,6 +2,7 @@
 
 use super::ScenarioList;
 use super::branch::BranchSelect;
+use super::live::LiveSettings;
 use super::playback_row::{ThemeButton, rewind_buttons};
 use crate::playback::LARGE_CLUSTER_NODES;
 use crate::playback::speed::Speed;
@@ -9,7 +10,7 @@ use crate::state::{
     DialogKind, LayoutAction, Placement, RunAction, SettingsAction, use_dispatcher, use_layout, use_query,
     use_run, use_settings,
 };
-use crate::ui::{Button, Icon, Menu, Select, SelectOption};
+use crate::ui::{Button, Icon, Menu, Select, SelectProps};
 use yew::prelude::*;
 
 /// Properties of [`MoreControls`].
@@ -23,10 +24,15 @@ pub(super) struct MoreControlsProps {
 #[component]
 pub(super) fn MoreControls(&MoreControlsProps { is_full }: &MoreControlsProps) -> Html {
     let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
+    let layout = use_layout();
     let may_replace_run = is_full && run.shown_lesson().is_none();
     html! {
         <>
-            <SpeedSelect speed={run.speed} />
+            if !run.is_live() {
+                <SpeedSelect speed={run.speed} />
+            } else if layout.is_narrow {
+                <LiveSettings />
+            }
             if is_full {
                 { rewind_buttons(dispatcher.callback(RunAction::Seek(0)), dispatcher.callback(RunAction::PreviousEvent)) }
                 <BranchSelect />
@@ -77,16 +83,8 @@ struct SpeedSelectProps {
 /// The list of playback speeds.
 #[component]
 fn SpeedSelect(SpeedSelectProps { speed }: &SpeedSelectProps) -> Html {
-    let on_change = use_dispatcher().reform(|index: String| {
-        RunAction::SetSpeed(index.parse().ok().and_then(|index| Speed::all().nth(index)).unwrap_or_default())
-    });
-    html! {
-        <Select
-            label="Speed: a guided speed pauses at each explanation, a clock speed runs evenly"
-            class="speed-pick"
-            options={SelectOption::numbered(Speed::all().map(Speed::label))}
-            value={Speed::all().position(|offered| offered == *speed).unwrap_or(0).to_string()}
-            {on_change}
-        />
-    }
+    let speeds = Speed::listed(*speed).into_iter().map(|own| (own, own.label()));
+    let label = "Speed: a guided speed pauses at each explanation, a clock speed runs evenly";
+    let props = SelectProps::of(label, speeds, *speed, use_dispatcher().reform(RunAction::SetSpeed));
+    html! { <Select class="speed-pick" ..props /> }
 }

@@ -11,7 +11,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The hint shown for a value that is too large to simulate, but that a formula accepts.
-const FORMULA_HINT: &str = "For larger values: Tools, Metrics, “Show the theory without running”.";
+const FORMULA_HINT: &str = "For larger values: Menu, Metrics, “Show the theory without running”.";
 
 /// The groups in the form, in order, with their headings. The parameters of twins have their own list.
 const GROUPS: [(ParamGroup, &str); 3] =

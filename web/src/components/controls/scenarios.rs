@@ -1,11 +1,13 @@
 //! The list of a protocol's scenarios.
 
-use crate::state::{RunAction, RunState, TourAction, use_dispatcher, use_query, use_run};
+use crate::state::{
+    DialogKind, LIVE_TITLE, LayoutAction, RunAction, RunState, TourAction, use_dispatcher, use_query, use_run,
+};
 use crate::ui::menu_item;
 use playground_engine::scenario::{GROUPS, Scenario};
 use yew::prelude::*;
 
-/// The protocol's tour, and its scenarios by group.
+/// The protocol's tour, its live cluster, the way to the catalogue, and its scenarios by group.
 #[component]
 pub fn ScenarioList() -> Html {
     let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
@@ -19,6 +21,10 @@ pub fn ScenarioList() -> Html {
         <div class="scenarios">
             if entry.tour.is_some() && !query.embed {
                 { menu_item("Guided tour", "", dispatcher.callback(TourAction::Start)) }
+            }
+            if !query.embed {
+                { menu_item(LIVE_TITLE, "", dispatcher.callback(RunAction::OpenLive)) }
+                { menu_item("Other systems", "", dispatcher.callback(LayoutAction::OpenDialog(DialogKind::Catalogue))) }
             }
             for (title, scenarios) in groups {
                 <h2>{ title }</h2>

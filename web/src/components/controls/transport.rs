@@ -5,7 +5,7 @@ use super::playback_row::{PlaybackButton, PlaybackRow};
 use crate::navigation::query::Controls;
 use crate::playback::Painter;
 use crate::playback::lesson::{LessonState, PAGE_ENDS};
-use crate::playback::summary::why_no_step;
+use crate::playback::summary::{live_status, why_no_step};
 use crate::state::{Dispatcher, RunAction, RunState, use_dispatcher, use_layout, use_query, use_run};
 use crate::ui::{Icon, IconImage};
 use playground_engine::time::{MS, Time};
@@ -63,6 +63,8 @@ fn buttons(
         Some(AttrValue::from(PAGE_ENDS))
     } else if lesson.is_some() && run.frame.idle == Some(Idle::NothingPending) {
         Some("Nothing happens until you act: select a node.".into())
+    } else if run.is_live() && run.frame.idle == Some(Idle::NothingPending) {
+        Some(live_status(run.entry.meta, &run.frame).into())
     } else {
         run.frame.next_at.is_none().then(|| AttrValue::from(why_no_step(&run.frame)))
     };
@@ -103,6 +105,8 @@ fn buttons(
 fn describe_play_button(run: &RunState) -> (Icon, &'static str, &'static str) {
     if run.playing {
         (Icon::Pause, "Pause", "Pause (Space)")
+    } else if run.is_live() && run.frame.idle == Some(Idle::NothingPending) {
+        (Icon::Play, "Idle", "Idle: the cluster waits for an action")
     } else if run.frame.idle == Some(Idle::NothingPending)
         && run.frame.step > 0
         && run.shown_lesson().is_none()

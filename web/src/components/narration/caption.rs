@@ -36,9 +36,9 @@ pub fn Caption() -> Html {
     }
 }
 
-/// Returns whether the run is paused at the end of its story, or where nothing more can happen.
+/// Returns whether the run is paused at the end of its story, or where nothing more can happen. A live cluster has no end.
 pub(super) fn has_ended(run: &RunState) -> bool {
-    !run.playing && run.frame.step > 0 && (run.is_at_end || run.frame.idle.is_some())
+    !run.is_live() && !run.playing && run.frame.step > 0 && (run.is_at_end || run.frame.idle.is_some())
 }
 
 /// Returns a heading and what to watch for: the scenario's caption where it applies, and else the protocol's summary.

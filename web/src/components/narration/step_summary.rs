@@ -2,10 +2,10 @@
 
 use super::caption::{Caption, has_ended};
 use super::terms::with_terms;
-use crate::playback::summary::{is_routine, main_reason, sentence, start_hint};
+use crate::playback::summary::{is_routine, live_status, main_reason, sentence, start_hint};
 use crate::state::{LayoutAction, RunState, Scene, Selection, use_query, use_run, use_scene};
 use playground_engine::action::Command;
-use playground_engine::view::{Frame, Sentence, Span, StepView};
+use playground_engine::view::{Frame, Idle, Sentence, Span, StepView};
 use std::collections::BTreeSet;
 use yew::prelude::*;
 
@@ -21,7 +21,12 @@ pub fn StepSummary() -> Html {
     let (run, scene, query) = (use_run(), use_scene(), use_query());
     let frame = &scene.narrated_frame;
     let (is_at_start, is_lesson) = (is_at_scenario_start(&run), run.shown_lesson().is_some());
-    let status = before_wait(&run).or_else(|| status_text(&run, is_at_start).map(String::from));
+    let status = if run.is_live() && frame.last.is_none() {
+        Some(live_status(scene.meta, &run.frame))
+    } else {
+        before_wait(&run).or_else(|| status_text(&run, is_at_start).map(String::from))
+    };
+    let is_waiting = run.is_live() && status.is_none() && run.frame.idle == Some(Idle::NothingPending);
     let step = frame.last.as_ref().filter(|step| status.is_none() && !step.whys.is_empty());
     let sentence = summary_sentence(frame);
     // The last step of a task's setup could be mistaken for progress towards the goal.
@@ -50,6 +55,8 @@ pub fn StepSummary() -> Html {
             }
             if query.embed && !is_lesson && (is_at_start || has_ended(&run)) {
                 <Caption />
+            } else if is_waiting {
+                <p class="why-full">{ live_status(scene.meta, &run.frame) }</p>
             } else if let Some(reason) = reason.filter(|reason| says_more(reason, &sentence.plain())) {
                 <p class="why-full">{ reason }</p>
             }

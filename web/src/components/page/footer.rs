@@ -2,9 +2,9 @@
 
 use super::notices::NoticeList;
 use super::tour::TourCard;
-use crate::components::controls::Transport;
+use crate::components::controls::{LiveControls, Transport};
 use crate::components::spacetime::Scrubber;
-use crate::navigation::query::PanelName;
+use crate::navigation::query::{Controls, PanelName};
 use crate::state::{RunAction, use_dispatcher, use_query, use_run};
 use yew::prelude::*;
 
@@ -16,6 +16,9 @@ pub(super) fn Footer() -> Html {
         <footer class="foot">
             <NoticeList />
             <SeekProgress />
+            if run.is_live() && run.shown_lesson().is_none() && query.controls != Some(Controls::None) {
+                <LiveControls />
+            }
             if run.tour.is_some() {
                 <TourCard />
             } else {

@@ -41,7 +41,7 @@ pub(super) fn TourCard() -> Html {
                     </button>
                 }
                 { previous_button("Back", &run, dispatcher) }
-                <button type="button" class="quiet" onclick={dispatcher.callback(GuideAction::Leave)}>{ "Explore freely" }</button>
+                <button type="button" class="quiet" onclick={dispatcher.callback(RunAction::OpenLive)}>{ "Explore freely" }</button>
             </div>
             if tour.is_finished && !query.embed {
                 <nav class="tour-more" aria-label="Also on this site">

@@ -13,7 +13,9 @@ impl Player {
     pub fn apply_commands(&mut self, commands: Vec<Command>) {
         self.finish_movement();
         let branches = self.run.branch_count();
-        for command in commands {
+        let (first_step, was_idle) = (self.target_step(), self.run.session.borrow().next_at().is_none());
+        let wait = commands.first().and_then(|command| self.wait_before(command));
+        for command in wait.into_iter().chain(commands) {
             let refusal = self.run.session.refusal(&command).or_else(|| {
                 let refusal = self.run.command(command).err()?;
                 Some(self.run.session.describe(&refusal))
@@ -26,7 +28,7 @@ impl Player {
         if self.run.branch_count() > branches {
             self.events.push(PlayerEvent::Forked);
             self.hint(if Storage::Local.is_available() {
-                "You started a new branch. To return to the previous one, use the branch list next to the playback buttons."
+                "You started a new branch. To return to the previous one, use the branch list under More, in the playback row."
             } else {
                 "You started a new branch. The previous one is in the branch list, but this browser blocks storage: copy its \
                     link before you reload."
@@ -37,6 +39,9 @@ impl Player {
         let next_us = frame.next_at.map_or(f64::MAX, |next| next.us() as f64);
         self.painter.paint(self.painter.now_us().min(next_us).max(frame.now.us() as f64));
         self.events.push(PlayerEvent::Moved);
+        if self.target_step() > first_step {
+            self.continue_live(was_idle);
+        }
     }
 
     /// Applies a command, and then delivers messages, oldest first, until none can be delivered.

@@ -1,6 +1,7 @@
 //! The player: plays, pauses, steps and seeks through one run.
 
 mod commands;
+mod live;
 mod tour;
 
 use super::driver::{Driver, FrameOutcome};
@@ -30,6 +31,8 @@ pub struct Player {
     /// Whether to start playing once the run has loaded.
     plays_when_loaded: bool,
     speed: Speed,
+    /// The factor on the normal speed of a live cluster.
+    live_factor: f64,
     reduced_motion: bool,
     tour: Option<Tour>,
     reading: Reading,
@@ -81,6 +84,7 @@ impl Player {
             playing: false,
             plays_when_loaded: false,
             speed,
+            live_factor: 1.0,
             reduced_motion,
             reading: Reading::Done,
             on_timer,
@@ -297,7 +301,8 @@ impl Player {
     }
 
     fn on_animation_frame(&mut self, wall_ms: f64) -> bool {
-        let speed = match self.tour.as_ref().map_or(self.speed, |tour| tour.speed(self.reduced_motion)) {
+        let chosen = self.run.live_speed.map_or(self.speed, |normal| Speed::Clock(normal * self.live_factor));
+        let speed = match self.tour.as_ref().map_or(chosen, |tour| tour.speed(self.reduced_motion)) {
             // A story would stop at each of a thousand nodes that hear the same news.
             Speed::Story(factor) if self.run.is_large_cluster() => Speed::Clock(factor * LARGE_CLUSTER_SPEED),
             speed => speed,

@@ -11,6 +11,7 @@ use super::throttle::RenderThrottle;
 use super::{Seek, SharedSession};
 use crate::protocols;
 use crate::ui::dom;
+use playground_course::live;
 use playground_engine::action::Command;
 use playground_engine::entry::{Entry, OpenError};
 use playground_engine::recipe::{LENGTH_MAX, LINK_CHARS_MAX, Recipe};
@@ -57,6 +58,8 @@ pub struct Run {
     pub switched_from: Option<Box<(Recipe, Recipe)>>,
     /// Whether a tour guides through the run.
     pub has_tour: bool,
+    /// For a live cluster, its normal speed in simulated seconds per second. A live cluster has no scenario and no story.
+    pub live_speed: Option<f64>,
     /// Whether saved branches could not be restored, and the user has not been told yet.
     pub has_lost_branches: bool,
     /// The recipe of the current branch, as of the last command or pause.
@@ -162,6 +165,7 @@ impl Run {
             switched_from: None,
             aliases: Rc::default(),
             has_tour: false,
+            live_speed: None,
             has_lost_branches: false,
             recipe: Rc::new(session.recipe()),
             annotations: Rc::new(Annotations::of(&frame)),
@@ -186,6 +190,18 @@ impl Run {
             run.illustrate_progress();
         }
         run
+    }
+
+    /// Makes this run a live cluster, which plays by the clock and never stops by itself while an event is pending.
+    #[must_use]
+    pub fn into_live(self) -> Self {
+        let live_speed = Some(live::speed(&*self.session.borrow()));
+        Self { live_speed, scenario: None, scenario_steps: None, story: None, ..self }
+    }
+
+    /// Returns whether the run is a live cluster.
+    pub fn is_live(&self) -> bool {
+        self.live_speed.is_some()
     }
 
     /// Returns whether the run has more than [`LARGE_CLUSTER_NODES`] nodes.
@@ -288,7 +304,9 @@ impl Run {
             Some(true) => {
                 let Restoration { mut session, first, .. } = restoration;
                 session.seek(self.session.borrow().present());
-                (self.scenario, self.scenario_steps) = find_scenario(self.entry, &first).unzip();
+                if !self.is_live() {
+                    (self.scenario, self.scenario_steps) = find_scenario(self.entry, &first).unzip();
+                }
                 self.initial_commands = first.commands.len();
                 self.session = SharedSession::new(session);
             }
@@ -333,7 +351,7 @@ impl Run {
         }
         self.refresh();
         if is_initial {
-            let has_story = self.frame.step < self.frame.head && !self.is_forked();
+            let has_story = self.frame.step < self.frame.head && !self.is_forked() && !self.is_live();
             self.story = has_story.then_some(StepRange { start: self.frame.step, end: self.frame.head });
         }
     }

@@ -5,6 +5,7 @@ use crate::navigation::{Downloads, EarlierRun, Index};
 use crate::parts;
 use crate::playback::speed::Speed;
 use crate::playback::{Timer, Zoom};
+use playground_course::live::MainAction;
 use playground_engine::action::Command;
 use playground_engine::script::Aliases;
 use std::rc::Rc;
@@ -49,6 +50,10 @@ pub enum RunAction {
     Zoom(Zoom),
     /// Sets the playback speed, and stores it.
     SetSpeed(Speed),
+    /// Sets the factor on the normal speed of a live cluster.
+    SetLiveFactor(f64),
+    /// Takes one of the system's main actions.
+    Take(MainAction),
     /// Applies the user's commands, in order.
     Apply(Vec<Command>),
     /// Applies a command, and then delivers messages until none is in flight.
@@ -64,7 +69,7 @@ pub enum RunAction {
         /// The link of the whole run that the search found.
         link: String,
     },
-    /// Reruns the run with these parameter overrides.
+    /// Reruns the run with these parameter overrides. A live cluster starts anew.
     Rerun(Vec<(String, u64)>),
     /// Opens an empty run with the current parameters and this seed.
     RestartWithSeed(u64),
@@ -72,6 +77,8 @@ pub enum RunAction {
     RestartWithRandomSeed,
     /// Opens the protocol with this slug: its tour if a tour is under way, and else its first scenario.
     OpenProtocol(&'static str),
+    /// Opens the current protocol's live cluster.
+    OpenLive,
     /// Opens the current protocol's scenario with this id.
     OpenScenario(String),
     /// Opens a link or a scenario's address, as in a fragment.
@@ -84,6 +91,8 @@ pub enum RunAction {
     OpenEdited(String),
     /// These downloads, for which another action waits, have ended. The flag says whether they have succeeded.
     Downloaded(Downloads, bool),
+    /// Drops the action that waits for downloads.
+    CancelDownloads,
     /// Shows an earlier run again.
     Restore(EarlierRun),
     /// Controls the tour or lesson on the screen.
@@ -233,6 +242,7 @@ impl RunAction {
                 | Self::NextEvent
                 | Self::PreviousEvent
                 | Self::SwitchBranch(_)
+                | Self::Take(_)
                 | Self::Apply(_)
                 | Self::ApplyAndSettle(_)
                 | Self::DropCommandsFrom(_)

@@ -33,6 +33,9 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::Reducible;
 
+/// The title of a live cluster, in the place of a scenario's title.
+pub const LIVE_TITLE: &str = "Live cluster";
+
 /// A snapshot of the open run and its playback.
 #[derive(Clone)]
 pub struct RunState {
@@ -90,6 +93,8 @@ pub struct RunState {
     pub lesson_loading: Option<LessonLoading>,
     /// The downloads after which another run or a presentation opens, if any.
     pub awaited_downloads: Option<Downloads>,
+    /// For a live cluster, the factor on its normal speed; `None` for any other run.
+    pub live_factor: Option<f64>,
     /// Whether time runs.
     pub playing: bool,
     /// The chosen speed.
@@ -109,10 +114,16 @@ impl RunState {
         Self::snapshot(&Rc::new(RefCell::new(controller)), 0)
     }
 
-    /// Returns the protocol's title, and the scenario's if the run is one.
+    /// Returns the protocol's title, and that of the scenario or the live cluster.
     pub fn title(&self) -> String {
         let protocol = self.entry.meta.title;
-        self.scenario.map_or(protocol.to_owned(), |scenario| format!("{protocol} · {}", scenario.title))
+        let run = self.scenario.map(|scenario| scenario.title).or(self.is_live().then_some(LIVE_TITLE));
+        run.map_or(protocol.to_owned(), |run| format!("{protocol} · {run}"))
+    }
+
+    /// Returns whether the run is a live cluster.
+    pub fn is_live(&self) -> bool {
+        self.live_factor.is_some()
     }
 
     /// Returns the JavaScript program that this run executes; `None` for a protocol written in Rust.
@@ -178,6 +189,7 @@ impl RunState {
             can_present: controller.can_present(),
             lesson_loading: controller.lesson_loading().cloned(),
             awaited_downloads: controller.awaited_downloads().cloned(),
+            live_factor: run.is_live().then(|| player.live_factor()),
             playing: player.is_playing(),
             speed: player.speed(),
             painter: player.painter().clone(),

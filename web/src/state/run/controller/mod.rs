@@ -127,6 +127,8 @@ impl Controller {
         let autoplays = (query.autoplay && !reduced_motion) || embed::has_slide_started();
         if autoplays && controller.loader.is_none() {
             controller.player.play();
+        } else if !query.never_autoplays && controller.loader.is_none() {
+            controller.player.start_if_live();
         }
         controller.forward_player_events();
         controller.record_screen();
@@ -196,6 +198,8 @@ impl Controller {
                 self.player.set_speed(speed);
                 Storage::Local.set(SPEED_KEY, &speed.stored_name());
             }
+            RunAction::SetLiveFactor(factor) => self.player.set_live_factor(factor),
+            RunAction::Take(action) => self.player.take_main_action(action),
             RunAction::ApplyAndSettle(command) => self.player.apply_and_settle(command),
             RunAction::Apply(commands) => {
                 self.player.apply_commands(commands);
@@ -212,6 +216,7 @@ impl Controller {
                 self.open_fragment(&format!("{slug}/{}", TOUR_NAME));
             }
             RunAction::OpenProtocol(slug) => self.open_fragment(slug),
+            RunAction::OpenLive => self.open_live(vec![]),
             RunAction::OpenScenario(id) => self.open_scenario(&id),
             RunAction::OpenFragment(fragment) => self.open_fragment(&fragment),
             RunAction::OpenPlayed(fragment, aliases) => self.open_with_aliases(&fragment, aliases),
@@ -221,7 +226,10 @@ impl Controller {
             RunAction::Tour(TourAction::Start) => self.start_tour(),
             RunAction::Tour(TourAction::Act) => self.player.take_tour_action(),
             // These have been handled before.
-            RunAction::Present(_) | RunAction::Lesson(_) | RunAction::Downloaded(..) => {}
+            RunAction::Present(_)
+            | RunAction::Lesson(_)
+            | RunAction::Downloaded(..)
+            | RunAction::CancelDownloads => {}
             RunAction::Guide(action) => self.guide_tour(action),
             RunAction::CancelLessonLoad => {
                 self.cancel_loading();

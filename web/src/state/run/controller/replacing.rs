@@ -26,6 +26,9 @@ const REPLACED: &str = "Another run has replaced the one with your changes.";
 
 impl Controller {
     pub(super) fn rerun(&mut self, params: Vec<(String, u64)>) {
+        if self.player.run().is_live() {
+            return self.open_live(params);
+        }
         let was_playing = self.player.is_playing();
         self.player.pause();
         match rerun(self.player.run(), params) {
@@ -44,7 +47,24 @@ impl Controller {
     pub(super) fn restart(&mut self, seed: u64) {
         let run = self.player.run();
         let recipe = Recipe { params: run.recipe.params.clone(), seed, ..Recipe::new(run.entry.meta.slug) };
-        self.open(Run::open(&recipe, None));
+        let opened = Run::open(&recipe, None);
+        self.open(if run.is_live() { opened.map(Run::into_live) } else { opened });
+    }
+
+    /// Opens a live cluster of the current protocol, with these parameter overrides.
+    pub(super) fn open_live(&mut self, params: Vec<(String, u64)>) {
+        if self.player.has_tour() {
+            tour::record_visit();
+        }
+        let run = self.player.run();
+        let mut recipe = Recipe { params, ..Recipe::new(run.entry.meta.slug) };
+        if run.is_live() {
+            recipe.seed = run.recipe.seed;
+        }
+        self.open(Run::open(&recipe, None).map(Run::into_live));
+        if !self.is_embedded {
+            self.check_storage();
+        }
     }
 
     pub(super) fn open_fragment(&mut self, fragment: &str) {
@@ -261,6 +281,7 @@ impl Controller {
         if is_next_answer {
             self.adopt_run();
         }
+        self.player.start_if_live();
         earlier
     }
 }

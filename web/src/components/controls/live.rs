@@ -1,0 +1,70 @@
+//! The controls of a live cluster: its main actions, its speed and its size.
+
+use crate::playback::params::{value_of, with_value};
+use crate::state::{RunAction, use_dispatcher, use_layout, use_run};
+use crate::ui::{Select, SelectProps};
+use playground_course::live::MainAction;
+use playground_engine::param::ParamSpec;
+use std::collections::BTreeSet;
+use yew::prelude::*;
+
+/// The factors on the normal speed, with their labels.
+const SPEEDS: [(f64, &str); 5] = [(0.25, "¼×"), (0.5, "½×"), (1.0, "1×"), (3.0, "3×"), (10.0, "10×")];
+/// The id of the parameter that sets the size of a cluster.
+const SIZE: &str = "n";
+/// The number of sizes that are listed, from the smallest. Setup has the others.
+const SIZES_MAX: usize = 15;
+
+/// The row above a live cluster's playback controls. A narrow page has room only for the main actions.
+#[component]
+pub fn LiveControls() -> Html {
+    let (run, layout, dispatcher) = (use_run(), use_layout(), use_dispatcher());
+    let meta = run.entry.meta;
+    let button = |action: MainAction| {
+        let dispatcher = dispatcher.clone();
+        let onclick = move |_| {
+            dispatcher.send(RunAction::Take(action));
+            if action == MainAction::Repair {
+                // This button is about to disappear.
+                dispatcher.focus_stage_after_render();
+            }
+        };
+        html! { <button type="button" class="button" {onclick}>{ action.label(meta) }</button> }
+    };
+    let actions = MainAction::of(meta).into_iter().filter(|action| action.is_offered(&run.frame));
+    html! {
+        <div class="live-controls">
+            <div class="main-actions" role="group" aria-label="Main actions">{ for actions.map(button) }</div>
+            if !layout.is_narrow {
+                <LiveSettings />
+            }
+        </div>
+    }
+}
+
+/// The lists of a live cluster's speeds and sizes.
+#[component]
+pub(super) fn LiveSettings() -> Html {
+    let (run, dispatcher) = (use_run(), use_dispatcher());
+    let meta = run.entry.meta;
+    let factor = run.live_factor.unwrap_or(1.0);
+    // A switch is above the picture already.
+    let size = meta.params.iter().find(|spec| spec.id == SIZE && !meta.switches.contains(&SIZE));
+    let size_list = |spec: &'static ParamSpec| {
+        let (params, (min, max)) = (run.recipe.params.clone(), spec.bounds());
+        let current = value_of(spec, &params);
+        let sizes: BTreeSet<u64> = (min..=max).take(SIZES_MAX).chain([current]).collect();
+        let options = sizes.into_iter().map(|size| (size, size.to_string()));
+        let on_change = dispatcher.reform(move |size| RunAction::Rerun(with_value(&params, spec, size)));
+        html! { <label>{ spec.title }<Select ..SelectProps::of(spec.title, options, current, on_change) /></label> }
+    };
+    html! {
+        <div class="switches live-settings">
+            <label>
+                { "Speed" }
+                <Select ..SelectProps::of("Speed", SPEEDS, factor, dispatcher.reform(RunAction::SetLiveFactor)) />
+            </label>
+            { for size.map(size_list) }
+        </div>
+    }
+}

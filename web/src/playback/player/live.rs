@@ -1,0 +1,56 @@
+//! Plays a live cluster: see [`playground_course::live`].
+
+use super::Player;
+use playground_course::live::MainAction;
+use playground_engine::action::Command;
+
+impl Player {
+    /// Returns the factor on the normal speed of a live cluster.
+    pub fn live_factor(&self) -> f64 {
+        self.live_factor
+    }
+
+    /// Sets that factor.
+    pub fn set_live_factor(&mut self, factor: f64) {
+        self.live_factor = factor;
+    }
+
+    /// Plays if the run is a live cluster, unless the user prefers reduced motion.
+    pub fn start_if_live(&mut self) {
+        if self.run.is_live() && !self.reduced_motion {
+            self.play();
+        }
+    }
+
+    /// Applies the commands of a main action, or says why the action is not possible.
+    pub fn take_main_action(&mut self, action: MainAction) {
+        self.finish_movement();
+        let commands = action.commands(&*self.run.session.borrow());
+        match commands {
+            Ok(commands) => self.apply_commands(commands),
+            Err(reason) => self.hint(format!("Not possible: {reason}.")),
+        }
+    }
+
+    /// Returns the command that brings a live cluster to the displayed time, which runs on between steps.
+    ///
+    /// Otherwise `command` would take effect in the past, and its messages would arrive unseen.
+    pub(super) fn wait_before(&self, command: &Command) -> Option<Command> {
+        let session = self.run.session.borrow();
+        let by_us = (self.painter.now_us() as u64).saturating_sub(session.now().us());
+        let wait = Command::Wait { by_us };
+        let is_possible = |command| session.check(command).is_ok();
+        (self.run.is_live() && by_us > 0 && is_possible(command) && is_possible(&wait))
+            .then_some(Command::Wait { by_us })
+    }
+
+    /// Lets a live cluster go on after the user's commands, with a sentence about the last command. A paused cluster stays paused.
+    pub(super) fn continue_live(&mut self, was_idle: bool) {
+        if was_idle {
+            self.start_if_live();
+        }
+        if self.run.is_live() && self.playing {
+            self.driver.narrate_current_step(&self.run);
+        }
+    }
+}
