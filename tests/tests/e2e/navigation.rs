@@ -85,7 +85,7 @@ fn back_and_forward_return_to_the_lesson_or_the_run_that_was_on_the_screen() {
         from_header(page, "Course")?;
         click_text(page, ".course-lesson b", "Chain replication")?;
         says(page, "[data-lesson] h1", "Chain replication")?;
-        page.click(".top a[href='#program']")?;
+        from_header(page, "Your program")?;
         page.wait_for("[data-protocol^=js-] .program")?;
 
         page.back()?;
@@ -138,7 +138,7 @@ fn back_returns_to_the_editor_to_what_lay_behind_a_dialog_and_to_a_lesson_from_a
 }
 
 fn return_through_the_editor_and_dialogs(page: &Page) -> Result<()> {
-    page.click(".top a[href='#program']")?;
+    from_header(page, "Your program")?;
     page.wait_for("[data-protocol^=js-] #program-editor")?;
     from_header(page, "Course")?;
     click_text(page, ".course-lesson b", "Quorums")?;

@@ -153,10 +153,10 @@ pub(crate) fn choose(page: &Page) -> Result<()> {
     page.wait_for(".choice-body")
 }
 
-/// Opens the menu with this id, and clicks one of its buttons or folds.
+/// Opens the menu with this id, and clicks one of its buttons, links or folds.
 pub(crate) fn from_menu(page: &Page, id: &str, words: &str) -> Result<()> {
     page.click(&format!("[popovertarget={id}]"))?;
-    click_text(page, &format!("#{id} :is(button, summary)"), words)
+    click_text(page, &format!("#{id} :is(button, summary, a)"), words)
 }
 
 /// Presses a button of the header, which may be in its menu.

@@ -85,7 +85,7 @@ fn follow_the_lost_value_to_the_partition(page: &Page) -> Result<()> {
 fn a_recording_opens_beside_a_run_and_a_lost_value_is_followed() {
     Visit::wide().still().run("recording-back", "#raft@20", |page| {
         ready(page)?;
-        from_header(page, "Recording")?;
+        from_header(page, "Maelstrom")?;
         page.wait_for(".recording-drop")?;
         axe(page)?;
         open(page, LOST)?;
@@ -93,7 +93,7 @@ fn a_recording_opens_beside_a_run_and_a_lost_value_is_followed() {
         until_label(page, 2, "n2, in the evidence")?;
         assert_eq!(page.count(".recording-headline button")?, 0, "only a module has a new build to test");
         keep_both_steps_through_switching_and_a_failed_drop(page)?;
-        from_header(page, "Recording")?;
+        from_header(page, "Maelstrom")?;
         follow_the_lost_value_to_the_partition(page)?;
         page.click(".more-controls .start")?;
         at_step(page, 0)?;

@@ -52,23 +52,24 @@ fn has_its_settings(page: &Page) -> Result<()> {
     // Its fields have names like those of the search.
     press(page, "Run")?;
     until_expanded(page, "Setup", false)?;
+    press(page, "Menu")?;
     press(page, "Help")?;
     until_values(page, &[("Use letters and digits", "false")])?;
     close_dialog(page)
 }
 
 fn has_the_drafts_of_its_panels(page: &Page) -> Result<()> {
-    press(page, "Tools")?;
+    press(page, "Menu")?;
     press(page, "Search")?;
     press(page, "Check properties")?;
     until_values(page, &[("Commands", "2"), ("Timeouts", "3"), ("Crashes", "4"), ("Losses", "5")])?;
     until_values(page, &[("Duplicates", "6"), ("Depth", "7"), ("States", "1234"), ("Random runs", "8")])?;
     until_values(page, &[("Messages arrive", "once, in order on each link"), ("Symmetry", "true")])?;
-    press(page, "Tools")?;
+    press(page, "Menu")?;
     press(page, "Metrics")?;
     until_values(page, &[("Number of seeds", "1,000 seeds"), ("Parameter to vary", "vary: Acceptors")])?;
     until_values(page, &[("Acceptors", "4")])?;
-    press(page, "Tools")?;
+    press(page, "Menu")?;
     press(page, "History")?;
     press(page, "Import")?;
     until_values(page, &[("A history as text", "0 :invoke :add 1"), ("Data type", "counter")])?;

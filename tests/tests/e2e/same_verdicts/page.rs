@@ -4,7 +4,9 @@ use super::Answer;
 use super::questions::{BACKWARD_READS, QUESTIONS, Question, RAFT, history};
 use crate::loading::switch_to;
 use crate::marking;
-use crate::steps::{at_step, click_text, history_tab, ready, text_of_all, texts, until_gone, upload};
+use crate::steps::{
+    at_step, click_text, from_header, history_tab, ready, text_of_all, texts, until_gone, upload,
+};
 use anyhow::{Context, Result, bail};
 use playground_tests::{Page, Visit};
 use serde_json::json;
@@ -47,7 +49,7 @@ fn the_page_starts_at_the_step_of_each_address_or_refuses_it() {
         visit.plain().still().run("same-addresses", &suffix, |page| {
             ready(page)?;
             if has_tour {
-                click_text(page, ".tour button", "Explore freely")?;
+                from_header(page, "Continue without the tour")?;
             }
             if let Question::Open(_) = question {
                 return at_step(page, verdict.parse()?);

@@ -82,7 +82,7 @@ fn each_kind_of_flaw_is_found() {
 fn clip_cover_and_displace_elements(page: &Page) -> Result<()> {
     for (selector, style, flaw) in [
         (".brand", "width: 40px; overflow: hidden", "clipped: Quorum Playground"),
-        (".top [title=Share]", "position: absolute; right: 8px", "covered: Help"),
+        (".top [title=Share]", "position: absolute; right: 8px", "covered: Menu"),
         (".node .node-card", "translate: 0 -900px", "outside: rect of .node-card"),
     ] {
         assert_eq!(flaws(page)?, [""; 0]);

@@ -16,10 +16,7 @@ use yew::prelude::*;
 /// The label of a button, a line on what it does, and its action.
 type Item = (&'static str, &'static str, LayoutAction);
 
-/// Maximum title length, in characters, that fits beside all header links at a width of 1440 px.
-const SHORT_TITLE_MAX: usize = 57;
-
-const TOOLS: [Item; 5] = [
+const TOOLS: [Item; 4] = [
     ("Search", "Ask what can happen; check, shorten or compare", LayoutAction::ToggleTool(Tool::Search)),
     (
         "History",
@@ -28,11 +25,6 @@ const TOOLS: [Item; 5] = [
     ),
     ("Metrics", "Measure this run, or many", LayoutAction::ToggleTool(Tool::Measures)),
     ("Program", "Write and test your own protocol", LayoutAction::ToggleTool(Tool::Program)),
-    (
-        "Recording",
-        "Step through a test of a Maelstrom program",
-        LayoutAction::OpenDialog(DialogKind::Recording),
-    ),
 ];
 
 /// The header of a run, a tour, a lesson or a lab.
@@ -42,7 +34,6 @@ pub(super) fn Header() -> Html {
     let (is_tour, is_lesson) = (run.tour.is_some(), run.shown_lesson().is_some());
     let layout = use_layout();
     let is_home = layout.is_home && is_tour && run.id == 0;
-    let is_guided = is_tour || is_lesson || run.shown_lab().is_some();
     let item = |(label, detail, action): Item| menu_item(label, detail, dispatcher.callback(action));
     let guide_item = |label, action: Action| menu_item(label, "", dispatcher.callback(action));
     let tools = html! {
@@ -50,6 +41,9 @@ pub(super) fn Header() -> Html {
             if is_lesson {
                 { guide_item("Explore freely", GuideAction::Leave.into()) }
                 { guide_item("Verdicts", LayoutAction::ShowPanel(SidePanel::Verdicts).into()) }
+            }
+            if is_tour {
+                { guide_item("Continue without the tour", GuideAction::Leave.into()) }
             }
             if !query.embed && run.shown_lesson().is_some_and(|state| !state.lesson.is_homework) {
                 { guide_item("Set as homework", LayoutAction::OpenDialog(DialogKind::Homework).into()) }
@@ -74,10 +68,7 @@ pub(super) fn Header() -> Html {
     let buttons = vec![("Share", open(DialogKind::Share)), ("Help", open(DialogKind::Help))];
     let tagline = is_tour.then(|| format!(" {} and a course", counted(Listing::system_count(), "system")));
     let on_present = run.can_present.then(|| dispatcher.callback::<MouseEvent>(PresentAction::Start));
-    let title =
-        run.guide().map_or_else(|| run.title(), |guide| format!("{} {}", guide.title, guide.subtitle));
-    let has_long_title = title.chars().count() > SHORT_TITLE_MAX;
-    html! { <SiteHeader {is_home} {has_long_title} {tagline} {on_present} tools={Some(tools)} {buttons} folds_buttons={is_guided} is_frame={query.embed}><Title /></SiteHeader> }
+    html! { <SiteHeader {is_home} {tagline} {on_present} tools={Some(tools)} {buttons} is_frame={query.embed}><Title /></SiteHeader> }
 }
 
 /// A guide's title and page, or the run's title, which opens the list of scenarios.
