@@ -150,6 +150,7 @@ pub(crate) fn bench_page(other_site: Option<&Path>) -> Result<()> {
     };
     run(harness("bench-loading").arg(&site).args(other_site))?;
     run(harness("bench-site").arg(&site))?;
+    run(harness("bench-live").arg(&site))?;
     run(harness("bench-labs").arg(&site))?;
     run(harness("bench-questions").arg(site))?;
     let steps = ["--patience", "300", "--wait-for", "#bench-results[data-done]", "--text", "#bench-results"];
