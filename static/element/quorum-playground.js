@@ -317,6 +317,9 @@
       const title = this.#title.textContent;
       this.#box.prepend(Object.assign(this.#connection.frame, { src: `${site}?${query}#${fragment}`, title, inert: true }));
       this.#showPlaceholder(Object.assign(document.createElement("p"), { role: "status", textContent: "Loading the simulator\u2026" }));
+      // Until it is ready, the frame shows the first screen of a run that its address names.
+      const connection = this.#connection;
+      if (fragment) connection.frame.addEventListener("load", () => connection === this.#connection && this.#uncover(), { once: true });
       const giveUp = () => {
         this.#failure = new Error("The simulator has not loaded.");
         this.#rejectCalls(this.#failure);

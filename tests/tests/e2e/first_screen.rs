@@ -71,6 +71,10 @@ fn the_first_screen_of_another_run_does_not_tell_the_first_scenarios_story() {
         open_without_module(page, "#pbft@20")?;
         assert_eq!(page.text(".first h1")?, "PBFT");
         assert!(page.text(".first-words")?.starts_with("The picture is an example, not this run."));
+        axe(page)?;
+        open_without_module(page, "?lesson=course/retries.md")?;
+        assert_eq!(page.text(".first h1")?, "Retries and overload");
+        assert!(page.text(".first-words")?.starts_with("Why a retry can"));
         axe(page)
     });
 }
