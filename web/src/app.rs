@@ -20,13 +20,22 @@ pub fn start() {
         program::add_stored_sources();
     }
     wasm_bindgen_futures::spawn_local(async {
-        let downloads = Downloads::of_first_address(default_protocol());
-        if downloads.fetch().await {
-            yew::Renderer::<App>::with_root(root).render();
-        } else {
-            show_load_failure(&downloads);
+        match fetch_for_address().await {
+            Ok(()) => drop(yew::Renderer::<App>::with_root(root).render()),
+            Err(failed) => show_load_failure(&failed),
         }
     });
+}
+
+/// Downloads what the address needs, also if the user changes the address meanwhile. The error holds the downloads that have failed.
+async fn fetch_for_address() -> Result<(), Downloads> {
+    loop {
+        let downloads = Downloads::of_first_address(default_protocol());
+        let has_succeeded = downloads.fetch().await;
+        if downloads == Downloads::of_first_address(default_protocol()) {
+            return if has_succeeded { Ok(()) } else { Err(downloads) };
+        }
+    }
 }
 
 /// Returns the protocol to open if the address names no run. A built-in lesson hides that run, so its own protocol saves a download.
@@ -43,6 +52,7 @@ fn default_protocol() -> &'static Listing {
 fn show_load_failure(downloads: &Downloads) {
     embed::post(&PageMessage::error(downloads.failure_text()));
     if let Some(body) = crate::ui::dom::document().body() {
+        _ = body.set_attribute("data-cause", "part");
         _ = body.set_attribute("data-state", "no-load");
     }
 }

@@ -163,6 +163,9 @@ impl Shortcut {
         let dispatcher = &scene.dispatcher;
         match self {
             Self::Playback(action) => dispatcher.send(action),
+            Self::CloseTopmost if run.awaited_downloads.is_some() => {
+                dispatcher.send(RunAction::CancelDownloads)
+            }
             Self::CloseTopmost => dispatcher.close_topmost(),
             Self::Zoom(zoom) => dispatcher.send_shortcut(RunAction::Zoom(zoom)),
             Self::ToggleTool(tool) => dispatcher.send_shortcut(LayoutAction::ToggleTool(tool)),

@@ -111,7 +111,7 @@ pub fn describe(error: &OpenError) -> String {
     if is_user_program(slug) {
         "it does not hold its program. Open the program's file in the editor, and then this link again".into()
     } else if is_built_in_program(slug) || !parts::is_loaded(slug) {
-        format!("“{slug}” has not been downloaded. Open it once on the site, with a connection")
+        format!("“{slug}” is not part of this copy of the site. Open it on the site, with a connection")
     } else if PROTOCOL_NAMES.iter().any(|(own, _)| own == slug) {
         format!("this site was built without the protocol “{slug}”: it has {included}")
     } else {

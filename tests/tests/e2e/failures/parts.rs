@@ -44,11 +44,32 @@ fn a_late_tool_gets_the_focus_and_a_late_system_does_not_replace_a_later_choice(
 
         let _delay = page.server().delay(&path_of("page/slides.wasm")?);
         start_download(page, "document.querySelector('.present-button').click()", ".notices")?;
+        page.eval("document.querySelector('.download-sign button').click()")?;
+        until_gone(page, ".download-sign")?;
+        start_download(page, "document.querySelector('.present-button').click()", ".notices")?;
         page.eval(
             "[...document.querySelectorAll('.top .quiet')].find(own => own.textContent === 'Course').click()",
         )?;
         // This wait ends only if the page has stopped waiting for the slides.
         page.wait_for(".course")
+    });
+}
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn an_address_that_is_typed_while_the_first_system_loads_is_the_one_that_opens() {
+    VISIT.run("changed-address", "?load=click#pbft", |page| {
+        let delay = page.server().delay(&path_of("page/pbft.wasm")?);
+        // The page asks for its first part only after it has read the address.
+        page.eval(
+            "const { fetchPart } = playgroundLoader;
+             const asked = new Promise(resolve => playgroundLoader.fetchPart = name => (resolve(), fetchPart(name)));
+             document.querySelector('#run').click();
+             return asked.then(() => { location.hash = 'paxos' })",
+        )?;
+        drop(delay);
+        titled(page, "Paxos")?;
+        page.wait_for("[data-protocol=paxos]")
     });
 }
 

@@ -1,7 +1,7 @@
 //! The notices over the playback controls.
 
 use crate::components::lazy::download_progress;
-use crate::state::{NoticeAction, Severity, use_dispatcher, use_notices, use_run};
+use crate::state::{NoticeAction, RunAction, Severity, use_dispatcher, use_notices, use_run};
 use yew::prelude::*;
 
 /// The latest notice, or the sign that an action waits for a download, in a live region.
@@ -12,7 +12,10 @@ pub(super) fn NoticeList() -> Html {
     html! {
         <div class="notices" role="status" aria-live="polite">
             if let Some(downloads) = &run.awaited_downloads {
-                <div class="download-sign">{ download_progress(downloads) }</div>
+                <div class="download-sign">
+                    { download_progress(downloads) }
+                    <button type="button" class="button" onclick={dispatcher.callback(RunAction::CancelDownloads)}>{ "Cancel" }</button>
+                </div>
             } else if let Some((index, notice)) = notices.list.iter().enumerate().next_back() {
                 <div class={classes!("notice", (notice.severity == Severity::Error).then_some("is-failure"))}>
                     <p>{ &notice.text }</p>

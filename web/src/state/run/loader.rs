@@ -278,7 +278,11 @@ impl Loader {
         };
         let part = if self.presented_page.is_some() { parts::SLIDES } else { parts::LESSONS };
         let downloads = Downloads::of_lesson(lesson).with_part(part);
-        if lesson.lab.is_some() { downloads.with_part(parts::EDITOR) } else { downloads }
+        if lesson.lab.is_some() {
+            downloads.with_part(parts::EDITOR).with_part(parts::PROGRAMS)
+        } else {
+            downloads
+        }
     }
 
     fn download(&mut self) {

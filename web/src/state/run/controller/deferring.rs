@@ -18,6 +18,9 @@ impl Controller {
         if let RunAction::Downloaded(downloads, has_succeeded) = action {
             return self.on_downloaded(&downloads, has_succeeded);
         }
+        if action == RunAction::CancelDownloads {
+            return self.deferred.take().map(|deferred| self.stay_with_run(deferred.action)).is_some();
+        }
         let downloads = action.downloads();
         if !downloads.is_complete() {
             self.defer(action, downloads);
