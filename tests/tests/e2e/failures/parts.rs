@@ -42,10 +42,15 @@ fn a_late_tool_gets_the_focus_and_a_late_system_does_not_replace_a_later_choice(
         titled(page, "Raft")?;
         at_step(page, 20)?;
 
+        let _delay = page.server().delay(&path_of("page/lock.wasm")?);
+        start_download(page, "location.hash = 'lock'", ".notices")?;
+        page.eval(
+            "const { x, y } = document.querySelector('.download-sign button').getBoundingClientRect();
+             document.elementFromPoint(x + 10, y + 10).click()",
+        )?;
+        page.wait_until("return location.hash.endsWith('@20') && !document.querySelector('.download-sign')")?;
+
         let _delay = page.server().delay(&path_of("page/slides.wasm")?);
-        start_download(page, "document.querySelector('.present-button').click()", ".notices")?;
-        page.eval("document.querySelector('.download-sign button').click()")?;
-        until_gone(page, ".download-sign")?;
         start_download(page, "document.querySelector('.present-button').click()", ".notices")?;
         page.eval(
             "[...document.querySelectorAll('.top .quiet')].find(own => own.textContent === 'Course').click()",

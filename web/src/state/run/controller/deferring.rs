@@ -19,7 +19,7 @@ impl Controller {
             return self.on_downloaded(&downloads, has_succeeded);
         }
         if action == RunAction::CancelDownloads {
-            return self.deferred.take().map(|deferred| self.stay_with_run(deferred.action)).is_some();
+            return self.cancel_deferred();
         }
         let downloads = action.downloads();
         if !downloads.is_complete() {
@@ -43,6 +43,17 @@ impl Controller {
             let has_succeeded = downloads.fetch().await;
             dispatch.emit(RunAction::Downloaded(downloads, has_succeeded));
         });
+    }
+
+    /// Drops the waiting action, and returns whether there was one. A typed address gives way to that of the open run.
+    fn cancel_deferred(&mut self) -> bool {
+        let Some(Deferred { action, .. }) = self.deferred.take() else { return false };
+        if action == RunAction::AddressChanged && entry::id().is_none() {
+            self.history.overwrite(&self.player);
+        } else {
+            self.stay_with_run(action);
+        }
+        true
     }
 
     /// Carries out the action that has waited for `downloads`, or offers to try again. Returns whether there was such an action.
