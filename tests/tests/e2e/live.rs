@@ -1,6 +1,8 @@
 //! A live cluster: it runs by itself, and its main actions need no selection.
 
-use crate::steps::{TOGGLE, axe, click_text, ready, says, set_value, step, texts, until_gone, until_playing};
+use crate::steps::{
+    TOGGLE, axe, click_text, focus, ready, says, set_value, step, texts, until_gone, until_playing,
+};
 use crate::whole::flaws;
 use anyhow::Result;
 use playground_tests::{Page, Visit};
@@ -36,7 +38,10 @@ fn raft_elects_a_leader_by_itself_and_survives_its_crash() {
         says(page, ".why-sentence", "c1 sends")?;
         assert_eq!(page.text("#when")?, pressed_at, "the clock does not go back");
         until_told(page, "c1 learns that its command is done")?;
-        press(page, "Crash the leader")?;
+        focus(page, ".main-actions button:nth-child(3)")?;
+        page.key("Enter")?;
+        says(page, ".main-actions button:last-child", "Repair")?;
+        assert_eq!(page.eval("return document.activeElement.textContent")?, "Crash the leader");
         until_told(page, "wins the election")?;
         press(page, "Repair")?;
         until_gone(page, ".node.is-crashed")?;

@@ -20,6 +20,9 @@ pub fn start_hint(frame: &Frame) -> Option<&'static str> {
 pub fn live_status(meta: &Meta, frame: &Frame) -> String {
     let state = if frame.next_at.is_none() { "idle" } else { "running" };
     match MainAction::of(meta)[0] {
+        _ if MainAction::Repair.is_offered(frame) => {
+            format!("The cluster is {state}. Press “Repair” to undo the faults.")
+        }
         request @ MainAction::Request(_) => {
             format!("The cluster is {state}. Press “{}” to give it work.", request.label(meta))
         }

@@ -116,7 +116,7 @@ fn target<'a>(session: &dyn Session, frame: &'a Frame) -> Result<&'a NodeFrame, 
     let elected_at =
         |node: &&NodeFrame| elections.clone().rfind(|mark| mark.node == Some(node.id)).map(|mark| mark.step);
     let leaders = frame.nodes.iter().filter(is_running).filter(|node| node.view.role == role);
-    leaders.max_by_key(elected_at).ok_or_else(|| format!("there is no {role} at the moment"))
+    leaders.max_by_key(elected_at).ok_or_else(|| format!("there was no {role} at that moment"))
 }
 
 /// Returns the largest group of servers, such as the acceptors of Paxos.
@@ -148,14 +148,29 @@ fn request(session: &dyn Session, frame: &Frame, operation: u8) -> Result<Comman
     }
     let (mut queued, mut first_reason) = (None, None);
     for node in nodes.into_iter().take(PERFORMERS_MAX).map(|node| node.id) {
-        let command = Command::Operate { node, operation, args: default_arguments(session, node, operation) };
+        let mut args = default_arguments(session, node, operation);
+        // The client may not know its leader yet, and would spend its timeouts on servers that it cannot reach.
+        let is_near =
+            |other: &&NodeFrame| frame.cuts.iter().all(|cut| (cut.from, cut.to) != (node, other.id));
+        let near_leader = frame.nodes.iter().filter(is_near).find(|other| Some(other.view.role) == leader);
+        if let Some((index, value)) =
+            near_leader.filter(|_| !frame.cuts.is_empty()).and_then(|own| spec.at(&own.name))
+        {
+            args[index] = value;
+        }
+        let command = Command::Operate { node, operation, args };
         match forecast(session, &command) {
             Forecast::Acts => return Ok(command),
             Forecast::Waits(_) => queued = queued.or(Some(command)),
             Forecast::Fails(reason) => first_reason = first_reason.or(Some(reason)),
         }
     }
-    queued.ok_or_else(|| first_reason.unwrap_or_else(|| "no node that could start it is running".into()))
+    // Without a leader, the first refusal comes from a server that the user has not chosen.
+    let no_leader =
+        leader.filter(|_| spec.on == MemberKind::Server).and_then(|_| target(session, frame).err());
+    queued.ok_or_else(|| {
+        no_leader.or(first_reason).unwrap_or_else(|| "no node that could start it is running".into())
+    })
 }
 
 fn forecast(session: &dyn Session, command: &Command) -> Forecast {

@@ -57,9 +57,12 @@ fn each_system_has_three_to_five_main_actions_and_repair_undoes_their_faults() {
 #[test]
 fn three_clicks_lose_a_write_of_raft_in_a_partition() {
     let session = &mut *open("raft");
-    assert_eq!(press(session, "Crash the leader"), Err("there is no leader at the moment".into()));
-    play_on(session, "until there is a leader\ncall the leader old\nrun 100 ms").unwrap();
-    play(session, &[("Partition", "run 20 ms"), ("Write", "run 1 s")]);
+    assert_eq!(press(session, "Crash the leader"), Err("there was no leader at that moment".into()));
+    play_on(session, "until n2 is leader\nrun 100 ms").unwrap();
+    play(session, &[("Partition", "run 20 ms"), ("Write", "")]);
+    let request = session.frame(&Lens::BARE).flights.into_iter().max_by_key(|flight| flight.id).unwrap();
+    assert_eq!(session.name(request.to), "n2", "the client has never heard from its leader");
+    play_on(session, "run 1 s").unwrap();
     let before = session.present();
     play(session, &[("Repair", "run 1 s")]);
     let mut later = session.marks().iter().filter(|mark| mark.step > before);

@@ -29,7 +29,8 @@ pub fn LiveControls() -> Html {
                 dispatcher.focus_stage_after_render();
             }
         };
-        html! { <button type="button" class="button" {onclick}>{ action.label(meta) }</button> }
+        let label = action.label(meta);
+        html! { <button key={label.as_str()} type="button" class="button" {onclick}>{ &label }</button> }
     };
     let actions = MainAction::of(meta).into_iter().filter(|action| action.is_offered(&run.frame));
     html! {
