@@ -551,7 +551,8 @@ async function showLessonScreen(screen, address) {
 
 /** Shows the title, the picture and a sentence of the system or the lesson that the address names. */
 async function showFirstScreen() {
-  const [first, screen] = [find(".first", HTMLElement), find(".first-screen", HTMLElement)];
+  const first = find(".first", HTMLElement);
+  const screen = find(".first-screen", HTMLElement);
   const query = new URLSearchParams(location.search);
   first.toggleAttribute("data-in-frame", query.has("embed") && query.get("embed") !== "0");
   if (isSavedFile || ["homework", "present", "vote"].some((parameter) => query.has(parameter))) return;

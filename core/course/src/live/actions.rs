@@ -51,7 +51,7 @@ impl MainAction {
     pub fn label(self, meta: &Meta) -> String {
         let target = leading_role(meta).map_or("a server".into(), |role| format!("the {role}"));
         match self {
-            // Reads and writes take the same way through a Byzantine protocol.
+            // A Byzantine protocol orders reads and writes alike, so one button stands for both.
             Self::Request(_) if !meta.behaviours.is_empty() => "Send a request".into(),
             Self::Request(operation) => match &meta.operations[usize::from(operation)] {
                 spec if matches!(spec.id, "put" | "puts") && spec.title == "Put" => "Write".into(),
@@ -84,7 +84,7 @@ impl MainAction {
             Self::Crash => Command::Crash(target(session, &frame)?.id),
             Self::Lie => lie(session.meta(), target(session, &frame)?)?,
         };
-        // Nobody notices a faulty leader without a request, in an idle cluster or where only requests expose a lie.
+        // In an idle cluster or a Byzantine protocol, the servers notice a faulty leader only during a request.
         let is_unnoticed = frame.next_at.is_none() || !session.meta().behaviours.is_empty();
         let needs_request = is_unnoticed && leading_role(session.meta()).is_some();
         let first_request = match Self::of(session.meta())[0] {
@@ -127,10 +127,10 @@ fn replicas(frame: &Frame) -> Vec<&NodeFrame> {
     groups.max_by_key(|group| group.len()).unwrap_or_default().to_vec()
 }
 
-/// Returns an operation with useful arguments, at a node that can start it at once if there is one.
+/// Returns an operation with useful arguments, at a node that can start it at once if such a node exists.
 ///
 /// The first client writes and the last client reads, so a [partition] separates the two.
-/// Among servers the leader comes first. Without a leader, they take turns.
+/// Among servers the leader comes first. In a system without a leader, the servers take turns.
 fn request(session: &dyn Session, frame: &Frame, operation: u8) -> Result<Command, String> {
     let spec = &session.meta().operations[usize::from(operation)];
     let mut nodes =

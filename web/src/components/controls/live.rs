@@ -49,7 +49,7 @@ pub(super) fn LiveSettings() -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());
     let meta = run.entry.meta;
     let factor = run.live_factor.unwrap_or(1.0);
-    // A switch is above the picture already.
+    // A size that is one of the switches already has a list above the picture.
     let size = meta.params.iter().find(|spec| spec.id == SIZE && !meta.switches.contains(&SIZE));
     let size_list = |spec: &'static ParamSpec| {
         let (params, (min, max)) = (run.recipe.params.clone(), spec.bounds());

@@ -10,7 +10,7 @@ impl Player {
         self.live_factor
     }
 
-    /// Sets that factor.
+    /// Sets the factor on the normal speed of a live cluster.
     pub fn set_live_factor(&mut self, factor: f64) {
         self.live_factor = factor;
     }
@@ -34,7 +34,7 @@ impl Player {
 
     /// Returns the command that brings a live cluster to the displayed time, which runs on between steps.
     ///
-    /// Otherwise `command` would take effect in the past, and its messages would arrive unseen.
+    /// Without this wait, `command` would take effect in the past, and its messages would arrive unseen.
     pub(super) fn wait_before(&self, command: &Command) -> Option<Command> {
         let session = self.run.session.borrow();
         let by_us = (self.painter.now_us() as u64).saturating_sub(session.now().us());

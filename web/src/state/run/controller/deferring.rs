@@ -45,7 +45,7 @@ impl Controller {
         });
     }
 
-    /// Drops the waiting action, and returns whether there was one. A typed address gives way to that of the open run.
+    /// Drops the waiting action, and returns whether an action was waiting. The open run's address replaces a typed address.
     fn cancel_deferred(&mut self) -> bool {
         let Some(Deferred { action, .. }) = self.deferred.take() else { return false };
         if action == RunAction::AddressChanged && entry::id().is_none() {
