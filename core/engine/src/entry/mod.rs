@@ -15,7 +15,8 @@ use crate::run::recipe::Recipe;
 use crate::run::scenario::Scenario;
 use crate::run::session::Session;
 use crate::run::timeline::Timeline;
-use crate::run::tour::Tour;
+use crate::run::tour::{Notation, Tour};
+use crate::spec::main_action::MainAction;
 use crate::spec::operation_details::{DetailedOperations, OperationDetails};
 use crate::spec::param::Twin;
 use crate::view::{GaugeView, Measures};
@@ -43,6 +44,14 @@ pub struct Entry {
     /// The released name of `tour`.
     #[deprecated(note = "use `tour`")]
     pub tale: Option<&'static Tour>,
+    /// The parts of the picture that the tour hides at first: see [`Protocol::TOUR_NOTATION`].
+    pub tour_notation: &'static [(Notation, &'static str)],
+    /// The main actions that the protocol declares: see [`Protocol::MAIN_ACTIONS`].
+    pub main_actions: &'static [MainAction],
+    /// See [`Protocol::LIVE_PARAMS`].
+    pub live_params: &'static [(&'static str, u64)],
+    /// See [`Protocol::LIVE_SUGGESTION`].
+    pub live_suggestion: &'static str,
     #[doc(hidden)]
     pub simplifications: &'static [&'static str],
     #[doc(hidden)]
@@ -81,6 +90,10 @@ impl Entry {
             named: P::GROUPS,
             tour: P::TOUR,
             tale: P::TOUR,
+            tour_notation: P::TOUR_NOTATION,
+            main_actions: P::MAIN_ACTIONS,
+            live_params: P::LIVE_PARAMS,
+            live_suggestion: P::LIVE_SUGGESTION,
             simplifications: P::SIMPLIFICATIONS,
             keywords: P::KEYWORDS,
             definition: &(),

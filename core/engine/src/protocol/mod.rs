@@ -33,6 +33,7 @@ pub use crate::run::so_far::SoFar;
 pub use crate::run::vocabulary::{SituationSpec, Vocabulary};
 pub use crate::spec::action::ActionSpec;
 pub use crate::spec::cast::{Cast, ROLES_MAX, Role};
+pub use crate::spec::main_action::{MainAction, MainEffect};
 pub use crate::spec::message::{Message, MessageKind, Payload, kind_named, placed, spaced};
 pub use crate::spec::operation::{AT, ArgSpec, OperationKind, OperationSpec, TO, operation_named};
 pub use crate::spec::param::Twin;
@@ -58,7 +59,7 @@ use crate::run::open::OpenError;
 use crate::run::recipe::Recipe;
 use crate::run::scenario::Scenario;
 use crate::run::timeline::params_of;
-use crate::run::tour::Tour;
+use crate::run::tour::{Notation, Tour};
 use crate::spec::param::Params;
 use crate::view::figure::Figure;
 use crate::view::{
@@ -100,6 +101,14 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     /// The released name of [`Protocol::TOUR`].
     #[deprecated(note = "use `TOUR`")]
     const TALE: Option<&'static Tour> = None;
+    /// The parts of the picture that the tour hides, each until the tour's text has contained the given term.
+    const TOUR_NOTATION: &'static [(Notation, &'static str)] = &[];
+    /// The two to four actions that the page always offers. By default they are the first write and read, a crash and a partition.
+    const MAIN_ACTIONS: &'static [MainAction] = &[];
+    /// The parameters of a live cluster that differ from the defaults, for example to leave all requests to the user.
+    const LIVE_PARAMS: &'static [(&'static str, u64)] = &[];
+    /// A sentence that suggests what to try with the main actions of a live cluster. May be empty.
+    const LIVE_SUGGESTION: &'static str = "";
     /// The properties, checked after every step.
     const PROPERTIES: &'static [Property<Self>] = &[];
     /// The conditions on parameters and faults that the properties depend on.

@@ -11,6 +11,7 @@ pub(crate) mod link_defaults;
 pub(crate) mod mark_label;
 pub mod measure;
 pub(crate) mod meta;
+mod notation;
 pub(crate) mod open;
 pub(crate) mod program_source;
 pub mod recipe;

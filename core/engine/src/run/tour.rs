@@ -3,13 +3,15 @@
 //! A tour is an ordinary run. Each tour step appears once its condition holds, no matter who brought that about. The tour's own
 //! actions, and those that it asks of the user, are ordinary commands.
 
+pub use super::notation::Notation;
 use super::session::Session;
 use super::slider::Slider;
 use crate::base::action::{Command, CutFate, Ways};
 use crate::base::id::NodeId;
 use crate::base::member::MemberKind;
 use crate::base::value::{Phrase, fill};
-use crate::view::{Frame, Lens, NodeFrame, Panel, QuorumView, Rank, Status};
+use crate::view::figure::Figure;
+use crate::view::{Annotations, Frame, Lens, NodeFrame, Panel, QuorumView, Rank, Status};
 
 /// A guided run of a protocol.
 #[derive(Debug)]
@@ -316,6 +318,23 @@ impl TourProgress {
         let name = |who: &NodeId| frame.nodes.get(who.index()).map(|node| node.name.clone());
         let names = [name(&self.who()), self.told.iter().nth_back(1).and_then(name)];
         fill(text, &["who", "old"], &names.map(Option::unwrap_or_default))
+    }
+
+    /// Removes from the pictures each of `notation` whose term no tour step so far has contained.
+    ///
+    /// The figures also lose their conclusions, unless those report harm, because a tour has its own sentence.
+    pub fn simplify(
+        &self,
+        notation: &[(Notation, &str)],
+        figures: &mut Vec<Figure>,
+        annotations: &mut Annotations,
+    ) {
+        figures.iter_mut().filter(|figure| !figure.is_harmful).for_each(|figure| figure.conclusion.clear());
+        for (part, term) in notation {
+            if !self.tour.beats[..self.told.len()].iter().any(|step| step.says.contains(term)) {
+                part.hide(term, figures, annotations);
+            }
+        }
     }
 
     /// Returns the commands of the current step's button; none if the step asks nothing of the user.

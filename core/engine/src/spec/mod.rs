@@ -4,6 +4,7 @@ pub(crate) mod action;
 pub(crate) mod cast;
 pub(crate) mod citation;
 pub(crate) mod load;
+pub(crate) mod main_action;
 pub(crate) mod message;
 pub(crate) mod operation;
 pub(crate) mod operation_details;

@@ -8,7 +8,7 @@ use crate::base::member::MemberKind;
 pub struct OperationSpec {
     /// Stable name: `put`.
     pub id: &'static str,
-    /// A verb for a button: `Put`.
+    /// A verb for a button: `Write`.
     pub title: &'static str,
     /// The kind of member that accepts it.
     pub on: MemberKind,

@@ -23,6 +23,8 @@ pub struct Annotations {
     pub topology_place: TopologyPlace,
     /// The links that make up the system's structure, such as from each server to its successor in chain replication.
     pub links: Vec<(NodeId, NodeId)>,
+    /// The labels of the timers that get no countdown bar, because they only repeat a routine and race with no other timer.
+    pub routine_timers: &'static [&'static str],
     /// The labels of each node, indexed by node id. Empty for a cluster of more than [`Annotations::NODES_MAX`] nodes.
     pub cards: Vec<NodeCard>,
     /// A label for each of the frame's messages, in the same order. Empty if `cards` is empty.

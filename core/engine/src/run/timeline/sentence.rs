@@ -74,7 +74,7 @@ pub(super) fn command_title(
         },
         Command::Disk { node, deed } => format!("{} of {}", disk_title(*deed), n(node)),
         Command::Operate { node, operation, args } => {
-            format!("{} at {}", call(*operation, args, operations), n(node))
+            format!("{} at {}", titled_call(*operation, args, operations), n(node))
         }
     }
 }
@@ -90,7 +90,7 @@ pub(super) fn command_label(command: &Command, operations: DetailedOperations) -
             if named.len() > 1 && named.len() == args.len() {
                 format!("user: {} {}", spec.details.verb.unwrap_or(spec.id), named.join(", "))
             } else {
-                format!("user: {}", call(*operation, args, operations))
+                format!("user: {}", titled_call(*operation, args, operations))
             }
         }
         Command::Restart(_) => "restarted".into(),
@@ -263,6 +263,17 @@ fn clock_speed(node: &str, ending: &str, percent: u8) -> String {
 pub(super) fn call(operation: u8, args: &[u64], operations: DetailedOperations) -> String {
     let declared = operations.get(operation).and_then(|spec| spec.declared_phrase(args));
     declared.unwrap_or_else(|| plain_call(operation, args, operations.specs))
+}
+
+/// Like [`call`], but begins with the verb of the operation's button if that is one word: `write x 1` for `put x 1`.
+fn titled_call(operation: u8, args: &[u64], operations: DetailedOperations) -> String {
+    let text = call(operation, args, operations);
+    let spec =
+        operations.get(operation).filter(|spec| !spec.title.contains(' ') && spec.details.verb.is_none());
+    match spec.and_then(|spec| Some((spec.title, text.strip_prefix(spec.id)?))) {
+        Some((title, arguments)) => title.to_lowercase() + arguments,
+        None => text,
+    }
 }
 
 /// Like [`call`], but ignores a program's verb and words, so that the text starts with the operation's id.

@@ -15,6 +15,8 @@ pub struct Logs {
     pub fact_titles: Vec<&'static str>,
     /// The logs, from top to bottom.
     pub rows: Vec<LogRow>,
+    /// Whether the commit index, `nextIndex` and the legend are left out.
+    pub hides_marks: bool,
 }
 
 /// The row of a `Logs` figure that shows one server's log.
@@ -65,15 +67,18 @@ impl Logs {
         let mut parts = vec![];
         for (index, GridCell { text, note, look, .. }) in &row.entries {
             let meaning = Self::LOOKS.iter().find(|(own, _)| own == look).map_or("", |(_, meaning)| meaning);
-            parts.push(format!("index {index} {text} ({note}, {meaning})"));
+            let separator = if note.is_empty() { "" } else { ", " };
+            parts.push(format!("index {index} {text} ({note}{separator}{meaning})"));
         }
         match row.last_index {
             0 => parts.push("empty".into()),
             last if !self.indices.contains(&last) => parts.push(format!("ends at index {last}")),
             _ => {}
         }
-        parts.extend((row.commit_index > 0).then(|| format!("commit index {}", row.commit_index)));
-        parts.extend(row.next_index.map(|next| format!("nextIndex {next}")));
+        if !self.hides_marks {
+            parts.extend((row.commit_index > 0).then(|| format!("commit index {}", row.commit_index)));
+            parts.extend(row.next_index.map(|next| format!("nextIndex {next}")));
+        }
         for (title, fact) in self.fact_titles.iter().zip(&row.facts) {
             parts.extend((!fact.text.is_empty()).then(|| format!("{title} {}", fact.describe())));
         }

@@ -1,0 +1,74 @@
+//! The parts of a picture that a tour hides until its text has named them.
+
+use crate::view::Annotations;
+use crate::view::figure::sets::{MarkedSets, SizeRule};
+use crate::view::figure::{Figure, FigureBody};
+
+/// A part of the picture that means nothing to a newcomer. See `Protocol::TOUR_NOTATION`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Notation {
+    /// The system's figures, which leaves only the topology.
+    Figures,
+    /// Terms, views and ballots, on nodes and log entries.
+    Epochs,
+    /// The marks, the extra columns and the legend of a figure of logs.
+    LogMarks,
+    /// The logs and watermarks under a figure.
+    LogStrip,
+    /// Formulas, such as `2f + 1` and `R + W > N`.
+    Formulas,
+    /// The labels of the messages that mention the term.
+    MessageLabels,
+}
+
+impl Notation {
+    /// Removes the notation, whose name is `term`, from the pictures of one step.
+    pub(super) fn hide(self, term: &str, figures: &mut Vec<Figure>, annotations: &mut Annotations) {
+        match self {
+            Self::Figures => figures.clear(),
+            Self::Epochs => annotations.cards.iter_mut().for_each(|card| card.epoch = None),
+            Self::MessageLabels => {
+                let labels = annotations.message_labels.iter_mut();
+                labels.filter(|label| label.contains(term)).for_each(String::clear);
+            }
+            Self::LogMarks | Self::LogStrip | Self::Formulas => {}
+        }
+        for figure in figures {
+            self.hide_in_figure(figure);
+        }
+    }
+
+    fn hide_in_figure(self, figure: &mut Figure) {
+        match (self, &mut figure.body) {
+            (Self::Epochs, FigureBody::Logs(logs)) => {
+                logs.rows.iter_mut().flat_map(|row| &mut row.entries).for_each(|(_, cell)| cell.note.clear());
+            }
+            (Self::Epochs, FigureBody::Sequence(sequence)) => {
+                for stage in sequence.stages.iter_mut().filter(|stage| !stage.detail.is_empty()) {
+                    stage.title = std::mem::take(&mut stage.detail);
+                }
+            }
+            (Self::LogMarks, FigureBody::Logs(logs)) => {
+                logs.hides_marks = true;
+                logs.fact_titles.clear();
+                for row in &mut logs.rows {
+                    row.facts.clear();
+                    row.is_changed = false;
+                }
+            }
+            (Self::LogStrip, _) => figure.strip = None,
+            (Self::Formulas, FigureBody::Sequence(sequence)) => {
+                // The title ends with the values of the formulas' symbols, in brackets.
+                figure.title.truncate(figure.title.find(" (").unwrap_or(figure.title.len()));
+                let bands = sequence.stages.iter_mut().flat_map(|stage| &mut stage.bands);
+                bands.flat_map(|band| &mut band.threshold).for_each(|threshold| threshold.formula = None);
+            }
+            (Self::Formulas, FigureBody::Sets(sets) | FigureBody::MarkedSets(MarkedSets { sets, .. })) => {
+                let SizeRule { formula, numbers, meaning, remark } = &mut sets.rule;
+                [formula, numbers, meaning, remark].into_iter().for_each(String::clear);
+            }
+            _ => {}
+        }
+    }
+}
