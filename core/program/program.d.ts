@@ -316,7 +316,19 @@ export interface Anomaly<State = any> {
   detect(nodes: Snapshot<State>[], run: AnomalyRun): string | Witness | false | null | undefined;
 }
 
-/** A question that *Search* and `quorum ask` offer. The answer is “yes” if a run reaches its condition. */
+/** A button that needs no selection. Give either `request` or `command`. */
+export interface MainAction {
+  /** The button's text, of up to 24 characters: `"Crash the head"`. */
+  label: string;
+  /** The type of request to send. The page chooses its arguments. */
+  request?: string;
+  /** Crashes a node, separates a node and a minority from the others, or starts a new run with another seed. */
+  command?: "crash" | "partition" | "startAgain";
+  /** The nodes among which the button chooses: one of `roles`, a prefix of `nodes`, or a node's name. By default, any node. */
+  at?: string;
+}
+
+/** A question that *Search runs* and `quorum ask` offer. The answer is “yes” if a run reaches its condition. */
 export interface Question {
   /** The question's name on the command line. */
   id: string;
@@ -849,8 +861,12 @@ export interface Program<State = any> {
    * `write-skew`, whose entry needs a `title`. As a condition, an anomaly stays true once it has happened, and is never proved impossible.
    */
   anomalies?: Record<string, Anomaly<State>>;
-  /** Up to 32 questions that *Search* and `quorum ask` offer. Put the most common first. */
+  /** Up to 32 questions that *Search runs* and `quorum ask` offer. Put the most common first. */
   questions?: Question[];
+  /**
+   * Up to 4 buttons that the page always offers. The page adds *Repair*. By default they are the first write and read, a crash and a partition.
+   */
+  mainActions?: MainAction[];
   /** Returns your own figure for the current step, or a list of one or two. The result replaces the built-in figure of `show.figure`. */
   figure?(nodes: Snapshot<State>[], run: FigureRun<State> & DrawnRun<State>): Figure | Figure[];
   /** The texts that describe the system to its readers. */

@@ -596,6 +596,13 @@ export default {
   },
   show: { place: "narrow", steps: STEPS_SEEN, label, fields, topology, inspect },
   figure,
+  mainActions: [
+    { label: "Add", request: "add" },
+    { label: "Double", request: "double" },
+    { label: "Crash a node", command: "crash" },
+    { label: "Partition", command: "partition" },
+  ],
+
   questions: questions(),
 };
 

@@ -342,6 +342,12 @@ export default {
   },
   show: { steps: 20, label, fields, topology, phases: tracks, inspect },
   figure,
+  mainActions: [
+    { label: "Start again", command: "startAgain" },
+    { label: "Crash the commander", command: "crash", at: "commander" },
+    { label: "Partition", command: "partition" },
+  ],
+
   questions: questions(),
 };
 

@@ -845,6 +845,13 @@ export default {
     inspect,
   },
   figure,
+  mainActions: [
+    { label: "Read", request: "read" },
+    { label: "Write", request: "write" },
+    { label: "Crash the cache", command: "crash", at: "m" },
+    { label: "Partition", command: "partition", at: "m" },
+  ],
+
   questions: questions(),
 };
 

@@ -447,6 +447,13 @@ export default {
   },
   show: { headlineOf: "s", arrangement: "hub", label, fields, topology, phases: tracks, inspect },
   figure,
+  mainActions: [
+    { label: "Write", request: "write", at: "head" },
+    { label: "Read", request: "read", at: "tail" },
+    { label: "Crash the head", command: "crash", at: "head" },
+    { label: "Partition", command: "partition", at: "head" },
+  ],
+
   questions: questions(),
 };
 // #endregion

@@ -792,6 +792,13 @@ export default {
     inspect,
   },
   figure,
+  mainActions: [
+    { label: "Add a node", request: "join", at: "spare" },
+    { label: "Look up a key", request: "lookup", at: "member" },
+    { label: "Crash a node", command: "crash", at: "member" },
+    { label: "Partition", command: "partition" },
+  ],
+
   questions: questions(),
 };
 // #endregion

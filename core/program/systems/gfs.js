@@ -872,6 +872,13 @@ export default {
   },
   show: { place: "beside", steps: 200, label, fields, topology, phases: tracks, inspect },
   figure,
+  mainActions: [
+    { label: "Append", request: "append" },
+    { label: "Read", request: "read" },
+    { label: "Crash a chunkserver", command: "crash", at: "s" },
+    { label: "Partition", command: "partition", at: "s" },
+  ],
+
   questions: questions(),
 };
 

@@ -422,6 +422,13 @@ export default {
     inspect,
   },
   figure,
+  mainActions: [
+    { label: "Add a server", request: "join", at: "spare" },
+    { label: "Remove a server", request: "leave", at: "member" },
+    { label: "Look up a key", request: "lookup", at: "member" },
+    { label: "Crash a server", command: "crash", at: "s" },
+  ],
+
   questions: questions(),
 };
 // #endregion

@@ -725,6 +725,12 @@ export default {
   },
   show: { place: "beside", steps: 400, crash: { w: "its map output is lost" }, label, fields, topology, phases: tracks, inspect },
   figure,
+  mainActions: [
+    { label: "Crash a worker", command: "crash", at: "w" },
+    { label: "Partition", command: "partition", at: "w" },
+    { label: "Start again", command: "startAgain" },
+  ],
+
   questions: questions(),
 };
 

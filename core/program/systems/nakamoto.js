@@ -579,6 +579,13 @@ export default {
   },
   show: { arrangement: "ring", headline: "tip", label, fields, topology, inspect },
   figure,
+  mainActions: [
+    { label: "Attack", request: "attack" },
+    { label: "Crash a miner", command: "crash", at: "m" },
+    { label: "Partition", command: "partition", at: "m" },
+    { label: "Start again", command: "startAgain" },
+  ],
+
   questions: questions(),
 };
 

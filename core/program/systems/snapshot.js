@@ -312,6 +312,13 @@ export default {
   },
   show: { place: "narrow", steps: 200, label, fields, topology, phases: (nodes, params) => [phases(nodes, params)], inspect },
   figure,
+  mainActions: [
+    { label: "Take a snapshot", request: "snapshot" },
+    { label: "Pay", request: "pay" },
+    { label: "Crash a process", command: "crash" },
+    { label: "Partition", command: "partition" },
+  ],
+
   questions: questions(),
 };
 

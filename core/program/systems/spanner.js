@@ -636,6 +636,13 @@ export default {
   },
   show: { steps: 120, label, fields, topology, phases: tracks, inspect },
   figure,
+  mainActions: [
+    { label: "Write", request: "write" },
+    { label: "Read", request: "read" },
+    { label: "Crash a server", command: "crash" },
+    { label: "Partition", command: "partition" },
+  ],
+
   questions: questions(),
 };
 

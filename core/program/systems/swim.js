@@ -452,6 +452,11 @@ export default {
   },
   show: { label, fields, topology, phases: removalPhases, inspect },
   figure,
+  mainActions: [
+    { label: "Crash a member", command: "crash" },
+    { label: "Partition", command: "partition" },
+  ],
+
   questions: questions(),
 };
 

@@ -2056,6 +2056,13 @@ export default {
   },
   show: { place: "narrow", steps: FIGURE_STEPS, label, fields, topology, phases: tracks, inspect },
   figure,
+  mainActions: [
+    { label: "Sign a doctor off", request: "leave" },
+    { label: "Crash a shard", command: "crash", at: "s" },
+    { label: "Partition", command: "partition", at: "s" },
+    { label: "Start again", command: "startAgain" },
+  ],
+
   questions: questions(),
 };
 // #endregion

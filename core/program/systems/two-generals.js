@@ -469,6 +469,12 @@ export default {
   },
   show: { arrangement: "line", place: "above", steps: 100, label, fields, topology, inspect },
   figure,
+  mainActions: [
+    { label: "Start again", command: "startAgain" },
+    { label: "Crash a general", command: "crash" },
+    { label: "Partition", command: "partition" },
+  ],
+
   questions: questions(),
 };
 

@@ -3,6 +3,7 @@
 pub(crate) mod about;
 pub(crate) mod checks;
 mod keys;
+mod main_actions;
 mod measures;
 pub(crate) mod operations;
 mod params;
@@ -21,7 +22,7 @@ use keys::Keys;
 use playground_analysis::search::testing::Fault;
 use playground_engine::param::{ParamSpec, Params};
 use playground_engine::prelude::Member;
-use playground_engine::protocol::Twin;
+use playground_engine::protocol::{MainAction, Twin};
 use playground_engine::scenario::Scenario;
 use playground_engine::script::did_you_mean;
 use show::{FigureKind, Show};
@@ -100,6 +101,7 @@ pub(crate) struct Definition {
     pub(crate) anomalies: Vec<Detected>,
     /// The program's list of `questions`, as JSON.
     pub(crate) questions: Option<String>,
+    pub(crate) main_actions: &'static [MainAction],
 }
 
 impl Definition {
@@ -124,7 +126,7 @@ impl Definition {
         let custom_numbers = keys.read("customNumbers", params::custom_numbers)?;
         let params::Declared { params, twins, conditional_params } =
             keys.read("params", |all| params::read(all, &nodes, &numbers, custom_numbers.is_some()))?;
-        let definition = Self {
+        let mut definition = Self {
             title: one_line(
                 keys.take::<Option<String>>("title", "a string")?.as_deref().unwrap_or("Program"),
             ),
@@ -169,7 +171,12 @@ impl Definition {
             has_figure: keys.take::<Option<u32>>("figure", "a function")?.is_some(),
             anomalies: keys.read_each("anomalies", Detected::read)?,
             questions: keys.read("questions", about::questions)?,
+            main_actions: &[],
         };
+        let roles = definition.roles.iter().map(String::as_str);
+        let groups = Vec::from_iter(roles.chain(names(&definition.nodes)));
+        definition.main_actions =
+            keys.read("mainActions", |all| main_actions::read(all, &definition.operations, &groups))?;
         keys.refuse_unread()?;
         definition.check_names(&keys)?;
         definition.check_references(&keys)?;

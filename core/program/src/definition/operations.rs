@@ -10,7 +10,7 @@ use playground_engine::view::MemberKind;
 
 /// An operation of the program's workload, with what `operations` says about it.
 pub(crate) struct DeclaredOperation {
-    spec: &'static OperationSpec,
+    pub(super) spec: &'static OperationSpec,
     pub(crate) details: OperationDetails,
     /// Whether the program has an `answer` function for the operation.
     pub(crate) has_answer: bool,

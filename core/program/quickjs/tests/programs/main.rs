@@ -16,6 +16,7 @@ mod independence;
 mod inspection;
 mod listed_questions;
 mod listing;
+mod main_actions;
 mod mark_labels;
 mod message_fields;
 mod mistakes;

@@ -1,0 +1,49 @@
+//! Reads a program's `mainActions`: the buttons that its live cluster always offers.
+
+use super::operations::DeclaredOperation;
+use crate::reader::{Reader, leaked};
+use playground_engine::protocol::{MainAction, MainEffect};
+
+/// Maximum length of a button's label, in characters.
+const LABEL_CHARS_MAX: usize = 24;
+const COMMANDS: [(&str, MainEffect); 3] = [
+    ("crash", MainEffect::Crash),
+    ("partition", MainEffect::Partition),
+    ("startAgain", MainEffect::StartAgain),
+];
+
+/// Reads the list of actions. `groups` are the program's roles and the prefixes of its nodes.
+pub(super) fn read(
+    all: &Reader<'_>,
+    operations: &[DeclaredOperation],
+    groups: &[&str],
+) -> Result<&'static [MainAction], String> {
+    let ids = Vec::from_iter(operations.iter().map(|operation| operation.spec.id));
+    let actions = all.list(MainAction::DECLARED_MAX, |own| action(own, &ids, groups))?;
+    let is_new = |at: usize| actions[..at].iter().all(|other| other.label != actions[at].label);
+    all.require((0..actions.len()).all(is_new), "a different label for each action")?;
+    Ok(leaked(actions))
+}
+
+fn action(own: &Reader<'_>, ids: &[&'static str], groups: &[&str]) -> Result<MainAction, String> {
+    own.allow(&["label", "request", "command", "at"])?;
+    let [label, request, command, at] = ["label", "request", "command", "at"].map(|key| own.field(key));
+    let text = label.prose_or("")?;
+    label.require(
+        (1..=LABEL_CHARS_MAX).contains(&text.chars().count()) && text != MainAction::REPAIR.label,
+        &format!("a text of up to {LABEL_CHARS_MAX} characters, other than “{}”", MainAction::REPAIR.label),
+    )?;
+    own.require(request.is_given() != command.is_given(), "either “request” or “command”")?;
+    let effect = if request.is_given() {
+        request.require(!ids.is_empty(), "a workload or requests")?;
+        MainEffect::Request(leaked([ids[request.choice(ids)?]]))
+    } else {
+        COMMANDS[command.choice(&COMMANDS.map(|(name, _)| name))?].1
+    };
+    let nodes = at.prose_or("")?;
+    at.require(
+        !at.is_given() || groups.contains(&nodes.trim_end_matches(char::is_numeric)),
+        &format!("a node, or one of {}", groups.join(", ")),
+    )?;
+    Ok(MainAction::new(text, effect).at(nodes))
+}
