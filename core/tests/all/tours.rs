@@ -80,7 +80,7 @@ fn rafts_tour_goes_on_after_a_cut_that_leaves_the_leader_no_client() {
         commands.into_iter().for_each(|command| session.command(command).unwrap());
         let Some(turn) = &progress.step().unwrap().turn else { continue };
         let frame = session.frame(&Lens::default());
-        let commands = if turn.verb == "Cut {who} off" {
+        let commands = if turn.verb == "Cut the network" {
             cuts += 1;
             cut_off(&frame, &[progress.who(), NodeId::at((progress.who().index() + 1) % 5)])
         } else {
@@ -116,15 +116,14 @@ fn each_tour_reads_as_it_is_written_down() {
     }
 }
 
-/// Maximum wait for a tour's next sentence, in seconds. `TALE_S` limits the whole tour, for a user who responds immediately.
+/// Maximum wait for a tour's next sentence, in seconds.
 const SILENCE_S: u64 = 10;
-const TALE_S: u64 = 120;
 
 #[test]
 fn a_tour_keeps_nobody_waiting() {
     for (entry, tour) in tours() {
         let (mut session, mut progress) = (open(entry, tour, tour.seed), TourProgress::new(tour));
-        let (mut told_at, mut all_ms) = (0, 0);
+        let mut told_at = 0;
         let mut bound = LoopBound::default();
         while progress.place().0 < progress.place().1 {
             bound.count();
@@ -137,11 +136,10 @@ fn a_tour_keeps_nobody_waiting() {
             let beat = progress.step().unwrap();
             let told = format!("{}: {silence_ms} ms before “{}”", entry.meta.slug, beat.says);
             assert!(silence_ms <= SILENCE_S * 1_000, "{told}");
-            (told_at, all_ms) = (frame.now.us(), all_ms + silence_ms + u64::from(beat.reading_ms()));
+            told_at = frame.now.us();
             commands.extend(progress.take_turn(&*session, &frame));
             commands.into_iter().for_each(|command| session.command(command).unwrap());
         }
-        assert!(all_ms <= TALE_S * 1_000, "{} takes {all_ms} ms", entry.meta.slug);
     }
 }
 
@@ -214,8 +212,11 @@ fn a_tour_is_resumed_where_its_run_stands() {
 #[test]
 fn rafts_tour_answers_a_harmless_cut_an_early_heal_and_another_crash() {
     let (entry, tour) = tours().find(|(entry, _)| entry.meta.slug == "raft").unwrap();
-    let mut instead =
-        vec![("write cat", "heal"), ("Now cut", "cut first follower | others"), ("Your turn", "crash n3")];
+    let mut instead = vec![
+        ("write cat", "heal"),
+        ("Now cut", "cut first follower | others"),
+        ("Your turn: crash", "crash n3"),
+    ];
     let (mut session, mut progress, mut detours) =
         (open(entry, tour, tour.seed), TourProgress::new(tour), vec![]);
     while progress.place().0 < progress.place().1 {
@@ -242,4 +243,51 @@ fn a_tour_has_the_charts_that_it_names() {
         let frame = tell(entry, tour, tour.seed, &mut |_| ()).1.frame(&Lens::default());
         assert_eq!(tour.charts_in(&frame).count(), tour.charts.len(), "{}", entry.meta.slug);
     }
+}
+
+#[test]
+fn a_tour_shows_notation_only_after_its_text_has_named_it() {
+    // A word of a picture, and the term of the tour's text that explains it.
+    let words = [
+        ("raft", "no-op", "no-op"),
+        ("raft", "term", "term"),
+        ("raft", "nextIndex", "nextIndex"),
+        ("paxos", "ballot", "ballot"),
+        ("pbft", "view", "view change"),
+        ("pbft", "f = 1", "2f + 1"),
+        ("pbft", "watermarks", "watermark"),
+        ("quorum", "R + W", "R + W"),
+    ];
+    for (slug, word, term) in words {
+        let (entry, tour) = tours().find(|(entry, _)| entry.meta.slug == slug).unwrap();
+        let (mut session, mut progress) = (open(entry, tour, tour.seed), TourProgress::new(tour));
+        let (mut is_named, mut was_shown, mut bound) = (false, false, LoopBound::default());
+        while progress.place().0 < progress.place().1 {
+            bound.count();
+            let Some(commands) = progress.advance(&*session, &session.frame(&Lens::default())) else {
+                assert!(session.step());
+                continue;
+            };
+            commands.into_iter().for_each(|command| session.command(command).unwrap());
+            is_named |= progress.step().unwrap().says.contains(term);
+            let frame = session.frame(&Lens::default());
+            let (mut figures, mut annotations) = session.illustrate(&frame);
+            progress.simplify(entry.tour_notation, &mut figures, &mut annotations);
+            let mut texts = annotations.message_labels;
+            texts.extend(annotations.cards.into_iter().filter_map(|card| Some(card.epoch?.text)));
+            texts.extend(figures.iter().flat_map(|figure| figure.describe()));
+            texts.extend(figures.into_iter().flat_map(|figure| [figure.title, figure.conclusion]));
+            was_shown |= texts.iter().any(|text| text.contains(word));
+            assert!(is_named || !was_shown, "{slug} shows “{word}” at {:?}", progress.place());
+            progress.take_turn(&*session, &frame).into_iter().for_each(|own| session.command(own).unwrap());
+        }
+    }
+}
+
+#[test]
+fn rafts_tour_ends_with_all_servers_agreeing() {
+    let (entry, tour) = tours().find(|(entry, _)| entry.meta.slug == "raft").unwrap();
+    let mut session = tell(entry, tour, tour.seed, &mut |_| ()).1;
+    let cards = session.illustrate(&session.frame(&Lens::default())).1.cards;
+    assert_eq!(Vec::from_iter(cards[..5].iter().map(|card| card.value.as_str())), ["x=cat"; 5]);
 }

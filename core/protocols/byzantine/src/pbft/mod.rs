@@ -87,10 +87,11 @@ use playground_engine::id::NodeId;
 use playground_engine::measure::Disturbances;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    ActionSpec, Anomaly, Assumption, Cast, Cell, Ctx, Goal, Lie, Member, Meta, Nodes, Observation, Operation,
-    Past, Property, Protocol, Reads, Situation, Told, ValueSpec,
+    ActionSpec, Anomaly, Assumption, Cast, Cell, Ctx, Goal, Lie, MainAction, MainEffect, Member, Meta, Nodes,
+    Observation, Operation, Past, Property, Protocol, Reads, Situation, Told, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
+use playground_engine::tour::Notation;
 use playground_engine::tour::Tour;
 use playground_engine::view::figure::Figure;
 use playground_engine::view::{
@@ -305,6 +306,14 @@ impl Protocol for Pbft {
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const TOUR_NOTATION: &'static [(Notation, &'static str)] = tour::NOTATION;
+    const MAIN_ACTIONS: &'static [MainAction] = &[
+        MainAction::request("Send a request", &["put"]),
+        MainAction::new("Make the primary lie", MainEffect::Lie("equivocates")).at("primary"),
+        MainAction::crash("Crash the primary").at("primary"),
+        MainAction::PARTITION.at("primary"),
+    ];
+    const LIVE_SUGGESTION: &'static str = "Make the primary lie, which also sends a request. The backups time out, and a view change replaces the primary.";
     const KEYWORDS: &'static [&'static str] = &[
         "Practical Byzantine Fault Tolerance",
         "Byzantine",

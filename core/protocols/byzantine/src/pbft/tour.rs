@@ -2,7 +2,7 @@
 
 use playground_engine::action::Command;
 use playground_engine::id::NodeId;
-use playground_engine::tour::{Tour, TourContext, ask};
+use playground_engine::tour::{Notation, Tour, TourContext, ask};
 use playground_engine::tour_steps;
 use playground_engine::view::{CellState, LogFlag, LogView, NodeFrame, Panel, QuorumView, Rank};
 
@@ -13,6 +13,14 @@ pub(super) static TOUR: Tour = Tour {
     tempo: 25,
     ..Tour::of(STEPS)
 };
+
+/// What the tour hides, and the term that reveals it.
+pub(super) const NOTATION: &[(Notation, &str)] = &[
+    (Notation::Figures, "phases"),
+    (Notation::Epochs, "view change"),
+    (Notation::Formulas, "2f + 1"),
+    (Notation::LogStrip, "watermark"),
+];
 
 /// The first primary, which becomes Byzantine.
 const FAULTY: NodeId = NodeId(0);
@@ -28,10 +36,12 @@ tour_steps! { list STEPS;
     |_| Some(FAULTY) =>
         "In PBFT, four servers called replicas store the same x. The primary, {who}, puts requests in order.";
     |_| Some(CLIENTS[0]) =>
-        "First, everyone is honest. The client {who} asks the primary to write x = 5.",
-        does |_| vec![write(CLIENTS[0], 5)];
+        "First, everyone is honest. Your turn: let the client {who} write x = 5.",
+        turn "Write 5", |_| vec![write(CLIENTS[0], 5)];
+    |seen| seen.servers().find(|node| order(node, 1).is_some()).map(|node| node.id) =>
+        "A request passes through three phases. In the first, pre-prepare, the primary tells all that this request is number 1.";
     |seen| honest(seen).find(|node| order(node, 1).is_some()).map(|node| node.id) =>
-        "The primary’s pre-prepare gives the request sequence number 1. {who} repeats that to all in a prepare.";
+        "The primary could be lying. So {who} repeats the number to all other replicas, in a prepare.";
     |seen| seen.servers().find(|node| has_quorum(node)).map(|node| node.id) =>
         "{who} has 2 matching prepares. With the primary, three replicas agree: a quorum. So it sends a commit.";
     |seen| seen.servers().find(|node| has_executed(node, 1)).map(|node| node.id) =>
@@ -48,7 +58,7 @@ tour_steps! { list STEPS;
         "c1 writes x = 3, and c2 writes x = 7. The last write wins, so the order matters.",
         does |_| vec![lie(), write(CLIENTS[0], 3), write(CLIENTS[1], 7)];
     |seen| Some(FAULTY).filter(|_| are_told_two_orders(seen)) =>
-        "{who} proposes an order in pre-prepare messages, but it lies: n3 gets one order, n2 and n4 the other.";
+        "{who} lies in its pre-prepares: n3 gets one order, n2 and n4 the other.";
     |seen| honest(seen).find(|node| is_short_of_one(node)).map(|node| node.id) =>
         "The votes are split. {who} has only 2 of the 3 matching commits that it needs.";
     |_| Some(FAULTY) =>
@@ -56,7 +66,9 @@ tour_steps! { list STEPS;
     |seen| honest(seen).find(|node| node.view.rank == Rank::Leads).map(|node| node.id) =>
         "Nothing commits, so the others time out and replace {old}. After this view change, {who} is the primary.";
     |seen| honest(seen).next().filter(|_| all_executed(seen, REQUESTS)).map(|node| node.id) =>
-        "n2, n3 and n4 agree. With 3f + 1 replicas and quorums of 2f + 1, PBFT tolerates f Byzantine replicas.";
+        "n2, n3 and n4 have executed both writes in the same order. They agree, despite the lie.";
+    |seen| honest(seen).next().map(|node| node.id) =>
+        "To tolerate f Byzantine replicas, PBFT needs 3f + 1 replicas and quorums of 2f + 1. Here f is 1.";
 }
 
 fn lie() -> Command {

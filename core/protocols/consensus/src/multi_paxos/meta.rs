@@ -128,8 +128,8 @@ params! {
 }
 
 const OPERATIONS: &[OperationSpec] = &[
-    operation("put", "Put", &[key(), value("value", 1), at()]),
-    question("get", "Get", &[key(), at()]),
+    operation("put", "Write", &[key(), value("value", 1), at()]),
+    question("get", "Read", &[key(), at()]),
     operation("add", "Add", &[key(), number("by", 1), at()]),
     operation("cas", "Compare and swap", &[key(), value("expected", 0), value("value", 1), at()]),
     operation("turn", "Switch to", &[server("server", 0)]).of_kind(OperationKind::Steer),

@@ -89,8 +89,8 @@ use playground_engine::id::NodeId;
 use playground_engine::measure::Disturbances;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    ActionSpec, Anomaly, Assumption, Cast, Cell, Ctx, Goal, Member, Meta, Nodes, Observation, Operation,
-    Past, Property, Protocol, Reads, Situation, ValueSpec,
+    ActionSpec, Anomaly, Assumption, Cast, Cell, Ctx, Goal, MainAction, Member, Meta, Nodes, Observation,
+    Operation, Past, Property, Protocol, Reads, Situation, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::client::{ClientRequest, ClientTimer, Clients, Serves};
@@ -256,6 +256,12 @@ impl Protocol for MultiPaxos {
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const MAIN_ACTIONS: &'static [MainAction] = &[
+        MainAction::request("Write", &["put"]).at("c1"),
+        MainAction::request("Read", &["get"]),
+        MainAction::crash("Crash the leader").at("leader"),
+        MainAction::PARTITION.at("leader"),
+    ];
     const KEYWORDS: &'static [&'static str] = &[
         "consensus",
         "state machine replication",

@@ -75,8 +75,9 @@ use ghost::Ghost;
 use message::Msg;
 pub use meta::Paxos;
 use playground_engine::prelude::*;
-use playground_engine::protocol::{ActionSpec, Member, Part, Past, Renaming};
+use playground_engine::protocol::{ActionSpec, MainAction, Member, Part, Past, Renaming};
 use playground_engine::toolkit::role_set::RoleSet;
+use playground_engine::tour::Notation;
 use playground_engine::view::figure::Figure;
 use playground_engine::view::{Annotations, MessageLook, StepSubject};
 use state::{AcceptorDisk, Learner, Phase, Proposer, Timer};
@@ -143,6 +144,16 @@ impl Protocol for Paxos {
     const NOUNS: &'static [(&'static str, &'static str)] =
         &[("proposer", "p"), ("acceptor", "a"), ("learner", "l")];
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const TOUR_NOTATION: &'static [(Notation, &'static str)] = tour::NOTATION;
+    const MAIN_ACTIONS: &'static [MainAction] = &[
+        MainAction::request("Propose", &["propose"]).at("p"),
+        MainAction::crash("Crash an acceptor").at("a"),
+        MainAction::PARTITION,
+        MainAction::START_AGAIN,
+    ];
+    const LIVE_PARAMS: &'static [(&'static str, u64)] = &[("propose-within-ms", 0)];
+    const LIVE_SUGGESTION: &'static str =
+        "Press Propose twice in quick succession, and watch two proposers compete. Only one value is chosen.";
     const KEYWORDS: &'static [&'static str] = &[
         "consensus",
         "agreement",

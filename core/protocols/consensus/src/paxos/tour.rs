@@ -4,7 +4,7 @@ use super::message::Word;
 use super::proposer::PROPOSE;
 use playground_engine::action::Command;
 use playground_engine::id::NodeId;
-use playground_engine::tour::{Tour, TourContext, ask};
+use playground_engine::tour::{Notation, Tour, TourContext, ask};
 use playground_engine::tour_steps;
 use playground_engine::value::{Phrase, Value};
 use playground_engine::view::{Fact, Panel, Status};
@@ -17,6 +17,10 @@ pub(super) static TOUR: Tour = Tour {
     ..Tour::of(STEPS)
 };
 
+/// What the tour hides, and the term that reveals it.
+pub(super) const NOTATION: &[(Notation, &str)] =
+    &[(Notation::Figures, "ballot"), (Notation::Epochs, "ballot")];
+
 /// The two proposers.
 const FIRST: NodeId = NodeId(0);
 const SECOND: NodeId = NodeId(1);
@@ -27,18 +31,24 @@ const BANANA: u64 = 1;
 
 tour_steps! { list STEPS;
     |_| Some(FIRST) =>
-        "Paxos makes nodes agree on one value: consensus. The proposer {who} wants apple, and p2 wants banana.",
-        does |_| vec![ask(FIRST, PROPOSE, &[APPLE])];
+        "Paxos makes nodes agree on one value. The proposers p1 and p2 suggest values, and three acceptors vote.";
+    |_| Some(FIRST) =>
+        "{who} wants apple. Your turn: let it propose.",
+        turn "Propose apple", |_| vec![ask(FIRST, PROPOSE, &[APPLE])];
+    |seen| Some(FIRST).filter(|_| !seen.session.operations().is_empty()) =>
+        "{who} starts a numbered attempt, called a ballot. Ballot 1.p1 is round 1 of p1.";
     |seen| Some(FIRST).filter(|id| is_heard(seen, *id)) =>
-        "Three acceptors vote. In phase 1, {who} starts a numbered attempt, ballot 1.p1 (round 1 of p1), and asks them to prepare.";
+        "Phase 1: {who} asks the acceptors to prepare. An acceptor promises to refuse all lower ballots.";
     |seen| Some(FIRST).filter(|id| fact(seen, *id, "proposes").is_some()) =>
-        "Two promises to refuse lower ballots have arrived: a majority. Neither reports a vote, so {who} proposes apple.";
+        "Two of three have promised: a majority. Neither has accepted a value yet, so {who} may propose its own.";
     |seen| Some(FIRST).filter(|_| have_apple(seen).count() > 1) =>
-        "Phase 2: a majority has accepted apple, so it is chosen. Your turn: crash {who} before it finds out.",
+        "Phase 2: {who} asks them to accept apple. A majority has accepted it, so apple is chosen.";
+    |_| Some(FIRST) =>
+        "Nobody knows that yet. Your turn: crash {who} before it finds out.",
         turn "Crash {who}", |_| vec![Command::Crash(FIRST)];
     |seen| seen.node(FIRST).filter(|node| node.status == Status::Crashed).map(|_| SECOND) =>
-        "{old} and its last message are gone. No node knows that apple is chosen. Let {who} propose banana.", does drop_first_proposers_messages,
-        turn "Let {who} propose banana" then "{who} starts phase 1 with a higher ballot.",
+        "{old} and its last message are gone. Can another value be chosen now? Let {who} propose banana.", does drop_first_proposers_messages,
+        turn "Propose banana" then "{who} starts phase 1 with a higher ballot.",
             |_| vec![ask(SECOND, PROPOSE, &[BANANA])];
     |seen| Some(SECOND).filter(|id| is_heard(seen, *id)) =>
         "{who} also needs promises from a majority. Any two majorities overlap, so one of these acceptors has apple.";
@@ -47,8 +57,8 @@ tour_steps! { list STEPS;
     |seen| Some(SECOND).filter(|id| fact(seen, *id, "proposes").is_some()) =>
         "Apple may already be chosen, so {who} must adopt it. It proposes apple instead of banana.";
     |seen| Some(SECOND).filter(|id| seen.is_answered(*id)) =>
-        "The rule of Paxos: get promises from a majority, then adopt the value of the highest ballot they report. So a \
-         chosen value never changes.";
+        "Apple is chosen again. A proposer always adopts the value of the highest ballot reported to it, so a chosen value never \
+         changes.";
 }
 
 /// Drops the first proposer's messages in flight, so that their receivers never accept apple.

@@ -128,11 +128,12 @@ use playground_engine::measure::Disturbances;
 use playground_engine::measure::Exact;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    self, ActionSpec, Anomaly, Assumption, Cast, Ctx, Goal, Member, Meta, Nodes, Operation, Past, Property,
-    Protocol, Situation, ValueSpec,
+    self, ActionSpec, Anomaly, Assumption, Cast, Ctx, Goal, MainAction, Member, Meta, Nodes, Operation, Past,
+    Property, Protocol, Situation, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::client::{ClientRequest, ClientTimer, Clients, Serves};
+use playground_engine::tour::Notation;
 use playground_engine::tour::Tour;
 use playground_engine::view::figure::Figure;
 use playground_engine::view::{Annotations, AnomalyKind, Lens, NodeView, PhaseTrack, StepSubject};
@@ -323,6 +324,14 @@ impl Protocol for Raft {
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const TOUR_NOTATION: &'static [(Notation, &'static str)] = tour::NOTATION;
+    const MAIN_ACTIONS: &'static [MainAction] = &[
+        MainAction::request("Write", &["put"]).at("c1"),
+        MainAction::request("Read", &["get"]),
+        MainAction::crash("Crash the leader").at("leader"),
+        MainAction::PARTITION.at("leader"),
+    ];
+    const LIVE_SUGGESTION: &'static str = "Press Partition and Write. Once the other side has a leader, press Repair: the uncommitted entry is dropped, and the client retries.";
     const KEYWORDS: &'static [&'static str] = &[
         "consensus",
         "replicated log",

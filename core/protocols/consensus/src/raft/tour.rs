@@ -3,58 +3,76 @@
 use playground_engine::action::Command;
 use playground_engine::id::NodeId;
 use playground_engine::toolkit::registers::value_of;
-use playground_engine::tour::{Tour, TourContext, ask, cut_off};
+use playground_engine::tour::{Notation, Tour, TourContext, ask, cut_off};
 use playground_engine::tour_steps;
 use playground_engine::view::{CellState, LogCell, Panel, Rank, Status};
 
-/// The tour shows an election, a crash, a partition, and the harmless loss of an uncommitted entry.
+/// The tour shows an election, a write, a crash, a partition, and the harmless loss of an uncommitted entry.
 pub(super) static TOUR: Tour =
     Tour { params: &[("clients", 2)], seed: 33, tempo: 50, detours: RECOVERY_STEPS, ..Tour::of(STEPS) };
 
-/// Indices of the tour steps at which the leader is crashed, a leader is partitioned, and the majority side writes.
-const CRASH: usize = 4;
-const CUT_OFF: usize = 8;
-const OTHERS: usize = 10;
+/// What the tour hides, and the term that reveals it.
+pub(super) const NOTATION: &[(Notation, &str)] = &[
+    (Notation::Figures, "log"),
+    (Notation::MessageLabels, "no-op"),
+    (Notation::MessageLabels, "heartbeat"),
+    (Notation::Epochs, "term"),
+    (Notation::LogMarks, "commit index"),
+];
+
+/// Indices of the tour steps at which the user writes, the leader is crashed, that server restarts, a leader is partitioned, and the
+/// majority side writes.
+const FIRST_WRITE: usize = 5;
+const CRASH: usize = 8;
+const RESTART: usize = 11;
+const CUT_OFF: usize = 13;
+const OTHERS: usize = 16;
 
 tour_steps! { list STEPS;
     |_| Some(NodeId(0)) =>
-        "This is Raft. Five computers must keep the same list of commands, called a log. One of them, the leader, will decide the \
-         order.";
+        "To keep their data the same, five servers elect a leader. Each has a timer of random length: watch the bars race.";
     |seen| seen.servers().find(|node| node.view.rank == Rank::Tries).map(|node| node.id) =>
-        "{who} times out first. It becomes a candidate and asks the others for their votes.";
+        "{who} times out first. It becomes a candidate, votes for itself, and asks the others for their votes.";
     |seen| seen.leader() =>
-        "Three of five voted yes. More than half is a majority, so {who} leads.";
+        "{who} has the 3 votes that it needs. More than half of the five is a majority, so {who} leads.";
+    |seen| seen.leader().filter(|_| are_all_up_to_date(seen)) =>
+        "The leader keeps sending heartbeats. Each one refills a follower’s timer, so nobody starts another election.";
     |seen| seen.leader() =>
-        "Why is three enough? Every election, won or not, starts a new term, and each server votes once per term. A rival could get \
-         two at most.";
+        "Each server keeps a list of entries, its log. A new leader begins with an empty entry, a no-op.";
     |seen| seen.leader() =>
-        "What if the leader fails? Your turn: crash {who}.",
+        "The servers store one value, x. Your turn: let a client set x to “fox”.",
+        turn "Write fox", |seen| write(seen, seen.who(FIRST_WRITE), "fox");
+    |seen| seen.leader().filter(|id| log(seen, *id).len() > 1 && !seen.session.operations().is_empty()) =>
+        "{who} adds the write to its log (dashed), and sends a copy to each follower.";
+    |seen| seen.leader().filter(|_| are_all_answered(seen)) =>
+        "A majority has stored the entry, so it is committed (solid). It is final, and {who} answers the client.";
+    |seen| seen.leader().filter(|_| are_all_up_to_date(seen)) =>
+        "All five servers agree. What if the leader fails? Your turn: crash {who}.",
         turn "Crash {who}", |seen| vec![Command::Crash(seen.who(CRASH))];
     |seen| Some(seen.who(CRASH)).filter(|id| is(seen, *id, Status::Crashed) && seen.frame.flights.iter().all(|flight| flight.from != *id)) =>
-        "Nobody hears from {who} any more: its heartbeats have stopped. Another server will time out.";
+        "Nobody hears from {who} any more. Its heartbeats have stopped, so the next timer to run out starts an election.";
     |seen| seen.leader().filter(|id| *id != seen.who(CRASH)) =>
-        "{who} leads now. {old} comes back, and follows. Each new leader adds an empty entry, a no-op, to the log.", does |seen| vec![Command::Restart(seen.who(CRASH))];
-    |seen| seen.leader().filter(|id| seen.servers().all(|node| has(seen, node.id, |_| true)) && has(seen, *id, |cell| cell.state == CellState::Committed) || cut_off_leader(seen).is_some()) =>
+        "{who} wins. Each election starts a new term. A server votes once per term, so a term has at most one leader.";
+    |seen| Some(seen.who(CRASH)) =>
+        "{who} comes back. It will hear of the new term, and follow.", does |seen| vec![Command::Restart(seen.who(CRASH))];
+    |seen| seen.leader().filter(|_| are_all_up_to_date(seen) || cut_off_leader(seen).is_some()) =>
         "Now cut the network in two, a partition: draw a line around {who} and one other server, or press the button.",
-        turn "Cut {who} off", cut;
+        turn "Cut the network", cut;
     cut_off_leader =>
         "A client asks {who} to write cat.", does write_apart;
     |seen| Some(seen.who(CUT_OFF)).filter(|id| has_spread(seen, *id) || seen.leader().is_some_and(|leader| leader != *id)) =>
-        "No majority has cat, so the entry stays uncommitted (dashed), and the client gets no answer.";
+        "No majority has cat, so the entry stays uncommitted, and the client gets no answer.";
     |seen| seen.leader().filter(|id| *id != seen.who(CUT_OFF)) =>
-        "The majority side elects {who} in a later term, and writes dog. The two sides now have different logs.", does |seen| write(seen, seen.who(OTHERS), "dog");
+        "The side with the majority elects {who} in a later term. The old leader does not know, but it can commit nothing.";
+    |seen| seen.leader().filter(|id| *id != seen.who(CUT_OFF)) =>
+        "The other client asks {who} to write dog.", does |seen| write(seen, seen.who(OTHERS), "dog");
     |seen| seen.client_of(seen.who(OTHERS)).filter(|client| seen.is_answered(*client)).map(|_| seen.who(CUT_OFF)) =>
-        "A majority has stored dog, so it is committed (solid): it is final, and its client is told so. Now let {who} back in.",
+        "A majority has stored dog, so it is committed, and cat (struck out) has lost. Now let {who} back in.",
         turn "Heal the partition", |_| vec![Command::HealAll];
-    |seen| Some(seen.who(CUT_OFF)).filter(|_| seen.frame.cuts.is_empty()) =>
-        "The new leader’s log does not have cat, so {who} must drop it. That is why it is struck out.";
     |seen| Some(seen.who(CUT_OFF)).filter(|id| has_let_go(seen, *id)) =>
-        "{who} follows the new leader and drops cat. That is safe: cat was never committed.";
-    |seen| seen.leader().filter(|_| are_all_answered(seen)) =>
-        "The client retries, and cat is committed too. Can a committed entry be lost? A majority has it, and they will not vote for \
-         a candidate without it.";
-    |seen| seen.leader() =>
-        "Any two majorities overlap, so nobody can win without one of those votes. That is Raft’s rule: every later leader has every committed entry.";
+        "{who} follows the new leader, and drops cat. That is safe: cat was never committed, and its client will retry.";
+    |seen| seen.leader().filter(|_| are_all_answered(seen) && are_all_up_to_date(seen)) =>
+        "The client has retried cat, and all five servers agree again. In Raft, every later leader has every committed entry.";
 }
 
 tour_steps! { list RECOVERY_STEPS;
@@ -63,15 +81,15 @@ tour_steps! { list RECOVERY_STEPS;
         turn "Bring {who} back", bring_back;
     |seen| seen.leader().filter(|_| seen.told.len() == CUT_OFF && !seen.frame.cuts.is_empty() && cut_off_leader(seen).is_none()) =>
         "{who} still reaches a majority, so this partition stops nothing. Leave it with only one other server.",
-        turn "Cut {who} off", cut;
+        turn "Cut the network", cut;
     |seen| Some(seen.who(CUT_OFF)).filter(|id| (CUT_OFF + 1..=OTHERS + 1).contains(&seen.told.len()) && !is_cut_off(seen, *id)) =>
         "{who} reaches a majority again. To see what a longer partition does, cut it off once more.",
-        turn "Cut {who} off", |seen| cut_around(seen, seen.who(CUT_OFF));
+        turn "Cut the network", |seen| cut_around(seen, seen.who(CUT_OFF));
 }
 
 /// Returns the servers that are not running, except the leader while the tour wants it crashed.
 fn missing<'a>(seen: &'a TourContext<'_>) -> impl Iterator<Item = NodeId> + 'a {
-    let is_meant = |id| id == seen.who(CRASH) && (CRASH + 1..=CRASH + 2).contains(&seen.told.len());
+    let is_meant = |id| id == seen.who(CRASH) && (CRASH + 1..=RESTART).contains(&seen.told.len());
     (0..5)
         .map(NodeId)
         .filter(move |id| seen.told.len() > CRASH && !is(seen, *id, Status::Up) && !is_meant(*id))
@@ -145,10 +163,22 @@ fn has_spread(seen: &TourContext<'_>, leader: NodeId) -> bool {
         && quorum.is_none_or(|quorum| quorum.count() >= near.len())
 }
 
+/// Returns the entries of a server's log.
+fn log<'a>(seen: &'a TourContext<'_>, id: NodeId) -> &'a [LogCell] {
+    let cells = |panel: &'a Panel| if let Panel::Log(log) = panel { Some(&log.cells[..]) } else { None };
+    seen.node(id).and_then(|node| node.view.panels.iter().find_map(cells)).unwrap_or_default()
+}
+
 /// Returns whether a server's log has an entry that matches `is_such`.
 fn has(seen: &TourContext<'_>, id: NodeId, is_such: fn(&LogCell) -> bool) -> bool {
-    let has = |panel: &Panel| matches!(panel, Panel::Log(log) if log.cells.iter().any(is_such));
-    seen.node(id).is_some_and(|node| node.view.panels.iter().any(has))
+    log(seen, id).iter().any(is_such)
+}
+
+/// Returns whether every running server has the leader's whole log, and knows that all of it is committed.
+fn are_all_up_to_date(seen: &TourContext<'_>) -> bool {
+    let is_final = |cell: &LogCell| cell.state == CellState::Committed;
+    let Some(length) = seen.leader().map(|leader| log(seen, leader).len()) else { return false };
+    seen.servers().map(|node| log(seen, node.id)).all(|own| own.len() == length && own.iter().all(is_final))
 }
 
 /// Returns whether a server is a follower and its log has no entry left that conflicts with the committed log.

@@ -60,7 +60,7 @@ mod view;
 use message::Msg;
 pub use meta::TwoPhaseCommit;
 use playground_engine::prelude::*;
-use playground_engine::protocol::{ActionSpec, Member, Past};
+use playground_engine::protocol::{ActionSpec, MainAction, Member, Past};
 use playground_engine::toolkit::role_set::RoleSet;
 use playground_engine::view::figure::Figure;
 use playground_engine::view::{Annotations, StepSubject};
@@ -193,6 +193,14 @@ impl Protocol for TwoPhaseCommit {
     );
     const NOUNS: &'static [(&'static str, &'static str)] = &[("participant", "r"), ("coordinator", "t")];
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const MAIN_ACTIONS: &'static [MainAction] = &[
+        MainAction::request("Begin a transaction", &["begin"]).at("t"),
+        MainAction::request("Vote no next time", &["refuse"]).at("r"),
+        MainAction::crash("Crash the coordinator").at("coordinator"),
+        MainAction::PARTITION.at("coordinator"),
+    ];
+    const LIVE_PARAMS: &'static [(&'static str, u64)] = &[("begin-ms", 0)];
+    const LIVE_SUGGESTION: &'static str = "At speed ¼×, begin a transaction and crash the coordinator before it decides. Participants that voted yes must wait.";
     const KEYWORDS: &'static [&'static str] = &[
         "2PC",
         "3PC",

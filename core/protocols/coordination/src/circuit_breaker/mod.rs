@@ -50,8 +50,8 @@ use playground_engine::id::NodeId;
 use playground_engine::measure::Exact;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    ActionSpec, Anomaly, Cast, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Past, Property, Protocol,
-    Reads, Role, Situation, SoFar, ValueSpec,
+    ActionSpec, Anomaly, Cast, Ctx, Gauge, Goal, MainAction, Member, Meta, Nodes, Operation, Past, Property,
+    Protocol, Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::timers;
@@ -146,6 +146,12 @@ impl Protocol for CircuitBreaker {
         &[("breaker", "c"), ("circuit breaker", "c"), ("circuit", "c"), ("service", "s"), ("backend", "s")];
     const ROLE_READS: Reads = Reads::OwnNode;
     const SETTINGS: &'static [&'static str] = busy_server::SETTINGS;
+    const MAIN_ACTIONS: &'static [MainAction] = &[
+        MainAction::request("Call the server", &["call"]),
+        MainAction::request("Make the server fail", &["fail"]),
+        MainAction::crash("Crash the server"),
+        MainAction::PARTITION,
+    ];
     const KEYWORDS: &'static [&'static str] = &[
         "fail fast",
         "half-open",

@@ -66,8 +66,8 @@ use playground_engine::id::NodeId;
 use playground_engine::measure::{Disturbances, Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    ActionSpec, Anomaly, Assumption, Cast, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Outcome, Past,
-    Property, Protocol, Reads, Role, Situation, SoFar, ValueSpec,
+    ActionSpec, Anomaly, Assumption, Cast, Ctx, Gauge, Goal, MainAction, Member, Meta, Nodes, Operation,
+    Outcome, Past, Property, Protocol, Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::time::MS;
@@ -134,6 +134,11 @@ impl Protocol for ClockSync {
         &[("node", "n"), ("server", "s"), ("time server", "s")];
     const ROLE_READS: Reads = Reads::OwnNode;
     const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
+    const MAIN_ACTIONS: &'static [MainAction] = &[
+        MainAction::request("Ask for the time", &["sync"]),
+        MainAction::crash("Crash a time server"),
+        MainAction::PARTITION,
+    ];
     const KEYWORDS: &'static [&'static str] = &[
         "NTP",
         "Network Time Protocol",

@@ -47,8 +47,8 @@ pub use meta::Clocks;
 use playground_engine::id::NodeId;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    ActionSpec, Assumption, Cast, Ctx, Member, Meta, Nodes, Operation, Past, Property, Protocol, Reads, Role,
-    Situation, SoFar, ValueSpec,
+    ActionSpec, Assumption, Cast, Ctx, MainAction, Member, Meta, Nodes, Operation, Past, Property, Protocol,
+    Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;
@@ -72,6 +72,13 @@ impl Protocol for Clocks {
     const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
     const ROLE_READS: Reads = Reads::OwnNode;
     const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
+    const MAIN_ACTIONS: &'static [MainAction] = &[
+        MainAction::request("Add a local event", &["works"]),
+        MainAction::request("Send a message", &["tells"]),
+        MainAction::request("Broadcast", &["posts"]),
+        MainAction::PARTITION,
+    ];
+    const LIVE_PARAMS: &'static [(&'static str, u64)] = &[("whim-ms", 0)];
     const KEYWORDS: &'static [&'static str] = &[
         "vector clock",
         "Lamport clock",

@@ -63,8 +63,8 @@ use playground_engine::measure::Disturbances;
 use playground_engine::measure::Exact;
 use playground_engine::param::{Choice, Params};
 use playground_engine::protocol::{
-    ActionSpec, Anomaly, Assumption, Cast, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Outcome, Past,
-    Property, Protocol, Reads, Role, Situation, SoFar, ValueSpec,
+    ActionSpec, Anomaly, Assumption, Cast, Ctx, Gauge, Goal, MainAction, Member, Meta, Nodes, Operation,
+    Outcome, Past, Property, Protocol, Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::time::LocalTime;
@@ -114,6 +114,11 @@ impl Protocol for FailureDetector {
     const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
     const ROLE_READS: Reads = Reads::OwnNode;
     const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
+    const MAIN_ACTIONS: &'static [MainAction] = &[
+        MainAction::request("Record an order", &["puts"]),
+        MainAction::crash("Crash a node"),
+        MainAction::PARTITION,
+    ];
     const KEYWORDS: &'static [&'static str] = &[
         "failure detector",
         "heartbeat",

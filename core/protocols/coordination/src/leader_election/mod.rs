@@ -74,8 +74,8 @@ use playground_engine::measure::{Disturbances, Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    ActionSpec, Anomaly, Assumption, Cast, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Past, Plays,
-    Property, Protocol, Reads, Role, Situation, SoFar, ValueSpec,
+    ActionSpec, Anomaly, Assumption, Cast, Ctx, Gauge, Goal, MainAction, Member, Meta, Nodes, Operation,
+    Past, Plays, Property, Protocol, Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;
@@ -178,6 +178,11 @@ impl Protocol for LeaderElection {
     const NOUNS: &'static [(&'static str, &'static str)] = &[("node", "n")];
     const ROLE_READS: Reads = Reads::OwnNode;
     const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
+    const MAIN_ACTIONS: &'static [MainAction] = &[
+        MainAction::request("Release the lease", &["transfer"]).at("leader"),
+        MainAction::crash("Crash the leader").at("leader"),
+        MainAction::PARTITION.at("leader"),
+    ];
     const KEYWORDS: &'static [&'static str] = &[
         "lease",
         "split brain",

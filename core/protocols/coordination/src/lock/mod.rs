@@ -60,8 +60,8 @@ use ghost::Ghost;
 use message::Msg;
 pub use meta::Lock;
 use playground_engine::prelude::*;
-use playground_engine::protocol::ActionSpec;
 use playground_engine::protocol::Past;
+use playground_engine::protocol::{ActionSpec, MainAction};
 use playground_engine::view::figure::Figure;
 use playground_engine::view::{Annotations, StepSubject};
 use state::{Client, Service, Storage, Timer};
@@ -117,6 +117,12 @@ impl Protocol for Lock {
         &[("server", "l"), ("lock server", "l"), ("lock service", "l"), ("service", "l"), ("storage", "s")];
     const STATE_ANOMALIES: &'static [AnomalyKind] = conditions::STATE_ANOMALIES;
     const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
+    const MAIN_ACTIONS: &'static [MainAction] = &[
+        MainAction::request("Lock", &["lock"]),
+        MainAction::request("Write", &["write"]).at("holder"),
+        MainAction::crash("Crash the holder").at("holder"),
+        MainAction::PARTITION,
+    ];
     const KEYWORDS: &'static [&'static str] = &[
         "mutual exclusion",
         "mutex",

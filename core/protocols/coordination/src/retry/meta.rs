@@ -132,7 +132,7 @@ params! {
     pub struct Retry with backoff_chart: OnceLock<SeriesView>;
     count clients = 6 (1..=200), "n", "Clients", "How many clients order tickets.";
     choice load: Load, "load", "Load",
-        "Open loop: new orders keep arriving, either fairly evenly or as a Poisson process (“as by strangers”). Closed loop: a client finishes one order before it starts the next.";
+        "Open loop: new orders keep arriving, either fairly evenly or as a Poisson process. Closed loop: a client finishes one order before it starts the next.";
     ms think_us = 600 (0..=60_000), "think-ms", "Order every", "The mean time until a client’s next order. With 0 it orders only when you tell it to.";
     flag is_together, "together", "All at once", "All clients order at the same moment, like cron jobs that run on the minute.";
     ms work_us = 50 (1..=10_000), "work-ms", "Service time", "How long the server takes to process one request.";

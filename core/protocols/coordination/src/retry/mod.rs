@@ -63,8 +63,8 @@ use playground_engine::measure::Exact;
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    ActionSpec, Anomaly, Cast, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Past, Plays, Property,
-    Protocol, Reads, Role, Situation, SoFar, ValueSpec,
+    ActionSpec, Anomaly, Cast, Ctx, Gauge, Goal, MainAction, Member, Meta, Nodes, Operation, Past, Plays,
+    Property, Protocol, Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::busy_server::{
@@ -186,6 +186,12 @@ impl Protocol for Retry {
     const NOUNS: &'static [(&'static str, &'static str)] = &[("service", "s"), ("backend", "s")];
     const ROLE_READS: Reads = Reads::OwnNode;
     const SETTINGS: &'static [&'static str] = busy_server::SETTINGS;
+    const MAIN_ACTIONS: &'static [MainAction] = &[
+        MainAction::request("Order a ticket", &["order"]),
+        MainAction::request("Slow the server down", &["slow"]),
+        MainAction::crash("Crash the server"),
+        MainAction::PARTITION,
+    ];
     const KEYWORDS: &'static [&'static str] = &[
         "retry storm",
         "exponential backoff",

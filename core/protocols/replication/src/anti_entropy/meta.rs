@@ -61,7 +61,7 @@ pub(super) const META: Meta = Meta {
     ],
     params: AntiEntropy::PARAMS,
     operations: &[
-        at_servers("puts", "Put", &[KEY, ArgSpec::word::<Word>("value")]).of_kind(OperationKind::Write),
+        at_servers("puts", "Write", &[KEY, ArgSpec::word::<Word>("value")]).of_kind(OperationKind::Write),
         at_servers("deletes", "Delete", &[KEY]).of_kind(OperationKind::Write),
         at_servers("compares", "Compare with", &[ArgSpec::named(TO, 4, 1, &NAMES)]),
     ],

@@ -42,8 +42,8 @@ pub use meta::AntiEntropy;
 use playground_engine::id::NodeId;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Past, Property, Protocol,
-    Reads, Role, Situation, SoFar, ValueSpec,
+    Anomaly, Assumption, Cast, Ctx, Gauge, Goal, MainAction, Member, Meta, Nodes, Operation, Past, Property,
+    Protocol, Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;
@@ -67,6 +67,13 @@ impl Protocol for AntiEntropy {
     const ROLE_READS: Reads = Reads::OwnNode;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const MAIN_ACTIONS: &'static [MainAction] = &[
+        MainAction::request("Write", &["puts"]),
+        MainAction::request("Delete", &["deletes"]),
+        MainAction::crash("Crash a replica"),
+        MainAction::PARTITION,
+    ];
+    const LIVE_PARAMS: &'static [(&'static str, u64)] = &[("write-ms", 0)];
     const KEYWORDS: &'static [&'static str] = &[
         "Merkle tree",
         "hash tree",

@@ -49,8 +49,8 @@ use operation::Op;
 use playground_engine::id::NodeId;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Cell, Ctx, Goal, Member, Meta, Nodes, Operation, Past, Property, Protocol,
-    Reads, Role, Situation, SoFar, ValueSpec,
+    Anomaly, Assumption, Cast, Cell, Ctx, Goal, MainAction, Member, Meta, Nodes, Operation, Past, Property,
+    Protocol, Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::timers;
@@ -103,6 +103,13 @@ impl Protocol for Crdt {
     const ROLE_READS: Reads = Reads::OwnNode;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const MAIN_ACTIONS: &'static [MainAction] = &[
+        MainAction::request("Update", &["adds", "counts", "writes", "maps", "types"]),
+        MainAction::request("Remove", &["removes", "uncounts", "erases"]),
+        MainAction::crash("Crash a replica"),
+        MainAction::PARTITION,
+    ];
+    const LIVE_PARAMS: &'static [(&'static str, u64)] = &[("change-ms", 0)];
     const KEYWORDS: &'static [&'static str] = &[
         "CRDT",
         "conflict-free replicated data type",

@@ -46,8 +46,8 @@ use playground_engine::id::NodeId;
 use playground_engine::measure::{Disturbances, Exact, Milli};
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Cell, Ctx, Gauge, Goal, Member, Meta, Nodes, Operation, Past, Property,
-    Protocol, Reads, Role, Situation, SoFar, ValueSpec,
+    Anomaly, Assumption, Cast, Cell, Ctx, Gauge, Goal, MainAction, Member, Meta, Nodes, Operation, Past,
+    Property, Protocol, Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::tour::Tour;
@@ -70,6 +70,11 @@ impl Protocol for Gossip {
     const ROLE_READS: Reads = Reads::OwnNode;
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const MAIN_ACTIONS: &'static [MainAction] = &[
+        MainAction::request("Start an update", &["hears"]),
+        MainAction::crash("Crash a node"),
+        MainAction::PARTITION,
+    ];
     const KEYWORDS: &'static [&'static str] = &[
         "epidemic protocol",
         "dissemination",

@@ -68,8 +68,8 @@ use playground_engine::id::NodeId;
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    ActionSpec, Anomaly, Assumption, Cast, Ctx, Goal, Member, Meta, Nodes, Past, Property, Protocol, Reads,
-    Role, Situation, SoFar, ValueSpec,
+    ActionSpec, Anomaly, Assumption, Cast, Ctx, Goal, MainAction, Member, Meta, Nodes, Past, Property,
+    Protocol, Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::servers::ServerSet;
@@ -143,6 +143,11 @@ impl Protocol for Partition {
     const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
     const NOUNS: &'static [(&'static str, &'static str)] = &[("server", "n")];
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const MAIN_ACTIONS: &'static [MainAction] = &[
+        MainAction::request("Write", &["put"]),
+        MainAction::crash("Crash the leader").at("leader"),
+        MainAction::PARTITION.at("leader"),
+    ];
     const KEYWORDS: &'static [&'static str] = &[
         "CAP",
         "CAP theorem",

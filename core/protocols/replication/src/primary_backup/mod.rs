@@ -71,8 +71,8 @@ use playground_engine::measure::{Disturbances, Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    ActionSpec, Anomaly, Assumption, Cast, Cell, Gauge, Goal, Member, Meta, Nodes, Past, Property, Protocol,
-    Role, Situation, SoFar, ValueSpec,
+    ActionSpec, Anomaly, Assumption, Cast, Cell, Gauge, Goal, MainAction, Member, Meta, Nodes, Past,
+    Property, Protocol, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::client::{
@@ -218,6 +218,12 @@ impl Protocol for PrimaryBackup {
     const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
     const NOUNS: &'static [(&'static str, &'static str)] = &[("server", "n"), ("monitor", "m")];
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const MAIN_ACTIONS: &'static [MainAction] = &[
+        MainAction::request("Write", &["put"]),
+        MainAction::request("Read", &["get"]),
+        MainAction::crash("Crash the primary").at("primary"),
+        MainAction::PARTITION.at("primary"),
+    ];
     const KEYWORDS: &'static [&'static str] = &[
         "leader-follower",
         "master-slave",

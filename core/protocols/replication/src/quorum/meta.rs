@@ -93,8 +93,8 @@ pub(super) const META: Meta = Meta {
     ],
     params: Quorum::PARAMS,
     operations: &[
-        operation("put", "Put", &[KEY, number("value", 20)]),
-        question("get", "Get", &[KEY]),
+        operation("put", "Write", &[KEY, number("value", 20)]),
+        question("get", "Read", &[KEY]),
         operation("turn", "Change R and W to", &[count("r"), count("w")]).of_kind(OperationKind::Steer),
         operation("delete", "Delete", &[KEY]),
     ],

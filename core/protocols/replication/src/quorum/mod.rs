@@ -66,10 +66,11 @@ use playground_engine::measure::{Disturbances, Exact, Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    ActionSpec, Anomaly, Assumption, Cast, Cell, Gauge, Goal, Member, Meta, Nodes, Past, Property, Protocol,
-    Reads, Role, Situation, SoFar, ValueSpec,
+    ActionSpec, Anomaly, Assumption, Cast, Cell, Gauge, Goal, MainAction, Member, Meta, Nodes, Past,
+    Property, Protocol, Reads, Role, Situation, SoFar, ValueSpec,
 };
 use playground_engine::scenario::Scenario;
+use playground_engine::tour::Notation;
 use playground_engine::tour::Tour;
 use playground_engine::value::Say;
 use playground_engine::view::figure::Figure;
@@ -165,6 +166,17 @@ impl Protocol for Quorum {
     const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
     const SETTINGS: &'static [&'static str] = conditions::SETTINGS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
+    const TOUR_NOTATION: &'static [(Notation, &'static str)] = tour::NOTATION;
+    const MAIN_ACTIONS: &'static [MainAction] = &[
+        // The partition leaves the writer with a majority, and the reader with a minority.
+        MainAction::request("Write", &["put"]).at("c2"),
+        MainAction::request("Read", &["get"]).at("c1"),
+        MainAction::crash("Crash a replica"),
+        MainAction::PARTITION,
+    ];
+    const LIVE_PARAMS: &'static [(&'static str, u64)] = &[("load-ms", 0)];
+    const LIVE_SUGGESTION: &'static str =
+        "Lower only R to 1, above the picture. Then press Partition, Write and Read: the read is stale.";
     const KEYWORDS: &'static [&'static str] = &[
         "quorum",
         "Cassandra",

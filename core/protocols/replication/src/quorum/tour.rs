@@ -2,7 +2,7 @@
 
 use playground_engine::action::Command;
 use playground_engine::id::NodeId;
-use playground_engine::tour::{Tour, TourContext, ask};
+use playground_engine::tour::{Notation, Tour, TourContext, ask};
 use playground_engine::tour_steps;
 use playground_engine::view::{MemberKind, Status};
 
@@ -15,9 +15,13 @@ pub(super) static TOUR: Tour = Tour {
     ..Tour::of(STEPS)
 };
 
+/// What the tour hides, and the term that reveals it.
+pub(super) const NOTATION: &[(Notation, &str)] =
+    &[(Notation::Figures, "write quorum"), (Notation::Formulas, "R + W > N")];
+
 /// Indices of the tour steps at which one replica misses the write and at which another is crashed.
-const MISSES: usize = 1;
-const KNOWS: usize = 4;
+const MISSES: usize = 2;
+const KNOWS: usize = 6;
 
 /// Indices of the operations.
 const PUT: u8 = 0;
@@ -30,18 +34,22 @@ const NEW: &str = "25";
 
 tour_steps! { list STEPS;
     |_| Some(NodeId(0)) =>
-        "In quorum replication, several servers each keep a copy of the data. These N = 3 replicas store a ticket price, x.",
-        does |seen| ask_client(seen, 0, PUT, &[0, 20]);
-    |seen| with(seen, OLD).last().filter(|_| with(seen, OLD).count() == 3) =>
+        "Three servers, called replicas, each keep a copy of a ticket price, x. There is no leader.";
+    |seen| client(seen, 0) =>
+        "A client sends a write to all replicas. Your turn: let {who} write 20.",
+        turn "Write 20", |seen| ask_client(seen, 0, PUT, &[0, 20]);
+    |seen| with(seen, OLD).last().filter(|_| with(seen, OLD).count() == 3 && is_answered(seen, 0)) =>
         "All three replicas store 20. Your turn: crash {who}, so that it misses the next write.",
         turn "Crash {who}", |seen| vec![Command::Crash(seen.who(MISSES))];
     |seen| crashed(seen).next() =>
-        "Now client c1 writes 25. It waits for W = 2 replicas to acknowledge it. {who} is down and misses it.", does |seen| ask_client(seen, 0, PUT, &[0, 25]);
+        "Now client c1 writes 25. It does not wait for all three replicas, so it can do without {who}.", does |seen| ask_client(seen, 0, PUT, &[0, 25]);
     |seen| crashed(seen).next().filter(|_| with(seen, NEW).count() == 2 && is_answered(seen, 0)) =>
-        "Two replicas have acknowledged 25. They form a write quorum, so the write is complete. Now {who} restarts.",
+        "Two replicas have acknowledged 25. These W = 2 replicas form a write quorum, so the write is complete.";
+    |seen| crashed(seen).next() =>
+        "{who} restarts. It has missed the write, and still has 20.",
         does |seen| crashed(seen).map(Command::Restart).collect();
     |seen| with(seen, NEW).next().filter(|_| with(seen, OLD).count() == 1) =>
-        "{old} still has 20. Make it harder: crash {who}, which has the new price.",
+        "Can a reader be misled? Make it harder: crash {who}, which has the new price.",
         turn "Crash {who}", |seen| vec![Command::Crash(seen.who(KNOWS))];
     |seen| {
         with(seen, NEW).next().filter(|_| with(seen, OLD).count() == 1 && crashed(seen).count() == 1)
@@ -51,9 +59,9 @@ tour_steps! { list STEPS;
     |seen| client(seen, 1).filter(|id| seen.shows(*id, NEW)) =>
         "{who} receives 20 and 25. Each value carries a version, here a timestamp, so {who} returns the newer one.";
     |seen| with(seen, NEW).next() =>
-        "That was no accident. Two groups of two out of three always overlap, so one reply had the latest write. What if R = 1?";
+        "That was no accident. Two groups of two out of three always overlap, so one reply had the latest write.";
     |seen| with(seen, NEW).next() =>
-        "c2 now uses R = 1 and trusts the first reply, which is faster. Crash {who}, which has the new price.",
+        "What if c2 uses R = 1, and trusts the first reply? Crash {who}, which has the new price.",
         does |seen| ask_client(seen, 1, TURN, &[1, 2]),
         turn "Crash {who}", |seen| with(seen, NEW).map(Command::Crash).collect();
     |seen| with(seen, OLD).next().filter(|_| with(seen, NEW).next().is_none()) =>
@@ -61,8 +69,7 @@ tour_steps! { list STEPS;
     |seen| client(seen, 1).filter(|id| seen.shows(*id, OLD)) =>
         "{who} returns 20, although the write of 25 is complete. This is a stale read: the two quorums do not overlap.";
     |seen| client(seen, 1) =>
-        "The rule: if R + W > N, every read quorum overlaps every write quorum, so a read sees the latest completed write. \
-         Otherwise it may be stale.";
+        "With N replicas, the rule is R + W > N. Then every read quorum overlaps every write quorum, so a read sees the latest completed write.";
 }
 
 /// Returns the running replicas that show this price.

@@ -21,6 +21,7 @@ impl Pbft {
     pub(in crate::pbft) fn annotate_round(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
         let round = Round::of_step(self, past);
         annotations.phases = round.track();
+        annotations.routine_timers = &["status"];
         let latest = round.latest_view();
         for (index, card) in annotations.cards.iter_mut().enumerate() {
             let id = NodeId::at(index);

@@ -137,7 +137,7 @@ pub(in crate::raft) fn message_label(msg: &Msg) -> String {
         },
         Msg::AppendEntriesReply(reply) => match reply.outcome {
             AppendOutcome::Success { match_index } if match_index == reply.prev_log_index => "ok".into(),
-            AppendOutcome::Success { match_index } => format!("has index {match_index}"),
+            AppendOutcome::Success { match_index } => format!("has entry {match_index}"),
             AppendOutcome::Mismatch { .. } => "no: logs differ".into(),
             AppendOutcome::StaleTerm => format!("no: in term {}", reply.term),
         },
