@@ -48,6 +48,7 @@ pub(crate) const PARTS: [Part; 6] = [
             "scenarios_end_in_the_same_state_everywhere",
             "each_phase_has_a_stop_with_its_sentence",
             "every_operation_of_every_system_gets_useful_arguments",
+            "each_system_has_three_to_five_main_actions_and_repair_undoes_their_faults",
         ],
     },
     Part {

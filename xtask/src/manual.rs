@@ -42,7 +42,7 @@ fn collect_sources(folder: &Path) -> Result<()> {
     copy_folder(&root().join("static/manual"), folder)?;
     copy_folder(&root().join("docs"), &pages)?;
     // Only the README shows this large file.
-    fs::remove_file(pages.join("pictures/pbft.gif"))?;
+    fs::remove_file(pages.join("pictures/raft.gif"))?;
     fs::copy(root().join("static/styles/tokens.css"), folder.join("tokens.css"))?;
     fs::copy(root().join("static/favicon.svg"), folder.join("theme/favicon.svg"))?;
     for name in TOP_LEVEL_PAGES {

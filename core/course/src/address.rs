@@ -207,7 +207,7 @@ fn open_scenario(entry: &Entry, id: Option<&str>) -> Result<Opened, AddressError
     }
     let ids = || entry.scenarios.iter().map(|scenario| scenario.id);
     if id.is_some_and(|id| names_live_cluster(entry, id)) {
-        return open_recipe(entry, &Recipe::new(entry.meta.slug));
+        return open_recipe(entry, &crate::live::recipe(entry));
     }
     // The first scenario stands in for a missing tour.
     let Some(id) = id.filter(|id| *id != TOUR_NAME).or_else(|| ids().next()) else {

@@ -1,6 +1,8 @@
 //! How a task offers its actions: as buttons on the selected node, or in forms that each have a named button.
 
 use crate::lesson::ActionKind;
+use playground_engine::action::Command;
+use playground_engine::session::Session;
 
 /// The message delays that a user can choose, in milliseconds. The short delay lets other messages overtake the delayed
 /// message, and the long delay lets a whole request overtake the message.
@@ -42,5 +44,13 @@ impl ActionForm {
             Self::Disk => &[ActionKind::Disk],
             Self::Network => &[ActionKind::Links, ActionKind::Deliver],
         }
+    }
+}
+
+/// Returns why a command is not possible at the current step, as a clause; `None` if it is possible.
+pub fn refusal(session: &dyn Session, command: &Command) -> Option<String> {
+    match session.check(command) {
+        Ok(()) => session.timeline().misfit(command),
+        Err(refusal) => Some(refusal.told(&|id| session.name(id))),
     }
 }

@@ -38,7 +38,7 @@ fn is_as_before(page: &Page, before: &OwnRun) -> Result<()> {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_run_that_is_replaced_comes_back_by_a_notice_and_by_the_browser() {
+fn a_run_that_is_replaced_comes_back_by_the_browser() {
     Visit::wide().still().run("kept", "#raft@174", |page| {
         let own = own_run(page)?;
         return_from_other_scenarios_and_seeds(page, &own)?;
@@ -49,11 +49,6 @@ fn a_run_that_is_replaced_comes_back_by_a_notice_and_by_the_browser() {
 
 fn return_from_other_scenarios_and_seeds(page: &Page, own: &OwnRun) -> Result<()> {
     from_menu(page, "scenarios", "First election")?;
-    titled(page, "First election")?;
-    click_text(page, ".notice button", "Restore previous run")?;
-    is_as_before(page, own)?;
-    // Leaving a run that the user has not changed shows no notice.
-    page.back()?;
     titled(page, "First election")?;
     from_menu(page, "scenarios", "Leader crash")?;
     titled(page, "Leader crash")?;
@@ -77,14 +72,9 @@ fn return_from_another_protocol(page: &Page, own: &OwnRun) -> Result<()> {
     page.eval("location.hash = 'pbft'")?;
     titled(page, "PBFT")?;
     ready(page)?;
-    click_text(page, ".notice button", "Restore previous run")?;
+    page.back()?;
     titled(page, "Raft")?;
     is_as_before(page, own)?;
-    page.back()?;
-    titled(page, "PBFT")?;
-    page.back()?;
-    titled(page, "Raft")?;
-    at_step(page, own.step)?;
     until_gone(page, ".notice.is-failure")
 }
 

@@ -1,7 +1,7 @@
 //! The catalogue, and the page as a returning visitor sees it.
 
 use crate::figures::key_steps;
-use crate::steps::{at_step, axe, from_header, ready, step, until_gone};
+use crate::steps::{at_step, axe, from_header, open_panel, ready, step, until_gone};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
@@ -19,6 +19,8 @@ fn a_returning_visitor_finds_a_system_by_a_word_and_gets_its_tour() {
         ready(page)?;
         assert_eq!(page.text("h1")?, "Raft · A cut-off leader loses an entry");
         assert_eq!(step(page)?, 0);
+        // In a document without a link to another page, axe takes every link to a scenario for a skip link.
+        open_panel(page, "Run")?;
         open_with_thumbnails(page)?;
         search_and_open_a_card(page)?;
         open_with_blocked_storage(page)
@@ -40,7 +42,7 @@ fn search_and_open_a_card(page: &Page) -> Result<()> {
     page.wait_until("return document.querySelector('.card b')?.textContent.startsWith('Primary')")?;
     assert!(page.text(".card")?.contains("The problem: "));
     axe(page)?;
-    page.click(".card")?;
+    page.click(".card-tour")?;
     page.wait_for(".tour p")?;
     page.wait_until("return location.hash === '#primary-backup/first-minute'")
 }
@@ -70,7 +72,7 @@ fn the_catalogue_and_the_course_have_addresses_that_back_returns_to() {
         page.reload()?;
         is_open(page, "All systems", "#systems")?;
         page.click(".card")?;
-        page.wait_for(".tour")?;
+        page.wait_for(".live-settings")?;
         page.back()?;
         is_open(page, "All systems", "#systems")?;
         page.back()?;

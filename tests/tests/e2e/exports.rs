@@ -195,8 +195,6 @@ fn every_system_exports_valid_texts_and_readable_figures_and_a_print_takes_one_p
 }
 
 fn print_pictures_with_their_sentences(page: &Page) -> Result<()> {
-    // The caption may follow on a second page.
-    page.eval("document.querySelector('.side').style.setProperty('display', 'none', 'important')")?;
     for (slug, step) in
         key_steps().into_iter().filter(|(slug, _)| ["raft", "pbft", "quorum", "retry"].contains(slug))
     {
@@ -208,7 +206,7 @@ fn print_pictures_with_their_sentences(page: &Page) -> Result<()> {
             );
         }
     }
-    page.eval("document.querySelector('.side').style.removeProperty('display')").map(drop)
+    Ok(())
 }
 
 fn load_mermaid(page: &Page) -> Result<()> {

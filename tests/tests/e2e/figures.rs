@@ -1,6 +1,6 @@
 //! The systems' figures, and the choice of the main picture.
 
-use crate::steps::{at_step, axe, focus, open_run, place, says, step};
+use crate::steps::{at_step, axe, focus, open_run, place, says, show_picture, step};
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
@@ -105,6 +105,7 @@ fn step_forward_and_back(page: &Page) -> Result<()> {
 }
 
 fn choose_each_picture_by_keyboard(page: &Page) -> Result<()> {
+    show_picture(page, "figure")?;
     for (picture, figures, stages) in [("space-time", 0, 0), ("topology", 0, 1), ("figure", 1, 1)] {
         let button = format!("[data-picture={picture}]");
         focus(page, &button)?;
@@ -134,7 +135,7 @@ fn read_the_end_and_replay(page: &Page) -> Result<()> {
 
 fn click_an_event_of_the_space_time_picture(page: &Page) -> Result<()> {
     open_run(page, "pbft@30")?;
-    page.click("[data-picture=space-time]")?;
+    show_picture(page, "space-time")?;
     page.wait_for(".full-event")?;
     page.click(".full-event[data-step='2']")?;
     page.wait_for(".scrubber[aria-valuenow='2']")?;

@@ -47,7 +47,7 @@ fn open_a_failure_that_is_not_guaranteed(page: &Page) -> Result<()> {
 
 fn read_the_modes_of_a_guarantee(page: &Page) -> Result<()> {
     open_run(page, "broadcast@1")?;
-    open_panel(page, "Verdicts")?;
+    open_panel(page, "Guarantees")?;
     says(page, ".properties", "is checked only with mode fifo or lamport")?;
     assert!(!page.text(".properties")?.contains("each link delivers in order"));
     open_panel(page, "Run")

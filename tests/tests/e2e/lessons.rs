@@ -281,12 +281,12 @@ fn check_the_few_buttons_and_the_pinned_question(page: &Page) -> Result<()> {
             .filter(e => e.checkVisibility()).map(e => e.textContent || e.title)";
     assert_eq!(
         texts(page, buttons)?.join(", "),
-        "‹ Text, Hint, More, Clear the selection, Figure, Topology, Space-time, Put x 2, Get x, Crash, Pause, Isolate, Put / Get…, Partition…, Why?, \
+        "‹ Text, Hint, More, Clear the selection, Protocol view, Topology, Space-time, Write x 2, Read x, Crash, Pause, Isolate, Write / Read…, Partition…, Why?, \
              Back, Play, Step, Next event, More"
     );
     page.tap(".toolbar .menu-button")?;
     let offered = "return [...document.querySelectorAll('#operations-form :is(button, summary)')].map(e => e.textContent)";
-    assert_eq!(texts(page, offered)?, ["Put", "Get"]);
+    assert_eq!(texts(page, offered)?, ["Write", "Read"]);
     page.eval("scrollTo(0, document.documentElement.scrollHeight)")?;
     assert_eq!(place(page, ".task")?[1].round(), 0.0);
     assert_ne!(page.text(".task-status")?, "Goal not reached yet.", "it says what is missing");

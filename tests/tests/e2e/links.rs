@@ -37,12 +37,12 @@ fn step_and_reload(page: &mut Page) -> Result<()> {
 }
 
 fn share_the_scenario(page: &mut Page) -> Result<()> {
-    let (title, caption) = (page.text("h1")?, page.text(".caption")?);
+    let (title, caption) = (page.text("h1")?, page.text(".story")?);
     let link = shared_link(page)?;
     page.goto("about:blank")?;
     page.goto(&link)?;
     ready(page)?;
-    assert_eq!((page.text("h1")?, page.text(".caption")?), (title, caption));
+    assert_eq!((page.text("h1")?, page.text(".story")?), (title, caption));
     Ok(())
 }
 

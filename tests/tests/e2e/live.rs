@@ -10,6 +10,11 @@ use playground_tests::{Page, Visit};
 const BARS: &str =
     "return [...document.querySelectorAll('.timer-bar')].map(bar => bar.getAttribute('width'))";
 
+/// A script that returns the names of the visible controls in the order of the Tab key, without nodes and other parts of the picture.
+const CONTROLS: &str = "return [...document.querySelectorAll('button, a, select, input, summary, [role=slider]')] \
+    .filter(e => e.checkVisibility({ visibilityProperty: true }) && !e.closest('.stage-box, .why-sentence')) \
+    .map(e => e.ariaLabel ?? e.textContent)";
+
 fn press(page: &Page, label: &str) -> Result<()> {
     click_text(page, ".main-actions button", label)
 }
@@ -24,7 +29,7 @@ fn until_told(page: &Page, words: &str) -> Result<()> {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn raft_elects_a_leader_by_itself_and_survives_its_crash() {
-    Visit::wide().manual_clock().run("live-raft", "#raft/live", |page| {
+    Visit::wide().plain().manual_clock().run("live-raft", "#raft/live", |page| {
         ready(page)?;
         page.advance(200)?;
         let before = texts(page, BARS)?;
@@ -32,6 +37,12 @@ fn raft_elects_a_leader_by_itself_and_survives_its_crash() {
         let after = texts(page, BARS)?;
         assert_eq!(before.iter().zip(&after).filter(|(old, new)| old != new).count(), 5, "all timers run");
         until_told(page, "n2 wins the election")?;
+        let header = ["Course", "Raft · Live cluster", "Share", "Details", "Menu"];
+        assert_eq!(texts(page, CONTROLS)?[..6], [&header[..], &["Write"]].concat());
+        page.key("?")?;
+        until_playing(page, false)?;
+        page.key("Escape")?;
+        until_playing(page, true)?;
 
         let pressed_at = page.text("#when")?;
         press(page, "Write")?;
@@ -40,7 +51,8 @@ fn raft_elects_a_leader_by_itself_and_survives_its_crash() {
         until_told(page, "c1 learns that its command is done")?;
         focus(page, ".main-actions button:nth-child(3)")?;
         page.key("Enter")?;
-        says(page, ".main-actions button:last-child", "Repair")?;
+        until_gone(page, ".main-actions .is-absent")?;
+        assert_eq!(texts(page, CONTROLS)?.len(), 18, "{:?}", texts(page, CONTROLS)?);
         assert_eq!(page.eval("return document.activeElement.textContent")?, "Crash the leader");
         until_told(page, "wins the election")?;
         press(page, "Repair")?;

@@ -47,7 +47,7 @@ fn read_the_quorum_of_a_leader(page: &Page) -> Result<()> {
 fn compare_a_leader_a_follower_and_a_crashed_server(page: &Page) -> Result<()> {
     let hands_over = |buttons: &[String]| buttons.iter().any(|button| button.starts_with("Hand over"));
     let (leader, follower) = (select(page, "3")?, select(page, "4")?);
-    assert_eq!(leader, ["Crash", "c2 asks: Put x 2", "Isolate", "More"]);
+    assert_eq!(leader, ["Crash", "c2 asks: Write x 2", "Isolate", "More"]);
     assert!(!hands_over(&follower), "{follower:?}");
     page.click(".toolbar .menu-button")?;
     // The More menu lists the handover with the reason for its refusal, and offers only the other servers as targets.
@@ -129,11 +129,11 @@ fn make_n2_lie_and_honest_again(page: &Page) -> Result<()> {
 fn ask_n2_through_a_busy_client(page: &Page) -> Result<()> {
     open_run(page, "pbft")?;
     let buttons = select(page, "2")?;
-    assert!(buttons.iter().any(|button| button == "c1 asks: Put x 1 (queued)"), "{buttons:?}");
+    assert!(buttons.iter().any(|button| button == "c1 asks: Write x 1 (queued)"), "{buttons:?}");
     from_menu(page, "more-actions", "Client requests")?;
     assert!(page.text(".operation p.fine")?.contains("queues"));
     // The client sends its request to the selected server, whatever that server's role is.
-    click_text(page, ".operation .button", "c1 asks: Put")?;
+    click_text(page, ".operation .button", "c1 asks: Write")?;
     says(page, ".why", "queues")?;
     open_panel(page, "Events")?;
     page.wait_until(

@@ -3,7 +3,9 @@
 use crate::element::IDLE_PAGE;
 use crate::hosts::copy_of_site;
 use crate::lesson_editor::choose_file;
-use crate::steps::{axe, click_text, from_header, open_run, ready, says, text_of_all, titled, until_gone};
+use crate::steps::{
+    axe, click_text, from_header, open_panel, open_run, ready, says, text_of_all, titled, until_gone,
+};
 use anyhow::{Context, Result};
 use playground_tests::{Page, Visit};
 use std::fs;
@@ -34,7 +36,7 @@ fn follow_the_header_to_the_editor(page: &Page) -> Result<()> {
     let labels = text_of_all(page, ".top :is(a, button)")?;
     for label in ["Systems", "Course", "Break it", "Labs", "Your program", "Maelstrom", "Teaching", "Manual"]
     {
-        assert!(labels.iter().any(|own| own == label), "{label}");
+        assert!(labels.iter().any(|own| own.starts_with(label)), "{label}");
     }
     click_text(page, "#main-menu a", "Your program")?;
     // The draft's run opens after the editor, and would cancel the loading of a lesson.
@@ -63,6 +65,7 @@ fn go_to_the_lecturers_tools_and_back(page: &Page) -> Result<()> {
 fn go_from_a_system_to_its_lab_and_continue_there(page: &Page) -> Result<()> {
     from_header(page, "Simulator")?;
     open_run(page, "quorum")?;
+    open_panel(page, "Run")?;
     click_text(page, "summary", "In the course")?;
     click_text(page, ".related button", "Lab: A quorum register")?;
     page.wait_for("[data-lab][data-program]")?;

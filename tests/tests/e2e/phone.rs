@@ -43,9 +43,7 @@ fn select_and_crash_a_node(page: &Page) -> Result<()> {
 
 fn cut_with_a_finger(page: &Page) -> Result<()> {
     open_run(page, "raft@174")?;
-    // The offer to restore the previous run may cover the stage.
-    click_text(page, ".notice button", "Close")?;
-    until_gone(page, ".notice")?;
+    until_gone(page, ".node.is-crashed")?;
     assert_eq!(page.count(".fence")?, 0);
     let [x, _, width, _] = place(page, ".stage-svg")?;
     // Between n5 and n4.
@@ -100,7 +98,7 @@ fn open_the_guards_and_the_search(page: &Page) -> Result<()> {
     assert!(place(page, ".reason .guard")?[1] < place(page, ".foot")?[1]);
     page.tap(".inspected .heading button")?;
     page.wait_until("return scrollY === 0")?;
-    from_header(page, "Search")?;
+    from_header(page, "Search runs")?;
     page.wait_until("return document.querySelector('.explore')?.getBoundingClientRect().top < 100")
 }
 

@@ -1,8 +1,8 @@
 //! Scenarios that are played by hand.
 
 use crate::steps::{
-    any_says, at_step, axe, click_text, figure_lines, focus, open_run, place, ready, says, set_value,
-    text_of_all, titled,
+    any_says, at_step, axe, click_text, figure_lines, focus, open_panel, open_run, place, ready, says,
+    set_value, text_of_all, titled,
 };
 use anyhow::Result;
 use playground_tests::{Page, Visit};
@@ -80,7 +80,7 @@ fn switch_by_keyboard_and_keep_the_sentence_in_sight(page: &Page) -> Result<()> 
     focus(page, ".switches select")?;
     page.key("ArrowDown")?;
     page.wait_for(".notice")?;
-    let [left, _, width, _] = place(page, ".why")?;
+    let [left, _, width, _] = place(page, ".why-sentence")?;
     assert!(place(page, ".notice")?[0] >= left + width);
     Ok(())
 }
@@ -88,6 +88,7 @@ fn switch_by_keyboard_and_keep_the_sentence_in_sight(page: &Page) -> Result<()> 
 fn switch_who_may_write_and_switch_back(page: &Page) -> Result<()> {
     let switch = "select[aria-label='Who may write in a partition']";
     page.wait_for(".switches select")?;
+    open_panel(page, "Run")?;
     any_says(page, ".notes > dl", "accepted2refused0lost1")?;
     axe(page)?;
     set_value(page, switch, "1")?;

@@ -31,7 +31,9 @@ fn the_nodes_fill_a_large_stage_and_move_only_for_a_tool() {
 }
 
 fn check_the_share_of_the_picture(page: &Page, visit: Visit, share_min: f64) -> Result<()> {
-    let [.., width, height] = place(page, ".picture")?;
+    let [left, _, _, height] = place(page, ".picture")?;
+    let [figure_left, _, figure_width, _] = place(page, ".figures")?;
+    let width = figure_left + figure_width - left;
     let share = width * height / f64::from(visit.width_px * visit.height_px);
     assert!(share >= share_min, "the picture has {share:.3} of a screen that is {} px wide", visit.width_px);
     Ok(())
@@ -46,6 +48,7 @@ fn check_the_margins_of_the_nodes(page: &Page) -> Result<()> {
 }
 
 fn open_and_close_the_panels(page: &Page, width: u32) -> Result<()> {
+    assert_eq!(page.count(".side")?, 0, "the panel has nothing to show");
     let before = place(page, "[data-lit=n3] .node-card")?;
     choose(page)?;
     assert_eq!(place(page, "[data-lit=n3] .node-card")?, before);
@@ -62,7 +65,7 @@ fn open_and_close_the_panels(page: &Page, width: u32) -> Result<()> {
     }
     axe(page)?;
     page.key("Escape")?;
-    until_gone(page, "[data-tool-panel]")
+    until_gone(page, ".side")
 }
 
 fn drag_from_a_card_without_cutting(page: &Page) -> Result<()> {
@@ -99,6 +102,7 @@ fn details_open_on_request_and_what_was_unfolded_stays_open() {
 }
 
 fn read_the_simplifications_and_sources(page: &Page) -> Result<()> {
+    open_panel(page, "Run")?;
     click_text(page, ".notes summary", "Simplifications and sources")?;
     page.wait_for(".notes .simplifications li")?;
     assert!(page.text(".notes .sources")?.contains("Ongaro"));

@@ -43,8 +43,8 @@ fn the_catalogue_hands_a_query_without_a_match_to_the_search() {
     Visit::wide().still().run("catalogue-to-search", "#systems", |page| {
         page.wait_for("#catalogue-search")?;
         fill(page, "#catalogue-search", "Moodle")?;
-        says(page, ".catalogue", "Search the whole site")?;
-        click_text(page, ".catalogue button", "Search the whole site")?;
+        says(page, ".catalogue", "Search the site")?;
+        click_text(page, ".catalogue button", "Search the site")?;
         says(page, "#search-hit-0", "Related")?;
         page.wait_for("#site-search:focus")?;
         fill(page, "#site-search", "Xylophone quorum")?;

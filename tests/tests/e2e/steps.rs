@@ -144,7 +144,20 @@ pub(crate) fn place(page: &Page, selector: &str) -> Result<[f64; 4]> {
 
 /// Opens a tab of the side panel.
 pub(crate) fn open_panel(page: &Page, name: &str) -> Result<()> {
+    page.wait_for(".layout")?;
+    if page.count("[data-side-folded]")? > 0 {
+        page.click(".details-button")?;
+    }
     click_text(page, ".tabs button", name)
+}
+
+/// Chooses the main picture by its id, after unfolding the choice if it is under More.
+pub(crate) fn show_picture(page: &Page, id: &str) -> Result<()> {
+    page.wait_for(".unfold")?;
+    if page.count(".picture-choice")? == 0 {
+        page.click(".unfold")?;
+    }
+    page.click(&format!("[data-picture={id}]"))
 }
 
 /// Opens Setup.

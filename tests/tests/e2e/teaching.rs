@@ -1,6 +1,8 @@
 //! Material for teachers: questions in links, and tours at an address.
 
-use crate::steps::{at_step, axe, click_text, from_header, press_until, ready, says, until_text};
+use crate::steps::{
+    at_step, axe, click_text, from_header, press_until, ready, says, text_of_all, until_text,
+};
 use crate::tour::hears;
 use anyhow::Result;
 use playground_tests::{Page, Visit};
@@ -117,20 +119,19 @@ fn the_host_is_told_once_that_the_goal_is_reached() {
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_tour_has_an_address_and_leads_to_the_next() {
+fn a_tour_has_an_address_and_leads_to_the_live_cluster() {
     Visit::wide().manual_clock().run("tour-of-lock", "#lock/first-minute", |page| {
         hears(page, "both want to write x")?;
-        page.advance_until(
-            "return document.querySelector('.toolbar.is-turn button')?.textContent.startsWith('Pause c1')",
-        )?;
-        page.click(".toolbar.is-turn button")?;
+        hears(page, "Pause c1")?;
+        click_text(page, ".tour .primary", "Pause c1")?;
         hears(page, "Resume c1")?;
-        page.click(".toolbar.is-turn button")?;
-        page.advance_until(
-            "return document.querySelector('.tour .primary')?.textContent === 'Take the lesson'",
-        )?;
-        page.click(".tour .primary + .button")?;
-        // The next system has to be loaded first.
-        says(page, ".tour p", "tickets")
+        page.click(".tour .primary")?;
+        hears(page, "Take the lesson")?;
+        assert_eq!(
+            text_of_all(page, ".tour button")?,
+            ["Play with a live cluster", "Take the lesson", "Back"]
+        );
+        page.click(".tour .primary")?;
+        says(page, "h1", "Distributed lock · Live cluster")
     });
 }

@@ -75,7 +75,7 @@ fn zoom_the_diagram(page: &Page) -> Result<()> {
 }
 
 fn reopen_the_search_as_it_was_left_and_switch_to_the_history(page: &Page) -> Result<()> {
-    from_header(page, "Search")?;
+    from_header(page, "Search runs")?;
     page.click("#search-tab-check")?;
     page.wait_for(".explore .start")?;
     bound(page, "crashes", "3")?;

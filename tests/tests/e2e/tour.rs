@@ -5,45 +5,56 @@ use crate::steps::{axe, click_text, focus, from_header, place, press_until, says
 use anyhow::Result;
 use playground_tests::{Page, Visit};
 
-/// The button of the viewer's turn: beside its node.
-const TURN: &str = ".toolbar.is-turn button";
+/// The button of the viewer's turn.
+const TURN: &str = ".tour .primary";
 const CRASHED: &str = ".node > [role=button][aria-label*=crashed]";
 
-/// Lets the page's time pass until the tour says something with these words.
+const FIRST_WORDS: &str = "five servers elect a leader";
+
+/// Presses Next at each sentence, and lets the page's time pass, until the tour's card has these words.
 pub(crate) fn hears(page: &Page, words: &str) -> Result<()> {
-    page.wait_for("[data-tour] .node")?;
-    page.advance_until(&format!("return document.querySelector('.tour p')?.textContent.includes({words:?})"))
+    page.wait_for("[data-tour] .tour p")?;
+    let has_words = format!("document.querySelector('.tour').textContent.includes({words:?})");
+    page.advance_until(&format!(
+        "if ({has_words}) return true; \
+         const next = document.querySelector('.tour .primary'); \
+         if (next.textContent === 'Next') next.click(); \
+         return false"
+    ))
 }
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn the_first_minute_is_told_and_led() {
     Visit::wide().new().manual_clock().run("tour", "", |page| {
-        hears(page, "Five computers must keep the same list")?;
+        hears(page, FIRST_WORDS)?;
         assert_eq!(page.text("h1")?, "Raft");
-        pause_and_continue(page)?;
+        wait_at_the_first_screen(page)?;
         watch_the_election(page)?;
         crash_the_leader_and_look_back(page)?;
         cut_and_heal_the_network(page)?;
-        page.click(".tour .quiet:last-child")?;
-        page.wait_for(".transport")
+        page.click(".tour .primary")?;
+        page.wait_for(".live-settings")
     });
 }
 
-fn pause_and_continue(page: &Page) -> Result<()> {
-    let button = "return document.querySelector('.tour-pause').textContent";
+fn wait_at_the_first_screen(page: &Page) -> Result<()> {
+    page.advance(20_000)?;
+    assert!(page.text(".tour p")?.contains(FIRST_WORDS));
+    assert_eq!((page.count(".timer-bar")?, page.count(".figures")?), (5, 0));
     page.key("Space")?;
-    page.wait_until(&format!("{button} === 'Continue'"))?;
-    page.advance(6_000)?;
-    assert!(page.text(".tour p")?.contains("Five computers must keep the same list"));
-    page.key("Space")
+    page.advance_until("return document.querySelector('.tour p').textContent.includes('times out first')")
 }
 
 fn watch_the_election(page: &Page) -> Result<()> {
-    hears(page, "times out first")?;
     hears(page, "More than half")?;
     assert_eq!(page.text(".node.leads .node-counter")?, "votes 3\u{a0}of\u{a0}3", "as the sentence says");
-    hears(page, "Your turn")
+    assert_eq!(page.count(".epoch")?, 0, "terms have not been named");
+    hears(page, "its log")?;
+    page.wait_for(".figures")?;
+    hears(page, "Your turn")?;
+    page.click(TURN)?;
+    hears(page, "Your turn: crash")
 }
 
 fn crash_the_leader_and_look_back(page: &Page) -> Result<()> {
@@ -57,8 +68,7 @@ fn crash_the_leader_and_look_back(page: &Page) -> Result<()> {
     page.click(".tour .button")?;
     assert_eq!(page.text(".tour p")?, latest);
     assert_eq!(page.count(CRASHED)?, 1);
-    // The tour stays paused after a look back.
-    click_text(page, ".tour-pause", "Continue")
+    Ok(())
 }
 
 fn cut_and_heal_the_network(page: &Page) -> Result<()> {
@@ -70,7 +80,6 @@ fn cut_and_heal_the_network(page: &Page) -> Result<()> {
     hears(page, "write cat")?;
     hears(page, "back in")?;
     page.click(TURN)?;
-    until_gone(page, ".is-turn")?;
     hears(page, "cat was never committed")?;
     hears(page, "every later leader has every committed entry")
 }
@@ -79,7 +88,7 @@ fn cut_and_heal_the_network(page: &Page) -> Result<()> {
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_tour_is_skipped_through_reloaded_and_started_over() {
     Visit::wide().new().manual_clock().run("tour-next", "", |page| {
-        hears(page, "Five computers must keep the same list")?;
+        hears(page, FIRST_WORDS)?;
         assert_eq!(
             page.text(".brand")?,
             format!("Quorum Playground\n{} systems and a course", key_steps().len())
@@ -98,22 +107,22 @@ fn skip_to_the_first_turn(page: &Page) -> Result<()> {
 
 fn start_over_and_undo(page: &Page) -> Result<()> {
     from_header(page, "Start over")?;
-    hears(page, "Five computers must keep the same list")?;
+    hears(page, FIRST_WORDS)?;
     until_gone(page, ".node.leads")?;
     click_text(page, ".notice button", "Undo")?;
     page.wait_for("[data-tour] .node.leads")
 }
 
 fn crash_the_leader_and_reload(page: &mut Page) -> Result<()> {
-    hears(page, "Your turn")?;
+    page.click(TURN)?;
+    hears(page, "Your turn: crash")?;
     page.click(TURN)?;
     hears(page, "Nobody hears from")?;
     assert_eq!(page.count(CRASHED)?, 1);
     page.reload()?;
     page.wait_for("[data-tour] .node")?;
     assert_eq!(page.count(CRASHED)?, 1, "who was crashed is so still");
-    page.key("Space")?;
-    hears(page, "comes back, and follows")
+    hears(page, "comes back")
 }
 
 #[test]
@@ -123,21 +132,21 @@ fn on_a_phone_the_stage_stays_still_and_a_tour_that_was_left_does_not_return() {
         says(page, ".top-right > .quiet:not(.present-button)", "Course")?;
         follow_the_tour_on_a_still_stage(page)?;
         from_header(page, "Start over")?;
-        hears(page, "Five computers must keep the same list")?;
+        hears(page, FIRST_WORDS)?;
         leave_at_the_start_and_reload(page)
     });
 }
 
 fn follow_the_tour_on_a_still_stage(page: &Page) -> Result<()> {
-    hears(page, "Five computers must keep the same list")?;
+    // The logs appear here.
+    hears(page, "its log")?;
     let before = place(page, ".stage-box")?;
-    for words in ["times out first", "Your turn"] {
+    hears(page, "Your turn")?;
+    for words in ["Your turn: crash", "Nobody hears from"] {
+        page.tap(".tour .primary")?;
         hears(page, words)?;
         assert_eq!(place(page, ".stage-box")?, before, "while it says “{words}”");
     }
-    page.tap(".tour .primary")?;
-    hears(page, "Nobody hears from")?;
-    assert_eq!(place(page, ".stage-box")?, before);
     Ok(())
 }
 

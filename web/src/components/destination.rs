@@ -21,18 +21,6 @@ pub(super) enum Destination {
 }
 
 impl Destination {
-    /// The destinations in the simulator's header.
-    pub(super) const ALL: [Self; 8] = [
-        Self::Systems,
-        Self::Course,
-        Self::BreakIt,
-        Self::Labs,
-        Self::Program,
-        Self::Maelstrom,
-        Self::Teaching,
-        Self::Manual,
-    ];
-
     /// Renders the button or link that leads to this destination. `current` is the open view of the course.
     pub(super) fn control(
         self,
@@ -56,7 +44,7 @@ impl Destination {
                 DialogKind::Teaching,
             ),
             Self::Maelstrom => (
-                "Maelstrom",
+                "Maelstrom: test real processes",
                 "Test a Maelstrom program, and step through its recording",
                 DialogKind::Recording,
             ),

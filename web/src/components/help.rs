@@ -107,7 +107,7 @@ const SHORTCUTS: &[(&str, &str, bool)] = &[
     ("g", "Deliver it now", true),
     ("u", "Duplicate it", true),
     ("y", "Delay it", true),
-    ("x", "Open Search, with the model checker", true),
+    ("x", "Search runs, with the model checker", true),
     ("h", "Open the client history", true),
     ("m", "Open the metrics", true),
     ("l", "Copy the link to this step", true),

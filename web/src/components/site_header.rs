@@ -25,6 +25,9 @@ pub(super) struct SiteHeaderProps {
     /// Starts a presentation. The button never folds into the menu.
     #[prop_or_default]
     pub on_present: Option<Callback<MouseEvent>>,
+    /// The button of the simulator's side panel. With it, *Systems* and the search move to the menu: the title leads to the systems.
+    #[prop_or_default]
+    pub details: Option<Html>,
     /// Whether the page is embedded in an iframe, in which case only the title and the `tools` menu are shown.
     #[prop_or_default]
     pub is_frame: bool,
@@ -37,6 +40,8 @@ pub(super) fn SiteHeader(props: &SiteHeaderProps) -> Html {
     let layout = use_layout();
     let dispatcher = use_dispatcher();
     let is_compact = layout.is_narrow || props.is_frame;
+    let is_brief = props.details.is_some();
+    let on_search = dispatcher.callback(LayoutAction::OpenDialog(DialogKind::Search));
     let other_page = if layout.dialog == Some(DialogKind::Recording) { Simulator } else { Maelstrom };
     let links = |list: &[Destination], class| {
         Html::from_iter(list.iter().map(|own| own.control(class, layout.course, &dispatcher)))
@@ -48,7 +53,7 @@ pub(super) fn SiteHeader(props: &SiteHeaderProps) -> Html {
                 <div class="top-left">
                     <p class="brand"><b>{ "Quorum Playground" }</b>{ for props.tagline.clone() }</p>
                     if !is_compact {
-                        { links(&[Systems, Course], "quiet") }
+                        { links(if is_brief { &[Course] } else { &[Systems, Course] }, "quiet") }
                     }
                 </div>
             }
@@ -63,9 +68,11 @@ pub(super) fn SiteHeader(props: &SiteHeaderProps) -> Html {
                 for (label, onclick) in shown_buttons {
                     <button type="button" class="quiet" title={*label} {onclick}>{ *label }</button>
                 }
-                if !props.is_frame {
-                    <button type="button" class="quiet search-button" title="Search the site" aria-label="Site search"
-                        onclick={dispatcher.callback(LayoutAction::OpenDialog(DialogKind::Search))}>
+                if let Some(details) = props.details.clone() {
+                    { details }
+                } else if !props.is_frame {
+                    <button type="button" class="quiet search-button" title="Search the site" aria-label="Search the site"
+                        onclick={on_search.clone()}>
                         <IconImage icon={Icon::Search} />
                     </button>
                 }
@@ -81,6 +88,9 @@ pub(super) fn SiteHeader(props: &SiteHeaderProps) -> Html {
                             }
                             if is_compact {
                                 { links(&[Systems, Course], "item") }
+                            } else if is_brief {
+                                { links(&[Systems], "item") }
+                                { menu_item("Search the site", "", on_search) }
                             }
                             { links(&[BreakIt, Labs, Program, other_page, Teaching, Manual], "item") }
                             { for folded_buttons.iter().map(|(label, onclick)| menu_item(label, "", onclick.clone())) }

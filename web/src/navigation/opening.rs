@@ -150,7 +150,7 @@ fn open_named(entry: &'static Entry, scenario: Option<&str>, step: Option<u64>) 
     let mut run = match scenario {
         Some(TOUR_NAME) => return tour::open(entry),
         Some(id) if address::names_live_cluster(entry, id) => {
-            return Run::open(&Recipe::new(entry.meta.slug), None).map(Run::into_live);
+            return Run::open(&playground_course::live::recipe(entry), None).map(Run::into_live);
         }
         Some(id) => Run::scenario(entry, id)?,
         None => Run::first(entry)?,

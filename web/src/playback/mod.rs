@@ -24,7 +24,7 @@ pub mod tour;
 
 pub use clock::FrameClock;
 pub use painter::{PaintGuard, Painter};
-pub use player::{Player, PlayerEvent, Timer};
+pub use player::{Player, PlayerEvent};
 pub use run::{LARGE_CLUSTER_NODES, LINK_FULL, Run, StepRange, TimeWindow, Zoom, fits_link};
 pub use seek::Seek;
 pub use session::SharedSession;

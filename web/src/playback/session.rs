@@ -30,11 +30,7 @@ impl SharedSession {
 
     /// Returns why a command is not possible now; `None` if it is.
     pub fn refusal(&self, command: &Command) -> Option<String> {
-        let session = self.borrow();
-        match session.check(command) {
-            Ok(()) => session.timeline().misfit(command),
-            Err(refusal) => Some(self.describe(&refusal)),
-        }
+        playground_course::offers::refusal(&*self.borrow(), command)
     }
 
     /// Returns what a command would do if it were given now.

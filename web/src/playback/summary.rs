@@ -1,8 +1,9 @@
 //! Chooses the sentence that summarises a step, and explains why a run is idle.
 
-use playground_course::live::MainAction;
+use playground_course::live::{is_broken, main_actions};
 pub use playground_course::stops::{append_other_nodes, breaks_rule, is_routine, main_reason, sentence};
-use playground_engine::protocol::Meta;
+use playground_engine::entry::Entry;
+use playground_engine::protocol::MainEffect;
 use playground_engine::view::{Frame, Idle, MemberKind};
 
 /// Returns what the user must do at step 0 of a run in which nothing happens by itself; `None` in any other state.
@@ -17,16 +18,16 @@ pub fn start_hint(frame: &Frame) -> Option<&'static str> {
 }
 
 /// Returns whether a live cluster is idle or running, and which button gives it work.
-pub fn live_status(meta: &Meta, frame: &Frame) -> String {
+pub fn live_status(entry: &Entry, frame: &Frame) -> String {
     let state = if frame.next_at.is_none() { "idle" } else { "running" };
-    match MainAction::of(meta)[0] {
-        _ if MainAction::Repair.is_offered(frame) => {
-            format!("The cluster is {state}. Press “Repair” to undo the faults.")
-        }
-        request @ MainAction::Request(_) => {
-            format!("The cluster is {state}. Press “{}” to give it work.", request.label(meta))
-        }
-        _ => format!("The cluster is {state}."),
+    let gives_work = |effect| match effect {
+        MainEffect::StartAgain => frame.next_at.is_none(),
+        _ => matches!(effect, MainEffect::Request(_)),
+    };
+    match main_actions(entry).into_iter().find(|action| gives_work(action.effect)) {
+        _ if is_broken(frame) => format!("The cluster is {state}, and has faults that “Repair” undoes."),
+        Some(action) => format!("The cluster is {state}. Press “{}” to give it work.", action.label),
+        None => format!("The cluster is {state}."),
     }
 }
 

@@ -3,7 +3,9 @@
 /// An animation frame that takes longer than this is late.
 const LATE_MS: f64 = 20.0;
 /// After a slow render, the interval between renders is at least this multiple of the slow render's duration.
-const WAIT_FACTOR: f64 = 8.0;
+pub(super) const WAIT_FACTOR: f64 = 8.0;
+/// The same for a small live cluster. The picture stands still while a render is waited for, and a live cluster must not freeze.
+pub(super) const LIVE_WAIT_FACTOR: f64 = 2.0;
 
 /// The timing of the last render. Reset it when playback pauses, or the pause counts as render time.
 #[derive(Debug, Default)]
@@ -15,11 +17,11 @@ pub(super) struct RenderThrottle {
 
 impl RenderThrottle {
     /// Returns whether this animation frame may render. Call it in every animation frame.
-    pub(super) fn is_due(&mut self, now_ms: f64) -> bool {
+    pub(super) fn is_due(&mut self, now_ms: f64, wait_factor: f64) -> bool {
         let Some(started_ms) = self.started_ms else { return true };
         let elapsed_ms = now_ms - started_ms;
         let duration_ms = *self.duration_ms.get_or_insert(elapsed_ms);
-        duration_ms <= LATE_MS || elapsed_ms >= duration_ms * WAIT_FACTOR
+        duration_ms <= LATE_MS || elapsed_ms >= duration_ms * wait_factor
     }
 
     /// Records that a render starts.
@@ -36,7 +38,7 @@ mod tests {
     fn render_times(render_ms: f64) -> Vec<f64> {
         let (mut throttle, mut now_ms, mut times) = (RenderThrottle::default(), 5_000.0, vec![]);
         while now_ms < 5_400.0 {
-            let is_due = throttle.is_due(now_ms);
+            let is_due = throttle.is_due(now_ms, WAIT_FACTOR);
             if is_due {
                 throttle.start_render(now_ms);
                 times.push(now_ms - 5_000.0);
@@ -48,7 +50,7 @@ mod tests {
 
     #[test]
     fn the_first_render_is_due_at_once() {
-        assert!(RenderThrottle::default().is_due(750.0));
+        assert!(RenderThrottle::default().is_due(750.0, WAIT_FACTOR));
     }
 
     #[test]

@@ -71,8 +71,6 @@ pub struct TourView {
     pub is_finished: bool,
     /// Whether the run has gone where the tour cannot follow.
     pub is_off_track: bool,
-    /// Whether the tour goes on by itself: time runs, or a sentence is being read.
-    pub is_running: bool,
 }
 
 /// The result of [`Tour::advance`].
@@ -167,9 +165,9 @@ impl Tour {
         step == steps
     }
 
-    /// Returns whether time should run on once the current sentence has been read.
-    pub(super) fn continues_by_itself(&self) -> bool {
-        !self.is_finished() && self.progress.step().is_some_and(|step| step.turn.is_none())
+    /// Returns the progress up to the tour step on the screen, which is an earlier one if the user has gone back.
+    pub(super) fn shown_progress(&self) -> &TourProgress {
+        self.review.map_or(&self.progress, |review| &self.shown[review.index].progress)
     }
 
     /// Returns the commands of the current tour step's button, and notes that it was pressed.
@@ -197,7 +195,7 @@ impl Tour {
     }
 
     /// Returns what to show at a frame.
-    pub(super) fn view(&self, frame: &Frame, playing: bool, is_reading: bool) -> TourView {
+    pub(super) fn view(&self, frame: &Frame, playing: bool) -> TourView {
         if let Some(review) = self.review {
             return review_view(&self.shown[review.index].progress, frame);
         }
@@ -209,7 +207,7 @@ impl Tour {
         let sentence = match after_action.or(step.map(|step| step.says)) {
             Some(template) => self.progress.words(template, frame),
             None if is_off_track => {
-                "The run has taken a path that this tour does not cover. Start over, or explore freely."
+                "The run has taken a path that this tour does not cover. Start over, or play with a live cluster."
                     .into()
             }
             None => String::new(),
@@ -225,7 +223,6 @@ impl Tour {
             place: self.progress.place(),
             is_finished: self.is_finished(),
             is_off_track,
-            is_running: playing || is_reading,
         }
     }
 
@@ -252,7 +249,6 @@ fn review_view(progress: &TourProgress, frame: &Frame) -> TourView {
         place: progress.place(),
         is_finished: false,
         is_off_track: false,
-        is_running: false,
     }
 }
 

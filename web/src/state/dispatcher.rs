@@ -108,8 +108,7 @@ impl Dispatcher {
         match action {
             Action::Run(action) => {
                 match action {
-                    RunAction::OpenProtocol(_)
-                    | RunAction::OpenLesson(_)
+                    RunAction::OpenLesson(_)
                     | RunAction::FetchLesson(_)
                     | RunAction::Present(super::PresentAction::OpenLesson(_)) => {
                         self.layout.dispatch(LayoutAction::ShowRun)

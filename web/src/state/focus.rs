@@ -61,7 +61,7 @@ impl FocusTracker {
                 LayoutAction::Select(Selection::Nothing)
             }
             Layer::Tool(tool) => LayoutAction::ToggleTool(tool),
-            Layer::Tab => LayoutAction::ShowPanel(SidePanel::Run),
+            Layer::Tab => LayoutAction::ShowPanel(SidePanel::Closed),
         })
     }
 
@@ -114,7 +114,7 @@ impl Layer {
         match self {
             Self::Selection => layout.selection != Selection::Nothing,
             Self::Tool(tool) => layout.shows(tool),
-            Self::Tab => !matches!(layout.panel, SidePanel::Run | SidePanel::Tool(_)),
+            Self::Tab => !matches!(layout.panel, SidePanel::Closed | SidePanel::Tool(_)),
         }
     }
 

@@ -1,5 +1,6 @@
 //! The selection, and which panels and dialogs are open.
 
+use super::RunState;
 use crate::navigation::query::{Controls, PanelName, Query};
 use crate::navigation::{Index, fragment, location};
 use crate::protocols;
@@ -115,8 +116,10 @@ pub enum SearchTab {
 /// What the side panel shows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum SidePanel {
-    /// What the run is about, and how it ended.
+    /// Nothing that the user has opened. Where the panel takes no room from the picture, it shows [`SidePanel::Run`].
     #[default]
+    Closed,
+    /// What the run is about, and how it ended.
     Run,
     /// The properties, anomalies and goals.
     Verdicts,
@@ -204,7 +207,7 @@ impl Layout {
         let wanted = [
             (is_named(PanelName::Measures), SidePanel::Tool(Tool::Measures)),
             (location::fragment() == fragment::EDITOR, SidePanel::Tool(Tool::Program)),
-            (query.embed, SidePanel::Run),
+            (query.embed, SidePanel::Closed),
             (query.ask.is_some(), SidePanel::Tool(Tool::Search)),
             (slug == drawing::SLUG && had_sketch, SidePanel::Tool(Tool::Sketch)),
             (is_named(PanelName::Properties), SidePanel::Verdicts),
@@ -290,6 +293,14 @@ impl Layout {
     }
 }
 
+/// Returns whether the page is the simulator in a wide window, without a tour, a lesson, a lab or the editor.
+///
+/// That page shows the main actions, and folds the choice of picture.
+pub fn is_plain_simulator(run: &RunState, layout: &Layout) -> bool {
+    let is_guided = run.tour.is_some() || run.shown_lesson().is_some() || run.shown_lab().is_some();
+    !is_guided && !layout.is_narrow && !layout.is_embedded && !layout.shows(Tool::Program)
+}
+
 impl Reducible for Layout {
     type Action = LayoutAction;
 
@@ -298,13 +309,13 @@ impl Reducible for Layout {
         match action {
             LayoutAction::Select(selection) => layout.selection = selection,
             LayoutAction::SelectForGuide(selection) => {
-                (layout.selection, layout.panel) = (selection, SidePanel::Run)
+                (layout.selection, layout.panel) = (selection, SidePanel::Closed)
             }
             LayoutAction::ShowPicture(picture) => layout.picture = picture,
             LayoutAction::ShowPanel(panel) => layout.show(panel),
             LayoutAction::ToggleSpacetime => layout.is_spacetime_open = !layout.is_spacetime_open,
             LayoutAction::ToggleAllControls => layout.shows_all_controls = !layout.shows_all_controls,
-            LayoutAction::ToggleTool(tool) if layout.shows(tool) => layout.panel = SidePanel::Run,
+            LayoutAction::ToggleTool(tool) if layout.shows(tool) => layout.panel = SidePanel::Closed,
             LayoutAction::ToggleTool(Tool::Program) => return self.reduce(LayoutAction::GoToLine(0)),
             LayoutAction::ToggleTool(tool) => layout.show(SidePanel::Tool(tool)),
             LayoutAction::OpenSearch(tab) => {
@@ -387,10 +398,10 @@ mod tests {
     }
 
     #[test]
-    fn a_tool_replaces_another_and_closes_to_the_run() {
+    fn a_tool_replaces_another_and_closes_the_panel() {
         let opened = [ToggleTool(Tool::Search), ToggleTool(Tool::History)];
         assert_eq!(after(&opened).panel, SidePanel::Tool(Tool::History));
-        assert_eq!(after(&opened).reduce(ToggleTool(Tool::History)).panel, SidePanel::Run);
+        assert_eq!(after(&opened).reduce(ToggleTool(Tool::History)).panel, SidePanel::Closed);
     }
 
     #[test]

@@ -25,7 +25,9 @@ mod task;
 pub use action::Action;
 pub use dispatcher::Dispatcher;
 pub use drafts::Drafts;
-pub use layout::{DialogKind, Layout, LayoutAction, MainPicture, SearchTab, Selection, SidePanel, Tool};
+pub use layout::{
+    DialogKind, Layout, LayoutAction, MainPicture, SearchTab, Selection, SidePanel, Tool, is_plain_simulator,
+};
 pub use notices::{Notice, NoticeAction, Notices, Offer, Severity};
 pub use provider::{
     RecordingOpener, StateProvider, use_dispatcher, use_drafts, use_layout, use_notices, use_query, use_run,

@@ -24,8 +24,6 @@ pub struct Scene {
     pub session: SharedSession,
     /// What is selected.
     pub selection: Selection,
-    /// The label of the tour's button, while the tour waits for the user to act on the selected node.
-    pub tour_action: Option<AttrValue>,
     /// The frame as it would be after the network cut that the tour asks for.
     pub suggested_cut: Option<Rc<Frame>>,
     /// The commands that the user may give. A lesson limits them.
@@ -68,7 +66,6 @@ impl PartialEq for Scene {
         Rc::ptr_eq(&self.frame, &other.frame)
             && Rc::ptr_eq(&self.narrated_frame, &other.narrated_frame)
             && self.selection == other.selection
-            && self.tour_action == other.tour_action
             && self.suggested_cut.as_ref().map(Rc::as_ptr) == other.suggested_cut.as_ref().map(Rc::as_ptr)
             && std::mem::discriminant(&self.permissions) == std::mem::discriminant(&other.permissions)
             && self.playing == other.playing
@@ -80,8 +77,6 @@ impl PartialEq for Scene {
 pub fn use_scene() -> Scene {
     let (run, selection, dispatcher) = (use_run(), use_layout().selection, use_dispatcher());
     let tour = run.tour.as_ref();
-    let tour_action =
-        tour.filter(|tour| selection == Selection::Node(tour.node)).and_then(|tour| tour.action.clone());
     Scene {
         frame: run.frame.clone(),
         annotations: run.annotations.clone(),
@@ -89,7 +84,6 @@ pub fn use_scene() -> Scene {
         meta: run.entry.meta,
         session: run.session.clone(),
         selection,
-        tour_action: tour_action.map(AttrValue::from),
         suggested_cut: tour.and_then(|tour| tour.suggested_cut.clone()),
         permissions: run
             .lesson

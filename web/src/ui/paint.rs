@@ -6,6 +6,9 @@ use std::borrow::Cow;
 use yew::prelude::*;
 use yew::virtual_dom::VTag;
 
+/// A group of fewer shapes is cheaper to render again than to keep as a component.
+const PART_SHAPES_MIN: usize = 4;
+
 /// Returns a picture at its own size.
 pub fn picture(picture: &Picture) -> Html {
     magnified(picture, 1.0)
@@ -17,7 +20,9 @@ pub fn magnified(picture: &Picture, zoom: f64) -> Html {
     let height = px(picture.height * zoom);
     let view_box = format!("0 0 {} {}", px(picture.width), px(picture.height));
     html! {
-        <svg class="shapes" {width} {height} viewBox={view_box} stroke-linejoin="round">{ shapes(&picture.shapes) }</svg>
+        <svg class="shapes" {width} {height} viewBox={view_box} stroke-linejoin="round">
+            { for picture.shapes.iter().map(by_parts) }
+        </svg>
     }
 }
 
@@ -28,10 +33,10 @@ pub fn shapes(shapes: &[Shape]) -> Html {
 
 /// Returns the element of a shape.
 pub fn shape(shape: &Shape) -> Html {
-    element(shape).into()
+    element(shape, self::shape).into()
 }
 
-fn element(shape: &Shape) -> VTag {
+fn element(shape: &Shape, child: fn(&Shape) -> Html) -> VTag {
     let (name, attributes) = svg::element(shape, None);
     let mut tag = VTag::new(name);
     tag.key = shape.key.map(Into::into);
@@ -42,7 +47,7 @@ fn element(shape: &Shape) -> VTag {
         }
     }
     match &shape.form {
-        Form::Group(children) => tag.add_children(children.iter().map(self::shape)),
+        Form::Group(children) => tag.add_children(children.iter().map(child)),
         Form::Text(Text { content, .. }) | Form::Tooltip(content) => tag.add_child(content.into()),
         Form::Rect(..) | Form::Circle(..) | Form::Path(_) => {}
     }
@@ -59,9 +64,24 @@ pub fn memoised(mut shape: Shape) -> Html {
         let key = shape.key.unwrap_or_default();
         html! { <Memoised {key} {shape} /> }
     });
-    let mut group = element(&shape);
+    let mut group = element(&shape, self::shape);
     group.add_children(children);
     group.into()
+}
+
+/// Like [`shape`], but leaves each group alone while that group stays the same. Most steps change only a small part of a figure.
+fn by_parts(shape: &Shape) -> Html {
+    match &shape.form {
+        Form::Group(children) if children.len() >= PART_SHAPES_MIN && shape.key.is_none() => {
+            html! { <Part shape={shape.clone()} /> }
+        }
+        _ => element(shape, by_parts).into(),
+    }
+}
+
+#[component]
+fn Part(props: &MemoisedProps) -> Html {
+    element(&props.shape, by_parts).into()
 }
 
 #[derive(Properties, PartialEq)]

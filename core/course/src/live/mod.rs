@@ -1,11 +1,15 @@
 //! A live cluster: a run without a script, which plays by the clock while the user acts on it.
 //!
-//! A live cluster is an ordinary run. This module decides only its [main actions](MainAction), its speed and its sentence.
+//! A live cluster is an ordinary run. This module decides only its [main actions](main_actions), its speed and its sentence.
 
 mod actions;
+mod nodes;
+mod requests;
 
-pub use actions::MainAction;
+pub use actions::{commands, is_broken, main_actions};
 
+use playground_engine::entry::Entry;
+use playground_engine::recipe::Recipe;
 use playground_engine::session::Session;
 use playground_engine::view::{Mark, MarkKind};
 
@@ -13,6 +17,12 @@ use playground_engine::view::{Mark, MarkKind};
 const FLIGHT_US: f64 = 500_000.0;
 /// The latency that is assumed if the links differ or deliver at once, in microseconds.
 const ASSUMED_LATENCY_US: u64 = 15_000;
+
+/// Returns the run with which a system's live cluster begins.
+pub fn recipe(entry: &Entry) -> Recipe {
+    let params = entry.live_params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
+    Recipe { params, ..Recipe::new(entry.meta.slug) }
+}
 
 /// Returns the simulated seconds per second at which one can follow a message.
 pub fn speed(session: &dyn Session) -> f64 {

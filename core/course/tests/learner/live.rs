@@ -6,16 +6,18 @@ use playground_core::recipe::Recipe;
 use playground_core::script::play_on;
 use playground_core::session::Session;
 use playground_core::view::{Lens, MarkKind};
-use playground_course::live::MainAction;
+use playground_course::live::{self, is_broken, main_actions};
 use playground_engine::internal::{PROGRAM_NAMES, PROTOCOL_NAMES};
+use playground_engine::protocol::MainEffect;
 use std::fmt::Write;
 
 /// Presses the button with this label, and returns the titles of its steps.
 fn press(session: &mut dyn Session, label: &str) -> Result<String, String> {
     let meta = session.meta();
-    let action = MainAction::of(meta).into_iter().find(|action| action.label(meta) == label).unwrap();
+    let entry = catalogue().find(meta.slug).unwrap();
+    let action = main_actions(entry).into_iter().find(|action| action.label == label).unwrap();
     let mut titles = vec![];
-    for command in action.commands(session)? {
+    for command in live::commands(entry, action, session)? {
         session.command(command).unwrap_or_else(|refusal| panic!("{}, {label}: {refusal}", meta.slug));
         titles.push(session.frame(&Lens::BARE).last.unwrap().title.plain());
     }
@@ -38,18 +40,19 @@ fn has_mark(session: &dyn Session, kind: MarkKind) -> bool {
 fn each_system_has_three_to_five_main_actions_and_repair_undoes_their_faults() {
     let mut text = String::new();
     for (slug, _) in PROTOCOL_NAMES.iter().chain(PROGRAM_NAMES) {
-        let session = &mut *catalogue().find(slug).unwrap().open(&Recipe::new(slug)).unwrap();
-        let actions = MainAction::of(session.meta());
+        let entry = catalogue().find(slug).unwrap();
+        let session = &mut *entry.open(&live::recipe(entry)).unwrap();
+        let actions = main_actions(entry);
+        assert_eq!(entry.main_actions.is_empty(), *slug == "ping-pong", "{slug} declares its actions");
         assert!((3..=5).contains(&actions.len()), "{slug}");
         writeln!(text, "{slug}").unwrap();
-        for action in actions {
+        for action in actions.into_iter().filter(|action| action.effect != MainEffect::StartAgain) {
             session.seek(session.present() + 60);
-            assert!(action.is_offered(&session.frame(&Lens::BARE)), "{slug}: {action:?}");
-            let label = action.label(session.meta());
-            let outcome = press(session, &label).unwrap_or_else(|reason| format!("NOT POSSIBLE: {reason}"));
+            let label = action.label;
+            let outcome = press(session, label).unwrap_or_else(|reason| panic!("{slug}, {label}: {reason}"));
             writeln!(text, "  {label}: {outcome}").unwrap();
         }
-        assert!(!MainAction::Repair.is_offered(&session.frame(&Lens::BARE)), "{slug}");
+        assert!(!is_broken(&session.frame(&Lens::BARE)), "{slug}");
     }
     expect_file!["main_actions.txt"].assert_eq(&text);
 }
@@ -81,7 +84,40 @@ fn one_click_causes_a_view_change_in_an_idle_pbft() {
 
 #[test]
 fn three_clicks_give_a_stale_read_of_quorums_that_do_not_intersect() {
-    let recipe = Recipe { params: vec![("r".into(), 1), ("w".into(), 1)], ..Recipe::new("quorum") };
-    let session = &mut *catalogue().find("quorum").unwrap().open(&recipe).unwrap();
-    play(session, &[("Partition", ""), ("Write", "until c1 is answered"), ("Read", "until stale read")]);
+    let entry = catalogue().find("quorum").unwrap();
+    let mut recipe = live::recipe(entry);
+    recipe.params.push(("r".into(), 1));
+    let session = &mut *entry.open(&recipe).unwrap();
+    play(session, &[("Partition", ""), ("Write", "until c2 is answered"), ("Read", "until stale read")]);
+}
+
+#[test]
+fn two_clicks_make_the_proposers_of_paxos_compete() {
+    let entry = catalogue().find("paxos").unwrap();
+    let session = &mut *entry.open(&live::recipe(entry)).unwrap();
+    assert_eq!(session.next_at(), None, "nothing is proposed without the user");
+    let titles = ["Propose"; 2].map(|label| press(session, label).unwrap());
+    assert_eq!(titles, ["Propose apple at p1", "Propose banana at p2"]);
+}
+
+#[test]
+fn an_hour_of_live_raft_at_the_highest_speed_has_a_short_link_that_opens_again() {
+    let session = &mut *open("raft");
+    let seconds = (3_600.0 * 10.0 * live::speed(session)) as u64;
+    play_on(session, "until there is a leader").unwrap();
+    play(session, &[("Write", &format!("run {seconds} s")), ("Crash the leader", "run 1 s")]);
+    let link = session.recipe().to_link();
+    assert!(session.present() > 100_000 && link.len() < 100, "{} steps: {link}", session.present());
+    let reopened = catalogue().find("raft").unwrap().open(&Recipe::from_link(&link).unwrap()).unwrap();
+    assert_eq!(reopened.fingerprint(), session.fingerprint());
+}
+
+#[test]
+fn a_partition_after_a_crash_leaves_a_majority_that_can_elect() {
+    let session = &mut *open("raft");
+    play_on(session, "until there is a leader").unwrap();
+    play(session, &[("Crash the leader", "run 1 s")]);
+    let before = session.present();
+    play(session, &[("Partition", "run 2 s")]);
+    assert!(session.marks().iter().any(|mark| mark.step > before && mark.kind == MarkKind::Elected));
 }

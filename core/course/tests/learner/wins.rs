@@ -81,6 +81,9 @@ fn dropping_a_message_that_the_correct_protocol_never_sends_is_left_out() {
 fn the_operations_that_a_task_allows_share_one_phrase() {
     let meta = catalogue().find("raft").unwrap().meta;
     let allowed = tasks("challenge-raft.md")[0].allowed.clone().unwrap();
-    assert_eq!(ActionKind::describe_operations(&allowed, meta).unwrap(), "use the operation “Put” or “Get”");
+    assert_eq!(
+        ActionKind::describe_operations(&allowed, meta).unwrap(),
+        "use the operation “Write” or “Read”"
+    );
     assert_eq!(ActionKind::describe_operations(&[ActionKind::Crash], meta), None);
 }

@@ -160,6 +160,9 @@ impl<'a> Table<'a> {
         } else if row.last_index >= self.shown.end {
             shapes.push(note(track.right() + 2.0, "›"));
         }
+        if self.logs.hides_marks {
+            return Shape::group(shapes);
+        }
         // A leader shows its commit index even if that is 0, as after a restart.
         let commit_min = u64::from(!row.leads);
         if ((self.shown.start - 1).max(commit_min)..self.shown.end).contains(&row.commit_index) {
@@ -228,7 +231,7 @@ fn next_mark(tip: Point, height: f64) -> Shape {
 /// Draws the legend, or nothing if all logs are empty. Styles other than committed and uncommitted are listed only while in use.
 fn legend(logs: &Logs, canvas: &Canvas<'_>) -> Picture {
     let entries = || logs.rows.iter().flat_map(|row| &row.entries);
-    if entries().next().is_none() {
+    if logs.hides_marks || entries().next().is_none() {
         return Picture::default();
     }
     let mut keys = vec![

@@ -36,8 +36,9 @@ impl TimerBar {
             if node.status != Status::Up || content.hides_timers || spot.size.is_dot() {
                 return None;
             }
-            let timer =
-                node.timers.iter().min_by_key(|timer| timer.due).filter(|own| own.due < Time::NEVER)?;
+            let racing =
+                node.timers.iter().filter(|timer| !annotations.routine_timers.contains(&timer.label));
+            let timer = racing.min_by_key(|timer| timer.due).filter(|own| own.due < Time::NEVER)?;
             let label = meta.shown_name(timer.label);
             let card = Card { timer: Some(&label), ..card(meta, annotations, node, spot) };
             let (area, color) = (card.timer_bar(), card.ink());

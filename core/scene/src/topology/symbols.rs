@@ -40,6 +40,7 @@ impl MessageLabel {
         Rect::around(center, self.font.width(&self.text) + self.font.size, self.font.size * 1.5)
     }
 
+    /// Draws the label. A label without text, whose word a tour has not named yet, is invisible.
     pub(crate) fn shape(&self) -> Shape {
         let (background, ink) =
             if self.font.is_bold { (self.color, Color::OnTone) } else { (Color::Surface, Color::Ink) };
@@ -49,6 +50,7 @@ impl MessageLabel {
             .class("label-plate");
         Shape::group([plate, Shape::label(ORIGIN, Anchor::Middle, self.font, &self.text).fill(ink)])
             .class("message-label")
+            .opacity(if self.text.is_empty() { 0.0 } else { 1.0 })
     }
 }
 

@@ -8,6 +8,7 @@ use expect_test::expect_file;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, catalogue};
 use playground_core::session::Session;
+use playground_engine::internal::schedule_operations;
 use playground_engine::tour::TourProgress;
 use playground_engine::view::figure::{Figure, FigureBody};
 use playground_engine::view::{Annotations, Frame, Lens, Panel};
@@ -21,9 +22,13 @@ use std::collections::BTreeSet;
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/first-screens");
 
 /// The stage of a run in a window of 1440 × 900 pixels.
-const DESKTOP: (f64, f64) = (1138.0, 644.0);
+const DESKTOP: (f64, f64) = (1424.0, 590.0);
+/// The width of the side panel. While the panel is folded, only the figures get that width.
+const SIDE_WIDTH: f64 = 286.0;
 /// The stage of a tour in that window.
 const DESKTOP_TOUR: (f64, f64) = (1424.0, 671.0);
+/// The magnification of a topology that a tour shows alone in that window.
+const TOUR_ZOOM: f64 = 21.6 / 13.0;
 /// The stage of a frame of 700 × 560 pixels.
 const FRAME: (f64, f64) = (684.0, 348.0);
 /// The width of the stage on a phone of 390 pixels, and the height that a figure aims at there.
@@ -66,13 +71,22 @@ impl Opening {
     }
 
     fn topology(&self, annotations: &Annotations, width: f64, height: f64) -> String {
+        let zoom = if width == DESKTOP_TOUR.0 { TOUR_ZOOM } else { 1.0 };
+        let (width, height) = (width / zoom, height / zoom);
         let now_us = self.frame.now.us() as f64;
         let options = Still { width, height, placement: Placement::default(), now_us, marked: &[] };
-        placed(still(self.session.meta(), &self.frame, annotations, &options), 1.0, 0.0, 0.0)
+        placed(still(self.session.meta(), &self.frame, annotations, &options), zoom, 0.0, 0.0)
     }
 
-    /// Draws the topology with the figures beside or under it.
-    fn side_by_side(&self, (width, height): (f64, f64)) -> String {
+    /// Draws the topology with the figures beside or under it. `side` is the width that the topology leaves for the side panel.
+    fn side_by_side(&self, (width, height): (f64, f64), side: f64) -> String {
+        let width = width - side;
+        // A system with a form for schedules has its side panel open.
+        let spare = if schedule_operations(self.session.timeline().detailed_operations()).is_some() {
+            0.0
+        } else {
+            side
+        };
         if self.figures.is_empty() {
             // The page puts the run's tables and charts beside the topology.
             let has_charts = self.frame.overview.iter().any(|panel| !matches!(panel, Panel::Facts { .. }));
@@ -85,7 +99,7 @@ impl Opening {
         annotations.topology_place = division.place();
         let beside = |share: f64, gap: f64| {
             let x = (1.0 - share) * width - MARGIN;
-            ((x - gap, height), Rect { x, y: 0.0, w: share * width, h: height })
+            ((x - gap, height), Rect { x, y: 0.0, w: share * width + spare, h: height })
         };
         let (topology, room) = match division {
             Division::Beside if self.has_only_logs() => beside(0.45, MARGIN),
@@ -93,7 +107,7 @@ impl Opening {
             Division::Narrow => beside(0.7, 2.0 * MARGIN),
             Division::Above => (
                 (width, 205.0),
-                Rect { x: 2.0 * MARGIN, y: 205.0, w: width - 3.0 * MARGIN, h: height - 205.0 },
+                Rect { x: 2.0 * MARGIN, y: 205.0, w: width + spare - 3.0 * MARGIN, h: height - 205.0 },
             ),
         };
         self.topology(&annotations, topology.0, topology.1 - LEGEND_HEIGHT) + &self.arranged(room, usize::MAX)
@@ -124,7 +138,7 @@ impl Opening {
     /// Draws the stage of a frame, which has the first figure alone unless the topology is needed.
     fn in_frame(&self) -> String {
         if self.has_only_logs() {
-            return self.side_by_side(FRAME);
+            return self.side_by_side(FRAME, 0.0);
         }
         self.arranged(Rect { x: MARGIN, y: 0.0, w: FRAME.0 - 2.0 * MARGIN, h: FRAME.1 }, 1)
     }
@@ -147,10 +161,10 @@ impl Opening {
     }
 
     /// Returns the three pictures. The style sheet shows the one that suits the window.
-    fn pictures(&self, desktop: (f64, f64)) -> String {
+    fn pictures(&self, desktop: (f64, f64), side: f64) -> String {
         let (phone, phone_height) = self.on_phone();
         let sizes = [
-            ("desktop", self.side_by_side(desktop), desktop),
+            ("desktop", self.side_by_side(desktop, side), desktop),
             ("frame", self.in_frame(), FRAME),
             ("phone", phone, (PHONE.0, phone_height)),
         ];
@@ -189,7 +203,7 @@ fn captioned(
 /// of the class `first-system` stand in for them if the address names another run.
 fn system_screen(entry: &Entry) -> String {
     let scenario = &entry.scenarios[0];
-    let pictures = Opening::new(entry.scenario(scenario.id).unwrap().session).pictures(DESKTOP);
+    let pictures = Opening::new(entry.scenario(scenario.id).unwrap().session).pictures(DESKTOP, SIDE_WIDTH);
     let [system, summary, title, caption] =
         [entry.meta.title, entry.meta.summary, scenario.title, scenario.caption].map(svg::escape);
     format!(
@@ -202,13 +216,14 @@ fn system_screen(entry: &Entry) -> String {
 fn tour_screen(entry: &Entry) -> String {
     let tour = entry.tour.unwrap();
     let params = tour.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
-    let opening = Opening::new(
+    let mut opening = Opening::new(
         entry.open(&Recipe { params, seed: tour.seed, ..Recipe::new(entry.meta.slug) }).unwrap(),
     );
     let mut progress = TourProgress::new(tour);
     assert_eq!(progress.advance(&*opening.session, &opening.frame), Some(vec![]), "the tour begins at once");
+    progress.simplify(entry.tour_notation, &mut opening.figures, &mut opening.annotations);
     let sentence = svg::escape(&progress.words(progress.step().unwrap().says, &opening.frame));
-    let (title, pictures) = (svg::escape(entry.meta.title), opening.pictures(DESKTOP_TOUR));
+    let (title, pictures) = (svg::escape(entry.meta.title), opening.pictures(DESKTOP_TOUR, 0.0));
     format!("<h1>{title}</h1>\n{pictures}<p class=\"first-words first-tour\">{sentence}</p>\n")
 }
 

@@ -299,7 +299,7 @@ fn the_cause_of_a_step_is_not_labelled_behind_another_node() {
 #[test]
 fn an_operation_is_named_in_a_cluster_of_any_size() {
     for (slug, id, step, label) in
-        [("pbft", "normal-request", 1, "user: put x 5"), ("retry", "crowd", 146, "s1, user: slow 1")]
+        [("pbft", "normal-request", 1, "user: write x 5"), ("retry", "crowd", 146, "s1, user: slow 1")]
     {
         let picture = draw(&mut *scenario_at(slug, Some(id), step), FULL, Placement::Ring, 0.0);
         assert_eq!(words(&picture, "step-label"), [label]);

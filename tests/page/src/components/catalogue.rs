@@ -32,10 +32,12 @@ async fn a_search_without_a_match_says_so_and_is_kept_as_a_draft() {
 }
 
 #[wasm_bindgen_test]
-async fn a_card_opens_its_tour_and_discards_the_search() {
+async fn a_card_opens_its_live_cluster_or_its_tour_and_discards_the_search() {
     let page = mount_catalogue("#raft").await;
     page.enter("#catalogue-search", "pbft").await;
     page.click(".card").await;
+    assert_eq!((page.run().entry.meta.slug, page.run().is_live()), ("pbft", true));
+    page.click(".card-tour").await;
     assert_eq!((page.run().entry.meta.slug, page.run().tour.is_some()), ("pbft", true));
     assert_eq!(Storage::Session.get("draft.shelf-search"), None);
 }

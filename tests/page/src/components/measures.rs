@@ -25,7 +25,7 @@ async fn another_protocol_resets_the_sweep_but_not_the_comparison() {
     page.enter("select[aria-label='Parameter to vary']", "1").await;
     page.enter("select[aria-label='Workload']", "1").await;
     assert_eq!(page.count("#sweep-value"), 1);
-    page.send(RunAction::OpenProtocol("paxos")).await;
+    page.send(RunAction::OpenFragment("#paxos".into())).await;
     assert_eq!(page.count("#sweep-value"), 0);
     assert_eq!(page.text("select[aria-label='Workload'] + p"), SCRIPTS[1].caption);
 }

@@ -17,9 +17,12 @@ async fn open(address: &str) -> Mounted {
 async fn a_first_visit_starts_the_tour_and_exploring_opens_a_live_cluster() {
     let page = open("").await;
     assert_eq!((page.count(".tour"), page.count(".transport")), (1, 0));
-    page.click_button("Explore freely").await;
+    page.click_button("Play with a live cluster").await;
     assert_eq!(page.text("h1"), format!("{} · Live cluster", protocols::first().meta.title));
-    assert_eq!(page.texts(".main-actions button"), ["Write", "Read", "Crash the leader", "Partition"]);
+    assert_eq!(
+        page.texts(".main-actions button:not(.is-absent)"),
+        ["Write", "Read", "Crash the leader", "Partition"]
+    );
 }
 
 #[wasm_bindgen_test]

@@ -6,7 +6,7 @@ use crate::lessons::go;
 use crate::loading::switch_to;
 use crate::npm_package::node;
 use crate::offline::{save_run, wait_until_stored};
-use crate::steps::{at_step, click_text, fill, from_menu, ready, says};
+use crate::steps::{at_step, click_text, fill, from_header, from_menu, ready, says};
 use anyhow::Result;
 use playground_tests::Page;
 
@@ -55,7 +55,7 @@ fn a_saved_run_keeps_its_slug_until_the_source_is_edited() {
         page.open_file(&file)?;
         at_step(page, 3)?;
         assert_eq!(page.count(".program")?, 0);
-        click_text(page, "button", "Edit the source")?;
+        from_header(page, "Edit the source")?;
         // The editor opens at the first section, and renders only the lines near that section.
         type_at(page, 1, "")?;
         in_editor(page, ".cm-content", "Chain replication")?;
@@ -71,7 +71,7 @@ fn a_saved_run_keeps_its_slug_until_the_source_is_edited() {
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_system_opens_with_its_own_source_and_an_earlier_edit_is_a_draft() {
     VISIT.run("built-in-original", "#snapshot", |page| {
-        click_text(page, "button", "Edit the source")?;
+        from_header(page, "Edit the source")?;
         in_editor(page, ".cm-heading", "// ----")?;
         check_that_the_first_section_is_at_the_top_with_room_for_100_columns(page)?;
         type_at(page, 1, "oops!")?;
@@ -79,7 +79,7 @@ fn a_system_opens_with_its_own_source_and_an_earlier_edit_is_a_draft() {
         status(page, "Error")?;
         go(page, "#snapshot/busy@3")?;
         page.reload()?;
-        click_text(page, "button", "Edit the source")?;
+        from_header(page, "Edit the source")?;
         status(page, "Each edit plays this run again")?;
         assert_eq!(page.count("[data-protocol=snapshot]")?, 1);
         in_editor(page, ".cm-heading", "// ----")?;

@@ -18,7 +18,7 @@ fn the_tutorial_breaks_a_broadcast_and_an_edit_repairs_the_same_run() {
         // One wait covers all runs of a correct program, while other tests share the cores.
         page.set_patience(std::time::Duration::from_secs(240));
         ready(page)?;
-        from_header(page, "Program")?;
+        from_header(page, "Your program")?;
         page.wait_until("return document.activeElement.id === 'program-editor'")?;
         status(page, "Nothing fails in this run")?;
         find_lost_value(page)?;
@@ -27,7 +27,7 @@ fn the_tutorial_breaks_a_broadcast_and_an_edit_repairs_the_same_run() {
         assert_eq!(flaws(page)?, [""; 0]);
         axe(page)?;
 
-        click_text(page, ".picture-choice button", "Figure")?;
+        click_text(page, ".picture-choice button", "Protocol view")?;
         click_text(page, ".program-step button", "on.read, line 13")?;
         page.wait_until(&format!("return {EDITOR}.activeElement !== null"))?;
         page.key("End")?;
@@ -109,10 +109,10 @@ fn open_and_save_the_election(page: &Page) -> Result<()> {
 }
 
 fn model_check_the_election_and_leave_the_editor(page: &mut Page) -> Result<()> {
-    from_header(page, "Search")?;
+    from_header(page, "Search runs")?;
     page.click("#search-tab-check")?;
     search(page, 1)?;
-    click_text(page, ".overview-line button", "Edit the source")?;
+    from_header(page, "Edit the source")?;
     in_editor(page, ".cm-content", "Raft election")?;
     page.eval("location.hash = 'paxos'")?;
     until_gone(page, "#tool-program")

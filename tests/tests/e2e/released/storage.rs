@@ -38,7 +38,7 @@ fn settings_branches_position_and_drafts_come_back() {
         // A new tab has only local storage. A first visit would begin with the tour, which has no such button.
         page.eval("sessionStorage.clear()")?;
         page.goto(&page.server().url(""))?;
-        until_expanded(page, "Setup", false)?;
+        until_expanded(page, "Details", false)?;
         has_the_lesson_being_written(page)
     });
 }
@@ -46,7 +46,7 @@ fn settings_branches_position_and_drafts_come_back() {
 fn has_its_settings(page: &Page) -> Result<()> {
     assert_eq!(page.attribute("html", "data-theme")?.as_deref(), Some("dark"));
     until_values(page, &[("Speed", "Guided, faster")])?;
-    for name in ["More controls", "Space-time diagram", "Setup"] {
+    for name in ["More controls", "Space-time below", "Setup"] {
         until_expanded(page, name, true)?;
     }
     // Its fields have names like those of the search.
@@ -60,7 +60,7 @@ fn has_its_settings(page: &Page) -> Result<()> {
 
 fn has_the_drafts_of_its_panels(page: &Page) -> Result<()> {
     press(page, "Menu")?;
-    press(page, "Search")?;
+    press(page, "Search runs")?;
     press(page, "Check properties")?;
     until_values(page, &[("Commands", "2"), ("Timeouts", "3"), ("Crashes", "4"), ("Losses", "5")])?;
     until_values(page, &[("Duplicates", "6"), ("Depth", "7"), ("States", "1234"), ("Random runs", "8")])?;
@@ -78,9 +78,10 @@ fn has_the_drafts_of_its_panels(page: &Page) -> Result<()> {
 }
 
 fn has_the_drafts_of_its_dialogs(page: &Page) -> Result<()> {
+    press(page, "Menu")?;
     press(page, "Systems")?;
     until_values(page, &[("Search systems", "2PC")])?;
-    says(page, "tour done")?;
+    says(page, "Guided tour ✓")?;
     close_dialog(page)?;
     for name in ["Share", "Text"] {
         press(page, name)?;

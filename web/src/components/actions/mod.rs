@@ -15,9 +15,7 @@ pub use slider::{Slider, SliderProps};
 use crate::components::commands::{self, OfferedCommand};
 use crate::navigation::query::PanelName;
 use crate::playback::lesson::Permissions;
-use crate::state::{
-    NoticeAction, RunAction, Scene, Selection, TourAction, use_layout, use_query, use_run, use_scene,
-};
+use crate::state::{NoticeAction, RunAction, Scene, Selection, use_layout, use_query, use_run, use_scene};
 use crate::ui::focus::{SIDE_ID, focus_in_place};
 use crate::ui::{Menu, dom};
 use more::MoreActions;
@@ -28,17 +26,10 @@ use yew::prelude::*;
 /// Maximum number of one-click actions on a node or a link, outside a task.
 const QUICK_MAX: usize = 3;
 
-/// The permitted actions on the selection. In a tour it has only the action that the tour waits for.
+/// The permitted actions on the selection. A tour has none: its card has the action that it waits for.
 #[component]
 pub fn Toolbar() -> Html {
     let (run, scene) = (use_run(), use_scene());
-    if let Some(label) = &scene.tour_action {
-        return html! {
-            <div class="toolbar is-turn">
-                <button type="button" class="button primary" onclick={scene.dispatcher.callback(TourAction::Act)}>{ label }</button>
-            </div>
-        };
-    }
     let name = match scene.selection {
         _ if run.tour.is_some() || matches!(scene.permissions, Permissions::Nothing) => {
             return Html::default();

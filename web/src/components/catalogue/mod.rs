@@ -12,7 +12,7 @@ use crate::state::{DialogKind, LayoutAction, RunAction, use_dispatcher, use_draf
 use crate::ui::storage::Storage;
 use crate::ui::{Icon, IconImage};
 use descriptions::{Description, Scenario};
-use playground_service::address::TOUR_NAME;
+use playground_course::address::{LIVE_NAME, TOUR_NAME};
 use search::Query;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -102,12 +102,12 @@ pub fn Catalogue() -> Html {
                 <button type="button" class="button" onclick={dispatcher.callback(LayoutAction::OpenDialog(DialogKind::Course))}>
                     <IconImage icon={Icon::Course} />{ "Take the course" }
                 </button>
-                <a class="button" href={format!("#{}", fragment::EDITOR)}>{ "Write your own" }</a>
+                <a class="button" href={format!("#{}", fragment::EDITOR)}>{ "Your program" }</a>
             </div>
             <div class="fine" role="status">
                 if sections.is_empty() && lessons.is_empty() && scenarios.is_empty() {
                     <p>{ NO_MATCH }</p>
-                    <button type="button" class="button primary" onclick={on_search_site}>{ "Search the whole site" }</button>
+                    <button type="button" class="button primary" onclick={on_search_site}>{ "Search the site" }</button>
                 }
                 if !Storage::Local.is_available() {
                     <p>{ NO_STORAGE }</p>
@@ -143,27 +143,28 @@ fn course_sections() -> Vec<(&'static str, Vec<&'static Description>)> {
     sections
 }
 
-/// Renders the button that opens a protocol's tour, or its first scenario if it has no tour.
+/// Renders the button that opens a protocol's live cluster, and a button for its tour if it has one.
 fn card(description: &Description, query: Option<&Query>, on_open: &Callback<String>) -> Html {
-    let fragment = if description.has_tour {
-        format!("#{}/{}", description.slug, TOUR_NAME)
-    } else {
-        format!("#{}", description.slug)
+    let open = |name: &str| {
+        let fragment = format!("#{}/{name}", description.slug);
+        on_open.reform(move |_| fragment.clone())
     };
+    let tour_label = if tour::was_finished(&description.slug) { "Guided tour ✓" } else { "Guided tour" };
     html! {
         <li key={description.slug.as_str()}>
-            <button type="button" class="card" onclick={on_open.reform(move |_| fragment.clone())}>
+            <button type="button" class="card" onclick={open(LIVE_NAME)}>
                 { thumbnails::thumbnail(&description.slug) }
-                <span class="card-head">
-                    <b>{ &description.title }</b>
-                    if tour::was_finished(&description.slug) {
-                        <small>{ "✓ tour done" }</small>
-                    }
-                </span>
+                <b>{ &description.title }</b>
                 <span class="card-question">{ &description.question }</span>
                 <span>{ problem(description) }</span>
                 <small class="card-foot">{ shown_keywords(description, query).join(" · ") }</small>
             </button>
+            if description.has_tour {
+                <button type="button" class="quiet card-tour" aria-label={format!("{tour_label}: {}", description.title)}
+                    onclick={open(TOUR_NAME)}>
+                    { tour_label }
+                </button>
+            }
         </li>
     }
 }

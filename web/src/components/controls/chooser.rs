@@ -1,4 +1,4 @@
-//! The form that sets up a run: faulty variants, network, seed and parameters.
+//! The form that sets up a run: parameters, seed, faulty variants and network.
 //!
 //! It is generated from the protocol's registry entry, and knows no protocol's details.
 
@@ -11,7 +11,6 @@ use crate::state::{Dispatcher, RunAction, RunState, use_dispatcher, use_run};
 use crate::ui::{CorrectionOutput, NumberField};
 use playground_engine::protocol::Twin;
 use playground_engine::view::Frame;
-use playground_program::form::numbers_field;
 use yew::prelude::*;
 
 /// The form that sets up a run.
@@ -19,17 +18,13 @@ use yew::prelude::*;
 pub fn Chooser() -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());
     let twins = run.entry.meta.twins;
-    // An exercise starts from its node numbers, so their field comes first.
-    let has_numbers = numbers_field(run.entry).is_some();
     html! {
         <div class="choice-body">
-            if has_numbers {
-                <section>
-                    <h2>{ "Parameters" }</h2>
-                    <ParamsForm />
-                    <SeedRow />
-                </section>
-            }
+            <section>
+                <h2>{ "Parameters" }</h2>
+                <ParamsForm />
+                <SeedRow />
+            </section>
             if !twins.is_empty() {
                 <section>
                     <h2>{ "Faulty variants" }</h2>
@@ -41,13 +36,6 @@ pub fn Chooser() -> Html {
                 <h2>{ "Network" }</h2>
                 <NetworkForm />
             </section>
-            if !has_numbers {
-                <section>
-                    <h2>{ "Parameters" }</h2>
-                    <SeedRow />
-                    <ParamsForm />
-                </section>
-            }
         </div>
     }
 }

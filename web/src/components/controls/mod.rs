@@ -3,19 +3,22 @@
 mod branch;
 mod chooser;
 mod cut;
-mod live;
+mod live_settings;
+mod main_actions;
 mod more;
 mod network;
 mod params;
+mod picture_choice;
 mod playback_row;
 mod scenarios;
 mod transport;
 
 pub use chooser::Chooser;
 pub use cut::{CutForm, CutFormProps};
-pub use live::LiveControls;
+pub use main_actions::MainActions;
 pub use network::NetworkForm;
 pub use params::Switches;
+pub use picture_choice::{PictureChoice, shown_picture};
 pub use playback_row::{PlaybackButton, PlaybackRow, ThemeButton, rewind_buttons};
 pub use scenarios::ScenarioList;
 pub use transport::{Transport, TransportProps};

@@ -1,14 +1,14 @@
 //! The playback controls and view settings that are folded at first.
 
-use super::ScenarioList;
 use super::branch::BranchSelect;
-use super::live::LiveSettings;
+use super::live_settings::LiveSettings;
 use super::playback_row::{ThemeButton, rewind_buttons};
+use super::{PictureChoice, ScenarioList};
 use crate::playback::LARGE_CLUSTER_NODES;
 use crate::playback::speed::Speed;
 use crate::state::{
-    DialogKind, LayoutAction, Placement, RunAction, SettingsAction, use_dispatcher, use_layout, use_query,
-    use_run, use_settings,
+    DialogKind, LayoutAction, Placement, RunAction, SettingsAction, is_plain_simulator, use_dispatcher,
+    use_layout, use_query, use_run, use_settings,
 };
 use crate::ui::{Button, Icon, Menu, Select, SelectProps};
 use yew::prelude::*;
@@ -35,6 +35,12 @@ pub(super) fn MoreControls(&MoreControlsProps { is_full }: &MoreControlsProps) -
             }
             if is_full {
                 { rewind_buttons(dispatcher.callback(RunAction::Seek(0)), dispatcher.callback(RunAction::PreviousEvent)) }
+            }
+            if run.is_live() {
+                <Button class="next" icon={Icon::Next} label="Next event" description="skip to the next key event (Shift →)"
+                    onclick={dispatcher.callback(RunAction::NextEvent)} />
+            }
+            if is_full {
                 <BranchSelect />
             }
             if may_replace_run {
@@ -52,7 +58,7 @@ pub(super) fn MoreControls(&MoreControlsProps { is_full }: &MoreControlsProps) -
     }
 }
 
-/// The buttons for the space-time diagram under the picture, the placement of the nodes, and the theme.
+/// The buttons for the main picture, the space-time diagram under the picture, the placement of the nodes, and the theme.
 #[component]
 fn ViewSettings() -> Html {
     let (run, layout, settings, dispatcher) = (use_run(), use_layout(), use_settings(), use_dispatcher());
@@ -62,10 +68,13 @@ fn ViewSettings() -> Html {
     };
     html! {
         <>
+            if is_plain_simulator(&run, &layout) {
+                <PictureChoice />
+            }
             if run.frame.nodes.len() <= LARGE_CLUSTER_NODES {
                 <button type="button" class="button spacetime-fold" aria-expanded={layout.is_spacetime_open.to_string()}
                     onclick={dispatcher.callback(LayoutAction::ToggleSpacetime)}>
-                    { "Space-time diagram" }
+                    { "Space-time below" }
                 </button>
                 <Button class="placement" icon={Icon::Placement} label={placement}
                     onclick={dispatcher.callback(SettingsAction::SetPlacement(other_placement))} />

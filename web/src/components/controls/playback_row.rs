@@ -18,8 +18,8 @@ pub struct PlaybackButton {
 pub struct PlaybackRow {
     /// The button that plays and pauses, with its icon and label.
     pub play: (Icon, &'static str, PlaybackButton),
-    /// The *Back*, *Step* and *Next event* buttons, or `None` to hide them.
-    pub moves: Option<[PlaybackButton; 3]>,
+    /// The *Back*, *Step* and *Next event* buttons. `None` hides a button.
+    pub moves: [Option<PlaybackButton>; 3],
     /// The slider that moves through the run's steps.
     pub track: Html,
     /// The current step.
@@ -28,6 +28,8 @@ pub struct PlaybackRow {
     pub head: u64,
     /// The element that displays the current time within the run.
     pub time: Html,
+    /// Settings that stand before the *More* button.
+    pub settings: Html,
     /// Further controls at the end of the row.
     pub end: Html,
     /// The extra controls that the *More* button reveals below the row, or `None` to hide that button.
@@ -46,7 +48,7 @@ impl PlaybackRow {
                 html! { <Button {class} {icon} {label} {description} {onclick} {disabled_reason} {on_disabled_click} /> },
             )
         };
-        let [back, step, next] = self.moves.map(|own| own.map(Some)).unwrap_or_default();
+        let [back, step, next] = self.moves;
         let (icon, label, play) = self.play;
         let buttons = [
             button("back", Icon::Back, "Back", back),
@@ -67,6 +69,7 @@ impl PlaybackRow {
                         </span>
                         { self.time }
                     </div>
+                    { self.settings }
                     if self.more.is_some() {
                         <button type="button" class="quiet unfold" title="More controls" aria-label="More controls"
                             aria-expanded={self.is_unfolded.to_string()} onclick={dispatcher.callback(LayoutAction::ToggleAllControls)}>

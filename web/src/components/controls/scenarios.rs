@@ -7,7 +7,7 @@ use crate::ui::menu_item;
 use playground_engine::scenario::{GROUPS, Scenario};
 use yew::prelude::*;
 
-/// The protocol's tour, its live cluster, the way to the catalogue, and its scenarios by group.
+/// The way to the catalogue, the protocol's live cluster and tour, and its scenarios by group.
 #[component]
 pub fn ScenarioList() -> Html {
     let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
@@ -19,12 +19,12 @@ pub fn ScenarioList() -> Html {
     });
     html! {
         <div class="scenarios">
+            if !query.embed {
+                { menu_item("Other systems", "", dispatcher.callback(LayoutAction::OpenDialog(DialogKind::Catalogue))) }
+                { menu_item(LIVE_TITLE, "", dispatcher.callback(RunAction::OpenLive)) }
+            }
             if entry.tour.is_some() && !query.embed {
                 { menu_item("Guided tour", "", dispatcher.callback(TourAction::Start)) }
-            }
-            if !query.embed {
-                { menu_item(LIVE_TITLE, "", dispatcher.callback(RunAction::OpenLive)) }
-                { menu_item("Other systems", "", dispatcher.callback(LayoutAction::OpenDialog(DialogKind::Catalogue))) }
             }
             for (title, scenarios) in groups {
                 <h2>{ title }</h2>

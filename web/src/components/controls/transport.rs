@@ -1,5 +1,6 @@
 //! The playback controls in the footer.
 
+use super::live_settings::LiveSettings;
 use super::more::MoreControls;
 use super::playback_row::{PlaybackButton, PlaybackRow};
 use crate::navigation::query::Controls;
@@ -24,7 +25,7 @@ pub struct TransportProps {
 #[component]
 pub fn Transport(TransportProps { children }: &TransportProps) -> Html {
     let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
-    let is_unfolded = use_layout().shows_all_controls;
+    let layout = use_layout();
     let controls = query.controls.unwrap_or(if query.embed { Controls::Min } else { Controls::Full });
     let end = html! {
         if let Some(href) = (query.embed && !query.hides_links).then(|| run.full_page_url()).flatten() {
@@ -34,18 +35,22 @@ pub fn Transport(TransportProps { children }: &TransportProps) -> Html {
             </a>
         }
     };
-    let (play, moves) = buttons(&run, &dispatcher);
+    let (play, [back, step, next]) = buttons(&run, &dispatcher);
+    // A live cluster has its speed and size in the place of Next event.
+    let moves = [Some(back), Some(step), Some(next).filter(|_| !run.is_live())];
+    let has_settings = run.is_live() && !layout.is_narrow && controls != Controls::None;
     let row = PlaybackRow {
         play,
-        moves: (controls != Controls::None).then_some(moves),
+        moves: moves.map(|button| button.filter(|_| controls != Controls::None)),
         track: children.clone(),
         step: run.frame.step,
         head: run.frame.head,
         time: html! { <Clock painter={run.painter.clone()} /> },
+        settings: html! { if has_settings { <LiveSettings /> } },
         end,
         more: (controls != Controls::None)
             .then(|| html! { <MoreControls is_full={controls == Controls::Full} /> }),
-        is_unfolded,
+        is_unfolded: layout.shows_all_controls,
     };
     row.render(&dispatcher)
 }
@@ -64,7 +69,7 @@ fn buttons(
     } else if lesson.is_some() && run.frame.idle == Some(Idle::NothingPending) {
         Some("Nothing happens until you act: select a node.".into())
     } else if run.is_live() && run.frame.idle == Some(Idle::NothingPending) {
-        Some(live_status(run.entry.meta, &run.frame).into())
+        Some(live_status(run.entry, &run.frame).into())
     } else {
         run.frame.next_at.is_none().then(|| AttrValue::from(why_no_step(&run.frame)))
     };
@@ -106,7 +111,7 @@ fn describe_play_button(run: &RunState) -> (Icon, &'static str, &'static str) {
     if run.playing {
         (Icon::Pause, "Pause", "Pause (Space)")
     } else if run.is_live() && run.frame.idle == Some(Idle::NothingPending) {
-        (Icon::Play, "Idle", "Idle: the cluster waits for an action")
+        (Icon::Play, "Play", "Play: the idle cluster first needs an action")
     } else if run.frame.idle == Some(Idle::NothingPending)
         && run.frame.step > 0
         && run.shown_lesson().is_none()

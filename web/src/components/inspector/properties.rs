@@ -90,10 +90,10 @@ pub fn PropertyList() -> Html {
 /// The list of property verdicts with a heading and a close button, for layouts in which the side panel has no tabs.
 #[component]
 pub fn ClosableVerdicts() -> Html {
-    let on_close = use_dispatcher().callback(LayoutAction::ShowPanel(SidePanel::Run));
+    let on_close = use_dispatcher().callback(LayoutAction::ShowPanel(SidePanel::Closed));
     html! {
         <div class="inspected">
-            { side::heading("Verdicts".into(), Some(("Close the verdicts", on_close))) }
+            { side::heading("Guarantees".into(), Some(("Close the guarantees", on_close))) }
             <PropertyList />
         </div>
     }

@@ -42,7 +42,10 @@ impl Announcement {
         let is_marked = frame.last.as_ref().is_some_and(|step| !step.marks.is_empty());
         let interval_ms = if is_marked { MARKED_STEP_INTERVAL_MS } else { INTERVAL_MS };
         let is_due = frame.step != self.step && self.at_ms.is_none_or(|at_ms| now_ms - at_ms >= interval_ms);
-        if !scene.playing || is_due {
+        if scene.playing && frame.last.is_none() {
+            // The sentence about step 0 would ask the user to press Play.
+            self.text.clear();
+        } else if !scene.playing || is_due {
             let text = summary_sentence(frame).plain();
             *self = Self { text, step: frame.step, at_ms: scene.playing.then_some(now_ms) };
         }

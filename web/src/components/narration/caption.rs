@@ -3,18 +3,24 @@
 use super::suggestions::suggestion_buttons;
 use super::terms::with_terms;
 use crate::playback::summary::{describe_idle, main_reason};
-use crate::state::{RunAction, RunState, use_query, use_run, use_scene};
+use crate::state::{RunAction, RunState, is_plain_simulator, use_layout, use_query, use_run, use_scene};
 use playground_engine::session::Session;
 use playground_engine::trace::{Mark, MarkKind};
+use yew::html::ChildrenProps;
 use yew::prelude::*;
+
+const LATER: &str = "Later in this scenario";
 
 /// Shows the run's caption or, when the run is paused at its end, its outcome and suggestions for what to try next.
 /// An embedded page suggests no other runs, because the host page's author chose this one.
 #[component]
 pub fn Caption() -> Html {
     let (run, scene, query) = (use_run(), use_scene(), use_query());
+    // A wide page has the story beside the main actions.
+    let has_story = !is_plain_simulator(&run, &use_layout());
     if !has_ended(&run) {
-        let (heading, text) = caption_text(&run);
+        let (heading, text) =
+            story(&run).filter(|_| has_story).unwrap_or(("This system", run.entry.meta.summary));
         return html! {
             <div class="caption">
                 <h2>{ heading }</h2>
@@ -37,35 +43,43 @@ pub fn Caption() -> Html {
 }
 
 /// Returns whether the run is paused at the end of its story, or where nothing more can happen. A live cluster has no end.
-pub(super) fn has_ended(run: &RunState) -> bool {
+pub fn has_ended(run: &RunState) -> bool {
     !run.is_live() && !run.playing && run.frame.step > 0 && (run.is_at_end || run.frame.idle.is_some())
 }
 
-/// Returns a heading and what to watch for: the scenario's caption where it applies, and else the protocol's summary.
-fn caption_text(run: &RunState) -> (&'static str, &'static str) {
-    if run.frame.manual {
-        return (
-            "Manual delivery",
-            "Click a message to deliver it, or hold it to inspect, drop or duplicate it. Turn this off \
-            under Setup, Network.",
-        );
-    }
-    // On another branch, the scenario's caption would be wrong.
-    match run.scenario.filter(|_| run.branch == 0) {
-        Some(scenario) => {
-            (scenario_heading(run.frame.step, run.scenario_steps.map(|steps| steps.start)), scenario.caption)
-        }
-        None => ("This system", run.entry.meta.summary),
+/// The story of the open scenario as one paragraph, or else `children`.
+///
+/// An invisible copy of the story keeps the same room at every step and on every branch, so that the picture stays still.
+#[component]
+pub fn StoryLine(ChildrenProps { children }: &ChildrenProps) -> Html {
+    let (run, scene) = (use_run(), use_scene());
+    let paragraph = |(heading, text): (&str, &'static str)| {
+        html! { <p class="story"><b>{ format!("{heading}: ") }</b>{ with_terms(&scene, text) }</p> }
+    };
+    html! {
+        <div class="story-line">
+            { story(&run).map_or_else(|| children.clone(), paragraph) }
+            if let Some(scenario) = run.scenario {
+                <p class="is-absent"><b>{ format!("{LATER}: ") }</b>{ scenario.caption }</p>
+            }
+        </div>
     }
 }
 
-/// Returns the heading of a scenario's caption at `step`. The caption describes the run from step `start` on.
-const fn scenario_heading(step: u64, start: Option<u64>) -> &'static str {
-    match start {
-        Some(start) if step < start => "Later in this run",
-        Some(start) if step == start => "What you will see",
-        _ => "The whole scenario",
+/// Returns a heading and what to watch for, if the run is a scenario or needs the user to deliver its messages.
+fn story(run: &RunState) -> Option<(&'static str, &'static str)> {
+    if run.frame.manual {
+        return Some((
+            "Manual delivery",
+            "Click a message to deliver it, or hold it to inspect, drop or duplicate it. Turn this off \
+            under Setup, Network.",
+        ));
     }
+    // On another branch, the scenario's caption would be wrong.
+    let scenario = run.scenario.filter(|scenario| run.branch == 0 && !scenario.caption.is_empty())?;
+    // A caption describes the run from the step at which the scenario opens.
+    let is_later = run.scenario_steps.is_some_and(|steps| run.frame.step < steps.start);
+    Some((if is_later { LATER } else { "In this scenario" }, scenario.caption))
 }
 
 /// Renders why the run has ended, the counts of its marks, and the scenario's conclusion or else the most important event.
@@ -170,14 +184,6 @@ mod tests {
     fn a_slot_that_is_chosen_twice_is_not_counted_as_two_slots() {
         let chosen = Mark { step: 1, at: Time(0), node: None, kind: MarkKind::Decided, number: 1 };
         assert_eq!(counted("multi-paxos", &[chosen; 2]), "In total: 2 times a slot was seen chosen.");
-    }
-
-    #[test]
-    fn the_heading_says_whether_the_scenario_has_started() {
-        assert_eq!(
-            [1, 2, 3].map(|step| scenario_heading(step, Some(2))),
-            ["Later in this run", "What you will see", "The whole scenario"]
-        );
     }
 
     #[test]

@@ -11,8 +11,7 @@ mod terms;
 
 pub use about::About;
 pub use announcer::{Announcer, AnnouncerProps};
-pub use caption::Caption;
+pub use caption::{Caption, StoryLine, has_ended};
 pub use findings::{Finding, worst_finding};
 pub use ribbon::PhaseRibbon;
 pub use step_summary::{StepSummary, variant_label};
-pub use suggestions::suggestion_buttons;

@@ -22,7 +22,7 @@ pub fn StepSummary() -> Html {
     let frame = &scene.narrated_frame;
     let (is_at_start, is_lesson) = (is_at_scenario_start(&run), run.shown_lesson().is_some());
     let status = if run.is_live() && frame.last.is_none() {
-        Some(live_status(scene.meta, &run.frame))
+        Some(live_status(run.entry, &run.frame))
     } else {
         before_wait(&run).or_else(|| status_text(&run, is_at_start).map(String::from))
     };
@@ -56,7 +56,7 @@ pub fn StepSummary() -> Html {
             if query.embed && !is_lesson && (is_at_start || has_ended(&run)) {
                 <Caption />
             } else if is_waiting {
-                <p class="why-full">{ live_status(scene.meta, &run.frame) }</p>
+                <p class="why-full">{ live_status(run.entry, &run.frame) }</p>
             } else if let Some(reason) = reason.filter(|reason| says_more(reason, &sentence.plain())) {
                 <p class="why-full">{ reason }</p>
             }

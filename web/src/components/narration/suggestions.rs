@@ -1,4 +1,4 @@
-//! What to try after a run or a tour has ended: other scenarios, another value of a switch, and a twin.
+//! What to try after a run has ended: other scenarios, another value of a switch, and a twin.
 
 use crate::playback::params::{describe_value, value_of, with_value};
 use crate::state::{Dispatcher, RunAction, RunState};
@@ -19,7 +19,7 @@ struct Suggestion {
 }
 
 /// Renders a button for each thing to try after this run.
-pub fn suggestion_buttons(run: &RunState, dispatcher: &Dispatcher) -> Html {
+pub(super) fn suggestion_buttons(run: &RunState, dispatcher: &Dispatcher) -> Html {
     let button = |Suggestion { label, action, is_next }| {
         let class = classes!("button", "suggestion", is_next.then_some("next"));
         html! { <button type="button" {class} title={label.clone()} onclick={dispatcher.callback(action)}>{ label }</button> }

@@ -10,23 +10,20 @@ use crate::state::{DialogKind, LayoutAction, RunAction, use_dispatcher, use_layo
 use crate::ui::Dialog;
 use yew::prelude::*;
 
-/// Renders the open dialog, if any. Pauses the run and its tour while a dialog or the course hides the run.
+/// Renders the open dialog, if any. Pauses the run while a dialog or the course hides it. A live cluster then goes on.
 #[component]
 pub(super) fn Dialogs() -> Html {
-    let (layout, dispatcher) = (use_layout(), use_dispatcher());
-    let run = use_run();
+    let (run, layout, dispatcher) = (use_run(), use_layout(), use_dispatcher());
     let is_hidden = layout.dialog.is_some() || layout.course.is_some();
-    let is_running = run.playing || run.tour.as_ref().is_some_and(|tour| tour.is_running);
+    let interrupted_run = use_mut_ref(|| None);
     {
-        let dispatcher = dispatcher.clone();
-        use_effect_with(is_hidden && is_running, move |&must_pause| {
+        let (dispatcher, live_run) = (dispatcher.clone(), run.is_live().then_some(run.id));
+        use_effect_with((is_hidden, is_hidden && run.playing), move |&(is_hidden, must_pause)| {
             if must_pause {
-                // While a tour waits for its sentence to be read, only `TogglePlay` pauses the tour.
-                dispatcher.send_background(if run.playing {
-                    RunAction::Pause
-                } else {
-                    RunAction::TogglePlay
-                });
+                interrupted_run.replace(live_run);
+                dispatcher.send_background(RunAction::Pause);
+            } else if !is_hidden && interrupted_run.take().is_some_and(|id| Some(id) == live_run) {
+                dispatcher.send_background(RunAction::Play);
             }
         });
     }

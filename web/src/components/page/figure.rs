@@ -4,7 +4,7 @@ use super::guide::LessonReturn;
 use super::lesson::{NodeRow, figure_lacks_goal_nodes};
 use crate::components::actions::Toolbar;
 use crate::components::charts::Chart;
-use crate::components::controls::Switches;
+use crate::components::controls::{PictureChoice, Switches, shown_picture};
 use crate::components::figures::{FigureList, needs_topology, use_typical_figures};
 use crate::components::inspector::{OverviewFacts, OverviewPanels};
 use crate::components::large_cluster::{self, LargeCluster};
@@ -13,12 +13,12 @@ use crate::components::narration::{Announcer, Finding, PhaseRibbon, StepSummary,
 use crate::components::question::Question;
 use crate::components::spacetime::{FullDiagram, Timeline};
 use crate::components::stage::Stage;
-use crate::components::tools::program::{DebuggerPicture, has_debugger};
+use crate::components::tools::program::DebuggerPicture;
 use crate::navigation::query::Controls;
 use crate::playback::lesson::Mode;
 use crate::state::{
-    Layout, LayoutAction, MainPicture, RunState, SidePanel, Tool, use_dispatcher, use_layout, use_query,
-    use_run, use_scene, use_settings,
+    Layout, LayoutAction, MainPicture, RunState, SidePanel, Tool, is_plain_simulator, use_dispatcher,
+    use_layout, use_query, use_run, use_scene, use_settings,
 };
 use crate::ui::dom;
 use crate::ui::focus::STAGE_ID;
@@ -214,11 +214,6 @@ fn OverviewLine() -> Html {
                 if has_switches {
                     <Switches />
                 }
-                if is_free && run.program().is_some() && !is_editor_open && !query.embed {
-                    <button type="button" class="button" onclick={dispatcher.callback(LayoutAction::ToggleTool(Tool::Program))}>
-                        { "Edit the source" }
-                    </button>
-                }
                 if has_sketch {
                     <button type="button" class="button" onclick={dispatcher.callback(LayoutAction::ToggleTool(Tool::Sketch))}>
                         { "Draw a run, or practise clocks" }
@@ -232,48 +227,9 @@ fn OverviewLine() -> Html {
             if has_phases {
                 <PhaseRibbon />
             }
-            if query.controls != Some(Controls::None) {
+            if query.controls != Some(Controls::None) && !is_plain_simulator(&run, &layout) {
                 <PictureChoice />
             }
         </div>
-    }
-}
-
-/// The buttons that choose what the main area shows.
-#[component]
-fn PictureChoice() -> Html {
-    let (run, layout, dispatcher) = (use_run(), use_layout(), use_dispatcher());
-    let has_figures = !run.figures.is_empty();
-    let shown = shown_picture(&run, &layout);
-    let choices = [
-        (MainPicture::Debugger, "Debugger", has_debugger(&run, &layout)),
-        (MainPicture::Figure, "Figure", has_figures),
-        (MainPicture::Topology, "Topology", true),
-        (MainPicture::SpaceTime, "Space-time", !large_cluster::is_needed(&run.frame)),
-    ];
-    html! {
-        <div class="picture-choice" role="group" aria-label="Main picture">
-            for (picture, label, _) in choices.into_iter().filter(|(.., is_offered)| *is_offered) {
-                <button
-                    type="button"
-                    class="quiet"
-                    data-picture={label.to_lowercase()}
-                    aria-pressed={(picture == shown).to_string()}
-                    onclick={dispatcher.callback(LayoutAction::ShowPicture(picture))}
-                >
-                    { label }
-                </button>
-            }
-        </div>
-    }
-}
-
-/// Returns the picture to show for the user's choice. A system without figures has the topology in their place.
-fn shown_picture(run: &RunState, layout: &Layout) -> MainPicture {
-    match layout.picture {
-        MainPicture::Debugger if has_debugger(run, layout) => MainPicture::Debugger,
-        MainPicture::Debugger | MainPicture::Figure if run.figures.is_empty() => MainPicture::Topology,
-        MainPicture::Debugger => MainPicture::Figure,
-        chosen => chosen,
     }
 }

@@ -1,23 +1,40 @@
-//! The footer: notices, the progress of a long seek, and the playback controls or a tour's card.
+//! The footer: notices, the progress of a long seek, the main actions, and the playback controls or a tour's card.
 
 use super::notices::NoticeList;
 use super::tour::TourCard;
-use crate::components::controls::{LiveControls, Transport};
+use crate::components::controls::{MainActions, Transport};
+use crate::components::inspector::nothing_selected;
+use crate::components::narration::StoryLine;
 use crate::components::spacetime::Scrubber;
-use crate::navigation::query::{Controls, PanelName};
-use crate::state::{RunAction, use_dispatcher, use_query, use_run};
+use crate::navigation::query::{Controls, PanelName, Query};
+use crate::state::{RunAction, RunState, is_plain_simulator, use_dispatcher, use_layout, use_query, use_run};
 use yew::prelude::*;
 
 /// The footer.
 #[component]
 pub(super) fn Footer() -> Html {
     let (run, query) = (use_run(), use_query());
+    let is_plain = is_plain_simulator(&run, &use_layout());
     html! {
         <footer class="foot">
             <NoticeList />
             <SeekProgress />
-            if run.is_live() && run.shown_lesson().is_none() && query.controls != Some(Controls::None) {
-                <LiveControls />
+            if is_plain || shows_live_actions(&run, &query) {
+                <div class="action-row">
+                    if query.controls != Some(Controls::None) {
+                        <MainActions />
+                    }
+                    if is_plain {
+                        <StoryLine>
+                            <div>
+                                if run.is_live() && !run.entry.live_suggestion.is_empty() {
+                                    <p><b>{ "Try this: " }</b>{ run.entry.live_suggestion }</p>
+                                }
+                                { nothing_selected() }
+                            </div>
+                        </StoryLine>
+                    }
+                </div>
             }
             if run.tour.is_some() {
                 <TourCard />
@@ -30,6 +47,11 @@ pub(super) fn Footer() -> Html {
             }
         </footer>
     }
+}
+
+/// Returns whether the footer has the main actions of a live cluster, which even a phone and a frame show.
+pub(super) fn shows_live_actions(run: &RunState, query: &Query) -> bool {
+    run.is_live() && run.shown_lesson().is_none() && query.controls != Some(Controls::None)
 }
 
 /// The progress of a background seek, with a button that stops it.

@@ -8,8 +8,6 @@ use crate::state::{
 };
 use yew::prelude::*;
 
-/// Opens the catalogue of systems.
-pub(super) const OPEN_CATALOGUE: LayoutAction = LayoutAction::OpenDialog(DialogKind::Catalogue);
 /// Opens the list of challenges.
 pub(super) const OPEN_BREAK_IT: LayoutAction = LayoutAction::OpenDialog(DialogKind::BreakIt);
 /// Opens the course's index.

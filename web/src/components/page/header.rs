@@ -16,15 +16,14 @@ use yew::prelude::*;
 /// The label of a button, a line on what it does, and its action.
 type Item = (&'static str, &'static str, LayoutAction);
 
-const TOOLS: [Item; 4] = [
-    ("Search", "Ask what can happen; check, shorten or compare", LayoutAction::ToggleTool(Tool::Search)),
+const TOOLS: [Item; 3] = [
+    ("Search runs", "Ask what can happen; check, shorten or compare", LayoutAction::ToggleTool(Tool::Search)),
     (
         "History",
         "What the clients saw, and whether it is linearizable",
         LayoutAction::ToggleTool(Tool::History),
     ),
     ("Metrics", "Measure this run, or many", LayoutAction::ToggleTool(Tool::Measures)),
-    ("Program", "Write and test your own protocol", LayoutAction::ToggleTool(Tool::Program)),
 ];
 
 /// The header of a run, a tour, a lesson or a lab.
@@ -40,7 +39,7 @@ pub(super) fn Header() -> Html {
         <>
             if is_lesson {
                 { guide_item("Explore freely", GuideAction::Leave.into()) }
-                { guide_item("Verdicts", LayoutAction::ShowPanel(SidePanel::Verdicts).into()) }
+                { guide_item("Guarantees", LayoutAction::ShowPanel(SidePanel::Verdicts).into()) }
             }
             if is_tour {
                 { guide_item("Continue without the tour", GuideAction::Leave.into()) }
@@ -54,10 +53,13 @@ pub(super) fn Header() -> Html {
                 if !state.lesson.pages.is_empty() {
                     { guide_item("Return to the lesson", LessonAction::Return.into()) }
                 }
-                { guide_item("Verdicts", LayoutAction::ShowPanel(SidePanel::Verdicts).into()) }
-                { for TOOLS.into_iter().filter(|(.., action)| *action != LayoutAction::ToggleTool(Tool::Program)).map(item) }
+                { guide_item("Guarantees", LayoutAction::ShowPanel(SidePanel::Verdicts).into()) }
+                { for TOOLS.map(item) }
             } else {
                 { for TOOLS.map(item) }
+                if run.program().is_some() {
+                    { item(("Edit the source", "Change this system’s JavaScript", LayoutAction::ToggleTool(Tool::Program))) }
+                }
             }
             if !query.embed {
                 { systems_of_lesson(&run, &dispatcher) }
@@ -68,7 +70,26 @@ pub(super) fn Header() -> Html {
     let buttons = vec![("Share", open(DialogKind::Share)), ("Help", open(DialogKind::Help))];
     let tagline = is_tour.then(|| format!(" {} and a course", counted(Listing::system_count(), "system")));
     let on_present = run.can_present.then(|| dispatcher.callback::<MouseEvent>(PresentAction::Start));
-    html! { <SiteHeader {is_home} {tagline} {on_present} tools={Some(tools)} {buttons} is_frame={query.embed}><Title /></SiteHeader> }
+    let has_panel = !is_tour && !is_lesson && run.shown_lab().is_none() && !layout.is_narrow && !query.embed;
+    let details = has_panel.then(|| html! { <DetailsButton /> });
+    html! { <SiteHeader {details} {is_home} {tagline} {on_present} tools={Some(tools)} {buttons} is_frame={query.embed}><Title /></SiteHeader> }
+}
+
+/// The button that opens the side panel, and closes whatever the panel shows.
+#[component]
+fn DetailsButton() -> Html {
+    let (run, layout, dispatcher) = (use_run(), use_layout(), use_dispatcher());
+    let is_open = layout.panel != SidePanel::Closed || layout.shows_selection();
+    // The settings matter most in a live cluster, which has no story.
+    let first = if run.is_live() { SidePanel::Setup } else { SidePanel::Run };
+    let onclick =
+        dispatcher.callback(LayoutAction::ShowPanel(if is_open { SidePanel::Closed } else { first }));
+    html! {
+        <button type="button" class="quiet details-button" title="Setup, guarantees, events and sources"
+            aria-expanded={is_open.to_string()} {onclick}>
+            { "Details" }
+        </button>
+    }
 }
 
 /// A guide's title and page, or the run's title, which opens the list of scenarios.
@@ -91,7 +112,7 @@ fn Title() -> Html {
     html! {
         <>
             <h1 class="hidden">{ run.title() }</h1>
-            <Menu id="scenarios" label={Html::from(run.title())} title="Choose a scenario"><ScenarioList /></Menu>
+            <Menu id="scenarios" label={Html::from(run.title())} title="Choose a system or a scenario"><ScenarioList /></Menu>
         </>
     }
 }

@@ -65,6 +65,7 @@ fn RunPage() -> Html {
     }
     let lesson = run.shown_lesson();
     let is_guided = lesson.is_some() || run.tour.is_some();
+    let is_side_folded = side_panel::is_folded(&run, &layout);
     let flag = |is_set: bool| is_set.then_some("");
     html! {
         <div
@@ -73,6 +74,8 @@ fn RunPage() -> Html {
             data-program={flag(run.program().is_some())}
             data-embed={flag(query.embed)}
             data-column={flag(layout.is_column())}
+            data-side-folded={flag(is_side_folded)}
+            data-live={flag(footer::shows_live_actions(&run, &query))}
             data-tour={flag(run.tour.is_some())}
             data-lesson={lesson.map(|state| if state.active_task().is_some() { "task" } else { "text" })}
             data-stageless={flag(query.embed && !is_guided && !query.shows(PanelName::Stage, true))}
@@ -80,12 +83,17 @@ fn RunPage() -> Html {
             if is_guided || !query.embed {
                 <Header />
             }
+            // Outside a lesson the Tab key reaches the controls before the many nodes of the picture.
             if lesson.is_some() {
                 <Lazy<LessonCard> />
+            } else {
+                <Footer />
             }
             <Figure />
-            <Footer />
-            if !is_guided {
+            if lesson.is_some() {
+                <Footer />
+            }
+            if !is_guided && !is_side_folded {
                 <Side />
             }
             <Dialogs />

@@ -9,25 +9,26 @@ use crate::components::inspector::{
     nothing_selected,
 };
 use crate::components::lazy::{Lazy, closable};
-use crate::components::narration::{About, Caption, PhaseRibbon};
+use crate::components::narration::{About, Caption, PhaseRibbon, has_ended};
 use crate::components::tools::program::ProgramTool;
 use crate::components::tools::{HistoryTool, MeasuresTool, SearchTool, SketchTool};
 use crate::components::verdict_icon::Verdict;
 use crate::navigation::query::{PanelName, Query};
 use crate::state::{
-    Layout, LayoutAction, SearchTab, Selection, SidePanel, Tool, use_dispatcher, use_layout, use_query,
-    use_run,
+    Layout, LayoutAction, RunState, SearchTab, Selection, SidePanel, Tool, is_plain_simulator,
+    use_dispatcher, use_layout, use_query, use_run,
 };
 use crate::ui::focus::SIDE_ID;
 use crate::ui::hooks::use_change;
 use crate::ui::{Fold, dom, side};
+use playground_engine::internal::schedule_operations;
 use web_sys::Element;
 use yew::prelude::*;
 
 /// Each tab with its label, and the name by which the query can leave it out.
 const TABS: [(SidePanel, &str, Option<PanelName>); 4] = [
     (SidePanel::Run, "Run", None),
-    (SidePanel::Verdicts, "Verdicts", Some(PanelName::Properties)),
+    (SidePanel::Verdicts, "Guarantees", Some(PanelName::Properties)),
     (SidePanel::Events, "Events", Some(PanelName::Log)),
     (SidePanel::Setup, "Setup", None),
 ];
@@ -36,6 +37,13 @@ const TABS: [(SidePanel, &str, Option<PanelName>); 4] = [
 pub(super) struct SideProps {
     #[prop_or_default]
     pub(super) is_lab: bool,
+}
+
+/// Returns whether the side panel has nothing to show beside the picture, and so leaves its room to the figure.
+pub(super) fn is_folded(run: &RunState, layout: &Layout) -> bool {
+    let has_schedule_form = schedule_operations(run.entry.detailed_operations()).is_some();
+    let is_opened = layout.panel != SidePanel::Closed || layout.shows_selection();
+    is_plain_simulator(run, layout) && !is_opened && !has_ended(run) && !has_schedule_form
 }
 
 /// The side panel. A frame has one only for the panels that its query names, and for what the reader opens.
@@ -48,7 +56,10 @@ pub(super) fn Side(&SideProps { is_lab }: &SideProps) -> Html {
     let node = use_reveal(&layout);
     // A lab has no tabs: whatever is closed gives way to the editor.
     let panel = match layout.panel {
-        SidePanel::Run | SidePanel::Events | SidePanel::Setup if is_lab => SidePanel::Tool(Tool::Program),
+        SidePanel::Closed | SidePanel::Run | SidePanel::Events | SidePanel::Setup if is_lab => {
+            SidePanel::Tool(Tool::Program)
+        }
+        SidePanel::Closed => SidePanel::Run,
         panel => panel,
     };
     let content = match panel {
@@ -56,7 +67,7 @@ pub(super) fn Side(&SideProps { is_lab }: &SideProps) -> Html {
         _ if is_lab => vec![html! { <Lazy<ClosableVerdicts> /> }],
         _ if query.embed => frame_content(&layout, &query, shows_selection),
         _ if shows_selection => vec![html! { <Lazy<SelectionDetails> /> }],
-        SidePanel::Run => vec![html! { <RunNotes /> }],
+        SidePanel::Closed | SidePanel::Run => vec![html! { <RunNotes /> }],
         SidePanel::Verdicts => vec![html! { <OutcomeOffers /> }, html! { <Lazy<PropertyList> /> }],
         SidePanel::Events => vec![html! { <Lazy<EventList> /> }],
         SidePanel::Setup => vec![html! { <Lazy<Chooser> /> }],
@@ -69,9 +80,8 @@ pub(super) fn Side(&SideProps { is_lab }: &SideProps) -> Html {
     let has_tabs = tool.is_none() && !query.embed && !is_lab;
     let tabs =
         TABS.into_iter().filter(|(.., name)| has_tabs && name.is_none_or(|name| query.shows(name, true)));
-    let tabs = tabs.map(|(panel, label, _)| {
-        let is_open = panel == layout.panel && !shows_selection;
-        side::tab(label, is_open, dispatcher.callback(LayoutAction::ShowPanel(panel)))
+    let tabs = tabs.map(|(own, label, _)| {
+        side::tab(label, own == panel && !shows_selection, dispatcher.callback(LayoutAction::ShowPanel(own)))
     });
     side::panel(node, tool, tabs.collect(), Html::from_iter(content))
 }
@@ -89,7 +99,9 @@ fn use_reveal(layout: &Layout) -> NodeRef {
     let panel = node.clone();
     use_change((layout.panel, matches!(layout.selection, Selection::Step(_))), move |opened| {
         match panel.cast::<Element>().filter(|_| is_column) {
-            Some(_) if *opened == (SidePanel::Run, false) => dom::scroll_page_to(0.0),
+            Some(_) if matches!(opened, (SidePanel::Closed | SidePanel::Run, false)) => {
+                dom::scroll_page_to(0.0)
+            }
             Some(panel) => panel.scroll_into_view(),
             None => {}
         }
@@ -138,7 +150,7 @@ fn RunNotes() -> Html {
                 <PhaseRibbon />
             }
             <OverviewFacts />
-            if layout.selection == Selection::Nothing {
+            if layout.is_narrow && layout.selection == Selection::Nothing {
                 { nothing_selected() }
             }
             <div>

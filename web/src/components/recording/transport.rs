@@ -68,11 +68,13 @@ pub(super) fn Transport(TransportProps { handle, on_help }: &TransportProps) -> 
     let on_seek = handle.send.reform(|step| Action::Seek(step as usize));
     let row = PlaybackRow {
         play: (icon, label, button(description, Action::TogglePlay)),
-        moves: Some([
+        moves: [
             button("Back one step (←)", Action::Move(-1)),
             button("Step: take one step (→)", Action::Move(1)),
             button("Next event: skip to a fault or to evidence (Shift →)", Action::Seek(next)),
-        ]),
+        ]
+        .map(Some),
+        settings: Html::default(),
         track: html! { <StepSlider {step} {head} time={time.clone()} {marks} {name} {describe} {on_seek} /> },
         step,
         head,

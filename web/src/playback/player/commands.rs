@@ -27,12 +27,12 @@ impl Player {
         }
         if self.run.branch_count() > branches {
             self.events.push(PlayerEvent::Forked);
-            self.hint(if Storage::Local.is_available() {
-                "You started a new branch. To return to the previous one, use the branch list under More, in the playback row."
-            } else {
-                "You started a new branch. The previous one is in the branch list, but this browser blocks storage: copy its \
-                    link before you reload."
-            });
+            if !Storage::Local.is_available() {
+                self.hint(
+                    "You started a new branch. The previous one is in the branch list, but this browser blocks storage: copy its \
+                    link before you reload.",
+                );
+            }
         }
         // The displayed time stays as close as it can, so that messages in flight do not jump back.
         let frame = &self.run.frame;

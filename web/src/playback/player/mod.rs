@@ -12,7 +12,6 @@ use super::{Painter, Run, Seek, StepRange, Zoom};
 use playground_engine::id::NodeId;
 use playground_engine::view::Frame;
 use std::rc::Rc;
-use tour::Reading;
 use yew::Callback;
 
 /// The clock speed, in simulated seconds per second, that stands in for story speed in a large cluster.
@@ -35,18 +34,9 @@ pub struct Player {
     live_factor: f64,
     reduced_motion: bool,
     tour: Option<Tour>,
-    reading: Reading,
-    on_timer: Callback<Timer>,
+    /// Whether the tour waits for the user to go on.
+    is_reading: bool,
     events: Vec<PlayerEvent>,
-}
-
-/// A timer that the player has set. Pass it to [`Player::on_timer`] when it fires.
-#[derive(Debug, Clone, Copy, PartialEq)]
-pub enum Timer {
-    /// An animation frame, at this wall time in milliseconds.
-    AnimationFrame(f64),
-    /// The tour's sentence has been shown long enough to be read.
-    SentenceRead,
 }
 
 /// Something that happened in the player and concerns the rest of the page.
@@ -74,22 +64,22 @@ pub enum PlayerEvent {
 }
 
 impl Player {
-    /// Creates a paused player. It calls `on_timer` whenever one of its timers fires.
-    pub fn new(run: Run, speed: Speed, reduced_motion: bool, on_timer: Callback<Timer>) -> Self {
+    /// Creates a paused player. It calls `on_frame` with the wall time of each animation frame, for [`Player::animate`].
+    pub fn new(run: Run, speed: Speed, reduced_motion: bool, on_frame: Callback<f64>) -> Self {
         let mut player = Self {
             tour: Tour::resume(&run),
             run,
-            driver: Driver::new(on_timer.reform(Timer::AnimationFrame)),
+            driver: Driver::new(on_frame),
             painter: Painter::default(),
             playing: false,
             plays_when_loaded: false,
             speed,
             live_factor: 1.0,
             reduced_motion,
-            reading: Reading::Done,
-            on_timer,
+            is_reading: false,
             events: Vec::new(),
         };
+        player.show_tour_notation();
         player.show_current_step();
         player
     }
@@ -140,21 +130,13 @@ impl Player {
         self.reduced_motion = reduced_motion;
     }
 
-    /// Handles a timer, and returns whether the page must render.
-    pub fn on_timer(&mut self, timer: Timer) -> bool {
-        match timer {
-            Timer::AnimationFrame(wall_ms) => {
-                let has_changed = self.on_animation_frame(wall_ms);
-                if has_changed {
-                    self.catch_up_tour(wall_ms);
-                }
-                has_changed
-            }
-            Timer::SentenceRead => {
-                self.on_sentence_read();
-                true
-            }
+    /// Handles an animation frame at this wall time in milliseconds, and returns whether the page must render.
+    pub fn animate(&mut self, wall_ms: f64) -> bool {
+        let has_changed = self.on_animation_frame(wall_ms);
+        if has_changed {
+            self.catch_up_tour(wall_ms);
         }
+        has_changed
     }
 
     /// Starts playing; a run that is still loading starts once it has loaded.
@@ -164,7 +146,7 @@ impl Player {
             return;
         }
         self.finish_movement();
-        self.playing = true;
+        (self.playing, self.is_reading) = (true, false);
         self.driver.play(&self.run, &self.painter);
     }
 
@@ -207,17 +189,9 @@ impl Player {
         }
     }
 
-    /// Pauses, and keeps a tour from going on by itself.
-    pub fn hold(&mut self) {
-        if matches!(self.reading, Reading::InProgress { .. }) {
-            self.reading = Reading::Held;
-        }
-        self.pause();
-    }
-
-    /// Pauses if the run plays or a tour's sentence is being read, and else plays.
+    /// Pauses if the run plays, and else plays.
     pub fn toggle(&mut self) {
-        if self.playing || self.hold_tour() {
+        if self.playing {
             self.pause();
         } else {
             self.play();
@@ -295,7 +269,8 @@ impl Player {
         let replaced = std::mem::replace(&mut self.run, run);
         self.events.clear();
         self.tour = Tour::resume(&self.run);
-        self.reading = Reading::Done;
+        self.is_reading = false;
+        self.show_tour_notation();
         self.show_current_step();
         replaced
     }

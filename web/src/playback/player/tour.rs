@@ -1,9 +1,8 @@
-//! Plays a run under a tour: time stops while a sentence is read, and goes on until the next is due.
+//! Plays a run under a tour: time stops at each sentence until the user goes on, and then runs until the next is due.
 
-use super::{Player, PlayerEvent, Timer};
+use super::{Player, PlayerEvent};
 use crate::playback::tour::{self, Progress, Tour, TourView};
 use crate::ui::dom;
-use gloo_timers::callback::Timeout;
 
 /// How long one animation frame may spend on a tour's steps.
 const CATCH_UP_MS: f64 = 20.0;
@@ -11,24 +10,10 @@ const CATCH_UP_MS: f64 = 20.0;
 /// The most steps that are skipped on the way to the next tour step. The rest is played.
 const SKIPPED_STEPS_MAX: usize = 500;
 
-/// Whether the tour's current sentence is being read.
-pub(super) enum Reading {
-    /// Playback is not waiting for the user to read the tour's text: the reading time is over, or there is no tour.
-    Done,
-    /// Playback is waiting to give the user time to read the current tour step's text.
-    InProgress {
-        /// Fires [`Timer::SentenceRead`] unless it is dropped.
-        _timer: Timeout,
-    },
-    /// The user has paused the tour during the sentence.
-    Held,
-}
-
 impl Player {
     /// Returns what to show of the tour, if there is one.
     pub fn tour_view(&self) -> Option<TourView> {
-        let is_reading = matches!(self.reading, Reading::InProgress { .. });
-        Some(self.tour.as_ref()?.view(&self.run.frame, self.playing, is_reading))
+        Some(self.tour.as_ref()?.view(&self.run.frame, self.playing))
     }
 
     /// Returns whether a tour is under way.
@@ -39,7 +24,8 @@ impl Player {
     /// Ends the tour, and leaves the run as it is.
     pub fn end_tour(&mut self) {
         self.tour = None;
-        self.reading = Reading::Done;
+        self.is_reading = false;
+        self.show_tour_notation();
         self.run.set_has_tour(false);
         self.events.push(PlayerEvent::Moved);
     }
@@ -64,7 +50,7 @@ impl Player {
         self.hold_tour_at(step);
     }
 
-    /// Goes on to the next tour step without waiting, and takes the current tour step's action, if any.
+    /// Goes on to the next tour step, and takes the current tour step's action, if any.
     pub fn skip_tour_step(&mut self) {
         match self.tour_view() {
             _ if self.is_reviewing_tour() => self.next_tour_step(),
@@ -95,7 +81,8 @@ impl Player {
     fn hold_tour_at(&mut self, step: Option<u64>) {
         let (Some(tour), Some(step)) = (&self.tour, step) else { return };
         self.events.push(PlayerEvent::TourStep(tour.action_node().filter(|_| !tour.is_reviewing())));
-        self.reading = Reading::Held;
+        self.is_reading = true;
+        self.show_tour_notation();
         self.run.seek(step);
         self.after_jump();
     }
@@ -108,13 +95,13 @@ impl Player {
         self.resume_tour();
     }
 
-    /// Goes on with the tour after the user has acted, without waiting until the sentence has been read.
+    /// Goes on with the tour after the user has acted or pressed Next.
     pub fn resume_tour(&mut self) {
         if let Some(tour) = &mut self.tour {
             tour.continue_from_review(&self.run);
-            self.reading = Reading::Done;
+            self.is_reading = false;
             self.advance_tour();
-            if matches!(self.reading, Reading::Done) {
+            if !self.is_reading {
                 self.play();
             }
         }
@@ -122,7 +109,7 @@ impl Player {
 
     /// Starts the next tour step if the run has reached it, and returns whether the page must render.
     pub fn advance_tour(&mut self) -> bool {
-        let (Some(tour), Reading::Done) = (&mut self.tour, &self.reading) else { return false };
+        let (Some(tour), false) = (&mut self.tour, self.is_reading) else { return false };
         let commands = match tour.advance(&self.run) {
             Progress::NewStep(commands) => commands,
             Progress::Blocked if self.playing => {
@@ -131,14 +118,14 @@ impl Player {
             }
             Progress::Blocked | Progress::Waiting => return false,
         };
-        let (reading_ms, on_timer) = (tour.reading_ms(), self.on_timer.clone());
-        let timer = Timeout::new(reading_ms, move || on_timer.emit(Timer::SentenceRead));
-        self.reading = Reading::InProgress { _timer: timer };
+        let reading_ms = tour.reading_ms();
+        self.is_reading = true;
         self.events.push(PlayerEvent::TourStep(tour.action_node()));
         if tour.is_finished() {
             tour::record_finished(self.run.entry.meta.slug);
         }
         self.pause();
+        self.show_tour_notation();
         if !commands.is_empty() {
             self.apply_commands(commands);
         }
@@ -151,20 +138,9 @@ impl Player {
         true
     }
 
-    /// If the tour is waiting for its text to be read, suspends it there and returns `true`. Otherwise ends any suspension and returns `false`.
-    pub(super) fn hold_tour(&mut self) -> bool {
-        let was_reading = matches!(self.reading, Reading::InProgress { .. });
-        self.reading = if was_reading { Reading::Held } else { Reading::Done };
-        was_reading
-    }
-
-    pub(super) fn on_sentence_read(&mut self) {
-        self.reading = Reading::Done;
-        self.advance_tour();
-        let continues = self.tour.as_ref().is_some_and(|tour| tour.continues_by_itself());
-        if continues && matches!(self.reading, Reading::Done) {
-            self.play();
-        }
+    /// Lets the run's pictures hide what the tour has not named up to the tour step on the screen.
+    pub(super) fn show_tour_notation(&mut self) {
+        self.run.set_tour_progress(self.tour.as_ref().map(Tour::shown_progress));
     }
 
     /// Takes the remaining steps of an animation frame one by one, until a tour step stops them.

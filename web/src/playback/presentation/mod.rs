@@ -5,7 +5,7 @@
 mod stops;
 
 use super::lesson::Origin;
-use super::{Player, Run, Timer};
+use super::{Player, Run};
 use crate::protocols;
 use playground_course::slides::{Content, Deck, Slide, TurningPoint, turning_points};
 use playground_engine::entry::OpenError;
@@ -171,9 +171,9 @@ impl Presentation {
         }
     }
 
-    /// Handles a timer of the player, and returns whether the page must render.
-    pub fn on_timer(&mut self, timer: Timer) -> bool {
-        let has_changed = self.player.on_timer(timer);
+    /// Handles an animation frame of the player, and returns whether the page must render.
+    pub fn animate(&mut self, wall_ms: f64) -> bool {
+        let has_changed = self.player.animate(wall_ms);
         self.glide_if_loaded();
         has_changed
     }

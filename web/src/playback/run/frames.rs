@@ -2,9 +2,10 @@
 
 use super::{Run, Zoom};
 use crate::playback::marks::thinned;
-use crate::playback::throttle::RenderThrottle;
+use crate::playback::throttle::{LIVE_WAIT_FACTOR, RenderThrottle, WAIT_FACTOR};
 use crate::ui::dom;
 use playground_engine::session::Session;
+use playground_engine::tour::TourProgress;
 use playground_engine::view::{Annotations, Frame, Lens};
 use std::rc::Rc;
 
@@ -44,7 +45,9 @@ impl Run {
     ///
     /// The frame has no node panels. The inspector asks the session for those of the selected node.
     pub fn capture_frame_if_due(&mut self) -> bool {
-        let is_due = self.throttle.is_due(dom::wall_ms());
+        let wait_factor =
+            if self.is_live() && !self.is_large_cluster() { LIVE_WAIT_FACTOR } else { WAIT_FACTOR };
+        let is_due = self.throttle.is_due(dom::wall_ms(), wait_factor);
         if self.is_frame_current() || !is_due {
             return false;
         }
@@ -64,6 +67,14 @@ impl Run {
     /// Sets whether a tour is active. A tour's conditions read the nodes' panels from the frame, so a change recaptures the frame.
     pub fn set_has_tour(&mut self, has_tour: bool) {
         if std::mem::replace(&mut self.has_tour, has_tour) != has_tour {
+            self.capture_frame();
+        }
+    }
+
+    /// Sets the progress of the run's tour, and captures the pictures again if the tour step has changed.
+    pub fn set_tour_progress(&mut self, progress: Option<&TourProgress>) {
+        if self.tour_progress.as_ref().map(TourProgress::place) != progress.map(TourProgress::place) {
+            self.tour_progress = progress.cloned();
             self.capture_frame();
         }
     }
@@ -88,7 +99,10 @@ impl Run {
     }
 
     fn illustrate(&mut self) {
-        let (figures, annotations) = self.session.borrow_mut().illustrate(&self.frame);
+        let (mut figures, mut annotations) = self.session.borrow_mut().illustrate(&self.frame);
+        if let Some(progress) = &self.tour_progress {
+            progress.simplify(self.entry.tour_notation, &mut figures, &mut annotations);
+        }
         self.figures = Rc::new(figures);
         self.annotations = Rc::new(annotations);
     }

@@ -19,6 +19,7 @@ use playground_engine::scenario::Scenario;
 use playground_engine::script::Aliases;
 use playground_engine::session::Session;
 use playground_engine::timeline::{Graft, Refusal};
+use playground_engine::tour::TourProgress;
 use playground_engine::trace::Mark;
 use playground_engine::view::figure::Figure;
 use playground_engine::view::{Annotations, Findings, Frame, Lens, SpaceTime};
@@ -58,6 +59,8 @@ pub struct Run {
     pub switched_from: Option<Box<(Recipe, Recipe)>>,
     /// Whether a tour guides through the run.
     pub has_tour: bool,
+    /// The progress of that tour, which decides what the pictures hide.
+    tour_progress: Option<TourProgress>,
     /// For a live cluster, its normal speed in simulated seconds per second. A live cluster has no scenario and no story.
     pub live_speed: Option<f64>,
     /// Whether saved branches could not be restored, and the user has not been told yet.
@@ -165,6 +168,7 @@ impl Run {
             switched_from: None,
             aliases: Rc::default(),
             has_tour: false,
+            tour_progress: None,
             live_speed: None,
             has_lost_branches: false,
             recipe: Rc::new(session.recipe()),

@@ -3,10 +3,10 @@
 use super::LoadEvent;
 use crate::navigation::{Downloads, EarlierRun, Index};
 use crate::parts;
+use crate::playback::Zoom;
 use crate::playback::speed::Speed;
-use crate::playback::{Timer, Zoom};
-use playground_course::live::MainAction;
 use playground_engine::action::Command;
+use playground_engine::protocol::MainAction;
 use playground_engine::script::Aliases;
 use std::rc::Rc;
 
@@ -75,8 +75,6 @@ pub enum RunAction {
     RestartWithSeed(u64),
     /// Opens an empty run with the current parameters and a random seed.
     RestartWithRandomSeed,
-    /// Opens the protocol with this slug: its tour if a tour is under way, and else its first scenario.
-    OpenProtocol(&'static str),
     /// Opens the current protocol's live cluster.
     OpenLive,
     /// Opens the current protocol's scenario with this id.
@@ -125,8 +123,8 @@ pub enum RunAction {
     ExportProgress,
     /// The user's preference for reduced motion has changed.
     SetReducedMotion(bool),
-    /// One of the player's timers has fired.
-    Timer(Timer),
+    /// The player gets an animation frame, at this wall time in milliseconds.
+    AnimationFrame(f64),
 }
 
 /// An action in a presentation.
@@ -152,8 +150,8 @@ pub enum PresentAction {
     Return,
     /// Ends the presentation.
     Exit,
-    /// A timer of the presentation's player has fired.
-    Timer(Timer),
+    /// The presentation's player gets an animation frame, at this wall time in milliseconds.
+    AnimationFrame(f64),
 }
 
 /// An action of the user in a tour.
@@ -222,7 +220,6 @@ impl RunAction {
             | Self::OpenEdited(text)
             | Self::OpenPlayed(text, _)
             | Self::OpenAnswer(text) => Downloads::of_run(text),
-            Self::OpenProtocol(slug) => Downloads::of_run(slug),
             Self::AddressChanged => Downloads::of_changed_address(),
             Self::Lesson(_) => Downloads::of_part(parts::LESSONS),
             Self::Present(_) => Downloads::of_part(parts::SLIDES),

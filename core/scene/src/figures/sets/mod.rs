@@ -107,6 +107,8 @@ pub(super) fn draw(
     let (rule, font) = (&figure.rule, layout.label_font());
     let formula_font = if layout.is_large { Font::new(22.0) } else { font }.bold();
     let numbers = text(&rule.numbers, formula_font, Color::Ink).padded(8.0, 3.0);
+    let style = BoxStyle::filled(Color::Inset, Color::Ink);
+    let numbers = if rule.numbers.is_empty() { numbers } else { numbers.boxed(style, 4.0) };
     let remark = |content: &str| flow::paragraph(content, Font::new(13.0), Color::Ink2, layout.width, Middle);
     let is_cut = |element: &Element| {
         Font::SMALL.width(&element.detail).max(Font::SMALL.bold().width(&element.status))
@@ -119,7 +121,7 @@ pub(super) fn draw(
     let parts = [
         layout.lines([
             text(&rule.formula, formula_font, Color::Ink),
-            numbers.boxed(BoxStyle::filled(Color::Inset, Color::Ink), 4.0),
+            numbers,
             flow::paragraph(&rule.meaning, font, Color::Ink2, layout.width, Middle),
         ]),
         remark(&rule.remark).padded(0.0, 3.0).with_height_min(layout.margin),

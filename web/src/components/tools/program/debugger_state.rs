@@ -65,8 +65,8 @@ pub(super) struct ListFilter {
 
 /// Returns whether the debugger is available: the run's protocol is a JavaScript program, and the editor is open.
 pub fn has_debugger(run: &RunState, layout: &Layout) -> bool {
-    let is_lab_editor = run.shown_lab().is_some()
-        && matches!(layout.panel, SidePanel::Run | SidePanel::Events | SidePanel::Setup);
+    let is_lab_editor =
+        run.shown_lab().is_some() && !matches!(layout.panel, SidePanel::Verdicts | SidePanel::Tool(_));
     run.program().is_some() && (layout.shows(Tool::Program) || is_lab_editor)
 }
 

@@ -69,9 +69,9 @@ fn ProgramPanel() -> Html {
         }
     });
     html! {
-        <ToolPanel id={Tool::Program.element_id()} class="program" label="Program">
+        <ToolPanel id={Tool::Program.element_id()} class="program" label="Your program">
             <header class="heading">
-                <h2>{ "Program" }</h2>
+                <h2>{ "Your program" }</h2>
                 <Reference />
                 <div class="button-row">
                     <FileButtons />

@@ -40,7 +40,7 @@ pub fn SearchTool() -> Html {
     };
     let on_close = dispatcher.callback(LayoutAction::ToggleTool(Tool::Search));
     html! {
-        <ToolPanel id={Tool::Search.element_id()} class="explore" label="Search">
+        <ToolPanel id={Tool::Search.element_id()} class="explore" label="Search runs">
             { side::heading("Search runs".into(), Some(("Close the search", on_close))) }
             <div class="search-tabs" role="group" aria-label="Kind of search">
                 for (tab, id, label) in TABS {

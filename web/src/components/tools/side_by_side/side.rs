@@ -91,7 +91,6 @@ fn use_side_scene(props: &SideProps) -> Scene {
         meta,
         session,
         selection: Selection::Nothing,
-        tour_action: None,
         suggested_cut: None,
         permissions: Permissions::Nothing,
         playing: false,
@@ -139,7 +138,7 @@ fn findings_list(slug: &str, findings: &Findings, unanswered: usize, letter: &st
         )
     });
     html! {
-        <ul class="side-by-side-findings" tabindex="0" aria-label={format!("Verdicts of run {letter}")}>
+        <ul class="side-by-side-findings" tabindex="0" aria-label={format!("Guarantees of run {letter}")}>
             { item(Verdict::worst(findings), summarise(&counted_findings(slug, findings), unanswered), String::new()) }
             { for failures.chain(anomalies) }
         </ul>

@@ -172,7 +172,7 @@ fn picture_choice(prefers_figure: &UseStateHandle<bool>) -> Html {
     };
     html! {
         <div class="picture-choice" role="group" aria-label="Picture">
-            { button("Figure", true) }
+            { button("Protocol view", true) }
             { button("Topology", false) }
         </div>
     }

@@ -26,7 +26,7 @@ use crate::ui::storage::Storage;
 use crate::worker::pool::WorkerPool;
 use lesson_opening::FirstFragment;
 use on_demand::{LESSON_CODE, SLIDE_CODE};
-use playground_service::address::TOUR_NAME;
+use playground_course::live;
 use yew::Callback;
 
 /// The storage key of the playback speed.
@@ -85,8 +85,12 @@ impl Controller {
             _ => FirstFragment::Run,
         };
         let reduced_motion = dom::matches_media(dom::REDUCED_MOTION);
-        let player =
-            Player::new(run, initial_speed(&query), reduced_motion, outputs.run.reform(RunAction::Timer));
+        let player = Player::new(
+            run,
+            initial_speed(&query),
+            reduced_motion,
+            outputs.run.reform(RunAction::AnimationFrame),
+        );
         let mut history =
             BrowserHistory::new(&player, query.embed, outputs.run.reform(|()| RunAction::WriteAddress));
         if is_substitute {
@@ -156,7 +160,8 @@ impl Controller {
             self.notify(Notice::hint(STILL_LOADING));
             return false;
         }
-        let is_tick = matches!(action, RunAction::Timer(_) | RunAction::WriteAddress | RunAction::PageHidden);
+        let is_tick =
+            matches!(action, RunAction::AnimationFrame(_) | RunAction::WriteAddress | RunAction::PageHidden);
         let unhandled = match LESSON_CODE.get() {
             Some(code) => (code.apply_in_lesson)(self, action),
             None => Some(action),
@@ -179,7 +184,8 @@ impl Controller {
     fn apply(&mut self, action: RunAction) -> bool {
         match action {
             RunAction::StepBack if self.player.has_tour() => self.player.previous_tour_step(),
-            RunAction::TogglePlay | RunAction::Play | RunAction::Step if self.player.is_reviewing_tour() => {
+            RunAction::Step if self.player.has_tour() => self.player.skip_tour_step(),
+            RunAction::TogglePlay | RunAction::Play if self.player.is_reviewing_tour() => {
                 self.player.next_tour_step();
             }
             RunAction::TogglePlay => self.player.toggle(),
@@ -212,11 +218,7 @@ impl Controller {
             RunAction::Rerun(params) => self.rerun(params),
             RunAction::RestartWithSeed(seed) => self.restart(seed),
             RunAction::RestartWithRandomSeed => self.restart(random_seed()),
-            RunAction::OpenProtocol(slug) if self.player.has_tour() => {
-                self.open_fragment(&format!("{slug}/{}", TOUR_NAME));
-            }
-            RunAction::OpenProtocol(slug) => self.open_fragment(slug),
-            RunAction::OpenLive => self.open_live(vec![]),
+            RunAction::OpenLive => self.open_live(live::recipe(self.player.run().entry).params),
             RunAction::OpenScenario(id) => self.open_scenario(&id),
             RunAction::OpenFragment(fragment) => self.open_fragment(&fragment),
             RunAction::OpenPlayed(fragment, aliases) => self.open_with_aliases(&fragment, aliases),
@@ -240,7 +242,7 @@ impl Controller {
             RunAction::LessonLoad(event) => self.on_load_event(event),
             RunAction::AddressChanged => self.on_address_changed(),
             RunAction::SetReducedMotion(reduced_motion) => self.player.set_reduced_motion(reduced_motion),
-            RunAction::Timer(timer) => return self.player.on_timer(timer),
+            RunAction::AnimationFrame(wall_ms) => return self.player.animate(wall_ms),
             RunAction::ExportProgress => self.export_progress(),
             RunAction::RefreshProgress => return self.lesson.as_mut().is_some_and(LessonState::refresh),
             RunAction::ShowIndex(index) => {

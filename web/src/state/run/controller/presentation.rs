@@ -98,19 +98,19 @@ impl Controller {
                 self.presentation_loader(0).fetch(address.clone())
             }
             (RunAction::Present(PresentAction::OpenLesson(source)), _) => {
-                self.player.hold();
+                self.player.pause();
                 self.history.show_index(&self.player, None);
                 self.close_lesson();
                 self.presentation_loader(0).check(source.clone());
             }
-            (RunAction::Present(PresentAction::Timer(timer)), _) => {
-                let has_changed = self.presentation.as_mut().is_some_and(|shown| shown.on_timer(*timer));
+            (RunAction::Present(PresentAction::AnimationFrame(wall_ms)), _) => {
+                let has_changed = self.presentation.as_mut().is_some_and(|shown| shown.animate(*wall_ms));
                 self.forward_presentation_events();
                 return Some(has_changed);
             }
             _ if self.presentation.is_none() => return None,
             // The run behind the presentation may still be loading.
-            (RunAction::Timer(timer), _) => return Some(self.player.on_timer(*timer)),
+            (RunAction::AnimationFrame(wall_ms), _) => return Some(self.player.animate(*wall_ms)),
             (RunAction::Present(action), _) => self.move_presentation(action),
             (action, _) => self.apply_to_slide(action),
         }
@@ -122,7 +122,7 @@ impl Controller {
         if !self.can_present() {
             return;
         }
-        self.player.hold();
+        self.player.pause();
         self.history.write_now(&self.player);
         self.query_before_presentation = Some(location::query());
         if let Some(loader) = &mut self.loader {
@@ -163,9 +163,10 @@ impl Controller {
     }
 
     fn present(&mut self, deck: Result<Deck, OpenError>, origin: Option<Rc<Origin>>, page: usize) {
-        let on_timer = self.outputs.run.reform(|timer| RunAction::Present(PresentAction::Timer(timer)));
+        let on_frame =
+            self.outputs.run.reform(|wall_ms| RunAction::Present(PresentAction::AnimationFrame(wall_ms)));
         let reduced_motion = dom::matches_media(dom::REDUCED_MOTION);
-        let new_player = |run| Player::new(run, Speed::default(), reduced_motion, on_timer.clone());
+        let new_player = |run| Player::new(run, Speed::default(), reduced_motion, on_frame.clone());
         match deck.and_then(|deck| Presentation::open(deck, origin, page, &new_player)) {
             Ok(mut presentation) => {
                 if let Some(earlier) = self.presentation.take() {

@@ -22,8 +22,6 @@ use playground_engine::script::Aliases;
 use std::rc::Rc;
 use yew::Callback;
 
-const REPLACED: &str = "Another run has replaced the one with your changes.";
-
 impl Controller {
     pub(super) fn rerun(&mut self, params: Vec<(String, u64)>) {
         if self.player.run().is_live() {
@@ -143,7 +141,7 @@ impl Controller {
 
     pub(super) fn open(&mut self, opened: Result<Run, OpenError>) {
         match opened {
-            Ok(run) => self.replace_and_offer_back(run, None, true, REPLACED),
+            Ok(run) => self.replace_and_offer_back(run, None, true),
             Err(error) => self.notify(Notice::error(format!("This run can't be opened: {error}."))),
         }
     }
@@ -151,7 +149,7 @@ impl Controller {
     pub(super) fn restore(&mut self, earlier: &EarlierRun) {
         match self.history.take_kept(earlier.id) {
             Some(run) => {
-                self.replace_and_offer_back(run, Some(earlier.id), true, "Your earlier run is restored.");
+                self.replace_and_offer_back(run, Some(earlier.id), true);
             }
             None => self.open_fragment(&earlier.fragment),
         }
@@ -188,7 +186,7 @@ impl Controller {
             }
             AddressChange::OtherRun { id, run, is_typed: true } => {
                 self.leave_lab();
-                self.replace_and_offer_back(*run, Some(id), false, REPLACED);
+                self.replace_and_offer_back(*run, Some(id), false);
             }
             AddressChange::OtherRun { id, run, is_typed: false } => {
                 self.return_to_run(*run, id);
@@ -202,7 +200,7 @@ impl Controller {
             if screen == Some(Screen::Run) {
                 self.restore_screen(Screen::Run);
             }
-            self.player.hold();
+            self.player.pause();
             (code.present_address)(self, &query);
         } else if let Some(screen) = screen {
             self.restore_screen(screen);
@@ -247,17 +245,19 @@ impl Controller {
             // The run that the editor opens next takes this entry.
             self.history.adopt_entry();
         }
-        self.outputs.layout.emit(LayoutAction::ShowPanel(SidePanel::Tool(Tool::Program)));
+        self.outputs.layout.emit(LayoutAction::GoToLine(0));
     }
 
-    /// Replaces the run, and offers the old one back if the user had changed it outside a tour or lesson.
-    fn replace_and_offer_back(&mut self, run: Run, id: Option<u32>, is_new_entry: bool, message: &str) {
+    /// Replaces the run, and offers the old one back if the user had changed it in a frame.
+    ///
+    /// Elsewhere nothing is lost, because the browser's Back button returns to the old run.
+    fn replace_and_offer_back(&mut self, run: Run, id: Option<u32>, is_new_entry: bool) {
         let old = self.player.run();
         let was_changed =
             !self.is_guided() && (!old.user_command_steps().is_empty() || old.branch_count() > 1);
         let earlier = self.replace_run(run, id, is_new_entry);
-        if was_changed {
-            self.offer_back(message, earlier);
+        if was_changed && self.is_embedded {
+            self.offer_back("Another run has replaced the one with your changes.", earlier);
         }
     }
 

@@ -115,7 +115,7 @@ fn left_out(meta: &Meta, requested: usize, recorded: usize) -> Vec<String> {
     if meta.is_program() {
         return Vec::from_iter(
             (recorded == 0)
-                .then(|| "This panel lists only the requests of the workloads lin-kv and register. The other checks are under Verdicts.".into()),
+                .then(|| "This panel lists only the requests of the workloads lin-kv and register. The other checks are under Guarantees.".into()),
         );
     }
     let listed: Vec<&str> =

@@ -6,7 +6,7 @@ use playground_export::{Format, Options, PICTURES_MAX, Steps, Subject, WIDTH};
 use yew::prelude::*;
 
 const SUBJECTS: [(Subject, &str); 3] =
-    [(Subject::Figure, "Figure"), (Subject::Topology, "Topology"), (Subject::SpaceTime, "Space-time")];
+    [(Subject::Figure, "Protocol view"), (Subject::Topology, "Topology"), (Subject::SpaceTime, "Space-time")];
 /// The last two are only for the space-time diagram.
 const FORMATS: [(Format, &str); 6] = [
     (Format::Png, "PNG"),

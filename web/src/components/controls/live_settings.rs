@@ -1,9 +1,8 @@
-//! The controls of a live cluster: its main actions, its speed and its size.
+//! The speed and the size of a live cluster.
 
 use crate::playback::params::{value_of, with_value};
-use crate::state::{RunAction, use_dispatcher, use_layout, use_run};
+use crate::state::{RunAction, use_dispatcher, use_run};
 use crate::ui::{Select, SelectProps};
-use playground_course::live::MainAction;
 use playground_engine::param::ParamSpec;
 use std::collections::BTreeSet;
 use yew::prelude::*;
@@ -14,34 +13,6 @@ const SPEEDS: [(f64, &str); 5] = [(0.25, "¼×"), (0.5, "½×"), (1.0, "1×"), (
 const SIZE: &str = "n";
 /// The number of sizes that are listed, from the smallest. Setup has the others.
 const SIZES_MAX: usize = 15;
-
-/// The row above a live cluster's playback controls. A narrow page has room only for the main actions.
-#[component]
-pub fn LiveControls() -> Html {
-    let (run, layout, dispatcher) = (use_run(), use_layout(), use_dispatcher());
-    let meta = run.entry.meta;
-    let button = |action: MainAction| {
-        let dispatcher = dispatcher.clone();
-        let onclick = move |_| {
-            dispatcher.send(RunAction::Take(action));
-            if action == MainAction::Repair {
-                // This button is about to disappear.
-                dispatcher.focus_stage_after_render();
-            }
-        };
-        let label = action.label(meta);
-        html! { <button key={label.as_str()} type="button" class="button" {onclick}>{ &label }</button> }
-    };
-    let actions = MainAction::of(meta).into_iter().filter(|action| action.is_offered(&run.frame));
-    html! {
-        <div class="live-controls">
-            <div class="main-actions" role="group" aria-label="Main actions">{ for actions.map(button) }</div>
-            if !layout.is_narrow {
-                <LiveSettings />
-            }
-        </div>
-    }
-}
 
 /// The lists of a live cluster's speeds and sizes.
 #[component]

@@ -1,0 +1,45 @@
+//! The choice of what the main area shows.
+
+use crate::components::large_cluster;
+use crate::components::tools::program::has_debugger;
+use crate::state::{Layout, LayoutAction, MainPicture, RunState, use_dispatcher, use_layout, use_run};
+use yew::prelude::*;
+
+/// The buttons that choose what the main area shows.
+#[component]
+pub fn PictureChoice() -> Html {
+    let (run, layout, dispatcher) = (use_run(), use_layout(), use_dispatcher());
+    let has_figures = !run.figures.is_empty();
+    let shown = shown_picture(&run, &layout);
+    let choices = [
+        (MainPicture::Debugger, "debugger", "Debugger", has_debugger(&run, &layout)),
+        (MainPicture::Figure, "figure", "Protocol view", has_figures),
+        (MainPicture::Topology, "topology", "Topology", true),
+        (MainPicture::SpaceTime, "space-time", "Space-time", !large_cluster::is_needed(&run.frame)),
+    ];
+    html! {
+        <div class="picture-choice" role="group" aria-label="Main picture">
+            for (picture, id, label, _) in choices.into_iter().filter(|(.., is_offered)| *is_offered) {
+                <button
+                    type="button"
+                    class="quiet"
+                    data-picture={id}
+                    aria-pressed={(picture == shown).to_string()}
+                    onclick={dispatcher.callback(LayoutAction::ShowPicture(picture))}
+                >
+                    { label }
+                </button>
+            }
+        </div>
+    }
+}
+
+/// Returns the picture to show for the user's choice. A system without figures has the topology in their place.
+pub fn shown_picture(run: &RunState, layout: &Layout) -> MainPicture {
+    match layout.picture {
+        MainPicture::Debugger if has_debugger(run, layout) => MainPicture::Debugger,
+        MainPicture::Debugger | MainPicture::Figure if run.figures.is_empty() => MainPicture::Topology,
+        MainPicture::Debugger => MainPicture::Figure,
+        chosen => chosen,
+    }
+}
