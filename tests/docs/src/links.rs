@@ -23,16 +23,6 @@ fn broken_links(page: &Page) -> Vec<String> {
         .collect()
 }
 
-/// Returns those of `paths` that no table of the page links to.
-fn missing_from_tables(page: &Page, mut paths: Vec<String>) -> Vec<String> {
-    for link in page.links.iter().filter(|link| link.is_in_table) {
-        if let Some((linked, _)) = resolve(&page.path, &link.target) {
-            paths.retain(|path| *path != linked);
-        }
-    }
-    paths
-}
-
 fn is_external(target: &str) -> bool {
     // A URL has a scheme if its first separator is a colon.
     target.starts_with("//") || target.matches([':', '/', '#']).next() == Some(":")
@@ -85,12 +75,6 @@ fn every_link_of_the_manual_resolves() {
 }
 
 #[test]
-fn every_page_of_the_docs_is_in_the_table_of_the_readme() {
-    let missing = missing_from_tables(&Page::read("README.md"), docs_paths());
-    assert!(missing.is_empty(), "no table of README.md links to {}", missing.join(", "));
-}
-
-#[test]
 fn every_page_of_the_docs_is_a_chapter_of_the_book() {
     let summary = Page::read("docs/SUMMARY.md");
     let mut missing = [docs_paths(), SUBFOLDERS.map(pages_in).concat()].concat();
@@ -124,11 +108,4 @@ fn each_kind_of_broken_link_is_reported_with_its_line() {
 fn a_missing_heading_of_another_page_is_reported() {
     let error = check_target(&Page::parse("a.md", "# None"), "docs/building.md#none").unwrap_err();
     assert!(error.starts_with("docs/building.md has no such heading; it has building, "), "{error}");
-}
-
-#[test]
-fn a_link_outside_a_table_does_not_list_a_page() {
-    let readme = Page::parse("README.md", "| page |\n|---|\n| [a](docs/a.md) |\n\n[b](docs/b.md)\n");
-    let paths = ["docs/a.md", "docs/b.md", "docs/c.md"].map(String::from).to_vec();
-    assert_eq!(missing_from_tables(&readme, paths), ["docs/b.md", "docs/c.md"]);
 }

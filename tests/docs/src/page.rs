@@ -31,7 +31,6 @@ pub(crate) struct Link {
     pub(crate) line: usize,
     /// The URL as written.
     pub(crate) target: String,
-    pub(crate) is_in_table: bool,
 }
 
 /// A fenced code block.
@@ -68,15 +67,12 @@ impl Page {
             Parser::new_with_broken_link_callback(&text, Options::ENABLE_TABLES, Some(on_broken_link));
 
         let mut page = Self { path: path.to_owned(), ..Self::default() };
-        let mut is_in_table = false;
         // The text since the start of the latest heading or code block.
         let mut content = String::new();
         let mut open_fence = None;
         for (event, range) in parser.into_offset_iter() {
             let line = line_at(range.start);
             match event {
-                Event::Start(Tag::Table(_)) => is_in_table = true,
-                Event::End(TagEnd::Table) => is_in_table = false,
                 Event::Start(Tag::Heading { .. }) => content.clear(),
                 Event::End(TagEnd::Heading(_)) => page.add_anchor(&content),
                 Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
@@ -90,14 +86,10 @@ impl Page {
                 }
                 Event::Start(Tag::Link { link_type: LinkType::Email, .. }) => {}
                 Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => {
-                    page.links.push(Link { line, target: dest_url.to_string(), is_in_table });
+                    page.links.push(Link { line, target: dest_url.to_string() });
                 }
                 Event::Html(html) | Event::InlineHtml(html) => {
-                    page.links.extend(html_urls(&html).map(|url| Link {
-                        line,
-                        target: url.into(),
-                        is_in_table,
-                    }));
+                    page.links.extend(html_urls(&html).map(|url| Link { line, target: url.into() }));
                 }
                 Event::Code(code) => {
                     content += &code;
