@@ -301,6 +301,13 @@ pub fn is_plain_simulator(run: &RunState, layout: &Layout) -> bool {
     !is_guided && !layout.is_narrow && !layout.is_embedded && !layout.shows(Tool::Program)
 }
 
+/// Returns whether the debugger is available: the run's protocol is a JavaScript program, and the editor is open.
+pub fn has_debugger(run: &RunState, layout: &Layout) -> bool {
+    let is_lab_editor =
+        run.shown_lab().is_some() && !matches!(layout.panel, SidePanel::Verdicts | SidePanel::Tool(_));
+    run.program().is_some() && (layout.shows(Tool::Program) || is_lab_editor)
+}
+
 impl Reducible for Layout {
     type Action = LayoutAction;
 

@@ -26,7 +26,8 @@ pub use action::Action;
 pub use dispatcher::Dispatcher;
 pub use drafts::Drafts;
 pub use layout::{
-    DialogKind, Layout, LayoutAction, MainPicture, SearchTab, Selection, SidePanel, Tool, is_plain_simulator,
+    DialogKind, Layout, LayoutAction, MainPicture, SearchTab, Selection, SidePanel, Tool, has_debugger,
+    is_plain_simulator,
 };
 pub use notices::{Notice, NoticeAction, Notices, Offer, Severity};
 pub use provider::{

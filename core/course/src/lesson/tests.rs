@@ -302,7 +302,7 @@ fn an_answer_that_breaks_a_rule_reaches_the_goal_and_fails() {
     reasons.extend(problems(&grader.grade(&Recipe { length: 5_000_000, ..run(START) })));
     expect![[r#"
         2 faults were used, and the task allows 1
-        it is not allowed to use the operation “Get” in this task (step 19)
+        it is not allowed to use the operation “Read” in this task (step 19)
         the settings were changed: the seed is 6, not 5; the start was changed at step 17
         the settings were changed: ship-ms is 900, not 300
         the start was changed at step 2

@@ -95,7 +95,8 @@ fn three_clicks_give_a_stale_read_of_quorums_that_do_not_intersect() {
 fn two_clicks_make_the_proposers_of_paxos_compete() {
     let entry = catalogue().find("paxos").unwrap();
     let session = &mut *entry.open(&live::recipe(entry)).unwrap();
-    assert_eq!(session.next_at(), None, "nothing is proposed without the user");
+    play_on(session, "run 500 ms").unwrap();
+    assert!(session.marks().is_empty(), "nothing is proposed without the user");
     let titles = ["Propose"; 2].map(|label| press(session, label).unwrap());
     assert_eq!(titles, ["Propose apple at p1", "Propose banana at p2"]);
 }

@@ -1,8 +1,9 @@
 //! The choice of what the main area shows.
 
-use crate::components::large_cluster;
-use crate::components::tools::program::has_debugger;
-use crate::state::{Layout, LayoutAction, MainPicture, RunState, use_dispatcher, use_layout, use_run};
+use crate::state::{
+    Layout, LayoutAction, MainPicture, RunState, has_debugger, use_dispatcher, use_layout, use_run,
+};
+use playground_scene::topology::large_cluster;
 use yew::prelude::*;
 
 /// The buttons that choose what the main area shows.

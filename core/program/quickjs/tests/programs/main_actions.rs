@@ -4,7 +4,9 @@ use crate::load;
 use playground_core::protocol::{MainAction, MainEffect};
 
 fn source(actions: &str) -> String {
-    format!("export default {{ workload: 'lin-kv', roles: ['head'], mainActions: [{actions}] }}")
+    format!(
+        "export default {{ workload: 'lin-kv', state: {{ role: 'head' }}, roles: ['head'], on: {{ write() {{}}, cas() {{}}, read() {{}} }}, mainActions: [{actions}] }}"
+    )
 }
 
 #[test]
@@ -39,5 +41,6 @@ fn a_wrong_main_action_is_refused_with_its_place() {
         “mainActions[0].command” needs one of crash, partition, startAgain
         “mainActions[0].at” needs a node, or one of head, n
         “mainActions” needs a different label for each action
-        “mainActions” needs a list of at most 4 items"#]].assert_eq(&errors.join("\n"));
+        “mainActions” needs a list of at most 4 items"#]]
+    .assert_eq(&errors.join("\n"));
 }

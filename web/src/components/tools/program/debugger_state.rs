@@ -1,10 +1,7 @@
 //! What the debugger's picture and the editor share: the open run's trace, the breakpoints, and the place that the user has gone to.
 
 use super::stage_tests::StageTests;
-use crate::state::{
-    Layout, RunAction, RunState, SidePanel, TaskHandle, Tool, use_dispatcher, use_layout, use_run,
-    use_task_for,
-};
+use crate::state::{RunAction, TaskHandle, has_debugger, use_dispatcher, use_layout, use_run, use_task_for};
 use crate::ui::hooks::{use_change, use_latest};
 use crate::worker::jobs::TraceRun;
 use playground_engine::recipe::Recipe;
@@ -61,13 +58,6 @@ pub(super) struct ListFilter {
     pub(super) is_console: bool,
     /// The name of the only node to list. If no node has this name, all nodes are listed.
     pub(super) node: String,
-}
-
-/// Returns whether the debugger is available: the run's protocol is a JavaScript program, and the editor is open.
-pub fn has_debugger(run: &RunState, layout: &Layout) -> bool {
-    let is_lab_editor =
-        run.shown_lab().is_some() && !matches!(layout.panel, SidePanel::Verdicts | SidePanel::Tool(_));
-    run.program().is_some() && (layout.shows(Tool::Program) || is_lab_editor)
 }
 
 /// Returns the debugger's state. While the open run and the editor are both visible, a worker traces the run.

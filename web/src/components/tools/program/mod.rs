@@ -13,7 +13,6 @@ mod stages;
 mod state;
 
 pub use debugger::DebuggerPicture;
-pub use debugger_state::has_debugger;
 pub use files::add_stored_sources;
 pub(super) use files::on_save;
 pub use state::ProgramProvider;

@@ -48,7 +48,7 @@ pub(super) struct ProgramState {
     pub(super) stages: Option<StageTests>,
     /// The button that opens the next lab, shown once this lab is solved.
     pub(super) next_lab: Option<Html>,
-    /// Whether the open run is the draft's.
+    /// Whether the open run uses the editor's source.
     pub(super) is_current: bool,
     /// Why the draft cannot be played.
     pub(super) mistake: Option<ProgramError>,
