@@ -2,6 +2,7 @@
 
 use super::{Answer, Frame, NodeFrame, PhaseTrack, QuorumView, Rank, StepSubject, Threshold, Tone};
 use crate::base::id::{MessageId, NodeId};
+use crate::base::sentence::Sentence;
 
 /// The labels, counters and layout hints that are drawn with a [`Frame`].
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -33,6 +34,8 @@ pub struct Annotations {
     pub message_looks: Vec<Option<MessageLook>>,
     /// The message that the step delivered or lost.
     pub step_message: Option<StepMessage>,
+    /// The step's title, with the name that `step_message` has on its arrow. `None` if the step has no labelled message.
+    pub step_title: Option<Sentence>,
     /// A label for the timer or command that caused the step, unless the diagram already shows it: `timer: heartbeat`, `user: put x 3`.
     pub step_cause: Option<String>,
 }
@@ -113,12 +116,19 @@ pub struct MessageLook {
     pub tone: Option<Tone>,
     /// Whether the message carries bulk data rather than control information, and so has a thick arrow.
     pub is_data: bool,
+    /// The term, view or ballot that `tone` stands for, as a noun and a number. `None` if `tone` stands for a value in the label.
+    pub epoch: Option<(&'static str, u64)>,
 }
 
 impl MessageLook {
     /// Creates the look of a thin arrow.
     pub fn new(tone: Option<Tone>) -> Self {
-        Self { tone, is_data: false }
+        Self { tone, is_data: false, epoch: None }
+    }
+
+    /// Creates the look of a thin arrow in the colour of an epoch, such as `term` 3.
+    pub fn of_epoch(tone: Tone, noun: &'static str, number: u64) -> Self {
+        Self { epoch: Some((noun, number)), ..Self::new(Some(tone)) }
     }
 }
 

@@ -32,6 +32,13 @@ impl Findings {
         self.anomalies.iter().filter(|anomaly| anomaly.spec.is_harmful())
     }
 
+    /// Returns a harmful anomaly whose first or latest occurrence began at `step`, with that occurrence.
+    pub fn harm_at(&self, step: u64) -> Option<(&AnomalyView, &Occurrence)> {
+        self.harms().find_map(|harm| {
+            Some((harm, [&harm.first, &harm.latest].into_iter().find(|own| own.step == step)?))
+        })
+    }
+
     /// Returns the most recent harmless anomaly that is still present in `frame`, for display as a note.
     ///
     /// `frame` must belong to the same step as `self`. Returns `None` if a property has failed or a harmful anomaly has occurred,
@@ -133,7 +140,7 @@ pub struct AnomalyView {
     pub kind: AnomalyKind,
     /// The anomaly's names, and whether it is harmful. Unlike `kind`, this tells custom anomalies apart.
     pub spec: AnomalySpec,
-    /// Which guarantee the system gives or does not give here.
+    /// A sentence that says whether the design permits this anomaly.
     pub note: &'static str,
     /// The anomaly's first occurrence.
     pub first: Occurrence,

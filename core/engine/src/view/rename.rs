@@ -159,7 +159,7 @@ rename_fields! {
     view::Occurrence => text;
     view::Example => text;
 
-    view::Annotations => phases, unsimulated, cards, message_labels, step_message, step_cause;
+    view::Annotations => phases, unsimulated, cards, message_labels, step_message, step_title, step_cause;
     view::UnsimulatedPart => text;
     view::NodeCard => role, epoch, value, counters;
     view::Epoch => text;

@@ -43,6 +43,11 @@ impl Timeline {
         annotations.message_looks = slots.iter().map(|slot| self.world.message_look(*slot)).collect();
         annotations.message_labels = slots.into_iter().map(|slot| self.world.message_label(slot)).collect();
         let figures = self.draw(frame.last.as_ref(), Some(&mut annotations));
+        let label = annotations.step_message.as_ref().map(|message| message.label.as_str());
+        annotations.step_title = label
+            .filter(|label| !label.is_empty())
+            .zip(self.store.get(frame.step))
+            .map(|(label, (record, _))| self.step_title(frame.step, record, Some((label, &*self.world))));
         // A story name from the run replaces the nickname from the program.
         for (index, card) in annotations.cards.iter_mut().enumerate() {
             if self.names.roster[index] != self.members()[index] {

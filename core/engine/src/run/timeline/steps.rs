@@ -80,13 +80,23 @@ impl Timeline {
         let world = self.world_at(step - 1, false);
         let mut flights = world.flight_frames(true).into_iter().zip(world.kernel().slots_by_message());
         let (_, slot) = flights.find(|(flight, _)| flight.id == id)?;
-        Some(self.names.with_story_names(self.step_title(step, record, Some(&world.message_label(slot)))))
+        let label = world.message_label(slot);
+        Some(self.names.with_story_names(self.step_title(step, record, Some((&label, &*world)))))
     }
 
-    /// Describes a step. A delivered or lost message is named by `label`, or else by its kind.
-    fn step_title(&self, step: u64, record: &StepRecord, label: Option<&str>) -> Sentence {
-        let name =
-            |kind| label.map_or_else(|| self.world.meta().message_name(kind), |label| format!("“{label}”"));
+    /// Describes a step. A delivered or lost message is named by its kind, unless `picture` is given.
+    ///
+    /// `picture` has the message's label and the world at that step, and makes the title agree with the topology.
+    pub(super) fn step_title(
+        &self,
+        step: u64,
+        record: &StepRecord,
+        picture: Option<(&str, &dyn AnyWorld)>,
+    ) -> Sentence {
+        let name = |kind| {
+            picture.map_or_else(|| self.world.meta().message_name(kind), |(label, _)| format!("“{label}”"))
+        };
+        let is_healed = |from, to| picture.is_some_and(|(_, world)| world.kernel().cut(from, to).is_none());
         let roster = self.world.roster();
         let me = record.node.unwrap_or_default();
         let words = SentenceBuilder::default();
@@ -100,6 +110,7 @@ impl Timeline {
             Trigger::Dropped { from, kind, how, .. } => {
                 self.with_route(name(kind), from, me).text(match how {
                     Loss::Chance => " is lost in transit",
+                    Loss::Cut if is_healed(from, me) => " is lost: it was sent before the link was healed",
                     Loss::Cut => " is lost in the partition",
                     Loss::Down => " is lost: its receiver is down",
                     Loss::Hand => " is lost",
