@@ -123,7 +123,7 @@ fn arrows_have_the_labels_of_the_topology_and_the_legend_has_no_codes() {
     session.seek(1);
     let frame = session.frame(&Lens::BARE);
     assert!(shown.contains(&session.illustrate(&frame).1.message_labels[0]), "{shown:?}");
-    assert!(shown.contains(&"RequestVote".into()), "{shown:?}");
+    assert!(!shown.contains(&"RequestVote".into()), "the legend has the words of the arrows: {shown:?}");
     for word in shown.iter().flat_map(|text| text.split(' ')) {
         assert!(session.meta().messages.iter().all(|kind| kind.code != word), "{word}");
     }

@@ -196,3 +196,25 @@ fn only_erased_entries_are_red_and_the_warning_names_the_erased_command() {
         "The entry “remove n1” was committed at index 3, but n1 has gone on without it."
     );
 }
+
+#[test]
+fn a_coloured_message_has_the_colour_of_its_senders_term() {
+    let mut session = open_scenario("raft", "figure-8");
+    let mut coloured = 0;
+    for step in 1..=session.length() {
+        session.seek(step);
+        let frame = session.frame(&Lens::BARE);
+        let (_, annotations) = session.illustrate(&frame);
+        for (flight, look) in frame.flights.iter().zip(&annotations.message_looks) {
+            if let Some(tone) = look.and_then(|look| look.tone).filter(|_| flight.sent_step == step) {
+                assert_eq!(
+                    annotations.cards[flight.from.index()].epoch.as_ref().unwrap().tone,
+                    Some(tone),
+                    "@{step}"
+                );
+                coloured += 1;
+            }
+        }
+    }
+    assert!(coloured > 20, "{coloured}");
+}

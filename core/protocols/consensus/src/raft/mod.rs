@@ -136,7 +136,9 @@ use playground_engine::toolkit::client::{ClientRequest, ClientTimer, Clients, Se
 use playground_engine::tour::Notation;
 use playground_engine::tour::Tour;
 use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, AnomalyKind, Lens, NodeView, PhaseTrack, StepSubject};
+use playground_engine::view::{
+    Annotations, AnomalyKind, Lens, MessageLook, NodeView, PhaseTrack, StepSubject,
+};
 use state::{Disk, Node, Role, Server, ServerDisk, Timer};
 
 impl Raft {
@@ -384,6 +386,10 @@ impl Protocol for Raft {
 
     fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
         Cluster { raft: self, past }.annotate(annotations);
+    }
+
+    fn message_look(&self, msg: &Msg) -> Option<MessageLook> {
+        figure::message_look(msg)
     }
 
     fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {

@@ -2,6 +2,7 @@
 
 use crate::space_time::Sign;
 use playground_engine::internal::MarkLabel;
+use std::collections::BTreeSet;
 
 /// Maximum number of alternatives in one legend entry.
 const ALTERNATIVES_MAX: usize = 3;
@@ -42,6 +43,15 @@ pub(super) fn kind_words(name: &str, labels: &[&str]) -> String {
     openings.iter().map(|opening| opening.join(" ")).collect::<Vec<_>>().join(" / ")
 }
 
+/// Returns the legend text for a colour that stands for `epochs`: `term 1 / term 6`. Returns `None` if there are none.
+pub(super) fn epoch_words(epochs: &BTreeSet<(&str, u64)>) -> Option<String> {
+    let mut names = Vec::from_iter(epochs.iter().map(|(noun, number)| format!("{noun} {number}")));
+    if names.len() > ALTERNATIVES_MAX {
+        names.splice(ALTERNATIVES_MAX - 1.., ["…".into()]);
+    }
+    (!names.is_empty()).then(|| names.join(" / "))
+}
+
 /// Returns the legend text for one colour: the word that occurs in all `labels` and in none of `others`. Unless there
 /// is exactly one such word, quotes the first label as an example.
 pub(super) fn color_words(labels: &[&str], others: &[&str]) -> String {
@@ -62,7 +72,14 @@ mod tests {
     use crate::geometry::Point;
     use crate::space_time::Event;
     use playground_engine::view::MarkKind;
-    use std::collections::BTreeSet;
+
+    #[test]
+    fn a_colour_of_several_terms_names_the_first_terms() {
+        let words = |terms: &[u64]| epoch_words(&terms.iter().map(|term| ("term", *term)).collect());
+        assert_eq!(words(&[]), None);
+        assert_eq!(words(&[6, 1]).unwrap(), "term 1 / term 6");
+        assert_eq!(words(&[1, 6, 11, 16]).unwrap(), "term 1 / term 6 / …");
+    }
 
     #[test]
     fn marks_with_different_names_never_look_alike() {

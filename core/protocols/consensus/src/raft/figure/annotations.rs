@@ -6,7 +6,7 @@ use crate::raft::state::{Config, Node, Role, Server, ServerSet, Term};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::Tone;
 use playground_engine::toolkit::labels;
-use playground_engine::view::{Annotations, Counter, Epoch, PhaseTrack, StepSubject};
+use playground_engine::view::{Annotations, Counter, Epoch, MessageLook, PhaseTrack, StepSubject};
 
 const TERM_PHASES: &[&str] = &["election", "leader elected"];
 const ENTRY_PHASES: &[&str] = &["appended", "majority confirmed", "committed"];
@@ -61,7 +61,7 @@ impl Cluster<'_> {
     fn counters(&self, id: NodeId, s: &Server) -> Vec<Counter> {
         let (term, before) = (s.disk.current_term, self.before(id));
         let of_term =
-            |what, set, term: Term, tone| count(what, s.config, set, &StepSubject::new("term", term), tone);
+            |what, set, term: Term, color| count(what, s.config, set, &StepSubject::new("term", term), color);
         let of_index = |config: Config, index| {
             // After “old” or “new”, only the shorter word fits a card.
             count(
@@ -69,15 +69,15 @@ impl Cluster<'_> {
                 config,
                 copies(s, index),
                 &StepSubject::new("index", index),
-                Tone::B,
+                tone(term),
             )
         };
         match &s.role {
             Role::Follower => return vec![],
-            Role::PreCandidate(votes) => return of_term("pre-votes", votes.granted, term.next(), Tone::C),
-            Role::Candidate(votes) => return of_term("votes", votes.granted, term, Tone::A),
+            Role::PreCandidate(votes) => return of_term("pre-votes", votes.granted, term.next(), Tone::E),
+            Role::Candidate(votes) => return of_term("votes", votes.granted, term, tone(term)),
             Role::Leader(leader) if before.is_some_and(|old| !old.leads()) => {
-                return of_term("votes", leader.votes.granted, term, Tone::A);
+                return of_term("votes", leader.votes.granted, term, tone(term));
             }
             Role::Leader(_) => {}
         }
@@ -119,6 +119,32 @@ fn value(id: NodeId, s: &Server) -> String {
         (None, Some(candidate)) => format!("voted for {candidate}"),
         (None, None) => labels::registers(&s.machine),
     }
+}
+
+/// Returns the look of a message. A colour always stands for a term, so a message has its sender's term colour or is neutral.
+/// Heartbeats and their replies keep the faint look of their kind.
+pub(in crate::raft) fn message_look(msg: &Msg) -> Option<MessageLook> {
+    let term = match msg {
+        Msg::AppendEntries(msg) if msg.entries.is_empty() => return None,
+        Msg::AppendEntriesReply(reply)
+            if reply.outcome == (AppendOutcome::Success { match_index: reply.prev_log_index }) =>
+        {
+            return None;
+        }
+        Msg::RequestVote(ask) => ask.term,
+        Msg::RequestVoteReply(reply) => reply.term,
+        Msg::AppendEntries(msg) => msg.term,
+        Msg::AppendEntriesReply(reply) => reply.term,
+        Msg::InstallSnapshot(msg) => msg.term,
+        Msg::InstallSnapshotReply { term, .. } | Msg::TimeoutNow { term } => *term,
+        Msg::PreVote(_)
+        | Msg::PreVoteReply(_)
+        | Msg::ClientRequest(_)
+        | Msg::ClientReply(_)
+        | Msg::ReadIndex(_)
+        | Msg::ReadIndexReply(_) => return Some(MessageLook::new(None)),
+    };
+    Some(MessageLook::of_epoch(tone(term), "term", term.0))
 }
 
 /// Returns the short label drawn on a message, such as `heartbeat`.

@@ -6,7 +6,7 @@ mod annotations;
 mod conclusion;
 mod rows;
 
-pub(super) use annotations::message_label;
+pub(super) use annotations::{message_label, message_look};
 
 use super::state::{Config, Index, Leader, Role, Server, ServerDisk, ServerSet, Term};
 use super::{Raft, rules, server_of};
