@@ -136,7 +136,8 @@ impl<'a> Grid<'a> {
             events: self.steps.clone().filter_map(|step| self.sign(step, events[step])).collect(),
             axis: vec![times],
             is_dense: false,
-        };
+        }
+        .with_clear_senders();
         // No legend names these messages, so a label may cross an arrow.
         diagram.place_labels_with(Labels::place_best);
         diagram

@@ -1,7 +1,7 @@
 //! A whole diagram: its layers, its axis and the places of its labels.
 
 use super::{End, Event, Lane, Message, Span, event, message};
-use crate::arrows::{Labels, places_around};
+use crate::arrows::{Arrow, Labels, places_around};
 use crate::geometry::{Point, Rect};
 use crate::path::PathData;
 use crate::{Anchor, Color, Font, Picture, Shape};
@@ -39,6 +39,22 @@ impl Diagram {
     /// Returns the y below the axis.
     pub fn bottom(&self) -> f64 {
         self.area.y + self.area.h + AXIS_LINE * self.axis.len() as f64
+    }
+
+    /// Restarts on its sender's lane each arrow that would enter at the left edge on another lane, and so seem to come from there.
+    #[must_use]
+    pub(crate) fn with_clear_senders(mut self) -> Self {
+        let (left, reach) = (self.area.x, self.area.h / self.lanes.len().max(1) as f64 / 3.0);
+        for Message { arrow, .. } in self.messages.iter_mut().filter(|message| message.arrow.from.x < left) {
+            let Some(visible) = arrow.between(left, self.area.right()) else { continue };
+            let is_other_lane_near = |lane: &Lane| {
+                (lane.y - visible.from.y).abs() < reach && (lane.y - arrow.from.y).abs() >= reach
+            };
+            if self.lanes.iter().any(is_other_lane_near) {
+                *arrow = Arrow::straight(Point::new(left, arrow.from.y), arrow.to);
+            }
+        }
+        self
     }
 
     /// Draws the diagram.
@@ -201,7 +217,21 @@ impl Label {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::arrows::Arrow;
+
+    #[test]
+    fn a_clipped_arrow_does_not_begin_on_the_lane_of_a_bystander() {
+        let start = |sent_x| {
+            let arrow = Arrow::straight(Point::new(sent_x, 50.0), Point::new(100.0, 250.0));
+            let diagram = Diagram {
+                area: Rect { x: 0.0, y: 0.0, w: 300.0, h: 300.0 },
+                lanes: [50.0, 150.0, 250.0].map(|y| Lane::new("", y)).into(),
+                messages: vec![Message::new(arrow, End::Delivered, Color::Ink)],
+                ..Diagram::default()
+            };
+            diagram.with_clear_senders().messages[0].arrow.between(0.0, 300.0).unwrap().from.y.round()
+        };
+        assert_eq!([-100.0, -25.0, 20.0].map(start), [50.0, 90.0, 50.0]);
+    }
 
     #[test]
     fn a_label_keeps_away_from_the_cross_of_another_message() {

@@ -113,6 +113,7 @@ impl Strip {
             axis: vec![remark.into_iter().chain(times).collect()],
             is_dense: content.strokes.len() > SEPARATE_MESSAGES_MAX,
         }
+        .with_clear_senders()
     }
 
     /// A message in flight is drawn up to its arrival.

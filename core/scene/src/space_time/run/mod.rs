@@ -179,7 +179,11 @@ impl<'a> Run<'a> {
                 explained.push(tone);
                 let own = self.labels(&|message| tone_of(message) == Some(tone));
                 let others = self.labels(&|message| tone_of(message).is_some_and(|other| other != tone));
-                legend.span(SpanKind::Shade(Color::from(tone), 1.0), &keys::color_words(&own, &others));
+                let looks = self.ordered.excerpt.messages.iter().filter_map(|message| message.look);
+                let epochs = looks.filter(|look| look.tone == Some(tone)).filter_map(|look| look.epoch);
+                let words =
+                    keys::epoch_words(&epochs.collect()).unwrap_or_else(|| keys::color_words(&own, &others));
+                legend.span(SpanKind::Shade(Color::from(tone), 1.0), &words);
             }
         }
     }
@@ -297,6 +301,7 @@ impl<'a> Grid<'a> {
             events,
             ..Diagram::default()
         }
+        .with_clear_senders()
     }
 
     fn message(&self, message: &ExcerptMessage, events: &[Point], clearance: f64) -> Message {

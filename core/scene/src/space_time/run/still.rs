@@ -170,7 +170,7 @@ fn cut(diagram: &mut Diagram, grid: &Grid<'_>, step: u64) {
     diagram.messages.retain(|message| message.arrow.from.x < now);
 }
 
-/// Draws notes after their step numbers, in columns. Those after `up_to` only take their room.
+/// Draws notes after their step numbers, in columns. Notes after step `up_to` are hidden, but keep their space.
 fn notes(notes: &[Note], width: f64, number_width: f64, up_to: u64) -> Picture {
     let columns = (width / NOTES_WIDTH).floor().max(1.0);
     let (mut shapes, mut height) = (vec![], 0.0_f64);

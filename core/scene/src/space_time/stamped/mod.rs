@@ -87,7 +87,8 @@ pub fn stamped(figure: &Stamped, canvas: &Canvas<'_>) -> Picture {
         messages: messages.collect(),
         events: events.collect(),
         ..Diagram::default()
-    };
+    }
+    .with_clear_senders();
     diagram.place_labels();
     let mut picture = diagram.picture(canvas.width);
     picture.shapes.splice(..0, cut(figure, &diagram, &centers, (3.0 * radius).min(pitch / 2.0)));
