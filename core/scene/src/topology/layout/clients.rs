@@ -1,17 +1,15 @@
-//! Moves each client to its side of a partition, or onto the partition line if the client reaches both sides.
+//! Moves a client that a partition would leave on an island to its side, and a client that reaches both sides onto the partition line.
 //!
 //! Among more than two sides, no line touches every side, so a client that reaches several sides keeps clear of the lines.
 
 use super::MARGIN;
 use super::geometry::Geometry;
-use super::regions::Regions;
+use super::regions::{NODES_MAX, Regions};
 use super::roster::Spot;
 use super::sides::Sides;
 use crate::geometry::Point;
 use playground_engine::view::{Frame, MemberKind};
 
-/// The most nodes among which clients are moved.
-const NODES_MAX: usize = 15;
 /// The resolution of the grid that is searched for a client's new position: the number of intervals along each axis.
 const STEPS: u8 = 30;
 /// The `(minimum, preferred)` gap between a repositioned client and any other node, in pixels.
@@ -20,7 +18,7 @@ const GAP: (f64, f64) = (10.0, 60.0);
 /// Moves each client that would be drawn on the wrong side of a partition line to a nearby free position, if any. Servers never move.
 pub(super) fn move_clients(geometry: &mut Geometry, frame: &Frame) {
     let Geometry { w, h, band, ref mut spots, .. } = *geometry;
-    let h = band.map_or(h, |band| band.y);
+    let (full_height, h) = (h, band.map_or(h, |band| band.y));
     if frame.cuts.is_empty() || spots.len() > NODES_MAX {
         return;
     }
@@ -28,13 +26,14 @@ pub(super) fn move_clients(geometry: &mut Geometry, frame: &Frame) {
     if !sides.is_partitioned {
         return;
     }
-    if Regions::straight(&sides.with_spots(spots)).is_none() {
+    let in_place = regions_in_place(&sides.with_spots(spots), w, full_height);
+    if in_place.is_none() {
         swap_clients(spots, &sides);
     }
     let mut nodes = sides.with_spots(spots);
-    let regions = Regions::straight(&nodes).unwrap_or_else(|| {
+    let regions = in_place.or_else(|| Regions::straight(&nodes)).unwrap_or_else(|| {
         nodes.retain(|(spot, _)| spot.kind == MemberKind::Server);
-        Regions::of(&nodes)
+        Regions::of(&nodes, w, h)
     });
     let has_many_sides = nodes.iter().any(|(spot, side)| spot.kind == MemberKind::Server && *side > 1);
     // A second pass lets a client take the position that a later client has left.
@@ -80,6 +79,19 @@ pub(super) fn move_clients(geometry: &mut Geometry, frame: &Frame) {
         }
         spots[index] = best.1;
     }
+}
+
+/// Returns the regions of a partition for which no client must move: each client lies wholly in its side, and is not on an island.
+fn regions_in_place(nodes: &[(Spot, usize)], w: f64, h: f64) -> Option<Regions> {
+    Regions::straight(nodes).or_else(|| {
+        let regions = Regions::of(nodes, w, h);
+        let are_settled = nodes.iter().enumerate().all(|(index, (spot, side))| {
+            let is_inside =
+                spot.outer().corners().iter().all(|corner| regions.side_at(*corner) == Some(*side));
+            spot.kind == MemberKind::Server || is_inside && regions.joins(nodes, index, w, h)
+        });
+        are_settled.then_some(regions)
+    })
 }
 
 /// Swaps the positions of pairs of clients if that brings them closer to the servers on their own sides of the partition.

@@ -115,15 +115,18 @@ fn exactly_the_cut_links_are_marked_and_their_messages_stop_at_the_fence() {
 }
 
 #[test]
-fn a_client_moves_to_its_side_of_a_straight_fence() {
-    for server in 0..5 {
+fn separating_two_neighbours_from_the_rest_does_not_move_the_client() {
+    let moves = |first: u16| {
         let mut session = find("raft").unwrap().open(&Recipe::new("raft")).unwrap();
-        let (from, to) = (0..6).map(NodeId).partition(|id| [server, (server + 1) % 5, 5].contains(&id.0));
+        let client = |session: &dyn Session| {
+            stage(&session.frame(&Lens::BARE), Placement::Ring, 1_140.0, 620.0).spots[5].center
+        };
+        let before = client(&*session);
+        let (from, to) = (0..6).map(NodeId).partition(|id| [first, (first + 1) % 5].contains(&id.0));
         session.command(Command::Cut { from, to, ways: Ways::Both, fate: CutFate::Lose }).unwrap();
-        let frame = session.frame(&Lens::BARE);
-        let fences = Fences::of(&frame, &stage(&frame, Placement::Ring, 1_140.0, 620.0));
-        assert_eq!((fences.lines.len(), fences.lines[0].segments.len()), (1, 1), "{server}");
-    }
+        client(&*session) != before
+    };
+    assert_eq!([0, 1, 2, 3, 4].map(moves), [false; 5]);
 }
 
 #[test]

@@ -2,10 +2,17 @@
 
 use super::roster::Spot;
 use crate::geometry::Point;
+use playground_engine::view::MemberKind;
 use std::f64::consts::TAU;
 
 /// The number of angles to try when searching for a straight line that separates the two sides of a partition.
 const DIRECTIONS: u8 = 72;
+/// The most nodes among which a client is joined to its side, by a path or by moving the client.
+pub(super) const NODES_MAX: usize = 15;
+/// The number of intervals into which a border is divided for a path along that border.
+const PATH_STEPS: u8 = 6;
+/// Two cells look like one region if their common edge has this length, in pixels.
+const PATH_WIDTH_MIN: f64 = 30.0;
 
 /// A Voronoi diagram that divides the drawing among the sides of a network partition.
 /// Holds `(Voronoi site, side index)` pairs, and is empty if there is no partition.
@@ -16,18 +23,76 @@ pub(crate) struct Regions(Vec<(Point, usize)>);
 pub(super) type Corner = (Point, Option<usize>);
 
 impl Regions {
-    /// Divides the drawing among the sides of a partition, given each node's position and side.
+    /// Divides a drawing of `w` by `h` among the sides of a partition, given each node's position and side.
     /// Uses one straight line if possible, and otherwise a Voronoi cell around each node.
-    pub(super) fn of(nodes: &[(Spot, usize)]) -> Self {
+    pub(super) fn of(nodes: &[(Spot, usize)], w: f64, h: f64) -> Self {
         Self::straight(nodes).unwrap_or_else(|| {
-            Self(
-                nodes
-                    .iter()
-                    .map(|(spot, side)| (spot.outer().center(), *side))
-                    .chain(middle_site(nodes))
-                    .collect(),
-            )
+            let sites = nodes.iter().map(|(spot, side)| (spot.outer().center(), *side));
+            let regions = Self(sites.chain(middle_site(nodes)).collect());
+            let clients = (0..nodes.len()).filter(|index| nodes[*index].0.kind == MemberKind::Client);
+            clients
+                .filter(|_| nodes.len() <= NODES_MAX)
+                .fold(regions, |regions, client| regions.bridged(nodes, client, w, h))
         })
+    }
+
+    /// Joins a client on an island to a server of its side by a path along a border of the drawing, if there is room for one.
+    fn bridged(self, nodes: &[(Spot, usize)], client: usize, w: f64, h: f64) -> Self {
+        if self.joins(nodes, client, w, h) {
+            return self;
+        }
+        let corners = [(0.0, 0.0), (w, 0.0), (w, h), (0.0, h)].map(|(x, y)| Point::new(x, y));
+        let paths = (0..4).filter_map(|index| {
+            self.with_path(nodes, client, [corners[index], corners[(index + 1) % 4]], (w, h))
+        });
+        paths.min_by_key(|regions| regions.0.len()).unwrap_or(self)
+    }
+
+    /// Gives points on `border` to the side of `client`, nearest first, until the client is joined to a server of that side.
+    /// Returns `None` if that would take part of a node from its side.
+    fn with_path(
+        &self,
+        nodes: &[(Spot, usize)],
+        client: usize,
+        border: [Point; 2],
+        (w, h): (f64, f64),
+    ) -> Option<Self> {
+        let (start, side) = (nodes[client].0.center, nodes[client].1);
+        let mut sites = Vec::from_iter(
+            (0..=PATH_STEPS).map(|step| border[0].lerp(border[1], f64::from(step) / f64::from(PATH_STEPS))),
+        );
+        sites.sort_by(|a, b| a.distance(start).total_cmp(&b.distance(start)));
+        let mut regions = self.clone();
+        for site in sites {
+            regions.0.push((site, side));
+            let mut corners =
+                nodes.iter().flat_map(|(spot, own)| spot.outer().corners().map(|at| (at, Some(*own))));
+            if corners.any(|(at, own)| self.side_at(at) == own && regions.side_at(at) != own) {
+                return None;
+            }
+            if regions.joins(nodes, client, w, h) {
+                return Some(regions);
+            }
+        }
+        None
+    }
+
+    /// Returns whether a wide path leads from the node at `index` to a server, within the node's side.
+    /// The first sites must be those of `nodes`.
+    pub(super) fn joins(&self, nodes: &[(Spot, usize)], index: usize, w: f64, h: f64) -> bool {
+        // If each site is a side of its own, an edge names the neighbouring site.
+        let separate = Self(self.0.iter().map(|(site, _)| *site).zip(0..).collect());
+        let cells = Vec::from_iter(separate.cells(w, h).map(|(_, cell)| cell));
+        let (mut reached, mut next) = (vec![index], 0);
+        while let Some(cell) = reached.get(next).map(|site| &cells[*site]) {
+            for (&(from, beyond), &(to, _)) in cell.iter().zip(cell.iter().cycle().skip(1)) {
+                let is_new = |site: &usize| self.0[*site].1 == nodes[index].1 && !reached.contains(site);
+                let neighbour = beyond.filter(|site| is_new(site) && from.distance(to) >= PATH_WIDTH_MIN);
+                reached.extend(neighbour);
+            }
+            next += 1;
+        }
+        reached.iter().filter_map(|site| nodes.get(*site)).any(|(spot, _)| spot.kind == MemberKind::Server)
     }
 
     /// Divides the drawing by the straight line that separates the two sides of a partition with the widest margin.
