@@ -220,3 +220,38 @@ fn a_harmful_repair_is_shown_with_the_write_that_the_repair_undoes() {
     assert_eq!(lines[0], "Write quorum (c1 writes 25): 2 of W = 2, n1 acknowledged, n3 acknowledged");
     assert_eq!(lines[1], "Read quorum (c2 read 20 earlier): 2 of R = 2, n1 replied 20, n2 replied 20");
 }
+
+#[test]
+fn a_write_that_has_spread_to_enough_replicas_is_not_said_to_be_missable() {
+    let conclusion = |script| {
+        let mut session = open_with("quorum", &[("load-ms", 0), ("r", 1), ("w", 1)]);
+        play_on(&mut *session, script).unwrap();
+        session.figures().remove(0).conclusion
+    };
+    assert_eq!(
+        conclusion("cut c1 | n3\nc1 puts x 20\nrun 30 ms"),
+        "c1 has completed the write of 20 on a write quorum. A read from 1 of the 3 replicas can miss it."
+    );
+    assert_eq!(
+        conclusion("c1 puts x 20\nrun 30 ms"),
+        "c1 has completed the write of 20 on a write quorum. It has spread to 3 of the 3 replicas, so a read from 1 now meets one of them."
+    );
+}
+
+#[test]
+fn a_read_is_shown_with_an_unfinished_write_that_the_read_does_not_see() {
+    let script = "c1 puts x 20
+        run 150 ms
+        cut c1 | n2, n3
+        c1 puts x 25
+        run 30 ms
+        cut c2 | n1
+        c2 gets x
+        until c2 is answered";
+    let figure = figure_after(0, script);
+    assert_eq!(quorums(&figure)[0], "Write quorum (c1 writes 25): 1 of W = 2, n1 acknowledged");
+    assert_eq!(
+        figure.conclusion,
+        "c2 reads 20. The read is concurrent with the write of 25, so it may or may not see that write."
+    );
+}

@@ -4,6 +4,7 @@ use super::super::state::{Held, TOMBSTONE};
 use super::super::{Quorum, Versions};
 use super::rounds::{PastRound, in_focus};
 use super::values;
+use playground_engine::id::NodeId;
 use playground_engine::protocol::Past;
 use playground_engine::toolkit::servers::ServerSet;
 
@@ -114,7 +115,7 @@ impl<'a> Pair<'a> {
         }
     }
 
-    /// Pairs a query with the write that it missed, else a concurrent write that it saw, else the last write before it.
+    /// Pairs a query with the write that it missed, else a concurrent write, else the last write before it.
     fn for_read(
         quorum: &Quorum,
         past: &Past<'_, Quorum>,
@@ -179,14 +180,15 @@ impl<'a> Pair<'a> {
             }
         }
         let before = latest(stores().filter(|write| write.precedes(read)));
-        let is_seen = |write: &&PastRound| {
+        let is_concurrent_and_newer = |write: &&PastRound| {
             !write.precedes(read)
                 && !read.precedes(write)
-                && write.held == read.held
                 && before.is_none_or(|before| !before.held.covers(&write.held))
         };
+        let concurrent = || stores().filter(is_concurrent_and_newer);
         pair(
-            latest(stores().filter(is_seen))
+            latest(concurrent().filter(|write| write.held == read.held))
+                .or_else(|| latest(concurrent().filter(|write| read.is_of_read && write.is_write())))
                 .or(before)
                 .or_else(|| latest(stores().filter(|write| !read.precedes(write)))),
             None,
@@ -242,8 +244,19 @@ impl<'a> Pair<'a> {
         let replicas = write.replies.iter().filter(|(from, _)| quorum.is_home(*from)).count();
         let kind =
             if replicas < count { "a sloppy quorum, which includes a stand-in" } else { "a write quorum" };
-        let reach = if replicas + usize::from(r) > quorum.n { "must overlap it" } else { "can miss it" };
-        let read = format!("A read from {r} of the {} replicas {reach}.", quorum.n);
+        let n = quorum.n;
+        let holders = (0..n).filter(|index| quorum.store(past.nodes, NodeId::at(*index)).covers(&write.held));
+        let read = match holders.count() {
+            _ if replicas + usize::from(r) > n => {
+                format!("A read from {r} of the {n} replicas must overlap it.")
+            }
+            holders if holders + usize::from(r) <= n => {
+                format!("A read from {r} of the {n} replicas can miss it.")
+            }
+            holders => format!(
+                "It has spread to {holders} of the {n} replicas, so a read from {r} now meets one of them."
+            ),
+        };
         format!("{client} has completed {name} on {kind}. {read}")
     }
 
