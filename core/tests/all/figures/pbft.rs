@@ -1,11 +1,13 @@
 //! The figure of `pbft`.
 
 use super::{annotations_at, figures_at};
-use crate::support::open_with;
+use crate::support::{open_with, scenario_at_end};
 use expect_test::expect;
-use playground_core::view::Lens;
+use playground_core::recipe::Recipe;
+use playground_core::registry::open;
 use playground_core::view::figure::strip::StripRow;
 use playground_core::view::figure::{Figure, FigureBody};
+use playground_core::view::{Lens, MarkKind};
 
 fn figure(scenario: &str, step: u64) -> Figure {
     figures_at("pbft", scenario, step).remove(0)
@@ -118,7 +120,8 @@ fn two_byzantine_replicas_of_four_cause_disagreement() {
     assert!(figure.body.describe().iter().any(|line| line == forgery));
     assert_eq!(
         figure.conclusion,
-        "n3 executed c1’s x ← 1 and n4 executed c2’s x ← 10 at sequence number 2: two correct replicas disagree."
+        "n3 executed c1’s x ← 1 and n4 executed c2’s x ← 10 at sequence number 2: two correct replicas disagree. \
+         The diagram shows sequence number 1, where correct replicas disagree too."
     );
     assert!(figure.is_harmful);
 }
@@ -187,7 +190,7 @@ fn diverged_replicas_show_their_states_and_orders() {
         n2: number 1 is 1st: x + 1 (executed); number 2 is 2nd: x ← 10 (executed); watermarks 0 and 16; x = 10.
         n3: number 1 is 1st: x + 1 (executed); number 2 is 2nd: x ← 10 (executed); watermarks 0 and 16; x = 10.
         n4: number 1 is 2nd: x + 1 (executed); number 2 is 1st: x ← 10 (executed); watermarks 0 and 16; x = 11.
-        n4 executed sequence number 2 before 1: out of order."#]].assert_eq(&logs("twin-out-of-order", 61));
+        n4 executed sequence number 2 before 1: out of order. The diagram shows sequence number 1."#]].assert_eq(&logs("twin-out-of-order", 61));
 }
 
 #[test]
@@ -222,7 +225,7 @@ fn replies_from_another_sequence_number_fill_no_counter() {
         n3: number 1 is x ← 1 (executed); number 2 is x ← 2 (executed); watermarks 0 and 16; x = 2.
         n4: number 1 is x ← 1 (executed); number 2 is x ← 2 (executed); watermarks 0 and 16; x = 2.
         new-view: carries no request over.
-        n1 executed c2’s x ← 2 and n2 executed c1’s x ← 1 at sequence number 1: two correct replicas disagree."#]].assert_eq(&logs("twin-no-certificates", 111));
+        n1 executed c2’s x ← 2 and n2 executed c1’s x ← 1 at sequence number 1: two correct replicas disagree. The diagram shows sequence number 2."#]].assert_eq(&logs("twin-no-certificates", 111));
 }
 
 #[test]
@@ -241,4 +244,26 @@ fn the_figure_follows_a_request_that_the_primary_renumbered() {
     assert_eq!(figures[0].title, "Sequence number 2 (n = 4, f = 1)");
     assert_eq!(figures[0].describe()[2], "n2: backup, prepared x ← 5.");
     assert_eq!(annotations.cards[1].counters[0].to_string(), "prepares 2 of 2");
+}
+
+#[test]
+fn a_certificate_of_an_earlier_view_is_shown_with_that_view() {
+    let link = "v1.BHBiZnQBB2NsaWVudHMCAwQADwACAREEAgMAAQACEQUCAwAKAEIJAQABAwEAVSxl";
+    let recipe = Recipe::from_link(link).unwrap();
+    let mut session = open(&recipe).unwrap();
+    session.seek(85);
+    let figure = session.figures().remove(0);
+    let rows = figure.strip.unwrap().rows;
+    let cells = rows.iter().flat_map(|row| &row.entries).filter(|(seq, _)| *seq == 2);
+    let notes = Vec::from_iter(cells.map(|(_, cell)| cell.note.as_str()));
+    assert!(figure.conclusion.starts_with("Prepared at 1 of 3"), "{}", figure.conclusion);
+    expect!["pre-prepared, prepared in view 0, prepared, prepared in view 0, carried over"]
+        .assert_eq(&notes.join(", "));
+}
+
+#[test]
+fn each_execution_has_its_own_mark() {
+    let session = scenario_at_end("pbft", "too-many-traitors");
+    let executions = session.marks().iter().filter(|mark| mark.kind == MarkKind::Decided);
+    assert_eq!(executions.count(), 8);
 }

@@ -362,7 +362,7 @@ impl Pbft {
         let in_order = !self.executes_at_once || has_executed_before(&r.disk, seq);
         r.disk.executed = seq;
         self.note_done(r, Done { seq, what: Ending::Executed(committed_in, request.clone()) });
-        ctx.mark(MarkKind::Decided);
+        ctx.mark_of(MarkKind::Decided, seq);
         match &request {
             None => ctx.why(&rules::EXECUTE_NULL, [], seq),
             Some(request) => {

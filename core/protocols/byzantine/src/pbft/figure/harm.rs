@@ -38,8 +38,17 @@ pub(super) fn conflict<'a>(
 }
 
 impl<'a> Round<'a> {
-    /// Finds a safety violation, checking the run's example, this round's sequence number, other recent numbers, and then the clients' results.
+    /// Returns the safety violation to warn of. If the diagram shows another sequence number, the sentence says so.
     pub(super) fn harm(&self) -> Option<Harm> {
+        let mut harm = self.find_harm()?;
+        if let Some(drawn) = self.seq.filter(|drawn| harm.seq.is_some_and(|seq| seq != *drawn)) {
+            harm.sentence += &self.remark_on_drawn_round(drawn);
+        }
+        Some(harm)
+    }
+
+    /// Finds a safety violation, checking the run's example, this round's sequence number, other recent numbers, and then the clients' results.
+    fn find_harm(&self) -> Option<Harm> {
         let (last, window) = (self.last_executed(), self.pbft.window);
         let mut seqs = self.seq.into_iter().chain(last.saturating_sub(window)..=last + window);
         if let Some((example, seq)) = self.past.example().zip(self.example_seq()) {
@@ -53,6 +62,14 @@ impl<'a> Round<'a> {
                 format!("{} accepted a false result, forged by a Byzantine replica.", self.past.name(client));
             Some(Harm { sentence, seq: None, witnesses: vec![client] })
         })
+    }
+
+    /// Returns the sentence that follows a warning about another sequence number than `drawn`, the number in the diagram.
+    fn remark_on_drawn_round(&self, drawn: Seq) -> String {
+        let choices =
+            self.correct_disks().filter_map(|(id, disk)| Some((id, View(0), executed(disk, drawn)?.1)));
+        let also = if conflict(choices).is_some() { ", where correct replicas disagree too" } else { "" };
+        format!(" The diagram shows sequence number {drawn}{also}.")
     }
 
     /// Returns the sequence number of the run's example, if that example is a conflict between two replicas.

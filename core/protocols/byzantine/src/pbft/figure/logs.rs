@@ -52,6 +52,13 @@ impl Round<'_> {
             (None, Some(proof), None) => (&proof.proposal.request, Look::Struck, Tone::E, "dropped"),
             (None, None, None) => return None,
         };
+        // The diagram and its conclusion count only the certificates of the current view.
+        let earlier_view =
+            slot.prepared.as_ref().map(|proof| proof.view()).filter(|view| *view < self.current_view());
+        let note = match earlier_view {
+            Some(view) if tone == Tone::B => format!("{note} in view {}", view.0),
+            _ => note.to_owned(),
+        };
         let mut text = call_text(request.as_ref());
         let turn = self.execution_turn(disk, slot.seq);
         if let Some(turn) = turn {
@@ -65,7 +72,7 @@ impl Round<'_> {
             && (turn.is_some_and(|turn| turn != slot.seq)
                 || (slot.is_executed && self.disagreement(slot.seq).is_some())
                 || (slot.prepared.is_some() && self.conflicting_certificates(slot.seq).is_some()));
-        Some(cell(if is_harmful { Look::Harm } else { look }, tone, text, note))
+        Some(cell(if is_harmful { Look::Harm } else { look }, tone, text, &note))
     }
 }
 
