@@ -666,7 +666,7 @@ function figure(nodes, run) {
   }
   const order = chain.map(({ id }) => id).join(" → ");
   return {
-    title: update ? `Update ${update} in the chain ${order}` : `The chain ${order}`,
+    title: `The chain ${order}`,
     subject: { update },
     grid: { heading: "update", columns: reads.length ? [...columns, "read"] : columns, rows },
     legend,

@@ -19,7 +19,7 @@ fn a_copy_that_drops_an_update_breaks_equal_updates() {
     let mutant = Mutant::<Crdt>::after("with type G-set, change-ms 0\nr1 adds milk\nrun 1 s");
     assert_eq!(
         mutant.mutate("r2", empty_the_copy).broken(),
-        ["equal-updates: r2 and r1 have received the same updates, but their states differ"]
+        ["equal-updates: r2 and r1 count the same updates as received, but their states differ"]
     );
 }
 

@@ -93,7 +93,7 @@ fn a_chain_links_its_members_and_shows_a_stale_read() {
         s2 | tail | k0 = 2
         s3 | old tail | k0 = 1
         [ping; ping; update 3: k1 ← 3]
-        Update 3 in the chain s1 → s2
+        The chain s1 → s2
         s1 (head): update 1 k0 ← 1 (acknowledged); update 2 k0 ← 2 (acknowledged); update 3 k1 ← 3 (in the list Sent: kept until acknowledged)
         s2 (tail): update 1 k0 ← 1 (acknowledged); update 2 k0 ← 2 (acknowledged); update 3 k1 ← 3 (not received)
         s3 (removed, tail): update 1 k0 ← 1 (acknowledged); update 2 not received; update 3 not received; update read k0 = 1 (stale)

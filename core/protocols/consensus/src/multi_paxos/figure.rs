@@ -185,7 +185,7 @@ pub(super) fn example(step: &Observation<'_, MultiPaxos>, source: ExampleSource)
     Some(details)
 }
 
-/// Returns whether a server treats a command as chosen that is not.
+/// Returns whether the server wrongly believes that its command was chosen.
 fn is_mistaken(past: &Past<'_, MultiPaxos>, id: NodeId, column: &Column) -> bool {
     let server = server_of(past.nodes, id).filter(|server| server.chosen >= column.slot);
     let accepted = server.and_then(|server| server.disk.accepted(column.slot));

@@ -81,7 +81,8 @@ impl ClockSync {
     /// The true time beside each clock; and charts of the first node that asks: whom it believes if it asks several, else its
     /// samples and its last question and answer.
     pub(super) fn overview_of(&self, nodes: &Nodes<Self>, now: Time) -> Vec<Panel> {
-        let shown = |error_us: i64| (now.us().saturating_add_signed(error_us) + MS / 2) / MS;
+        // Like the playback row, a clock shows the whole milliseconds that have passed.
+        let shown = |error_us: i64| now.us().saturating_add_signed(error_us) / MS;
         let clocks = nodes.iter().map(|(id, _)| (id, " ", shown(nodes.clock_error_us(id))).phrase());
         let times =
             [Fact::new("true time, in ms", shown(0)), Fact::new("clocks show", Phrase::joined(clocks, ", "))];

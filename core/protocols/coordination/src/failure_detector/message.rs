@@ -7,8 +7,8 @@ use playground_engine::time::LocalTime;
 messages! { list MESSAGES;
     /// The messages.
     pub enum Msg;
-    /// I am alive. When this life of mine began, by my clock; how many heartbeats I have sent in it; and how new my data are.
+    /// A heartbeat: the sender's start time by its own clock, the sequence number since that start, and the version of each key.
     Heartbeat { started: LocalTime, number: u64, versions: Vec<Option<Version>> }: E "HB" "heartbeat", "number {number}";
-    /// A write, or all that you missed.
+    /// A new write, or all the writes that the receiver has missed.
     Data { pairs: Vec<Pair> }: B "DATA" "data", "{pairs}";
 }

@@ -127,28 +127,28 @@ pub struct Node {
     pub looked_at: LocalTime,
     /// The others.
     pub peers: Vec<Peer>,
-    /// The node that was taken back in the step just taken: a property looks at it.
+    /// The peer that this node trusted again in the last step. Only a property reads it.
     pub taken_back: Option<NodeId>,
-    /// The last write that it acknowledged in this life. Only the detector of lost writes reads it.
+    /// The last write that this node has acknowledged since it started. Only the detector of lost writes reads it.
     pub last_write: Shown<Option<Pair>>,
 }
 
-/// Another node, as its heartbeats show it.
+/// The detector's state for one monitored peer.
 #[derive(Debug, Clone, Hash)]
 pub struct Peer {
-    /// Which.
+    /// The monitored peer.
     pub node: NodeId,
-    /// The life and the number of its newest heartbeat.
+    /// The start time and the sequence number in the peer's newest heartbeat.
     pub newest: Option<(LocalTime, u64)>,
-    /// When that came; before any, when the watching began.
+    /// When that heartbeat arrived, or else when monitoring began.
     pub heard: LocalTime,
-    /// For phi: the intervals between its heartbeats.
+    /// The intervals between the peer's heartbeats, for the phi detector.
     pub arrivals: Arrivals,
-    /// For the timeout: how long it may be silent. Microseconds.
+    /// How long the peer may be silent before the timeout detector suspects it, in microseconds.
     pub timeout_us: u64,
     /// The timeout that most recently caused a false suspicion of this peer, in microseconds; 0 if there has been none.
     pub too_short_us: u64,
-    /// Which detectors suspect it, by [`Detector`].
+    /// Whether each detector suspects the peer, indexed by [`Detector`].
     pub suspected: [bool; 2],
     /// Whether the peer has reappeared after a suspicion or restart, and has not yet shown that its data is up to date.
     pub returns: bool,

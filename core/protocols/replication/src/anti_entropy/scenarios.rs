@@ -90,7 +90,7 @@ scenarios! { list ALL;
     "by-themselves" = "Three replicas on a lossy network", [("n", 3)] seed 2,
         "One message in five is lost, so replicas keep missing writes. About every half second each compares its tree with \
          another’s, but a comparison that loses a message is abandoned. After two seconds the network recovers."
-        ends "All three replicas are in sync again: anti-entropy repaired the missed writes.", "
+        ends "All three replicas are in sync again, but of two concurrent writes to a key only one has survived.", "
         links take 5 to 10 ms, lose 20 %
         run at most 2 s
         links take 5 to 10 ms, lose 0 %

@@ -127,15 +127,15 @@ pub struct Replica {
     pub last_write: Shown<LastWrite<Pair>>,
 }
 
-/// A comparison with another replica, as the one that began it sees it.
+/// The state of a comparison, at the replica that began the comparison.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Walk {
-    /// With whom.
+    /// The replica whose tree is compared.
     pub peer: NodeId,
     /// The comparison's sequence number, used to recognise late replies to earlier comparisons.
     pub number: u32,
-    /// Places of the tree that have no answer yet.
+    /// The tree positions for which no answer has arrived yet.
     pub open: Vec<u8>,
-    /// Places looked at, and whether they differed.
+    /// The tree positions compared so far, each with whether the hashes differed.
     pub seen: Vec<(u8, bool)>,
 }

@@ -15,7 +15,7 @@ properties! { Crdt;
             let differs = |other: &Replica| other.updates == mine.updates && other.data.as_ref().is_some_and(|data| data != own);
             others(nodes, actor).find(|(_, other)| differs(other)).map(|(other, _)| other)
         },
-        "{me} and {other} have received the same updates, but their states differ" (other);
+        "{me} and {other} count the same updates as received, but their states differ" (other);
     "joining-laws" = "Merging is commutative, associative and idempotent (Shapiro et al. 2011 §2.3.1).", joining_laws;
     "nothing-old-returns" = "Merging an older state into a newer one changes nothing (Shapiro et al. 2011 §2.3.1).",
         |protocol, _, nodes, actor| {

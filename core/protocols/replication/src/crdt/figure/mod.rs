@@ -189,7 +189,7 @@ fn have_converged(replicas: &[Snapshot<'_>]) -> bool {
     replicas.iter().all(|own| own.data == replicas[0].data)
 }
 
-/// Returns whether two replicas differ although they have the same updates.
+/// Returns whether two replicas differ although their version vectors are equal. A faulty variant may count an update that it lacks.
 fn have_diverged(one: &Snapshot<'_>, other: &Snapshot<'_>) -> bool {
     one.updates == other.updates && one.data != other.data
 }
@@ -212,7 +212,9 @@ fn harm(protocol: &Crdt, past: &Past<'_, Crdt>, replicas: &[Snapshot<'_>]) -> Op
     let mut pairs = in_order().flat_map(|one| in_order().map(move |other| (one, other)));
     if let Some((one, other)) = pairs.find(|(one, other)| have_diverged(one, other)) {
         let [one, other] = [one.id, other.id].map(|id| past.name(id));
-        return Some(format!("{one} and {other} have received the same updates, but their states differ."));
+        return Some(format!(
+            "{one} and {other} count the same updates as received, but their states differ."
+        ));
     }
     for own in in_order().filter(|_| protocol.adds_up || protocol.does_at_once) {
         let made: i64 = own.updates.iter().map(|(_, count)| i64::from(count)).sum();
