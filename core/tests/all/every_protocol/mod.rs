@@ -1,5 +1,7 @@
 //! Checks that run on every system of the catalogue, and on some example programs. A new system is included automatically.
 
+mod detours;
+mod endings;
 mod fault_model;
 mod frames;
 mod programs;

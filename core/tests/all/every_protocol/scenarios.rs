@@ -3,7 +3,7 @@
 //! A program's calls are cached for each thread, so a check here costs much less than a test of its own.
 //! `CHAOS_OF=raft,swim` selects systems.
 
-use super::{fault_model, frames, programs, systems};
+use super::{detours, endings, fault_model, frames, programs, systems};
 use crate::support::{all_systems, is_selected, is_small, misses_goal};
 use crate::{figures, language, story_names};
 use playground_core::action::Command;
@@ -39,7 +39,7 @@ fn check_system(entry: &Entry, offenders: &mut Vec<String>) {
     let slug = entry.meta.slug;
     let is_in_catalogue = all_systems().any(|listed| listed.meta.slug == slug);
     let is_built_in_program = is_in_catalogue && entry.meta.is_program();
-    let (mut shown_twins, mut endings) = (BTreeSet::new(), programs::Endings::default());
+    let (mut shown_twins, mut program_endings) = (BTreeSet::new(), programs::Endings::default());
     for (index, scenario) in entry.scenarios.iter().enumerate() {
         let name = &format!("{slug}/{}", scenario.id);
         // Names the scenario if the engine panics.
@@ -68,12 +68,14 @@ fn check_system(entry: &Entry, offenders: &mut Vec<String>) {
                 },
             ));
             offenders.extend(fault_model::check(session, name));
+            offenders.extend(endings::check(scenario, session, name));
             if is_small(scenario) {
+                offenders.extend(detours::check(entry, &session.recipe(), name));
                 offenders.extend(story_names::shown_ids(entry, scenario, session, name));
             }
         }
         if is_built_in_program {
-            endings.add(entry, session, name);
+            program_endings.add(entry, session, name);
         }
         shown_twins.extend(only_twins_break_properties(entry, scenario, session, name));
         if index == 0 {
@@ -81,7 +83,7 @@ fn check_system(entry: &Entry, offenders: &mut Vec<String>) {
         }
     }
     if is_built_in_program {
-        endings.assert_complete(entry);
+        program_endings.assert_complete(entry);
     }
     let twins: BTreeSet<_> = entry.meta.twins.iter().map(|twin| twin.id).collect();
     assert_eq!(shown_twins, twins, "{slug}: the twins that break their property in a scenario");

@@ -19,6 +19,7 @@ mod primary_backup;
 mod quorum;
 mod raft;
 mod retry;
+pub(crate) mod screen;
 pub(crate) mod subject;
 mod two_phase_commit;
 

@@ -3,6 +3,7 @@
 //! `every_protocol/scenarios.rs` runs this check.
 
 use super::example::misplaced_blame;
+use super::screen::ScreenCheck;
 use playground_core::session::Session;
 use playground_core::value::Say;
 use playground_core::view::figure::Figure;
@@ -37,7 +38,7 @@ fn contradicts(text: &str, subject: &StepSubject, frame: &Frame) -> bool {
 }
 
 /// Returns a message for each inconsistency between a step's explanation, figures and node labels, and for each label that is too long.
-fn disagreements(frame: &Frame, figures: &[Figure], annotations: &Annotations) -> Vec<String> {
+pub(super) fn disagreements(frame: &Frame, figures: &[Figure], annotations: &Annotations) -> Vec<String> {
     let subject = &annotations.subject;
     let sentence = frame.last.as_ref().and_then(main_reason).map(|why| why.thought.plain());
     let strip = annotations.phases.as_ref().map(|track| track.title.clone());
@@ -49,6 +50,12 @@ fn disagreements(frame: &Frame, figures: &[Figure], annotations: &Annotations) -
             other.parts().iter().all(|(_, value)| figure.title.contains(&value.say(frame.roster())));
         if !is_named || contradicts(&figure.title, &figure.subject, frame) {
             found.push(format!("the figure “{}” shows {}", figure.title, figure.subject.say(frame.roster())));
+        }
+        // A figure of many rounds may conclude about any of them.
+        let shows_one_round =
+            figure.subject.parts().iter().any(|(label, _)| !values_after(label, &figure.title).is_empty());
+        if shows_one_round && contradicts(&figure.conclusion, &figure.subject, frame) {
+            found.push(format!("the figure “{}” concludes “{}”", figure.title, figure.conclusion));
         }
     }
     let shows_it =
@@ -82,9 +89,9 @@ fn disagreements(frame: &Frame, figures: &[Figure], annotations: &Annotations) -
     found
 }
 
-/// Asserts that every step has one subject.
+/// Returns a complaint about the first step whose screen contradicts itself, and each distinct result of [`misplaced_blame`].
 ///
-/// So that no step is drawn twice, it also passes each step's figures to `check`, and returns each distinct result of [`misplaced_blame`].
+/// So that no step is drawn twice, it also passes each step's figures to `check`.
 pub(crate) fn every_step_has_one_subject(
     session: &mut dyn Session,
     name: &str,
@@ -95,7 +102,7 @@ pub(crate) fn every_step_has_one_subject(
         return vec![];
     }
     let mut offenders: Vec<String> = vec![];
-    let mut arrangement = None;
+    let (mut arrangement, mut screens) = (None, ScreenCheck::default());
     for step in 0..=session.length() {
         session.seek(step);
         let frame = session.frame(&Lens::BARE);
@@ -105,13 +112,11 @@ pub(crate) fn every_step_has_one_subject(
             annotations.arrangement,
             "{name}@{step}"
         );
-        let found = disagreements(&frame, &figures, &annotations);
-        assert!(
-            found.is_empty(),
-            "{name}@{step} is about “{}”, but: {}",
-            annotations.subject.say(frame.roster()),
-            found.join("; ")
-        );
+        let found = screens.contradictions(session, &frame, &figures, &annotations);
+        if !found.is_empty() && offenders.is_empty() {
+            let subject = annotations.subject.say(frame.roster());
+            offenders.push(format!("{name}@{step} is about “{subject}”, but: {}", found.join("; ")));
+        }
         if let Some(why) = misplaced_blame(session, &frame, &figures)
             && !offenders.iter().any(|known| known.ends_with(&why))
         {

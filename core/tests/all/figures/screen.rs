@@ -1,0 +1,78 @@
+//! The rules that the parts of one screen must keep, in every system and at every step, however the run got there.
+
+use super::subject::disagreements;
+use playground_core::id::MessageId;
+use playground_core::session::Session;
+use playground_core::view::figure::Figure;
+use playground_core::view::{Annotations, Frame, Loss, Status, StrokeEnd};
+use std::collections::BTreeMap;
+
+/// Checks the screens of consecutive steps.
+#[derive(Default)]
+pub(crate) struct ScreenCheck {
+    /// The label that each message had when it first appeared.
+    labels: BTreeMap<MessageId, String>,
+}
+
+impl ScreenCheck {
+    /// Describes each contradiction on the screen of the session's current step.
+    pub(crate) fn contradictions(
+        &mut self,
+        session: &mut dyn Session,
+        frame: &Frame,
+        figures: &[Figure],
+        annotations: &Annotations,
+    ) -> Vec<String> {
+        let mut found = disagreements(frame, figures, annotations);
+        found.extend(self.renamed_message(frame, annotations));
+        found.extend(loss_without_its_cause(session, frame, annotations));
+        found.extend(warning_without_a_finding(session, figures));
+        found.extend(
+            figures
+                .iter()
+                .filter(|own| own.title.ends_with("has an error"))
+                .map(|own| own.conclusion.clone()),
+        );
+        found
+    }
+
+    /// A message keeps its label from the send to the delivery.
+    fn renamed_message(&mut self, frame: &Frame, annotations: &Annotations) -> Option<String> {
+        let in_flight = frame.flights.iter().map(|flight| flight.id).zip(&annotations.message_labels);
+        let ended = annotations.step_message.iter().map(|message| (message.id, &message.label));
+        in_flight.chain(ended).find_map(|(id, label)| {
+            let first = self.labels.entry(id).or_insert_with(|| label.clone());
+            (first != label).then(|| format!("the message “{first}” is now called “{label}”"))
+        })
+    }
+}
+
+/// If the sentence blames a partition or a crash for a loss, the picture shows that partition or crash.
+fn loss_without_its_cause(
+    session: &mut dyn Session,
+    frame: &Frame,
+    annotations: &Annotations,
+) -> Option<String> {
+    let message = annotations.step_message.as_ref().filter(|message| message.is_lost)?;
+    let StrokeEnd::Lost { how, .. } = session.message(message.id)?.end else {
+        return Some(format!("“{}” is drawn as lost, but was not", message.label));
+    };
+    let is_shown = match how {
+        Loss::Cut => {
+            let says_healed = annotations.step_title.as_ref()?.plain().ends_with("was healed");
+            frame.cuts.iter().any(|cut| (cut.from, cut.to) == (message.from, message.to)) != says_healed
+        }
+        Loss::Down => frame.nodes[message.to.index()].status == Status::Crashed,
+        Loss::Chance | Loss::Hand => true,
+    };
+    (!is_shown).then(|| format!("“{}” is lost by {how:?}, which the picture does not show", message.label))
+}
+
+/// A figure is red only if the line of findings is red too.
+fn warning_without_a_finding(session: &dyn Session, figures: &[Figure]) -> Option<String> {
+    let warning = figures.iter().find(|figure| figure.is_harmful)?;
+    let findings = session.findings();
+    let has_finding =
+        findings.harms().next().is_some() || findings.properties.iter().any(|own| own.failure.is_some());
+    (!has_finding).then(|| format!("no check has found what the figure warns of: “{}”", warning.conclusion))
+}
