@@ -124,7 +124,8 @@ fn discard_and_replay_the_last_crash(page: &Page, last: u64) -> Result<()> {
     set_value(page, ".branch", "1")?;
     page.key("ArrowRight")?;
     until_label(page, 2, "crashed")?;
-    says(page, ".notice", "replayed a command")
+    says(page, "h1", "(changed)")?;
+    says(page, ".notice", &format!("Step {last} replayed a command"))
 }
 
 fn reload_on_the_first_branch(page: &mut Page) -> Result<()> {

@@ -13,6 +13,7 @@ fn each_kind_of_finding_is_named_and_leads_to_its_details() {
         ready(page)?;
         open_an_anomaly_and_step_back(page)?;
         open_a_failure_that_is_not_guaranteed(page)?;
+        read_a_stale_read_in_the_headline(page)?;
         read_the_modes_of_a_guarantee(page)?;
         open_a_note_on_two_primaries(page)?;
         read_a_note_on_two_leaders_that_can_both_commit(page)?;
@@ -37,12 +38,19 @@ fn open_an_anomaly_and_step_back(page: &Page) -> Result<()> {
 
 fn open_a_failure_that_is_not_guaranteed(page: &Page) -> Result<()> {
     open_run(page, "pbft/too-many-traitors@54")?;
-    assert!(page.text(".finding")?.starts_with("Not guaranteed here"));
+    assert!(page.text(".finding")?.contains("an assumption was not met"));
     assert_eq!((page.count(".finding .verdict-icon.failed")?, page.count(".verdict-icon.broken")?), (1, 0));
     page.click(".finding button")?;
     assert!(page.text(".properties li.failed")?.contains("It did fail: "));
     axe(page)?;
     open_panel(page, "Run")
+}
+
+fn read_a_stale_read_in_the_headline(page: &Page) -> Result<()> {
+    open_run(page, "quorum/old-read@22")?;
+    says(page, ".why-sentence", "Stale read: c2 reads 20")?;
+    assert!(page.text(".finding")?.starts_with("Stale read at step 22"));
+    Ok(())
 }
 
 fn read_the_modes_of_a_guarantee(page: &Page) -> Result<()> {

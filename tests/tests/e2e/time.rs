@@ -230,3 +230,30 @@ fn on_a_slow_machine_autoplay_starts_at_the_step_of_the_link() {
         Ok(())
     });
 }
+
+/// Counts the animation frames, and the messages that they show without a position.
+const COUNT_UNPLACED: &str = "window.seen = { frames: 0, unplaced: 0 };
+    const look = () => {
+        const unplaced = [...document.querySelectorAll('.flight:not([transform])')];
+        seen.unplaced += unplaced.filter(flight => getComputedStyle(flight).opacity !== '0').length;
+        seen.frames += 1;
+        requestAnimationFrame(look);
+    };
+    look()";
+
+#[test]
+#[ignore = "needs a browser and a built site: cargo xtask test"]
+fn a_slow_computer_never_paints_a_message_before_its_position() {
+    Visit::wide().run("unplaced-messages", "#pbft/twin-out-of-order@10", |page| {
+        ready(page)?;
+        page.throttle_processor(4)?;
+        page.eval(COUNT_UNPLACED)?;
+        for next in 11..=22 {
+            page.key("ArrowRight")?;
+            at_step(page, next)?;
+        }
+        page.wait_until("return seen.frames > 12")?;
+        assert_eq!(page.eval("return seen.unplaced")?, 0);
+        Ok(())
+    });
+}

@@ -22,11 +22,8 @@ pub(super) fn StepDetails(props: &StepDetailsProps) -> Html {
     let dispatcher = &scene.dispatcher;
     let step = scene.session.borrow_mut().steps(number..number + 1).pop();
     // The author of a program needs the message's type, but a reader knows only the pictures.
-    let title = if scene.meta.is_built_in_program() {
-        scene.session.borrow_mut().labelled_title(number)
-    } else {
-        None
-    };
+    let is_own_program = scene.meta.is_program() && !scene.meta.is_built_in_program();
+    let title = if is_own_program { None } else { scene.session.borrow_mut().labelled_title(number) };
     html! {
         <DetailsCard title={format!("Step {number}")}>
             if let Some(step) = step {

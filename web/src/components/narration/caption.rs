@@ -75,8 +75,8 @@ fn story(run: &RunState) -> Option<(&'static str, &'static str)> {
             under Setup, Network.",
         ));
     }
-    // On another branch, the scenario's caption would be wrong.
-    let scenario = run.scenario.filter(|scenario| run.branch == 0 && !scenario.caption.is_empty())?;
+    let scenario =
+        run.scenario.filter(|scenario| !run.has_left_scenario() && !scenario.caption.is_empty())?;
     // A caption describes the run from the step at which the scenario opens.
     let is_later = run.scenario_steps.is_some_and(|steps| run.frame.step < steps.start);
     Some((if is_later { LATER } else { "In this scenario" }, scenario.caption))
@@ -91,7 +91,8 @@ fn outcome(run: &RunState) -> Html {
     let harms: Vec<&str> = run.findings.harms().map(|anomaly| anomaly.spec.title()).collect();
     let summary =
         format!("{reason} {}{}", name_anomalies(&harms), count_marks(&*run.session.borrow(), &marks));
-    let is_scenario_end = run.branch == 0 && run.scenario_steps.is_some_and(|steps| steps.end == step);
+    let is_scenario_end =
+        !run.has_left_scenario() && run.scenario_steps.is_some_and(|steps| steps.end == step);
     let conclusion =
         run.scenario.map(|scenario| scenario.ends).filter(|text| is_scenario_end && !text.is_empty());
     html! {

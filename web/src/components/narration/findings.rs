@@ -7,6 +7,9 @@ use playground_engine::view::{Findings, Frame, Standing};
 use playground_scene::words::capitalised;
 use yew::prelude::*;
 
+/// Why a property may fail although the protocol is correct.
+const UNMET: &str = "an assumption was not met";
+
 /// Renders the worst finding so far, as a button that opens the verdicts. Renders nothing if there is no finding, or if
 /// the win message already reports the finding.
 #[component]
@@ -38,15 +41,25 @@ pub fn Finding() -> Html {
     }
 }
 
+/// Returns what went wrong in `step`, as a sentence without its full stop: `Stale read: c2 reads 21, although …`.
+pub(super) fn outcome(findings: &Findings, step: u64) -> Option<String> {
+    if let Some((harm, occurrence)) = findings.harm_at(step) {
+        return Some(format!("{}: {}", capitalised(harm.spec.title()), occurrence.text));
+    }
+    let failure = findings.worst_failure(step)?.failure.as_ref().filter(|failure| failure.step == step)?;
+    Some(format!("Violation: {}", failure.text))
+}
+
 /// Returns the verdict and a sentence for the most severe finding. From most to least severe: a violated guarantee,
 /// a failed property that was not guaranteed, an anomaly with lost or wrong data, a violated assumption, a harmless anomaly.
 pub fn worst_finding(slug: &str, findings: &Findings, frame: &Frame) -> Option<(Verdict, String)> {
     if let Some(property) = findings.worst_failure(frame.step) {
         let step = property.failure.as_ref()?.step;
         let (verdict, name) = (Verdict::of(property), property_title(slug, property.id));
-        let text = match verdict {
-            Verdict::Broken => format!("“{name}” is violated at step {step}"),
-            _ => format!("Not guaranteed here: “{name}” fails at step {step}"),
+        let text = match (verdict, findings.harm_at(step)) {
+            (Verdict::Broken, _) => format!("“{name}” is violated at step {step}"),
+            (_, Some((harm, _))) => format!("{} at step {step}: {UNMET}", capitalised(harm.spec.title())),
+            (_, None) => format!("“{name}” fails at step {step}: {UNMET}"),
         };
         return Some((verdict, text));
     }

@@ -1,19 +1,21 @@
 //! Explains the latest step: a short sentence, and its reason if that says more.
 
 use super::caption::{Caption, has_ended};
+use super::findings::outcome;
 use super::terms::with_terms;
 use crate::playback::summary::{is_routine, live_status, main_reason, sentence, start_hint};
 use crate::state::{LayoutAction, RunState, Scene, Selection, use_query, use_run, use_scene};
 use playground_engine::action::Command;
 use playground_engine::view::{Frame, Idle, Sentence, Span, StepView};
 use std::collections::BTreeSet;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// Minimum number of new words that a step's explanation must add to its summary sentence in order to be shown.
 /// The minimum is doubled if the explanation starts with that sentence.
 const NEW_WORDS_MIN: usize = 4;
 
-/// The sentence about the narrated step, with a button that opens all of its reasons.
+/// The sentence about the narrated step, or about what went wrong in that step, with a button that opens all of its reasons.
 ///
 /// A frame has no side panel, so at the start and the end of a run the caption is here.
 #[component]
@@ -28,7 +30,11 @@ pub fn StepSummary() -> Html {
     };
     let is_waiting = run.is_live() && status.is_none() && run.frame.idle == Some(Idle::NothingPending);
     let step = frame.last.as_ref().filter(|step| status.is_none() && !step.whys.is_empty());
-    let sentence = summary_sentence(frame);
+    // A tour reports no findings, and the findings belong to the main run.
+    let has_findings = run.tour.is_none() && Rc::ptr_eq(&run.frame, &scene.frame);
+    let outcome = has_findings.then(|| outcome(&run.findings, frame.step)).flatten();
+    let sentence =
+        outcome.map_or_else(|| summary_sentence(frame), |text| Sentence(vec![Span::Text(text + ".")]));
     // The last step of a task's setup could be mistaken for progress towards the goal.
     let task = run.shown_lesson().and_then(|state| state.active_task());
     let is_setup = task.is_some_and(|task| (1..=task.start.length).contains(&run.frame.step));

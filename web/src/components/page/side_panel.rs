@@ -86,7 +86,9 @@ pub(super) fn Side(&SideProps { is_lab }: &SideProps) -> Html {
     side::panel(node, tool, tabs.collect(), Html::from_iter(content))
 }
 
-/// Starts new content at its top. In one column, scrolls to what the user opens, and back to the picture when it is closed.
+/// Scrolls the panel to its top when the tab or the selection changes.
+///
+/// In one column, scrolls to what the user opens, and back to the picture when it is closed.
 /// Returns the reference for the panel.
 #[hook]
 fn use_reveal(layout: &Layout) -> NodeRef {

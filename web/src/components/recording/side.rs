@@ -35,7 +35,9 @@ pub(super) fn Side(handle: &ViewerHandle) -> Html {
     side::panel(node, None, tabs.into(), content)
 }
 
-/// Starts new content at its top. In one column, scrolls to what the user opens, and to the picture when a value is followed.
+/// Scrolls the panel to its top when the tab or the selection changes.
+///
+/// In one column, scrolls to what the user opens, and to the picture when a value is followed.
 #[hook]
 fn use_reveal(handle: &ViewerHandle) -> NodeRef {
     let (viewer, node, is_column) = (&handle.viewer, use_node_ref(), use_layout().is_narrow);

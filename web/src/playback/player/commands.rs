@@ -72,7 +72,7 @@ impl Player {
         if self.run.pending_seek.is_some() {
             // The step has not been reached yet, so the offer is made again.
             self.after_jump();
-            self.events.push(PlayerEvent::LaterCommands { text: LATER_COMMANDS_KEPT, step });
+            self.events.push(PlayerEvent::LaterCommands { text: LATER_COMMANDS_KEPT.into(), step });
             return;
         }
         let dropped = self.run.session.borrow_mut().timeline_mut().leave_alone();

@@ -53,7 +53,7 @@ pub enum PlayerEvent {
     /// The user's own commands lie ahead, and will be repeated unless they are dropped.
     LaterCommands {
         /// A message that says so.
-        text: &'static str,
+        text: String,
         /// The step from which to discard the commands, if the user chooses to.
         step: u64,
     },
@@ -327,7 +327,8 @@ impl Player {
         }
         self.after_jump();
         if self.later_command_count() < later {
-            let text = "This step replayed a command that is recorded in the run.";
+            let text =
+                format!("Step {} replayed a command that is recorded in the run.", self.run.frame.step);
             self.events.push(PlayerEvent::LaterCommands { text, step: self.run.frame.step - 1 });
         }
     }
@@ -341,8 +342,10 @@ impl Player {
         let result = go(&mut self.run);
         self.after_jump();
         if !had_later_commands && self.later_command_count() > 0 {
-            self.events
-                .push(PlayerEvent::LaterCommands { text: LATER_COMMANDS_KEPT, step: self.run.frame.step });
+            self.events.push(PlayerEvent::LaterCommands {
+                text: LATER_COMMANDS_KEPT.into(),
+                step: self.run.frame.step,
+            });
         }
         result
     }

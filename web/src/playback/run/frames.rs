@@ -103,8 +103,19 @@ impl Run {
         if let Some(progress) = &self.tour_progress {
             progress.simplify(self.entry.tour_notation, &mut figures, &mut annotations);
         }
+        // The sentence calls a message what its arrow calls it.
+        if let Some(title) = annotations.step_title.take().filter(|_| self.is_told_by_title())
+            && let Some(step) = &mut Rc::make_mut(&mut self.frame).last
+        {
+            step.title = title;
+        }
         self.figures = Rc::new(figures);
         self.annotations = Rc::new(annotations);
+    }
+
+    /// Returns whether no rule explains the current step, so that its title is its sentence.
+    fn is_told_by_title(&self) -> bool {
+        self.frame.last.as_ref().is_some_and(|step| step.whys.is_empty())
     }
 
     fn capture(&mut self, with_panels: bool) {

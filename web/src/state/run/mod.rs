@@ -118,7 +118,13 @@ impl RunState {
     pub fn title(&self) -> String {
         let protocol = self.entry.meta.title;
         let run = self.scenario.map(|scenario| scenario.title).or(self.is_live().then_some(LIVE_TITLE));
-        run.map_or(protocol.to_owned(), |run| format!("{protocol} · {run}"))
+        let mark = if self.has_left_scenario() { " (changed)" } else { "" };
+        run.map_or(protocol.to_owned(), |run| format!("{protocol} · {run}{mark}"))
+    }
+
+    /// Returns whether the user has branched off the scenario, whose title, story and ending may then be false.
+    pub fn has_left_scenario(&self) -> bool {
+        self.scenario.is_some() && self.branch != 0
     }
 
     /// Returns whether the run is a live cluster.
