@@ -9,9 +9,9 @@ use playground_engine::trace::MarkKind;
 
 /// A leader's next proposal.
 enum Next {
-    /// A command that a promise told of: nothing else may be proposed there.
+    /// A command that a promise reported for the slot, with its ballot. No other command may be proposed in that slot.
     Adopted(Ballot, Command),
-    /// No promise tells of anything there, but of something after it.
+    /// No promise reported a command for the slot, but a promise reported a command for a later slot.
     Gap,
     /// A client's command.
     New(Command),
@@ -29,7 +29,7 @@ impl Leader {
 }
 
 impl MultiPaxos {
-    /// Proposes whatever there is to propose, as far as the window allows (§3).
+    /// Proposes adopted commands, no-ops for gaps, and waiting client commands, as far as the window allows (§3).
     pub(super) fn propose_all(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server) {
         while let Role::Leader(leader) = &mut s.role {
             let slot = leader.next_slot;
@@ -62,7 +62,7 @@ impl MultiPaxos {
         }
     }
 
-    /// Phase 2a in the leader's next slot. It accepts its own proposal without a message.
+    /// Phase 2a: proposes `command` in the leader's next slot. The leader accepts its own proposal without a message.
     fn propose(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, command: Command) {
         let me = ctx.me();
         let Role::Leader(leader) = &mut s.role else { return };
@@ -80,7 +80,7 @@ impl MultiPaxos {
         self.count_votes(ctx, s, slot);
     }
 
-    /// Phase 2a, receiver: accepts, unless it has promised a higher ballot (§2.2).
+    /// Handles Accept (phase 2a): the server accepts the command, unless it has promised a higher ballot (§2.2).
     pub(super) fn on_accept(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -101,7 +101,7 @@ impl MultiPaxos {
         self.learn_up_to(ctx, s, ballot, chosen);
     }
 
-    /// Phase 2b arrives at the leader, the distinguished learner (§2.3).
+    /// Handles Accepted (phase 2b): the leader, as the distinguished learner, counts the acceptance (§2.3).
     pub(super) fn on_accepted(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -124,7 +124,7 @@ impl MultiPaxos {
         self.propose_all(ctx, s);
     }
 
-    /// A command is chosen once a majority has accepted it at one ballot (§2.2).
+    /// Marks the command in `slot` as chosen once a majority has accepted it at the leader's ballot (§2.2), and applies what it can.
     fn count_votes(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, slot: u64) {
         let Role::Leader(leader) = &mut s.role else { return };
         let ballot = leader.ballot;
@@ -157,7 +157,7 @@ impl MultiPaxos {
         self.apply_chosen(ctx, s);
     }
 
-    /// Time to say that it still leads. What was proposed before the last heartbeat and is not answered yet is sent again.
+    /// Sends heartbeats, and resends each unchosen proposal made before the previous heartbeat to the servers that have not accepted it.
     pub(super) fn on_heartbeat_due(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server) {
         let Role::Leader(leader) = &mut s.role else { return };
         ctx.why(&rules::HEARTBEAT_DUE, [], (leader.ballot, s.chosen));

@@ -28,7 +28,7 @@ pub(super) const ANOMALIES: &[Anomaly<MultiPaxos>] = &[
     },
 ];
 
-/// Looks only at takeovers: no other step adds a leader.
+/// Detects two leaders. Checks only steps in which a server became leader, since no other step adds a leader.
 fn second_leader(step: &Observation<'_, MultiPaxos>) -> Option<String> {
     step.ghost.news(step.actor?).filter(|news| news.elected)?;
     let ballot_led = |server: &Server| match &server.role {

@@ -221,7 +221,7 @@ fn running<'a>(
     paxos.servers().filter_map(move |id| server_of(nodes, id))
 }
 
-/// A log ends with an accepted command, so every empty slot in it is a gap.
+/// Returns whether a running server's log has an empty slot after its chosen prefix. Such a slot is always followed by a command.
 fn has_gap(paxos: &MultiPaxos, _: &Ghost, nodes: &Nodes<MultiPaxos>) -> bool {
     running(paxos, nodes).any(|s| s.disk.log.iter_from(s.chosen + 1).any(|(_, entry)| entry.is_none()))
 }

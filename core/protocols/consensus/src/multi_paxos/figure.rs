@@ -24,7 +24,7 @@ struct Column {
 }
 
 impl MultiPaxos {
-    /// Returns the slots of all acceptors.
+    /// Builds the figure that shows the slots of all acceptors.
     pub(super) fn slot_board(&self, past: &Past<'_, Self>) -> Figure {
         let (last, subject) = (self.last_slot(past), past.subject.number("slot"));
         let slots = Logs::window(1..last.max(subject.unwrap_or(0)).max(SLOTS_MIN) + 1, subject, SLOTS_MAX);
@@ -135,7 +135,7 @@ impl MultiPaxos {
         })
     }
 
-    /// Says so if the latest leader does not yet know of a slot that is chosen.
+    /// Returns a sentence that names the first chosen slot that the latest leader does not know to be chosen, if there is one.
     fn leaders_knowledge(&self, past: &Past<'_, Self>) -> Option<String> {
         let servers = self.servers().filter_map(|id| Some((id, server_of(past.nodes, id)?)));
         let leaders = servers.filter(|(_, server)| matches!(server.role, Role::Leader(_)));
@@ -208,7 +208,7 @@ fn chosen_row(columns: &[Column], note: String) -> Row {
     row
 }
 
-/// Says how far the log is chosen: without a gap up to `prefix`, of `last` slots in use.
+/// Returns a sentence on how much of the log is chosen. Slots up to `prefix` are chosen, and `last` is the last slot in use.
 fn progress(prefix: Slot, last: Slot, columns: &[Column]) -> String {
     let next = prefix + 1;
     let ahead = columns.iter().find(|column| column.slot > next && !column.chosen.is_empty());

@@ -8,7 +8,7 @@ use playground_engine::id::NodeId;
 use playground_engine::protocol::Ctx;
 
 impl MultiPaxos {
-    /// A leader is still there, and tells up to where all is chosen.
+    /// Handles Heartbeat: follows the leader unless its ballot is too low, learns which slots are chosen, and asks for missing commands.
     pub(super) fn on_heartbeat(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -31,12 +31,12 @@ impl MultiPaxos {
         }
     }
 
-    /// Every slot up to `told` is chosen, says the leader of a ballot. Which command? The one this server accepted, if it
-    /// accepted it at that very ballot: a leader proposes one command in a slot, and what is chosen there already is all
-    /// that it proposes.
+    /// Advances the server's chosen prefix towards `told`, up to which the leader of `ballot` says that all slots are chosen. The
+    /// server's own command in a slot is the chosen command if it was accepted at that same ballot: a leader proposes only one
+    /// command per slot, and if a command is already chosen there, the leader proposes that command.
     ///
-    /// SUBTLE: what was accepted at another ballot proves nothing: another command may have been chosen since. The twin
-    /// takes it all the same.
+    /// SUBTLE: a command accepted at another ballot proves nothing, because a different command may have been chosen since. A
+    /// faulty variant treats it as chosen anyway.
     pub(super) fn learn_up_to(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, ballot: Ballot, told: Slot) {
         let (before, mut is_sure) = (s.chosen, true);
         while s.chosen < told {
@@ -65,7 +65,7 @@ impl MultiPaxos {
         ctx.send(leader, Msg::CatchUp { from });
     }
 
-    /// A follower lacks chosen commands: send them, as many as a message takes.
+    /// Handles CatchUp: the leader sends the chosen commands from slot `first` on, as many as fit in one message.
     pub(super) fn on_catch_up(&self, ctx: &mut Ctx<'_, Self>, s: &Server, from: NodeId, first: Slot) {
         let Role::Leader(leader) = &s.role else {
             return ctx.why(&rules::IGNORE_CATCH_UP, [false], from);
@@ -79,10 +79,10 @@ impl MultiPaxos {
         ctx.send(from, Msg::Decision(msg));
     }
 
-    /// Chosen commands arrive.
+    /// Handles Decision: stores and applies the chosen commands that the leader sent.
     ///
-    /// SUBTLE: they are taken as accepted at the leader's ballot, as if it had proposed them once more: at that ballot
-    /// nothing else can be proposed in a slot where a command was chosen before.
+    /// SUBTLE: the commands are stored as accepted at the leader's ballot, as if the leader had proposed them again. This is safe:
+    /// at that ballot, no other command can be proposed in a slot that is already chosen.
     pub(super) fn on_decision(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, from: NodeId, msg: &Decision) {
         let promised = s.disk.promised;
         if !self.follow(ctx, s, from, msg.ballot) {
@@ -92,7 +92,7 @@ impl MultiPaxos {
         let last = (msg.first + msg.commands.len() as u64).saturating_sub(1);
         ctx.why(&rules::TAKE_DECISIONS, [true], (from, last, msg.ballot, promised));
         for (slot, command) in (msg.first..).zip(msg.commands.iter()) {
-            // A slot beyond the next one would leave a gap: that answer belongs to another question.
+            // Take only the next slot. A later slot would leave a gap, and answers a different CatchUp request.
             if slot == s.chosen + 1 {
                 s.disk.accept(slot, msg.ballot, *command);
                 s.chosen = slot;
@@ -105,8 +105,7 @@ impl MultiPaxos {
         }
     }
 
-    /// Applies chosen commands in the order of their slots; a command waits for all before it (§3). A leader answers the
-    /// clients whose commands these are, each for its last one.
+    /// Applies chosen commands in slot order (§3). A leader replies to each client for that client's last applied command.
     pub(super) fn apply_chosen(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server) {
         let (first, last) = (s.last_applied + 1, s.chosen);
         if first > last {
@@ -129,7 +128,7 @@ impl MultiPaxos {
         self.answer_all(ctx, s, &answers);
     }
 
-    /// The broken twin: applies a command that is chosen, before those of earlier slots are.
+    /// Applies a chosen command before the commands of earlier slots. Only a faulty variant does this.
     pub(super) fn apply_early(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, slot: Slot) {
         if slot <= s.last_applied || s.early.contains(&slot) {
             return;
@@ -140,7 +139,7 @@ impl MultiPaxos {
         self.answer_all(ctx, s, &[answer]);
     }
 
-    /// Applies the command of one slot. Whose it was, by position, and what to answer.
+    /// Applies the command in `slot`. Returns the client's index and the reply; `None` if there is nothing to reply, as for a no-op.
     fn apply(&self, s: &mut Server, slot: Slot) -> Option<(usize, Applied)> {
         let command = s.disk.accepted(slot)?.command;
         s.applied.append(&(slot, command));

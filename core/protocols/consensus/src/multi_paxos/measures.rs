@@ -1,4 +1,4 @@
-//! Numbers of a run, beside those that every protocol has.
+//! The measures of a Multi-Paxos run, in addition to those that every protocol has.
 
 use super::message::MESSAGES;
 use playground_engine::measure::consensus::{Delays, has_busy_clients};
@@ -18,7 +18,7 @@ const REFUSED: u8 = kind_named(MESSAGES, "Refused");
 const CATCH_UP: u8 = kind_named(MESSAGES, "CatchUp");
 const DECISION: u8 = kind_named(MESSAGES, "Decision");
 
-/// The messages to every other server and back, if the leader is stable and has its answers before a heartbeat repeats a proposal.
+/// Returns the message count of one round trip to all other servers; `None` if the leader is unstable or heartbeats resend proposals.
 fn round_trip(setting: &Setting<'_>) -> Option<Milli> {
     Delays::with_stable_leader(setting)?.within(2, setting, "heartbeat-ms")?;
     Some(Milli::whole(2 * (setting.get("n") - 1)))

@@ -28,7 +28,7 @@ messages! { list MESSAGES;
     Accepted { ballot: Ballot, slot: Slot }: B reply "2B" "Accepted", "ballot {ballot}, slot {slot}";
     /// An acceptor has promised a higher ballot (§2.2: it should inform the proposer).
     Refused { ballot: Ballot, promised: Ballot }: C reply "NO" "Refused", "ballot {ballot}, promised {promised}";
-    /// A leader is still there, and tells up to where all is chosen (van Renesse and Altinbuken 2015 §3).
+    /// A leader shows that it is alive, and reports the slot up to which all are chosen (van Renesse and Altinbuken 2015 §3).
     Heartbeat { ballot: Ballot, chosen "chosen up to": Slot }: E "HB" "heartbeat", "ballot {ballot}, chosen up to {chosen}";
     /// A follower lacks chosen commands from a slot on (Chandra et al. 2007 §4.2, catch-up).
     CatchUp { from "from slot": Slot }: C "CU" "CatchUp", "from slot {from} on";
@@ -48,7 +48,7 @@ pub struct Promise {
     pub ballot: Ballot,
     /// Every slot up to this one is chosen, as the acceptor knows.
     pub chosen: Slot,
-    /// The commands it has accepted, in slots from the one asked for on.
+    /// The commands that the acceptor has accepted, starting at the slot named in the Prepare.
     pub votes: List<Vote>,
 }
 
@@ -90,7 +90,7 @@ pub struct Decision {
     pub ballot: Ballot,
     /// Slot of the first command.
     pub first: Slot,
-    /// Chosen commands of slots in a row.
+    /// The chosen commands of consecutive slots, starting at `first`.
     pub commands: List<Command>,
     /// Every slot up to this one is chosen.
     pub chosen: Slot,
@@ -125,7 +125,7 @@ pub enum Command {
     Client {
         /// The client.
         client: NodeId,
-        /// The client's serial number for it.
+        /// The client's serial number for this command.
         sequence: u32,
         /// The call.
         call: Call,
@@ -157,7 +157,7 @@ impl Say for Command {
     }
 }
 
-/// A list that copies of a message share; the empty one costs nothing.
+/// An immutable list shared by the copies of a message. An empty list needs no allocation.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct List<T>(Option<Arc<[T]>>);
 
@@ -177,7 +177,7 @@ impl<T> Deref for List<T> {
 }
 
 impl<T> List<T> {
-    /// The first few of many, in words.
+    /// Formats the first `SHOWN` items with `item`, and counts the rest.
     fn listed(&self, item: impl Fn(&T) -> String) -> String {
         const SHOWN: usize = 8;
         let shown = self.iter().take(SHOWN).map(item).collect::<Vec<_>>().join("; ");

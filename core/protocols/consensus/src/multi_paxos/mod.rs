@@ -10,55 +10,55 @@
 //!
 //! # One slot
 //!
-//! A proposer works at a *ballot*, a number that nobody else uses (§2.5). Phase 1: it asks the acceptors for promises
-//! not to accept anything at a lower ballot, and each tells what it has accepted last. Phase 2: with promises of a
-//! majority it proposes a command: of those it was told of the one of the highest ballot, and only if there is none, one
-//! of its own choice. A command that a majority has accepted at one ballot is *chosen* (§2.2). Any later proposer's
-//! majority shares an acceptor with that one, hears of the command, and can only propose the same: so it stays chosen.
+//! A proposer works at a *ballot*, a number that no other proposer uses (§2.5). Phase 1: it asks the acceptors to promise not to
+//! accept anything at a lower ballot, and each acceptor reports what it accepted last. Phase 2: with promises from a majority, it
+//! proposes the reported command with the highest ballot, or a command of its own choice if none was reported. A command that a
+//! majority has accepted at one ballot is *chosen* (§2.2). Any later proposer's majority shares an acceptor with that majority, so
+//! the later proposer learns of the command and must propose it again: the command stays chosen.
 //!
 //! # All slots
 //!
-//! Phase 1 says nothing about the command. So one ballot and one promise do for all slots at once, all those that
-//! nobody has thought of yet included (§3). A proposer that has its promises *leads*: for each command, only phase 2 is
-//! left, one round trip to a majority.
+//! Phase 1 does not depend on the command. So one ballot and one promise cover all slots at once, including all future slots (§3).
+//! A proposer with promises from a majority *leads*: each command then needs only phase 2, one round trip to a majority.
 //!
 //! # Taking over
 //!
-//! A server that hears no leader for a while begins a higher ballot, for all slots it does not know to be chosen. The
-//! promises tell of commands in some of them, in pieces: the old leader may have proposed in slots 5, 6 and 7, and the
-//! proposals for 6 were lost. In 5 and 7 the new leader proposes what it was told of. In 6 nothing can have been chosen,
-//! but 7 can't be applied before 6 is decided: so it proposes a *no-op* there (§3).
+//! A server that hears from no leader for a while begins a higher ballot, for all slots that it does not know to be chosen. The
+//! promises may report commands for only some of these slots: the old leader may have proposed in slots 5, 6 and 7, and the
+//! proposals for 6 were lost. In 5 and 7 the new leader proposes the reported commands. In 6 nothing can have been chosen, but 7
+//! can't be applied before 6 is decided, so the leader proposes a *no-op* there (§3).
 //!
-//! Two servers that both want to lead pre-empt each other, over and over (§2.4). Safety never depends on there being one
-//! leader; progress does. Timeouts drawn at random make one of them first, sooner or later.
+//! Two servers that both want to lead can pre-empt each other repeatedly (§2.4). Safety never depends on there being a single
+//! leader; progress does. Random timeouts eventually let one server finish first.
 //!
 //! # The window
 //!
-//! A leader need not wait for one slot to be chosen before it proposes in the next (§3). At most `window` slots are
-//! open at once. So slots may be chosen in another order; they are applied in their own.
+//! A leader need not wait for one slot to be chosen before it proposes in the next (§3). At most `window` slots are open at once.
+//! So slots may be chosen out of order, but they are applied in slot order.
 //!
 //! # Learning
 //!
-//! Acceptances go to the leader, the distinguished learner (§2.3). Its messages tell the others up to which slot all is
-//! chosen. A follower takes for chosen what it accepted *at that leader's ballot*. What it accepted at another ballot
-//! proves nothing; where it has that, or nothing, it asks the leader (Paxos Made Live §4.2, catch-up).
+//! Acceptances go to the leader, the distinguished learner (§2.3). Its messages tell the followers up to which slot the log is
+//! chosen. In those slots, a follower treats a command as chosen if it accepted the command *at that leader's ballot*. If it
+//! accepted a command at another ballot, or none, it asks the leader for the chosen command (Paxos Made Live §4.2, catch-up).
 //!
 //! # Crashes
 //!
-//! The promise, what was accepted, and the highest ballot used are on disk before a message leaves (§2.5). What is
-//! chosen is not: it comes back from the leader, and if all have forgotten it, a new leader chooses the same again.
+//! The promise, the accepted commands, and the highest ballot used are on disk before a message leaves (§2.5). Which slots are
+//! chosen is not on disk: a restarted server learns that from the leader, and if all servers have forgotten it, a new leader
+//! chooses the same commands again.
 //!
 //! # Clients
 //!
-//! A client asks the server it believes to lead, and is sent on by others. When it hears nothing it asks again, although
-//! its command may have taken effect; so each carries a serial number, and the state machine remembers each client's
-//! last one with its answer. Reads go through the log.
+//! A client sends its command to the server that it believes is the leader; other servers redirect it. After a timeout the client
+//! retries, although its command may have taken effect. So each command carries a serial number, and the state machine remembers
+//! each client's last serial number with its answer. Reads go through the log.
 //!
 //! # Where to read on
 //!
-//! [`state`] and [`message`] hold the words. `prepare` is phase 1, `accept` is phase 2, `learn` is what follows;
-//! `session` and `client` are about clients. [`rules`] says each rule in a sentence; `properties` says what must hold.
-//! `SIMPLIFICATIONS` in `meta` lists where the simulation differs from its sources.
+//! [`state`] and [`message`] define the state and the messages. `prepare` is phase 1, `accept` is phase 2, `learn` learns and
+//! applies chosen commands, and `session` handles client requests. [`rules`] says each rule in a sentence; `properties` says what
+//! must hold. `SIMPLIFICATIONS` in `meta` lists where the simulation differs from its sources.
 #![doc = include_str!("about.md")]
 
 mod accept;
@@ -103,7 +103,7 @@ use playground_engine::view::{
 use state::{Ballot, Disk, Node, Server, ServerDisk, Timer};
 
 impl MultiPaxos {
-    /// How its clients go about it.
+    /// Returns the clients' configuration: timeout, load and rules.
     fn asking(&self) -> Clients {
         Clients {
             servers: self.n,
@@ -124,7 +124,7 @@ impl MultiPaxos {
         (0..self.n).map(NodeId::at)
     }
 
-    /// The servers but one.
+    /// Returns all servers except `me`.
     fn peers(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<> {
         self.servers().filter(move |id| *id != me)
     }
@@ -139,7 +139,7 @@ impl MultiPaxos {
     }
 }
 
-/// The server of a node, if it runs and is one.
+/// Returns the state of server `id`; `None` if the node has crashed or is a client.
 fn server_of(nodes: &Nodes<MultiPaxos>, id: NodeId) -> Option<&Server> {
     nodes.state(id).and_then(Node::server)
 }

@@ -13,8 +13,7 @@ use playground_engine::trace::MarkKind;
 use std::collections::VecDeque;
 
 impl MultiPaxos {
-    /// A server starts with what is on its disk. It knows nothing to be chosen: that comes back from a leader, or by
-    /// choosing it again.
+    /// Starts a server as a follower, from its disk. It knows of no chosen slot until a leader tells it, or it chooses the slots again.
     pub(super) fn start_server(&self, ctx: &mut Ctx<'_, Self>, disk: ServerDisk) -> Server {
         let is_bound = disk.promised > Ballot::default();
         match is_bound {
@@ -35,7 +34,7 @@ impl MultiPaxos {
         }
     }
 
-    /// No leader was heard for a while, or phase 1 came to nothing: begin a ballot of its own above all it has seen.
+    /// Begins phase 1 with a ballot above every ballot the server has seen. Called when no leader was heard, or phase 1 timed out.
     pub(super) fn on_election_timeout(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server) {
         let me = ctx.me();
         let before = s.disk.promised.max(s.disk.used);
@@ -62,8 +61,8 @@ impl MultiPaxos {
         self.count_promises(ctx, s);
     }
 
-    /// Phase 1a, receiver: promises, unless it has promised a higher ballot (§2.2). The promise tells all it has accepted
-    /// from the slot asked for on, in one message for all of them (§3).
+    /// Handles Prepare (phase 1a): the server promises, unless it has promised a higher ballot (§2.2). A single promise reports the
+    /// commands accepted in all slots from `first` on (§3).
     pub(super) fn on_prepare(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -92,7 +91,7 @@ impl MultiPaxos {
         ctx.send(from, Msg::Promise(Promise { ballot, chosen: s.chosen, votes }));
     }
 
-    /// Phase 1b arrives at the candidate.
+    /// Handles Promise (phase 1b): the candidate merges the reported votes, and becomes leader once a majority has promised.
     pub(super) fn on_promise(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, from: NodeId, msg: &Promise) {
         let said = (from, msg.ballot);
         let candidate = match &mut s.role {
@@ -120,9 +119,9 @@ impl MultiPaxos {
         }
     }
 
-    /// Takes the lead: a majority has promised, so nothing can be chosen at a lower ballot any more, except what the
-    /// promises tell of (§2.2). The commands they tell of are bound to their slots, and gaps between them will be
-    /// filled with no-ops (§3).
+    /// Makes the candidate the leader. A majority has promised, so a lower ballot can no longer choose any command except those
+    /// that the promises report (§2.2). The leader proposes the reported commands in their slots, and fills the gaps with no-ops
+    /// (§3).
     fn become_leader(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server) {
         let role = std::mem::replace(&mut s.role, Role::Follower);
         let Role::Candidate(Candidate { ballot, adopted, chosen, promises, .. }) = role else { return };
@@ -157,7 +156,7 @@ impl MultiPaxos {
         self.send_heartbeats(ctx, s);
     }
 
-    /// A higher ballot than its own promise: promise it, and stop leading or standing for a lower one.
+    /// Promises `ballot`, which is above the server's current promise. A leader or candidate becomes a follower.
     pub(super) fn give_way(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, from: NodeId, ballot: Ballot) {
         let was = s.disk.promised;
         s.disk.promised = ballot;
@@ -184,7 +183,7 @@ impl MultiPaxos {
         ctx.send(to, Msg::Refused { ballot, promised: s.disk.promised });
     }
 
-    /// A refusal arrives.
+    /// Handles Refused: a leader or candidate steps down if the refusal names a ballot above its own promise.
     pub(super) fn on_refused(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -200,7 +199,7 @@ impl MultiPaxos {
         self.give_way(ctx, s, from, promised);
     }
 
-    /// Somebody leads a ballot: follow it. `false` if the ballot is below the promise.
+    /// Follows `from` as the leader of `ballot`, and returns `true`. Returns `false` if the ballot is below the server's promise.
     pub(super) fn follow(
         &self,
         ctx: &mut Ctx<'_, Self>,

@@ -1,4 +1,4 @@
-//! The promises of Multi-Paxos, checked after every step against what the ghost remembers.
+//! The properties of Multi-Paxos, checked after every step against the ghost state.
 //!
 //! Each check looks only at what the step changed: if all held before, only that can be wrong now.
 

@@ -206,7 +206,7 @@ rules! { list SERVER;
         ["it is the leader" / "it is not the leader"], "Lamport 2001 §3";
 }
 
-/// All of them, for the protocol's description.
+/// All rules, for the protocol's description.
 pub const ALL: &[&[&Wording]] = &[SERVER, &CLIENT.all()];
 
 /// The rules of clients.

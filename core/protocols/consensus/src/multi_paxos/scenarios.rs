@@ -2,7 +2,7 @@
 
 use playground_engine::scenarios;
 
-/// Timeouts that run out only by hand.
+/// Election timeouts so long that they fire only when the script fires them.
 const SLOW: (&str, u64) = ("election-timeout-min-ms", 20_000);
 const SLOW_MAX: (&str, u64) = ("election-timeout-max-ms", 40_000);
 

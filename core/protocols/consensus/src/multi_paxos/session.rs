@@ -8,7 +8,7 @@ use playground_engine::id::NodeId;
 use playground_engine::protocol::Ctx;
 use playground_engine::toolkit::client::acknowledged::Request;
 
-/// Commands that may wait for a slot at a leader. Each client has one outstanding, but may have forgotten earlier ones.
+/// Maximum number of commands queued for a slot at a leader. A client has one outstanding, but its abandoned ones may still be queued.
 const WAITING_MAX: usize = 64;
 
 impl MultiPaxos {
@@ -23,7 +23,7 @@ impl MultiPaxos {
         Some(Request { client: self.client_position(client), sequence, call })
     }
 
-    /// A client asks for a command. A read goes through the log like any other.
+    /// Handles ClientRequest: a leader queues the command unless it is a duplicate; other servers redirect. Reads also go through the log.
     pub(super) fn on_client_request(
         &self,
         ctx: &mut Ctx<'_, Self>,

@@ -25,13 +25,13 @@ pub type Slot = u64;
 pub struct Ballot(pub u64);
 
 impl Ballot {
-    /// The server it belongs to, of `n`; none for ballot 0.
+    /// Returns the server that owns this ballot in a cluster of `n` servers; `None` for ballot 0.
     pub fn owner(self, n: usize) -> Option<NodeId> {
         let position = self.0.checked_sub(1)? % n.max(1) as u64;
         Some(NodeId(position as u16))
     }
 
-    /// The lowest ballot of a server, of `n`, above this one.
+    /// Returns the lowest ballot above this one that `server` owns in a cluster of `n` servers.
     #[must_use]
     pub fn next_of(self, server: NodeId, n: usize) -> Self {
         let n = n.max(1) as u64;
@@ -61,11 +61,11 @@ impl fmt::Debug for Ballot {
 timers! { Timer;
     /// When it fires, no leader was heard for a while: begin a ballot.
     Election = "leader timeout";
-    /// When it fires, a leader says that it is still there.
+    /// When it fires, a leader sends heartbeats.
     Heartbeat = "heartbeat";
     /// When it fires, a client's request went unanswered: try another server.
     Request = "request timeout";
-    /// When it fires, a busy client thinks of its next command.
+    /// When it fires, a client that generates load issues its next command.
     Load = "next command";
 }
 
@@ -83,7 +83,7 @@ pub enum Node {
 }
 
 impl Node {
-    /// The server, if it is one.
+    /// Returns the server's state; `None` if this node is a client.
     pub const fn server(&self) -> Option<&Server> {
         match self {
             Self::Server(server) => Some(server),
@@ -91,7 +91,7 @@ impl Node {
         }
     }
 
-    /// The client, if it is one.
+    /// Returns the client's state; `None` if this node is a server.
     pub const fn client(&self) -> Option<&Client> {
         match self {
             Self::Client(client) => Some(client),
@@ -101,8 +101,7 @@ impl Node {
 }
 
 impl Hash for Node {
-    /// As derived, but for a client's `at`, which counts even where it is `None`: so runs keep the fingerprints they had
-    /// before clients were shared.
+    /// Hashes like the derived implementation, but includes a pending call's `at` even if it is `None`. Run fingerprints depend on this.
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         let with_at = |pending: &Pending| (pending.operation, pending.call, pending.at);
         match self {
@@ -116,17 +115,17 @@ impl Hash for Node {
     }
 }
 
-/// A node's disk: all that a crash leaves.
+/// A node's durable state, which survives a crash.
 #[derive(Debug, Clone, Default, Hash)]
 pub enum Disk {
     /// Nothing was ever written.
     #[default]
     Empty,
-    /// A server's.
+    /// A server's durable state.
     Server(ServerDisk),
-    /// A client's.
+    /// A client's durable state.
     Client {
-        /// Serial number of its last command: using one twice would get an old answer.
+        /// Serial number of the client's last command. Reusing a number would return the answer to an old command.
         sequence: u32,
     },
 }
@@ -145,15 +144,15 @@ pub struct ServerDisk {
 /// A command that a server has accepted in a slot.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Accepted {
-    /// At which ballot.
+    /// The ballot at which the command was accepted.
     pub ballot: Ballot,
     /// The command.
     pub command: Command,
 }
 
 impl ServerDisk {
-    /// Whether a question or proposal of a ballot is to be answered: it must not be below the promise (Lamport 2001
-    /// §2.2: an acceptor may respond if it has not responded to a prepare request of a higher number).
+    /// Returns whether the server may answer a Prepare or Accept with `ballot`: the ballot must not be below its promise (Lamport
+    /// 2001 §2.2: an acceptor may respond if it has not responded to a prepare request of a higher number).
     pub fn may_answer(&self, ballot: Ballot) -> bool {
         ballot >= self.promised
     }
@@ -181,7 +180,7 @@ impl ServerDisk {
         rest.into_iter().for_each(|entry| self.log.append(entry));
     }
 
-    /// All that was accepted from a slot on: what a promise tells (Lamport 2001 §2.2 phase 1b, §3).
+    /// Returns the commands accepted in slot `from` and later, which a promise reports (Lamport 2001 §2.2 phase 1b, §3).
     pub fn votes_from(&self, from: Slot) -> impl Iterator<Item = Vote> {
         self.log.iter_from(from).filter_map(|(slot, entry)| {
             entry.map(|accepted| Vote { slot, ballot: accepted.ballot, command: accepted.command })
@@ -198,15 +197,15 @@ pub struct Server {
     pub chosen: Slot,
     /// Every slot up to this one is applied to the state machine. Never above `chosen`.
     pub last_applied: Slot,
-    /// Slots above `last_applied` that are applied all the same: only the twin that applies over a gap has any.
+    /// Slots above `last_applied` that are already applied. Empty except in the faulty variant that applies over a gap.
     pub early: Vec<Slot>,
-    /// Tally of what was applied, slots with their commands, in the order in which it was.
+    /// The count and digest of the applied slots and their commands, in the order of application.
     pub applied: Tally,
     /// The leader, as far as is known.
     pub leader: Option<NodeId>,
-    /// Up to which slot its leader's last heartbeat said that all is chosen.
+    /// The slot up to which the log is chosen, according to the leader's last heartbeat.
     pub told: Slot,
-    /// Role and what comes with it.
+    /// The server's role, with the state specific to that role.
     pub role: Role,
     /// The state machine: rebuilt from the log after a crash.
     pub machine: Machine,
@@ -223,7 +222,7 @@ impl Server {
     }
 }
 
-/// The role of a server as a proposer. Whatever it is, it accepts and learns.
+/// The role of a server as a proposer. In every role, the server is also an acceptor and a learner.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Role {
     /// Proposes nothing.
@@ -235,7 +234,7 @@ pub enum Role {
 }
 
 impl Role {
-    /// A word for it.
+    /// Returns the role's name, for display.
     pub const fn word(&self) -> &'static str {
         match self {
             Self::Follower => "follower",
@@ -259,8 +258,8 @@ pub struct Candidate {
 }
 
 impl Candidate {
-    /// Takes in what a promise tells: in each slot the command of the highest ballot counts (Lamport 2001 §2.2 phase 2a).
-    /// Both lists are by rising slot.
+    /// Merges a promise's votes into `adopted`, keeping the vote with the highest ballot in each slot (Lamport 2001 §2.2 phase 2a).
+    /// Both lists are in ascending slot order.
     pub fn take_in(&mut self, votes: impl IntoIterator<Item = Vote>) {
         let mine = std::mem::take(&mut self.adopted);
         let mut mine = mine.into_iter().peekable();
@@ -295,25 +294,25 @@ pub struct Leader {
 /// A slot in which a leader has proposed a command.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Open {
-    /// Which.
+    /// The slot's number.
     pub slot: Slot,
     /// The command.
     pub command: Command,
     /// The servers that have accepted it at the leader's ballot.
     pub votes: ServerSet,
-    /// Whether a majority has: it is chosen, and only waits for a slot before it.
+    /// Whether a majority has accepted the command. A chosen slot stays open until all earlier slots are chosen.
     pub is_chosen: bool,
-    /// Whether a heartbeat has passed since it was proposed: time to propose it again.
+    /// Whether a heartbeat was sent since the proposal. If so, the next heartbeat resends the proposal unless it is chosen.
     pub is_overdue: bool,
 }
 
-/// Whether a leader may propose in a slot: no more than `window` slots beyond the first unchosen one are open
+/// Returns whether a leader may propose in `slot`: it must be at most `window` slots beyond `chosen`, the end of the chosen prefix
 /// (Lamport 2001 §3: α commands ahead).
 pub fn may_open(slot: Slot, chosen: Slot, window: u64) -> bool {
     slot <= chosen.saturating_add(window)
 }
 
-/// Takes the first element off, if it is as wanted.
+/// Removes and returns the first element if it satisfies `wanted`.
 pub(super) fn pop_front_if<T>(list: &mut VecDeque<T>, wanted: impl FnOnce(&T) -> bool) -> Option<T> {
     if list.front().is_some_and(wanted) { list.pop_front() } else { None }
 }

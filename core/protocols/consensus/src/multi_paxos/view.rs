@@ -11,7 +11,7 @@ use playground_engine::view::{
     PhaseTrack, QuorumView, Rank, Row, Threshold,
 };
 
-/// The leader of a higher ballot than that of a server which takes itself for the leader.
+/// If `s` believes that it leads, returns the running leader with the highest ballot above that of `s`, and that ballot.
 fn later_leader(nodes: &Nodes<MultiPaxos>, s: &Server) -> Option<(NodeId, Ballot)> {
     let Role::Leader(own) = &s.role else { return None };
     let leads = |(id, node): (NodeId, &Node)| match node {
@@ -125,7 +125,7 @@ impl MultiPaxos {
             let Some(accepted) = entry else {
                 return LogCell { index: slot, term: 0, text: "gap".into(), state: CellState::Gap };
             };
-            // Elsewhere another command is known to be chosen there.
+            // A command is doomed if another server knows that a different command is chosen in its slot.
             let other =
                 furthest.filter(|other| other.chosen >= slot).and_then(|other| other.disk.accepted(slot));
             let is_doomed = other.is_some_and(|other| other.command != accepted.command);
@@ -181,13 +181,13 @@ impl MultiPaxos {
         Panel::Facts { title: "In memory", kept: Kept::Volatile, facts }
     }
 
-    /// The promise, and to whom: a ballot tells whose it is.
+    /// Returns the facts that show the promised ballot and the server that owns that ballot.
     fn promise_facts(&self, disk: &ServerDisk) -> [Fact; 2] {
         let owner = or(disk.promised.owner(self.n), "nobody");
         [Fact::new("promised ballot", disk.promised), Fact::new("promised to", owner)]
     }
 
-    /// Where the newest ballot stands, and each slot that is open in it; without one, the last slot.
+    /// Returns phase tracks for the newest ballot and each of its open slots, or the last applied slot if no slot is open.
     pub(super) fn phase_tracks(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
         let servers = || self.servers().filter_map(|id| server_of(nodes, id));
         let newest = servers().filter_map(|s| s.ballot().map(|ballot| (ballot, s))).max_by_key(|it| it.0);
@@ -231,7 +231,7 @@ fn plain(role: &'static str, panels: Vec<Panel>) -> NodeView {
     NodeView { role, rank: Rank::Plain, headline: None, quorum: None, belief: None, panels }
 }
 
-/// Rows of a table at most.
+/// Maximum number of rows in a table.
 const ROWS_MAX: usize = 16;
 
 fn promised_panel(candidate: &Candidate) -> Panel {

@@ -6,7 +6,7 @@ use super::{Paxos, proposer, rules};
 use playground_engine::prelude::*;
 
 impl Plays<AcceptorDisk> for Paxos {
-    /// All of it: an acceptor that forgets breaks its word (§2.5).
+    /// The acceptor's whole state is durable: an acceptor that forgot it could break its promise (§2.5).
     type Disk = AcceptorDisk;
 
     fn on_start(&self, ctx: &mut Ctx<'_, Self>, disk: AcceptorDisk) -> AcceptorDisk {
@@ -38,7 +38,7 @@ impl Plays<AcceptorDisk> for Paxos {
 }
 
 impl Paxos {
-    /// Prepare request, phase 1 (b).
+    /// Handles a prepare request (phase 1 (b)): promises the ballot and reports the last accepted proposal, or refuses.
     fn on_prepare(&self, ctx: &mut Ctx<'_, Self>, a: &mut AcceptorDisk, from: NodeId, ballot: Ballot) {
         let before = a.promised;
         let is_again = before == Some(ballot);
@@ -62,7 +62,7 @@ impl Paxos {
         }
     }
 
-    /// Accept request, phase 2 (b). It tells every learner (§2.3), and the proposer, which learns as they do.
+    /// Handles an accept request (phase 2 (b)): accepts or refuses. An acceptance is sent to the proposer and every learner (§2.3).
     fn on_accept(&self, ctx: &mut Ctx<'_, Self>, a: &mut AcceptorDisk, from: NodeId, proposal: Proposal) {
         let Proposal { ballot, value } = proposal;
         let values = (from, ballot, a.promised, value);

@@ -15,7 +15,7 @@ use playground_engine::view::{Annotations, Counter, Epoch, PhaseTrack, Rank, Ste
 /// Returns the ballot named in the current step's explanation, or else the ballot that a step named most recently.
 pub(super) fn subject(past: &Past<'_, Paxos>) -> StepSubject {
     let earlier = past.steps.iter().rev().flat_map(|step| step.reasons.iter().rev());
-    // A report names the earlier ballot of its value, but belongs to the one that is being prepared.
+    // `REPORTED` names the earlier ballot of the reported value, but the step concerns the ballot being prepared.
     let named = |why: &Why| why.value("ballot").filter(|_| !why.is(&rules::REPORTED));
     let ballot = past.reason.iter().chain(earlier).find_map(named);
     ballot.map(|ballot| StepSubject::new("ballot", ballot)).unwrap_or_default()

@@ -259,7 +259,7 @@ fn has_duel(paxos: &Paxos, ghost: &Ghost, nodes: &Nodes<Paxos>) -> bool {
     if !ghost.chosen.is_empty() {
         return false;
     }
-    // Bit `i` stands for proposer `i`: it has a failed proposal; another proposer has a higher one that failed, too.
+    // Bit `i` is proposer `i`. `failed`: it has a failed proposal. `overtaken`: another proposer's higher proposal failed, too.
     let (mut failed, mut overtaken) = (0_u32, 0_u32);
     for &(proposal, accepted) in ghost.proposals() {
         let Some(owner) = proposal.ballot.owner else { continue };
@@ -321,7 +321,7 @@ fn has_replaced_value(paxos: &Paxos, ghost: &Ghost, nodes: &Nodes<Paxos>) -> boo
     })
 }
 
-/// A proposer that has restarted may adopt a value from a ballot of its own, which does not count.
+/// Returns whether `why` records the adoption of another proposer's value. A value from the proposer's own ballot does not count.
 fn is_adoption(why: &Why) -> bool {
     let [_, ballot, reported, ..] = why.values;
     let is_own = matches!((ballot, reported), (Value::Ballot(_, Some(me)), Value::Ballot(_, Some(owner))) if me == owner);

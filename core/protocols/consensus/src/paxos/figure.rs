@@ -12,7 +12,7 @@ use playground_engine::view::figure::grid::{Grid, GridCell, Heading, Layout, Loo
 use playground_engine::view::figure::{Figure, FigureBody};
 use std::collections::BTreeMap;
 
-/// The steps from which promises and refusals are read. Acceptances come from the ghost.
+/// Number of recent steps from which promises and refusals are read. Acceptances come from the ghost.
 pub(super) const STEPS: u64 = 600;
 /// The usual number of ballots in the figure. If fewer are relevant, the most recent ballots are added to reach it.
 const BALLOTS: usize = 3;
@@ -41,7 +41,7 @@ struct Attempt {
 }
 
 impl Paxos {
-    /// Returns the board.
+    /// Builds the figure: a grid with a column for each acceptor, and rows for the phases of each ballot shown.
     pub(super) fn board(&self, past: &Past<'_, Self>) -> Figure {
         let mut attempts = self.attempts(past);
         let (shown, count) = (shown_ballots(past, &attempts), attempts.len());

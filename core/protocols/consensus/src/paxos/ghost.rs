@@ -1,4 +1,4 @@
-//! The ghost: the past, as far as the properties need it. No handler sees it.
+//! Ghost state: the history that the properties need. Handlers cannot read it.
 
 use super::Paxos;
 use super::message::{Ballot, Proposal, Word};
@@ -9,13 +9,13 @@ use playground_engine::toolkit::role_set::RoleSet;
 use playground_engine::toolkit::shown::Shown;
 use std::sync::Arc;
 
-/// Proposals remembered. Of more than this, those are forgotten first that nobody has accepted, or that are known to be
-/// chosen: whoever accepts one of the former after all brings it back as it was, and of the latter there is no more to know.
+/// Maximum number of proposals kept. Beyond it, the ghost first drops proposals that no acceptor has accepted, or whose value is
+/// known to be chosen. Neither loses information: a later acceptance restores the first kind, and the second kind is settled.
 const PROPOSALS_MAX: usize = 1_024;
 
-/// The past of a cluster, as far as the properties ask for it.
+/// The history of a cluster that the properties need.
 ///
-/// Whether a value is *chosen* is nobody's knowledge but this: it is a fact about what the acceptors accepted.
+/// Only the ghost always knows whether a value is *chosen*, since that depends on what all the acceptors have ever accepted.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     /// Values somebody asked for: bit `i` for value `i`.
@@ -36,7 +36,7 @@ pub struct Ghost {
 }
 
 impl Ghost {
-    /// Looks at the agent that just acted.
+    /// Records what `actor` did in the step that just ended.
     pub(super) fn observe(&mut self, paxos: &Paxos, nodes: &Nodes<Paxos>, actor: NodeId) {
         if let Some(proposer) = nodes.playing::<Proposer>(actor) {
             if let Some(wish) = proposer.wish {
@@ -72,7 +72,7 @@ impl Ghost {
         let unwritten = proposals.iter_mut().filter(|(proposal, _)| Some(proposal.ballot) > written);
         unwritten.for_each(|(_, accepted)| accepted.remove(acceptor));
         self.chosen.retain_mut(|chosen| {
-            // One that is forgotten was chosen long before.
+            // A proposal that was dropped from `proposals` was chosen long ago, so it stays chosen.
             if !proposals.iter().any(|(proposal, _)| proposal == chosen) {
                 return true;
             }
@@ -151,7 +151,7 @@ impl Ghost {
         self.wished >> value as u8 & 1 == 1
     }
 
-    /// A proposal of another value than the chosen one, in a higher ballot.
+    /// Returns a chosen proposal and a proposal of a different value in a higher ballot, if there is such a pair (a violation of P2b).
     pub(super) fn strayed(&self) -> Option<(Proposal, Proposal)> {
         self.chosen.iter().find_map(|chosen| {
             let strays =
@@ -161,7 +161,7 @@ impl Ghost {
         })
     }
 
-    /// The acceptors of each proposal, to be renamed.
+    /// Returns each proposal's set of acceptors, mutably, so that symmetry reduction can rename them.
     pub(super) fn accepted_mut(&mut self) -> impl Iterator<Item = &mut RoleSet> {
         Arc::make_mut(&mut self.proposals).iter_mut().map(|(_, accepted)| accepted)
     }

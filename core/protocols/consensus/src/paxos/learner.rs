@@ -6,7 +6,7 @@ use super::{Paxos, proposer, rules};
 use playground_engine::prelude::*;
 
 impl Plays<Learner> for Paxos {
-    /// Nothing: what it learned before a crash it can learn again.
+    /// A learner has no durable state: after a crash it can learn the chosen value again.
     type Disk = ();
 
     fn on_start(&self, ctx: &mut Ctx<'_, Self>, (): ()) -> Learner {
@@ -17,7 +17,7 @@ impl Plays<Learner> for Paxos {
 
     fn durable(&self, _: &Learner) {}
 
-    /// An acceptor has accepted a proposal.
+    /// Handles Accepted: records the vote, and learns the value once a majority has accepted the same proposal.
     fn on_message(&self, ctx: &mut Ctx<'_, Self>, l: &mut Learner, from: NodeId, msg: Msg) {
         let Msg::Accepted { ballot, value } = msg else { return };
         let Some(acceptor) = self.acceptor_number(from) else { return };
@@ -42,8 +42,8 @@ impl Plays<Learner> for Paxos {
         }
     }
 
-    /// Nothing learned for a while: messages may be lost, or nobody proposes. The acceptors alone may not be able to
-    /// tell, so a proposer issues a proposal (§2.3).
+    /// If the learner has learned nothing, asks the next proposer to issue a proposal (§2.3). Messages may have been lost, and
+    /// asking the acceptors alone may not reveal whether a value is chosen.
     fn on_timer(&self, ctx: &mut Ctx<'_, Self>, l: &mut Learner, _: Timer) {
         if l.learned.is_some() {
             return;

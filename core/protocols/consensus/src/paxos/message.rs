@@ -11,11 +11,11 @@ words! {
     }
 }
 
-/// A proposal number (2001 §2.2), a ballot number in the first paper: a round and the proposer it belongs to, compared
-/// round first. Told as `2.p1`.
+/// A proposal number (2001 §2.2), called a ballot number in the 1998 paper: a round and the proposer that owns it, compared by
+/// round first. Displayed as `2.p1`.
 ///
-/// "Different proposals have different numbers" (2001 §2.2): the proposer makes ballots of equal rounds differ. Only the twin leaves
-/// it out.
+/// "Different proposals have different numbers" (2001 §2.2): the owner distinguishes ballots of the same round. Only a faulty
+/// variant omits the owner.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ballot {
     /// The round, from 1.
@@ -30,7 +30,7 @@ impl From<Ballot> for Value {
     }
 }
 
-/// A proposal: a number and a value (2001 §2.2). Told as `apple in 2.p1`.
+/// A proposal: a number and a value (2001 §2.2). Displayed as `apple in 2.p1`.
 pub type Proposal = proposal::Proposal<Ballot, Word>;
 
 messages! { list MESSAGES as PREP PROM ACC ACCD NO ASK PROP;
@@ -49,6 +49,6 @@ messages! { list MESSAGES as PREP PROM ACC ACCD NO ASK PROP;
     Accepted { ballot: Ballot, value: Word }: B reply "ACCD" "accepted", "{value} in {ballot}";
     /// An acceptor tells a proposer that it promised a higher ballot, so that it abandons its own (2001 §2.2).
     Refused { ballot: Ballot, promised: Ballot }: D reply "NO" "refusal", "ballot {ballot}, has promised {promised}";
-    /// A learner that heard of no chosen value has a proposer issue a proposal (2001 §2.3).
+    /// A learner that knows of no chosen value asks a proposer to issue a proposal (2001 §2.3).
     Ask: C "ASK" "ask", "what is chosen?";
 }

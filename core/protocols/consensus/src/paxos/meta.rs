@@ -156,7 +156,7 @@ fn has_one_ballot(setting: &Setting<'_>) -> bool {
     uncontended(setting).is_some_and(|delays| setting.get("learners") == 0 || is_learned(delays))
 }
 
-/// When somebody first knew what is chosen.
+/// Returns the time at which a node first learned the chosen value.
 fn first_known(run: &Evidence<'_>) -> Option<Time> {
     run.marks.iter().find(|mark| mark.kind == MarkKind::Decided).map(|mark| mark.at)
 }

@@ -112,12 +112,12 @@ impl Paxos {
         (first..first + self.learners).map(NodeId::at)
     }
 
-    /// Which acceptor a node is, from 0.
+    /// Returns the node's 0-based index among the acceptors; `None` if it is not an acceptor.
     fn acceptor_number(&self, id: NodeId) -> Option<usize> {
         id.index().checked_sub(self.proposers).filter(|number| *number < self.n)
     }
 
-    /// The acceptor of a node, also while it is down.
+    /// Returns the state of acceptor `id`, even while it is down; `None` for other nodes.
     fn acceptor_of<'a>(&self, nodes: &'a Nodes<Self>, id: NodeId) -> Option<&'a AcceptorDisk> {
         match nodes.cell(id) {
             Cell::Up(Agent::Acceptor(acceptor)) | Cell::Down(Disk::Acceptor(acceptor)) => Some(acceptor),
@@ -191,13 +191,13 @@ impl Protocol for Paxos {
         ghost.observe(self, nodes, actor);
     }
 
-    /// One acceptor is as good as another, and so is one learner. Not proposers: their ballots are compared by whose they
-    /// are, and each wants a value of its own.
+    /// Acceptors are interchangeable, and so are learners. Proposers are not: ballots are ordered by their owner, and each proposer
+    /// has its own value.
     fn symmetric(&self) -> Vec<Vec<NodeId>> {
         vec![self.acceptors().collect(), self.learners().collect()]
     }
 
-    /// Nobody remembers learners, no message names either, and disks hold ballots only.
+    /// Renames acceptors in the nodes' state and the ghost. No state names a learner, and no message or disk names an acceptor.
     fn rename(&self, part: Part<'_, Self>, names: &Renaming) {
         let rename = |set: &mut RoleSet| *set = set.renamed(self.proposers, names);
         match part {

@@ -10,11 +10,11 @@ use playground_engine::toolkit::shown::Shown;
 /// Position of the operation in `Meta::operations`.
 pub(super) const PROPOSE: u8 = 0;
 
-/// Failures in a row after which the back-off grows no more.
+/// Number of consecutive failures after which the back-off stops growing.
 const FAILURES_MAX: u8 = 6;
 
 impl Plays<Proposer> for Paxos {
-    /// The highest round it has used; 0 before the first. Without it, it could use a ballot twice (§2.5).
+    /// The highest round that the proposer has used; 0 before the first. It is durable so that no ballot is used twice (§2.5).
     type Disk = u32;
 
     fn on_start(&self, ctx: &mut Ctx<'_, Self>, round: u32) -> Proposer {
@@ -44,7 +44,7 @@ impl Plays<Proposer> for Paxos {
 
     fn on_timer(&self, ctx: &mut Ctx<'_, Self>, p: &mut Proposer, timer: Timer) {
         match (timer, p.phase.ballot().filter(|_| p.phase.is_open())) {
-            // Nobody asked: it proposes a value of its own.
+            // No operation has asked for a value, so the proposer proposes its own.
             (Timer::Propose, _) => {
                 let value = Word::ALL[ctx.me().index() % Word::ALL.len()];
                 let operation = ctx.invoke(PROPOSE, vec![value as u64]);
@@ -62,7 +62,7 @@ impl Plays<Proposer> for Paxos {
         }
     }
 
-    /// Somebody wants a value proposed.
+    /// Handles the `propose` operation, whose argument is the value to propose.
     fn on_operation(&self, ctx: &mut Ctx<'_, Self>, p: &mut Proposer, operation: &Operation) {
         let value = operation.args.first().map_or(Word::Apple, |value| Word::at(*value));
         ctx.cancel_timer(Timer::Propose);
@@ -102,7 +102,7 @@ impl Paxos {
         self.begin_ballot(ctx, p);
     }
 
-    /// Phase 1 (a): a ballot above all it has used or heard of.
+    /// Phase 1 (a): sends prepare requests for a new ballot, above every round that the proposer has used or heard of.
     fn begin_ballot(&self, ctx: &mut Ctx<'_, Self>, p: &mut Proposer) {
         let highest = p.heard.max(p.round);
         let Some(round) = highest.checked_add(1) else { return ctx.why(&rules::OUT_OF_ROUNDS, [], ()) };
@@ -121,7 +121,7 @@ impl Paxos {
         }
     }
 
-    /// Promise: the answer to a prepare request.
+    /// Handles Promise: counts it and keeps the highest reported proposal. With a majority, starts phase 2 if there is a value to propose.
     fn on_promise(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -201,7 +201,7 @@ impl Paxos {
         }
     }
 
-    /// Accepted: a proposer learns as a learner does, for its own ballot (§2.3).
+    /// Handles Accepted: counts the acceptances of the proposer's own proposal, and learns its value from a majority (§2.3).
     fn on_accepted(&self, ctx: &mut Ctx<'_, Self>, p: &mut Proposer, from: NodeId, of: Proposal) {
         let Some(acceptor) = self.acceptor_number(from) else { return };
         let Proposal { value, ballot } = of;
@@ -249,8 +249,8 @@ impl Paxos {
         self.try_again(ctx, p);
     }
 
-    /// After a ballot came to nothing: at once another one, or after a while drawn at random, longer each time (§2.4:
-    /// progress needs randomness or real time). Until the next one begins, answers to the old one still count.
+    /// Retries after a failed ballot: at once, or after a random back-off that grows with each failure (§2.4: progress needs
+    /// randomness or real time). Until the next ballot begins, replies to the old ballot still count.
     fn try_again(&self, ctx: &mut Ctx<'_, Self>, p: &mut Proposer) {
         if !self.backs_off {
             ctx.why(&rules::AT_ONCE, [], ());
@@ -266,7 +266,7 @@ impl Paxos {
     }
 }
 
-/// A majority accepted: the value is chosen, and whoever asked is answered.
+/// Records that a majority accepted the proposal, so its value is chosen, and answers the pending operation.
 fn become_succeeded(ctx: &mut Ctx<'_, Paxos>, p: &mut Proposer, proposal: Proposal) {
     let Phase::Proposing { accepted, .. } = p.phase else { return };
     p.phase = Phase::Succeeded { proposal, accepted };
@@ -277,14 +277,14 @@ fn become_succeeded(ctx: &mut Ctx<'_, Paxos>, p: &mut Proposer, proposal: Propos
     }
 }
 
-/// A ballot is over, and not because it came to nothing.
+/// Resets the failure count and cancels the timers, after a ballot that succeeded or had nothing to propose.
 fn end_ballot(ctx: &mut Ctx<'_, Paxos>, p: &mut Proposer) {
     p.failures = 0;
     ctx.cancel_timer(Timer::Ballot);
     ctx.cancel_timer(Timer::BackOff);
 }
 
-/// Answers whoever asked with the chosen value. If that is another than the one asked for, the one asked for never will be.
+/// Completes the `propose` operation with the chosen value, which may differ from the requested value.
 fn answer(ctx: &mut Ctx<'_, Paxos>, wish: Wish, chosen: Word) {
     if wish.value == chosen {
         ctx.why(&rules::ANSWER_CHOSEN, [], chosen);
@@ -294,7 +294,7 @@ fn answer(ctx: &mut Ctx<'_, Paxos>, wish: Wish, chosen: Word) {
     ctx.returned(wish.operation, Outcome::Ok(vec![chosen as u64]));
 }
 
-/// An agent that is no proposer is asked to propose.
+/// Fails a `propose` operation that was invoked at an acceptor or a learner.
 pub(super) fn refuse_operation(ctx: &mut Ctx<'_, Paxos>, operation: OperationId) {
     ctx.why(&rules::NOT_A_PROPOSER, [], ());
     ctx.returned(operation, Outcome::Fail);

@@ -152,7 +152,7 @@ rules! { list ALL;
         "{me} sends {proposer} a promise that reports {value}",
         "{me} promises {proposer} to accept nothing below ballot {ballot}, and reports that it accepted {value} in {accepted}",
         ["promised so far: {promised}; {ballot} is above it" / "promised so far: {promised}, but it may have forgotten a higher one; the node acts anyway"], "Lamport 2001 §2.2, phase 1 (b)";
-    // The paper answers greater numbers only; a request to prepare may come twice.
+    // The paper answers only higher ballots. Here an equal ballot is answered again, since a prepare request may be duplicated.
     PROMISE_AGAIN = "promise-again", Background, (proposer: NodeId, ballot: Ballot, promised: Option<Ballot>),
         "{me} repeats its promise to {proposer}",
         "{me} has already promised ballot {ballot}, and sends {proposer} the promise again; it has accepted nothing so far",

@@ -2,10 +2,10 @@
 
 use playground_engine::scenarios;
 
-/// Nobody proposes unasked.
+/// The parameter that stops proposers from proposing on their own.
 const UNASKED: (&str, u64) = ("propose-within-ms", 0);
 
-/// p1 has apple chosen and crashes before it knows; p2 wants banana.
+/// p1 gets apple chosen, and crashes before it learns that. Then p2 wants to propose banana.
 const REDISCOVER: &str = "
     cut a1, a2, a3 | l1
     p1 proposes apple

@@ -5,7 +5,7 @@ use playground_engine::prelude::*;
 use playground_engine::toolkit::role_set::RoleSet;
 use playground_engine::toolkit::shown::Shown;
 
-/// The number of what is decided on: there is one choice.
+/// The number of the consensus instance, for `proposed` and `decided` events. Single-decree Paxos has only one instance.
 pub const THE_CHOICE: u64 = 0;
 
 timers! { Timer;
@@ -13,9 +13,9 @@ timers! { Timer;
     Propose = "own proposal";
     /// When it fires, a ballot has taken too long.
     Ballot = "ballot timeout";
-    /// When it fires, a proposer that was outbid or lost patience begins its next ballot.
+    /// When it fires, a proposer whose ballot was refused or timed out begins its next ballot.
     BackOff = "back-off";
-    /// When it fires, a learner that has learned nothing has a proposer issue a proposal.
+    /// When it fires, a learner that has learned nothing asks a proposer to issue a proposal.
     Ask = "ask what is chosen";
 }
 
@@ -33,18 +33,17 @@ impl AcceptorDisk {
     /// Whether it may answer a prepare request or accept a proposal of this ballot: it has promised nothing higher
     /// (2001 §2.2, P1a).
     ///
-    /// SUBTLE: a ballot equal to the promised one is answered again. The paper asks for a *greater* one, but since
-    /// ballots are unique an equal one is the same request, come twice, and its first answer may be lost. The twins whose
-    /// ballots are not unique show what hangs on it.
+    /// SUBTLE: a ballot equal to the promised ballot is answered again. The paper requires a *greater* ballot, but ballots are
+    /// unique, so an equal ballot is a duplicate of the same request, whose first reply may have been lost. The faulty variants
+    /// whose ballots are not unique show why uniqueness matters.
     pub fn may_answer(&self, ballot: Ballot) -> bool {
         self.promised.is_none_or(|promised| ballot >= promised)
     }
 
-    /// Phase 1 (b): answers a prepare request. `Ok` with the proposal to report, `Err` with the ballot that stands
-    /// against it.
+    /// Phase 1 (b): promises `ballot`, and returns the accepted proposal to report, if any.
     ///
     /// # Errors
-    /// It has promised a higher ballot.
+    /// Returns the promised ballot if the acceptor has promised a higher ballot.
     pub fn prepare(&mut self, ballot: Ballot) -> Result<Option<Proposal>, Ballot> {
         match self.promised {
             Some(promised) if !self.may_answer(ballot) => Err(promised),
@@ -55,10 +54,10 @@ impl AcceptorDisk {
         }
     }
 
-    /// Phase 2 (b): accepts a proposal, or says which ballot stands against it.
+    /// Phase 2 (b): accepts a proposal.
     ///
     /// # Errors
-    /// It has promised a higher ballot.
+    /// Returns the promised ballot if the acceptor has promised a higher ballot.
     pub fn accept(&mut self, proposal: Proposal) -> Result<(), Ballot> {
         match self.promised {
             Some(promised) if !self.may_answer(proposal.ballot) => Err(promised),
@@ -98,17 +97,17 @@ pub struct Proposer {
     pub round: u32,
     /// The highest round it has heard of: its next one is above it.
     pub heard: u32,
-    /// The proposal asked for that it has not answered yet.
+    /// The pending `propose` operation, if any.
     pub wish: Option<Wish>,
     /// The progress of the proposer's latest ballot.
     pub phase: Phase,
-    /// How often in a row its ballots came to nothing.
+    /// Number of consecutive failed ballots, up to a bound. It determines the back-off.
     pub failures: u8,
     /// The value that the proposer knows to be chosen.
     pub chosen: Option<Word>,
 }
 
-/// A value somebody wants proposed.
+/// A request to propose a value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Wish {
     /// The value.
@@ -154,7 +153,7 @@ pub enum Phase {
 }
 
 impl Phase {
-    /// The ballot it is about.
+    /// Returns the ballot of this phase; `None` if the proposer is idle.
     pub const fn ballot(&self) -> Option<Ballot> {
         match self {
             Self::Idle => None,
@@ -184,12 +183,13 @@ pub struct Learner {
     pub votes: Vec<Option<Proposal>>,
     /// The value that the learner has learned.
     pub learned: Option<Word>,
-    /// Position of the proposer it asks next.
+    /// Index of the proposer that the learner asks next.
     pub next: u8,
 }
 
 impl Learner {
-    /// The highest-numbered proposal it has heard of, or of a value, and who is known to have accepted it.
+    /// Returns the highest-numbered proposal among the votes, and the acceptors known to have accepted it. If `of` is given,
+    /// considers only proposals of that value.
     pub fn leading(&self, of: Option<Word>) -> Option<(Proposal, RoleSet)> {
         let votes = self.votes.iter().flatten();
         let leading = votes.filter(|vote| of.is_none_or(|value| vote.value == value)).max().copied()?;

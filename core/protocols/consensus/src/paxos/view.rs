@@ -66,7 +66,7 @@ impl Paxos {
                 );
             }
             Phase::Proposing { proposal, accepted, refusals, prepared } => {
-                // The majority of promises stands until an acceptor takes the proposal or is heard to refuse it.
+                // Keep showing the majority of promises until an acceptor accepts the proposal, or a new refusal arrives.
                 let (promises, refused) = prepared.0;
                 let has_it = |id| {
                     self.acceptor_of(nodes, id).is_some_and(|acceptor| acceptor.accepted >= Some(*proposal))
@@ -131,12 +131,12 @@ impl Paxos {
         if let Some(value) = l.learned {
             view = view.headline("learned", value);
         }
-        // Once it has learned a value, by whom that was accepted, enough or not.
+        // Once the learner has learned a value, show the acceptors of that value, even if they are not a majority.
         let Some((proposal, accepted)) = l.leading(l.learned) else { return view };
         view.with(self.quorum(format!("accepted {}", nodes.say(proposal)), accepted, RoleSet::default()))
     }
 
-    /// A track for each proposer's latest ballot; and for a chosen proposal if the value is chosen by none of those.
+    /// Returns a phase track for each proposer's latest ballot, and one for a chosen proposal if no such ballot chose its value.
     pub(super) fn phase_tracks(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
         let proposers = || (0..self.proposers).filter_map(|at| nodes.playing::<Proposer>(NodeId::at(at)));
         let track = |p: &Proposer| {
@@ -170,12 +170,12 @@ impl Paxos {
         proposers().filter_map(track).chain(orphan).collect()
     }
 
-    /// How far a proposal has come: it is chosen when a majority has it, whoever knows, and learned when every learner
-    /// has learned its value.
+    /// Returns the index in `PHASES` that a proposal has reached. It is chosen when a majority has accepted it, whether or not any
+    /// node knows that, and learned when every learner has learned its value.
     ///
-    /// SUBTLE: an acceptor that accepts the value again in a later ballot forgets that it had it in this one, and what is
-    /// chosen stays chosen. So that counts, too, as long as no acceptor has another value in a later ballot: any majority of
-    /// promises reports this one then.
+    /// SUBTLE: an acceptor that accepts the same value in a later ballot forgets the earlier acceptance, but a chosen value stays
+    /// chosen. So later acceptances count too, as long as no acceptor has another value in a later ballot: every majority of
+    /// promises then reports this value.
     fn progress_of(&self, nodes: &Nodes<Self>, proposal: Proposal) -> usize {
         let accepted = || self.acceptors().filter_map(|id| self.acceptor_of(nodes, id)?.accepted);
         let is_majority = |has: &dyn Fn(&Proposal) -> bool| accepted().filter(has).count() >= self.majority();

@@ -28,7 +28,7 @@ pub(super) const ANOMALIES: &[Anomaly<Raft>] = &[
     },
 ];
 
-/// Looks only at elections: no other step adds a leader.
+/// Detects two leaders. Checks only steps in which a server was elected, since no other step adds a leader.
 fn second_leader(step: &Observation<'_, Raft>) -> Option<String> {
     step.ghost.news(step.actor?).filter(|news| news.elected)?;
     let term_led = |server: &Server| server.leads().then_some(server.disk.current_term.0);

@@ -1,7 +1,7 @@
-//! Catching up before voting (thesis §4.2.1): a new server first learns, in rounds. In each it is sent what the log held
-//! when the round began. Once a round takes less than an election timeout, little is left to send: then it may vote, and
-//! nobody has to wait for it. After ten rounds the leader gives up: the server is too slow. So it does when a round is not
-//! over after ten of the longest election timeouts by its own clock: then the server is unavailable, or as good as that.
+//! Catching up before voting (thesis §4.2.1): a new server first receives the log as a learner, in rounds. Each round sends the
+//! entries that the leader's log held when the round began. Once a round takes less than an election timeout, little is left to
+//! send, so the server can become a voter without delaying commits. The leader gives up after ten rounds, because the server is too
+//! slow. It also gives up if a round lasts ten maximum election timeouts on the leader's clock, because the server is unavailable.
 
 use super::config::Config;
 use super::state::{Index, Leader, Role, Server, Timer};
@@ -13,7 +13,7 @@ use std::time::Duration;
 /// Rounds after which a leader gives up.
 const ROUNDS_MAX: u8 = 10;
 
-/// Longest election timeouts after which a leader gives up in a round.
+/// Maximum duration of a round, in multiples of the maximum election timeout.
 const ROUND_TIMEOUTS_MAX: u64 = 10;
 
 /// A server that catches up.
@@ -30,7 +30,7 @@ pub struct CatchUp {
 }
 
 impl Raft {
-    /// The next round begins.
+    /// Begins catch-up round `round` for `server`, or gives up if the round exceeds `ROUNDS_MAX`.
     pub(super) fn begin_catching_up(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -53,7 +53,7 @@ impl Raft {
         ROUND_TIMEOUTS_MAX * self.election_timeout_max_us
     }
 
-    /// A round is not over in time: give up, if it is the server that is waited for.
+    /// Handles the round's timeout: gives up on the server, unless it has reached the round's target and the leader is the cause of delay.
     pub(super) fn on_round_timeout(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server) {
         let Role::Leader(leader) = &mut s.role else { return };
         let Some(CatchUp { server, round, target, .. }) = leader.catching_up.as_deref().copied() else {
@@ -69,7 +69,7 @@ impl Raft {
         ctx.why(&rules::UNAVAILABLE, [false, !ctx.is_early()], values);
     }
 
-    /// A server has the leader's entries up to an index. Does that end its round?
+    /// Ends the round if `from` is catching up and has reached the target: promotes it to voter, or begins another round if it was slow.
     pub(super) fn go_on_catching_up(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, from: NodeId) {
         let Role::Leader(leader) = &mut s.role else { return };
         let Some(now) = leader.catching_up.as_deref().copied().filter(|now| now.server == from) else {
@@ -99,7 +99,7 @@ impl Raft {
     }
 }
 
-/// Nobody is to catch up any more: it has, or it is given up, or it is no learner any more.
+/// Stops the catch-up, because the server has caught up, was given up on, or is no longer a learner.
 pub(super) fn end_catching_up(ctx: &mut Ctx<'_, Raft>, leader: &mut Leader) {
     leader.catching_up = None;
     ctx.cancel_timer(Timer::CatchUp);

@@ -1,5 +1,5 @@
-//! Check-quorum: a leader that hears no majority steps down (thesis §6.2), and who hears a leader ignores candidates
-//! (thesis §4.2.3).
+//! Check-quorum: a leader that does not hear from a majority steps down (thesis §6.2), and a server that has recently heard from a
+//! leader ignores candidates (thesis §4.2.3).
 
 use super::state::{Role, Server, ServerSet, Timer};
 use super::{Raft, rules};
@@ -12,7 +12,7 @@ impl Raft {
         s.hears_leader = false;
     }
 
-    /// Forgets that it hears a leader: it does not any more, or its term is over.
+    /// Clears `hears_leader` and its timer, because the leader has gone silent or its term has ended.
     pub(super) fn forget_leader_heard(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server) {
         if s.hears_leader {
             s.hears_leader = false;
@@ -20,8 +20,8 @@ impl Raft {
         }
     }
 
-    /// A leader that lost touch with the majority steps down, so that clients look elsewhere (thesis §6.2). While the
-    /// configuration is C_old,new it takes a majority of either (§6).
+    /// Makes a leader step down if it has not heard from a majority since the last check, so that clients try other servers (thesis
+    /// §6.2). Under C_old,new it needs a majority of both C_old and C_new (§6).
     pub(super) fn on_quorum_check(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server) {
         let Role::Leader(leader) = &mut s.role else { return };
         let heard = std::mem::replace(&mut leader.heard, ServerSet::only(ctx.me()));

@@ -54,7 +54,7 @@ impl Raft {
             return;
         }
         ctx.mark(MarkKind::Decided);
-        // An index and a term tell an entry from every other (§5.3, Log Matching).
+        // An index and a term identify an entry uniquely (§5.3, Log Matching).
         let committed = s.disk.log.iter_from(s.commit_index + 1).take_while(|(at, _)| *at <= index);
         committed.for_each(|(at, entry)| ctx.decided(at, &entry.term));
         s.commit_index = index;
@@ -66,7 +66,7 @@ impl Raft {
         self.go_on_changing(ctx, s);
     }
 
-    /// Tells, once, that an entry has waited for its majority from one heartbeat to the next.
+    /// Records a reason, once, when an entry has lacked a majority from one heartbeat to the next.
     ///
     /// The entry is from the leader's own term. An older entry may be committed already, and a majority would not commit it.
     pub(super) fn tell_if_stuck(ctx: &mut Ctx<'_, Self>, s: &mut Server) {
@@ -106,8 +106,8 @@ impl Raft {
         self.apply_committed(ctx, s);
     }
 
-    /// While commitIndex is above lastApplied: apply the next entry (Figure 2, All Servers). A leader answers the clients
-    /// whose commands these are, whether or not it was the one asked; each waits for its last command only.
+    /// While commitIndex is above lastApplied: applies the next entry (Figure 2, All Servers). A leader replies to each client for
+    /// that client's last applied command, even if the client sent the command to another server.
     fn apply_committed(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server) {
         let first = s.last_applied + 1;
         let last = s.commit_index.min(s.disk.log.last_index());

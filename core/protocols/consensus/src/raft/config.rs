@@ -1,4 +1,4 @@
-//! Configurations: who votes, who only listens (§6; thesis chapter 4).
+//! Configurations: which servers vote, and which only receive entries (§6; thesis chapter 4).
 
 pub use playground_engine::toolkit::servers::ServerSet;
 use playground_engine::value::{Phrase, Say};
@@ -9,9 +9,9 @@ use std::fmt;
 pub struct Config {
     /// The servers that vote and count. While a change by joint consensus is under way, C_new.
     pub voters: ServerSet,
-    /// C_old while a change by joint consensus is under way: then it takes a majority of both. Else empty.
+    /// C_old during a change by joint consensus, when decisions need a majority of both C_old and C_new. Otherwise empty.
     pub old: ServerSet,
-    /// The learners: they are sent entries and count for nothing (thesis §4.2.1).
+    /// The learners: they receive entries, but do not vote or count towards a majority (thesis §4.2.1).
     pub learners: ServerSet,
 }
 
@@ -21,7 +21,7 @@ impl Config {
         !self.old.is_empty()
     }
 
-    /// Everybody who votes in it.
+    /// Returns all voting servers, of both C_old and C_new.
     pub const fn electorate(self) -> ServerSet {
         self.voters.or(self.old)
     }
@@ -31,14 +31,14 @@ impl Config {
         self.electorate().or(self.learners)
     }
 
-    /// Whether a set has a majority of it; of C_old and of C_new, if it is both (§6).
+    /// Returns whether `set` contains a majority of the voters; in a joint configuration, of both C_old and C_new (§6).
     pub fn has_majority(self, set: ServerSet) -> bool {
         let of = |voters: ServerSet| set.and(voters).count() >= voters.majority();
         of(self.voters) && (self.old.is_empty() || of(self.old))
     }
 
-    /// How many more of those not in a set it takes, at least, until the set has a majority. Who is in C_old and in
-    /// C_new counts for both.
+    /// Returns the minimum number of servers that must join `set` for it to contain a majority. A server that is in both C_old and
+    /// C_new counts towards both majorities.
     pub fn missing(self, set: ServerSet) -> usize {
         let lacks = |voters: ServerSet| voters.majority().saturating_sub(set.and(voters).count());
         if !self.is_joint() {

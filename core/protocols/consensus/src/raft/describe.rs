@@ -1,4 +1,4 @@
-//! Messages in words: a line, and their fields by the paper's names.
+//! Text for messages: a one-line summary, and the fields under the paper's names.
 
 use super::machine::PIECES;
 use super::message::{
@@ -157,7 +157,7 @@ impl Payload for ReadAsked {
     }
 }
 
-/// A round of heartbeats, where reads wait for them.
+/// Formats a heartbeat round as a suffix for a summary; empty for round 0, which means that no read uses rounds.
 fn round(round: u32) -> String {
     if round == 0 { String::new() } else { format!(", round {round}") }
 }
@@ -172,7 +172,7 @@ fn granted(granted: bool) -> &'static str {
     if granted { "granted" } else { "refused" }
 }
 
-/// Entries as a reader writes them, the first few of many.
+/// Formats the first `SHOWN` entries as `term: command`, and counts the rest.
 fn list(entries: &Entries) -> String {
     const SHOWN: usize = 8;
     let shown: Vec<_> =

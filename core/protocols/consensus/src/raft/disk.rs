@@ -14,7 +14,7 @@ pub struct ServerDisk {
     pub current_term: Term,
     /// Candidate that received its vote in the current term.
     pub voted_for: Option<NodeId>,
-    /// The candidate it voted for in the current term, if the twin that forgets it has forgotten: only a reason reads it.
+    /// The vote in the current term that a faulty variant forgot in a crash. Used only for explanations and the figure.
     pub forgotten: Option<NodeId>,
     /// Log entries, from after the snapshot on.
     pub log: Log<Entry>,
@@ -33,7 +33,7 @@ impl Hash for ServerDisk {
 /// Whether to vote for a candidate, and if not, why not.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum VoteVerdict {
-    /// Vote for it.
+    /// Vote for the candidate.
     Grant,
     /// The candidate's term is lower than the voter's current term.
     StaleTerm,
@@ -60,15 +60,15 @@ pub enum Consistency {
 /// Entries that were deleted from a log because a leader has others there.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Truncated {
-    /// Index of the first.
+    /// Index of the first deleted entry.
     pub first: Index,
-    /// Index of the last.
+    /// Index of the last deleted entry.
     pub last: Index,
-    /// Term of the first.
+    /// Term of the first deleted entry.
     pub mine: Term,
-    /// Term of the leader's entry there.
+    /// Term of the leader's entry at index `first`.
     pub theirs: Term,
-    /// The command of the first.
+    /// The command of the first deleted entry.
     pub command: Option<Command>,
 }
 

@@ -12,12 +12,12 @@ use playground_engine::rule::Rule;
 use playground_engine::self_check;
 use playground_engine::trace::MarkKind;
 
-/// Votes, servers, the term, and how many it takes.
+/// A rule that explains a vote count. Its values are the votes granted, the number of voters, the term, and the votes needed.
 type Count = Rule<1, (usize, usize, Term, usize)>;
-/// Votes of C_old and how many it takes, the term, and the same of C_new.
+/// Like `Count`, for a joint configuration: votes granted and needed in C_old, the term, and votes granted and needed in C_new.
 type JointCount = Rule<2, (usize, usize, Term, usize, usize)>;
 
-/// The rules for counted votes: of a majority and of fewer; of a majority of either half, and of fewer.
+/// The rules that explain a count of votes: `[majority reached, not reached]`, for a simple and then for a joint configuration.
 static VOTES: ([&Count; 2], [&JointCount; 2]) =
     ([&rules::ELECTED, &rules::COUNT_VOTE], [&rules::ELECTED_JOINT, &rules::COUNT_VOTE_JOINT]);
 /// The rules that explain a count of pre-votes: `[majority reached, not reached]`, for a simple and then for a joint configuration.
@@ -49,7 +49,7 @@ impl Raft {
         s
     }
 
-    /// No leader was heard for an election timeout (§5.2), or an election came to nothing.
+    /// Starts an election or a pre-vote, because no leader was heard for an election timeout or the last election had no winner (§5.2).
     pub(super) fn on_election_timeout(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server) {
         s.leader = None;
         self.forget_leader_heard(ctx, s);
@@ -136,19 +136,19 @@ impl Raft {
         if self.check_quorum {
             self.set_quorum_timer(ctx);
         }
-        // Upon election: initial empty AppendEntries to each server (Figure 2). What they lack follows with their answers.
+        // Upon election: send an empty AppendEntries to each server (Figure 2). Missing entries are sent when the servers reply.
         self.send_to_all(ctx, s);
         self.append_no_op(ctx, s);
     }
 
-    /// Follows in this term, from any role (§5.1).
+    /// Makes the server a follower in `term`, from any role (§5.1).
     pub(super) fn become_follower(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, term: Term) {
         self_check!(term >= s.disk.current_term, "terms only rise");
         if term > s.disk.current_term {
             s.disk.current_term = term;
             (s.disk.voted_for, s.disk.forgotten) = (None, None);
             s.leader = None;
-            // The next leader may have an older snapshot: what was begun of this one must not stand in its way.
+            // Discard the partial snapshot: it would block the next leader's snapshot, which may be older.
             s.partial = None;
             self.forget_leader_heard(ctx, s);
         }
@@ -164,7 +164,7 @@ impl Raft {
         }
     }
 
-    /// Somebody is in a later term: move on to it and follow (§5.1).
+    /// Handles a message from a later term: the server adopts that term and becomes a follower (§5.1).
     pub(super) fn on_later_term(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, from: NodeId, term: Term) {
         let rule = match s.role {
             Role::Follower => &rules::ADOPT_TERM,
@@ -176,7 +176,7 @@ impl Raft {
         self.become_follower(ctx, s, term);
     }
 
-    /// Somebody leads this server's own term: follow it (§5.2, Candidates). `false` if this server leads it, too.
+    /// Follows `leader`, which leads the server's current term (§5.2, Candidates). Returns `false` if this server also leads that term.
     pub(super) fn on_leader_of_term(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, leader: NodeId) -> bool {
         let term = s.disk.current_term;
         match s.role {
@@ -246,7 +246,7 @@ impl Raft {
         ctx.send(from, Msg::RequestVoteReply(VoteReply { term: s.disk.current_term, granted }));
     }
 
-    /// PreVote, receiver (thesis §9.6). Nothing changes here: the answer binds nobody.
+    /// Handles PreVote (thesis §9.6). The server's state does not change, and its reply does not commit it to a vote.
     pub(super) fn on_pre_vote(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -281,14 +281,14 @@ impl Raft {
         let remembers = !s.disk.has_forgotten(ask.term, from);
         let is_free = remembers && !matches!(verdict, VoteVerdict::VotedFor(_));
         let values = vote_values(s, from, ask);
-        // A twin does not heed that a guard fails.
+        // A faulty variant may grant the pre-vote although a guard fails.
         let is_heeded = remembers && (!self.ignores_logs || up_to_date);
         let rule = match (s.hears_leader, verdict) {
             (false, VoteVerdict::Grant) if is_heeded => &rules::GRANT_PRE_VOTE,
             (false, VoteVerdict::Grant) if up_to_date => &rules::GRANT_PRE_VOTE_FORGOTTEN,
             (false, VoteVerdict::Grant) => &rules::GRANT_PRE_VOTE_UNCHECKED,
             _ if is_heeded => &rules::REFUSE_PRE_VOTE,
-            // The guard that decides is told alone.
+            // Report only the guard that decides the outcome.
             (true, _) => return ctx.why(&rules::REFUSE_PRE_VOTE_HEARS, [false], (from, ask.term)),
             (_, VoteVerdict::VotedFor(_)) => {
                 return ctx.why(&rules::REFUSE_PRE_VOTE_VOTED, [false], (from, ask.term));
@@ -298,7 +298,7 @@ impl Raft {
         ctx.why(rule, [!s.hears_leader, up_to_date, is_free], values);
     }
 
-    /// RequestVote, answer (§5.2).
+    /// Handles the reply to a RequestVote: counts the vote, and becomes leader with a majority (§5.2).
     pub(super) fn on_vote_reply(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -324,7 +324,7 @@ impl Raft {
         }
     }
 
-    /// PreVote, answer (thesis §9.6).
+    /// Handles the reply to a PreVote: counts the pre-vote, and becomes a candidate with a majority (thesis §9.6).
     pub(super) fn on_pre_vote_reply(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -335,7 +335,7 @@ impl Raft {
         if reply.term > s.disk.current_term {
             return self.on_later_term(ctx, s, from, reply.term);
         }
-        // If it has begun that term, or another since, the answer is late, whatever term it was given in.
+        // The reply is stale if the server has since begun the term that it asked about, or a later term.
         let next = s.disk.current_term.next();
         let guards = [reply.asked == next, s.is_asking()];
         let (Role::PreCandidate(votes), [true, _]) = (&mut s.role, guards) else {
@@ -389,12 +389,12 @@ impl Raft {
         is_elected
     }
 
-    /// An answer to a question of an earlier term (§5.1).
+    /// Records that a reply from an earlier term is ignored (§5.1).
     pub(super) fn ignore_stale(&self, ctx: &mut Ctx<'_, Self>, s: &Server, from: NodeId, term: Term) {
         ctx.why(&rules::IGNORE_STALE, [false], (from, term, s.disk.current_term));
     }
 
-    /// Waits for an election timeout from now on, if it is one that stands.
+    /// Restarts the election timer if the server may stand for election, and cancels the timer otherwise.
     pub(super) fn set_election_timer(&self, ctx: &mut Ctx<'_, Self>, s: &Server) {
         if self.stands(s, ctx.me()) {
             ctx.set_timer(Timer::Election, self.election_timeout_min_us, self.election_timeout_max_us);
@@ -404,7 +404,7 @@ impl Raft {
     }
 }
 
-/// A candidate, its term, where its log ends, and where that of whoever is asked does.
+/// Returns the values that explain a vote: the candidate, its term, its last log term and index, and the voter's last term and index.
 fn vote_values(s: &Server, from: NodeId, ask: &RequestVote) -> (NodeId, Term, Term, Index, Term, Index) {
     (from, ask.term, ask.last_log_term, ask.last_log_index, s.disk.last_term(), s.disk.log.last_index())
 }

@@ -1,4 +1,4 @@
-//! The ghost: the past, as far as the properties need it. No handler sees it.
+//! Ghost state: the history that the properties need. Handlers cannot read it.
 
 use super::message::Entry;
 use super::reads::Reads;
@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-/// The past of a cluster, as far as Figure 3 asks for it.
+/// The history of a cluster that the properties of Figure 3 need.
 #[derive(Debug, Clone, Default)]
 pub struct Ghost {
     /// Each server as it was last seen.
@@ -22,11 +22,11 @@ pub struct Ghost {
     leaders: Arc<BTreeMap<Term, NodeId>>,
     /// Every entry that was ever committed, as it was when first committed.
     committed: Log<Entry>,
-    /// Terms in which entries were committed: up to this index, in this term, in the order in which it happened.
+    /// Pairs of the highest index committed and the term in which it was committed, in the order of commitment.
     commit_terms: Arc<Vec<(Index, Term)>>,
     /// Servers that lead or heard a leader within the minimum election timeout.
     hearing: ServerSet,
-    /// For each server that asked for pre-votes: in which term, and who has heard a leader ever since.
+    /// For each server that asked for pre-votes: its term at the time, and the servers that have heard a leader ever since.
     heard_since: Vec<(Term, ServerSet)>,
     /// Terms begun while a majority heard a leader, and that leader's term.
     disruptive: Arc<BTreeMap<Term, Term>>,
@@ -34,9 +34,9 @@ pub struct Ghost {
     reads: Reads,
     /// The answers that clients got.
     history: ClientHistory,
-    /// The writes that clients got an answer to. Only anomalies need them, so explorations, which have no time, do without.
+    /// The writes acknowledged to clients. Only anomaly detectors need them, so the model checker, which has no clock, omits them.
     acknowledged: Acknowledged,
-    /// The changes of the last step. Made anew by each step, so they are no part of what is remembered.
+    /// The changes made by the last step. Recomputed at each step, and excluded from the hash.
     news: News,
 }
 
@@ -47,7 +47,7 @@ impl Hash for Ghost {
     }
 }
 
-/// A server at a glance: as much as tells whether a step changed anything a property is about.
+/// A summary of a server's state, used to detect whether a step changed anything that a property depends on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub(super) struct Seen {
     pub(super) standing: Standing,
@@ -58,7 +58,7 @@ pub(super) struct Seen {
     hears_leader: bool,
 }
 
-/// A role without what comes with it.
+/// A server's role without the role's data, or `Down` if the server has crashed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub(super) enum Standing {
     #[default]
@@ -95,12 +95,12 @@ pub(super) enum LogChange {
     Same,
     /// Entries were appended, starting at this index.
     Appended(Index),
-    /// Entries are gone, and perhaps others came.
+    /// Entries were deleted, and possibly replaced.
     Rewritten,
 }
 
 impl Ghost {
-    /// Looks at the server that just acted.
+    /// Records what `actor` did in the step that just ended.
     pub(super) fn observe(&mut self, raft: &Raft, nodes: &Nodes<Raft>, actor: NodeId) {
         self.news.any = false;
         self.reads.forget_news();
@@ -150,7 +150,7 @@ impl Ghost {
         }
     }
 
-    /// Sees every server as it is now, as if it had been so before.
+    /// Takes each server's current state as the baseline for the next step, without recording any change.
     pub(super) fn refresh(&mut self, raft: &Raft, nodes: &Nodes<Raft>) {
         self.news.any = false;
         self.heard_since.resize(raft.n, <(Term, ServerSet)>::default());
@@ -160,8 +160,8 @@ impl Ghost {
 
     /// The changes of the last step at a server, if there are any.
     ///
-    /// SUBTLE: a message lost on its way to a server is a step of that server that nobody observes; what is known then
-    /// is still the news of the step before, perhaps of another server.
+    /// SUBTLE: the loss of a message counts as a step of its receiver, but the ghost does not observe that step. `news` then still
+    /// describes the previous step, which may belong to another server.
     pub(super) fn news(&self, actor: NodeId) -> Option<&News> {
         (self.news.any && self.news.actor == actor).then_some(&self.news)
     }
@@ -259,8 +259,8 @@ impl Ghost {
             self.hearing.remove(actor);
             self.heard_since.iter_mut().for_each(|(_, set)| set.remove(actor));
         }
-        // SUBTLE: an answer to the first question in a term may come after the second one. So whoever asks again in the
-        // same term is measured from the first time.
+        // SUBTLE: a reply to a server's first PreVote in a term may arrive after it has sent a second PreVote. So the servers that
+        // hear a leader are tracked from the first PreVote.
         let asked = self.heard_since[actor.index()];
         if now.standing == Standing::PreCandidate && asked.0 != now.term {
             self.heard_since[actor.index()] = (now.term, self.hearing);
@@ -277,8 +277,8 @@ impl Ghost {
         }
     }
 
-    /// Notes a term begun by a server while `heard` have heard a leader since it asked, if they are a majority of that
-    /// leader's configuration.
+    /// Records term `begun` as disruptive if `heard` is a majority of a leader's configuration. `heard` holds the servers that have
+    /// heard that leader ever since the candidate asked for pre-votes.
     fn remember_disruption(&mut self, nodes: &Nodes<Raft>, heard: ServerSet, begun: Term) {
         let leader = self.seen().find(|(id, seen)| seen.standing == Standing::Leader && heard.has(*id));
         let Some((leader, term)) = leader.map(|(id, seen)| (id, seen.term)) else { return };

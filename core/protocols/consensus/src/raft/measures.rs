@@ -1,4 +1,4 @@
-//! Numbers of a run, beside those that every protocol has.
+//! The measures of a Raft run, in addition to those that every protocol has.
 
 use super::message::MESSAGES;
 use super::theory;
@@ -31,7 +31,7 @@ const COMMANDS_END: u8 = playground_engine::toolkit::client::TURN;
 /// Position of the operation that reads.
 const GET: u8 = 1;
 
-/// Commands that took effect as entries of the log: reads are such only where nothing spares them it.
+/// Returns the commands that took effect as log entries. Includes reads only if reads go through the log.
 fn commands<'a>(run: &'a Evidence<'_>) -> impl Iterator<Item = &'a Asked> {
     let spares = |id: &&str| run.params.is_on(id);
     let logs_reads = !["reads", "twin-local-read", "twin-lease-read"].iter().any(spares);
@@ -41,7 +41,7 @@ fn commands<'a>(run: &'a Evidence<'_>) -> impl Iterator<Item = &'a Asked> {
     run.operations.iter().filter(is_command).filter(took_effect)
 }
 
-/// The half of the commands that took effect were answered as fast.
+/// Returns the median latency of the commands that took effect, in microseconds.
 fn command_latency(run: &Evidence<'_>) -> Option<Milli> {
     let took = |asked: &Asked| asked.ended.map(|(at, _)| at.since(asked.at));
     let mut all: Vec<u64> = commands(run).filter_map(took).collect();
@@ -49,17 +49,17 @@ fn command_latency(run: &Evidence<'_>) -> Option<Milli> {
     all.get(all.len().checked_sub(1)? / 2).map(|us| Milli::whole(*us))
 }
 
-/// Candidacies after which nobody led, of all.
+/// Returns the share of candidacies that did not win.
 fn vain_candidacies(run: &Evidence<'_>) -> Option<f64> {
     let (stood, won) = (run.marked(MarkKind::NewTerm), run.marked(MarkKind::Elected));
     Exact::ratio(stood.saturating_sub(won), stood)
 }
 
-/// Terms in which several stood at once and nobody was elected, of those and the terms with a leader. The newest term may
-/// yet get one. Who stands alone in vain, being cut off, splits no vote.
+/// Returns the share of split votes among the terms that had a split vote or a leader. A term is split if it had several candidates
+/// at once and no winner. The newest term is not counted as split, since it may still elect a leader.
 fn split_votes(run: &Evidence<'_>) -> Option<f64> {
     let elected = run.numbers(MarkKind::Elected);
-    // The term each server stood in last, and terms in which one stood while another still did.
+    // The term of each server's latest candidacy, and the terms that had two candidates at once.
     let (mut standing, mut contested): (Vec<(Option<NodeId>, u64)>, Vec<u64>) = (Vec::new(), Vec::new());
     for mark in run.marks.iter().filter(|mark| mark.kind == MarkKind::NewTerm) {
         standing.retain(|(node, _)| *node != mark.node);
@@ -74,7 +74,7 @@ fn split_votes(run: &Evidence<'_>) -> Option<f64> {
     Exact::ratio(split, split + elected.chunk_by(|a, b| a == b).count() as u64)
 }
 
-/// AppendEntries to a majority and the answers.
+/// The theoretical commit latency: AppendEntries to a majority, and the replies.
 const ROUND_TRIP: Theory =
     Theory { formula: "2 message delays: one round trip", value: theory::commit_latency };
 

@@ -43,7 +43,7 @@ impl Raft {
         s.config.electorate().has(me) || s.config_index > s.commit_index && before().electorate().has(me)
     }
 
-    /// Somebody asks for a change of one server (thesis §4.1).
+    /// Handles the operation that adds, promotes or removes a single server (thesis §4.1).
     pub(super) fn on_change_operation(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, operation: &Operation) {
         let (how, server) = match operation.args[..] {
             [how, server, ..] => (how, NodeId::at(server as usize)),
@@ -68,7 +68,7 @@ impl Raft {
         }
     }
 
-    /// Somebody asks for another configuration altogether, by joint consensus (§6).
+    /// Handles the operation that replaces the set of voters by joint consensus (§6).
     pub(super) fn on_joint_operation(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, operation: &Operation) {
         let [first, last, ..] = operation.args[..] else { return ctx.returned(operation.id, Outcome::Fail) };
         let (first, last) = (first.min(last) as usize, first.max(last) as usize);
@@ -80,7 +80,7 @@ impl Raft {
         self.begin_change(ctx, s, operation, Change { wanted, server, how: None });
     }
 
-    /// Begins a change if it may; `false` if not.
+    /// Begins a membership change if its preconditions hold, completes the operation, and returns whether the change began.
     fn begin_change(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -99,7 +99,7 @@ impl Raft {
         let has_own = s.has_committed_own();
         let (term, commit) = (s.disk.current_term, s.commit_index);
         let asked = [leads, is_settled, is_free, change.wanted.is_some()];
-        // That is asked of changes of a single server only.
+        // Only single-server changes require the leader to have committed an entry of its term.
         let is_early = change.how.is_some() && !has_own;
         let values = (change.server, s.config_index, commit, term, matches);
         let wanted = change.wanted.filter(|_| asked == [true; 4] && (!is_early || self.changes_early));
@@ -143,7 +143,7 @@ impl Raft {
         let index = self.append_own(ctx.me(), s, Command::Config(config));
         (s.config, s.config_index) = (config, index);
         if let Role::Leader(leader) = &mut s.role {
-            // Servers that are no learners any more were removed, or vote already: no promotion if they come back.
+            // Stop catching up a server that was removed or promoted, so that it is not promoted if it is added again.
             if leader.catching_up.as_ref().is_some_and(|now| !config.learners.has(now.server)) {
                 end_catching_up(ctx, leader);
             }
@@ -153,8 +153,7 @@ impl Raft {
         index
     }
 
-    /// A follower's log has changed: whatever configuration is the latest in it holds (§6), also one that holds again
-    /// since a later one was deleted.
+    /// Switches a follower to the latest configuration in its log (§6). After a truncation, that may be an earlier configuration.
     pub(super) fn note_config(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server) {
         let (config, index) = s.disk.config_at(s.disk.log.last_index(), self.first_config());
         if (config, index) == (s.config, s.config_index) {
@@ -196,7 +195,7 @@ struct Change {
     wanted: Option<Config>,
     /// The server that the change is about.
     server: NodeId,
-    /// How that one server changes, as a position in [`HOW`]; `None` if all may, by joint consensus.
+    /// The kind of single-server change, as an index into [`HOW`]; `None` for a change by joint consensus.
     how: Option<u64>,
 }
 

@@ -21,7 +21,7 @@ messages! { list MESSAGES as RV VOTE NO AE ACK NACK HB HBR PV PVOK PVNO REQ REP 
         or if (!reply.granted) A reply "NO" "vote refused";
     /// A follower asks whether it could win the next term before it begins it (thesis §9.6).
     PreVote(ask: PreVote): C "PV" "PreVote";
-    /// A voter answers such a question. It is not bound by it.
+    /// A voter answers a PreVote. The answer does not commit the voter to a vote.
     PreVoteReply(reply: PreVoteReply): C reply "PVOK" "pre-vote granted"
         or if (!reply.granted) C reply "PVNO" "pre-vote refused";
     /// A leader replicates entries; without entries it is a heartbeat (§5.3).
@@ -61,7 +61,7 @@ pub struct RequestVote {
     pub last_log_index: Index,
     /// Term of the candidate's last log entry.
     pub last_log_term: Term,
-    /// Whether the leader told it to stand: then who hears the leader votes nevertheless (thesis §4.2.3).
+    /// Whether a leadership transfer started the election. If so, servers vote even if they hear a leader (thesis §4.2.3).
     pub is_handed_over: bool,
 }
 
@@ -121,7 +121,7 @@ pub struct PreVoteReply {
 pub struct AppendEntries {
     /// The leader's term.
     pub term: Term,
-    /// So that followers can redirect clients.
+    /// The leader's id, so that followers can redirect clients.
     pub leader: NodeId,
     /// Index of the entry before the new ones.
     pub prev_log_index: Index,
@@ -131,7 +131,7 @@ pub struct AppendEntries {
     pub entries: Entries,
     /// The leader's commitIndex.
     pub leader_commit: Index,
-    /// The leader's round of heartbeats, so that it knows what is answered (thesis §6.4). 0 where reads need none.
+    /// The leader's heartbeat round, which the reply echoes to confirm leadership for reads (thesis §6.4); 0 if reads need no rounds.
     pub round: u32,
 }
 
@@ -150,7 +150,7 @@ pub struct AppendEntriesReply {
     pub term: Term,
     /// The request's prevLogIndex: which request this answers.
     pub prev_log_index: Index,
-    /// Success or not.
+    /// Whether the follower accepted the entries, and if not, why.
     pub outcome: AppendOutcome,
     /// The request's round.
     pub round: u32,
@@ -180,9 +180,9 @@ pub enum AppendOutcome {
     },
     /// The follower has no entry at prevLogIndex with prevLogTerm.
     Mismatch {
-        /// Term of the entry it has there instead, if it has one (§5.3, fast back-up).
+        /// Term of the follower's entry at prevLogIndex, if it has an entry there (§5.3, fast back-up).
         conflict_term: Option<Term>,
-        /// First index it stores for that term; without one, the index after its last entry.
+        /// The follower's first index with `conflict_term`; if there is no conflicting entry, the index after its last entry.
         first_index: Index,
     },
     /// The leader's term is over.
@@ -207,7 +207,7 @@ pub enum Command {
     Client {
         /// The client.
         client: NodeId,
-        /// The client's serial number for it.
+        /// The client's serial number for this command.
         sequence: u32,
         /// The call.
         call: Call,
@@ -243,7 +243,7 @@ impl fmt::Display for Command {
     }
 }
 
-/// A run of entries that messages share; the empty one, of a heartbeat, costs nothing.
+/// Consecutive entries, shared between messages. A heartbeat's empty list needs no allocation.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Entries(Option<Arc<[Entry]>>);
 

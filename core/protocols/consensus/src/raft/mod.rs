@@ -10,16 +10,16 @@
 //!
 //! # Terms
 //!
-//! Time is divided into *terms*, numbered upwards (§5.1). A term begins with an election and has at most one leader.
-//! Every message carries its sender's term. Who sees a later term moves on to it and follows; who gets a message of an
-//! earlier term refuses it. This is how an old leader, back from the wrong side of a partition, learns that it is one.
+//! Time is divided into *terms*, numbered upwards (§5.1). A term begins with an election and has at most one leader. Every message
+//! carries its sender's term. A server that sees a later term adopts it and becomes a follower; a server that receives a message
+//! from an earlier term rejects it. This is how a leader that returns from a partition learns that it has been replaced.
 //!
 //! # Election
 //!
-//! A server that hears no leader for its election timeout begins the next term, votes for itself and asks the others
-//! for their votes (§5.2). A server votes once in a term, and remembers on disk for whom. A majority of votes makes a
-//! leader, and since two majorities share a server, never two in a term. Timeouts are drawn at random, so that most of
-//! the time one server is first, and a split vote is soon repeated.
+//! A server that hears no leader for its election timeout begins the next term, votes for itself and asks the others for their
+//! votes (§5.2). A server votes once in a term, and remembers on disk for whom. A majority of votes makes a leader, and since two
+//! majorities share a server, a term never has two leaders. Timeouts are drawn at random, so that usually one server times out
+//! first, and a split vote is soon resolved by another election.
 //!
 //! A vote also needs the candidate's log to be at least as up-to-date as the voter's (§5.4.1). A committed entry is on a
 //! majority; so some voter of every majority has it, and no one without it can win.
@@ -45,9 +45,9 @@
 //!
 //! # Clients
 //!
-//! A client asks the server it believes to lead, and is sent on by others (§8). When it hears nothing it asks again,
-//! although its command may have taken effect. So each command carries a serial number, and the state machine remembers
-//! each client's last one with its answer: a command takes effect once, however often it comes (thesis §6.3).
+//! A client sends its command to the server that it believes is the leader; other servers redirect it (§8). After a timeout the
+//! client retries, although its command may have taken effect. So each command carries a serial number, and the state machine
+//! remembers each client's last serial number with its answer: a command takes effect once, however often it is sent (thesis §6.3).
 //!
 //! Reads go through the log like other commands; or, by *ReadIndex* (thesis §6.4), the leader notes its commit index, lets
 //! a round of heartbeats show that it still leads, and answers from its state machine. Followers and learners can answer reads, too,
@@ -68,7 +68,7 @@
 //!
 //! # Handing over
 //!
-//! A leader that is to go brings another's log up to date and tells it to stand for election at once (thesis §3.10).
+//! To transfer leadership, a leader brings another server's log up to date and tells it to start an election at once (thesis §3.10).
 //!
 //! # Extensions
 //!
@@ -79,10 +79,10 @@
 //!
 //! # Where to read on
 //!
-//! [`state`] and [`message`] are Figure 2's state and messages. `election`, `replication` and `commit` are its rules,
-//! `session` and `client` are §8, `read_index`, `snapshot`, `membership` with `catch_up`, `transfer` and `check_quorum` the
-//! rest. [`rules`] says each rule in a sentence, `properties` are Figure 3.
-//! `SIMPLIFICATIONS` in `meta` lists where the simulation differs from its sources.
+//! [`state`] and [`message`] are Figure 2's state and messages. `election`, `replication` and `commit` are its rules, and `session`
+//! is §8. `read_index`, `snapshot`, `membership` with `catch_up`, `transfer` and `check_quorum` cover the remaining features.
+//! [`rules`] says each rule in a sentence, `properties` are Figure 3. `SIMPLIFICATIONS` in `meta` lists where the simulation
+//! differs from its sources.
 #![doc = include_str!("about.md")]
 
 mod anomalies;
@@ -142,7 +142,7 @@ use playground_engine::view::{
 use state::{Disk, Node, Role, Server, ServerDisk, Timer};
 
 impl Raft {
-    /// How its clients go about it.
+    /// Returns the clients' configuration: timeout, load and rules.
     fn asking(&self) -> Clients {
         Clients {
             servers: self.n,
@@ -153,7 +153,7 @@ impl Raft {
         }
     }
 
-    /// Servers in the first configuration.
+    /// Returns the number of servers in the first configuration.
     const fn first_members(&self) -> usize {
         if self.members == 0 { self.n } else { self.members }
     }
@@ -163,12 +163,12 @@ impl Raft {
         (0..self.n).map(NodeId::at)
     }
 
-    /// The servers but one.
+    /// Returns all servers except `me`.
     fn peers(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<> {
         self.servers().filter(move |id| *id != me)
     }
 
-    /// Whether a server notes that it hears a leader.
+    /// Returns whether servers track `hears_leader`, which pre-vote and check-quorum need.
     const fn notes_leader(&self) -> bool {
         self.pre_vote || self.check_quorum
     }
@@ -183,7 +183,7 @@ impl Raft {
     }
 }
 
-/// The server of a node, if it runs and is one.
+/// Returns the state of server `id`; `None` if the node has crashed or is a client.
 fn server_of(nodes: &Nodes<Raft>, id: NodeId) -> Option<&Server> {
     nodes.state(id).and_then(Node::server)
 }
@@ -321,7 +321,7 @@ impl Protocol for Raft {
     const VALUES: &'static [ValueSpec] = conditions::VALUES;
     const ROLE_READS: protocol::Reads = protocol::Reads::OwnNode;
     const STATE_ANOMALIES: &'static [AnomalyKind] = &[AnomalyKind::TwoLeaders];
-    // They change the size of the cluster that a question is about.
+    // These operations change the size of the cluster that a question is about.
     const SETTINGS: &'static [&'static str] = &["change", "reconfigure"];
     const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
     const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;

@@ -79,7 +79,7 @@ fn logs_agree(raft: &Raft, nodes: &Nodes<Raft>) -> bool {
     let mut leaders = servers().flatten().filter(leads);
     let (Some(leader), None) = (leaders.next(), leaders.next()) else { return false };
     let log = &leader.disk.log;
-    // Servers that are no members are sent nothing, and owe nothing.
+    // Servers outside the configuration receive no entries, so their logs need not match.
     let members = leader.config.members();
     let is_settled = leader.config_index <= leader.commit_index && !leader.config.is_joint();
     let member = |at: &usize| members.has(NodeId::at(*at));
@@ -120,7 +120,7 @@ fn log_matching(raft: &Raft, ghost: &Ghost, nodes: &Nodes<Raft>, actor: NodeId) 
     let Some(mine) = raft.disk(nodes, actor).map(|disk| &disk.log) else { return Ok(()) };
     for peer in raft.peers(actor) {
         let Some(theirs) = raft.disk(nodes, peer).map(|disk| &disk.log) else { continue };
-        // Up to where the logs are the same, nothing can be wrong; and what did not change was looked at before.
+        // The logs' common prefix cannot violate the property, and unchanged entries were checked in earlier steps.
         let from = match news.log {
             LogChange::Appended(first) => first,
             _ => mine.common_prefix(theirs) + 1,

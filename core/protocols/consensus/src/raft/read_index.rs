@@ -4,13 +4,14 @@
 //! is old. So it notes its commit index, the *read index*, asks its followers whether it still leads, and once a majority
 //! has answered and all up to the read index is applied, it reads its own state machine.
 //!
-//! Followers and learners can take reads off the leader. One that is asked for a read asks its leader for the read index, and
-//! answers once it has applied as much itself. If it can't reach the leader, it can't answer.
+//! Followers and learners can also serve reads. Such a server asks its leader for the read index, and answers once it has applied
+//! the log up to that index. If it can't reach the leader, it can't answer.
 //!
-//! A *lease* spares it even that: who answered a heartbeat will not vote for another within the minimum election
-//! timeout, if it keeps to that rule (check-quorum) and its clock runs no faster than the leader's. No clock is bound to.
-//! Nor does check-quorum suffice where clocks run alike: a voter that restarts forgets that it heard a leader, and one to
-//! whom the leader hands over is voted for at once, though the next round begins another lease. So it is a twin.
+//! A *lease* lets the leader skip the round of heartbeats. It assumes that a follower that answered a heartbeat will not vote for
+//! another server within the minimum election timeout. That requires check-quorum, and a follower's clock that runs no faster than
+//! the leader's, which nothing guarantees. Even then the lease is unsafe: a voter that restarts forgets that it heard a leader, and
+//! the target of a leadership transfer gets votes at once, although the next round begins another lease. So lease reads are a
+//! faulty variant here.
 
 use super::machine::{CLIENTS_MAX, Call, Machine};
 use super::message::{ClientRequest, Msg, ReplyOutcome};
@@ -29,9 +30,9 @@ pub struct ReadState {
     pub round: u32,
     /// Reads that wait, one for each client at most.
     pub asked: Vec<ReadAsked>,
-    /// When the latest round began, on its own clock, until a majority has answered it. With leases only.
+    /// The start of the latest round, in microseconds on the leader's clock; `None` once a majority has answered, or without leases.
     pub sent_at_us: Option<u64>,
-    /// Until when it may read without asking, on its own clock; 0 without a lease.
+    /// The end of the lease, in microseconds on the leader's clock; 0 without a lease.
     pub lease_until_us: u64,
 }
 
@@ -40,11 +41,11 @@ pub struct ReadState {
 pub struct ReadAsked {
     /// The client that asks.
     pub client: NodeId,
-    /// The client's number for it.
+    /// The client's serial number for this read.
     pub sequence: u32,
     /// The read.
     pub call: Call,
-    /// The read index: all up to it must be applied first. 0 until the leader has said it.
+    /// The read index: the log must be applied up to this index before the read is answered. 0 until the leader sets it.
     pub read_index: Index,
     /// The round of heartbeats that a majority must answer first.
     pub round: u32,
@@ -67,7 +68,7 @@ impl Hash for ReadAsked {
 }
 
 impl Leader {
-    /// The servers that have answered a round, and itself.
+    /// Returns the servers that have acknowledged heartbeat round `round` or a later round, including the leader `me`.
     pub(super) fn acked(&self, me: NodeId, round: u32) -> ServerSet {
         let acked = (0..).map(NodeId).zip(&self.progress).filter(|(_, progress)| progress.round >= round);
         acked.fold(ServerSet::only(me), |set, (id, _)| set.with(id))
@@ -80,7 +81,7 @@ impl Raft {
         !matches!(self.reads, Reads::Log) || self.reads_by_lease
     }
 
-    /// A client asks a follower for a read, which asks its leader how far it must have applied its log first.
+    /// Handles a client's read at a follower: asks the leader for the read index. A faulty variant answers at once instead.
     pub(super) fn on_read_at_follower(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -110,7 +111,7 @@ impl Raft {
         self.on_read(ctx, s, ReadAsked { via: Some(from), ..read });
     }
 
-    /// The leader says what the read index is.
+    /// Handles the leader's reply with the read index: holds the read until the log is applied up to that index.
     pub(super) fn on_read_index_reply(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, read: ReadAsked) {
         if s.last_applied < read.read_index {
             ctx.why(&rules::AWAIT_INDEX, [false], (read.client, s.last_applied, read.read_index));
@@ -120,7 +121,7 @@ impl Raft {
         Self::answer_followed(ctx, s);
     }
 
-    /// A server answers the reads for which it has applied enough by now, whoever leads (thesis §6.4).
+    /// Answers the reads held at a follower whose read index is now applied, even if the leader has changed (thesis §6.4).
     pub(super) fn answer_followed(ctx: &mut Ctx<'_, Self>, s: &mut Server) {
         let applied = s.last_applied;
         while let Some(at) = s.reads.iter().position(|read| read.read_index <= applied) {
@@ -130,7 +131,7 @@ impl Raft {
         }
     }
 
-    /// A leader is asked for a read, or for its read index.
+    /// Handles a read at the leader: records its read index and starts a round of heartbeats. With a valid lease, answers at once.
     pub(super) fn on_read(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, read: ReadAsked) {
         let committed_own = s.has_committed_own();
         let is_alone = s.config.has_majority(ServerSet::only(ctx.me()));
@@ -160,7 +161,7 @@ impl Raft {
         self.answer_reads(ctx, s);
     }
 
-    /// The heartbeats that follow belong to the next round.
+    /// Starts a new heartbeat round, and returns its number.
     pub(super) fn begin_round(&self, ctx: &mut Ctx<'_, Self>, leader: &mut Leader) -> u32 {
         leader.reads.round = leader.reads.round.wrapping_add(1);
         if self.reads_by_lease {
@@ -169,7 +170,7 @@ impl Raft {
         leader.reads.round
     }
 
-    /// A follower answers a round.
+    /// Records that `from` has acknowledged heartbeat round `round`, renews the lease if there is one, and answers reads that are ready.
     pub(super) fn on_round(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, from: NodeId, round: u32) {
         let me = ctx.me();
         let Role::Leader(leader) = &mut s.role else { return };
@@ -196,7 +197,7 @@ impl Raft {
             return;
         }
         let may_answer = |leader: &Leader, read: &ReadAsked| {
-            // A follower sees to it itself that it has applied enough.
+            // For a forwarded read, the follower checks that it has applied the log up to the read index.
             (read.via.is_some() || read.read_index <= applied)
                 && config.has_majority(leader.acked(me, read.round))
         };

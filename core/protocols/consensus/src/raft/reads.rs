@@ -27,7 +27,7 @@ pub(super) struct StaleRead {
     client: NodeId,
     key: u8,
     value: u32,
-    /// Entries up to here were committed when it was asked for.
+    /// The highest committed index when the read began.
     since: Index,
     /// The register's committed value when the read began, at log index `since`.
     fresh: u32,
@@ -82,8 +82,7 @@ impl Reads {
     }
 }
 
-/// A read sees everything that was committed before it was asked for. Whatever was committed while it was under way it
-/// may see or not.
+/// Checks that a read reflects every write committed before it began. It may or may not reflect writes committed while it ran.
 pub(super) fn fresh_reads(raft: &Raft, ghost: &Ghost, _: &Nodes<Raft>, actor: NodeId) -> Result<(), String> {
     let reads = ghost.reads();
     let stale = reads.stale.filter(|read| reads.is_new && read.client == actor);

@@ -1,4 +1,4 @@
-//! AppendEntries, from both ends (§5.3).
+//! AppendEntries, at the leader and at the follower (§5.3).
 
 use super::message::{AppendEntries, AppendEntriesReply, AppendOutcome, Command, Entries, Entry, Msg};
 use super::state::{Consistency, Index, Progress, Role, Server, Timer};
@@ -26,7 +26,7 @@ impl Raft {
         last
     }
 
-    /// Time to say that it still leads; what is not acknowledged yet is sent again (§5.2, §5.3).
+    /// Handles the heartbeat timer: sends AppendEntries to every follower, resending unacknowledged entries (§5.2, §5.3).
     pub(super) fn on_heartbeat_due(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server) {
         ctx.why(&rules::HEARTBEAT_DUE, [], s.disk.current_term);
         Self::tell_if_stuck(ctx, s);
@@ -177,7 +177,7 @@ impl Raft {
         ctx.send(to, Msg::AppendEntriesReply(reply));
     }
 
-    /// AppendEntries, answer (Figure 2, Leaders; §5.3).
+    /// Handles the reply to an AppendEntries: updates the leader's record of the follower's progress (Figure 2, Leaders; §5.3).
     pub(super) fn on_append_entries_reply(
         &self,
         ctx: &mut Ctx<'_, Self>,

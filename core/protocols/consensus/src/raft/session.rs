@@ -38,7 +38,8 @@ impl Raft {
             };
         }
         if let (Call::Get { .. }, true) = (call, self.reads_locally) {
-            // Guards of the source that this twin does not check: only a leader that is alone needs to ask nobody.
+            // This faulty variant skips the guards of thesis §6.4. Only a leader that is the sole voter may skip confirming its
+            // leadership.
             let is_alone = s.config.has_majority(ServerSet::only(ctx.me()));
             ctx.why(&rules::LOCAL_READ, [is_alone, s.has_committed_own()], (from, s.last_applied));
             return Self::reply(ctx, from, sequence, ReplyOutcome::Applied(s.machine.read(call)));

@@ -5,10 +5,10 @@
 //! decision is changed by it. A follower that lacks entries its leader has discarded is sent the snapshot instead, in
 //! chunks.
 //!
-//! When to take a snapshot is left to the servers (§7). If a leader took the next one while it is sending the last, a
-//! follower could be sent first chunks for ever. So it puts the next one off and keeps the entries after the last one,
-//! which the follower will need. A follower that gets no further for a longest election timeout is not waited for, so a
-//! transfer holds up a leader's log for at most one of them for each chunk, and one to begin with.
+//! When to take a snapshot is left to the servers (§7). If a leader took a new snapshot while sending the previous one, a follower
+//! might restart the transfer for ever. So the leader postpones the new snapshot, and keeps the entries that the follower will need
+//! next. It stops waiting for a follower that makes no progress for the maximum election timeout. A transfer therefore delays
+//! compaction by at most one such timeout per chunk, plus one at the start.
 
 use super::config::Config;
 use super::machine::{Machine, PIECES};
@@ -36,13 +36,13 @@ pub struct Snapshot {
     pub digest: u64,
     /// The latest configuration up to there.
     pub config: Config,
-    /// Index of its entry; 0 for the first configuration.
+    /// Index of the entry that holds `config`; 0 for the first configuration.
     pub config_index: Index,
-    /// The state machine after that entry.
+    /// The state machine after applying the entry at `last_included_index`.
     pub machine: Machine,
 }
 
-/// A snapshot that is coming in, chunk by chunk. In memory: a crash begins it anew.
+/// A snapshot that is being received in chunks. It is kept in memory, so a crash restarts the transfer.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Partial {
     /// Index of the last entry the snapshot covers.
@@ -60,12 +60,12 @@ pub struct Partial {
 pub struct Sending {
     /// The time at which the transfer began or last made progress, in microseconds on the leader's clock.
     pub got_on_us: u64,
-    /// The most pieces that the follower ever had of it. One that restarts begins anew, which is not further.
+    /// The highest number of pieces that the follower has acknowledged. Resending pieces after a restart does not count as progress.
     pub most: u8,
 }
 
 impl Raft {
-    /// Somebody asks for a snapshot.
+    /// Handles the operation that takes a snapshot. The operation fails if no snapshot can be taken.
     pub(super) fn on_snapshot_operation(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -79,7 +79,7 @@ impl Raft {
         );
     }
 
-    /// Begins a snapshot once so many entries were applied since the last one.
+    /// Starts the timer that simulates writing a snapshot, once `snapshot_after` entries have been applied since the last snapshot.
     pub(super) fn may_snapshot(&self, ctx: &mut Ctx<'_, Self>, s: &Server) {
         let is_due = self.snapshot_after > 0 && s.last_applied - s.disk.log.base() >= self.snapshot_after;
         if is_due && !ctx.is_set(Timer::Snapshot) {
@@ -87,7 +87,7 @@ impl Raft {
         }
     }
 
-    /// A follower that is being sent the snapshot, and gets further with it.
+    /// Returns a follower whose snapshot transfer has recently made progress, and the number of pieces that it has.
     fn sending_to(&self, ctx: &mut Ctx<'_, Self>, s: &Server) -> Option<(NodeId, u8)> {
         let Role::Leader(leader) = &s.role else { return None };
         let until = |at: u64| at.saturating_add(self.election_timeout_max_us);
@@ -121,13 +121,13 @@ impl Raft {
         disk.snapshot = Some(Arc::new(snapshot));
         disk.log.compact(last);
         if let Role::Leader(leader) = &mut s.role {
-            // Whoever was being sent the old one, and got no further, begins anew with this one.
+            // Any stalled transfer of the old snapshot restarts with the new snapshot.
             leader.progress.iter_mut().for_each(Progress::forget_sending);
         }
         true
     }
 
-    /// Sends a follower the next chunk, if it lacks entries that are gone here (Figure 13, sender). `false` if not.
+    /// Sends the next snapshot chunk if `peer` needs entries that the leader has discarded (Figure 13). Returns whether a chunk was sent.
     pub(super) fn send_chunk(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, peer: NodeId) -> bool {
         let (Role::Leader(leader), Some(snapshot)) = (&mut s.role, &s.disk.snapshot) else { return false };
         let progress = &mut leader.progress[peer.index()];
@@ -179,7 +179,7 @@ impl Raft {
         answer(ctx, s, from, last, pieces);
     }
 
-    /// All chunks are here (Figure 13, 5 to 8).
+    /// Installs a snapshot whose chunks have all arrived (Figure 13, steps 5 to 8).
     fn install(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, from: NodeId, sent: &Snapshot) {
         let Some(partial) = s.partial.take() else { return };
         let (last, term) = (sent.last_included_index, sent.last_included_term);
@@ -207,7 +207,7 @@ impl Raft {
         Self::answer_followed(ctx, s);
     }
 
-    /// InstallSnapshot, answer.
+    /// Handles the reply to an InstallSnapshot: sends the next chunk, or resumes replication if the follower has the whole snapshot.
     pub(super) fn on_install_snapshot_reply(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -250,7 +250,7 @@ impl Raft {
 /// Writes a chunk at its place, if what comes before it is there (Figure 13, 2 and 3). Returns how many pieces of this
 /// snapshot are there.
 ///
-/// SUBTLE: a term has one leader, whose snapshots only grow: so within it, an older one is an old message.
+/// SUBTLE: a term has one leader, whose snapshots only grow. So within a term, a chunk of an older snapshot is a stale message.
 fn write_chunk(s: &mut Server, msg: &InstallSnapshot) -> u8 {
     let sent = &msg.snapshot;
     let name = (sent.last_included_index, sent.last_included_term);
@@ -276,7 +276,7 @@ fn answer(ctx: &mut Ctx<'_, Raft>, s: &Server, to: NodeId, last: Index, pieces: 
     ctx.send(to, Msg::InstallSnapshotReply { term: s.disk.current_term, last, pieces });
 }
 
-/// Commit index, last applied index and state machine of a server that starts: what its snapshot holds (§7).
+/// Returns the last applied index and the state machine with which a server starts: those of its snapshot, if any (§7).
 pub(super) fn start_of(disk: &ServerDisk) -> (Index, Machine) {
     disk.snapshot.as_ref().map_or_else(Default::default, |s| (s.last_included_index, s.machine))
 }

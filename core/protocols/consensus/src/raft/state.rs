@@ -13,8 +13,8 @@ use playground_engine::value::Value;
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
-/// Hashes what is not at its default. So what a feature adds to a state leaves the fingerprints of runs without the
-/// feature as they were. `tag` tells one such thing from another.
+/// Hashes `value` unless it has its default value, so that an unused feature does not affect a run's fingerprint. `tag`
+/// distinguishes the optional fields of one type.
 pub(super) fn hash_if_any<T: Hash + PartialEq + Default>(value: &T, tag: u8, hasher: &mut impl Hasher) {
     if *value != T::default() {
         (tag, value).hash(hasher);
@@ -57,7 +57,7 @@ impl fmt::Debug for Term {
 timers! { Timer;
     /// When it fires, no leader was heard for an election timeout: stand for election.
     Election = "election timeout";
-    /// When it fires, a leader says that it is still there.
+    /// When it fires, a leader sends heartbeats.
     Heartbeat = "heartbeat";
     /// When it fires, the minimum election timeout has passed since a leader was heard: vote for others again.
     LeaderHeard = "leader heard";
@@ -65,7 +65,7 @@ timers! { Timer;
     QuorumCheck = "quorum check";
     /// When it fires, a client's request went unanswered: try another server.
     Request = "request timeout";
-    /// When it fires, a busy client thinks of its next command.
+    /// When it fires, a client that generates load issues its next command.
     Load = "next command";
     /// When it fires, a leader gives up handing over (thesis §3.10).
     Transfer = "hand-over timeout";
@@ -86,7 +86,7 @@ pub enum Node {
 }
 
 impl Node {
-    /// The server, if it is one.
+    /// Returns the server's state; `None` if this node is a client.
     pub const fn server(&self) -> Option<&Server> {
         match self {
             Self::Server(server) => Some(server),
@@ -94,7 +94,7 @@ impl Node {
         }
     }
 
-    /// The client, if it is one.
+    /// Returns the client's state; `None` if this node is a server.
     pub const fn client(&self) -> Option<&Client> {
         match self {
             Self::Client(client) => Some(client),
@@ -103,17 +103,17 @@ impl Node {
     }
 }
 
-/// A node's disk: all that a crash leaves.
+/// A node's durable state, which survives a crash.
 #[derive(Debug, Clone, Default, Hash)]
 pub enum Disk {
     /// Nothing was ever written.
     #[default]
     Empty,
-    /// A server's.
+    /// A server's durable state.
     Server(ServerDisk),
-    /// A client's.
+    /// A client's durable state.
     Client {
-        /// Serial number of its last command: using one twice would get an old answer.
+        /// Serial number of the client's last command. Reusing a number would return the answer to an old command.
         sequence: u32,
     },
 }
@@ -132,13 +132,13 @@ pub struct Server {
     /// Whether it leads, or heard from the leader of its term within the minimum election timeout. Kept only with
     /// pre-vote or check-quorum.
     pub hears_leader: bool,
-    /// Role and what comes with it.
+    /// The server's role, with the state specific to that role.
     pub role: Role,
     /// The state machine: rebuilt from the snapshot and the log after a crash.
     pub machine: Machine,
     /// The latest configuration in its log, committed or not: a server uses it from when it is appended (§6).
     pub config: Config,
-    /// Index of its entry; 0 if the first configuration still stands.
+    /// Index of the entry that holds `config`; 0 for the first configuration.
     pub config_index: Index,
     /// A snapshot that is coming in.
     pub partial: Option<Box<Partial>>,
@@ -187,7 +187,7 @@ pub enum Role {
 }
 
 impl Role {
-    /// The paper's word.
+    /// Returns the role's name, for display.
     pub const fn word(&self) -> &'static str {
         match self {
             Self::Follower => "follower",
@@ -201,9 +201,9 @@ impl Role {
 /// Answers to a candidate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Votes {
-    /// In favour, its own included.
+    /// The servers that granted their vote, including the candidate itself.
     pub granted: ServerSet,
-    /// Against.
+    /// The servers that refused their vote.
     pub refused: ServerSet,
     /// Whether the election was started by a leadership transfer (thesis §3.10).
     pub is_handed_over: bool,
@@ -226,19 +226,19 @@ impl Hash for Votes {
 /// Volatile state on leaders, reinitialised after election (Figure 2).
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Leader {
-    /// The votes that elected it. Only the picture asks: it is no part of the fingerprint.
+    /// The votes that elected the leader. Used only for display, and excluded from the fingerprint.
     pub votes: Votes,
-    /// For each server, itself included.
+    /// The replication progress of each server, including the leader, indexed by node id.
     pub progress: Vec<Progress>,
     /// Servers heard from since the last check of the quorum, itself included.
     pub heard: ServerSet,
-    /// To whom it is handing over (thesis §3.10).
+    /// The target of the leadership transfer in progress, if any (thesis §3.10).
     pub transfer: Option<NodeId>,
     /// The server that is to catch up before it votes (thesis §4.2.1).
     pub catching_up: Option<Box<CatchUp>>,
     /// The leader's pending reads, and the heartbeat rounds that confirm its leadership for them (thesis §6.4).
     pub reads: ReadState,
-    /// Heartbeats since it last committed at which it had entries to commit. It is only told of: no part of the fingerprint.
+    /// Number of heartbeats since the last commit at which entries were uncommitted. Used only for explanations, and not hashed.
     pub beats_waited: u8,
 }
 
@@ -267,16 +267,16 @@ pub struct Progress {
     pub match_index: Index,
     /// Index of the highest entry sent so far. Entries up to it are sent again only with heartbeats.
     pub sent_index: Index,
-    /// The latest round of heartbeats it has answered.
+    /// The latest heartbeat round that the server has acknowledged.
     pub round: u32,
-    /// Pieces of the leader's snapshot it has, while one is sent.
+    /// Number of pieces of the leader's snapshot that the server has, during a snapshot transfer.
     pub pieces: u8,
-    /// How far that has come; `None` while no snapshot is sent.
+    /// The progress of the snapshot transfer; `None` if no snapshot is being sent.
     pub sending: Option<Sending>,
 }
 
 impl Progress {
-    /// No snapshot is sent any more, or it is sent from its beginning.
+    /// Resets the snapshot transfer, so that any further transfer starts at the first piece.
     pub(super) fn forget_sending(&mut self) {
         (self.pieces, self.sending) = (0, None);
     }

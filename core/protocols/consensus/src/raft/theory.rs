@@ -10,11 +10,11 @@ use playground_engine::param::Params;
 use playground_engine::protocol::kind_named;
 use playground_engine::time::MS;
 
-/// One, where shares are counted in parts of it.
+/// The fixed-point representation of 1, for shares and probabilities.
 const ONE: u128 = 1_000_000_000_000;
 
-/// The largest share of split votes for which formulas are shown. They take terms to be independent, but a server that stood a
-/// little earlier in one term does so again in the next, which matters where most votes split.
+/// The largest share of split votes for which formulas are shown. The formulas assume that terms are independent. But a server that
+/// timed out early in one term tends to do so in the next, which matters if most votes split.
 const SPLIT_MAX: u128 = ONE * 2 / 5;
 
 /// Whether a measure's formula allows for the faults of a run: one crash for the time to elect, and none for the others.
@@ -33,7 +33,7 @@ pub(super) fn applies(id: &str, disturbances: &Disturbances) -> bool {
     }
 }
 
-/// Servers in the first configuration.
+/// Returns the number of servers in the first configuration.
 fn members(params: &Params) -> u64 {
     let n = params.get("n");
     match params.get("members") {
@@ -81,9 +81,9 @@ pub(super) fn split_votes(setting: &Setting<'_>) -> Option<f64> {
     Some((1..16).map(|j| (1.0 - split) * exact_power(split, j) * j as f64 / (j + 1) as f64).sum())
 }
 
-/// How long it takes on the mean from the crash of a leader until there is another (§9.3). Terms go by until one does not split the
-/// votes: each takes until the first of the n − 1 others times out, and a message's way. What is left is that the last heartbeat
-/// and the votes were under way, and that the leader sent that heartbeat somewhat before it crashed.
+/// Returns the mean time from a leader's crash until a new leader is elected (§9.3). Terms pass until one has no split vote. Each
+/// term lasts until the first of the n − 1 other servers times out, plus one message delay. The formula adds the delays of the last
+/// heartbeat and of the votes, and subtracts the time between that heartbeat and the crash.
 pub(super) fn time_to_elect(setting: &Setting<'_>) -> Option<Milli> {
     // Commands restart the followers' timers between heartbeats, and with check-quorum a follower may ignore the first candidate.
     if has_busy_clients(setting) || setting.is_on("check-quorum") {
@@ -98,9 +98,9 @@ pub(super) fn time_to_elect(setting: &Setting<'_>) -> Option<Milli> {
     Some(Milli((term_us * 1_000 * ONE / elects + 2_000 * delay_us).saturating_sub(500 * beat_us) as u64))
 }
 
-/// A term in which servers time out, with shares in parts of [`ONE`].
+/// The model of one election. Shares are fixed-point fractions of [`ONE`].
 struct Election {
-    /// The share of the range of timeouts that a message takes.
+    /// The message delay, as a fraction of the range of election timeouts.
     l: u128,
     /// The probability that the votes split (§9.2).
     split: u128,

@@ -8,7 +8,7 @@ use playground_engine::id::NodeId;
 use playground_engine::protocol::{Ctx, Operation, Outcome};
 
 impl Raft {
-    /// Somebody asks a server to hand over its leadership. The answer says that it began to, not that it succeeded.
+    /// Handles the operation that transfers leadership. Success means that the transfer has begun, not that it has completed.
     pub(super) fn on_transfer_operation(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -27,7 +27,7 @@ impl Raft {
             return ctx.returned(operation.id, Outcome::Fail);
         }
         leader.transfer = Some(target);
-        // From now on an election may happen that the lease does not know of.
+        // End the lease: from now on, an election can happen before the lease would expire.
         leader.reads.lease_until_us = 0;
         leader.reads.sent_at_us = None;
         ctx.why(&rules::TRANSFER, [true, true, true], target);
@@ -36,7 +36,7 @@ impl Raft {
         self.go_on_handing_over(ctx, s, target);
     }
 
-    /// Sends what the target lacks; or, if it lacks nothing, tells it to stand.
+    /// If `from` is the transfer's target, sends it the entries that it lacks, or TimeoutNow if its log is up to date.
     pub(super) fn go_on_handing_over(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, from: NodeId) {
         let Role::Leader(leader) = &s.role else { return };
         if leader.transfer != Some(from) {
@@ -53,7 +53,7 @@ impl Raft {
         }
     }
 
-    /// About an election timeout has passed, and nobody else leads: go on leading.
+    /// Aborts a leadership transfer that has not completed within the minimum election timeout. The server remains leader.
     pub(super) fn on_transfer_timeout(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server) {
         let Role::Leader(leader) = &mut s.role else { return };
         if let Some(target) = leader.transfer.take() {

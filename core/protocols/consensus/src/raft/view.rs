@@ -14,7 +14,7 @@ use playground_engine::view::{
     PhaseTrack, QuorumView, Rank, Tally, Threshold,
 };
 
-/// The leader of a later term than that of a server which takes itself for the leader.
+/// If `s` believes that it leads, returns the running leader with the highest term above that of `s`, and that term.
 fn later_leader(nodes: &Nodes<Raft>, s: &Server) -> Option<(NodeId, Term)> {
     let Role::Leader(_) = s.role else { return None };
     let leads = |(id, node): (NodeId, &Node)| match node {
@@ -134,7 +134,7 @@ impl Raft {
         let count = lens.log_entries_max as u64;
         let newest = (last + 1).saturating_sub(count).max(1);
         let from = lens.log_from.unwrap_or(newest).max(disk.log.base() + 1);
-        // From where a log parts from what another server knows to be committed, every entry conflicts.
+        // Every entry conflicts from the first index at which the log differs from another server's committed entries.
         let furthest = self.furthest_commit(nodes, id);
         let kept = furthest.map(|other| (disk.log.common_prefix(&other.disk.log), other.commit_index));
         let doomed_from = kept.filter(|(same, commit)| same < commit).map_or(last, |(same, _)| same) + 1;
@@ -246,7 +246,7 @@ impl Raft {
         }
     }
 
-    /// The latest configuration in a log, unless it is that of all servers from the beginning.
+    /// Returns the panel that shows `config`; `None` if it is the first configuration and includes all servers.
     fn config_panel(&self, config: Config, index: Index) -> Option<Panel> {
         if config == self.first_config() && self.first_members() == self.n {
             return None;
@@ -269,7 +269,7 @@ impl Raft {
         let leader = servers().find(|s| s.disk.current_term == term && matches!(s.role, Role::Leader(_)));
         let stands = |s: &Server| matches!(s.role, Role::PreCandidate(_) | Role::Candidate(_));
         let current = match leader {
-            // Nobody leads, and nobody stands yet: the timers run.
+            // With no leader and no candidate, no phase is current: the election timers are running.
             None => servers().any(stands).then_some(0),
             Some(leader) if leader.commit_index < leader.disk.log.last_index() => Some(1),
             Some(_) => Some(2),
@@ -303,7 +303,7 @@ fn quorum_of(id: NodeId, s: &Server, config: Config, half: &str) -> Option<Quoru
             (format!("pre-votes for term {}", term.next()), votes.granted, votes.refused)
         }
         Role::Candidate(votes) => (format!("votes for term {term}"), votes.granted, votes.refused),
-        // Until somebody has what it leads: by whom it was elected.
+        // Until a follower has acknowledged an entry, show the votes that elected the leader.
         Role::Leader(leader) if config.electorate().count() > 1 && leader.has_nobody(id) => {
             (format!("votes for term {term}"), leader.votes.granted, leader.votes.refused)
         }
@@ -333,7 +333,7 @@ fn quorum_of(id: NodeId, s: &Server, config: Config, half: &str) -> Option<Quoru
     Some(QuorumView { purpose: format!("{half}{purpose}"), kept: Kept::Volatile, notches, threshold })
 }
 
-/// How far the leader is with handing over.
+/// Returns the phase track of the leader's leadership transfer, if one is in progress.
 fn transfer_track(leader: &Server) -> Option<PhaseTrack> {
     let Role::Leader(Leader { transfer: Some(target), progress, .. }) = &leader.role else { return None };
     let is_level = progress[target.index()].match_index >= leader.disk.log.last_index();
@@ -341,7 +341,7 @@ fn transfer_track(leader: &Server) -> Option<PhaseTrack> {
     Some(PhaseTrack { title: format!("leadership transfer to {target}"), phases: TRANSFER_PHASES, current })
 }
 
-/// Where the leader's latest change of members stands.
+/// Returns the phase track of the leader's latest membership change, if there was one.
 fn change_track(leader: &Server) -> Option<PhaseTrack> {
     let is_committed = leader.config_index <= leader.commit_index;
     let before = leader.disk.config_at(leader.config_index.saturating_sub(1), Config::default()).0;
@@ -354,7 +354,7 @@ fn change_track(leader: &Server) -> Option<PhaseTrack> {
     Some(PhaseTrack { title: format!("configuration {}", leader.config), phases, current })
 }
 
-/// The flags of a log, always in the same places. One at 0 is not shown: what is not known any more, or never was.
+/// Returns the commit, applied and snapshot markers of a log, in a fixed order. A marker at index 0 is not drawn.
 fn flags_of(commit: Index, applied: Index, disk: &ServerDisk) -> Vec<LogFlag> {
     let flags = [
         LogFlag { label: LogFlag::COMMIT, index: commit, kept: Kept::Volatile },
@@ -380,7 +380,7 @@ fn snapshot_panel(disk: &ServerDisk) -> Option<Panel> {
     Some(Panel::Facts { title: "Snapshot", kept: Kept::Durable, facts })
 }
 
-/// Marks entries that were committed where a server does not know, or is about to lose them.
+/// Marks the committed entries that a server does not know to be committed, or is about to lose.
 pub(super) fn witness(ghost: &Ghost, view: &mut NodeView) {
     mark_decided(view, &|cell| {
         let entry = ghost.committed().get(cell.index);

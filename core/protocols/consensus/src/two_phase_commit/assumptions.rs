@@ -1,4 +1,5 @@
-//! What atomic commit depends on: disks always; synchrony and no restart only under the termination protocol of three phases.
+//! The assumptions of atomic commit. Durable disks are always needed. Three-phase commit with the termination protocol also needs
+//! synchrony and no restarts.
 
 use super::message::MESSAGES;
 use super::{COORDINATOR, Coordinator, Manager, Phase, Standing, TwoPhaseCommit};

@@ -258,7 +258,7 @@ fn are_all_in_doubt(own: &TwoPhaseCommit, _: &Ghost, nodes: &Nodes<TwoPhaseCommi
     first.standing == Standing::Prepared && records.all(|record| record == first)
 }
 
-/// A participant whose disk lost data can be in both sets, so the two must have two members between them.
+/// Returns whether one participant committed and a different one aborted. A participant whose disk lost data can be in both sets.
 fn has_mixed_outcome(seen: &Seen) -> bool {
     let decided = seen.committed.count() + seen.aborted.minus(seen.committed).count();
     seen.committed.count() > 0 && seen.aborted.count() > 0 && decided > 1

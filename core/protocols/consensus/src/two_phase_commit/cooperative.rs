@@ -13,14 +13,14 @@ impl TwoPhaseCommit {
         self.cooperates && !self.has_third_phase
     }
 
-    /// Asks the other managers for the outcome, and waits one patience for it.
+    /// Asks the other managers for the outcome, and starts the reply timeout.
     pub(super) fn ask_peers(&self, ctx: &mut Ctx<'_, Self>, transaction: u32) {
         ctx.why(&rules::ASKS_PEERS, [], transaction);
         self.tell_others(ctx, Msg::Ask { transaction });
         ctx.set_timer(Timer::Patience, self.patience_us, self.patience_us);
     }
 
-    /// Another manager asks how a transaction ended.
+    /// Handles another manager's query: replies with the outcome, or that this manager is in doubt too. Aborts if it has not voted yet.
     pub(super) fn on_ask(&self, ctx: &mut Ctx<'_, Self>, m: &mut Manager, from: NodeId, transaction: u32) {
         let values = (transaction, from);
         let (rule, answer) = match (m.record.transaction.cmp(&transaction), m.record.standing) {
@@ -28,7 +28,7 @@ impl TwoPhaseCommit {
                 if standing.is_open() {
                     ctx.why(&rules::FINDS_ABORTED, [], m.record.transaction);
                 }
-                // Without its vote there is no commit, and from now on it can't vote yes.
+                // The transaction cannot commit without this manager's vote, so the manager may abort, and then never votes yes.
                 m.record = Record { transaction, standing: Standing::None };
                 self.settle(ctx, m, Standing::Aborted);
                 (&rules::ABORTS_UNVOTED, Msg::Abort { transaction })

@@ -1,4 +1,4 @@
-//! The coordinator: it asks, decides, and tells.
+//! The coordinator: it collects the votes, decides, and announces the decision.
 
 use super::{COORDINATOR, Coordinator, Msg, Phase, Timer, TwoPhaseCommit, rules};
 use playground_engine::prelude::*;
@@ -94,7 +94,7 @@ impl Plays<Coordinator> for TwoPhaseCommit {
         }
     }
 
-    /// Somebody asks for a transaction.
+    /// Handles an operation: begins a transaction if none is in progress. Any other operation fails.
     fn on_operation(&self, ctx: &mut Ctx<'_, Self>, c: &mut Coordinator, operation: &Operation) {
         if operation.operation == BEGIN && c.stage == Phase::Over {
             return self.begin(ctx, c, Some(operation.id));
@@ -112,7 +112,7 @@ impl TwoPhaseCommit {
         }
     }
 
-    /// Phase 1: it asks everybody to prepare.
+    /// Phase 1: begins the next transaction, and sends Prepare to every manager.
     fn begin(&self, ctx: &mut Ctx<'_, Self>, c: &mut Coordinator, operation: Option<OperationId>) {
         *c = Coordinator {
             transaction: c.transaction + 1,
@@ -137,7 +137,7 @@ impl TwoPhaseCommit {
         ctx.set_timer(Timer::Patience, self.patience_us, self.patience_us);
     }
 
-    /// Phase 2. The decision is on disk before anybody hears of it.
+    /// Phase 2: decides to commit, and sends Commit. The decision is on disk before any message is sent.
     fn commit(&self, ctx: &mut Ctx<'_, Self>, c: &mut Coordinator) {
         c.stage = Phase::Committed { done: RoleSet::default() };
         ctx.decided(c.transaction.into(), &());
@@ -146,7 +146,7 @@ impl TwoPhaseCommit {
         self.tell_missing(ctx, c);
     }
 
-    /// Nobody needs to confirm an abort: whoever misses it asks, and is told the same.
+    /// Decides to abort, and sends Abort. No acknowledgement is needed: a manager that misses the message asks, and abort is presumed.
     fn abort(&self, ctx: &mut Ctx<'_, Self>, c: &mut Coordinator) {
         ctx.mark_of(MarkKind::Lost, u64::from(c.transaction));
         ctx.returned(c.operation.take(), Outcome::Fail);
@@ -180,7 +180,7 @@ impl TwoPhaseCommit {
     }
 }
 
-/// The place of a manager among them.
+/// Returns a manager's 0-based index among the managers.
 pub(super) const fn place(manager: NodeId) -> usize {
     manager.index() - COORDINATOR.index() - 1
 }

@@ -27,7 +27,7 @@ impl Plays<Manager> for TwoPhaseCommit {
         match msg {
             Msg::Prepare { transaction: next } if next > transaction => {
                 if standing.is_open() {
-                    // The coordinator begins another only when the last is over, and a commit is over when all have it.
+                    // The old transaction aborted: had it committed, the coordinator would have waited for this manager's acknowledgement.
                     ctx.why(&rules::FINDS_ABORTED, [], transaction);
                 }
                 self.stop_asking_peers(ctx);
@@ -48,7 +48,7 @@ impl Plays<Manager> for TwoPhaseCommit {
             Msg::Prepare { .. } if is_present && standing == Standing::Prepared => {
                 ctx.send(COORDINATOR, Msg::Yes { transaction })
             }
-            // It aborted when a peer asked, before this request came.
+            // The manager aborted when a peer asked for the outcome, before this Prepare arrived.
             Msg::Prepare { .. } if is_present && standing == Standing::Aborted && self.asks_peers() => {
                 ctx.why(&rules::VOTES_NO_AGAIN, [], number);
                 ctx.send(COORDINATOR, Msg::No { transaction });
@@ -57,7 +57,7 @@ impl Plays<Manager> for TwoPhaseCommit {
             Msg::Uncertain { .. } if is_present && standing.is_open() => {
                 ctx.why(&rules::HEARS_DOUBT, [], (number, from));
             }
-            // It has decided alone before it heard of this.
+            // The manager decided on a timeout before this pre-commit arrived.
             Msg::AllReady { .. } if is_present && standing == Standing::Aborted => {
                 ctx.send(COORDINATOR, Msg::No { transaction });
             }
@@ -111,7 +111,7 @@ impl Plays<Manager> for TwoPhaseCommit {
         }
     }
 
-    /// Somebody asks it to vote no the next time.
+    /// Handles the operation that makes the manager vote no on the next transaction. The operation that begins a transaction fails.
     fn on_operation(&self, ctx: &mut Ctx<'_, Self>, m: &mut Manager, operation: &Operation) {
         if operation.operation == coordinator::BEGIN {
             ctx.why(&rules::DECIDES_NOT, [], ());

@@ -31,11 +31,11 @@
 //!
 //! # A third phase
 //!
-//! With another round before the commit, nobody is in doubt while somebody else has committed (1981). So whoever loses
-//! patience may decide alone: abort if it only voted, commit if it has heard that all did (Skeen and Stonebraker 1983). That holds
-//! only if the coordinator's last word reached all or none, and if the coordinator does not restart and presume abort. The
-//! *termination protocol* (`termination`) bears any crash, as long as messages come in time and whoever crashes stays down. If the
-//! network can be cut, two sides may decide differently either way.
+//! With an extra round before the commit, the *pre-commit*, no manager commits while another has only voted (1981). So a manager
+//! that times out may decide alone: it aborts if it has only voted, and commits if it has heard that all voted yes (Skeen and
+//! Stonebraker 1983). That is safe only if the coordinator's last message reached all managers or none, and if the coordinator does
+//! not restart and presume abort. The *termination protocol* (`termination`) tolerates any crash, as long as messages arrive in
+//! time and crashed nodes stay down. Under a network partition, the two sides may decide differently, with or without it.
 //!
 //! [`Protocol::SIMPLIFICATIONS`] lists where the simulation departs from its sources.
 #![doc = include_str!("about.md")]
@@ -85,7 +85,7 @@ pub struct Coordinator {
     pub transaction: u32,
     /// The phase of the current transaction.
     pub stage: Phase,
-    /// The operation that asked for it.
+    /// The operation that began the current transaction, until it is answered; `None` if a timer began the transaction.
     pub operation: Option<OperationId>,
 }
 
@@ -101,17 +101,17 @@ pub enum Phase {
     },
     /// The third phase: everybody is told that all voted yes.
     Telling {
-        /// The managers that have confirmed that.
+        /// The managers that have acknowledged the pre-commit.
         told: RoleSet,
     },
-    /// Phase 2: it is committed, and not everybody has confirmed that.
+    /// Phase 2: the transaction is committed, and some managers have not acknowledged the commit.
     Committed {
-        /// The managers that have done so.
+        /// The managers that have acknowledged the commit.
         done: RoleSet,
     },
 }
 
-/// A resource manager. All of it is on disk but what it will vote next.
+/// A resource manager. `record` is on disk; `refuses` is only in memory.
 #[derive(Debug, Clone, Copy, Default, Hash)]
 pub struct Manager {
     /// The number and status of the resource manager's latest transaction.
@@ -125,11 +125,11 @@ pub struct Manager {
 pub struct Record {
     /// Number of the transaction.
     pub transaction: u32,
-    /// How it stands.
+    /// The transaction's status at this manager.
     pub standing: Standing,
 }
 
-/// How a transaction stands at a manager.
+/// The status of a transaction at a manager.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub enum Standing {
     /// The manager has not had a transaction yet.
@@ -155,7 +155,7 @@ impl Standing {
 timers! { Timer;
     /// When it fires, the coordinator begins a transaction nobody asked for.
     Begin = "next transaction";
-    /// When it fires, the coordinator, a manager in its place, or one that asks its peers has waited long enough for answers.
+    /// When it fires, the wait for replies ends at the coordinator, a backup coordinator, or a manager that asked its peers.
     Patience = "reply timeout";
     /// When it fires, a manager in doubt asks how the transaction ended.
     Doubt = "in doubt";
@@ -244,7 +244,7 @@ impl Protocol for TwoPhaseCommit {
         ghost.observe(nodes, actor);
     }
 
-    /// The count of messages allows for no fault. Its formula knows the twins.
+    /// The formula for the message count assumes no faults, but covers the faulty variants.
     fn theory_applies(&self, _: &str, disturbances: &Disturbances) -> bool {
         let mut faults = *disturbances;
         faults.has_twin = false;

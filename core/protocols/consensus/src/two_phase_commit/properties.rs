@@ -27,10 +27,10 @@ properties! { TwoPhaseCommit;
         }));
 }
 
-/// Transactions remembered. What a manager does about an older one is not judged.
+/// Maximum number of transactions that the ghost keeps. The properties are not checked for older transactions.
 const TRANSACTIONS_MAX: usize = 16;
 
-/// How managers stood with the last transactions.
+/// Ghost state: which managers prepared, committed and aborted each recent transaction.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Ghost {
     pub(super) transactions: Vec<Seen>,
@@ -61,13 +61,13 @@ impl Ghost {
         if number == 0 {
             return;
         }
-        // Aborts need no confirmation, so somebody may have been away for longer than is remembered.
+        // Aborts are not acknowledged, so a manager that was unreachable may still hold a transaction older than all that are kept.
         if self.transactions.len() == TRANSACTIONS_MAX
             && self.transactions.iter().all(|seen| number < seen.number)
         {
             return;
         }
-        // To prepare for the next is to take the last for aborted.
+        // A manager that moves on to a later transaction treats an earlier one that it has not committed as aborted.
         for seen in self.transactions.iter_mut().filter(|seen| seen.number < number) {
             if seen.prepared.has(place(actor)) && !seen.committed.has(place(actor)) {
                 seen.aborted.insert(place(actor));
@@ -100,7 +100,7 @@ impl Ghost {
         }
     }
 
-    /// A manager's disk is left with `record`.
+    /// Updates the ghost after a manager's disk has lost data. `record` is what remains on the disk.
     fn observe_disk_loss(&mut self, manager: usize, record: Record, loss: DiskLoss) {
         for seen in &mut self.transactions {
             let is_gone = seen.number > record.transaction;

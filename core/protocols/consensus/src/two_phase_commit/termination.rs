@@ -1,6 +1,6 @@
 //! The termination protocol of three-phase commit (Skeen 1981): a manager ends the transaction of a coordinator that has crashed.
 //!
-//! It takes silence for a crash, and counts on every message to arrive within half of the patience.
+//! It treats silence as a crash, and assumes that every message arrives within half of the reply timeout.
 
 use super::coordinator::place;
 use super::{Manager, Msg, Record, Standing, Timer, TwoPhaseCommit, rules};
@@ -12,15 +12,16 @@ impl TwoPhaseCommit {
         self.has_third_phase && self.terminates
     }
 
-    /// Managers take over in the order of their names, so far apart that each is done before the next begins. The wait doubles, since one
-    /// that heard an earlier backup waits anew, and one that missed it does not.
+    /// Starts the timer after which this manager becomes the backup coordinator. Managers take over in the order of their ids, far
+    /// enough apart that each backup finishes before the next begins. The wait doubles from one manager to the next, because a
+    /// manager that heard an earlier backup restarts its timer, and a manager that missed that backup does not.
     pub(super) fn await_turn(&self, ctx: &mut Ctx<'_, Self>) {
         let after_us = 3 * self.patience_us * ((2 << place(ctx.me())) - 1);
         ctx.set_timer(Timer::Doubt, after_us, after_us);
         ctx.cancel_timer(Timer::Patience);
     }
 
-    /// Phase 1: the backup brings all to its own state. So if it crashes after deciding, the next one decides the same.
+    /// Phase 1: the backup tells all managers to adopt its state, so that the next backup decides the same if this one crashes.
     pub(super) fn take_over(&self, ctx: &mut Ctx<'_, Self>, m: &Manager) {
         let Record { transaction, standing } = m.record;
         ctx.why(&rules::TAKES_OVER, [!ctx.is_early()], transaction);
@@ -35,7 +36,7 @@ impl TwoPhaseCommit {
         self.await_turn(ctx);
     }
 
-    /// Phase 2: all that run have the state of the backup by now, and that state decides.
+    /// Phase 2: all running managers now have the backup's state. The backup commits if it is pre-committed, and aborts otherwise.
     pub(super) fn decide_for_all(&self, ctx: &mut Ctx<'_, Self>, m: &mut Manager) {
         let transaction = m.record.transaction;
         if m.record.standing == Standing::AllReady {

@@ -39,7 +39,7 @@ impl TwoPhaseCommit {
         NodeView { quorum, ..view("coordinator", Rank::Leads, c.transaction, panels) }
     }
 
-    /// The phases of the present transaction.
+    /// Returns the phase track of the coordinator's current transaction; empty if there is none or the coordinator is down.
     pub(super) fn phase_track(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
         const TWO: &[&str] = &["prepare", "decision", "done"];
         const THREE: &[&str] = &["prepare", "pre-commit", "decision", "done"];

@@ -6,8 +6,9 @@ use playground_engine::protocol::{DiskLoss, Nodes};
 use std::sync::Arc;
 
 impl Ghost {
-    /// An acceptance that a hanging disk never wrote was never sent either, so it is taken back. One that a disk had confirmed
-    /// stays: others have counted on it. After such a loss the two can't be told apart at that server, and all stay.
+    /// Undoes the acceptances that a hanging disk never wrote, since no message reported them. Acceptances that the disk had
+    /// confirmed stay, because other servers relied on them. Once a server has lost confirmed writes, the two kinds cannot be told
+    /// apart, so all its acceptances stay.
     pub(super) fn on_disk_loss(
         &mut self,
         paxos: &MultiPaxos,

@@ -1,4 +1,4 @@
-//! The ghost: the past, as far as the properties need it. No handler sees it.
+//! Ghost state: the history that the properties need. Handlers cannot read it.
 
 mod disk_loss;
 
@@ -19,24 +19,24 @@ use std::sync::Arc;
 pub struct Ghost {
     /// Each server as it was last seen.
     seen: Vec<(Seen, Looked)>,
-    /// All acceptances ever, of the newest slots, by rising slot.
+    /// Every acceptance ever made in the newest slots, in ascending slot order.
     recent: Arc<VecDeque<Ballots>>,
     /// The commands chosen in slots 1, 2, … up to the first slot in which nothing is chosen.
     chosen: Log<(Slot, Command)>,
-    /// Of slots whose votes are forgotten: from which slot on what was chosen was so first at which ballot.
+    /// For slots whose votes are discarded: the first slot of each run of slots chosen at the same ballot, with that ballot.
     settled: Arc<Vec<(Slot, Ballot)>>,
     /// The answers that clients got.
     history: ClientHistory,
-    /// The writes that clients got an answer to. Only anomalies need them, so explorations, which have no time, do without.
+    /// The writes acknowledged to clients. Only anomaly detectors need them, so the model checker, which has no clock, omits them.
     acknowledged: Acknowledged,
     /// Servers whose disks have lost confirmed writes. It only changes with a disk, which is hashed.
     lost_data: ServerSet,
-    /// The changes of the last step. Made anew by each step, so they are no part of what is remembered.
+    /// The changes made by the last step. Recomputed at each step, and excluded from the hash.
     news: News,
 }
 
-/// Slots of which votes are remembered. Of older ones what was chosen is, and at which ballot; a rival there is told by
-/// who has accepted it now.
+/// Number of slots whose votes are kept. For older slots, only the chosen command and its ballot are kept, and a rival command is
+/// detected from what the servers currently hold.
 const RECENT_MAX: usize = 256;
 
 impl Hash for Ghost {
@@ -65,7 +65,7 @@ struct Votes {
     by: ServerSet,
 }
 
-/// A server at a glance: as much as tells whether a step changed anything a property is about.
+/// A summary of a server's state, used to detect whether a step changed anything that a property depends on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 struct Seen {
     last: Slot,
@@ -77,8 +77,8 @@ struct Seen {
     leads: bool,
 }
 
-/// A slot up to which all votes of a server were remembered, and the digest of its log up to there: where to begin
-/// looking, if what changed is after it.
+/// A slot up to which a server's votes are all recorded, and the digest of its log up to that slot. If the digest is unchanged, the
+/// search for new votes starts after that slot.
 #[derive(Debug, Clone, Copy, Default)]
 struct Looked {
     slot: Slot,
@@ -95,7 +95,7 @@ pub(super) struct News {
     /// A slot in which another command than the chosen one was accepted at a later ballot: the slot, that ballot, and the
     /// ballot at which the other was chosen.
     pub(super) strayed: Option<(Slot, Ballot, Ballot)>,
-    /// Slots that the actor newly takes for chosen: from, to. Empty if the first is above the last.
+    /// The inclusive range of slots that the actor newly considers chosen; empty if the first exceeds the last.
     pub(super) learned: (Slot, Slot),
     /// Whether the actor applied anything.
     pub(super) applied: bool,
@@ -104,7 +104,7 @@ pub(super) struct News {
 }
 
 impl Ghost {
-    /// Looks at the server that just acted.
+    /// Records what `actor` did in the step that just ended.
     pub(super) fn observe(&mut self, paxos: &MultiPaxos, nodes: &Nodes<MultiPaxos>, actor: NodeId) {
         self.news = News::default();
         self.history.forget_news();
@@ -147,7 +147,7 @@ impl Ghost {
         }
     }
 
-    /// Sees every server as it is now, as if it had been so before.
+    /// Takes each server's current state as the baseline for the next step, without recording any change.
     pub(super) fn refresh(&mut self, paxos: &MultiPaxos, nodes: &Nodes<MultiPaxos>) {
         self.news = News::default();
         self.seen.clear();
@@ -225,12 +225,12 @@ impl Ghost {
         }
     }
 
-    /// Whether the votes of a slot are forgotten, since what is chosen there is known.
+    /// Returns whether a slot is chosen and so old that its votes are discarded.
     fn is_settled(&self, slot: Slot) -> bool {
         slot <= self.chosen.last_index() && self.recent.front().is_some_and(|oldest| slot < oldest.slot)
     }
 
-    /// Another command than the chosen one is accepted at a ballot, in a slot whose votes are forgotten.
+    /// Records any violation caused by accepting a command other than the chosen one at `ballot`, in a slot whose votes are discarded.
     fn note_rival(&mut self, slot: Slot, ballot: Ballot, is_chosen: bool) {
         let runs = self.settled.partition_point(|(first, _)| *first <= slot);
         let first = runs.checked_sub(1).map_or(Ballot(0), |at| self.settled[at].1);
@@ -242,8 +242,8 @@ impl Ghost {
         }
     }
 
-    /// Whether what a server has accepted in a slot at a ballot was chosen there, as the first or as a rival. Where votes are
-    /// forgotten, its words tell.
+    /// Returns whether the command accepted in `slot` at `ballot` was chosen, first or as a rival. If the slot's votes are
+    /// discarded, compares `words`, the command's text, with the text of the chosen command.
     #[doc(hidden)]
     pub fn was_chosen(&self, majority: usize, slot: Slot, ballot: Ballot, words: &str) -> bool {
         match self.at(slot) {
@@ -301,7 +301,7 @@ impl Ghost {
         self.place(slot).ok().map(|at| &self.recent[at])
     }
 
-    /// Where a slot stands among the newest, or would. Mostly they lie without gaps, so that the first look finds it.
+    /// Returns the position of `slot` in `recent`, or `Err` with its insertion point. Tries a direct offset first, since gaps are rare.
     fn place(&self, slot: Slot) -> Result<usize, usize> {
         let guess = self.recent.front().map_or(0, |first| slot.wrapping_sub(first.slot)) as usize;
         match self.recent.get(guess) {
@@ -311,7 +311,7 @@ impl Ghost {
         }
     }
 
-    /// Notes a vote. Whether it is the first in its slot, or chooses its command.
+    /// Records a vote. Returns whether it is the first vote in its slot, or makes the slot's first command chosen.
     fn remember_vote(
         &mut self,
         majority: usize,
@@ -361,7 +361,7 @@ impl Ballots {
             .any(|votes| votes.ballot == ballot && votes.by.has(actor) && votes.command == command)
     }
 
-    /// Adds a vote. How many there are now for that command at that ballot.
+    /// Adds a vote, and returns the number of votes for that command at that ballot.
     fn vote(&mut self, actor: NodeId, ballot: Ballot, command: Command) -> usize {
         let same = |votes: &&mut Votes| (votes.ballot, votes.command) == (ballot, command);
         if let Some(votes) = self.votes.iter_mut().find(same) {
@@ -369,7 +369,7 @@ impl Ballots {
             return votes.by.count();
         }
         self.votes.push(Votes { ballot, command, by: ServerSet::only(actor) });
-        // In an order of their own, so that the same votes hash the same whenever they were given.
+        // Sort the votes, so that the hash does not depend on the order in which they were cast.
         self.votes.sort_unstable_by_key(|votes| (votes.ballot, votes.by.bits()));
         1
     }

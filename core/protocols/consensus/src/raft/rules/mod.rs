@@ -1,6 +1,6 @@
-//! The rules a step can be explained with: a sentence, its guards said both ways, and where the source says so.
+//! The rules that explain a step: each has a sentence, its guards worded for true and for false, and its source.
 //!
-//! A guard is a condition of the source, also where a broken twin does not heed it: then what it says when it fails ends in
+//! A guard is a condition from the source, even if a faulty variant ignores it. In that case, the text of the failed guard ends in
 //! “the node acts anyway”.
 
 mod clients;
@@ -17,5 +17,5 @@ pub use snapshots::*;
 
 use playground_engine::rule::Wording;
 
-/// All of them, for the protocol's description.
+/// All rules, for the protocol's description.
 pub const ALL: &[&[&Wording]] = &[ELECTIONS, REPLICATION, SNAPSHOTS, MEMBERS, CLIENTS, &CLIENT.all()];

@@ -7,7 +7,7 @@ use scripts::{
     CHANGE_EARLY, FIGURE_7, FIGURE_8, FIGURE_8_E, HALF_A_CUT, READ_AT_FOLLOWER, REJOIN, REMOVE_WHILE_CUT_OFF,
 };
 
-/// Timeouts that run out only by hand.
+/// Election timeouts so long that they fire only when the script fires them.
 const SLOW: (&str, u64) = ("election-timeout-min-ms", 20_000);
 const SLOW_MAX: (&str, u64) = ("election-timeout-max-ms", 40_000);
 

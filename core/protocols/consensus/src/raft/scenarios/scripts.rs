@@ -14,7 +14,7 @@ pub(super) const REJOIN: &str = "
     run at most 1.2 s
 ";
 
-/// n2 is asked for what it has not heard of yet, and then once more while it is cut off.
+/// A client reads at n2 before n2 knows that the latest write is committed, and again while n2 is partitioned.
 pub(super) const READ_AT_FOLLOWER: &str = "
     fire n1 election timeout
     until n1 is leader
@@ -36,7 +36,7 @@ pub(super) const READ_AT_FOLLOWER: &str = "
     run at most 100 ms
 ";
 
-/// n1 leads and reaches n2 alone, which reaches everybody; n3 and n4 reach all but n1.
+/// A partial partition: the leader n1 reaches only n2, n2 reaches every server, and n3 and n4 reach all servers except n1.
 pub(super) const HALF_A_CUT: &str = "
     fire n1 election timeout
     until n1 is leader
@@ -66,7 +66,7 @@ pub(super) const REMOVE_WHILE_CUT_OFF: &str = "
     run at most 900 ms
 ";
 
-/// The known bug of single-server changes, as Ongaro told it in 2015, by the numbers of its servers less one.
+/// The bug in single-server membership changes that Ongaro reported in 2015.
 pub(super) const CHANGE_EARLY: &str = "
     fire n1 election timeout
     until n1 is leader

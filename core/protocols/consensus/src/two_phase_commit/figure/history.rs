@@ -103,7 +103,7 @@ fn transaction_at(cell: &Cell<Part, Disk>) -> u32 {
 }
 
 fn decision(past: &Past<'_, TwoPhaseCommit>, number: u32) -> Decision {
-    // This holds if the transaction ended before the known steps.
+    // The default, for a transaction that ended before the recent steps.
     let earlier = if past.ghost.was_committed(number) { Decision::Commit } else { Decision::Abort };
     let (mut decision, mut is_unfinished) = (earlier, false);
     for (_, cell) in past.states(COORDINATOR) {

@@ -15,7 +15,7 @@ use playground_engine::view::Status;
 use playground_engine::view::figure::grid::{Grid, GridCell, Heading, Layout, Look, Row};
 use playground_engine::view::figure::{Figure, FigureBody};
 
-/// The steps from which the transaction is reconstructed.
+/// Number of recent steps from which the transaction is reconstructed.
 pub(super) const STEPS: u64 = 1_000;
 
 /// A transaction, with what is needed to draw it.
