@@ -56,7 +56,7 @@ impl ReplicatedLog for Pbft {
             let proposed = slot.proposal.as_ref().and_then(|proposal| proposal.request.as_ref());
             !slot.is_executed && self.request_of(proposed) == Some(request)
         };
-        // Where the replica no longer remembers what it executed at that number, its state tells.
+        // If the replica no longer remembers what it executed at that number, the client's last timestamp in its state machine decides.
         let is_remembered = |done: &Done| done.seq == position && done.what != Ending::Fetched;
         let last = disk.machine.last_sequence(request.client);
         last == request.sequence
@@ -65,7 +65,8 @@ impl ReplicatedLog for Pbft {
             || disk.slots.iter().any(|slot| is_proposed(slot))
     }
 
-    /// The twin that executes out of order may still come back to a lower number, so the log is asked first.
+    /// Returns whether the replica has executed the write's sequence number. Checks the log first, because the faulty variant that
+    /// executes out of order may still execute a lower number.
     fn has_passed(&self, _: &Ghost, nodes: &Nodes<Self>, server: NodeId, write: &Sent) -> bool {
         self.disk(nodes, server).is_some_and(|disk| match disk.slot(write.position) {
             Some(slot) => slot.is_executed,

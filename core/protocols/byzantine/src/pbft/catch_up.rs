@@ -1,4 +1,4 @@
-//! Messages that were lost come again: replicas say how far they are, and are sent what they lack (Castro and Liskov 2002).
+//! Recovery from lost messages: replicas report their progress, and other replicas resend what is missing (Castro and Liskov 2002).
 //!
 //! The paper's replicas send each other their own messages again. Here a replica that has a whole certificate sends that:
 //! it is made of signed messages, so it proves itself, whoever sends it and in whatever view the receiver is.
@@ -12,19 +12,19 @@ use playground_engine::protocol::Ctx;
 use playground_engine::rule::Rule;
 use std::sync::Arc;
 
-/// Sequence numbers one status is answered with at most.
+/// Maximum number of sequence numbers for which messages are resent in reply to one status message.
 const HELP_MAX: usize = 8;
 
 impl Pbft {
-    /// The next status is due after about the interval; not everybody's at once.
+    /// Sets the status timer to the status interval plus up to 25 % of jitter, so that replicas do not all send at once.
     pub(super) fn set_status_timer(&self, ctx: &mut Ctx<'_, Self>) {
         if self.status_us > 0 {
             ctx.set_timer(Timer::Status, self.status_us, self.status_us + self.status_us / 4);
         }
     }
 
-    /// Says how far it is: to all while it waits for something, else to one after the other. Requests that it waits for may
-    /// have been lost on their way to the primary, and their clients may be gone.
+    /// Sends the replica's status: to all replicas while it is waiting for something, otherwise to one peer in round-robin order.
+    /// Also resends pending requests, which may have been lost on their way to the primary, and whose clients may have crashed.
     pub(super) fn on_status_due(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica) {
         self.set_status_timer(ctx);
         self.adopt_proved_checkpoint(ctx, r);
@@ -40,7 +40,7 @@ impl Pbft {
         }
         if is_active && !r.has_work() && !r.disk.lacks_state() {
             r.next_peer = (r.next_peer + 1) % (self.n as u16 - 1);
-            // The replicas but this one, counted from the one after it.
+            // `next_peer` counts the other replicas, starting at the replica after this one.
             let peer = (ctx.me().index() + 1 + usize::from(r.next_peer)) % self.n;
             return ctx.send(NodeId::at(peer), status);
         }
@@ -50,14 +50,14 @@ impl Pbft {
         };
         ctx.why(&rules::REPEAT_VIEW_CHANGE, [], view);
         self.multicast(ctx, &Msg::ViewChange(change));
-        // Whoever takes part in an earlier view can still execute them there.
+        // Replicas that are still active in an earlier view can execute the pending requests in that view.
         for request in &r.waiting {
             ctx.why(&rules::SPREAD, [], (request.signer(), request.timestamp, view));
             self.multicast(ctx, &Msg::Request(request.clone()));
         }
     }
 
-    /// A backup relays what it waits for to the primary of its view, unless that has proposed it.
+    /// Relays a backup's pending requests to the primary of its view, except those that the primary has already proposed.
     pub(super) fn relay_waiting(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -74,7 +74,7 @@ impl Pbft {
         }
     }
 
-    /// STATUS: sends its sender what it lacks.
+    /// Handles STATUS: sends the sender the state, certificates and messages that it lacks.
     pub(super) fn on_status(&self, ctx: &mut Ctx<'_, Self>, r: &Replica, msg: &Signed<Status>) {
         if !self.is_of_replica(ctx, msg) {
             return;
@@ -114,7 +114,7 @@ impl Pbft {
         }
     }
 
-    /// The proof that a request is committed: good in any view, since whatever is committed once is committed for ever.
+    /// Handles a commit certificate. The certificate is valid in any view, since a committed request stays committed.
     pub(super) fn on_committed(
         &self,
         ctx: &mut Ctx<'_, Self>,

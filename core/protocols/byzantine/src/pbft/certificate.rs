@@ -1,5 +1,5 @@
-//! When a certificate is valid, and what follows from view-changes: pure functions, the same for whoever makes a
-//! new-view and for whoever checks it (§4.4).
+//! Pure functions that validate certificates and compute a new view from view-change messages. The primary that builds a new-view
+//! message and the backups that check it use the same functions (§4.4).
 
 use super::Pbft;
 use super::message::{
@@ -11,7 +11,7 @@ use super::state::{Seq, View, carries_its_request, prepare_counts};
 use playground_engine::id::NodeId;
 use std::sync::Arc;
 
-/// The beginning of a new view.
+/// The checkpoint and the proposals with which a new view starts.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Beginning {
     /// min-s: the latest stable checkpoint in the view-changes.
@@ -25,16 +25,16 @@ pub struct Beginning {
 /// A request that is proposed again at a sequence number.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Chosen {
-    /// Where.
+    /// The sequence number at which the request is proposed.
     pub seq: Seq,
-    /// The view of the certificate it rests on; `None` for a null request.
+    /// The view in which the request was prepared; `None` for a null request.
     pub(super) prepared_in: Option<View>,
     /// The request; `None` for a null request.
     pub request: Option<Signed<Request>>,
 }
 
 impl Beginning {
-    /// O: the pre-prepares of a new view, as its primary signs them.
+    /// Returns O of §4.4: the pre-prepares of the new view, each signed with `sign`.
     pub(super) fn proposals(
         &self,
         view: View,
@@ -49,7 +49,7 @@ impl Beginning {
     }
 }
 
-/// The checks of a view-change: each is false where it has that flaw.
+/// The results of validating a view-change message. A field is `false` if that part of the message is invalid.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Flaws {
     /// Whether the view-change message contains a valid proof of its stable checkpoint.
@@ -59,8 +59,8 @@ pub struct Flaws {
 }
 
 impl Pbft {
-    /// The sequence number and digest that a set of checkpoint messages proves: a quorum of different replicas says the
-    /// same.
+    /// Returns the sequence number and digest that `proof` proves; `None` unless it holds matching, validly signed checkpoint
+    /// messages from a quorum of different replicas.
     pub(super) fn proved_checkpoint(&self, proof: &[Signed<Checkpoint>]) -> Option<(Seq, Digest)> {
         let first = proof.first()?;
         let same = |other: &Signed<Checkpoint>| {
@@ -80,7 +80,8 @@ impl Pbft {
         signers.len() == count && count >= self.quorum()
     }
 
-    /// Whether a pre-prepare is its primary's and carries a client's request, or none.
+    /// Returns whether a pre-prepare is signed by its view's primary and carries the request that it names: a client's or the null
+    /// request.
     fn is_proposal(&self, proposal: &Proposal) -> bool {
         let signed = &proposal.pre_prepare;
         signed.signer() == self.primary(signed.view)
@@ -104,7 +105,7 @@ impl Pbft {
             && self.is_quorum_of_different(voters)
     }
 
-    /// The sequence number at which a certificate shows its request to be committed.
+    /// Returns the sequence number at which `cert` proves its request committed; `None` if the certificate is invalid.
     pub(super) fn committed_at(&self, cert: &CommittedCert) -> Option<Seq> {
         let first = cert.commits.first()?;
         let digest = digest_of(cert.request.as_ref());
@@ -120,7 +121,7 @@ impl Pbft {
         proves.then_some(first.seq)
     }
 
-    /// The checks of a view-change whose signature is genuine.
+    /// Validates the checkpoint proof and the prepared certificates of a view-change message. The caller checks its signature.
     #[doc(hidden)]
     pub fn flaws(&self, change: &ViewChange) -> Flaws {
         let checkpoint = if change.stable == 0 {
@@ -137,8 +138,8 @@ impl Pbft {
         Flaws { checkpoint, certificates }
     }
 
-    /// The beginning that a new view must have, given a quorum of valid view-changes: min-s and O of §4.4. Of others it may be
-    /// anything, and as much: only valid certificates lie within a window.
+    /// Computes min-s and O of §4.4 from a quorum of view-change messages. The caller must validate the messages first: an invalid
+    /// certificate may lie outside the window, and make the result arbitrarily large.
     #[doc(hidden)]
     pub fn beginning(&self, changes: &[Signed<ViewChange>]) -> Beginning {
         let latest = changes.iter().max_by_key(|change| change.stable);
@@ -159,7 +160,7 @@ impl Pbft {
         Beginning { stable, proof, chosen: chosen.collect() }
     }
 
-    /// How many of a new-view's view-changes are valid, by different replicas and for its view.
+    /// Returns the number of view-change messages in a new-view; 0 if any is invalid, is for another view, or repeats a signer.
     #[doc(hidden)]
     pub fn valid_changes(&self, msg: &NewView) -> usize {
         let mut signers: Vec<NodeId> = vec![];
@@ -171,7 +172,7 @@ impl Pbft {
                 signers.push(change.signer());
             }
         }
-        // One that is not valid spoils the rest: O was worked out with it.
+        // One invalid view-change invalidates the whole new-view, because O was computed from it.
         if signers.len() == msg.view_changes.len() { signers.len() } else { 0 }
     }
 

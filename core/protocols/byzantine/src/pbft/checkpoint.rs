@@ -1,4 +1,4 @@
-//! Checkpoints and garbage collection (§4.3), and the state of one that somebody else has (§4.4, at its end).
+//! Checkpoints and garbage collection (§4.3), and state transfer from another replica (end of §4.4).
 
 use super::message::{Checkpoint, Msg, Transfer};
 use super::signing::{Digest, Signed};
@@ -8,7 +8,7 @@ use playground_engine::id::NodeId;
 use playground_engine::protocol::Ctx;
 
 impl Pbft {
-    /// After every K requests: keeps the state, and says what its digest is.
+    /// Saves a snapshot of the state machine and multicasts its digest. Called after every K sequence numbers.
     pub(super) fn take_checkpoint(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica, seq: Seq) {
         let digest = super::machine::digest_of_state(&r.disk.machine);
         ctx.why(&rules::TAKE_CHECKPOINT, [true], (seq, self.checkpoint_interval));
@@ -19,7 +19,7 @@ impl Pbft {
         self.collect(ctx, r, seq);
     }
 
-    /// CHECKPOINT.
+    /// Handles CHECKPOINT: stores the message, and makes the checkpoint stable once a quorum matches the replica's own digest.
     pub(super) fn on_checkpoint(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica, msg: Signed<Checkpoint>) {
         if !self.is_of_replica(ctx, &msg) {
             return;
@@ -66,7 +66,7 @@ impl Pbft {
         }
     }
 
-    /// Moves the watermarks and discards what lies below. Whoever has executed less lacks the state from now on.
+    /// Advances the watermarks and discards the log up to the checkpoint. A replica that has not executed that far needs a state transfer.
     pub(super) fn make_stable(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica, stable: Stable) {
         let (seq, count) = (stable.seq, self.checkpoints_due(stable.proof.iter()));
         let before = r.disk.slots.len();
@@ -82,8 +82,8 @@ impl Pbft {
         }
     }
 
-    /// Takes a proved checkpoint for stable although it has not executed so far: others have gone on, and what lies below
-    /// is not coming any more.
+    /// Makes a checkpoint stable if a quorum has signed it, although this replica has not executed that far. The other replicas
+    /// discard their logs up to that checkpoint, so the missing messages will not be resent.
     pub(super) fn adopt_proved_checkpoint(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica) {
         let executed = r.disk.executed;
         let candidates: Vec<(Seq, Digest)> =
@@ -96,7 +96,7 @@ impl Pbft {
         }
     }
 
-    /// A state with the proof that a quorum has it.
+    /// Handles a state transfer: checks the state against its checkpoint proof, and installs it if the replica is behind.
     pub(super) fn on_state(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica, from: NodeId, msg: &Transfer) {
         let digest = super::machine::digest_of_state(&msg.machine);
         let Some(seq) = self.proved_checkpoint(&msg.checkpoints).filter(|(_, d)| *d == digest).map(|p| p.0)
@@ -130,7 +130,7 @@ impl Pbft {
     }
 }
 
-/// Keeps a checkpoint message, unless its replica has sent one for this sequence number.
+/// Stores a checkpoint message and returns `true`, unless its signer already has a message stored for this sequence number.
 fn keep(all: &mut Vec<Signed<Checkpoint>>, msg: Signed<Checkpoint>) -> bool {
     match all.binary_search_by_key(&(msg.seq, msg.signer()), |other| (other.seq, other.signer())) {
         Ok(_) => false,

@@ -1,4 +1,4 @@
-//! Clients (§4.1): they ask the primary, then everybody, and wait for f + 1 replies that agree.
+//! Clients (§4.1): a client sends its request to the primary, retries at all replicas, and waits for f + 1 matching replies.
 
 use super::message::{Msg, Reply, Request};
 use super::signing::Signed;
@@ -24,7 +24,7 @@ impl Serves for Pbft {
 }
 
 impl Pbft {
-    /// How clients go about it.
+    /// Returns the clients' configuration: timeouts, load, and the number of matching replies needed.
     pub(super) const fn asking(&self) -> Doubters {
         Doubters {
             clients: Clients {
@@ -49,7 +49,7 @@ impl Pbft {
         Some(acknowledged::Request { client, sequence: request.timestamp, call: request.call })
     }
 
-    /// Somebody asks for an operation.
+    /// Handles an operation invoked at a client.
     pub(super) fn on_client_operation(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, operation: &Operation) {
         let has_room = c.asks.queue.len() < QUEUE_MAX;
         self.asking().clients.on_operation(ctx, &mut c.asks, operation);
@@ -59,7 +59,7 @@ impl Pbft {
         }
     }
 
-    /// REPLY.
+    /// Handles REPLY: counts a validly signed reply to the client's outstanding request, and ignores any other reply.
     pub(super) fn on_reply(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, reply: &Signed<Reply>) {
         if !self.is_of_replica(ctx, reply) {
             return;

@@ -1,4 +1,4 @@
-//! Messages in words: a line, and their fields by the paper's names.
+//! Text for messages: a one-line summary, and the fields under the paper's names.
 
 use super::Pbft;
 use super::message::{Msg, NewView, Proposal, Request, ViewChange};
@@ -19,7 +19,7 @@ impl Pbft {
         request_phrase(request).say(&self.cast().roster())
     }
 
-    /// One line.
+    /// Returns a one-line summary of `msg`.
     pub(super) fn summary_of(&self, msg: &Msg) -> String {
         match msg {
             Msg::Request(m) => format!("request {} from {}: {}", m.timestamp, self.name(m.signer()), m.call),
@@ -112,7 +112,7 @@ impl Pbft {
         facts
     }
 
-    /// The node that is said to have signed a message, and whether it has.
+    /// Returns a fact that names the message's claimed signer and says whether the signature is valid.
     fn signature(&self, msg: &Msg) -> Option<Fact> {
         let (signer, genuine) = match msg {
             Msg::Request(m) => (m.signer(), m.is_genuine(&self.keys)),
@@ -140,7 +140,7 @@ pub(super) fn signers(ids: impl Iterator<Item = NodeId>) -> Phrase {
     few(ids.map(|id| id.phrase()))
 }
 
-/// Things in a row, the first few of many.
+/// Returns a phrase that lists the first `SHOWN` items and counts the rest.
 fn few(all: impl Iterator<Item = Phrase>) -> Phrase {
     const SHOWN: usize = 12;
     let mut all: Vec<Phrase> = all.collect();

@@ -1,4 +1,4 @@
-//! The ghost: the past, as far as the properties need it. No handler sees it. Properties see correct replicas only.
+//! Ghost state: the history that the properties need. Handlers cannot read it. The properties consider only correct replicas.
 
 use super::Pbft;
 use super::machine::{Answer, Machine};
@@ -14,26 +14,26 @@ use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-/// The past of a cluster, as far as its properties ask for it.
+/// The history of a cluster that the properties need.
 #[derive(Debug, Clone, Default)]
 pub struct Ghost {
-    /// The requests that replicas executed at each sequence number while they were correct, and who did.
+    /// For each sequence number and request digest, the replicas that executed that request while they were correct.
     executed: Arc<BTreeMap<(Seq, Digest), Doers>>,
-    /// The requests that replicas prepared at each sequence number in each view while they were correct, and who did.
+    /// For each sequence number, view and request digest, the replicas that prepared that request while they were correct.
     prepared: Arc<BTreeMap<(Seq, View, Digest), Doers>>,
-    /// The states that replicas had at checkpoints while they were correct, and who did.
+    /// For each checkpoint and state digest, the replicas that had that state while they were correct.
     states: Arc<BTreeMap<(Seq, Digest), Doers>>,
-    /// For each client: the latest timestamp that a correct replica executed, and the answers it had, as a rule one.
+    /// For each client: the latest timestamp that a correct replica executed, and the results computed for it (normally only one).
     answers: Vec<(u32, Vec<Answer>)>,
     /// The answers that clients got.
     history: ClientHistory,
-    /// The writes that clients got an answer to. Only anomalies need them, so explorations, which have no time, do without.
+    /// The writes acknowledged to clients. Only anomaly detectors need them, so the model checker, which has no clock, omits them.
     acknowledged: Acknowledged,
     /// Replicas whose disks have lost confirmed writes. Only an assumption needs them.
     lost_data: Doers,
-    /// For each node, what was seen of it last.
+    /// For each node, a summary of its state when it was last observed.
     seen: Vec<Seen>,
-    /// The properties that the last step broke. Made anew by each step, so they are no part of what is remembered.
+    /// The violations found in the last step. Recomputed at each step, and excluded from the hash.
     news: News,
 }
 
@@ -43,10 +43,10 @@ impl Hash for Ghost {
     }
 }
 
-/// Replicas that did the same: bit `i` for replica `i`.
+/// The set of replicas that executed, prepared or checkpointed the same thing: bit `i` for replica `i`.
 ///
-/// SUBTLE: all of them are remembered, since whoever is marked Byzantine later is no correct replica any more, and what is
-/// promised is that no two of those differ.
+/// SUBTLE: every such replica is recorded, not only the first. A replica may be marked Byzantine later, and the properties compare
+/// only replicas that are still correct.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 struct Doers(u128);
 
@@ -57,20 +57,20 @@ impl Doers {
         self.0 >> id.0 & 1 == 1
     }
 
-    /// The first of them that is still correct.
+    /// Returns the first replica in the set that is still correct.
     fn correct(self, nodes: &Nodes<Pbft>) -> Option<NodeId> {
         (0..128).map(NodeId).find(|id| self.has(*id) && nodes.is_correct(*id))
     }
 }
 
-/// Notes that a replica did something.
+/// Adds replica `who` to the set stored under the key `what`.
 fn note<K: Ord + Clone>(all: &mut Arc<BTreeMap<K, Doers>>, what: K, who: NodeId) {
     if !all.get(&what).is_some_and(|doers| doers.has(who)) {
         Arc::make_mut(all).entry(what).or_default().0 |= 1 << who.0;
     }
 }
 
-/// Forgets that a replica did some things.
+/// Removes replica `who` from every set whose key satisfies `is_undone`.
 fn take_back<K: Ord + Clone>(all: &mut Arc<BTreeMap<K, Doers>>, who: NodeId, is_undone: impl Fn(&K) -> bool) {
     Arc::make_mut(all).retain(|what, doers| {
         if is_undone(what) {
@@ -80,7 +80,7 @@ fn take_back<K: Ord + Clone>(all: &mut Arc<BTreeMap<K, Doers>>, who: NodeId, is_
     });
 }
 
-/// A replica that is still correct and did something else at a sequence number, if there is one.
+/// Returns a replica that is still correct and is recorded at `seq` with a digest other than `digest`, if there is one.
 fn rival(
     all: &BTreeMap<(Seq, Digest), Doers>,
     seq: Seq,
@@ -91,7 +91,7 @@ fn rival(
     here.filter(|((_, other), _)| *other != digest).find_map(|(_, doers)| doers.correct(nodes))
 }
 
-/// The states of checkpoints that a replica has.
+/// Returns the sequence number and state of each checkpoint whose state the replica holds.
 fn states(disk: &ReplicaDisk) -> impl Iterator<Item = (Seq, &Machine)> {
     let stable = disk.stable.machine.iter().map(|machine| (disk.stable.seq, machine));
     stable.chain(disk.snapshots.iter().map(|(seq, machine)| (*seq, machine)))
@@ -101,38 +101,38 @@ fn last_state(disk: &ReplicaDisk) -> Seq {
     states(disk).map(|(seq, _)| seq).max().unwrap_or(0)
 }
 
-/// A node at a glance.
+/// A summary of a node's state, used to detect what a step changed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 struct Seen {
     executed: Seq,
-    /// The last execution that the acknowledged writes were told of.
+    /// The last executed sequence number that was reported to `Ghost::acknowledged`.
     noted: Seq,
-    /// Sequence number and view of the newest certificates: how many of them there are, and their greatest.
+    /// The number of prepared certificates, the sum of their sequence numbers, and the sum of their views.
     prepared: (usize, Seq, View),
-    /// The last checkpoint it has a state of.
+    /// The sequence number of the latest checkpoint whose state the replica holds.
     checkpoint: Seq,
     /// Timestamp of the answer a client accepted last.
     answered: u32,
 }
 
-/// The faults that the last step has shown.
+/// The property violations that the last step revealed.
 #[derive(Debug, Clone, Default)]
 pub(super) struct News {
     pub(super) actor: NodeId,
-    /// Executed where another correct replica executed something else.
+    /// A sequence number at which the actor and another correct replica executed different requests, and that other replica.
     pub(super) disagrees: Option<(Seq, NodeId)>,
-    /// Executed before something that comes before it: where, and what was executed last.
+    /// A sequence number that the actor executed out of order, and the number that it executed just before.
     pub(super) out_of_order: Option<(Seq, Seq)>,
-    /// Prepared what conflicts with another correct replica's certificate.
+    /// A sequence number and view in which the actor and another correct replica prepared different requests, and that other replica.
     pub(super) two_certificates: Option<(Seq, View, NodeId)>,
-    /// Has another state at a checkpoint than another correct replica had.
+    /// A checkpoint at which the actor and another correct replica had different states, and that other replica.
     pub(super) differs: Option<(Seq, NodeId)>,
-    /// Accepted an answer that no correct replica gave.
+    /// The timestamp and result of a request for which the client accepted a result that no correct replica computed.
     pub(super) false_reply: Option<(u32, Answered)>,
 }
 
 impl Ghost {
-    /// Looks at the node that just acted.
+    /// Records what `actor` did in the step that just ended, and any violations that the step revealed.
     pub(super) fn observe(&mut self, pbft: &Pbft, nodes: &Nodes<Pbft>, actor: NodeId) {
         self.news = News { actor, ..News::default() };
         self.history.forget_news();
@@ -162,7 +162,7 @@ impl Ghost {
         }
     }
 
-    /// Sees every node as it is now, as if it had been so before.
+    /// Takes each node's current state as the baseline for the next step, without recording any change.
     pub(super) fn refresh(&mut self, pbft: &Pbft, nodes: &Nodes<Pbft>) {
         self.make_room(pbft);
         for (at, seen) in self.seen.iter_mut().enumerate() {
@@ -170,10 +170,10 @@ impl Ghost {
         }
     }
 
-    /// The faults that the last step of a node has shown.
+    /// Returns the violations found in the last observed step, if `actor` took that step.
     ///
-    /// SUBTLE: a message lost on its way to a node is a step of that node that nobody observes; what is known then is
-    /// still the news of the step before, perhaps of another node.
+    /// SUBTLE: the loss of a message counts as a step of its receiver, but the ghost does not observe that step. `news` then still
+    /// describes the previous step, which may belong to another node.
     pub(super) fn news(&self, actor: NodeId) -> Option<&News> {
         (self.news.actor == actor).then_some(&self.news)
     }
@@ -193,7 +193,7 @@ impl Ghost {
         self.lost_data.has(replica)
     }
 
-    /// A node goes on from what its disk has now. What a hanging disk never wrote was never sent either, so it is taken back.
+    /// Handles data loss on a node's disk. If a hanging disk never wrote an update, no message reported it, so the ghost undoes it.
     fn on_disk_loss(&mut self, pbft: &Pbft, nodes: &Nodes<Pbft>, actor: NodeId, loss: DiskLoss) {
         self.seen.resize(pbft.n + pbft.clients, Seen::default());
         let kept = glance(pbft, nodes, actor);
@@ -215,7 +215,7 @@ impl Ghost {
         });
     }
 
-    /// Notes where a replica has executed requests, also a Byzantine one: its answers may be the ones that a client accepts.
+    /// Records the requests that a replica has newly executed. Includes Byzantine replicas, since a client may accept their replies.
     fn see_requests(&mut self, pbft: &Pbft, disk: &ReplicaDisk, actor: NodeId) {
         self.seen.resize(pbft.n + pbft.clients, Seen::default());
         let last = std::mem::replace(&mut self.seen[actor.index()].noted, disk.executed);
@@ -257,7 +257,7 @@ impl Ghost {
         self.see_answers_given(disk);
     }
 
-    /// §4.3: a checkpoint proves a state because correct replicas have the same one there.
+    /// Records the replica's new checkpoint states, and checks that other correct replicas have the same states there (§4.3).
     fn see_states(&mut self, nodes: &Nodes<Pbft>, disk: &ReplicaDisk, actor: NodeId) {
         let last = std::mem::replace(&mut self.seen[actor.index()].checkpoint, last_state(disk));
         for (seq, machine) in states(disk).filter(|(seq, _)| *seq > last) {
@@ -269,7 +269,7 @@ impl Ghost {
         }
     }
 
-    /// Forgets what lies far below a stable checkpoint of a correct replica. A quorum has executed it alike.
+    /// Discards the records of old sequence numbers: those far below a correct replica's stable checkpoint, on which a quorum agreed.
     fn forget(&mut self, is_old: impl Fn(Seq) -> bool) {
         if self.executed.keys().next().is_some_and(|(seq, _)| is_old(*seq)) {
             Arc::make_mut(&mut self.executed).retain(|(seq, _), _| !is_old(*seq));
@@ -324,7 +324,7 @@ impl Ghost {
     }
 }
 
-/// Whatever certificate is new, one of these differs: their number, or the sum of their places.
+/// Returns the number of prepared certificates and the sums of their sequence numbers and views, to detect a new certificate.
 fn newest(disk: &ReplicaDisk) -> (usize, Seq, View) {
     let certs = || disk.slots.iter().filter_map(|slot| slot.prepared.as_ref());
     let sum = |(seqs, views): (Seq, u64), cert: &super::message::PreparedCert| {

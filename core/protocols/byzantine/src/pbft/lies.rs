@@ -1,9 +1,9 @@
-//! The lies of Byzantine replicas. The code of a node is honest; a behaviour changes what leaves it, and follows from the
-//! message alone, so that Byzantine replicas who never talked lie alike.
+//! The behaviours of Byzantine replicas. Every node runs the correct code; a behaviour alters only its outgoing messages. The
+//! alteration is deterministic, so Byzantine replicas tell consistent lies without communicating.
 //!
-//! A Byzantine replica signs with its own key only. So it cannot make up a client's request, nor another's vote: it can keep
-//! silent, put real requests in another order for some, vote for what nobody proposed, answer falsely, delay and repeat.
-//! When it forges, the signature is its own, and everybody who checks finds out.
+//! A Byzantine replica signs only with its own key, so it cannot invent a client's request or another replica's vote. It can stay
+//! silent, send real requests in a different order to some replicas, vote for a digest that nobody proposed, send false replies,
+//! and delay or replay messages. Any receiver that checks signatures detects a forgery.
 
 use super::machine::{Answer, Call};
 use super::message::{
@@ -61,36 +61,36 @@ const fn behaviour(name: &'static str, text: &'static str) -> Behaviour {
     Behaviour { name, text }
 }
 
-/// When a replayed message comes again.
+/// The delays after which the copies of a replayed message are sent, in microseconds.
 const REPLAYS_US: [u64; 2] = [300 * MS, 900 * MS];
 
-/// How long messages are held back.
+/// The delay that the “delays for some” behaviour adds to a message, in microseconds.
 const DELAY_US: u64 = 150 * MS;
 
-/// Which of two halves a node is in. Those who equivocate tell each half its own order.
+/// Returns which half of the nodes `id` is in: 0 or 1. An equivocating replica sends each half a different order.
 fn half(id: NodeId) -> u16 {
     id.0 % 2
 }
 
-/// The order the other half is told: 1 and 2 change places, 3 and 4, and so on.
+/// Returns the sequence number sent to the other half in place of `seq`: 1 and 2 are swapped, 3 and 4, and so on.
 fn swapped(seq: Seq) -> Seq {
     if seq % 2 == 1 { seq + 1 } else { seq.saturating_sub(1) }
 }
 
-/// A digest that is nobody's, another one for each receiver.
+/// Returns a made-up digest that matches no request and differs for each receiver.
 fn wrong(digest: Digest, to: NodeId) -> Digest {
     let mut bytes = digest.0.to_vec();
     bytes.extend_from_slice(&to.0.to_le_bytes());
     Digest::of(&bytes)
 }
 
-/// All but the first.
+/// Returns all elements except the first.
 fn rest<T: Clone>(all: &Arc<[T]>) -> Arc<[T]> {
     all.get(1..).unwrap_or_default().into()
 }
 
 impl Pbft {
-    /// Sends what a Byzantine node puts in the place of a message.
+    /// Applies a Byzantine behaviour to the outgoing message `msg`, and sends the resulting messages, if any.
     pub(super) fn tell(&self, lie: Lie, msg: Msg, told: &mut Told<Msg>) {
         let msg = match lie.behaviour {
             1 => return told.why(&rules::LIE_SILENT, lie.to),
@@ -119,13 +119,13 @@ impl Pbft {
         told.send(msg);
     }
 
-    /// Signs anew what a Byzantine replica changed of its own message.
+    /// Signs an altered message with the Byzantine replica's own key.
     fn own<T: Wire>(&self, lie: Lie, body: T) -> Signed<T> {
         Signed::new(&self.keys, lie.from, body)
     }
 
-    /// Equivocation: the half the Byzantine replica is not in is told another order. All it says of sequence numbers, its votes as
-    /// well as its pre-prepares, so that two Byzantine replicas back each other up.
+    /// Equivocates: swaps the sequence number in a message to the half that the Byzantine replica is not in. Alters votes as well
+    /// as pre-prepares, so that two Byzantine replicas support each other's lies.
     fn in_order_of_half(&self, lie: Lie, msg: Msg, told: &mut Told<Msg>) -> Msg {
         if half(lie.from) == half(lie.to) {
             return msg;
@@ -184,7 +184,7 @@ impl Pbft {
         }
     }
 
-    /// Another answer, the same for whoever lies. A write is answered “ok” and nothing else: no false answer looks like it.
+    /// Falsifies the result in a reply, in the same way at every Byzantine replica. A put's reply has no value, so it is left unchanged.
     fn answer_falsely(&self, lie: Lie, msg: Msg, told: &mut Told<Msg>) -> Msg {
         match msg {
             Msg::Reply(reply) if reply.signer() == lie.from && reply.answer != Answer::Done => {
@@ -200,7 +200,7 @@ impl Pbft {
         }
     }
 
-    /// With each pre-prepare: the votes of all others for it, signed with the Byzantine replica's own key.
+    /// If `msg` is the replica's own pre-prepare, sends matching votes in the other replicas' names, signed with its own key.
     fn forge_votes_for(&self, lie: Lie, msg: &Msg, told: &mut Told<Msg>) {
         let Msg::PrePrepare(Proposal { pre_prepare, .. }) = msg else { return };
         if pre_prepare.signer() != lie.from {
@@ -218,8 +218,8 @@ impl Pbft {
         told.send(Msg::Vote(self.own(lie, Vote { phase: Phase::Commit, view, seq, digest })));
     }
 
-    /// A certificate with a signature too few, a checkpoint nobody signed, a new-view without what follows from it, a state
-    /// that is not the one that was signed.
+    /// Invalidates the proof in `msg`: removes a signature from a certificate, claims an unproved checkpoint, changes the
+    /// pre-prepares of a new-view, or alters a transferred state.
     fn spoil_proof(&self, lie: Lie, msg: Msg, told: &mut Told<Msg>) -> Msg {
         let spoiled = match &msg {
             Msg::ViewChange(change) if change.signer() == lie.from => {
@@ -276,7 +276,8 @@ impl Pbft {
         self.own(lie, ViewChange { prepared: [].into(), ..change.clone() })
     }
 
-    /// The new-view that follows when its own view-change shows nothing, as it told everybody before: nobody can tell.
+    /// Rebuilds a new-view as if the primary's own view-change had no prepared certificates. This matches the view-change that the
+    /// primary sent earlier, so the backups cannot detect the omission.
     fn begin_without_certificates(&self, lie: Lie, new: Signed<NewView>, told: &mut Told<Msg>) -> Msg {
         let is_own =
             |change: &&Signed<ViewChange>| change.signer() == lie.from && !change.prepared.is_empty();

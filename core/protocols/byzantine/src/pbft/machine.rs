@@ -1,4 +1,4 @@
-//! The replicated state machine as PBFT speaks of it: signed and digested (OSDI '99, §4.1, §4.3).
+//! The replicated state machine, with the encodings that PBFT needs for signatures and digests (OSDI '99, §4.1, §4.3).
 
 pub use playground_engine::toolkit::registers::{Answer, CLIENTS_MAX, Call, KEYS, Machine};
 
@@ -29,7 +29,7 @@ impl Wire for Answer {
     }
 }
 
-/// The digest of a whole state machine, each client's last reply included: what checkpoints speak of.
+/// Returns the digest of a state machine, including each client's last reply. Checkpoint messages carry this digest.
 pub fn digest_of_state(machine: &Machine) -> Digest {
     let mut bytes = Vec::with_capacity(64);
     machine.values().for_each(|(_, value)| bytes.extend_from_slice(&value.to_le_bytes()));

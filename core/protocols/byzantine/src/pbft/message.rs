@@ -25,7 +25,7 @@ messages! { list MESSAGES;
     ViewChange(change: Signed<ViewChange>): A reply "VC" "View-change";
     /// The primary of the next view begins it (§4.4).
     NewView(new_view: Signed<NewView>): A "NV" "New-view";
-    /// A replica says how far it is, so that others send it what it lacks (Castro and Liskov 2002).
+    /// A replica reports its progress, so that other replicas resend what it lacks (Castro and Liskov 2002).
     Status(status: Signed<Status>): E "ST" "Status";
     /// A stable checkpoint with its proof, for a replica that fell behind it (§4.4 of OSDI '99).
     State(state: Arc<Transfer>): E reply "SNAP" "State";
@@ -33,7 +33,7 @@ messages! { list MESSAGES;
     Committed(certificate: CommittedCert): E reply "CERT" "commit certificate";
 }
 
-// Whether a signature is good takes the keys, which the protocol has: it tells them all.
+// Checking a signature needs the keys, which `Pbft` holds, so `Pbft` describes these payloads itself.
 impl<T> Payload for Signed<T> {}
 impl Payload for Proposal {}
 impl Payload for Transfer {}
@@ -44,16 +44,16 @@ impl Payload for CommittedCert {}
 pub struct Request {
     /// t: the client's timestamps rise, so that each request takes effect once.
     pub timestamp: u32,
-    /// o: what to do.
+    /// o: the operation to execute.
     pub call: Call,
 }
 
 /// `⟨PRE-PREPARE, v, n, d⟩`, signed by the primary of v.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct PrePrepare {
-    /// v.
+    /// v: the view in which the request is proposed.
     pub view: View,
-    /// n.
+    /// n: the sequence number assigned to the request.
     pub seq: Seq,
     /// d: the request's digest.
     pub digest: Digest,
@@ -64,11 +64,11 @@ pub struct PrePrepare {
 pub struct Proposal {
     /// The part that the primary signed.
     pub pre_prepare: Signed<PrePrepare>,
-    /// m; `None` for the null request, which fills a gap in a new view.
+    /// m: the client's request; `None` for the null request, which fills a gap in a new view.
     pub request: Option<Signed<Request>>,
 }
 
-/// Which of the two rounds of votes.
+/// The voting phase that a vote belongs to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Phase {
     /// Agree on the order within a view.
@@ -82,9 +82,9 @@ pub enum Phase {
 pub struct Vote {
     /// Prepare or commit.
     pub phase: Phase,
-    /// v.
+    /// v: the view in which the vote is cast.
     pub view: View,
-    /// n.
+    /// n: the sequence number that the vote is for.
     pub seq: Seq,
     /// d: the request's digest.
     pub digest: Digest,
@@ -93,20 +93,20 @@ pub struct Vote {
 /// `⟨REPLY, v, t, c, i, r⟩`: its signer is the replica i.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Reply {
-    /// v, so that the client learns who leads.
+    /// v: the replica's view, from which the client learns the current primary.
     pub view: View,
     /// t: the request's timestamp.
     pub timestamp: u32,
-    /// c.
+    /// c: the client that sent the request.
     pub client: NodeId,
-    /// r: what the operation answered.
+    /// r: the result of the operation.
     pub answer: Answer,
 }
 
 /// `⟨CHECKPOINT, n, d, i⟩`: its signer is the replica i.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Checkpoint {
-    /// n: the last request executed in the state.
+    /// n: the sequence number of the last request reflected in the state.
     pub seq: Seq,
     /// d: the state's digest.
     pub digest: Digest,
@@ -119,24 +119,24 @@ pub struct ViewChange {
     pub view: View,
     /// n: the replica's last stable checkpoint.
     pub stable: Seq,
-    /// C: the proof of it; nothing for the beginning.
+    /// C: the checkpoint messages that prove checkpoint n; empty if n is 0.
     pub checkpoints: Arc<[Signed<Checkpoint>]>,
-    /// P: what the replica has prepared above n.
+    /// P: the replica's prepared certificates for sequence numbers above n.
     pub prepared: Arc<[PreparedCert]>,
 }
 
 /// `⟨NEW-VIEW, v+1, V, O⟩`, signed by the primary of v+1.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct NewView {
-    /// v+1.
+    /// v+1: the view that starts.
     pub view: View,
-    /// V: the view changes it rests on.
+    /// V: the quorum of view-change messages that justifies the new view.
     pub view_changes: Arc<[Signed<ViewChange>]>,
     /// O: the pre-prepares that follow from V.
     pub proposals: Arc<[Proposal]>,
 }
 
-/// How far a replica is.
+/// A replica's report of its progress.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Status {
     /// The sender's view.
@@ -145,12 +145,12 @@ pub struct Status {
     pub is_active: bool,
     /// The sequence number of the sender's last stable checkpoint.
     pub stable: Seq,
-    /// The last request it executed.
+    /// The sequence number of the last request that the sender executed.
     pub executed: Seq,
 }
 
-/// A pre-prepare and matching prepares of as many different backups as make a quorum with the primary: whoever has it
-/// has *prepared* the request (§4.2).
+/// A pre-prepare and matching prepares from enough different backups to form a quorum with the primary. A replica that holds this
+/// certificate has *prepared* the request (§4.2).
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct PreparedCert {
     /// The pre-prepare with its request. The paper leaves the request out and lets replicas fetch it.
@@ -171,7 +171,7 @@ pub struct CommittedCert {
 /// A stable checkpoint: a quorum of matching checkpoint messages, and the state they speak of.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Transfer {
-    /// The proof.
+    /// The quorum of checkpoint messages that proves `machine`.
     pub checkpoints: Arc<[Signed<Checkpoint>]>,
     /// The state.
     pub machine: Machine,

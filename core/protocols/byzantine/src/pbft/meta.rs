@@ -150,7 +150,7 @@ params! {
     choice client_load: Load => client::LOAD;
 }
 
-/// The words of [`AT`]: replicas beyond these are asked by number.
+/// Display names for the values of [`AT`]. Replicas beyond this list are selected by number.
 const ASKED_NAMES: [&str; 16] = [
     "the primary",
     "n1",
@@ -170,7 +170,7 @@ const ASKED_NAMES: [&str; 16] = [
     "n15",
 ];
 
-/// Which replica a client asks first.
+/// Returns the argument that selects the replica to which a client first sends its request.
 const fn at() -> ArgSpec {
     ArgSpec::named(AT, REPLICAS_MAX, 0, &ASKED_NAMES)
 }
@@ -182,7 +182,7 @@ const OPERATIONS: &[OperationSpec] = &[
     operation("cas", "Compare and swap", &[key(), value("expected", 0), value("value", 1), at()]),
 ];
 
-/// Messages of a request that meets no fault.
+/// The message kinds that a request uses in a run without faults.
 const NORMAL: [u8; 5] = [
     kind_named(MESSAGES, "Request"),
     kind_named(MESSAGES, "Pre-prepare"),
@@ -237,7 +237,7 @@ const MEASURES: &[Measure] = &[
 fn normal_case(setting: &Setting<'_>) -> Option<Delays> {
     let delays = Delays::of(setting)?.within(5, setting, "request-timeout-ms")?;
     let has_room = setting.get("window") >= setting.get("checkpoint-interval") + setting.get("clients");
-    // A status brings messages again that are still on their way: it must be rare beside a request's five.
+    // A status message causes messages still in flight to be resent, so its interval must be much longer than a request's five delays.
     let is_status_rare = setting.get("status-ms") == 0 || delays.within(20, setting, "status-ms").is_some();
     delays.within(3, setting, "view-change-timeout-ms").filter(|_| has_room && is_status_rare)
 }

@@ -45,11 +45,11 @@
 //!
 //! # Modules
 //!
-//! [`message`] and [`state`] are the messages and what nodes hold, [`signing`] signs and checks. `normal`, `checkpoint`
-//! and `view_change` are §4.2 to §4.4, `certificate` says when a certificate is valid and what follows from view-changes,
-//! `paper` what the paper asks for where a twin does not, `patience` is what backups wait for, `catch_up` how messages that were lost come again, `client` is §4.1, and `lies` is
-//! what Byzantine nodes do.
-//! `SIMPLIFICATIONS` in `meta` lists where the simulation differs from its sources.
+//! [`message`] and [`state`] define the messages and the nodes' state; [`signing`] creates and verifies signatures. `client` is
+//! §4.1, and `normal`, `checkpoint` and `view_change` are §4.2 to §4.4. `certificate` validates certificates and computes a new
+//! view. `paper` applies the paper's rules where a faulty variant (a *twin*) does not. `patience` is the view-change timer,
+//! `catch_up` resends lost messages, and `lies` implements the Byzantine behaviours. `SIMPLIFICATIONS` in `meta` lists where the
+//! simulation differs from its sources.
 #![doc = include_str!("about.md")]
 
 mod anomalies;
@@ -107,7 +107,7 @@ impl Pbft {
         (self.n - 1) / 3
     }
 
-    /// How many replicas it takes for a certificate here, and why so many.
+    /// Returns the quorum size in this configuration, and its formula for display.
     const fn quorum_rule(&self) -> (usize, &'static str) {
         let f = self.faulty_max();
         match (self.needs_f_plus_1, self.needs_2f_plus_1) {
@@ -117,7 +117,7 @@ impl Pbft {
         }
     }
 
-    /// How many replicas it takes for a certificate here.
+    /// Returns the number of replicas that a certificate needs in this configuration.
     #[doc(hidden)]
     pub const fn quorum(&self) -> usize {
         self.quorum_rule().0
@@ -168,13 +168,13 @@ impl Pbft {
         Signed::new(&self.keys, ctx.me(), body)
     }
 
-    /// Whether a signature is its signer's. The twin that does not check takes every one for genuine.
+    /// Returns whether a signature is valid. The faulty variant that skips signature checks accepts every signature.
     #[doc(hidden)]
     pub fn is_genuine<T>(&self, signed: &Signed<T>) -> bool {
         self.believes_signatures || signed.is_genuine(&self.keys)
     }
 
-    /// Whether a message is signed by a replica, as it should be; notes it if not.
+    /// Returns whether a message is accepted as signed by a replica. Records a reason if the signer or the signature is invalid.
     fn is_of_replica<T>(&self, ctx: &mut Ctx<'_, Self>, signed: &Signed<T>) -> bool {
         let signer = signed.signer();
         if !self.is_replica(signer) {

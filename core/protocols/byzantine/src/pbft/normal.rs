@@ -11,7 +11,7 @@ use playground_engine::protocol::Ctx;
 use playground_engine::trace::MarkKind;
 
 impl Pbft {
-    /// REQUEST (§4.1): the primary proposes it, a backup relays it, and whoever executed it replies again.
+    /// Handles REQUEST (§4.1): the primary proposes the request, a backup relays it, and a replica that has executed it replies again.
     pub(super) fn on_request(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -89,7 +89,7 @@ impl Pbft {
         self.advance(ctx, r, seq);
     }
 
-    /// Proposes what waits: the window has moved, or a view has begun.
+    /// If the replica is the primary, proposes its pending requests. Called when the window advances or a view begins.
     pub(super) fn propose_waiting(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica) {
         if self.leads(ctx.me(), &r.disk) {
             for request in r.waiting.clone() {
@@ -100,7 +100,7 @@ impl Pbft {
         }
     }
 
-    /// PRE-PREPARE.
+    /// Handles PRE-PREPARE (§4.2): validates the message, then accepts it, or stores it if its view has not begun at this replica.
     pub(super) fn on_pre_prepare(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica, proposal: Proposal) {
         let PrePrepare { view, seq, digest } = *proposal.pre_prepare;
         let primary = proposal.pre_prepare.signer();
@@ -152,7 +152,7 @@ impl Pbft {
         }
     }
 
-    /// Accepts a valid pre-prepare of its view, unless it has accepted another one there.
+    /// Accepts a valid pre-prepare of the current view, unless the replica has already accepted one for that view and sequence number.
     pub(super) fn consider(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica, proposal: Proposal) {
         let PrePrepare { view, seq, digest } = *proposal.pre_prepare;
         let primary = proposal.pre_prepare.signer();
@@ -172,7 +172,7 @@ impl Pbft {
         self.accept(ctx, r, proposal);
     }
 
-    /// Takes a proposal for its own and sends its prepare.
+    /// Logs a pre-prepare as accepted. A backup also multicasts its prepare.
     pub(super) fn accept(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica, proposal: Proposal) {
         let PrePrepare { view, seq, digest } = *proposal.pre_prepare;
         let is_backup = proposal.pre_prepare.signer() != ctx.me();
@@ -189,7 +189,7 @@ impl Pbft {
         self.multicast(ctx, &Msg::Vote(vote));
     }
 
-    /// PREPARE and COMMIT.
+    /// Handles PREPARE and COMMIT (§4.2): validates and stores the vote, then advances its sequence number.
     pub(super) fn on_vote(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica, vote: &Signed<Vote>) {
         if !self.is_of_replica(ctx, vote) {
             return;
@@ -220,7 +220,7 @@ impl Pbft {
         self.mind_patience(ctx, r);
     }
 
-    /// Notes what a vote that was kept is good for.
+    /// Records the reason that explains whether a stored vote counts towards a certificate.
     fn say_counted(&self, ctx: &mut Ctx<'_, Self>, r: &Replica, vote: &Signed<Vote>) {
         let (voter, view, seq) = (vote.signer(), vote.view, vote.seq);
         let Some(slot) = r.disk.slot(seq) else { return };
@@ -251,7 +251,7 @@ impl Pbft {
                 let said = (voter, seq, count, due);
                 match vote.phase {
                     Phase::Prepare => ctx.why(&rules::COUNT_PREPARE, [count >= due], said),
-                    // The commit that comes before the last prepare waits for that.
+                    // A commit that arrives before the request is prepared takes effect only once the request is prepared.
                     Phase::Commit => {
                         ctx.why(&rules::COUNT_COMMIT, [count >= due, self.is_prepared_due(slot, view)], said);
                     }
@@ -260,7 +260,7 @@ impl Pbft {
         }
     }
 
-    /// How many votes it takes. The primary's pre-prepare stands for its prepare.
+    /// Returns the number of votes needed in `phase`. The primary's pre-prepare counts as its prepare, so one prepare fewer is needed.
     #[doc(hidden)]
     pub fn needed(&self, phase: Phase) -> usize {
         match phase {
@@ -290,8 +290,7 @@ impl Pbft {
         self.counting(slot, proposal, phase).count()
     }
 
-    /// Moves a sequence number on as far as its votes allow: prepared, committed, executed. Says whether something was
-    /// executed.
+    /// Advances a sequence number as far as its votes allow: prepared, committed, executed. Returns whether any request was executed.
     pub(super) fn advance(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica, seq: Seq) -> bool {
         if !r.disk.is_active() {
             return false;
@@ -327,7 +326,8 @@ impl Pbft {
         false
     }
 
-    /// Executes what is committed, in order (§4.2). `news` is what was just committed. Says whether something was executed.
+    /// Executes committed requests in order (§4.2). `news` is the sequence number just committed. Returns whether any request was
+    /// executed.
     pub(super) fn execute_ready(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica, news: Option<Seq>) -> bool {
         let mut executed = false;
         if self.executes_at_once {
@@ -374,7 +374,8 @@ impl Pbft {
                 match is_new.then(|| machine.apply(position, timestamp, request.call)).flatten() {
                     Some(answer) => {
                         ctx.why(&rules::EXECUTE, [in_order], (seq, client, timestamp));
-                        // Its view gets something done. A certificate of an earlier one says nothing of this.
+                        // The current view has made progress, so reset the timeout. A certificate from an earlier view does not
+                        // show progress.
                         if r.disk.is_active() && committed_in == view {
                             r.view_changes_in_a_row = 0;
                         }
@@ -391,7 +392,7 @@ impl Pbft {
         }
     }
 
-    /// Remembers what was done, more than one step can do: a state fetched and a window's worth of requests.
+    /// Appends `done` to the history of executions. The history holds what one step can add: a state transfer and a window of requests.
     pub(super) fn note_done(&self, r: &mut Replica, done: Done) {
         if r.disk.done.len() as u64 > self.window {
             r.disk.done.pop_front();
@@ -400,7 +401,7 @@ impl Pbft {
     }
 }
 
-/// Whether everything before a sequence number is executed: the twin that does not wait looks afterwards.
+/// Returns whether all sequence numbers below `seq` are executed. Used to explain a step of the variant that executes out of order.
 fn has_executed_before(disk: &ReplicaDisk, seq: Seq) -> bool {
     let mut before = disk.stable.seq + 1..seq;
     !disk.lacks_state() && before.all(|at| disk.slot(at).is_some_and(|slot| slot.is_executed))

@@ -1,4 +1,4 @@
-//! Panels of facts and tables: what is on disk, what is in memory, and why a certificate needs so many.
+//! Panels of facts and tables: a node's state on disk and in memory, and the derivation of the quorum size.
 
 use super::Pbft;
 use super::describe::{request_phrase, signers};
@@ -31,7 +31,7 @@ impl Pbft {
         Panel::Facts { title: "In memory", kept: Kept::Volatile, facts }
     }
 
-    /// The threshold and the reason for it; and whether more than f replicas are Byzantine.
+    /// Returns the panel that explains the quorum size, and says whether more than f replicas are Byzantine.
     pub(super) fn quorum_panel(&self, nodes: &Nodes<Self>) -> Panel {
         let (n, f, (quorum, formula)) = (self.n, self.faulty_max(), self.quorum_rule());
         let shared = (2 * quorum).saturating_sub(n);

@@ -1,5 +1,5 @@
-//! The paper's rules, whichever rule a twin has switched off. Reasons are held against it: what a twin does not check
-//! is shown as skipped, and nothing is shown to hold that does not.
+//! The paper's rules, regardless of which rule a faulty variant has switched off. Explanations of steps use these rules, so that a
+//! check that a variant skips is shown as skipped, and a condition that fails is never shown as holding.
 
 use super::Pbft;
 use super::message::{Checkpoint, Phase, Proposal, ViewChange};
@@ -7,12 +7,12 @@ use super::signing::Signed;
 use super::state::{Slot, View};
 
 impl Pbft {
-    /// How many replicas a certificate needs, so that any two share a correct one.
+    /// Returns the quorum size that the paper requires, so that any two quorums share a correct replica.
     pub(super) const fn quorum_due(&self) -> usize {
         (self.n + self.faulty_max() + 2) / 2
     }
 
-    /// How many votes it should take.
+    /// Returns the number of votes that the paper requires in `phase`.
     pub(super) fn due(&self, phase: Phase) -> usize {
         self.needed(phase) + self.quorum_due() - self.quorum()
     }
@@ -29,29 +29,29 @@ impl Pbft {
         })
     }
 
-    /// Whether something holds by the paper that holds here.
+    /// Returns whether a check that passed in this configuration also passes under the paper's rules.
     pub(super) fn holds_by_the_paper(&self, holds: impl Fn(&Self) -> bool) -> bool {
         self.paper().is_none_or(|paper| holds(&paper))
     }
 
-    /// Votes for a proposal that count by the paper.
+    /// Returns the number of votes for `proposal` that are valid under the paper's rules.
     pub(super) fn count_due(&self, slot: &Slot, proposal: &Proposal, phase: Phase) -> usize {
         let Some(paper) = self.paper() else { return self.counting(slot, proposal, phase).count() };
         paper.counting(slot, proposal, phase).filter(|vote| vote.is_genuine(&self.keys)).count()
     }
 
-    /// Whether a request is prepared in a view by the paper.
+    /// Returns whether the slot's request is prepared in `view` under the paper's rules.
     pub(super) fn is_prepared_due(&self, slot: &Slot, view: View) -> bool {
         let is_cert = |paper: &Self| slot.prepared.as_ref().is_some_and(|cert| paper.is_prepared_cert(cert));
         slot.is_prepared_in(view) && self.holds_by_the_paper(is_cert)
     }
 
-    /// Checkpoint messages that count by the paper.
+    /// Returns the number of checkpoint messages in `all` that have a valid signature.
     pub(super) fn checkpoints_due<'a>(&self, all: impl Iterator<Item = &'a Signed<Checkpoint>>) -> usize {
         all.filter(|checkpoint| checkpoint.is_genuine(&self.keys)).count()
     }
 
-    /// View-changes that count by the paper.
+    /// Returns the number of view-change messages in `all` that are valid under the paper's rules.
     pub(super) fn changes_due<'a>(&self, all: impl Iterator<Item = &'a Signed<ViewChange>>) -> usize {
         let Some(paper) = self.paper() else { return all.count() };
         let is_valid = |change: &&Signed<ViewChange>| {

@@ -1,18 +1,17 @@
-//! How long a backup waits, and for what (§4.4, §4.5.2).
+//! The view-change timer: its timeout, and the request that a backup waits for (§4.4, §4.5.2).
 
 use super::Pbft;
 use super::state::{Awaited, Replica, Timer};
 use playground_engine::protocol::Ctx;
 
-/// The patience is doubled so often at most: 64 times the first.
+/// Maximum number of times that the view-change timeout doubles, which caps it at 64 times its initial value.
 const DOUBLINGS_MAX: u8 = 6;
 
 impl Pbft {
-    /// Starts or stops the timer (§4.4): a backup that knows of a request and has not executed it is waiting. The timer is
-    /// for one request; when that is executed, the backup waits anew for another, if there is one.
+    /// Starts or stops the view-change timer (§4.4). The timer runs while a backup knows of a request that it has not executed. It
+    /// tracks one request; when that request is executed, the timer restarts for the next pending request, if there is one.
     ///
-    /// SUBTLE: whatever else is executed meanwhile does not restart it, or a primary could starve one client by serving
-    /// others.
+    /// SUBTLE: executing other requests does not restart the timer. Otherwise a primary could starve one client by serving others.
     pub(super) fn mind_patience(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica) {
         if !r.disk.is_active() {
             return;
@@ -35,7 +34,7 @@ impl Pbft {
 }
 
 impl Replica {
-    /// Whether what the timer is for is still to come.
+    /// Returns whether the request or sequence number that the timer tracks is still unexecuted.
     fn is_awaited(&self, awaited: Awaited) -> bool {
         match awaited {
             Awaited::Request(client, timestamp) => {
@@ -45,8 +44,8 @@ impl Replica {
         }
     }
 
-    /// The request to wait for next: that of the client after the last one, so that each has its turn; without any, the
-    /// next sequence number, since requests are executed in the order in which they were proposed.
+    /// Returns what the timer tracks next: the next client's pending request, in round-robin order. If no request is pending,
+    /// returns the next sequence number, since requests are executed in the order of their numbers.
     fn next_awaited(&self) -> Awaited {
         let last = if let Some(Awaited::Request(client, _)) = self.awaited { Some(client) } else { None };
         let after = self.waiting.iter().find(|m| last.is_some_and(|last| m.signer() > last));

@@ -1,5 +1,5 @@
-//! The properties of PBFT, checked after every step. They apply to correct nodes: one that was ever marked Byzantine is
-//! none any more. All but the order of execution is promised only while at most f replicas are faulty (§3).
+//! The properties of PBFT, checked after every step. They apply to correct nodes, that is, nodes never marked Byzantine. All except
+//! the order of execution are guaranteed only while at most f replicas are faulty (§3).
 
 use super::Pbft;
 use super::ghost::{Ghost, News};

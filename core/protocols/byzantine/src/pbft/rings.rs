@@ -1,4 +1,4 @@
-//! Certificates as rings: who signed, who did not, and how many it takes.
+//! Certificates drawn as rings: which replicas have signed, and how many signatures are needed.
 
 use super::Pbft;
 use super::message::{Phase, PreparedCert, Proposal, Vote};
@@ -8,18 +8,18 @@ use playground_engine::id::NodeId;
 use playground_engine::protocol::Nodes;
 use playground_engine::view::{Answer, Fact, Kept, Notch, Panel, QuorumView, Threshold};
 
-/// Sequence numbers whose certificates are shown.
+/// Maximum number of sequence numbers whose certificates are shown.
 const CERTIFICATES_MAX: usize = 2;
-/// Rivals of theirs that are shown; facts tell of more.
+/// Maximum number of rings shown for rival digests. The panel of facts lists further rival votes.
 const RIVALS_MAX: usize = 2;
-/// Rings shown in all, that of a view change included.
+/// Maximum total number of rings shown, including the ring of a view change.
 const RINGS_MAX: usize = 6;
-/// Facts about votes for another digest.
+/// Maximum number of facts shown about votes for a rival digest.
 const RIVAL_FACTS_MAX: usize = 8;
 
 const PHASES: [Phase; 2] = [Phase::Prepare, Phase::Commit];
 
-/// A certificate, and what others signed in its stead.
+/// The ring of a certificate, and the rings of votes for rival digests.
 type Ring = (QuorumView, Vec<QuorumView>);
 
 const fn word(phase: Phase) -> &'static str {
@@ -30,8 +30,8 @@ const fn word(phase: Phase) -> &'static str {
 }
 
 impl Pbft {
-    /// The newest certificates on a replica's disk, whole or not, also while it is down or between two views; and why they
-    /// need so many.
+    /// Returns panels for the newest certificates on a replica's disk, complete or not, and the panel that explains the quorum
+    /// size. Also works for a replica that has crashed or is in a view change.
     pub(super) fn certificate_panels(&self, nodes: &Nodes<Self>, disk: &ReplicaDisk) -> Vec<Panel> {
         let (mut panels, mut threshold, mut room) = (vec![], Some(self.quorum_panel(nodes)), RIVALS_MAX);
         let mut left = RINGS_MAX - usize::from(!disk.is_active());
@@ -50,8 +50,8 @@ impl Pbft {
         panels
     }
 
-    /// All that was signed about a sequence number: in the replica's view, with or without a pre-prepare; and what it prepared in
-    /// an earlier view, which it shows in view-changes until it has prepared something here again.
+    /// Returns the rings of one sequence number: the votes in the replica's view, with or without a pre-prepare, and any prepared
+    /// certificate from an earlier view. The replica reports that certificate in view-changes until it prepares the number again.
     fn rings(&self, disk: &ReplicaDisk, slot: &Slot) -> Vec<Ring> {
         let mut rings = vec![];
         let earlier = slot.prepared.as_ref().filter(|cert| cert.view() != disk.view);
@@ -68,8 +68,8 @@ impl Pbft {
         rings
     }
 
-    /// The ring: the certificate that it has just completed, full, until somebody else's vote for the next phase is in; else the
-    /// one that it is collecting; else the one by which it executed the last request.
+    /// Returns the ring drawn around a replica. This is a prepared certificate that it has just completed, until a second commit
+    /// arrives; otherwise the certificate that it is collecting; otherwise the commit certificate of its last executed request.
     pub(super) fn ring(&self, r: &Replica) -> Option<QuorumView> {
         let disk = &r.disk;
         if !disk.is_active() {
@@ -118,8 +118,8 @@ impl Pbft {
         })
     }
 
-    /// The votes of others for the same view and sequence number, but another digest, or where there is no pre-prepare: who
-    /// did, for each digest.
+    /// Returns one ring for each digest, other than that of the accepted pre-prepare, that has votes in the replica's view at this
+    /// slot. If the replica has no pre-prepare, every digest with votes gets a ring.
     fn rivals(&self, disk: &ReplicaDisk, slot: &Slot, phase: Phase, what: &str) -> Vec<QuorumView> {
         let mut digests: Vec<Digest> = strays(disk, slot, phase).map(|vote| vote.digest).collect();
         digests.sort_unstable();
@@ -150,7 +150,7 @@ impl Pbft {
         facts
     }
 
-    /// The senders of view-changes for the view a replica is moving to. Those of others are not on its disk.
+    /// Returns the ring of view-change messages for the view that a replica is moving to. Messages from other replicas are not on disk.
     pub(super) fn view_change_ring(&self, r: &Replica) -> Option<QuorumView> {
         if r.disk.is_active() {
             return None;

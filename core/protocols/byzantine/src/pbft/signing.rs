@@ -22,7 +22,7 @@ impl Digest {
     /// The value that stands for a null request's digest. Nobody knows a text that SHA-256 maps to it.
     pub const NULL: Self = Self([0; 32]);
 
-    /// The last of all, in their order.
+    /// The greatest digest in sort order.
     pub const LAST: Self = Self([0xff; 32]);
 
     /// The digest of some bytes.
@@ -61,8 +61,8 @@ impl fmt::Debug for Digest {
     }
 }
 
-/// Everybody's keys, made once for a run and shared by all that is cloned from it. A handler signs with its own node's;
-/// checking needs only the public half. By default nobody has one.
+/// The signing keys of all nodes, generated once per run and shared by clones. A handler signs with its own node's key;
+/// verification needs only the public key. The default value holds no keys.
 #[derive(Clone, Default)]
 pub struct Keys(Arc<[SigningKey]>);
 
@@ -73,7 +73,7 @@ impl fmt::Debug for Keys {
 }
 
 impl Keys {
-    /// Keys of so many nodes in a run of this seed.
+    /// Derives the keys of `nodes` nodes from the run's `seed`.
     pub fn new(seed: u64, nodes: usize) -> Self {
         let key = |node: usize| {
             let mut text = b"pbft signing key of seed and node ".to_vec();
@@ -122,14 +122,14 @@ impl<Input: Copy + PartialEq, Output: Copy> Cache<Input, Output> {
     }
 }
 
-/// A message that can be signed: it writes itself down in bytes, in one way only.
+/// A message that can be signed, because it has a canonical encoding as bytes.
 pub trait Wire {
     /// Serializes the message into `bytes`, starting with a tag byte that is unique to the message type.
     fn put(&self, bytes: &mut Vec<u8>);
 }
 
-/// A message with who signed it. Clones share it, and so each is checked once, however many nodes receive it: checking
-/// is a pure function of what is signed.
+/// A message with its signer and signature. Clones share the data and the cached result of verification, so a signature is verified
+/// once, however many nodes receive the message.
 pub struct Signed<T>(Arc<Sealed<T>>);
 
 struct Sealed<T> {
@@ -146,7 +146,7 @@ impl<T: Wire> Signed<T> {
         Self::with_key_of(keys, signer, signer, body)
     }
 
-    /// Says that `signer` signed a message, but `node` did: a forgery, unless the two are the same.
+    /// Signs a message with the key of `node`, but names `signer` as its signer. The result is a forgery unless the two are the same.
     pub fn with_key_of(keys: &Keys, node: NodeId, signer: NodeId, body: T) -> Self {
         let mut bytes = Vec::with_capacity(96);
         body.put(&mut bytes);
@@ -174,7 +174,7 @@ impl<T> Signed<T> {
         *is_genuine.get_or_init(|| keys.is_signed_by(*signer, *digest, signature))
     }
 
-    /// Appends what stands for it in a message it is part of.
+    /// Appends the digest and signature, which represent this message in the encoding of an enclosing message.
     pub(super) fn put_reference(&self, bytes: &mut Vec<u8>) {
         bytes.extend_from_slice(&self.0.digest.0);
         bytes.extend_from_slice(&self.0.signature);
@@ -211,7 +211,7 @@ impl<T> Eq for Signed<T> {}
 
 impl<T> Hash for Signed<T> {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        // The digest covers all of it.
+        // The digest covers the body and the signer.
         (self.0.digest.word(), self.signature_word()).hash(hasher);
     }
 }

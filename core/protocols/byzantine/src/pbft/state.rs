@@ -16,7 +16,7 @@ use std::sync::Arc;
 /// A sequence number, from 1; 0 is before the first.
 pub type Seq = u64;
 
-/// A view: who is primary follows from it (§4).
+/// A view number. The primary of view v is replica v mod n (§4).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct View(pub u64);
 
@@ -49,11 +49,11 @@ impl fmt::Debug for View {
 timers! { Timer;
     /// When it fires, a request was not executed in time, or a new-view did not come: move to the next view.
     ViewChange = "view change";
-    /// When it fires, a replica says how far it is.
+    /// When it fires, a replica sends a status message with its progress.
     Status = "status";
     /// When it fires, a client has no answer: ask every replica.
     Request = "request timeout";
-    /// When it fires, a busy client thinks of its next request.
+    /// When it fires, a client that generates load issues its next request.
     Load = "next request";
 }
 
@@ -67,7 +67,7 @@ pub enum Node {
 }
 
 impl Node {
-    /// The replica, if it is one.
+    /// Returns the replica's state; `None` if this node is a client.
     pub fn replica(&self) -> Option<&Replica> {
         match self {
             Self::Replica(replica) => Some(replica),
@@ -75,7 +75,7 @@ impl Node {
         }
     }
 
-    /// The client, if it is one.
+    /// Returns the client's state; `None` if this node is a replica.
     pub const fn client(&self) -> Option<&Client> {
         match self {
             Self::Client(client) => Some(client),
@@ -84,17 +84,17 @@ impl Node {
     }
 }
 
-/// A node's disk: all that a crash leaves.
+/// A node's durable state, which survives a crash.
 #[derive(Debug, Clone, Default, Hash)]
 pub enum Disk {
     /// Nothing was ever written.
     #[default]
     Empty,
-    /// A replica's.
+    /// A replica's durable state.
     Replica(Box<ReplicaDisk>),
-    /// A client's.
+    /// A client's durable state.
     Client {
-        /// Timestamp of its last request: using one twice would get an old request's answer.
+        /// Timestamp of the client's last request. Reusing a timestamp would return the result of an old request.
         timestamp: u32,
     },
 }
@@ -116,7 +116,7 @@ pub struct ReplicaDisk {
     pub checkpoints: Vec<Signed<Checkpoint>>,
     /// Snapshots of the replica's state machine at checkpoints that are not yet stable.
     pub snapshots: Vec<(Seq, Machine)>,
-    /// The last request it executed. Below the stable checkpoint only while it lacks that state.
+    /// The last sequence number that the replica executed. Below the stable checkpoint only while the replica lacks that state.
     pub executed: Seq,
     /// The state machine, with each client's last reply.
     pub machine: Machine,
@@ -131,22 +131,22 @@ pub struct Stable {
     pub seq: Seq,
     /// The state's digest.
     pub digest: Digest,
-    /// A quorum of checkpoint messages; nothing for the beginning.
+    /// The quorum of checkpoint messages that proves the checkpoint; empty for the initial state, at sequence number 0.
     pub proof: Arc<[Signed<Checkpoint>]>,
     /// The state, unless the replica lacks it.
     pub machine: Option<Machine>,
 }
 
-/// The end of a sequence number: executed, or fetched.
+/// A record that a sequence number was completed, by execution or by state transfer.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Done {
-    /// Where.
+    /// The completed sequence number.
     pub seq: Seq,
-    /// How it ended.
+    /// How the sequence number was completed.
     pub what: Ending,
 }
 
-/// The ways in which a sequence number ends.
+/// The ways in which a replica completes a sequence number.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Ending {
     /// A request that was committed in this view was executed; `None` for the null request.
@@ -164,11 +164,11 @@ pub struct Slot {
     pub proposal: Option<Proposal>,
     /// A pre-prepare of a view that has not begun here.
     pub early: Option<Proposal>,
-    /// Prepares, one of each replica: that of the latest view.
+    /// The prepares received: for each replica, the prepare with the latest view.
     pub prepares: Vec<Signed<Vote>>,
-    /// Commits, one of each replica: that of the latest view.
+    /// The commits received: for each replica, the commit with the latest view.
     pub commits: Vec<Signed<Vote>>,
-    /// The certificate of the latest view in which it prepared a request here.
+    /// The prepared certificate from the latest view in which the replica prepared this sequence number.
     pub prepared: Option<PreparedCert>,
     /// The proof that a request is committed here.
     pub committed: Option<CommittedCert>,
@@ -187,7 +187,7 @@ impl Slot {
         self.prepared.as_ref().is_some_and(|cert| cert.view() == view)
     }
 
-    /// Prepares or commits.
+    /// Returns the slot's prepares or commits, depending on `phase`.
     pub fn votes(&self, phase: Phase) -> &[Signed<Vote>] {
         match phase {
             Phase::Prepare => &self.prepares,
@@ -195,7 +195,7 @@ impl Slot {
         }
     }
 
-    /// Keeps a vote, unless the same replica has voted in this view or a later one. The vote that is in its way, if one is.
+    /// Stores a vote and returns `None`. If its signer already has a vote stored for this view or a later one, returns that vote instead.
     pub fn keep_vote(&mut self, vote: &Signed<Vote>) -> Option<Signed<Vote>> {
         let votes = match vote.phase {
             Phase::Prepare => &mut self.prepares,
@@ -213,9 +213,9 @@ impl Slot {
 /// The thing that a backup waits for (§4.4).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Awaited {
-    /// A request it was sent: its client and timestamp.
+    /// A request that the backup received, identified by its client and timestamp.
     Request(NodeId, u32),
-    /// The next number that was proposed, though nobody sent it the request.
+    /// The next sequence number to execute, if the backup knows of requests only through pre-prepares.
     Number(Seq),
 }
 
@@ -226,13 +226,13 @@ pub struct Replica {
     pub disk: ReplicaDisk,
     /// The latest request of each client that the replica knows of and has not executed.
     pub waiting: Vec<Signed<Request>>,
-    /// View changes for its view or later ones, the latest of each replica.
+    /// The latest view-change message from each replica, for this replica's view or a later one.
     pub view_changes: Vec<Signed<ViewChange>>,
     /// What the replica's view-change timer is waiting for during normal operation.
     pub awaited: Option<Awaited>,
-    /// View changes since it last executed a request: its patience doubles with each but the first.
+    /// Number of view changes since the replica last executed a request. The timeout doubles with each view change after the first.
     pub view_changes_in_a_row: u8,
-    /// Which replica hears of its status next.
+    /// Round-robin position, among the other replicas, of the peer that was last sent this idle replica's status.
     pub next_peer: u16,
 }
 
@@ -260,7 +260,7 @@ impl ReplicaDisk {
         Arc::make_mut(&mut self.slots[at])
     }
 
-    /// Where a request stands in the log of the present view, if it was proposed and not executed yet.
+    /// Returns the sequence number at which `request` is proposed in the current view, if that number is not yet executed.
     pub fn proposed_at(&self, request: &Signed<Request>) -> Option<Seq> {
         let is_it = |slot: &&Arc<Slot>| {
             slot.seq > self.executed
@@ -271,8 +271,8 @@ impl ReplicaDisk {
         self.slots.iter().find(is_it).map(|slot| slot.seq)
     }
 
-    /// The sequence number a primary gives to the next request: the one after all it gave in this view, all it knows to be
-    /// committed or executed, and the stable checkpoint.
+    /// Returns the sequence number that a primary assigns next: one above every number that is proposed in this view, committed,
+    /// executed, or covered by the stable checkpoint.
     pub fn next_seq(&self) -> Seq {
         let is_taken = |slot: &&Arc<Slot>| slot.committed.is_some() || slot.proposal_in(self.view).is_some();
         let taken = self.slots.iter().rev().find(is_taken);
@@ -326,7 +326,7 @@ pub enum Mismatch {
     Primary,
 }
 
-/// Whether a prepare counts (§4.2). Digests may be left uncompared, for the twin that does.
+/// Checks whether a prepare counts for the proposal `of` (§4.2). A faulty variant passes `false` for `matches_digests`.
 pub fn prepare_counts(vote: &Signed<Vote>, of: &Proposal, matches_digests: bool) -> Result<(), Mismatch> {
     let pre_prepare = &of.pre_prepare;
     if vote.view != pre_prepare.view {

@@ -18,7 +18,7 @@ pub(super) const PHASES: &[&str] = &["request", "pre-prepare", "prepare", "commi
 /// The phases of a view change (§4.4).
 pub(super) const VIEW_PHASES: &[&str] = &["view-change", "new-view"];
 
-/// Requests whose phases are shown.
+/// Number of phase tracks beyond which completed requests are no longer shown.
 const TRACKS_MAX: usize = 4;
 
 impl Pbft {
@@ -140,7 +140,7 @@ impl Pbft {
 
     /// A client's ring: the replies that agree with the answer most replicas gave.
     fn reply_ring(&self, client: &Client) -> Option<QuorumView> {
-        // It stays filled once the answer is believed.
+        // The ring stays filled after the client accepts the result.
         if client.asks.outstanding.is_none() && client.replies().is_empty() {
             return None;
         }
@@ -160,8 +160,8 @@ impl Pbft {
         })
     }
 
-    /// A track for each open request, or the last one; and one for a view change. Byzantine replicas are ignored: their state is
-    /// nobody's progress.
+    /// Returns a phase track for each client's latest request, and one for the latest view change. Ignores Byzantine replicas,
+    /// whose state proves no progress.
     pub(super) fn phase_tracks(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
         let correct = || self.replicas().filter(|id| nodes.is_correct(*id));
         let replicas = || correct().filter_map(|id| nodes.state(id).and_then(Node::replica));
@@ -195,9 +195,9 @@ impl Pbft {
         tracks
     }
 
-    /// How far a request is that nobody has executed: its furthest phase, in the latest view that has begun at any correct
-    /// replica. What was prepared before is to be prepared again. That it is proposed counts from a liar, too: its pre-prepares are
-    /// on their way.
+    /// Returns the index of the furthest phase that an unexecuted request has reached, in the latest view that a correct replica
+    /// has entered. A request prepared in an earlier view must be prepared again. The pre-prepare phase counts even if the primary
+    /// is Byzantine, since its pre-prepares have been sent.
     fn phase_of(&self, nodes: &Nodes<Self>, client: NodeId, timestamp: u32) -> usize {
         let correct = || self.replicas().filter(|id| nodes.is_correct(*id));
         let active = || {

@@ -10,7 +10,7 @@ use playground_engine::trace::MarkKind;
 use std::time::Duration;
 
 impl Pbft {
-    /// The timer of §4.4 fires.
+    /// Handles the view-change timeout (§4.4): moves to the next view if the replica is still waiting for a request or a new-view.
     pub(super) fn on_patience_over(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica) {
         let view = r.disk.view;
         let waits = !r.disk.is_active() || r.has_work();
@@ -21,11 +21,11 @@ impl Pbft {
         self.move_to(ctx, r, view.next());
     }
 
-    /// Gives up its view: accepts nothing but checkpoints, view-changes and new-views until a later one begins.
+    /// Leaves the current view and multicasts a view-change for `view`. The replica does not vote again until a later view begins.
     fn move_to(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica, view: View) {
         ctx.mark_of(MarkKind::NewTerm, view.0);
         r.view_changes_in_a_row = r.view_changes_in_a_row.saturating_add(1);
-        // Requests that it knows and has not executed are still waited for.
+        // Requests that were proposed but not executed stay pending.
         let executed = r.disk.executed;
         let open = r.disk.slots.iter().filter(|slot| slot.seq > executed);
         let open: Vec<_> = open.filter_map(|slot| slot.proposal.as_ref()?.request.clone()).collect();
@@ -51,7 +51,7 @@ impl Pbft {
         self.weigh(ctx, r);
     }
 
-    /// VIEW-CHANGE.
+    /// Handles VIEW-CHANGE: validates and stores the message, and joins the view change once f + 1 other replicas ask for later views.
     pub(super) fn on_view_change(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica, msg: Signed<ViewChange>) {
         if !self.is_of_replica(ctx, &msg) {
             return;
@@ -66,7 +66,7 @@ impl Pbft {
             return ctx.why(&rules::REJECT_VIEW_CHANGE, holds, (from, view));
         }
         if view < own || (view == own && r.disk.is_active()) {
-            // If its sender needs the new-view, its status says so.
+            // If the sender lacks the new-view, its status message will show that.
             return ctx.why(&rules::OLD_VIEW_CHANGE, [false], (from, view, own));
         }
         if !keep(r, msg) {
@@ -89,7 +89,7 @@ impl Pbft {
         self.weigh(ctx, r);
     }
 
-    /// Sends a replica that is not in its view the new-view that began it.
+    /// Sends the new-view message of this replica's view to `to`, a replica that has not entered that view.
     pub(super) fn help_into_view(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -102,11 +102,11 @@ impl Pbft {
         }
     }
 
-    /// Counts the view-changes while it moves: the primary of the next view may begin it, and everybody's patience starts
-    /// once a quorum is on its way (§4.5.2).
+    /// Counts view-change messages during a view change. With a quorum, the new primary begins the view, and any other replica
+    /// starts its timer for the new-view (§4.5.2).
     ///
-    /// SUBTLE: those on their way to a later view count for the latter. They have left for good, so to wait for them here
-    /// without a timer would be to wait for ever.
+    /// SUBTLE: view-changes for later views also count towards starting the timer. Their senders never return to this view, so
+    /// without a timer the replica could wait for ever.
     fn weigh(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica) {
         if r.disk.is_active() {
             return;
@@ -145,7 +145,7 @@ impl Pbft {
         self.enter(ctx, r, new_view, beginning);
     }
 
-    /// NEW-VIEW.
+    /// Handles NEW-VIEW: validates its view-changes, recomputes its pre-prepares, and enters the view if they match.
     pub(super) fn on_new_view(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica, msg: Signed<NewView>) {
         if !self.is_of_replica(ctx, &msg) {
             return;
@@ -224,7 +224,7 @@ impl Pbft {
         self.mind_patience(ctx, r);
     }
 
-    /// Goes on waiting for a request, unless it or a later one of its client was executed.
+    /// Keeps a request pending, unless this request or a later one from the same client was executed.
     fn wait_on(&self, r: &mut Replica, request: &Signed<Request>) {
         let (last, _) = r.disk.machine.last_reply(self.client_position(request.signer()));
         if request.timestamp > last {
@@ -232,7 +232,7 @@ impl Pbft {
         }
     }
 
-    /// Gives up a pre-prepare once and for all: no later view asks about it again. Its request it still waits for.
+    /// Discards the accepted pre-prepare at `seq`, so that no later view considers it again. Its request stays pending.
     fn drop_proposal(&self, r: &mut Replica, seq: Seq) {
         let proposal = r.disk.slot_mut(seq).proposal.take();
         if let Some(request) = proposal.and_then(|proposal| proposal.request) {
@@ -240,7 +240,7 @@ impl Pbft {
         }
     }
 
-    /// Pre-prepares of this view that came before it began here.
+    /// Processes the pre-prepares for `view` that arrived before the replica entered that view.
     fn take_early(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica, view: View) {
         let early = r.disk.slots.iter().filter_map(|slot| slot.early.clone());
         let early: Vec<_> = early.filter(|proposal| proposal.pre_prepare.view == view).collect();
@@ -250,7 +250,7 @@ impl Pbft {
         }
     }
 
-    /// A replica starts again: whatever it waited for, it waits for anew.
+    /// After a restart, resumes the view change in progress, or else restarts the view-change timer if a request is pending.
     pub(super) fn resume(&self, ctx: &mut Ctx<'_, Self>, r: &mut Replica) {
         match r.disk.moving.clone() {
             Some(change) => {
@@ -262,7 +262,7 @@ impl Pbft {
     }
 }
 
-/// Keeps a view-change in place of an earlier one of its replica.
+/// Stores a view-change and returns `true`, unless its signer already has one stored for the same view or a later one.
 fn keep(r: &mut Replica, change: Signed<ViewChange>) -> bool {
     match r.view_changes.binary_search_by_key(&change.signer(), Signed::signer) {
         Ok(at) if r.view_changes[at].view < change.view => r.view_changes[at] = change,
@@ -272,13 +272,13 @@ fn keep(r: &mut Replica, change: Signed<ViewChange>) -> bool {
     true
 }
 
-/// View-changes for exactly a view.
+/// Returns the stored view-change messages for exactly `view`.
 fn in_favour(r: &Replica, view: View) -> impl Iterator<Item = &Signed<ViewChange>> {
     r.view_changes.iter().filter(move |change| change.view == view)
 }
 
-/// Requests of earlier views that a new view does not propose again where they stood: nobody proved them prepared, or
-/// another one was prepared there later.
+/// Returns the sequence number and digest of each unexecuted pre-prepare that the new view does not propose again: either no
+/// view-change proved it prepared, or another request was prepared at that number in a later view.
 fn given_up<'a>(disk: &'a ReplicaDisk, msg: &'a NewView) -> impl Iterator<Item = (Seq, Digest)> + use<'a> {
     let waiting = disk.slots.iter().filter(|slot| !slot.is_executed);
     let old = waiting.filter_map(|slot| Some((slot.seq, slot.proposal.as_ref()?.pre_prepare.digest)));

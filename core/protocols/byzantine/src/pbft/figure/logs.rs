@@ -64,7 +64,7 @@ impl Round<'_> {
         if let Some(turn) = turn {
             text = format!("{}: {text}", ordinal(turn));
         } else if slot.committed.is_some() && !slot.is_executed {
-            // Its outline differs from that of a prepared entry only in colour.
+            // Without this word, a committed entry would differ from a prepared entry only in colour.
             text.push_str(" waits");
         }
         let is_harmful = self.past.nodes.is_correct(id)

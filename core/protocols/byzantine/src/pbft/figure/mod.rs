@@ -201,7 +201,7 @@ impl<'a> Builder<'a> {
         }
         let certificate = self.band(Part::Certificate);
         if let Some(Stage { bands, .. }) = stages.last_mut().filter(|_| !certificate.arrows.is_empty()) {
-            // It takes the place of the commits, and so comes before the reply.
+            // The certificate replaces the commit messages, so it is drawn before the reply.
             let ends_in_reply = round.change.is_none() || round.has_begun;
             bands.insert(bands.len() - usize::from(ends_in_reply), certificate);
         }

@@ -23,13 +23,13 @@ pub(super) struct Round<'a> {
     pub(super) seq: Option<Seq>,
     /// The requests proposed for this sequence number, sorted by client; `None` is the null request.
     pub(super) requests: Vec<Option<&'a Signed<Request>>>,
-    /// The clients' requests among those, or the one that has no sequence number yet.
+    /// The ids of the client requests in `requests`, or the id of the request that has no sequence number yet.
     pub(super) asked: Vec<RequestId>,
     /// The first view that is shown.
     pub(super) view: View,
     /// The later view that replicas are moving to, or have moved to.
     pub(super) change: Option<View>,
-    /// Whether a correct replica has entered that view.
+    /// Whether a correct replica has entered the view in `change`.
     pub(super) has_begun: bool,
 }
 

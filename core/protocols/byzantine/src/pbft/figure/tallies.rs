@@ -1,4 +1,4 @@
-//! Reads from the nodes' states how far each has got. A Byzantine replica's state proves nothing, so it is left out.
+//! Reads each node's progress from its state. A Byzantine replica's state proves nothing, so it is left out.
 
 use super::round::{Round, call_text, call_words, executed, id_of};
 use super::subject::seq_in;
@@ -135,7 +135,7 @@ impl<'a> Round<'a> {
         self.past.steps.last()?.reasons.iter().find_map(|why| self.proof_taken(why))
     }
 
-    /// Returns the votes that match the pre-prepare that a replica accepted in a view.
+    /// Returns the number of votes that match the pre-prepare that a replica accepted in `view`, up to the threshold; `None` if unknown.
     fn votes(&self, id: NodeId, phase: Phase, view: View) -> Option<usize> {
         let (now, then, needed) = (self.disk(id)?, self.disk_during(id, view)?, self.pbft.needed(phase));
         let Some(seq) = self.seq else { return Some(0) };

@@ -1,5 +1,5 @@
-//! The rules a step can be explained with: a sentence, its guards said both ways, and where the source says so.
-//! Sections are those of the OSDI '99 paper.
+//! The rules that explain a step: each has a sentence, its guards worded for true and for false, and its source. Sections are those
+//! of the OSDI '99 paper.
 
 mod clients;
 mod lies;
@@ -13,5 +13,5 @@ pub use recovery::*;
 
 use playground_engine::rule::Wording;
 
-/// All of them, for the protocol's description.
+/// All rules, for the protocol's description.
 pub const ALL: &[&[&Wording]] = &[NORMAL, RECOVERY, CLIENTS, LIES];
