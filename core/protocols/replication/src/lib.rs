@@ -1,4 +1,5 @@
-//! Primary-backup and quorum replication, partitions, anti-entropy, gossip and CRDTs. Programs use this crate through `playground_core::protocols`.
+//! Primary-backup and quorum replication, partitions, anti-entropy, gossip and CRDTs. Programs use this crate through
+//! `playground_core::protocols`.
 
 pub mod anti_entropy;
 pub mod crdt;

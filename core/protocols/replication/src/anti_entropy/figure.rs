@@ -21,7 +21,8 @@ struct Comparison<'a> {
     initiator: NodeId,
     walk: &'a Walk,
     hashes: usize,
-    /// The (receiver, key, transfer) of each key sent. The transfer is `None` if the message was lost or the receiver did not keep the entry.
+    /// The (receiver, key, transfer) of each key sent. The transfer is `None` if the message was lost or the receiver did
+    /// not keep the entry.
     keys: Vec<(NodeId, Key, Option<Transfer>)>,
     /// Whether the comparison has ended, and one of its replicas has changed since.
     is_outdated: bool,
@@ -127,7 +128,7 @@ fn tree_nodes(past: &Past<'_, AntiEntropy>, stores: [&Store; 2], walk: Option<&W
             _ if is_open => Visit::Frontier,
             (Some(true), _) => Visit::Followed,
             _ if differs => Visit::NotVisited,
-            // A reply carries the hashes of both children, so the initiator matches one without asking for it.
+            // A reply carries the hashes of both children, so the initiator can match a child without asking for its hash.
             (Some(false), _) | (None, Some(Visit::Followed)) => Visit::Matched,
             (None, Some(Visit::Matched | Visit::Skipped)) => Visit::Skipped,
             (None, _) => Visit::NotVisited,
@@ -147,7 +148,7 @@ fn leaf_entry(
     let entries = ids.map(|id| store(past.nodes, id).get(key));
     let differs = entries[0] != entries[1];
     let is_harmful = ids.map(|id| newer_entry(past, id, key).is_some());
-    // Versions are shown where they decide. The writer's name only breaks a tie.
+    // Versions are shown where they decide which entry wins. The writer's name is shown only to break a tie.
     let text = |Entry { value, version }| {
         let value = or(value, "deleted");
         match entries {

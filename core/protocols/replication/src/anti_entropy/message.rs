@@ -17,6 +17,6 @@ messages! { list MESSAGES;
     Give { walk: u32, place: u8, pairs: Vec<Pair> }: B "KEYS" "keys", "{pairs}";
     /// The entries of that range that the receiver lacks, or has in a lower version.
     Return { walk: u32, place: u8, pairs: Vec<Pair> }: B reply "BACK" "newer keys", "{pairs}";
-    /// A client's write, from the replica that took it.
+    /// A client's write, sent by the replica that accepted the write.
     Write { key: Key, entry: Entry }: C "WR" "write", "{key} ← {entry}";
 }

@@ -108,8 +108,9 @@ params! {
 
 const MEASURES: &[Measure] = &[HASHES, KEYS, FULL_COPY, BYTES, FULL_COPY_BYTES];
 
-/// Bytes of a SHA-256 hash, and those that a key with its value stands for: the record of YCSB (Cooper et al. 2010).
+/// Size of a SHA-256 hash, in bytes.
 const HASH_BYTES: u64 = 32;
+/// Assumed size of a key with its value, in bytes: that of a YCSB record (Cooper et al. 2010).
 const RECORD_BYTES: u64 = 1_000;
 
 fn hashes_sent(run: &Evidence<'_>) -> u64 {

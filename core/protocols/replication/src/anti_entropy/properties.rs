@@ -34,12 +34,12 @@ pub(super) fn store(nodes: &Nodes<AntiEntropy>, id: NodeId) -> &Store {
 
 type Versions = [Option<Version>; 16];
 
-/// The stores that replicas had.
+/// The history of the replicas' stores, kept for property checks.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Ghost {
-    /// The newest that each replica ever had of each key, and whether that was a tombstone.
+    /// For each replica and key, the entry with the highest version that the replica has ever stored.
     newest: Vec<[Option<Entry>; 16]>,
-    /// For each replica the comparison that it began last, and the newest versions that either side had then.
+    /// For each replica, the number of the last comparison that it began, and each key's highest version on either side at that time.
     begun: Vec<Option<(u32, Versions)>>,
     older: Option<(NodeId, Key)>,
     back: Option<(NodeId, Key)>,

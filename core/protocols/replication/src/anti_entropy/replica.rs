@@ -1,4 +1,4 @@
-//! A replica: it writes, compares itself with others, and takes higher versions.
+//! A replica's handlers: it accepts writes, compares Merkle trees with its peers, and adopts entries with higher versions.
 
 use super::message::Msg;
 use super::state::{Entry, Key, Pair, RANGES, Replica, Store, Timer, Version, Walk, Word};
@@ -9,7 +9,7 @@ use playground_engine::protocol::{Ctx, Operation, Outcome};
 use playground_engine::time::MS;
 use playground_engine::trace::MarkKind;
 
-/// How long the twin remembers that a key was deleted.
+/// How long the faulty variant keeps a tombstone, in microseconds.
 const DROP_US: u64 = 200 * MS;
 
 impl AntiEntropy {
@@ -26,7 +26,7 @@ impl AntiEntropy {
         (0..self.n).map(NodeId::at).filter(move |other| *other != me)
     }
 
-    /// Takes a client's write, as a version that is newer than what it knows, and tells the others once.
+    /// Stores a write under the key's next version, and sends it once to every other replica. A `value` of `None` is a delete.
     fn write(&self, ctx: &mut Ctx<'_, Self>, replica: &mut Replica, key: Key, value: Option<Word>) {
         let count = replica.store.get(key).map_or(0, |entry| entry.version.count).saturating_add(1);
         let version = Version { count, by: ctx.me() };
@@ -98,7 +98,7 @@ impl AntiEntropy {
         }
     }
 
-    /// Compares itself with another, from the top.
+    /// Starts a comparison with `peer` at the root of the Merkle tree.
     fn begin(&self, ctx: &mut Ctx<'_, Self>, replica: &mut Replica, peer: NodeId) {
         replica.store.walks += 1;
         let number = replica.store.walks;
@@ -165,7 +165,7 @@ impl AntiEntropy {
         }
     }
 
-    /// An answer to the present comparison: does what follows from it, and ends the comparison if it was the last.
+    /// Handles a reply in the current comparison: records the result, runs `then`, and ends the comparison if no request is still open.
     fn on_answer(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -233,7 +233,7 @@ impl AntiEntropy {
         }
     }
 
-    /// Takes the entries whose versions are higher than its own.
+    /// Stores each entry of `pairs` whose version is higher than that of the replica's own entry.
     fn take(&self, ctx: &mut Ctx<'_, Self>, replica: &mut Replica, from: NodeId, pairs: &[Pair]) {
         for Pair(key, entry) in pairs {
             let own = replica.store.get(*key);

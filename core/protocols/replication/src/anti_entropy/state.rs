@@ -1,4 +1,4 @@
-//! The memory of a replica.
+//! The state of a replica.
 
 use playground_engine::id::NodeId;
 use playground_engine::timers;
@@ -22,28 +22,28 @@ words! {
     pub enum Word { Tea = "tea", Coffee = "coffee", Milk = "milk", Juice = "juice", Water = "water" }
 }
 
-/// Ranges of keys: leaves of the tree.
+/// Number of key ranges. Each range is a leaf of the Merkle tree.
 pub const RANGES: usize = 8;
-/// Keys of a range.
+/// Number of keys in each range.
 const RANGE_KEYS: usize = 16 / RANGES;
 
 timers! { Timer;
-    /// When it fires, a replica compares itself with another.
+    /// When it fires, a replica starts a comparison with a random peer.
     Compare = "next comparison";
     /// When it fires, a comparison has timed out.
     Patience = "timeout";
     /// When it fires, a replica gets a random write.
     Write = "next write";
-    /// When it fires, tombstones go: only in the twin.
+    /// When it fires, a replica drops its tombstones. Only the faulty variant sets this timer.
     Drop = "drop tombstones";
 }
 
-/// Which of two writes of a key wins: the count decides, and of equal ones the name.
+/// The version of a write. The higher `count` wins, and `by` breaks a tie.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
-    /// One more than the highest that the writer knew.
+    /// One more than the highest count that the writer knew for the key.
     pub count: u32,
-    /// The replica that wrote it.
+    /// The replica that accepted the write.
     pub by: NodeId,
 }
 
@@ -68,7 +68,7 @@ impl Say for Entry {
     }
 }
 
-/// A key with what stands for it.
+/// A key and its entry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Pair(pub Key, pub Entry);
 
@@ -78,12 +78,12 @@ impl Say for Pair {
     }
 }
 
-/// All that a replica stores: on disk.
+/// A replica's durable state, which survives a crash.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct Store {
     /// The entry of each key.
     pub entries: [Option<Entry>; 16],
-    /// Comparisons that it has begun, so that a late answer to an older one is known even after a crash.
+    /// Number of comparisons that the replica has begun. It is on disk so that late replies are recognised even after a crash.
     pub walks: u32,
 }
 
@@ -93,7 +93,7 @@ impl Store {
         self.entries[key as usize]
     }
 
-    /// The pairs of a range.
+    /// Returns the stored keys of the range with this index, each with its entry.
     pub fn range(&self, range: usize) -> Vec<Pair> {
         let keys = Key::ALL.iter().skip(range * RANGE_KEYS).take(RANGE_KEYS);
         keys.filter_map(|key| Some(Pair(*key, self.get(*key)?))).collect()
@@ -123,7 +123,7 @@ pub struct Replica {
     pub store: Store,
     /// The most recent hash tree comparison that this replica initiated, whether in progress or finished.
     pub walk: Option<Walk>,
-    /// The last write that it acknowledged, for anomaly detectors.
+    /// The last write that the replica acknowledged, for anomaly detectors.
     pub last_write: Shown<LastWrite<Pair>>,
 }
 

@@ -16,19 +16,25 @@ pub(super) static TOUR: Tour = Tour {
     ..Tour::of(STEPS)
 };
 
-/// The two replicas.
+/// The replica that accepts the writes.
 const ONE: NodeId = NodeId(0);
+/// The replica that misses writes.
 const OTHER: NodeId = NodeId(1);
 
-/// Indices of the operations.
+/// Index of the operation that writes a key.
 const PUT: u8 = 0;
+/// Index of the operation that deletes a key.
 const DELETE: u8 = 1;
+/// Index of the operation that starts a comparison.
 const COMPARE: u8 = 2;
 
-/// Indices of the message kinds.
+/// Index of the message kind `Msg::Below`.
 const DIFFERS: u8 = 2;
+/// Index of the message kind `Msg::Give`.
 const KEYS: u8 = 3;
+/// Index of the message kind `Msg::Return`.
 const NEWER_KEYS: u8 = 4;
+/// Index of the message kind `Msg::Write`.
 const WRITE: u8 = 5;
 
 tour_steps! { list STEPS;

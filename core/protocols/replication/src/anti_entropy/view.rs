@@ -19,7 +19,7 @@ pub(super) fn view(nodes: &Nodes<AntiEntropy>, id: NodeId, lens: &Lens) -> NodeV
         if is_open { NodeView::new("comparing").ranked(Rank::Tries) } else { NodeView::new("replica") };
     let keys_told =
         Key::ALL.iter().filter_map(|key| Some((*key, ": ", or(store.get(*key)?.value, "deleted"))));
-    // A few values are worth reading beside the node.
+    // If there are only a few values, the headline beside the node lists them.
     let view = match &keys_told.collect::<Vec<_>>()[..] {
         [only] => view.headline("keys", (count, " · ", only.clone())),
         few @ [_, ..] if few.len() <= 5 => {
@@ -41,8 +41,8 @@ fn keys(store: &Store) -> Panel {
     Panel::table("Keys", Kept::Durable, ["key", "value", "version"], Key::ALL.iter().filter_map(row))
 }
 
-/// The hash trees of two replicas, side by side: of those that compare themselves, else of the first two. Places that are being compared
-/// stand out, and those that differ are marked.
+/// Returns the Merkle trees of the two replicas in a comparison, or else of the first two replicas. Tree nodes
+/// that are being compared are highlighted, and compared tree nodes that differ are marked.
 pub(super) fn trees(nodes: &Nodes<AntiEntropy>) -> Vec<Panel> {
     let walks = || nodes.up().filter_map(|(id, replica)| Some((id, replica.walk.as_ref()?)));
     let walk = walks().find(|(_, walk)| !walk.open.is_empty()).or_else(|| walks().next());
@@ -71,7 +71,7 @@ pub(super) fn trees(nodes: &Nodes<AntiEntropy>) -> Vec<Panel> {
     vec![Panel::Graph(drawn(0)), Panel::Graph(drawn(1))]
 }
 
-/// The size of a replica's full copy.
+/// The gauge for the size of a replica's full copy: its number of keys and tombstones.
 pub(super) const HELD: Gauge<AntiEntropy> = Gauge {
     id: "keys",
     title: "Keys and tombstones",
@@ -83,7 +83,7 @@ fn held(nodes: &Nodes<AntiEntropy>, id: NodeId) -> u64 {
     store_of(nodes, id).entries.iter().flatten().count() as u64
 }
 
-/// All that comparisons have sent so far, beside what one full copy would send.
+/// Returns a panel with the hashes and keys that comparisons have sent so far, and the number of keys in one full copy.
 pub(super) fn costs(nodes: &Nodes<AntiEntropy>, so_far: SoFar<'_>) -> Panel {
     let sent = |name| so_far.sent.get(usize::from(kind_named(MESSAGES, name))).copied().unwrap_or(0);
     let facts = [
@@ -106,7 +106,7 @@ fn store_of(nodes: &Nodes<AntiEntropy>, id: NodeId) -> &Store {
     }
 }
 
-/// The tree of a replica as it is now, and where the last comparison that it began found a difference.
+/// Returns a replica's current Merkle tree, highlighting the tree nodes that differed in the last comparison that it began.
 fn own_tree(nodes: &Nodes<AntiEntropy>, store: &Store, replica: Option<&Replica>) -> GraphView {
     let seen = replica.and_then(|replica| replica.walk.as_ref()).map_or(&[][..], |walk| &walk.seen);
     tree(nodes, store, &store.tree(), &|place| match seen.iter().find(|(at, _)| usize::from(*at) == place) {
@@ -116,7 +116,7 @@ fn own_tree(nodes: &Nodes<AntiEntropy>, store: &Store, replica: Option<&Replica>
     })
 }
 
-/// A hash tree, of which each place says how it stands out, and why.
+/// Returns a drawing of `tree`. `look` gives the tint and the remark for each tree position.
 fn tree(
     nodes: &Nodes<AntiEntropy>,
     store: &Store,

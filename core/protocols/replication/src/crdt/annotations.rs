@@ -17,7 +17,7 @@ pub(super) fn annotate(protocol: &Crdt, past: &Past<'_, Crdt>, annotations: &mut
         Kind::GCounter | Kind::PnCounter => "count: ",
         Kind::Lww | Kind::Mv => "value: ",
         Kind::Text => "text: ",
-        // Its keys name its values.
+        // A map needs no prefix, because its keys label its values.
         Kind::LwwMap => "",
     };
     for (id, _) in past.nodes.iter() {

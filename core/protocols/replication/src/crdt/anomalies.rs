@@ -53,16 +53,17 @@ impl Ghost {
 
 #[derive(Debug, Clone, Default)]
 struct Past {
-    /// By node.
+    /// The last observed state of each replica, indexed by node.
     replicas: Vec<ReplicaPast>,
     /// The writes of the last-writer-wins types.
     registers: WriteHistory<Word>,
     /// The lost updates of all other types, by their replica and number.
     lost: LostWrites<(NodeId, u32)>,
-    /// By word, the replica that last added it to a set, unless somebody has removed it since.
+    /// For each word, the replica that last added the word to a set; `None` if a replica has removed the word since.
     added_by: [Option<NodeId>; WORDS],
-    /// What the last observed step showed.
+    /// Description of the removed element that came back in the last observed step, if any.
     resurrected: Option<String>,
+    /// Description of the update that was counted twice in the last observed step, if any.
     duplicated: Option<String>,
 }
 
@@ -71,16 +72,16 @@ struct Past {
 struct ReplicaPast {
     /// The write counter of the replica's `last_write` when it was last observed, used to detect a new write.
     observed: u32,
-    /// The number of changes that it has acknowledged in the whole run.
+    /// The number of changes that the replica has acknowledged in the whole run.
     changes: u32,
     /// Whether the replica has lost updates that others may have received, and so will reuse their sequence numbers.
     reuses_numbers: bool,
     updates: VectorClock,
-    /// By word, whether its set contains it.
+    /// For each word, whether the replica's set contains the word.
     contains: [bool; WORDS],
-    /// By word, whether it has removed the word, and nobody has added it since.
+    /// For each word, whether the replica has removed the word and no replica has added it since.
     removed: [bool; WORDS],
-    /// By replica, how many counts its counter has too many.
+    /// For each source replica, how many more updates this replica's counter has counted than it should have.
     excess: VectorClock,
 }
 
@@ -124,7 +125,7 @@ impl Past {
         }
     }
 
-    /// Looks for updates whose last copy went with a disk.
+    /// Looks for updates whose last copy was lost in a disk fault.
     fn observe_updates(&mut self, nodes: &Nodes<Crdt>, actor: NodeId) {
         let updates = &replica(nodes, actor).updates;
         self.lost.recover(|(by, number)| updates.get(*by) >= *number);
@@ -149,7 +150,7 @@ impl Past {
         }
     }
 
-    /// Looks for a word that returns to the replica that removed it, or vanishes from the one that added it last.
+    /// Looks for a word that returns to the replica that removed it, or vanishes from the replica that added it last.
     fn observe_set(&mut self, nodes: &Nodes<Crdt>, actor: NodeId, data: &Data, op: Option<&Op>) {
         match op {
             Some(Op::Add(word, _)) => {
@@ -181,7 +182,7 @@ impl Past {
         }
     }
 
-    /// Looks for a counter that holds more counts of a replica than it has received updates from it.
+    /// Looks for a counter that has counted more updates of some replica than were received from that replica.
     fn observe_counter(&mut self, nodes: &Nodes<Crdt>, actor: NodeId, data: &Data) {
         let (up, down) = match data {
             Data::GCounter(counter) => (counter, None),
@@ -203,7 +204,7 @@ impl Past {
         }
     }
 
-    /// Looks for a new update that another replica takes for an old one, so that joining discards it.
+    /// Looks for a new update with a reused number, which another replica mistakes for an old update and discards when merging.
     fn observe_reused_number(
         &mut self,
         protocol: &Crdt,

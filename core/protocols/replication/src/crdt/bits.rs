@@ -1,4 +1,4 @@
-//! Sending less than everything: deltas, or the operations themselves.
+//! Delta-state and operation-based replication, which send less than the whole state.
 
 use super::data::Data;
 use super::message::{Delta, Msg, Told};
@@ -13,17 +13,17 @@ use playground_engine::toolkit::vector_clock::VectorClock;
 use playground_engine::trace::MarkKind;
 use std::hash::{Hash, Hasher};
 
-/// Deltas that a replica keeps. Whoever lacks an older one gets everything.
+/// Maximum number of deltas that a replica keeps. A peer that lacks an older delta is sent the whole state.
 const DELTAS_MAX: usize = 64;
 
-/// Deltas and operations, kept so as not to send the whole copy. Where that is always sent, this hashes to nothing.
+/// A replica's buffered deltas and operations. Under state-based replication they stay empty, and add nothing to the hash.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Bits {
-    /// Deltas, its own and those it has joined, each with the updates that were there before.
+    /// The deltas that this replica has made or merged, each with the version vector that the replica had before the delta.
     pub deltas: Outbox<(VectorClock, Data)>,
     /// The operations that originated at this replica, buffered for sending to its peers.
     pub operations: Outbox<Told>,
-    /// Operations that came before others that must be done first.
+    /// The hold-back queue: operations that arrived before their causal predecessors.
     pub early: Vec<Told>,
 }
 
@@ -36,7 +36,7 @@ impl Hash for Bits {
 }
 
 impl Crdt {
-    /// Notes what was just done here, for those who lack it. Operations are told to all others at once.
+    /// Buffers a local update for the peers, as a delta or an operation. An operation is also sent to all peers at once.
     pub(super) fn note(&self, ctx: &mut Ctx<'_, Self>, replica: &mut Replica, before: VectorClock, op: Op) {
         let by = ctx.me();
         match (self.way, &replica.data) {
@@ -54,7 +54,8 @@ impl Crdt {
         }
     }
 
-    /// Sends what another has not confirmed, joined: a *delta-interval* (2018, definition 4).
+    /// Sends `other` the join of the deltas that it has not acknowledged: a *delta-interval* (2018, definition 4).
+    /// Sends the whole state instead if some of those deltas are no longer kept.
     pub(super) fn send_deltas(&self, ctx: &mut Ctx<'_, Self>, replica: &mut Replica, other: NodeId) {
         let (updates, upto) = (replica.updates.clone(), replica.bits.deltas.last());
         let (delta, since) = match (replica.bits.deltas.lacked_by(other), &replica.data) {
@@ -77,7 +78,7 @@ impl Crdt {
         ctx.send(other, Msg::Delta { delta, since, updates, upto });
     }
 
-    /// Joins a delta, if all is there that was there before it (2018, definition 6).
+    /// Merges a delta, provided that the replica has every update that precedes the delta (2018, definition 6).
     pub(super) fn on_delta(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -108,7 +109,7 @@ impl Crdt {
         ctx.send(from, Msg::Confirm { upto });
     }
 
-    /// Tells another the operations of this replica that it has not confirmed.
+    /// Sends `other` this replica's operations that `other` has not acknowledged.
     pub(super) fn send_operations(&self, ctx: &mut Ctx<'_, Self>, replica: &Replica, other: NodeId) {
         let operations = replica.bits.operations.lacked_by(other).unwrap_or_default().to_vec();
         if operations.is_empty() {
@@ -119,7 +120,7 @@ impl Crdt {
         ctx.send(other, Msg::Operations { operations, upto: replica.bits.operations.last() });
     }
 
-    /// Takes operations in, each once and after all that its source had done before (Shapiro et al. 2011 §2.2.2).
+    /// Applies received operations exactly once and in causal order, holding back any that arrive early (Shapiro et al. 2011 §2.2.2).
     pub(super) fn on_operations(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -130,7 +131,7 @@ impl Crdt {
     ) {
         let early = replica.bits.early.iter().filter(|told| told.by == from).map(Told::number);
         let known = early.max().unwrap_or(0).max(replica.updates.get(from));
-        // Whoever lost its disk needs again what it once confirmed.
+        // A gap means that this replica has lost operations that it once acknowledged. Acknowledging 0 makes the sender resend all.
         let is_next = operations.first().is_none_or(|told| told.number() <= known + 1);
         for told in operations {
             let has_before = replica.updates.covers(&told.before);

@@ -142,7 +142,7 @@ fn add_wins(_: &Crdt, _: &Ghost, nodes: &Nodes<Crdt>) -> bool {
     })
 }
 
-/// Returns whether `remover` has removed one tag that `adder` has for a word, and has never seen another.
+/// Returns whether `adder` has two tags for one word, of which `remover` has removed one and has never seen the other.
 fn has_missed_add(remover: &OrSet<Word>, adder: &OrSet<Word>) -> bool {
     let has_seen = |(count, by): (u32, NodeId)| remover.seen().get(by) >= count;
     adder.tagged().any(|&(word, tag)| {

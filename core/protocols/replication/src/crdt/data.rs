@@ -1,4 +1,4 @@
-//! The nine types on one stage.
+//! The nine CRDT types behind one interface.
 
 use playground_engine::param::Choice;
 use playground_engine::time::Time;
@@ -18,16 +18,16 @@ words! {
 }
 
 words! {
-    /// The words that can be put into them.
+    /// The words that serve as elements, keys and values.
     pub enum Word { Milk = "milk", Bread = "bread", Tea = "tea", Jam = "jam", Eggs = "eggs" }
 }
 
 words! {
-    /// A change, as a sentence tells it.
+    /// The verb for a change, used in the explanation of a step.
     pub enum Did { Adds = "adds", Removes = "strikes out", Writes = "writes", Up = "counts up", Down = "counts down", Erases = "erases a word" }
 }
 
-/// The copy of one replica.
+/// One replica's copy of the data.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 #[allow(missing_docs, reason = "each is named after its type")]
 pub enum Data {
@@ -42,7 +42,7 @@ pub enum Data {
     Text(Text<Word>),
 }
 
-/// A change that somebody asks for.
+/// An update as it is requested, before the replica adds metadata such as a tag or a timestamp.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "each says what it does")]
 pub enum Change {
@@ -57,7 +57,7 @@ pub enum Change {
 }
 
 impl Change {
-    /// The change that an operation asks for, by its position.
+    /// Returns the change that the operation with index `operation` and these arguments requests.
     pub fn asked(operation: u8, args: &[u64]) -> Self {
         let arg = |at: usize| args.get(at).copied().unwrap_or(0);
         let word = |at: usize| Word::at(arg(at));
@@ -73,7 +73,7 @@ impl Change {
         }
     }
 
-    /// The operation that asks for it: the other way round.
+    /// Returns the index and the arguments of the operation that requests this change. The inverse of `asked`.
     pub fn operation(self) -> (u8, Vec<u64>) {
         match self {
             Self::Add(word) => (0, vec![word as u64]),
@@ -87,10 +87,10 @@ impl Change {
         }
     }
 
-    /// The change of another type that means the same: something comes in, or something goes. `None` if nothing ever goes from that type.
+    /// Returns the equivalent change for the type `kind`: an addition or a removal. `None` for a removal that `kind` does not support.
     #[must_use]
     pub fn meant_for(self, kind: Kind) -> Option<Self> {
-        // The word that comes in, or nothing if one goes; and the place of either in a text.
+        // Whether the change adds rather than removes, its word, and its position in a text.
         let (comes, word, place) = match self {
             Self::Add(word) | Self::Write(word) | Self::Map(_, word) => (true, word, 0),
             Self::Up => (true, Word::Milk, 0),
@@ -117,7 +117,7 @@ impl Change {
 }
 
 impl Data {
-    /// Nothing yet, of a type.
+    /// Returns the empty state of the type `kind`.
     pub fn of(kind: Kind) -> Self {
         match kind {
             Kind::OrSet => Self::OrSet(OrSet::default()),
@@ -132,7 +132,7 @@ impl Data {
         }
     }
 
-    /// All that a copy keeps beside its value, and that decides how two are joined.
+    /// Describes the metadata that this copy keeps for merging, such as tags, timestamps or tombstones.
     pub fn inside(&self) -> Phrase {
         let written = |own: &LwwRegister<Word>| {
             own.value.map(|word| (word, " at ", Time(own.at.0), " by ", own.at.1).phrase())
@@ -162,7 +162,7 @@ impl Data {
         if parts.is_empty() { "nothing more".phrase() } else { Phrase::joined(parts, "; ") }
     }
 
-    /// Adds another counter, which joining must not do.
+    /// The faulty merge: adds the entries of two counters instead of taking their maximum. Other types are merged correctly.
     pub fn add(&mut self, other: &Self) {
         match (self, other) {
             (Self::GCounter(a), Self::GCounter(b)) => a.add(b),
@@ -174,7 +174,8 @@ impl Data {
         }
     }
 
-    /// A set from which a word is taken without remembering that: the next state of somebody who has it brings it back.
+    /// The faulty removal: removes `word` from a G-set without a tombstone, so a later merge can bring the word back.
+    /// Returns whether the word was removed.
     pub fn remove_plainly(&mut self, word: Word) -> bool {
         match self {
             Self::GSet(set) => set.remove(&word),

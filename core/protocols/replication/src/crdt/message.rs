@@ -24,7 +24,7 @@ messages! { unhashed list MESSAGES;
 impl Hash for Msg {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         match self {
-            // As when there was no other kind.
+            // A state message is hashed without a tag for its kind.
             Self::State { data, updates } => (data, updates).hash(hasher),
             Self::Delta { delta, since, updates, upto } => (1_u8, delta, since, updates, upto).hash(hasher),
             Self::Operations { operations, upto } => (2_u8, operations, upto).hash(hasher),
@@ -33,12 +33,12 @@ impl Hash for Msg {
     }
 }
 
-/// A delta, or several joined; or a whole copy, where it is not known what changed.
+/// A delta, or the join of several deltas; or the whole state, if the sender no longer has the deltas that the receiver lacks.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Delta {
     /// The parts that have changed.
     pub data: Data,
-    /// Whether that is all.
+    /// Whether `data` is the sender's whole state.
     pub is_whole: bool,
 }
 
@@ -52,9 +52,9 @@ impl Say for Delta {
 /// An operation as it is sent to other replicas.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Told {
-    /// The replica where it was made.
+    /// The replica where the operation originated.
     pub by: NodeId,
-    /// The updates that were there before it.
+    /// The version vector of that replica just before the operation: the operation's causal predecessors.
     pub before: VectorClock,
     /// The operation.
     pub op: Op,

@@ -64,16 +64,16 @@ use playground_engine::view::{Annotations, Fact, Kept, Lens, MarkKind, NodeView,
 #[doc(hidden)]
 pub use properties::check_laws;
 
-/// A replica: all of it is on disk.
+/// The state of a replica. All of it is on disk, but buffered deltas are discarded at a restart.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct Replica {
     /// The replica's copy of the data.
     pub data: Option<Data>,
-    /// The updates that are in it, counted by replica.
+    /// The version vector of `data`: how many updates of each replica it includes.
     pub updates: VectorClock,
-    /// Updates that others may lack.
+    /// Buffered deltas and operations.
     pub bits: Bits,
-    /// The last change that it acknowledged, for anomaly detectors.
+    /// The last change that the replica acknowledged, for anomaly detectors.
     pub last_write: Shown<LastWrite<Op>>,
 }
 

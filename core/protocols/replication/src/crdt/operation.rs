@@ -1,22 +1,22 @@
-//! A change as it travels: what others can't know of it, its source has found out.
+//! Operations: updates together with the metadata, such as tags and timestamps, that their source replica has added.
 
 use super::data::{Change, Data, Kind, Word};
 use playground_engine::id::NodeId;
 use playground_engine::toolkit::crdt::{Join, LwwRegister, MvRegister, OrSet, Piece, Tag};
 use playground_engine::value::{Phrase, Say, or};
 
-/// An operation that every replica does once, after all that its source had seen (Shapiro et al. 2011 §2.2.2).
+/// An operation that every replica applies exactly once, in causal order (Shapiro et al. 2011 §2.2.2).
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 #[allow(missing_docs, reason = "each says what it does")]
 pub enum Op {
-    /// Under a tag of its own.
+    /// Adds an element with a unique tag.
     Add(Word, Tag),
     /// Removes an element. Carries the element's tags that the originating replica had seen.
     Remove(Word, Vec<Tag>),
     Up,
     Down,
     Write(LwwRegister<Word>),
-    /// The new value, in place of all that its source has seen.
+    /// Writes a multi-value register, replacing every value that the originating replica had seen.
     Replace(MvRegister<Word>),
     Map(Word, LwwRegister<Word>),
     Insert(Piece<Word>),
@@ -24,8 +24,8 @@ pub enum Op {
 }
 
 impl Data {
-    /// The operation for a change, as the `count`-th update of a node whose clock shows `clock_us`; `None` if this type
-    /// has no such change, or if it would change nothing.
+    /// Returns the operation for `change`, as the `count`-th update of a node whose clock shows `clock_us`; `None` if
+    /// this type has no such change, or if it would change nothing.
     pub fn operation(&self, change: Change, node: NodeId, count: u32, clock_us: u64) -> Option<Op> {
         let written = |word| LwwRegister { at: (clock_us, node), value: Some(word) };
         Some(match (self, change) {
@@ -49,7 +49,7 @@ impl Data {
         })
     }
 
-    /// Does an operation of a node.
+    /// Applies `op`, which originated at the replica `by`.
     pub fn take(&mut self, op: &Op, by: NodeId) {
         match (self, op) {
             (Self::OrSet(set), Op::Add(word, tag)) => set.add(*word, *tag),
@@ -68,12 +68,12 @@ impl Data {
         }
     }
 
-    /// The delta of an operation that was just done here: a small state that others can join (Almeida et al. 2018, definition 1).
+    /// Returns the delta for `op`, which was just applied here: a small state that peers can merge (Almeida et al. 2018, definition 1).
     #[must_use]
     pub fn delta(&self, kind: Kind, op: &Op, by: NodeId) -> Self {
         let mut delta = Self::of(kind);
         match (self, &mut delta) {
-            // Joining takes the greater count, and does not add: so a delta says how many there are.
+            // A merge takes the maximum instead of adding, so the delta carries the replica's total count, not the increment.
             (Self::GCounter(all), Self::GCounter(delta)) => *delta = all.delta(by),
             (Self::PnCounter(all), Self::PnCounter(delta)) => {
                 (delta.up, delta.down) = (all.up.delta(by), all.down.delta(by));
@@ -87,7 +87,7 @@ impl Data {
         delta
     }
 
-    /// How many parts it has: elements, counts, pieces.
+    /// Returns the size of this state, as a number of elements, counter entries or pieces of text.
     pub fn parts(&self) -> usize {
         match self {
             Self::OrSet(set) => set.parts(),

@@ -32,7 +32,7 @@ properties! { Crdt;
         };
 }
 
-/// A replica that has lost updates which others know uses their numbers and tags again.
+/// The properties need durable disks: a replica that loses updates which its peers have received reuses their numbers and tags.
 pub(super) const ASSUMPTIONS: &[Assumption<Crdt>] =
     &[Assumption::durable_disks(&["equal-updates", "joining-laws", "nothing-old-returns"])];
 
@@ -41,7 +41,7 @@ pub(super) fn replica(nodes: &Nodes<Crdt>, id: NodeId) -> &Replica {
     replica
 }
 
-/// The copies of the others.
+/// Returns every replica except `actor`, running or crashed.
 pub(super) fn others(nodes: &Nodes<Crdt>, actor: NodeId) -> impl Iterator<Item = (NodeId, &Replica)> {
     nodes.iter().map(|(id, _)| (id, replica(nodes, id))).filter(move |(id, _)| *id != actor)
 }
@@ -50,7 +50,7 @@ fn joining_laws(protocol: &Crdt, _: &Ghost, nodes: &Nodes<Crdt>, actor: NodeId) 
     check_laws(protocol, nodes, actor, |a, b| protocol.joined(a, b))
 }
 
-/// Checks a join function on the copies that the replicas have now.
+/// Checks that `join` is idempotent, commutative and associative on the replicas' current states.
 pub fn check_laws(
     protocol: &Crdt,
     nodes: &Nodes<Crdt>,
@@ -90,7 +90,7 @@ pub fn check_laws(
     Ok(())
 }
 
-/// The copy that one more replica would have after its first update.
+/// Returns the state that an additional replica would have after its first update.
 fn copy_of_new_replica(protocol: &Crdt) -> Data {
     let (mut data, id) = (Data::of(protocol.kind), NodeId::at(protocol.n));
     let change = Change::Add(Word::Eggs).meant_for(protocol.kind);

@@ -1,4 +1,4 @@
-//! A replica: it changes its copy, sends it, and joins it with others.
+//! A replica's handlers: it updates its state, sends the state to peers, and merges the states that it receives.
 
 use super::data::{Change, Data, Did, Kind, Word};
 use super::message::Msg;
@@ -11,7 +11,7 @@ use playground_engine::toolkit::crdt::Join;
 use playground_engine::toolkit::vector_clock::{Relation, VectorClock};
 use playground_engine::trace::MarkKind;
 
-/// Maximum number of updates of one replica, where a text or an outbox keeps a trace of each.
+/// Maximum number of updates per replica with a text, deltas or operations, where the state can grow with every update.
 const UPDATES_MAX: u32 = 200;
 
 impl Crdt {
@@ -26,7 +26,7 @@ impl Crdt {
         (is_limited && replica.updates.get(id) >= UPDATES_MAX).then_some(UPDATES_MAX)
     }
 
-    /// Changes the own copy. Returns `false`, with a reason, if it refuses the change.
+    /// Applies `change` to the replica's own copy. Returns `false`, and records the reason, if the change is refused.
     fn change(&self, ctx: &mut Ctx<'_, Self>, replica: &mut Replica, change: Change) -> bool {
         let me = ctx.me();
         if let Some(limit) = self.reached_limit(replica, me) {
@@ -35,7 +35,7 @@ impl Crdt {
         }
         let count = replica.updates.get(me) + 1;
         let Some(data) = replica.data.as_mut() else { return false };
-        // Reading the clock rules out a proof, so only the types with timestamps do.
+        // Reading the clock rules out a proof by the model checker, so only the types with timestamps read it.
         let clock_us = if matches!(data, Data::Lww(_) | Data::LwwMap(_)) { ctx.clock().0 } else { 0 };
         let op = data.operation(change, me, count, clock_us);
         let is_done = match (&op, change) {
@@ -88,7 +88,7 @@ impl Crdt {
         ctx.returned(operation.id, if is_done { Outcome::Ok(vec![]) } else { Outcome::Fail });
     }
 
-    /// A change that somebody might make.
+    /// Returns a random change that suits the data type.
     fn any_change(&self, ctx: &mut Ctx<'_, Self>) -> Change {
         let word = Word::ALL[ctx.choose(Word::ALL.len() as u32) as usize];
         let is_second = ctx.choose(3) == 2;
@@ -124,7 +124,7 @@ impl Crdt {
         }
     }
 
-    /// How this run joins two copies: by the rule, or as a twin does.
+    /// Returns the merge of two states, by the type's own rule or by that of the active faulty variant.
     pub(super) fn joined(&self, own: &Data, other: &Data) -> Data {
         let mut all = own.clone();
         match (&mut all, other) {
@@ -184,7 +184,7 @@ impl Crdt {
     }
 }
 
-/// The word of a last-writer-wins write that left no trace in the copy, and the word that stays.
+/// Returns `(written, kept)` if `change` is a last-writer-wins write that lost to the word already in `data`.
 fn lost_at_once(change: Change, data: &Data) -> Option<(Word, Word)> {
     let (written, register) = match (change, data) {
         (Change::Write(word), Data::Lww(register)) => (word, register),
@@ -194,7 +194,7 @@ fn lost_at_once(change: Change, data: &Data) -> Option<(Word, Word)> {
     register.value.filter(|kept| *kept != written).map(|kept| (written, kept))
 }
 
-/// The word that two last-writer-wins registers lose when they are joined, and the one that stays.
+/// Returns `(lost, kept)` if merging two last-writer-wins registers into `joined` discarded the word of one of them.
 fn loss(both: [&Data; 2], joined: &Data) -> Option<(Word, Word)> {
     let word = |data: &Data| if let Data::Lww(register) = data { register.value } else { None };
     let kept = word(joined)?;

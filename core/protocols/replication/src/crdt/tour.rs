@@ -16,18 +16,23 @@ pub(super) static TOUR: Tour = Tour {
     ..Tour::of(STEPS)
 };
 
-/// The two replicas.
+/// The replica r1.
 const ONE: NodeId = NodeId(0);
+/// The replica r2.
 const OTHER: NodeId = NodeId(1);
 
 /// Index of the operation that writes a map entry.
 const MAP: u8 = 5;
 
-/// The contents of the map during the tour, as displayed.
+/// The map at r1 after its first write, as displayed.
 const TEA: &str = "tea: milk";
+/// The map at r2 after its first write.
 const BREAD: &str = "bread: jam";
+/// The map after the first merge.
 const MERGED: &str = "bread: jam, tea: milk";
+/// The map at r1 after its second write.
 const WITH_EGGS: &str = "bread: eggs, tea: milk";
+/// The map at r2 after its second write, and at both replicas after the second merge.
 const WITH_MILK: &str = "bread: milk, tea: milk";
 
 /// Time between the two writes to the same key, in microseconds.

@@ -40,7 +40,7 @@ pub(super) fn annotate(past: &Past<'_, Gossip>, annotations: &mut Annotations) {
         let card = annotations.card(id);
         card.rank = Rank::Plain;
         if version < newest && Topic::ALL.iter().any(|topic| known(cell, *topic).version > 0) {
-            // It is infected, but not with the update that the step is about.
+            // The node is infected, but not with the update that the step is about.
             card.role = "out of date".into();
         }
         card.epoch = news.map(|_| Epoch::new(format!("version {version}"), Some(Tone::A), version < newest));

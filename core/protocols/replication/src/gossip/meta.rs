@@ -54,7 +54,7 @@ pub(super) const META: Meta = Meta {
     rules: &[super::rules::RULES],
     twins: Gossip::TWINS,
     measures: MEASURES,
-    // The page fills the nodes whose role is the word for a mark.
+    // The page fills a node with colour if its role has the same name as a mark.
     marks: &[
         (MarkKind::Decided, ["infected", "node infected by another", "nodes infected by others"]),
         (MarkKind::NewTerm, ["news", "news", "news"]),
@@ -150,7 +150,8 @@ const ROUNDS: Measure = Measure {
 pub(super) const EXACT_MEASURES: &[Exact] =
     &[Exact::Value(RESIDUE.id, residue), Exact::Theory(RESIDUE.id, expected_residue)];
 
-/// Returns the fraction of nodes that never received the update; `None` unless the run had exactly one update and it has stopped spreading.
+/// Returns the fraction of nodes that never received the update; `None` unless the run had exactly one update and it
+/// has stopped spreading.
 fn residue(run: &Evidence<'_>) -> Option<f64> {
     let (n, heard) = (run.params.get("n"), 1 + first_news(run).count() as u64);
     let is_only_news = run.marked(MarkKind::NewTerm) + run.params.get("begin") == 1;

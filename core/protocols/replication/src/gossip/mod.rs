@@ -146,7 +146,7 @@ impl Protocol for Gossip {
     }
 
     fn theory_applies(&self, id: &str, disturbances: &Disturbances) -> bool {
-        // The curve is computed for the default latency; the measures see the present one.
+        // The theoretical curve assumes the default latency, whereas the measures use the current latency.
         disturbances.is_none() && (id != properties::INFECTED || disturbances.initial_latency_changes == 0)
     }
 

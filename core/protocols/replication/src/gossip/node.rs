@@ -1,4 +1,4 @@
-//! A node: it tells, asks, and hears.
+//! A node's handlers: it pushes, pulls and receives updates.
 
 use super::message::Msg;
 use super::state::{Interest, Item, Known, Mode, News, Node, Topic};
@@ -8,7 +8,7 @@ use playground_engine::param::Choice;
 use playground_engine::protocol::{Ctx, Operation, Outcome};
 use playground_engine::trace::MarkKind;
 
-/// News newer than some versions.
+/// Returns the node's updates that are newer than `versions`, which is indexed by topic. A missing version counts as 0.
 fn newer(node: &Node, versions: &[u32]) -> Vec<Item> {
     let item = |(topic, known): (&Topic, &Known)| {
         let theirs = versions.get(*topic as usize).copied().unwrap_or(0);
@@ -22,11 +22,11 @@ fn newer(node: &Node, versions: &[u32]) -> Vec<Item> {
 }
 
 impl Gossip {
-    /// Somebody tells a node something new.
+    /// Handles the operation that gives this node a new update.
     pub(super) fn on_news(&self, ctx: &mut Ctx<'_, Self>, node: &mut Node, operation: &Operation) {
         let arg = |at: usize| operation.args.get(at).copied().unwrap_or(0);
         let (topic, news) = (Topic::at(arg(0)), News::at(arg(1)));
-        // News come with a timestamp that no others have (1987 §1.1): else two nodes could make the same version.
+        // Each update gets a globally unique timestamp (1987 §1.1). Otherwise two nodes could create the same version.
         let stamp = operation.id.0 as u32 + u32::from(self.begins);
         let version = stamp.max(node.known[topic as usize].version.saturating_add(1));
         ctx.why(&rules::HAS_NEWS, [], (topic, news, version));
@@ -36,7 +36,7 @@ impl Gossip {
         ctx.returned(operation.id, Outcome::Ok(vec![]));
     }
 
-    /// Others for this round, each once.
+    /// Returns up to `fanout` distinct peers for this round, chosen at random.
     fn others(&self, ctx: &mut Ctx<'_, Self>) -> Vec<NodeId> {
         let mut all: Vec<NodeId> = (0..self.n).map(NodeId::at).filter(|other| *other != ctx.me()).collect();
         let wanted = self.fanout.min(all.len());
@@ -129,7 +129,7 @@ impl Gossip {
         }
     }
 
-    /// One more reason to stop telling something: a rebuff, or that it was told once more.
+    /// Applies the stopping rule after an "I know" reply or, in the blind variants, after a send. The node may lose interest in `topic`.
     fn tire(&self, ctx: &mut Ctx<'_, Self>, node: &mut Node, topic: Topic) {
         let known = &mut node.known[topic as usize];
         if !known.is_hot {

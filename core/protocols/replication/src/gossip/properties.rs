@@ -42,10 +42,10 @@ fn stops_by_rule(protocol: &Gossip, _: &Ghost, nodes: &Nodes<Gossip>, actor: Nod
     Err(format!("{} lost interest with its counter at {count} of {}", nodes.say(actor), protocol.rebuffs))
 }
 
-/// The gauge that theory says something of.
+/// The id of the gauge that counts the nodes with the newest update. It is the only gauge with a theoretical curve.
 pub(super) const INFECTED: &str = "infected";
 
-/// The numbers that are worth a curve.
+/// The quantities that are plotted over time.
 pub(super) static GAUGES: [Gauge<Gossip>; 2] = [
     Gauge {
         id: INFECTED,
@@ -80,7 +80,7 @@ pub(super) fn known(nodes: &Nodes<Gossip>, id: NodeId) -> &[Known; 3] {
     }
 }
 
-/// The newest version that each node ever had.
+/// The highest version of each topic that each node has ever had, kept for property checks.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Ghost {
     newest: Vec<[u32; 3]>,

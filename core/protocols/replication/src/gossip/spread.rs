@@ -11,16 +11,16 @@ use playground_engine::trace::{Mark, MarkKind};
 use playground_engine::view::{Axis, Curve, Fact, Kept, Panel, SeriesView};
 use std::collections::BTreeSet;
 
-/// Points of a curve: of more infections every so many is drawn.
+/// Maximum number of recorded points drawn in the run's curve. Longer series are sampled evenly.
 const POINTS_MAX: usize = 120;
-/// Points of the formula.
+/// Number of intervals at which the theoretical curve is sampled.
 const LOOKS: u64 = 40;
 
 /// The newest update, as the marks record it.
 struct Newest {
-    /// Their number among the marks.
+    /// The update's id in the marks, as `Item::number` returns it.
     number: u64,
-    /// When somebody first knew.
+    /// The time at which the first node got the update.
     began: Time,
     /// The number of nodes that hold the update over time, with one point whenever a node gains or loses it.
     counts: Vec<(Time, usize)>,
@@ -29,7 +29,7 @@ struct Newest {
 impl Newest {
     fn of(own: &Gossip, marks: &[Mark]) -> Option<Self> {
         let news = marks.iter().rfind(|mark| mark.kind == MarkKind::NewTerm);
-        // News that the first node has from the beginning have no mark: they are the first version of the first topic.
+        // The initial update of the first node has no mark. It is version 1 of the first topic, so its id is 1.
         let number = news.map_or(1, |mark| mark.number);
         let (mut holders, mut counts) = (BTreeSet::new(), vec![]);
         if news.is_none() && own.begins {
@@ -57,7 +57,8 @@ impl Newest {
         nodes.iter().filter(|(id, _)| knows(*id)).count()
     }
 
-    /// Nodes that know, at each of so many times since the first of them did.
+    /// Returns the points of the run's curve: time since the update began, capped at `end_us`, and number of nodes
+    /// with the update. Both coordinates are in thousandths.
     fn points(&self, now: Time, end_us: u64) -> Vec<(i64, i64)> {
         let point = |at: Time, count: usize| {
             let Milli(after) = Milli::whole(at.since(self.began).min(end_us));
@@ -79,7 +80,7 @@ impl Gossip {
             Fact::new("reached", format!("{know} of {}", self.n)),
             Fact::new("redundant deliveries", in_vain),
         ];
-        // Spreading has usually ended by then.
+        // Estimate the time by which spreading has usually ended, to size the time axis.
         let each_round = if self.mode == Mode::Both { 2 * self.fanout } else { self.fanout };
         let rounds = (3.0 * libm::log(self.n as f64) + 4.0) / each_round as f64;
         let formula_us = (rounds * self.round_us as f64) as u64;

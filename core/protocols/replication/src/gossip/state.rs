@@ -1,4 +1,4 @@
-//! The memory of a node.
+//! The state of a node.
 
 use playground_engine::value::{Phrase, Say};
 use playground_engine::words;
@@ -10,12 +10,12 @@ words! {
 }
 
 words! {
-    /// The news of all topics.
+    /// The values that an update can carry, on any topic.
     pub enum News { Rain = "rain", Sun = "sun", Late = "late", Home = "home", Gone = "gone" }
 }
 
 words! {
-    /// How news travel.
+    /// How updates are disseminated.
     pub enum Mode {
         Push = "push",
         Pull = "pull",
@@ -27,13 +27,13 @@ words! {
 words! {
     /// When a node stops telling a rumour (1987 §1.4).
     pub enum Interest {
-        /// After so many rebuffs.
+        /// After k "I know" replies, where k is the parameter `rebuffs`.
         FeedbackCounter = "feedback, counter",
-        /// At each rebuff, by lot: one time in so many.
+        /// At each "I know" reply, with probability 1/k.
         FeedbackCoin = "feedback, coin",
-        /// After telling it so many times, whoever knew.
+        /// After sending the rumour k times, whatever the replies.
         BlindCounter = "blind, counter",
-        /// Each time that it tells it, by lot.
+        /// Each time that the node sends the rumour, with probability 1/k.
         BlindCoin = "blind, coin",
     }
 }
@@ -44,7 +44,7 @@ impl Interest {
         matches!(self, Self::BlindCounter | Self::BlindCoin)
     }
 
-    /// Whether the lot decides.
+    /// Returns whether a node loses interest by a coin toss instead of a counter.
     pub const fn is_coin(self) -> bool {
         matches!(self, Self::FeedbackCoin | Self::BlindCoin)
     }
@@ -53,9 +53,9 @@ impl Interest {
 /// The knowledge of a node about a topic.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct Known {
-    /// 0 before the first news; each newer one has a higher number.
+    /// The version of the node's update; 0 if it has none. A newer update has a higher version.
     pub version: u32,
-    /// The news.
+    /// The value of the update; `None` if the node has no update on this topic.
     pub news: Option<News>,
     /// Whether the node still spreads this rumour.
     pub is_hot: bool,
@@ -74,7 +74,7 @@ pub struct Node {
     pub in_vain: InVain,
 }
 
-/// News that came in vain. Nothing is decided by it, so it hashes to nothing.
+/// A count of redundant deliveries. It does not affect the protocol, so it is left out of the hash.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct InVain(pub u32);
 
@@ -83,21 +83,21 @@ impl Hash for InVain {
 }
 
 impl Node {
-    /// Takes news, and is interested in telling them.
+    /// Stores an update, and starts spreading it.
     pub fn learn(&mut self, Item { topic, version, news }: Item) {
         self.known[topic as usize] = Known { version, news: Some(news), is_hot: true, rebuffs: 0 };
         self.claims[topic as usize] = version;
     }
 }
 
-/// News on their way.
+/// An update, as messages carry it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Item {
     /// The topic.
     pub topic: Topic,
-    /// Which version.
+    /// The update's version.
     pub version: u32,
-    /// What.
+    /// The update's value.
     pub news: News,
 }
 

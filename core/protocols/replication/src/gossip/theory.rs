@@ -5,15 +5,16 @@ use super::state::Mode;
 use playground_engine::kernel::LinkProfile;
 use playground_engine::measure::Milli;
 
-/// The fewest nodes for which the formulas of push come close.
+/// Minimum number of nodes for which the formulas of push are a good approximation.
 const PUSH_NODES_MIN: usize = 8;
-/// The same for the residue with feedback, and without: a blind rumour often dies out early among few nodes.
+/// Minimum number of nodes for which the formula for the residue with feedback is a good approximation.
 const FEEDBACK_NODES_MIN: usize = 16;
+/// Minimum number of nodes for the residue formula without feedback. Among few nodes, a blind rumour often dies out early.
 const BLIND_NODES_MIN: usize = 64;
-/// Iterations that solve a fixed-point equation.
+/// Number of iterations used to solve a fixed-point equation.
 const ITERATIONS: usize = 200;
 
-/// The mean delay of links that nobody has changed, in microseconds.
+/// Returns the mean delay of a link with the default profile, in microseconds.
 pub(super) fn default_delay_us() -> Option<u64> {
     LinkProfile::default().latency.mean_us()
 }
@@ -28,13 +29,14 @@ impl Gossip {
         self.mode == Mode::Push && self.fanout == 1 && self.n >= PUSH_NODES_MIN && self.is_quick(delay_us)
     }
 
-    /// The rounds until push has reached every node (Pittel 1987).
+    /// Returns the expected number of rounds until push has reached every node (Pittel 1987); `None` if the formula does not apply.
     pub(super) fn expected_rounds(&self, delay_us: Option<u64>) -> Option<f64> {
         self.is_plain_push(delay_us).then(|| libm::log2(self.n as f64) + libm::log(self.n as f64))
     }
 
-    /// The share of nodes that never hear a rumour (Demers et al. 1987 §1.4). It solves s = e^(−m(1 − s)), where each informed node
-    /// sends m messages: k if it is blind; with feedback k in vain, and on average one that informs another node.
+    /// Returns the expected share of nodes that never hear a rumour (Demers et al. 1987 §1.4); `None` if the formula
+    /// does not apply. The share s solves s = e^(−m(1 − s)), where each infected node sends m messages: k if it is
+    /// blind; with feedback, k redundant messages and on average one that infects another node.
     pub(super) fn expected_residue(&self, delay_us: Option<u64>) -> Option<f64> {
         let (messages, applies) = if self.interest.is_blind() {
             // With one message each the rumour is a single chain, whose length depends on n.
@@ -55,7 +57,8 @@ impl Gossip {
             .then(|| (0..ITERATIONS).fold(1.0, |rate: f64, _| libm::exp(-rate * delay)))
     }
 
-    /// The nodes that push has informed, this long after the first: n / (1 + (n − 1) e^(−rt)), with t in rounds.
+    /// Returns the expected number of nodes that push has infected `after_us` after the first: n / (1 + (n − 1)
+    /// e^(−rt)), with t in rounds. `None` if the formula does not apply.
     pub(super) fn epidemic(&self, after_us: u64) -> Option<Milli> {
         let (n, rounds) = (self.n as f64, after_us as f64 / self.round_us as f64);
         Some(Milli((1_000.0 * n / (1.0 + (n - 1.0) * libm::exp(-rounds * self.push_rate()?))) as u64))

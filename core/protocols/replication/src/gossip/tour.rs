@@ -16,15 +16,17 @@ pub(super) static TOUR: Tour = Tour {
     ..Tour::of(STEPS)
 };
 
-/// Indices of the tour steps at which the first node learns the rumour and at which it is crashed.
+/// Index of the tour step at which the first node learns the rumour.
 const FIRST: usize = 0;
+/// Index of the tour step that crashes that node.
 const CRASH: usize = 3;
 
 /// Index of the operation that gives a node a rumour.
 const HEARS: u8 = 0;
 
-/// Numbers of informed nodes at which the tour says that some know the rumour, and that most do.
+/// Number of infected nodes at which the tour says that the rumour is spreading faster.
 const SOME: usize = 4;
+/// Number of infected nodes at which the tour says that most nodes are infected.
 const MOST: usize = 12;
 
 tour_steps! { list STEPS;

@@ -9,7 +9,7 @@ use playground_engine::protocol::{Anomaly, AnomalyKind, DiskLoss, Nodes, Observa
 use playground_engine::view::Status;
 use std::sync::Arc;
 
-/// Writes remembered.
+/// Maximum number of writes that the tracker remembers.
 const WRITES_MAX: usize = 64;
 
 pub(super) const ANOMALIES: &[Anomaly<Partition>] = &[
@@ -49,8 +49,9 @@ pub(super) struct Tracker {
     writes: Vec<Begun>,
     /// For each server, after its last step: the writes that it has, and the latest request that it has from each client.
     disks: Vec<Arc<(Writes, [u64; CLIENTS_MAX])>>,
-    /// The anomalies of the last step.
+    /// Description of the accepted writes that were lost in the last step, if any.
     lost_write: Option<String>,
+    /// Description of the request that was accepted a second time in the last step, if any.
     duplicate: Option<String>,
 }
 
@@ -79,7 +80,7 @@ impl Tracker {
                 Arc::new(disk.map(|disk| (disk.writes.clone(), disk.seen)).unwrap_or_default());
         }
         if nodes.disk_loss() == Some((actor, DiskLoss::Unwritten)) {
-            // Its answers were waiting for the disk, so no client has heard them.
+            // The server's replies were waiting for the disk write, so no client has received them.
             self.writes.retain(|write| {
                 write.dot.by != actor || disk.is_some_and(|disk| disk.writes.knows(write.dot))
             });
@@ -94,13 +95,13 @@ impl Tracker {
         }
     }
 
-    /// Records the write that a leader has just begun: it is of the client whose last request has changed.
+    /// Records the write that a server has just begun. The write belongs to the client whose last request number has changed.
     fn observe_begun(&mut self, protocol: &Partition, server: &Server, seen: [u64; CLIENTS_MAX]) {
         let at = (0..protocol.clients).find(|at| server.disk.seen[*at] != seen[*at]);
         let (Some(dot), Some(at)) = (server.begun, at) else { return };
         let (client, request) = (NodeId::at(protocol.members().count() + at), server.disk.seen[at]);
         let Some(dish) = server.dish_of(dot) else { return };
-        // A leader that has lost its copy numbers its writes anew.
+        // A leader that has lost its copy reuses write numbers, so older records with this number must no longer match.
         self.writes.iter_mut().filter(|write| write.dot == dot).for_each(|write| write.dot.count = 0);
         self.writes.push(Begun { dot, client, request, dish, is_accepted: false, is_lost: false });
         self.writes.drain(..self.writes.len().saturating_sub(WRITES_MAX));

@@ -1,4 +1,4 @@
-//! A client: it asks the server next to it, once, and believes what it is told.
+//! A client: it sends each write once to its home server, and trusts the reply.
 
 use super::message::Msg;
 use super::state::{Answer, Client, Timer, Wish};
@@ -8,7 +8,7 @@ use playground_engine::id::NodeId;
 use playground_engine::param::Choice;
 use playground_engine::protocol::{Operation, Outcome, Plays};
 
-/// Wishes that a client remembers.
+/// Maximum number of its own writes that a client remembers.
 pub(super) const WISHES_MAX: usize = 12;
 
 impl Plays<Client> for Partition {
@@ -36,7 +36,7 @@ impl Plays<Client> for Partition {
         ctx.why(&rules::HEARS_NOTHING, [!ctx.is_early()], self.home(ctx.me(), c.moves));
     }
 
-    /// Asks only once: a write that is sent again could replace what came in between.
+    /// Sends a write to the client's home server. The client never retries, because a retry could overwrite a later write.
     fn on_operation(&self, ctx: Cx<'_, '_>, c: &mut Client, operation: &Operation) {
         let (operation, dish) = (operation.id, Dish::at(operation.args.first().copied().unwrap_or(0)));
         if c.open.is_some() {
@@ -54,7 +54,7 @@ impl Plays<Client> for Partition {
 }
 
 impl Partition {
-    /// The server that a client asks: clients stand evenly among them.
+    /// Returns the server that a client asks. Clients are spread evenly over the servers, and each timeout (`moves`) shifts to the next.
     pub(super) fn home(&self, client: NodeId, moves: usize) -> NodeId {
         let place = client.index() - self.members().count();
         NodeId::at((place * self.servers / self.clients.max(1) + moves) % self.servers)

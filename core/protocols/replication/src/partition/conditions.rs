@@ -152,7 +152,7 @@ fn copies<'a>(
 }
 
 fn has_conflict(protocol: &Partition, ghost: &Ghost, nodes: &Nodes<Partition>) -> bool {
-    // Only its author's copy identifies a write: the number of one that was never accepted may be used again.
+    // Only its author's copy identifies a write: the number of a write that was never accepted may be used again.
     let own_write = |(id, copy): (NodeId, &Writes)| -> Option<Dot> {
         copy.kept().map(|write| write.dot).find(|dot| dot.by == id && ghost.accepted.contains(dot))
     };

@@ -10,7 +10,7 @@ use playground_engine::value::Value;
 messages! { list MESSAGES;
     /// The messages.
     pub enum Msg;
-    /// A heartbeat: whom the sender hears, who also hears it, its newest epoch, whether it reaches that leader, and its copy.
+    /// A heartbeat: the servers that the sender hears, its side, its newest epoch, whether it reaches that epoch's leader, and its copy.
     Alive { hears: ServerSet, side: ServerSet, epoch: Epoch, is_led: bool, writes: Writes }: E "BEAT" "heartbeat", "I hear {hears}; lunch: {writes}";
     /// A request for a vote, with the servers that the candidate reaches.
     Claim { epoch: Epoch, side: ServerSet }: A "LEAD" "claim", "epoch {epoch}; I reach {side}";

@@ -164,21 +164,21 @@ pub(super) const SIMPLIFICATIONS: &[&str] = &[
     "A client sends each write once. After a timeout it cannot know whether the write took effect, and it does not retry.",
 ];
 
-/// A count of writes.
+/// Returns a measure that counts writes.
 const fn count(id: &'static str, title: &'static str, text: &'static str, value: Value) -> Measure {
     Measure { id, title, unit: Unit::Count, text, value, theory: None }
 }
 
 type Value = fn(&Evidence<'_>) -> Option<Milli>;
 
-/// Different writes with a mark of a kind.
+/// Returns the number of distinct writes that have a mark of this kind.
 fn marked(run: &Evidence<'_>, kind: MarkKind) -> Option<Milli> {
     let mut writes = run.numbers(kind);
     writes.dedup();
     Some(Milli::whole(writes.len() as u64))
 }
 
-/// Commands of which a client was told that they did not take effect.
+/// Returns the number of operations that failed, so that their clients know that they took no effect.
 fn refused(run: &Evidence<'_>) -> Option<Milli> {
     let refused = run.operations.iter().filter(|asked| matches!(asked.ended, Some((_, false))));
     Some(Milli::whole(refused.count() as u64))

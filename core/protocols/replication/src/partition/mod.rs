@@ -86,9 +86,9 @@ const STORAGE: Role = Role::server("s").in_band(1);
 const CLIENT: Role = Role::client("c");
 
 parts! { Partition: Part, Disk;
-    /// Keeps the writes; or the witness, or the storage.
+    /// A server, the witness or the storage.
     Server(Box<Server>) = SERVER | WITNESS | STORAGE;
-    /// Writes.
+    /// A client, which sends writes.
     Client(Client) = CLIENT;
 }
 
@@ -118,7 +118,7 @@ impl Partition {
         }
     }
 
-    /// How many of them a leader needs.
+    /// Returns the number of votes that a leader needs, both to be elected and for each write.
     fn needed(&self) -> usize {
         match self.policy {
             Policy::EverySide | Policy::Fencing => 1,

@@ -39,7 +39,7 @@ pub(super) const ASSUMPTIONS: &[Assumption<Partition>] = &[
         text: "the disks of servers, witness and storage keep what was written to them",
         violated: |step| {
             let (node, _) = step.nodes.disk_loss()?;
-            // With every-side, copies are only ever joined, so one disk's loss takes nothing from another.
+            // With every-side, copies are only ever merged, so data lost from one disk is not removed from any other disk.
             let matters = step.protocol.members().has(node) && step.protocol.policy != Policy::EverySide;
             (Assumption::durable_disks(&[]).violated)(step).filter(|_| matters)
         },
@@ -47,7 +47,7 @@ pub(super) const ASSUMPTIONS: &[Assumption<Partition>] = &[
     },
 ];
 
-/// A server's disk, whether it runs or not.
+/// Returns a server's disk, whether the server is running or crashed; `None` for a client or a wiped disk.
 pub(super) fn disk_of(nodes: &Nodes<Partition>, id: NodeId) -> Option<&ServerDisk> {
     match nodes.cell(id) {
         Cell::Up(Part::Server(server)) => Some(&server.disk),
@@ -56,18 +56,18 @@ pub(super) fn disk_of(nodes: &Nodes<Partition>, id: NodeId) -> Option<&ServerDis
     }
 }
 
-/// Writes remembered, of those begun and of those accepted.
+/// Maximum length of each of the ghost's lists of begun and accepted writes.
 const REMEMBERED_MAX: usize = 64;
 
 /// The writes accepted so far.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Ghost {
-    /// The newest leader of which a write was accepted.
+    /// The newest epoch in which a write was accepted.
     newest: Epoch,
-    /// Writes, and what was the newest then when they were begun.
+    /// The writes that were begun, each with the value of `newest` at that time.
     begun: Vec<(Dot, Epoch)>,
     pub(super) accepted: Vec<Dot>,
-    /// The knowledge of each server after its last step.
+    /// For each server, the version vector of its copy after its last step.
     known: Vec<VectorClock>,
     late: Option<(Epoch, Epoch)>,
     vanished: Option<Dot>,
@@ -114,7 +114,7 @@ impl Ghost {
             *known = VectorClock::default();
         }
         if loss == DiskLoss::Unwritten {
-            // Its answers were waiting for the disk, and it will give these numbers to other writes.
+            // The server's replies were waiting for the disk write and were never sent. It will reuse the numbers of the lost writes.
             self.accepted.retain(|dot| dot.by != server || disk.is_some_and(|disk| disk.writes.knows(*dot)));
         }
     }

@@ -1,4 +1,4 @@
-//! Servers find out who is on their side, and who leads there.
+//! Failure detection and leader election: servers find out which peers are on their side, and which server leads that side.
 
 use super::message::Msg;
 use super::rules;
@@ -51,7 +51,8 @@ impl Plays<Box<Server>> for Partition {
 }
 
 impl Partition {
-    /// Handles the heartbeat timer: recomputes which servers are reachable in both directions, reconsiders leadership, and sends heartbeats.
+    /// Handles the heartbeat timer: recomputes which servers are reachable in both directions, reconsiders leadership, and
+    /// sends heartbeats.
     fn on_beat(&self, ctx: Cx<'_, '_>, s: &mut Server) {
         let me = ctx.me();
         let mut hears = ServerSet::only(me);
@@ -72,7 +73,8 @@ impl Partition {
         ctx.set_timer(Timer::Beat, self.beat_us, self.beat_us);
     }
 
-    /// Says who left or came back. One of each side says it for all.
+    /// Explains the step by the servers that left or rejoined this side. Only a side's lowest-numbered server reports
+    /// the change, but every server reports a one-way link.
     fn tell_side(&self, ctx: Cx<'_, '_>, old: ServerSet, new: ServerSet, hears: ServerSet) {
         let (gone, back) = (old.minus(new), new.minus(old));
         if !gone.and(hears).is_empty() {
@@ -114,14 +116,14 @@ impl Partition {
         ctx.why(&rules::HEARS, [], from);
     }
 
-    /// From now on it obeys no older leader, itself included. Writes that it has not accepted yet stay without an answer.
+    /// Adopts `epoch`, so that the server rejects older leaders, and steps down if it leads. Its pending writes get no reply.
     pub(super) fn obey(&self, s: &mut Server, epoch: Epoch) {
         s.disk.epoch = epoch;
         s.office = Office::None;
         s.patience = self.misses + 1;
     }
 
-    /// Whether to go on leading, or to begin.
+    /// Decides whether a leader stays in office, steps down or starts a new epoch, and whether any other server stands for election.
     fn reconsider(&self, ctx: Cx<'_, '_>, s: &mut Server) {
         let (me, voters) = (ctx.me(), s.side.and(self.voters()));
         let (heard, needed) = (voters.count(), self.needed());
@@ -135,14 +137,14 @@ impl Partition {
                 ctx.why(&rules::TOO_FEW, [], (heard, self.voters().count(), needed));
                 s.office = Office::None;
             } else if others().any(|peer| peer.epoch > s.disk.epoch) {
-                // Somebody has voted for another who did not win, and obeys this leader no more.
+                // A peer has voted in a newer epoch for a candidate that did not win, and now rejects this leader.
                 self.claim(ctx, s);
             } else {
                 self.send_copy(ctx, s);
             }
             return;
         }
-        // A server may be led while another of its side does not hear that leader: then it may be the bridge.
+        // A server with a leader may still stand for election if a peer on its side does not hear that leader: it may be the bridge.
         if leader.is_some_and(|leader| others().all(|peer| peer.hears.has(leader))) {
             (s.patience, s.is_turned_down) = (1, false);
             return;
@@ -156,7 +158,7 @@ impl Partition {
         }
     }
 
-    /// Begins an epoch, and asks for the votes that it takes.
+    /// Starts a new epoch with this server as the candidate, and requests the votes that it needs.
     fn claim(&self, ctx: Cx<'_, '_>, s: &mut Server) {
         let me = ctx.me();
         let known = s.side.iter().map(|id| s.peers[id.index()].epoch.round).chain([s.disk.epoch.round]);
@@ -173,8 +175,8 @@ impl Partition {
         asked.iter().for_each(|id| ctx.send(id, Msg::Claim { epoch, side: s.side }));
     }
 
-    /// A voter does not leave a leader it hears for one that reaches no more others. The storage can't know who is right, and
-    /// obeys whoever comes last (Kleppmann 2016).
+    /// Handles a vote request. A voter stays with a leader that it hears, unless the candidate reaches more servers.
+    /// The storage cannot know which side is right, so it votes for any newer epoch (Kleppmann 2016).
     fn on_claim(&self, ctx: Cx<'_, '_>, s: &mut Server, from: NodeId, epoch: Epoch, reach: usize) {
         let own = s.disk.epoch;
         let leader = s.leader(ctx.me()).filter(|leader| *leader != from && s.reach(*leader) >= reach);
@@ -194,7 +196,8 @@ impl Partition {
         ctx.send(from, Msg::Yes { epoch, writes: s.disk.writes.clone() });
     }
 
-    /// A voter obeys, and tells what it has. Whoever is to lead must know all that was ever accepted, so the newest copy counts.
+    /// Handles a vote, or the acknowledgement of a write. A new leader must have every accepted write, so it needs
+    /// the newest copy among its voters.
     fn on_yes(&self, ctx: Cx<'_, '_>, s: &mut Server, from: NodeId, epoch: Epoch, copy: &Writes) {
         let is_current = epoch == s.disk.epoch;
         match &mut s.office {
@@ -226,8 +229,8 @@ impl Partition {
         }
     }
 
-    /// A voter obeys another. Who asked for votes gives up for now; a leader learns that there is a newer one. Where only the storage keeps anything, what it does not
-    /// have by then it will never have.
+    /// Handles a refusal: a candidate gives up for now, and a leader that learns of a newer epoch steps down. With fencing,
+    /// the leader also answers its pending writes, because the storage will never store a write that it lacks by now.
     fn on_no(
         &self,
         ctx: Cx<'_, '_>,

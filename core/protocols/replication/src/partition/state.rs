@@ -1,4 +1,4 @@
-//! The memory of servers and clients.
+//! The state of servers and clients.
 
 use super::writes::{Dish, Dot, Writes};
 use playground_engine::id::{NodeId, OperationId};
@@ -7,7 +7,7 @@ use playground_engine::toolkit::servers::ServerSet;
 use playground_engine::value::Value;
 use std::cmp::Reverse;
 
-/// Clients there may be.
+/// Maximum number of clients.
 pub const CLIENTS_MAX: usize = 4;
 
 timers! { Timer;
@@ -17,10 +17,10 @@ timers! { Timer;
     Patience = "timeout";
 }
 
-/// The time of one leader. No two leaders have the same one, and the newer one counts.
+/// A leader's term of office. No two leaders have the same epoch, and a newer epoch overrides an older one.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Epoch {
-    /// One more than the highest that the leader knew of; 0 before the first.
+    /// One more than the highest round that the leader knew of; 0 before the first election.
     pub round: u32,
     /// The leader.
     pub by: NodeId,
@@ -35,11 +35,11 @@ impl From<Epoch> for Value {
 /// A server's disk.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct ServerDisk {
-    /// The newest epoch that it has voted in or followed: it obeys no older one.
+    /// The newest epoch that the server has voted in or followed. The server rejects older epochs.
     pub epoch: Epoch,
     /// The server's copy of the writes.
     pub writes: Writes,
-    /// The last request of each client, so that one that comes twice is handled once.
+    /// The number of each client's last request, so that a duplicate is handled only once.
     pub seen: [u64; CLIENTS_MAX],
 }
 
@@ -48,13 +48,13 @@ pub struct ServerDisk {
 pub struct Server {
     /// The part that survives a crash.
     pub disk: ServerDisk,
-    /// The last heartbeat of each server, by number; in its own place the one it sent itself.
+    /// The last heartbeat from each server, indexed by node. This server's own entry is the last heartbeat that it sent.
     pub peers: Vec<Peer>,
     /// This server's side of the partition: the servers with which it exchanges heartbeats in both directions, including itself.
     pub side: ServerSet,
     /// The server's role: follower, candidate or leader.
     pub office: Office,
-    /// Heartbeats until it may ask for votes, if nobody leads.
+    /// Number of heartbeat intervals left until the server may stand for election, if it has no leader.
     pub patience: u64,
     /// Whether the server's last attempt to become leader was rejected.
     pub is_turned_down: bool,
@@ -64,10 +64,10 @@ pub struct Server {
     pub accepted: Vec<Dot>,
 }
 
-/// The last word of another server.
+/// The contents of a peer's last heartbeat, and its age.
 #[derive(Debug, Clone, Copy, Hash)]
 pub struct Peer {
-    /// Own heartbeats since.
+    /// Number of times that this server's heartbeat timer has fired since the peer's last heartbeat arrived.
     pub missed: u64,
     /// The servers from which the peer receives heartbeats.
     pub hears: ServerSet,
@@ -79,23 +79,23 @@ pub struct Peer {
     pub is_led: bool,
 }
 
-/// How a server stands to leading.
+/// A server's role in leader election.
 #[derive(Debug, Clone, Hash)]
 pub enum Office {
     /// The server is neither leader nor candidate.
     None,
-    /// The server asks for votes.
+    /// The server is a candidate, and is collecting votes.
     Asks {
-        /// The servers that voted for it.
+        /// The servers that have voted for this candidate.
         yes: ServerSet,
-        /// The newest version that a voter told of.
+        /// The newest version of the data that the candidate or any of its voters has.
         newest: (Epoch, u32),
     },
     /// The server leads.
     Leads {
         /// The leader's in-memory working copy under the fencing policy, in which writes become durable only at the shared storage.
         draft: Writes,
-        /// Writes that not enough have stored yet.
+        /// The writes that too few voters have stored so far.
         pending: Vec<Pending>,
     },
 }
@@ -103,15 +103,15 @@ pub enum Office {
 /// A write that is not accepted yet.
 #[derive(Debug, Clone, Copy, Hash)]
 pub struct Pending {
-    /// The client that wants it.
+    /// The client that requested the write.
     pub client: NodeId,
-    /// The client's request.
+    /// The number of the client's request.
     pub number: u64,
-    /// The write.
+    /// The id of the write.
     pub dot: Dot,
-    /// The word.
+    /// The value written.
     pub dish: Dish,
-    /// The servers that have stored it.
+    /// The voters that have stored the write.
     pub stored: ServerSet,
 }
 
@@ -121,7 +121,7 @@ impl Server {
         matches!(self.office, Office::Leads { .. })
     }
 
-    /// Returns the value of a write that it has just begun.
+    /// Returns the value of the write `dot`, which the server has just begun.
     pub(super) fn dish_of(&self, dot: Dot) -> Option<Dish> {
         let draft = if let Office::Leads { draft, .. } = &self.office { draft } else { &self.disk.writes };
         let mut writes = self.disk.writes.register.values().chain(draft.register.values());
@@ -136,12 +136,12 @@ impl Server {
         (if by == me { self.leads() } else { is_heard }).then_some(by)
     }
 
-    /// Which of some servers of its side should lead: the one that reaches most others, and of equal ones the first.
+    /// Returns the best candidate among `servers` on this side: the server that reaches the most others. The lowest id breaks a tie.
     pub fn best(&self, servers: ServerSet) -> Option<NodeId> {
         self.side.and(servers).iter().max_by_key(|id| (self.reach(*id), Reverse(*id)))
     }
 
-    /// How many another reaches, as it said last.
+    /// Returns the number of servers on the side of `id`, according to its last heartbeat.
     pub fn reach(&self, id: NodeId) -> usize {
         self.peers[id.index()].side.count()
     }
@@ -158,12 +158,12 @@ pub struct Client {
     pub moves: usize,
 }
 
-/// Something a client wanted.
+/// A write that a client has requested, and the reply.
 #[derive(Debug, Clone, Copy, Hash)]
 pub struct Wish {
-    /// The operation, and the number of the request.
+    /// The id of the operation, which is also the number of the request.
     pub operation: OperationId,
-    /// What.
+    /// The value to write.
     pub dish: Dish,
     /// The answer that the client got.
     pub answer: Answer,
@@ -172,7 +172,7 @@ pub struct Wish {
 /// The answer to a client.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Answer {
-    /// Nothing yet: it may have been accepted or not.
+    /// No reply has arrived: the write may or may not have been accepted.
     None,
     /// The request was accepted. Contains the id of the resulting write.
     Accepted(Dot),

@@ -11,10 +11,13 @@ use playground_engine::view::{NodeFrame, Rank};
 pub(super) static TOUR: Tour =
     Tour { params: &[("heartbeat-ms", 70)], seed: 1, tempo: 50, ..Tour::of(STEPS) };
 
-/// Two clients, and the server that each asks.
+/// The client c1.
 const FIRST: NodeId = NodeId(4);
+/// The server that c1 asks.
 const FIRST_HOME: NodeId = NodeId(0);
+/// The client c2.
 const SECOND: NodeId = NodeId(5);
+/// The server that c2 asks.
 const SECOND_HOME: NodeId = NodeId(2);
 
 /// Time for showing heartbeats before the first fault, in microseconds.

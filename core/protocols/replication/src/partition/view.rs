@@ -11,14 +11,15 @@ use playground_engine::trace::{Mark, MarkKind};
 use playground_engine::value::Say;
 use playground_engine::view::{self, Fact, Kept, Lead, NodeView, Notch, Panel, QuorumView, Rank, Threshold};
 
-/// Words counted side by side, of the answers and of what became of writes.
+/// The answers and outcomes of writes that the panel of totals counts.
 const COUNTED: [&str; 5] = ["accepted", "refused", "lost", "in conflict", "no answer"];
 
 /// A client's write: the dish, the client, the answer, and the fate of the write.
 type Wish = (Dish, NodeId, &'static str, &'static str);
 
 impl Partition {
-    /// All copies joined, as nobody sees them.
+    /// Returns the true state of the data, which no single node may see: the merge of all copies with every-side, or
+    /// else the newest copy among the voters.
     pub(super) fn truth(&self, nodes: &Nodes<Self>) -> Writes {
         let mut all = Writes::default();
         for id in self.voters().iter().filter(|id| !self.is_witness(*id)) {
@@ -32,7 +33,7 @@ impl Partition {
         all
     }
 
-    /// Clients' writes, in order.
+    /// Returns the writes of all clients, in the order of their requests.
     fn wishes(&self, nodes: &Nodes<Self>) -> Vec<((OperationId, Answer), Wish)> {
         let (truth, mut rows) = (self.truth(nodes), vec![]);
         for (id, cell) in nodes.iter() {
@@ -54,7 +55,7 @@ impl Partition {
         rows
     }
 
-    /// Whichever client one looks at: the writes of all of them.
+    /// Returns the view of client `id`. Every client's view lists the writes of all clients.
     fn client_view(&self, nodes: &Nodes<Self>, id: NodeId) -> NodeView {
         let wishes = self.wishes(nodes);
         let mut view = NodeView::new("client");
@@ -68,7 +69,8 @@ impl Partition {
         view
     }
 
-    /// The writes of all clients: counted, and one by one. Each leads to the step at which it was lost, else to where it was asked for.
+    /// Returns two panels on all clients' writes: totals, and a table. Each row links to the step that lost the
+    /// write, or else to its request.
     pub(super) fn writes(&self, nodes: &Nodes<Self>, marks: &[Mark]) -> Vec<Panel> {
         let wishes = self.wishes(nodes);
         let count = |word: &'static str| {
@@ -89,7 +91,8 @@ impl Partition {
             "aims to be",
             if self.policy == Policy::EverySide { "available" } else { "consistent" },
         );
-        // The counts are the clients' answers. The marks have what servers accepted, also writes that a full list has dropped.
+        // The totals count the replies that clients received. The marks count what servers accepted, including writes
+        // that a client has dropped from its full list.
         let answers = |answer: fn(Answer) -> bool| wishes.iter().filter(|((_, own), _)| answer(*own)).count();
         let decided = marks.iter().filter(|mark| mark.kind == MarkKind::Decided).count();
         let unheard = decided
@@ -154,7 +157,8 @@ impl Partition {
         ))
     }
 
-    /// The answers that a server collects: votes, or who has stored its oldest write.
+    /// Returns the quorum that a server is collecting: a candidate's votes, or the voters that have stored a leader's
+    /// oldest pending write.
     fn votes(&self, server: &Server) -> Option<QuorumView> {
         let (purpose, yes) = match &server.office {
             Office::Asks { yes, .. } => ("votes", *yes),

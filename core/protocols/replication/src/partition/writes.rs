@@ -13,56 +13,56 @@ words! {
     pub enum Dish { Pizza = "pizza", Sushi = "sushi", Soup = "soup", Salad = "salad", Tacos = "tacos", Curry = "curry" }
 }
 
-/// Names a write: who led when it was written, and how many that server had written.
+/// The id of a write: the server that wrote it, and its sequence number at that server.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Dot {
-    /// The leader.
+    /// The server that wrote it: a leader, or any server with `local-writes`.
     pub by: NodeId,
-    /// Its writes so far.
+    /// The number of writes that this server had made, including this write.
     pub count: u32,
 }
 
 impl Dot {
-    /// As a number, for marks.
+    /// Returns this id as one number, for marks: the server in the high 32 bits, and the count in the low 32.
     pub fn number(self) -> u64 {
         u64::from(self.by.0) << 32 | u64::from(self.count)
     }
 }
 
-/// A write. The later one is greater.
+/// A write. Writes are ordered by timestamp, and then by id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Write {
-    /// When, by the clock of its leader; later than all that it replaced.
+    /// The timestamp, from the writing server's clock, but later than that of every write that this write replaced.
     pub at: LocalTime,
-    /// Which.
+    /// The id of the write.
     pub dot: Dot,
-    /// What.
+    /// The value written.
     pub dish: Dish,
 }
 
-/// Lost writes that a copy lists.
+/// Maximum number of lost writes that a copy lists.
 const LOST_MAX: usize = 32;
 
 /// A copy of the writes.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct Writes {
-    /// How new it is, where one leader at a time writes: the epoch, and the leader's last write in it.
+    /// The version of this copy: an epoch, and the count of its leader's last write. It orders copies if one leader at a time writes.
     pub version: (Epoch, u32),
-    /// Writes that nobody has replaced: several if they knew nothing of each other.
+    /// The writes that no later write has replaced. There are several if they were concurrent.
     pub register: MvRegister<Write>,
-    /// Those of them, now or earlier, that lost against a later one.
+    /// The ids of the writes that lost to a concurrent write under last-writer-wins.
     pub lost: Vec<Dot>,
-    /// All that were ever in it: so many of each leader.
+    /// The version vector: for each server, how many of its writes this copy has ever included.
     pub known: VectorClock,
 }
 
 impl Writes {
-    /// Writes that hold. Several of them are in conflict.
+    /// Returns the writes that are neither replaced nor lost. If there are several, they are in conflict.
     pub fn kept(&self) -> impl Iterator<Item = Write> {
         self.register.values().filter(|write| !self.lost.contains(&write.dot))
     }
 
-    /// Whether a write was ever in it.
+    /// Returns whether this copy has ever included the write `dot`.
     pub fn knows(&self, dot: Dot) -> bool {
         self.known.get(dot.by) >= dot.count
     }
@@ -72,7 +72,7 @@ impl Writes {
         !self.knows(dot) || self.lost.contains(&dot)
     }
 
-    /// The fate of an accepted write, as far as this copy knows.
+    /// Returns the fate of an accepted write, as far as this copy knows: `kept`, `in conflict`, `lost` or `replaced`.
     pub fn fate(&self, dot: Dot) -> &'static str {
         match (self.kept().any(|write| write.dot == dot), self.kept().count()) {
             (true, 1) => "kept",
@@ -82,7 +82,7 @@ impl Writes {
         }
     }
 
-    /// The leader of an epoch writes. That replaces all that holds, so it also ends a conflict.
+    /// Writes `dish` as the leader of `epoch`, and returns the write's id. The write replaces all current values, which ends a conflict.
     pub fn write(&mut self, epoch: Epoch, dish: Dish, now: LocalTime) -> Dot {
         let dot = Dot { by: epoch.by, count: self.known.tick(epoch.by) };
         let after_last = self.register.values().map(|last| last.at.0.saturating_add(1)).max().unwrap_or(0);
@@ -91,7 +91,7 @@ impl Writes {
         dot
     }
 
-    /// Adds what another copy has. If the last writer wins, gives those that lose by that.
+    /// Merges `other` into this copy. If `last_wins`, keeps only the latest of concurrent writes, and returns the writes that lose.
     pub fn join(&mut self, other: &Self, last_wins: bool) -> Vec<Write> {
         self.register.join(&other.register);
         self.known.merge(&other.known);
@@ -108,7 +108,7 @@ impl Writes {
     }
 }
 
-/// `pizza, sushi`.
+/// Lists the current values, such as `pizza, sushi`.
 impl Say for Writes {
     fn phrase(&self) -> Phrase {
         let kept: Vec<Dish> = self.kept().map(|write| write.dish).collect();

@@ -1,4 +1,4 @@
-//! The way of a write, and of copies that went apart.
+//! How servers accept and replicate writes, and merge copies that have diverged.
 
 use super::message::Msg;
 use super::rules;
@@ -9,11 +9,11 @@ use playground_engine::id::NodeId;
 use playground_engine::toolkit::servers::ServerSet;
 use playground_engine::trace::MarkKind;
 
-/// Writes that may wait at a leader. Of more, the oldest gets no answer.
+/// Maximum number of pending writes at a leader. Beyond that, the oldest is dropped from the list and gets no reply.
 const PENDING_MAX: usize = 8;
 
 impl Partition {
-    /// A client wants something, here or at a server that passes it on.
+    /// Handles a client's write, received directly or from a forwarding server: writes it, forwards it to the leader, or refuses it.
     pub(super) fn on_put(&self, ctx: Cx<'_, '_>, s: &mut Server, from: NodeId, put: (NodeId, u64, Dish)) {
         let (client, number, dish) = put;
         let seen = &mut s.disk.seen[client.index() - self.members().count()];
@@ -37,7 +37,7 @@ impl Partition {
         }
     }
 
-    /// A server that does not lead accepts a write itself. Its heartbeats spread it.
+    /// Accepts a write at a server that does not lead. The server's heartbeats then replicate the write.
     fn write_locally(&self, ctx: Cx<'_, '_>, s: &mut Server, (client, number, dish): (NodeId, u64, Dish)) {
         let dot = s.disk.writes.write(Epoch { by: ctx.me(), ..s.disk.epoch }, dish, ctx.clock());
         s.begun = Some(dot);
@@ -45,7 +45,7 @@ impl Partition {
         answer(ctx, s, &Pending { client, number, dot, dish, stored: ServerSet::only(ctx.me()) }, true);
     }
 
-    /// The leader writes, and sends its copy to whoever must store it.
+    /// Adds a write to the leader's copy, and sends that copy to the voters on its side.
     fn write(&self, ctx: Cx<'_, '_>, s: &mut Server, (client, number, dish): (NodeId, u64, Dish)) {
         let (epoch, now, me) = (s.disk.epoch, ctx.clock(), ctx.me());
         let stored = self.voters().and(ServerSet::only(me));
@@ -64,7 +64,7 @@ impl Partition {
         self.send_copy(ctx, s);
     }
 
-    /// Sends what is not accepted yet to whoever must store it, with each heartbeat again.
+    /// Sends the leader's copy to the voters on its side, if any write is pending. Runs again at each heartbeat.
     pub(super) fn send_copy(&self, ctx: Cx<'_, '_>, s: &Server) {
         let Office::Leads { draft, pending } = &s.office else { return };
         let (me, epoch) = (ctx.me(), s.disk.epoch);
@@ -76,7 +76,7 @@ impl Partition {
             .for_each(|id| ctx.send(id, Msg::Store { epoch, writes: copy.clone() }));
     }
 
-    /// Accepts whatever enough voters have stored.
+    /// Accepts each pending write that enough voters have stored, and replies to its client.
     pub(super) fn accept(&self, ctx: Cx<'_, '_>, s: &mut Server) {
         let Office::Leads { pending, .. } = &mut s.office else { return };
         let needed = self.needed();
@@ -94,8 +94,7 @@ impl Partition {
         }
     }
 
-    /// A leader's copy comes to be stored. Whoever has promised a newer leader to obey no older one keeps that promise: this is
-    /// the fence (Kleppmann 2016).
+    /// Handles a leader's request to store its copy. A voter that has seen a newer epoch refuses: this is fencing (Kleppmann 2016).
     pub(super) fn on_store(&self, ctx: Cx<'_, '_>, s: &mut Server, from: NodeId, epoch: Epoch, copy: Writes) {
         if self.policy == Policy::EverySide {
             self.merge(ctx, s, from, &copy);
@@ -123,13 +122,15 @@ impl Partition {
         ctx.send(from, Msg::Yes { epoch, writes: s.disk.writes.clone() });
     }
 
-    /// Joins another copy with its own. Where one leader at a time writes, the newer copy has all that was accepted.
+    /// Merges the copy `theirs` into the server's own. If one leader at a time writes, the newer copy has every
+    /// accepted write, and replaces the older copy.
     pub(super) fn merge(&self, ctx: Cx<'_, '_>, s: &mut Server, from: NodeId, theirs: &Writes) {
         if self.policy != Policy::EverySide {
-            // A leader learns of a newer one in other ways: what it writes builds on what it had when it was elected.
+            // A leader never adopts a copy here: its writes build on the copy that it had when elected. It learns of a newer
+            // leader from heartbeats and refusals.
             let counts = self.voters().has(from) && !self.is_witness(from) && !s.leads();
             if counts && theirs.version > s.disk.writes.version {
-                // A new leader makes a copy newer, and not another one.
+                // An election raises a copy's version without changing its values. Only a change of values is reported.
                 if theirs.kept().ne(s.disk.writes.kept()) {
                     ctx.why(&rules::CATCHES_UP, [], from);
                 }

@@ -14,7 +14,7 @@ use playground_engine::view::Status;
 
 type All = Nodes<PrimaryBackup>;
 
-/// Executed writes that are remembered to recognise a retry.
+/// Maximum number of executed writes that are remembered to recognise a retry.
 const EXECUTED_MAX: usize = 16;
 
 /// The kinds of message that carry updates.
@@ -90,9 +90,9 @@ fn writes_after(log: &Log<Update>, number: u64) -> Option<(u64, Update)> {
 pub(super) struct Tracker {
     /// The acknowledged updates that are not lost.
     acknowledged: Log<Update>,
-    /// For each server, up to which number it had acknowledged updates after its last step.
+    /// For each server, the number of the last log entry that it knew to be acknowledged after its last step.
     acknowledged_by: Vec<u64>,
-    /// The view that the monitor put in force last. A loss of its disk does not change it.
+    /// The view that the monitor last put in force, even if the monitor's disk has lost that view since.
     view: View,
     /// The view in force on the monitor's disk.
     recorded_view: View,
@@ -103,13 +103,15 @@ pub(super) struct Tracker {
     /// Clients whose disks have lost data, so that they may use a sequence number again.
     reuses_numbers: [bool; CLIENTS_MAX],
     reads: StaleReads,
-    /// Acknowledged writes that a primary was found to lack.
+    /// The number of acknowledged writes that a primary was found to lack.
     lost_count: u64,
     /// How many acknowledged writes no disk has at present, and the first of them.
     on_no_disk: Option<(u64, Update)>,
-    /// The anomalies of the last step.
+    /// Description of the write that was lost in the last step, if any.
     lost_write: Option<String>,
+    /// Description of the stale read that ended in the last step, if any.
     stale_read: Option<String>,
+    /// Description of the write that was executed a second time in the last step, if any.
     duplicate: Option<String>,
 }
 
@@ -160,7 +162,7 @@ impl Tracker {
         self.recorded_view = in_force;
     }
 
-    /// Returns the disk that decides which updates survive: that of the primary. A damaged one decides only while its server leads.
+    /// Returns the primary's disk, which decides which updates survive. A disk that has lost data counts only while its server leads.
     fn primary<'a>(&self, own: &PrimaryBackup, nodes: &'a All) -> Option<&'a Store> {
         let View { number, primary, .. } = self.view;
         let leads = nodes
@@ -190,7 +192,7 @@ impl Tracker {
         self.lost_count += count;
     }
 
-    /// Records the updates that a primary has just acknowledged. Those of a replaced primary may be lost at once.
+    /// Records the updates that a primary has just acknowledged. The updates of a replaced primary may be lost at once.
     fn observe_acknowledgements(&mut self, own: &PrimaryBackup, nodes: &All, actor: NodeId) {
         self.acknowledged_by.resize(own.n, 0);
         let now = own.store(nodes, actor).map_or(0, |store| store.acknowledged);

@@ -1,4 +1,4 @@
-//! Backups: they write down what the primary sends, and say how much they have. All servers are alive, and say so.
+//! Backups log the updates that the primary sends, and report their log positions. Every server also sends heartbeats to the monitor.
 
 use super::message::{Copied, Msg};
 use super::state::{LOST_MAX, Server, Store, Timer, Update, View};
@@ -11,7 +11,7 @@ use playground_engine::trace::MarkKind;
 impl Plays<Server> for PrimaryBackup {
     type Disk = Store;
 
-    /// A server starts, with what is on its disk. Whether it is still the primary the monitor must say.
+    /// Starts a server from its disk. A former primary does not lead again until the monitor tells it to.
     fn on_start(&self, ctx: &mut Ctx<'_, Self>, store: Store) -> Server {
         ctx.set_timer(Timer::Beat, self.heartbeat_us / 2, self.heartbeat_us);
         ctx.why(&rules::STARTS, [], store.log.last_index());
@@ -63,7 +63,7 @@ impl Plays<Server> for PrimaryBackup {
 }
 
 impl PrimaryBackup {
-    /// A sign of life for the monitor.
+    /// Handles the heartbeat timer: sends the monitor a heartbeat.
     fn on_beat_due(&self, ctx: &mut Ctx<'_, Self>, s: &Server) {
         ctx.set_timer(Timer::Beat, self.heartbeat_us, self.heartbeat_us);
         ctx.why(&rules::IS_ALIVE, [], ());
@@ -71,8 +71,8 @@ impl PrimaryBackup {
         ctx.send(self.monitor(), Msg::Beat { view, known: s.known.0 });
     }
 
-    /// A view begins: this server says how much it has, and from now on takes nothing of an older one. The question may come late,
-    /// or twice: when this server is at home in the view already it must not pause again.
+    /// Handles the start of a view change: reports the server's log position, and promises to reject older views. A
+    /// late or duplicate inquiry is ignored, so that a server that has already joined the view does not pause again.
     fn on_inquiry(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, from: NodeId, view: u32) {
         if view < s.store.promised || view <= s.store.view.number {
             return ctx.why(&rules::IGNORES_MONITOR, [false], view);
@@ -88,10 +88,10 @@ impl PrimaryBackup {
         ctx.send(from, Msg::Position { view, log_of, last });
     }
 
-    /// The primary sends updates, those after a number. Whatever is here already is not written down again.
+    /// Handles the primary's updates that follow entry `after`: appends the entries that the log lacks, and acknowledges them.
     ///
-    /// SUBTLE: the fence is here. An old primary that is cut off from the monitor may believe in itself for ever, but it needs
-    /// this answer to say ok.
+    /// SUBTLE: fencing happens here. An old primary that is cut off from the monitor may believe for ever that it is the
+    /// primary, but under `sync` and `semi-sync` it cannot acknowledge a write without its backups' acknowledgements.
     fn on_update(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -130,10 +130,10 @@ impl PrimaryBackup {
         ctx.send(from, Msg::Ack { view, has });
     }
 
-    /// The next primary sends a copy of all that it has: state transfer.
+    /// Handles a state transfer: adopts the log of the next primary, and acknowledges it.
     ///
-    /// SUBTLE: a copy that comes twice must not be taken twice. The view may be in force by then, and this server may have
-    /// written down more.
+    /// SUBTLE: a duplicate of the message must not replace the log again. The view may be in force by then, and this
+    /// server may have logged more entries.
     fn on_state(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, view: View, new: Store) {
         let View { number, primary, .. } = view;
         if number < s.store.promised {
@@ -148,7 +148,7 @@ impl PrimaryBackup {
         ctx.send(primary, Msg::Ack { view: number, has: s.store.log.last_index() });
     }
 
-    /// Replaces the log by that of the next primary. What that one has not is gone, whoever was told ok.
+    /// Replaces the log with that of the next primary. Entries that the next primary lacks are discarded, even if they were acknowledged.
     fn take_copy(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, new: Store) {
         let primary = new.view.primary;
         let dropped = s.store.log.last_index() - s.store.log.common_prefix(&new.log);

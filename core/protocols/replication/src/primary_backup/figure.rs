@@ -12,9 +12,9 @@ use playground_engine::view::figure::grid::{Grid, GridCell, Heading, Layout, Loo
 use playground_engine::view::figure::{Figure, FigureBody};
 use std::collections::BTreeMap;
 
-/// The least number of log positions drawn.
+/// Minimum number of log positions drawn.
 const ENTRIES_MIN: u64 = 5;
-/// The number of latest log positions drawn.
+/// Maximum number of log positions drawn. The latest positions are shown.
 const ENTRIES_MAX: u64 = 16;
 
 impl PrimaryBackup {
@@ -101,7 +101,7 @@ impl PrimaryBackup {
         lost
     }
 
-    /// Returns the primary of the current view and its disk, unless that has lost the view.
+    /// Returns the primary of the current view and its disk, unless that disk has lost the view.
     fn current_primary<'a>(&self, past: &Past<'a, Self>) -> Option<(NodeId, &'a Store)> {
         let view = self.in_force(past.nodes);
         let store = self.store(past.nodes, view.primary)?;
@@ -143,7 +143,7 @@ impl PrimaryBackup {
             Some(_) => self.role(past, id).0,
         };
         let mut row = Row::new(Heading::new(past.name(id), role), entries.chain(lag));
-        // A step about a view, and no entry of it, points at the view's primary.
+        // If the step is about a view and not about a log entry, the view's primary is highlighted.
         let view = store.view;
         row.heading.is_subject =
             view.number > 0 && view.primary == id && past.subject == StepSubject::new("view", view.number);

@@ -113,13 +113,13 @@ const OPERATIONS: &[OperationSpec] = &[
 ];
 
 words! {
-    /// When the primary says ok.
+    /// When the primary acknowledges a write.
     pub enum Mode {
         /// Once every backup has the update.
         Sync = "sync",
-        /// Once some have it.
+        /// Once a set number of backups have the update.
         SemiSync = "semi-sync",
-        /// At once.
+        /// At once, before any backup has the update.
         Async = "async",
     }
 }
@@ -171,10 +171,10 @@ pub(super) const SIMPLIFICATIONS: &[&str] = &[
     "In the faulty variant that imitates Redis, a restarted primary waits until its backups have copied its log. A Redis master serves clients at once.",
 ];
 
-/// The median time to answer a write, where it is a whole number of mean message delays.
+/// Returns the theoretical median time to answer a write, in microseconds; `None` unless it is a whole number of mean message delays.
 fn answer_time(setting: &Setting<'_>) -> Option<Milli> {
     let is_quick = setting.get("n") == 1 || Mode::at(setting.get("mode")) == Mode::Async;
-    // The median of a sum of symmetric delays is their mean. That is not so for the slowest of several backups.
+    // The median of a sum of symmetric delays is the sum of their means. That does not hold for the slowest of several backups.
     let is_exact = match setting.latency?.0[..] {
         [(_, Shape::Constant { .. })] => true,
         [(_, Shape::Uniform { .. })] => is_quick || setting.get("n") == 2,
@@ -183,7 +183,7 @@ fn answer_time(setting: &Setting<'_>) -> Option<Milli> {
     let queues =
         setting.get(client::LOAD_MS.id) > 0 && Load::at(setting.get(client::LOAD.id)) != Load::Closed;
     let delay_us = setting.delay_us()?;
-    // Otherwise the monitor changes the view again and again.
+    // With a shorter failure timeout, the monitor would change the view again and again.
     let is_stable = setting.get("silence-ms") * MS > setting.get("heartbeat-ms") * MS + 2 * delay_us;
     (is_exact && is_stable && !queues).then(|| Milli::whole(if is_quick { 2 } else { 4 } * delay_us))
 }

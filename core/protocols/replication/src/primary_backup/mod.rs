@@ -4,36 +4,37 @@
 //! # The idea
 //!
 //! One server, the *primary*, takes all commands, gives each a number, and sends it to the others, the *backups* (1976). If it
-//! dies, a backup takes its place. All depends on when the primary says ok:
+//! crashes, a backup takes its place. The modes differ in when the primary acknowledges a write to the client:
 //!
-//! - `sync`: once every backup has the update. Whoever takes over has it, too.
-//! - `semi-sync`: once some backups have it. Then one of those must take over.
-//! - `async`: at once; the backups hear of it later. That is quick, and what they have not heard of when the primary dies is
-//!   lost, although somebody was told ok.
+//! - `sync`: once every backup has the update. So any backup that takes over has the update too.
+//! - `semi-sync`: once some backups have the update. Then one of those backups must take over.
+//! - `async`: at once; the backups get the update later. That is fast, but an update that no backup has when the primary crashes is
+//!   lost, although it was acknowledged.
 //!
 //! # Views
 //!
-//! Only one primary may acknowledge updates (1993), and who is silent may only be slow. So a *monitor* decides. A *view* has a number, a
-//! primary, and members that have all that was said ok to. Whenever the monitor misses a member or hears somebody new,
+//! Only one primary may acknowledge updates (1993), but a silent server may only be slow. So a *monitor* decides. A *view* has a number,
+//! a primary, and members, which replicate its log. Whenever the monitor misses a member's heartbeats or hears from a new server,
 //! it begins the next view (after Liskov and Cowling 2012, *Viewstamped Replication Revisited*, and Lamport, Malkhi and Zhou
 //! 2009, *Vertical Paxos and Primary-Backup Replication*):
 //!
-//! 1. It asks all it hears how much they have. Whoever answers takes nothing of an older view any more. That is the *fence*: an
-//!    old primary that is still alive can't get its updates to enough backups, so it can't say ok, except under `async`.
-//! 2. It makes the one with the most updates primary: those of the latest view count first, then their number.
-//! 3. The new primary gives a copy of its log to all members: state transfer. What they have and it has not is thrown away.
-//! 4. Once all have it, the monitor writes the view down and declares it in force. Only then the primary takes commands.
+//! 1. The monitor asks every server it hears for its log position. A server that replies rejects older views from then on. That is
+//!    *fencing*: an old primary that is still alive cannot reach enough backups, so it cannot acknowledge a write, except under `async`.
+//! 2. The monitor makes the server with the newest log the primary: the log of the latest view wins, and then the longest log.
+//! 3. The new primary sends a copy of its log to all members: state transfer. Members discard the entries that the primary lacks.
+//! 4. Once all members have that log, the monitor records the view on disk and declares it in force. Only then does the primary
+//!    accept commands.
 //!
-//! # Enough to know
+//! # How many replies a view change needs
 //!
-//! Step 2 needs answers from enough members of the last view in force, so that at least one has everything. Its primary alone is
-//! enough. If `k` backups had to have an update before the ok, then all but `k` of the members are: a single one under `sync`,
-//! and more where fewer copies were asked for. If the monitor hears fewer it waits, and nobody answers clients: better no answer
-//! than a wrong one. Under `async` that would always mean to wait for the dead primary, so there any member will do.
+//! Step 2 needs replies from enough members of the last view in force that at least one of them has every acknowledged update. That view's
+//! primary alone is enough. If `k` backups had to have an update before it was acknowledged, then all but `k` of the members are enough: a
+//! single member under `sync`, and more under `semi-sync`. If fewer reply, the monitor waits and clients get no answer, which is better
+//! than a wrong answer. Under `async` this rule would always mean waiting for the crashed primary, so there any one member is enough.
 //!
 //! # A minimum of copies
 //!
-//! A view can shrink to its primary alone, and then an ok rests on one disk. With `min-copies`, a primary whose view has fewer
+//! A view can shrink to its primary alone, so an acknowledged write may be on only one disk. With `min-copies`, a primary with too few
 //! backups logs commands but acknowledges none until a later view has enough.
 //!
 //! # Remote backups
@@ -43,7 +44,7 @@
 //!
 //! [`Protocol::SIMPLIFICATIONS`] lists what is left out.
 //!
-//! [`state`] has what everybody holds. `primary` serves clients, `backup` follows, `monitor` decides who does which.
+//! [`state`] holds the nodes' state. `primary` serves clients, `backup` replicates the log, and `monitor` runs view changes.
 #![doc = include_str!("about.md")]
 
 mod annotations;
@@ -125,7 +126,7 @@ impl PrimaryBackup {
         client.index().saturating_sub(self.n)
     }
 
-    /// How many backups of a view must have an update before the primary says ok.
+    /// Returns how many backups of `view` must have an update before the primary acknowledges it.
     fn copies(&self, view: View) -> usize {
         let backups = view.members.count().saturating_sub(1);
         match self.mode {
@@ -144,7 +145,7 @@ impl PrimaryBackup {
         }
     }
 
-    /// Returns up to which number of a log some server's disk records the updates as acknowledged.
+    /// Returns the number of the last entry of `log` that some server's disk records as acknowledged.
     fn acknowledged_on_disks(&self, nodes: &Nodes<Self>, log: &Log<Update>) -> u64 {
         let stores = self.servers().iter().filter_map(|id| self.store(nodes, id));
         stores.map(|store| store.acknowledged.min(store.log.common_prefix(log))).max().unwrap_or(0)
@@ -159,14 +160,14 @@ impl PrimaryBackup {
         }
     }
 
-    /// The primary of the view in force, once it takes commands.
+    /// Returns the primary of the view in force; `None` unless that server is running and accepts commands.
     fn leader<'a>(&self, nodes: &'a Nodes<Self>) -> Option<&'a Server> {
         let view = self.in_force(nodes);
         let server = nodes.state(view.primary).and_then(Node::server);
         server.filter(|server| server.leads && server.store.view.number == view.number)
     }
 
-    /// How many updates a server lacks of those that the primary of the view in force has.
+    /// Returns the replication lag of server `id`: how many log entries of the current primary it lacks.
     fn lag(&self, nodes: &Nodes<Self>, id: NodeId) -> Option<Milli> {
         let view = self.in_force(nodes);
         let primary = self.store(nodes, view.primary).filter(|_| view.number > 0 && view.primary != id)?;

@@ -1,4 +1,4 @@
-//! The monitor: it hears who is alive, and decides who is the primary.
+//! The monitor: it detects failures by heartbeats, and runs the view changes that choose the primary.
 
 use super::message::Msg;
 use super::state::{Book, Change, Monitor, Report, Timer, View};
@@ -9,13 +9,13 @@ use playground_engine::toolkit::servers::ServerSet;
 use playground_engine::trace::MarkKind;
 use std::cmp::Reverse;
 
-/// How often the time for a change of view is doubled at most.
+/// Maximum number of times that the timeout of a view change is doubled.
 const DOUBLINGS_MAX: u32 = 3;
 
 impl Plays<Monitor> for PrimaryBackup {
     type Disk = Book;
 
-    /// The monitor starts. The very first time it begins a view at once; later it listens first.
+    /// Starts the monitor. On its first start it begins a view at once; after a restart it first waits for heartbeats.
     fn on_start(&self, ctx: &mut Ctx<'_, Self>, book: Book) -> Monitor {
         let none = ServerSet::default();
         let mut m = Monitor { book, heard: none, settled: none, change: None, tries: 0 };
@@ -82,21 +82,21 @@ impl Plays<Monitor> for PrimaryBackup {
 }
 
 impl PrimaryBackup {
-    /// Forgets whom it has heard, and listens anew.
+    /// Starts the next failure-detection period. Returns the sets `heard` and `settled` of the period that has ended, and clears them.
     fn watch(&self, ctx: &mut Ctx<'_, Self>, m: &mut Monitor) -> (ServerSet, ServerSet) {
         let wait_us = self.silence_us << m.tries.min(DOUBLINGS_MAX);
         ctx.set_timer(Timer::Watch, wait_us, wait_us);
         (std::mem::take(&mut m.heard), std::mem::take(&mut m.settled))
     }
 
-    /// A server is alive. One that does not know the view in force hears of it.
+    /// Handles a heartbeat. If the sender is in the view in force but does not know that it is in force, the monitor tells it.
     fn on_beat(&self, ctx: &mut Ctx<'_, Self>, m: &mut Monitor, from: NodeId, view: u32, known: u32) {
         m.heard.insert(from);
         if self.reinstates(ctx, m, from, known) {
             return;
         }
         let View { number, primary, .. } = m.book.in_force;
-        // In view 0 nobody is at home: it stands for being between views.
+        // View 0 means that the sender is between views.
         let is_settled = view == number && view > 0;
         if is_settled {
             m.settled.insert(from);
@@ -108,14 +108,15 @@ impl PrimaryBackup {
         ctx.why(&rules::HEARS, [], from);
     }
 
-    /// Whether these members of a view can tell all that was said ok to in it: its primary can, and so can as many that one of
-    /// them must have each update.
+    /// Returns whether `members` are enough to choose the next primary: they include the primary of `view`, or so
+    /// many members that one of them must have every acknowledged update. Under `async`, any one member is enough.
     fn can_tell(&self, view: View, members: ServerSet) -> bool {
         let needed = if self.mode == Mode::Async { 1 } else { view.members.count() - self.copies(view) };
         members.has(view.primary) || members.count() >= needed
     }
 
-    /// Whether the answers are enough. A log of a later view than that in force was made from enough answers, too.
+    /// Returns whether the reports are enough to choose a primary. A log of a view later than `view` is enough by
+    /// itself, because that view's primary was chosen from enough reports.
     fn is_enough(&self, view: View, change: &Change) -> bool {
         let of_view = change.reports.iter().filter(|report| report.view == view.number);
         let members = of_view.map(|report| report.server).fold(ServerSet::default(), ServerSet::with);
@@ -133,7 +134,7 @@ impl PrimaryBackup {
         (!local.has(newest.server)).then_some(newest.server)
     }
 
-    /// Begins the next view: asks those that it hears how much they have.
+    /// Begins a view change: asks the servers in `asked` for their log positions.
     fn begin(&self, ctx: &mut Ctx<'_, Self>, m: &mut Monitor, asked: ServerSet) {
         m.book.number = m.book.number.saturating_add(1);
         m.change = Some(Change { asked, reports: vec![], chosen: None });
@@ -141,7 +142,7 @@ impl PrimaryBackup {
         asked.iter().for_each(|server| ctx.send(server, Msg::Inquiry { view: m.book.number }));
     }
 
-    /// A server says how much it has.
+    /// Records a server's log position. Once all servers that were asked have replied, chooses a primary if the reports are enough.
     fn on_position(&self, ctx: &mut Ctx<'_, Self>, m: &mut Monitor, view: u32, report: Report) {
         let (in_force, number) = (m.book.in_force, m.book.number);
         let is_wanted = |change: &&mut Change| {
@@ -161,8 +162,8 @@ impl PrimaryBackup {
         }
     }
 
-    /// Makes the server with the most updates the next primary: those of the latest view count first (Liskov and Cowling 2012
-    /// §4.2). Of equals the present primary goes on.
+    /// Appoints the local server with the newest log as the next primary: the log of the latest view wins, and then
+    /// the longest log (Liskov and Cowling 2012 §4.2). In a tie, the current primary stays.
     fn choose(&self, ctx: &mut Ctx<'_, Self>, m: &mut Monitor) {
         let (view, number) = (m.book.in_force, m.book.number);
         let Some(change) = &mut m.change else { return };
@@ -187,7 +188,8 @@ impl PrimaryBackup {
         ctx.send(next.server, Msg::Lead { view: number, members });
     }
 
-    /// All members have the same: the view is in force, once it is written down (Lamport et al. 2009).
+    /// Handles the report that all members have the next primary's log: records the view on disk, and announces that
+    /// it is in force (Lamport et al. 2009).
     fn on_ready(&self, ctx: &mut Ctx<'_, Self>, m: &mut Monitor, from: NodeId, number: u32) {
         let chosen = m.change.as_ref().and_then(|change| change.chosen);
         let Some(view) = chosen.filter(|view| (view.number, view.primary) == (number, from)) else {

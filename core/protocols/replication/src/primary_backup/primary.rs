@@ -1,4 +1,4 @@
-//! The primary: it takes commands, gives them numbers, copies them, and says ok; and how a server becomes one.
+//! The primary: it logs commands, replicates them and acknowledges them. Also how a server becomes the primary, and steps down.
 
 use super::message::{Copied, Msg, Told};
 use super::state::{Server, Store, Timer, Update, View};
@@ -9,7 +9,7 @@ use playground_engine::toolkit::client::{ClientReply, ClientRequest, ReplyOutcom
 use playground_engine::toolkit::servers::ServerSet;
 use playground_engine::trace::MarkKind;
 
-/// Updates that one message carries at most.
+/// Maximum number of log entries in one `Update` message.
 const BATCH_MAX: usize = 64;
 
 fn reply(ctx: &mut Ctx<'_, PrimaryBackup>, client: NodeId, sequence: u32, outcome: ReplyOutcome) {
@@ -17,7 +17,7 @@ fn reply(ctx: &mut Ctx<'_, PrimaryBackup>, client: NodeId, sequence: u32, outcom
 }
 
 impl PrimaryBackup {
-    /// A client asks for a command. Only the primary takes it (Budhiraja 1993).
+    /// Handles a client's command. The primary logs and replicates it; any other server rejects it (Budhiraja 1993).
     pub(super) fn on_request(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -65,7 +65,7 @@ impl PrimaryBackup {
         self.say_ok(ctx, s);
     }
 
-    /// Whether the primary says ok first, and sends the update later.
+    /// Returns whether the primary acknowledges an update before replicating it.
     pub(super) fn is_hasty(&self) -> bool {
         self.mode == Mode::Async || self.is_early
     }
@@ -75,8 +75,8 @@ impl PrimaryBackup {
         !self.is_hasty() && view.members.count() <= self.copies_min
     }
 
-    /// Sends its backups what they lack. As long as its view is not in force that is a copy of everything, and once all have it the
-    /// monitor hears of that. Later a backup of which nothing is known is asked by an empty message.
+    /// Sends each backup the entries that it lacks. Until the view is in force, sends the whole log instead, and tells the monitor
+    /// once all backups have that log. In an active view, a backup whose position is unknown is probed with an empty update.
     pub(super) fn ship(&self, ctx: &mut Ctx<'_, Self>, s: &Server) {
         let Store { view: View { number: view, members, .. }, ref log, acknowledged, .. } = s.store;
         let lacking = self.lacking(ctx.me(), s);
@@ -103,7 +103,7 @@ impl PrimaryBackup {
         ctx.set_timer(Timer::Ship, self.ship_us, self.ship_us);
     }
 
-    /// Backups that are not known to have everything.
+    /// Returns the backups that are not known to have the primary's whole log.
     pub(super) fn lacking(&self, me: NodeId, s: &Server) -> ServerSet {
         let lacks = |id: &NodeId| s.has[id.index()] < Some(s.store.log.last_index());
         s.store.view.members.without(me).iter().filter(lacks).fold(ServerSet::default(), ServerSet::with)
@@ -118,7 +118,7 @@ impl PrimaryBackup {
         self.ship(ctx, s);
     }
 
-    /// A backup says how many updates it has.
+    /// Handles a backup's acknowledgement that its log has `has` entries. This may complete a write or a state transfer.
     pub(super) fn on_ack(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, from: NodeId, view: u32, has: u64) {
         let is_mine = s.store.view.primary == ctx.me() && s.store.view.number == view;
         let Some(known) = s.has.get_mut(from.index()).filter(|_| is_mine && s.store.promised == view) else {
@@ -141,8 +141,8 @@ impl PrimaryBackup {
         }
     }
 
-    /// Says ok to all updates that enough backups have (Alsberg and Day 1976: n-host resiliency). Returns whether there were any
-    /// of this view; those of earlier views are settled without a word, since their clients ask again.
+    /// Acknowledges all updates that enough backups have (Alsberg and Day 1976: n-host resiliency). Returns whether an update
+    /// of this view was newly acknowledged. Updates of earlier views are applied without a reply, since their clients retry.
     pub(super) fn say_ok(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server) -> bool {
         let (view, last) = (s.store.view, s.store.log.last_index());
         let backups = view.members.without(ctx.me());
@@ -169,7 +169,7 @@ impl PrimaryBackup {
         is_own
     }
 
-    /// Applies what is acknowledged, in order. The primary answers the clients whose updates it took itself.
+    /// Applies the acknowledged updates to the state machine, in order. The primary replies to the clients for updates of its own view.
     pub(super) fn apply(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server) {
         while s.applied < s.store.acknowledged {
             let Some(update) = s.store.log.get(s.applied + 1).copied() else { return };
@@ -182,7 +182,7 @@ impl PrimaryBackup {
         }
     }
 
-    /// The monitor wants this server for the next primary. First it makes its backups equal (Lamport et al. 2009).
+    /// Handles this server's appointment as the next primary: starts the state transfer to its backups (Lamport et al. 2009).
     pub(super) fn on_lead(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, number: u32, members: ServerSet) {
         if s.store.promised != number || s.store.view.number >= number {
             return ctx.why(&rules::IGNORES_MONITOR, [false], number);
@@ -196,7 +196,7 @@ impl PrimaryBackup {
         self.ship(ctx, s);
     }
 
-    /// The monitor says which view is in force. Its primary takes commands from now on, also one that was down for a moment.
+    /// Handles the announcement that a view is in force. The view's primary starts to accept commands, even if it has restarted meanwhile.
     pub(super) fn on_in_force(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, number: u32, primary: NodeId) {
         if number <= s.known.0 {
             return ctx.why(&rules::IGNORES_MONITOR, [false], number);
@@ -219,7 +219,7 @@ impl PrimaryBackup {
         self.ship(ctx, s);
     }
 
-    /// A later view has begun than this server knew: if it was the primary, it is no longer. Returns whether it was.
+    /// If view `number` is newer than the server's promise, raises the promise and stops leading. Returns whether a primary stepped down.
     pub(super) fn steps_down(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, number: u32) -> bool {
         if number <= s.store.promised {
             return false;

@@ -1,4 +1,4 @@
-//! The promises of a primary with backups, checked after every step.
+//! The properties of primary-backup replication, checked after every step.
 
 use super::anomalies::Tracker;
 use super::state::{Monitor, Server, Update, View};
@@ -48,11 +48,11 @@ pub(super) const ASSUMPTIONS: &[Assumption<PrimaryBackup>] = &[
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Ghost {
     acknowledged: Log<Update>,
-    /// The step just taken acknowledged another update than was acknowledged before, from this number on.
+    /// The first log position at which the last step acknowledged a different update than was acknowledged before, if any.
     clash: Option<u64>,
     /// Each server's log after its last step. It follows from the nodes, so it is not hashed.
     logs: Shown<Vec<Option<LogEnd>>>,
-    /// The step just taken discarded updates within a view: the last number before, and the view.
+    /// If the last step discarded updates without a view change: the previous length of the log, and the view number.
     discarded: Shown<Option<(u64, u32)>>,
     pub(super) tracker: Shown<Tracker>,
 }
@@ -75,7 +75,7 @@ impl LogEnd {
 impl Ghost {
     pub(super) fn observe(&mut self, own: &PrimaryBackup, nodes: &All, actor: NodeId) {
         if nodes.disk_loss().is_some_and(|(id, loss)| loss == DiskLoss::Unwritten && own.servers().has(id)) {
-            // The server's answers were waiting for its disk, so nobody has heard them.
+            // The server's replies were waiting for its disk write, so no node has received them.
             self.acknowledged.truncate(own.acknowledged_on_disks(nodes, &self.acknowledged));
         }
         self.observe_acknowledged(nodes, actor);
@@ -85,7 +85,7 @@ impl Ghost {
         }
     }
 
-    /// Recomputes what is not hashed.
+    /// Recomputes `logs`, which is not hashed, from the nodes.
     pub(super) fn refresh(&mut self, own: &PrimaryBackup, nodes: &All) {
         self.logs.0 = own.servers().iter().map(|id| LogEnd::of(own, nodes, id)).collect();
     }
@@ -137,7 +137,8 @@ fn ok_survives(own: &PrimaryBackup, ghost: &Ghost, nodes: &All, _: NodeId) -> Ve
     ))
 }
 
-/// Finds a backup whose log its primary's does not begin with, where the actor is one of the two.
+/// Finds a backup whose log is not a prefix of its primary's log, where `actor` is one of the two servers.
+/// Returns `(first differing log index, backup, primary)`.
 pub(super) fn leaves_primary(
     own: &PrimaryBackup,
     _: &Ghost,
@@ -147,7 +148,7 @@ pub(super) fn leaves_primary(
     own.servers().iter().find_map(|id| {
         let backup = own.store(nodes, id).filter(|backup| actor == id || actor == backup.view.primary)?;
         let primary = own.store(nodes, backup.view.primary)?;
-        // In view 0 nobody has a primary, and one that has moved on to another view may have another log by now.
+        // View 0 has no primary, and a primary that has moved on to another view may have a different log by now.
         let is_its_own = backup.view.number > 0 && primary.view.number == backup.view.number;
         let follows = primary.log.digest_at(backup.log.last_index()) == Some(backup.log.digest());
         let from = || backup.log.common_prefix(&primary.log) + 1;

@@ -12,7 +12,8 @@ use playground_engine::toolkit::servers::ServerSet;
 use playground_engine::trace::MarkKind;
 
 impl PrimaryBackup {
-    /// Lets the primary of the view in force resume if its heartbeat shows that it does not know that view. Returns whether it does.
+    /// Tells the primary of the view in force to resume, if its heartbeat shows that it does not know that view.
+    /// Returns whether it was told.
     pub(super) fn reinstates(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -30,7 +31,7 @@ impl PrimaryBackup {
         has_returned
     }
 
-    /// The monitor lets this server resume as the primary. First it sends its log to the backups.
+    /// Handles the monitor's permission to resume as the primary: starts by sending the server's log to the backups.
     pub(super) fn on_resume(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, number: u32, members: ServerSet) {
         if number <= s.known.0 || number < s.store.promised {
             return ctx.why(&rules::IGNORES_MONITOR, [false], number);
@@ -51,7 +52,7 @@ impl PrimaryBackup {
         self.trusts_returning && s.known.0 > 0 && s.known.0 == s.store.view.number
     }
 
-    /// All backups have this server's log: it takes commands again.
+    /// Makes this server accept commands again, now that all backups have its log.
     pub(super) fn resume(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server) {
         s.leads = true;
         ctx.why(&rules::RESUMES, [], (s.store.view.number, s.store.log.last_index()));
@@ -60,7 +61,7 @@ impl PrimaryBackup {
         self.ship(ctx, s);
     }
 
-    /// A resuming primary sends its log. The backup takes it, even if its own is longer.
+    /// Handles the log of a resuming primary: the backup adopts that log, even if its own log is longer.
     pub(super) fn on_resync(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, new: Store) {
         let View { number, primary, members } = new.view;
         if number < s.store.promised {

@@ -2,11 +2,12 @@
 
 use playground_engine::scenarios;
 
-/// Parameters of the modes.
+/// The parameter that selects semi-synchronous replication.
 const SEMI_SYNC: (&str, u64) = ("mode", 1);
+/// The parameter that selects asynchronous replication.
 const ASYNC: (&str, u64) = ("mode", 2);
 
-/// n1 is alive, but the monitor does not hear it. Another takes over; a client still writes to n1.
+/// n1 is alive, but the monitor does not hear it. n2 takes over, while a client still writes to n1.
 const CUT_OFF: &str = "
     until n1 is primary
     run at most 20 ms
@@ -20,7 +21,7 @@ const CUT_OFF: &str = "
     run at most 50 ms
 ";
 
-/// The crash comes so late that under sync the primary says ok as well, and so soon that under async nothing was sent.
+/// A shipping delay long enough that, under async, the primary crashes before it has sent the write to its backups.
 const ROOM: (&str, u64) = ("ship-ms", 300);
 
 const LOST: &str = "

@@ -7,7 +7,7 @@
 use playground_engine::toolkit::client_history::ClientSeen;
 use playground_engine::toolkit::registers::{Answer, CLIENTS_MAX, Call, KEYS};
 
-/// Writes remembered for one key or one read. Beyond that, any value is taken to be fresh.
+/// Maximum number of writes remembered for one key or one read. Beyond that, any value is taken to be fresh.
 const WRITES_MAX: usize = 64;
 
 /// The writes that are not superseded, and the commands in progress.

@@ -1,4 +1,4 @@
-//! The state of servers, the monitor and clients, and the part of it that a crash leaves.
+//! The state of servers and the monitor, and the part of it that survives a crash.
 
 use playground_engine::id::NodeId;
 use playground_engine::timers;
@@ -6,7 +6,7 @@ use playground_engine::toolkit::log::Log;
 use playground_engine::toolkit::registers::{Call, Machine};
 use playground_engine::toolkit::servers::ServerSet;
 
-/// A view: who is the primary, and who has all that was said ok to.
+/// A view: a numbered configuration of one primary and its backups.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct View {
     /// The view number, starting at 1; 0 means that there is no view yet.
@@ -17,14 +17,14 @@ pub struct View {
     pub members: ServerSet,
 }
 
-/// A client's command in a log. Its number is its place there.
+/// A log entry: a client's command. The entry's number is its position in the log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Update {
-    /// The view in which a primary took it.
+    /// The view in which a primary logged the command.
     pub view: u32,
-    /// The client that asked for it.
+    /// The client that sent the command.
     pub client: NodeId,
-    /// The client's serial number for it.
+    /// The client's sequence number for the command.
     pub sequence: u32,
     /// The command.
     pub call: Call,
@@ -35,15 +35,15 @@ pub struct Update {
 pub struct Server {
     /// The part that is on disk.
     pub store: Store,
-    /// Number of the latest view in force that it has heard of, and who is the primary there.
+    /// The number and the primary of the latest view that this server knows to be in force.
     pub known: (u32, Option<NodeId>),
     /// Whether the server accepts client commands, because it believes that it is the primary of the active view.
     pub leads: bool,
-    /// At a primary: how many updates each server has. `None` where it does not know.
+    /// At a primary: the length of each server's log, indexed by node; `None` if unknown.
     pub has: Vec<Option<u64>>,
     /// The state machine after the acknowledged updates.
     pub machine: Machine,
-    /// Number of the last one that counts there.
+    /// The number of the last log entry that has been applied to `machine`.
     pub applied: u64,
 }
 
@@ -52,17 +52,17 @@ pub struct Server {
 pub struct Store {
     /// The number of the oldest view from which the server still accepts messages.
     pub promised: u32,
-    /// The view whose primary gave it its log, or that of which it is the primary.
+    /// The view that the log belongs to: the last view in which this server adopted the primary's log, or was the primary.
     pub view: View,
     /// All updates.
     pub log: Log<Update>,
-    /// Up to this number it knows them to be acknowledged: a client was told ok, or will be.
+    /// The number of the last log entry known to be acknowledged: its client has been sent a reply, or will be.
     pub acknowledged: u64,
-    /// Writes that it had said ok to and had to throw away, with their numbers. The last ones only.
+    /// The latest acknowledged writes that this server had to discard, each with its log position.
     pub lost: Vec<(u64, Update)>,
 }
 
-/// Lost writes that a server keeps.
+/// Maximum number of lost writes that a server records.
 pub const LOST_MAX: usize = 16;
 
 /// The monitor.
@@ -70,13 +70,13 @@ pub const LOST_MAX: usize = 16;
 pub struct Monitor {
     /// The part that is on disk.
     pub book: Book,
-    /// Servers heard since it last looked.
+    /// The servers whose heartbeats have arrived since the last failure check.
     pub heard: ServerSet,
-    /// Those of them that are at home in the view in force.
+    /// The servers in `heard` whose heartbeats show that they are in the view in force.
     pub settled: ServerSet,
     /// The change of view under way.
     pub change: Option<Change>,
-    /// Changes in a row that came to nothing: it waits longer for each.
+    /// Number of consecutive failure checks at which a view change was still incomplete. The timeout doubles with each, up to a limit.
     pub tries: u32,
 }
 
@@ -92,7 +92,7 @@ pub struct Book {
 /// A change of view.
 #[derive(Debug, Clone, Hash)]
 pub struct Change {
-    /// The servers that were asked how much they have.
+    /// The servers that were asked for their log positions.
     pub asked: ServerSet,
     /// The log positions that the servers have reported for this view change, in order of arrival.
     pub reports: Vec<Report>,
@@ -100,14 +100,14 @@ pub struct Change {
     pub chosen: Option<View>,
 }
 
-/// How much a server has.
+/// A server's log position, as reported in a view change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Report {
-    /// Who.
+    /// The server that reported.
     pub server: NodeId,
-    /// Number of the view whose log it has.
+    /// The number of the view that the server's log belongs to.
     pub view: u32,
-    /// Number of its last update.
+    /// The number of the last entry in the server's log.
     pub last: u64,
 }
 
@@ -116,10 +116,10 @@ timers! { Timer;
     Beat = "heartbeat";
     /// When it fires, a primary sends what its backups lack.
     Ship = "next shipment";
-    /// When it fires, the monitor looks at whom it has heard.
+    /// When it fires, the monitor checks which servers have sent heartbeats.
     Watch = "failure check";
     /// When it fires, a client asks another server.
     Request = "request timeout";
-    /// When it fires, a busy client thinks of its next command.
+    /// When it fires, a client that generates load issues its next command.
     Load = "next command";
 }

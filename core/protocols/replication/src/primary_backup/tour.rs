@@ -18,19 +18,22 @@ pub(super) static TOUR: Tour = Tour {
     ..Tour::of(STEPS)
 };
 
-/// Indices of the tour steps at which the primary is crashed and at which its successor is queried.
+/// Index of the tour step that crashes the primary.
 const CRASH: usize = 4;
+/// Index of the tour step that reads from the new primary.
 const HEIR: usize = 6;
 
-/// Indices of the operations.
+/// Index of the write operation.
 const PUT: u8 = 0;
+/// Index of the read operation.
 const GET: u8 = 1;
 
 /// Index of the message kind that brings a backup up to date.
 const UPDATE: u8 = kind_named(MESSAGES, "update");
 
-/// The writes, as a log displays them.
+/// The write that survives the crash, as a log displays it.
 const FIRST: &str = "x ← 7";
+/// The write that is lost, as a log displays it.
 const NEXT: &str = "x ← 9";
 
 tour_steps! { list STEPS;

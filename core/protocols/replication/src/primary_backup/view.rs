@@ -74,7 +74,7 @@ impl PrimaryBackup {
         shown.with(Panel::table("State machine", Kept::Volatile, ["key", "value"], s.machine.rows()))
     }
 
-    /// A server's disk.
+    /// Returns the view of a server's disk: its log, its view numbers and its lost writes.
     fn store_view(&self, nodes: &Nodes<Self>, role: &'static str, store: &Store, lens: &Lens) -> NodeView {
         let facts = [
             Fact::new("log of view", store.view.number),
@@ -93,8 +93,8 @@ impl PrimaryBackup {
         shown.with(Panel::table("Lost writes", Kept::Durable, columns, store.lost.iter().map(row)))
     }
 
-    /// Writes that a server has acknowledged, and that the primary in force has never heard of: thrown away, or still on the disk of one that
-    /// is left out. Each leads to its ok.
+    /// Returns a table of the acknowledged writes that the current primary lacks, whether already discarded or still
+    /// on a former primary's disk. Each row links to the step that acknowledged the write.
     pub(super) fn lost_writes(&self, nodes: &Nodes<Self>, marks: &[Mark]) -> Vec<Panel> {
         let (mut rows, mut leads) = (vec![], vec![]);
         let mut add = |by: NodeId, number: u64, update: &Update, before: u64| {
@@ -126,7 +126,8 @@ impl PrimaryBackup {
         ]
     }
 
-    /// Writes that a former primary has acknowledged and still has, and that the primary in force has never heard of.
+    /// Returns the writes, with their log positions, that the former primary `id` has acknowledged and still has, but
+    /// the current primary lacks.
     pub(super) fn doomed<'a>(
         &self,
         nodes: &Nodes<Self>,
@@ -142,7 +143,7 @@ impl PrimaryBackup {
         lacking.filter(|(_, update)| !matches!(update.call, Call::Get { .. }))
     }
 
-    /// How many of those there are, said by the first node for all.
+    /// Returns the number of `doomed` writes on all servers. Only the first node reports this gauge; it is `None` for the other nodes.
     pub(super) fn doomed_in_all(&self, nodes: &Nodes<Self>, by: NodeId) -> Option<Milli> {
         let each = self
             .servers()
@@ -151,7 +152,8 @@ impl PrimaryBackup {
         (by.index() == 0).then(|| Milli::whole(each.sum()))
     }
 
-    /// Up to which number the primary in force has the updates of a server, too.
+    /// Returns how many entries of the log in `store` will survive: for a log of an older view, the prefix that the
+    /// current primary shares; otherwise all entries.
     pub(super) fn kept(&self, nodes: &Nodes<Self>, store: &Store) -> u64 {
         let in_force = self.in_force(nodes);
         let primary = self
@@ -186,7 +188,7 @@ impl PrimaryBackup {
         }
     }
 
-    /// A client takes what it was told ok to for kept. Of its last write it can be seen whether that is so.
+    /// Returns a client's view, which shows a false belief if the primary lacks the client's last acknowledged write.
     fn client_view(&self, nodes: &Nodes<Self>, id: NodeId, c: &Client) -> NodeView {
         let view = client::up_view(c);
         let answered = c.sequence - u32::from(c.outstanding.is_some()).min(c.sequence);
@@ -202,7 +204,7 @@ impl PrimaryBackup {
         view.believes((write.call, " is done"), truth)
     }
 
-    /// Where the latest change of view stands.
+    /// Returns the phase of the latest view change; empty while the monitor is down.
     pub(super) fn phase_track(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
         let Some(Node::Monitor(monitor)) = nodes.state(self.monitor()) else { return vec![] };
         let current = match &monitor.change {
@@ -215,7 +217,7 @@ impl PrimaryBackup {
     }
 }
 
-/// How far the slowest backup was behind, over time.
+/// Returns a chart of the slowest backup's replication lag over time.
 pub(super) fn lag_curve(so_far: SoFar<'_>) -> Panel {
     Panel::Series(SeriesView {
         title: "Replication lag",
@@ -226,8 +228,8 @@ pub(super) fn lag_curve(so_far: SoFar<'_>) -> Panel {
     })
 }
 
-/// The step at which a primary has acknowledged an update of this number, before another step: the first since it lost some, or since it
-/// had said ok to fewer.
+/// Returns the step, earlier than step `before`, at which the server `by` acknowledged log entry `number`. The
+/// search goes back no further than the server's last loss of writes, or its last acknowledgement of a lower number.
 fn said_ok(marks: &[Mark], by: NodeId, number: u64, before: u64) -> Option<u64> {
     let until = marks.partition_point(|mark| mark.step < before);
     let own = marks[..until].iter().rev().filter(|mark| mark.node == Some(by));

@@ -44,7 +44,7 @@ fn lost_write(step: &Observation<'_, Quorum>) -> Option<String> {
     })
 }
 
-/// `the write of 20`, or `the delete`.
+/// Returns `the write of 20` or `the delete`.
 fn operation_name(held: &Held) -> String {
     if held.is_deleted() { "the delete".into() } else { format!("the write of {}", held.value()) }
 }
@@ -52,31 +52,34 @@ fn operation_name(held: &Held) -> String {
 /// The history that the detectors need.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Tracker {
-    /// The state of the history now, and when the operation of each client began.
+    /// The operations that have ended so far.
     now: Past,
+    /// For each client, the value of `now` when its latest operation began.
     began: [Past; CLIENTS_MAX],
-    /// The highest acknowledged versions, and the tombstones that have replaced some.
+    /// The highest acknowledged versions, and the tombstones that have replaced some of those versions.
     acknowledged: Held,
-    /// An acknowledged write that no disk has at present, nor a higher version.
+    /// An acknowledged write for which no disk currently has the same or a higher version.
     on_no_disk: Option<(u32, Version)>,
     /// The newest tombstones that each replica has stored, purged or not.
     tombstones: Vec<Held>,
-    /// The first operation that counted a stand-in: its client.
+    /// The client of the first operation that counted a stand-in towards its quorum.
     pub(super) sloppy: Option<NodeId>,
     /// The replica that purged a tombstone in the last step.
     pub(super) purged_by: Option<NodeId>,
     /// Whether a write has ever lost to an earlier one by its version.
     pub(super) has_misordered_versions: bool,
-    /// The anomalies of the last step.
+    /// Description of the write that was lost in the last step, if any.
     lost_write: Option<String>,
+    /// Description of the stale read that ended in the last step, if any.
     stale_read: Option<String>,
+    /// Description of the deleted value that came back in the last step, if any.
     resurrection: Option<String>,
 }
 
 /// The operations that had ended at some moment.
 #[derive(Debug, Clone, Default)]
 struct Past {
-    /// The highest versions that they wrote or read.
+    /// The highest versions that these operations wrote or read.
     highest: Held,
     /// The write that ended last, and the highest versions when it began.
     last_write: Option<(Held, Held)>,
@@ -90,7 +93,7 @@ impl Tracker {
         (self.lost_write, self.stale_read, self.resurrection, self.purged_by) = (None, None, None, None);
     }
 
-    /// A client begins an operation.
+    /// Records that a client begins an operation.
     pub(super) fn on_begin(&mut self, client: usize, call: Call) {
         if is_put(call) {
             self.now.deleted = None;
@@ -98,7 +101,7 @@ impl Tracker {
         self.began[client].clone_from(&self.now);
     }
 
-    /// A write or a delete is acknowledged. It is lost at once if an earlier write has a higher version.
+    /// Records that a write or a delete is acknowledged. The write is lost at once if an earlier write has a higher version.
     pub(super) fn on_written(
         &mut self,
         quorum: &Quorum,
@@ -134,7 +137,8 @@ impl Tracker {
         self.check_disks(quorum, nodes);
     }
 
-    /// A read ends. `missed` is the last write acknowledged before it began whose version it does not cover.
+    /// Records the end of a read, and detects a stale read or a resurrected value. `missed` is the last write that
+    /// was acknowledged before the read began and whose version the read does not cover.
     pub(super) fn on_read(
         &mut self,
         quorum: &Quorum,
@@ -168,7 +172,7 @@ impl Tracker {
         self.now.highest.merge(read);
     }
 
-    /// A replica or a stand-in has taken a step.
+    /// Records a step of a replica or a stand-in: notes its tombstones, and checks that acknowledged writes are still on some disk.
     pub(super) fn on_store(&mut self, quorum: &Quorum, nodes: &All, id: NodeId) {
         let held = quorum.store(nodes, id);
         let tombstones = held.tombstones();

@@ -1,4 +1,4 @@
-//! What clients were answered: whether reads in a single phase are linearizable, and whether one went back to an older value.
+//! The results that clients received, used to check whether single-phase reads are linearizable and to detect new-old inversions.
 
 use super::state::{Client, Held};
 use playground_engine::toolkit::client_history::{ClientHistory, ClientSeen};
@@ -40,12 +40,13 @@ impl Answers {
         self.history.observe(at, client.map(seen_without_siblings));
     }
 
-    /// A client begins a read.
+    /// Records that the client with index `at` begins a read.
     pub(super) fn on_begin_read(&mut self, at: usize) {
         self.read_before[at].clone_from(&self.read);
     }
 
-    /// A client ends a read. Versions need not follow the order of writes, so a lower one alone shows no inversion.
+    /// Records the end of a read, and sets `is_inversion`. Versions need not follow the order of writes, so a lower
+    /// version alone does not show an inversion.
     pub(super) fn on_read(&mut self, at: usize, held: &Held, is_linearizable: bool) {
         let earlier = std::mem::take(&mut self.read_before[at]);
         self.is_inversion = !is_linearizable && earlier.covers(held) && !held.covers(&earlier);
@@ -53,7 +54,7 @@ impl Answers {
     }
 }
 
-/// Siblings are no answer of a single register, so a read that returns them is left out of the history.
+/// Returns the client's state for the history, without the result of a read that returned siblings: a single register has no such result.
 fn seen_without_siblings(client: &Client) -> ClientSeen {
     let seen = client.seen();
     let has_siblings = client.done.as_ref().is_some_and(|done| done.held.0.len() > 1);

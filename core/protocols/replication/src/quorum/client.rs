@@ -12,13 +12,16 @@ use playground_engine::toolkit::servers::ServerSet;
 use playground_engine::trace::MarkKind;
 use std::collections::VecDeque;
 
-/// Positions of the operations.
+/// Index of the write operation.
 const PUT: u8 = 0;
+/// Index of the read operation.
 const GET: u8 = 1;
+/// Index of the operation that changes a client's R and W.
 pub(super) const TURN: u8 = 2;
+/// Index of the delete operation.
 const DELETE: u8 = 3;
 
-/// The newest of what several replicas hold.
+/// Returns the newest versions among the replicas' replies.
 fn newest(answers: &[(NodeId, Held)]) -> Held {
     let mut newest = Held::default();
     answers.iter().for_each(|(_, held)| newest.merge(held));
@@ -26,7 +29,7 @@ fn newest(answers: &[(NodeId, Held)]) -> Held {
 }
 
 impl Plays<Box<Client>> for Quorum {
-    /// The counters it needs, so that no version and no number comes twice.
+    /// The client's counters, kept on disk so that it never reuses a version or a round number.
     type Disk = Memory;
 
     fn on_start(&self, ctx: &mut Ctx<'_, Self>, memory: Memory) -> Box<Client> {
@@ -39,7 +42,7 @@ impl Plays<Box<Client>> for Quorum {
         c.memory.clone()
     }
 
-    /// A replica answers.
+    /// Handles a replica's reply: counts it towards the current round's quorum, or treats it as a late reply.
     fn on_message(&self, ctx: &mut Ctx<'_, Self>, c: &mut Box<Client>, from: NodeId, msg: Msg) {
         let (number, held) = match msg {
             Msg::Tell { number, held } => (number, Some(held)),
@@ -71,7 +74,7 @@ impl Plays<Box<Client>> for Quorum {
         }
     }
 
-    /// Somebody asks for an operation.
+    /// Handles a requested operation: starts or queues a read, a write or a delete, or changes the client's R and W.
     fn on_operation(&self, ctx: &mut Ctx<'_, Self>, c: &mut Box<Client>, operation: &Operation) {
         let arg = |at: usize| operation.args.get(at).copied().unwrap_or(0);
         let wish = match operation.operation {
@@ -101,7 +104,7 @@ impl Plays<Box<Client>> for Quorum {
 }
 
 impl Quorum {
-    /// A client that nobody asked reads, or writes something that was never written.
+    /// Handles the load timer: starts a read, or a write of a generated value, unless the client is busy.
     fn on_load(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client) {
         ctx.pace(Timer::Load, self.load_us);
         if c.round.is_some() {
@@ -118,7 +121,8 @@ impl Quorum {
         self.begin(ctx, c, wish);
     }
 
-    /// Some have not answered. Where there are stand-ins, they may do so for them (2007 §4.6).
+    /// Handles a request timeout: resends the request to the replicas that have not replied, and to stand-ins for
+    /// them, if any (2007 §4.6).
     fn on_patience(&self, ctx: &mut Ctx<'_, Self>, c: &Client) {
         let Some(round) = &c.round else { return };
         let is_silent = |id: &NodeId| !round.has_heard(*id);
@@ -161,7 +165,8 @@ impl Quorum {
         }
     }
 
-    /// A version newer than all that this client knows. Its own never come twice, whatever its clock does.
+    /// Returns the version for a new write. `found` is the highest count that an ABD query returned. A client never
+    /// reuses a version, even if its clock goes backwards.
     fn new_version(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, found: u32) -> Version {
         let memory = &mut c.memory;
         let next = memory.stamp.saturating_add(1);
@@ -182,7 +187,7 @@ impl Quorum {
         if usize::from(c.w) == self.w { version } else { Version::Turned(Box::new(version), c.w) }
     }
 
-    /// Sends a question, or something to store, to the replicas.
+    /// Starts a round: sends the replicas a request to store `stores`, or a query if `stores` is `None`.
     fn begin_round(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -206,7 +211,7 @@ impl Quorum {
         c.round = Some(round);
     }
 
-    /// Enough have answered: the next round begins, or the operation is over.
+    /// Ends a round that has a quorum of replies: starts the operation's second round, or completes the operation.
     fn end_round(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, mut round: Round, needed: u8) {
         let at_home = round.answers.iter().filter(|(id, _)| self.is_home(*id)).count() as u8;
         let sure = match () {
@@ -295,10 +300,10 @@ impl Quorum {
         }
     }
 
-    /// A read is over, and one more replica answers. So a client finds out how old its reads are (PBS).
+    /// Handles a reply that arrives after its read has returned. A newer version in that reply can reveal a stale read (PBS).
     fn on_late_answer(&self, ctx: &mut Ctx<'_, Self>, done: &mut Round, from: NodeId, held: Held) {
         let known = newest(&done.answers);
-        // The read would have met a write that its W replicas had confirmed before: the writer's W, not the reader's.
+        // Whether the read quorum must overlap a write's quorum depends on the writer's W, not the reader's.
         let is_met =
             |(_, version): &(u32, Version)| known.has(version) || self.meet(done.sure, self.w_of(version));
         let is_strict = held.0.iter().all(is_met) && self.stand_ins().next().is_none() && !self.trusts_first;
@@ -314,7 +319,7 @@ impl Quorum {
             } else {
                 ctx.why(&rules::LEARNS_LATE, [], (done.held.value(), held.value()));
             }
-            // One read counts once.
+            // A stale read is marked only once, however many late replies reveal it.
             if known == done.held {
                 ctx.mark(MarkKind::Lost);
             }
@@ -323,7 +328,7 @@ impl Quorum {
         self.repair(ctx, done);
     }
 
-    /// An operation is over: whoever asked is told, and the next one begins.
+    /// Completes an operation: returns its result, and starts the next queued operation.
     fn finish(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, done: Round) {
         let answer = if matches!(done.wish.1, Call::Get { .. }) { done.held.values() } else { vec![] };
         ctx.returned(done.wish.0, Outcome::Ok(answer));

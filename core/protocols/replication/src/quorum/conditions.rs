@@ -7,11 +7,11 @@ use playground_engine::id::NodeId;
 use playground_engine::protocol::{ActionSpec, Nodes, Reads, Situation, ValueSpec};
 use playground_engine::toolkit::registers::Call;
 
-/// One version of x.
+/// The pattern for the value of one version of x.
 const VALUE: &str = "{number}|deleted";
-/// A copy of x, which may have siblings.
+/// The pattern for a copy of x, which may have siblings.
 const COPY: &str = "{number}|deleted|{text} and {text}";
-/// Whether an operation can complete.
+/// The pattern for the fact that says whether an operation can complete.
 const AVAILABILITY: &str = "works: {text}|works, with stand-ins: {text}|must wait: {text}";
 
 pub(super) const VALUES: &[ValueSpec] = &[
@@ -22,7 +22,7 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::fact("holds a hint for", "{text}"),
     ValueSpec::fact("a read", AVAILABILITY).reads(Reads::AllNodes),
     ValueSpec::fact("a write", AVAILABILITY).reads(Reads::AllNodes),
-    // It depends on the W of stored versions, which is not hashed.
+    // This fact depends on the W of stored versions, which is not hashed.
     ValueSpec::fact(
         "quorums overlap",
         "yes: {text}|no: {text}|not if a stand-in is counted, although {text}",
@@ -36,7 +36,7 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::fact("version vector", "{text}"),
 ];
 
-/// The model checker does not check it without ABD, or once R + W ≤ N.
+/// The model checker does not check linearizability without ABD, or once R + W ≤ N.
 pub(super) const UNPROVABLE_PROPERTIES: &[&str] = &["linearizable"];
 
 pub(super) const SETTINGS: &[&str] = &["turn"];

@@ -1,4 +1,4 @@
-//! The ghost: the past as properties need it, and how old reads were: no client can know.
+//! The ghost state: the history that the properties need, and the staleness of reads, which no client can observe.
 
 use super::anomalies::Tracker;
 use super::answers::Answers;
@@ -17,17 +17,17 @@ use playground_engine::view::{Belief, Fact, NodeView, Panel};
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 
-/// Writes remembered. What a read misses that is older does not count.
+/// Maximum number of completed writes that are remembered. A read that misses only older writes is not counted as stale.
 const WRITES_MAX: usize = 32;
-/// One, in the unit in which chances are added up.
+/// The factor that converts a probability to millionths.
 const MILLION: f64 = 1e6;
 
 /// A record of writes, reads and replica contents, kept for properties and measures.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Ghost {
-    /// The last writes that ended, in that order, with how many replicas had confirmed each.
+    /// The latest completed writes, in order of completion, each with the number of replicas that acknowledged it.
     writes: VecDeque<(Held, u8)>,
-    /// How many have ended.
+    /// The number of writes completed so far.
     ended: u32,
     clients: [Seen; CLIENTS_MAX],
     /// The store of each replica.
@@ -38,9 +38,10 @@ pub struct Ghost {
     /// The answers that clients of the ABD register got.
     history: ClientHistory,
     pub(super) answers: Answers,
-    /// A read that missed what it had to see: its value, and a newer one with how many had confirmed it.
+    /// If the last step ended a read that missed a write despite overlapping quorums: the value read, the value
+    /// missed, and the number of replicas that had acknowledged the missed write.
     pub(super) missed: Option<[u32; 3]>,
-    /// A replica that went back: from which value to which.
+    /// If a replica went back to an older version in the last step: its values before and after.
     pub(super) went_back: Option<[u32; 2]>,
     tombstones: Tombstones,
     /// Whether a disk has lost data.
@@ -53,11 +54,11 @@ pub struct Ghost {
 /// A client, as it was last seen.
 #[derive(Debug, Clone, Default, Hash)]
 struct Seen {
-    /// The operation that began last, how many writes had ended by then, and how likely a read was to miss the last ones, as far as
-    /// they had spread: the last, the last two, and so on, in millionths.
+    /// The client's latest operation: its id, the number of writes completed when it began, and the probabilities, in
+    /// millionths, that a read would then miss the last write, the last two, and so on, given how far each write had spread.
     begun: (OperationId, u32, [u32; BEHIND_MAX]),
     ended: OperationId,
-    /// Its last read that was old, with the value it missed.
+    /// The client's last stale read, with the value that the read missed.
     old: Option<(OperationId, u32)>,
 }
 
@@ -72,7 +73,7 @@ impl Hash for Tombstones {
 }
 
 impl Ghost {
-    /// Looks at the node that just acted.
+    /// Records the step that `actor` has just taken.
     pub(super) fn observe(&mut self, quorum: &Quorum, nodes: &Nodes<Quorum>, actor: NodeId) {
         self.history.forget_news();
         self.answers.begin_step(nodes.now().is_none());
@@ -105,7 +106,7 @@ impl Ghost {
         if nodes.disk_loss().is_some() {
             before.clone_from(held);
         } else if before != held {
-            // A purge is no step back, but the tombstone is remembered: an older value after it is one.
+            // A purge does not count as going back, but the tombstone is remembered, so storing an older value afterwards does.
             let now = if quorum.purge_us > 0 { held.with_tombstones_of(before) } else { held.clone() };
             if now != *held {
                 self.tracker.0.purged_by = Some(actor);
@@ -168,7 +169,7 @@ impl Ghost {
         self.writes.drain(..self.writes.len().saturating_sub(WRITES_MAX));
     }
 
-    /// A read ended. Only writes that had ended when it began can be missing.
+    /// Records the end of a read, and finds the writes that it missed. Only writes that were complete when the read began count.
     fn observe_read(
         &mut self,
         quorum: &Quorum,
@@ -210,12 +211,12 @@ impl Ghost {
         self.clients.iter().filter_map(|seen| seen.old).find(|(id, _)| *id == read).map(|(_, value)| value)
     }
 
-    /// Whether every read met every write so far, whatever clients were turned to.
+    /// Returns whether R + W > N holds for the smallest R and the smallest W that any client has used so far.
     pub(super) fn was_strict(&self, quorum: &Quorum) -> bool {
         self.least.is_none_or(|[r, w]| quorum.meet(r, w))
     }
 
-    /// Adds to a client whether its last read was old, and how old reads are.
+    /// Adds to a client's view a false belief if its last read was stale, and the chart of stale reads.
     pub(super) fn witness(&self, quorum: &Quorum, view: &mut NodeView) {
         let facts = view.panels.iter().filter_map(|panel| match panel {
             Panel::Facts { facts, .. } => Some(facts),
@@ -233,7 +234,7 @@ impl Ghost {
         }
     }
 
-    /// How old reads are.
+    /// Returns the chart of how many versions behind reads were.
     pub(super) fn staleness(&self, quorum: &Quorum) -> Panel {
         let is_misordered = self.tracker.0.has_misordered_versions;
         let mut series = self.reads.series(quorum, !is_misordered && self.has_theory(quorum));

@@ -5,20 +5,20 @@ use playground_engine::id::NodeId;
 use playground_engine::messages;
 
 messages! { list MESSAGES;
-    /// The messages. `number` is that of a client's round, so that it knows late answers.
+    /// The messages. `number` is the number of a client's round, by which the client recognises late replies.
     pub enum Msg;
-    /// Client to replica: what do you have?
+    /// Client to replica: a query for the replica's copy of x.
     Ask { number: u32 }: A "GET" "read", "round {number}";
-    /// The answer.
+    /// The reply to `Ask`: the replica's copy of x.
     Tell { number: u32, held: Held }: A reply "VAL" "value", "{held}";
-    /// Client to replica: keep this. A stand-in keeps it for `home`, any other for itself.
+    /// Client to replica: a request to store `held`. A stand-in stores it as a hint for the replica `home`.
     Store { number: u32, home: NodeId, held: Held }: B "PUT" "write", "{held}";
-    /// The answer: I have it, or something newer.
+    /// The reply to `Store`: the sender now has that version or a newer one.
     Stored { number: u32 }: B reply "OK" "written", "round {number}";
-    /// Client to a replica that answered with something older: this is newer.
+    /// Read repair: a client sends the newest versions to a replica that replied with older versions.
     Repair { held: Held }: C "FIX" "repair", "{held}";
-    /// Stand-in to the replica it stood in for: this was meant for you.
+    /// Hinted handoff: a stand-in sends a replica the versions that it stored on that replica's behalf.
     Hand { held: Held }: D "HINT" "hint", "{held}";
-    /// The answer: what that replica has now.
+    /// The reply to `Hand`: the replica's copy of x after the handoff.
     Taken { held: Held }: D reply "TOOK" "taken", "{held}";
 }

@@ -159,7 +159,7 @@ params! {
          the value.";
 }
 
-/// How often the WARS model is played to find a share.
+/// Number of random trials of the WARS latency model (Bailis et al. 2012) used to estimate the share of stale reads.
 const DRAWS: u32 = 4_000;
 
 /// The share of reads that miss the last write, where a formula of Bailis et al. holds.

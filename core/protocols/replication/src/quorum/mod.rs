@@ -84,7 +84,7 @@ const CLIENT: Role = Role::client("c");
 parts! { Quorum: Part, Disk;
     /// A replica, or a stand-in.
     Replica(Replica) = REPLICA | STAND_IN;
-    /// Reads and writes.
+    /// A client, which reads and writes.
     Client(Box<Client>) = CLIENT;
 }
 
@@ -108,7 +108,7 @@ impl Quorum {
         wanted.clamp(1, self.n as u64) as u8
     }
 
-    /// Whether any R replicas overlap any W.
+    /// Returns whether R + W > N, so that every read quorum overlaps every write quorum.
     fn meet(&self, r: u8, w: u8) -> bool {
         usize::from(r) + usize::from(w) > self.n
     }

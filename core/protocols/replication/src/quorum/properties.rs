@@ -1,4 +1,4 @@
-//! The purpose of quorums, checked after every step.
+//! The properties of quorum storage, checked after every step.
 
 use super::ghost::Ghost;
 use super::state::name;
@@ -69,7 +69,7 @@ fn never_older(_: &Quorum, ghost: &Ghost, nodes: &Nodes<Quorum>, actor: NodeId) 
 }
 
 fn linearizable(quorum: &Quorum, ghost: &Ghost, nodes: &Nodes<Quorum>, actor: NodeId) -> Verdict {
-    // The model checker stops at any failure, so it checks this only where ABD promises it.
+    // The model checker stops at any failure, so it checks linearizability only where ABD promises it.
     let is_promised = quorum.versions == Versions::Abd && ghost.was_strict(quorum);
     if is_promised || nodes.now().is_some() {
         ghost.history(quorum).verdict(quorum.client_at(actor))

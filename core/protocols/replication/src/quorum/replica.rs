@@ -1,4 +1,4 @@
-//! A replica, or a stand-in: it answers questions, keeps what is newest, and hands over what is not its own.
+//! A replica or a stand-in: it answers queries and keeps the newest versions. A stand-in also hands its hints over to the replicas.
 
 use super::message::Msg;
 use super::state::{Held, Replica, TOMBSTONE, Timer};
@@ -7,7 +7,7 @@ use playground_engine::id::NodeId;
 use playground_engine::protocol::{Ctx, Plays};
 
 impl Plays<Replica> for Quorum {
-    /// All of it.
+    /// A replica's whole state is on disk.
     type Disk = Replica;
 
     fn on_start(&self, ctx: &mut Ctx<'_, Self>, replica: Replica) -> Replica {
@@ -91,7 +91,9 @@ impl Quorum {
         }
     }
 
-    /// SUBTLE: the stand-in may have got something newer since it handed over. It owes that, too.
+    /// Handles the acknowledgement of a handoff. The stand-in discards its copy once every hint is delivered.
+    ///
+    /// SUBTLE: the stand-in may have stored a newer version since it sent the handoff. Then it still owes `from` that version.
     fn on_taken(&self, ctx: &mut Ctx<'_, Self>, replica: &mut Replica, from: NodeId, held: &Held) {
         if held.covers(&replica.held) {
             replica.owes.remove(from);
@@ -117,7 +119,7 @@ impl Quorum {
         }
     }
 
-    /// Takes what is newer, and keeps what is not older.
+    /// Merges `held` into the replica's copy, unless the replica already has those versions or newer ones.
     fn take(&self, ctx: &mut Ctx<'_, Self>, replica: &mut Replica, held: &Held) {
         let is_newer = !replica.held.covers(held);
         match (is_newer, held.is_deleted()) {

@@ -2,7 +2,7 @@
 
 use playground_engine::scenarios;
 
-/// n3 misses a write; n1, which has it, crashes; c2 reads from the two that are left, and n3 is the quicker one.
+/// n3 misses a write, and n1, which has the write, crashes. c2 reads from n2 and n3, and n3 replies first.
 const MISSED: &str = "
     c1 puts x 20
     run at most 80 ms

@@ -5,16 +5,16 @@ use playground_engine::measure::{Unit, digits};
 use playground_engine::toolkit::pbs;
 use playground_engine::view::{Axis, Curve, Kept, SeriesView};
 
-/// Reads are told apart by how many versions they are behind, up to this.
+/// The largest staleness, in versions, that the chart distinguishes.
 pub(super) const BEHIND_MAX: usize = 4;
 
-/// How old reads were under the present R and W.
+/// Statistics on the staleness of reads under the current R and W.
 #[derive(Debug, Clone, Default, Hash)]
 pub(super) struct Reads {
     quorums: [u8; 2],
-    /// For each number of versions, from 1: reads before which as many had been written, and how many of them were that far behind.
+    /// At index k − 1: the number of reads that began after at least k writes, and how many of them were at least k versions behind.
     counts: [[u32; 2]; BEHIND_MAX],
-    /// How many of them were to be expected, in millionths.
+    /// At index k − 1: the expected number of reads that are at least k versions behind, in millionths.
     expected: [u64; BEHIND_MAX],
 }
 
@@ -32,12 +32,12 @@ impl Reads {
         }
     }
 
-    /// Whether no read after a write has been counted.
+    /// Returns whether no read that followed a write has been counted yet.
     pub(super) const fn is_empty(&self) -> bool {
         self.counts[0][0] == 0
     }
 
-    /// How many reads were how far behind, with the curves of theory if it applies.
+    /// Returns a chart of the share of reads that were at least k versions behind, with the theoretical curves if `has_theory`.
     pub(super) fn series(&self, quorum: &Quorum, has_theory: bool) -> SeriesView {
         let [r, w] = self.quorums.map(usize::from);
         let curve = |label: &str, is_theory, thousandths: &dyn Fn(usize) -> f64| {

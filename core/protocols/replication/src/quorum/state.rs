@@ -1,4 +1,4 @@
-//! The memory of clients and replicas.
+//! The state of clients and replicas.
 
 use super::message::Msg;
 use playground_engine::id::{NodeId, OperationId};
@@ -20,15 +20,15 @@ pub(super) fn name(value: u32) -> String {
     if value == TOMBSTONE { "a tombstone".into() } else { value.to_string() }
 }
 
-/// Commands a client keeps for later.
+/// Maximum number of operations that a client queues.
 pub const QUEUE_MAX: usize = 8;
-/// Values that stand side by side at most. Each client has one among them at most, unless its disk has forgotten what it wrote.
+/// Maximum number of siblings in a copy. Each client contributes at most one sibling, unless its disk has lost its version vector.
 const SIBLINGS_MAX: usize = 8;
 
 timers! { Timer;
     /// When it fires, a client reads or writes something by itself.
     Load = "next read or write";
-    /// When it fires, a client has waited long enough for answers.
+    /// When it fires, a client's request times out, and the client resends it.
     Patience = "request timeout";
     /// When it fires, a stand-in tries to hand over what it keeps for others.
     Hand = "handoff";
@@ -36,20 +36,20 @@ timers! { Timer;
     Purge = "purge";
 }
 
-/// How new a value is.
+/// The version of a value, which decides which of two values is newer.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Version {
     /// A timestamp from the writer's local clock, and the writer's id to break ties.
     At(LocalTime, NodeId),
-    /// One more than the highest that its writer found.
+    /// An ABD version: a counter higher than any that the writer's query found, and the writer's id to break ties.
     Count(u32, NodeId),
     /// A vector clock that covers this write and all writes that its writer had seen.
     Vector(VectorClock),
-    /// One of the others, by a writer that was turned to this W. The W only decides how a reader explains a late answer.
+    /// Another version, with the W of a writer that has changed its write quorum. Readers use this W only to interpret a late reply.
     Turned(Box<Self>, u8),
 }
 
-/// A writer's W changes no state, so it is left out.
+/// The writer's W does not affect the protocol's state, so it is left out of the hash.
 impl Hash for Version {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         std::mem::discriminant(self.plain()).hash(hasher);
@@ -97,7 +97,7 @@ impl Say for Version {
     }
 }
 
-/// A copy of x: the newest value with its version. There are several, *siblings*, where none is the newest.
+/// A copy of x: the newest value with its version, or several values, called *siblings*, if their versions are concurrent.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct Held(pub Vec<(u32, Version)>);
 
@@ -112,7 +112,7 @@ impl Held {
         self.0.iter().any(|(_, own)| own.covers(version))
     }
 
-    /// Takes what is newer from another.
+    /// Adds the versions of `other` that this copy does not cover, and drops the versions that they replace.
     pub fn merge(&mut self, other: &Self) {
         for (value, version) in &other.0 {
             if !self.has(version) {
@@ -124,12 +124,12 @@ impl Held {
         }
     }
 
-    /// The value; x is 0 at first and after a delete. Of siblings it is the highest.
+    /// Returns the value of x: 0 before the first write and after a delete, and the largest value if there are siblings.
     pub fn value(&self) -> u32 {
         self.0.iter().map(|(value, _)| *value).rfind(|value| *value != TOMBSTONE).unwrap_or(0)
     }
 
-    /// All values, as they are answered.
+    /// Returns all values, as a read returns them. A tombstone or an empty copy reads as 0.
     pub fn values(&self) -> Vec<u64> {
         let answered = |(value, _): &(u32, Version)| if *value == TOMBSTONE { 0 } else { u64::from(*value) };
         if self.0.is_empty() { vec![0] } else { self.0.iter().map(answered).collect() }
@@ -155,7 +155,8 @@ impl Held {
         if self.is_deleted() { TOMBSTONE } else { self.value() }
     }
 
-    /// Returns a copy with each tombstone of `other` that removes nothing from it. Lacking such a tombstone is as good as having it.
+    /// Returns a clone with those tombstones of `other` added that replace none of its values. For such a tombstone,
+    /// a copy that has purged it is equivalent to a copy that still has it.
     pub(super) fn with_tombstones_of(&self, other: &Self) -> Self {
         let mut agreeing = other.tombstones();
         agreeing.0.retain(|(_, tombstone)| {
@@ -188,18 +189,18 @@ impl Say for Held {
 pub struct Replica {
     /// The value that the replica stores, or several concurrent values, each with its version.
     pub held: Held,
-    /// The replicas that a stand-in keeps it for.
+    /// At a stand-in: the replicas to which it must still hand over `held`.
     pub owes: ServerSet,
 }
 
 /// The disk of a client.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct Memory {
-    /// Rounds begun so far.
+    /// The number of rounds that the client has begun.
     pub rounds: u32,
-    /// The time or the count in its last version.
+    /// The timestamp, in microseconds, or the ABD counter of the last version that the client created.
     pub stamp: u64,
-    /// All writes that it knows of: those it read, and its own.
+    /// The client's version vector, which covers its own writes and the writes that it has read.
     pub knows: VectorClock,
 }
 
@@ -211,51 +212,51 @@ pub type Wish = (OperationId, Call);
 pub struct Client {
     /// The client's persistent state, which survives a crash.
     pub memory: Memory,
-    /// R: replicas that must answer a question.
+    /// R: the number of replicas that must reply to a query.
     pub r: u8,
-    /// W: replicas that must confirm a write.
+    /// W: the number of replicas that must acknowledge a write.
     pub w: u8,
     /// The round under way.
     pub round: Option<Round>,
-    /// The next operation.
+    /// The operations that wait for the current operation to end, oldest first.
     pub queue: VecDeque<Wish>,
     /// The last round of the last operation that ended.
     pub done: Option<Round>,
 }
 
-/// A question to the replicas, or something that they are to store.
+/// One phase of an operation: a query or a store request sent to the replicas, and the replies so far.
 #[derive(Debug, Clone, Hash)]
 pub struct Round {
     /// The client operation that this round of requests is part of.
     pub wish: Wish,
     /// The sequence number of this round, counted per client and used to match replies to requests.
     pub number: u32,
-    /// Whether something is to be stored.
+    /// Whether this is a store round rather than a query round.
     pub stores: bool,
     /// The value to be stored; the value read, once the operation has ended.
     pub held: Held,
-    /// Replicas that have answered, with the versions they hold if that was asked.
+    /// The nodes that have replied, each with its copy of x in a query round, or an empty copy in a store round.
     pub answers: Vec<(NodeId, Held)>,
-    /// How many replicas had answered the operation, as far as the client believes, when the round before this one ended or the
-    /// operation did.
+    /// The number of replicas that the client believes to have replied, which faulty variants overstate. Set when the
+    /// operation ends; during a write-back, it is the number for the query round.
     pub sure: u8,
 }
 
 impl Round {
-    /// The request to a replica, or to the one that stands in for it.
+    /// Returns this round's request for the replica `home`, or for its stand-in.
     pub fn message(&self, home: NodeId) -> Msg {
         let number = self.number;
         if self.stores { Msg::Store { number, home, held: self.held.clone() } } else { Msg::Ask { number } }
     }
 
-    /// Whether somebody has answered.
+    /// Returns whether the node `id` has replied in this round.
     pub fn has_heard(&self, id: NodeId) -> bool {
         self.answers.iter().any(|(from, _)| *from == id)
     }
 }
 
 impl Client {
-    /// As [`playground_engine::toolkit::client_history`] wants to know it.
+    /// Returns the client's pending operation and last result, in the form that [`playground_engine::toolkit::client_history`] needs.
     pub fn seen(&self) -> ClientSeen {
         let answer = self.done.as_ref().map(|done| match done.wish.1 {
             Call::Get { .. } => Answer::Value(done.held.value()),

@@ -19,17 +19,21 @@ pub(super) static TOUR: Tour = Tour {
 pub(super) const NOTATION: &[(Notation, &str)] =
     &[(Notation::Figures, "write quorum"), (Notation::Formulas, "R + W > N")];
 
-/// Indices of the tour steps at which one replica misses the write and at which another is crashed.
+/// Index of the tour step that crashes the replica that then misses the write.
 const MISSES: usize = 2;
+/// Index of the tour step that crashes a replica that has the write.
 const KNOWS: usize = 6;
 
-/// Indices of the operations.
+/// Index of the write operation.
 const PUT: u8 = 0;
+/// Index of the read operation.
 const GET: u8 = 1;
+/// Index of the operation that changes a client's R and W.
 const TURN: u8 = 2;
 
-/// The price before and after.
+/// The price after the first write, as displayed.
 const OLD: &str = "20";
+/// The price after the second write, as displayed.
 const NEW: &str = "25";
 
 tour_steps! { list STEPS;

@@ -74,7 +74,7 @@ impl Quorum {
         view.with(disk(&client.memory))
     }
 
-    /// R, W and N of all clients that run, and what follows from them and from the replicas now up.
+    /// Returns a panel that says whether the running clients' quorums overlap, and whether their reads and writes can complete now.
     pub(super) fn rule(&self, nodes: &Nodes<Self>, cuts: &[CutLink]) -> Panel {
         let clients =
             || nodes.up().filter_map(|(_, part)| if let Part::Client(own) = part { Some(own) } else { None });
@@ -144,7 +144,7 @@ impl Quorum {
         newest.0.iter().map(|(_, version)| self.w_of(version)).fold(self.n as u8, u8::min)
     }
 
-    /// How many answers a client needs for a read, or else for a write.
+    /// Returns how many replies a client needs for a read if `reads`, or else for a write. ABD needs both quorums for either operation.
     fn needs(&self, client: &Client, reads: bool) -> usize {
         let own = if reads { client.r } else { client.w };
         if self.versions == Versions::Abd { client.r.max(client.w) } else { own }.into()
@@ -160,14 +160,14 @@ impl Quorum {
             .count()
     }
 
-    /// Replicas that run, and stand-ins that do.
+    /// Returns the number of running replicas and the number of running stand-ins.
     fn count_up(&self, nodes: &Nodes<Self>) -> (usize, usize) {
         let count =
             |ids: &mut dyn Iterator<Item = NodeId>| ids.filter(|id| nodes.state(*id).is_some()).count();
         (count(&mut (0..self.n).map(NodeId::at)), count(&mut self.stand_ins()))
     }
 
-    /// Which operations can succeed with the replicas now up, and whether a read must meet a write.
+    /// Returns a panel that says whether the client can read and write with the replicas now up, and whether the quorums overlap.
     fn chances(&self, nodes: &Nodes<Self>, client: &Client) -> Panel {
         let (up, others) = self.count_up(nodes);
         let describe = |needed: usize| {
@@ -179,7 +179,7 @@ impl Quorum {
             (how, ": ", needed, " needed, ", up, " up")
         };
         let (r, w, n) = (client.r, client.w, self.n);
-        // A read must meet whatever any client writes.
+        // A read quorum must overlap the write quorums of all clients.
         let writers =
             nodes.up().filter_map(|(_, part)| if let Part::Client(own) = part { Some(own.w) } else { None });
         let least = writers.fold(w.min(self.least_stored_w(nodes)), u8::min);
@@ -209,7 +209,7 @@ impl Quorum {
         }
     }
 
-    /// The two phases of the ABD register, for each operation under way.
+    /// Returns the current ABD phase of each operation in progress; empty without ABD.
     pub(super) fn phase_tracks(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
         let track = |(id, part): (NodeId, &Part)| {
             let Part::Client(client) = part else { return None };

@@ -25,7 +25,7 @@ pub(super) struct LastChange<'a> {
     pub(super) step: u64,
     pub(super) before: &'a Replica,
     after: &'a Replica,
-    /// The sender of the message that caused it; `None` for a local update.
+    /// The sender of the message that caused this change; `None` for a local update.
     pub(super) from: Option<NodeId>,
     /// The operations in the message that caused this change.
     received: &'a [Told],

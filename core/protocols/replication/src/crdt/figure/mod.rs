@@ -19,7 +19,7 @@ use playground_engine::view::figure::{Figure, FigureBody};
 
 /// The number of past steps that are searched for each replica's last change.
 pub(super) const STEPS: u64 = 300;
-/// The most items that a row shows.
+/// Maximum number of items that a row shows.
 const ITEMS_MAX: usize = 8;
 
 /// A replica as the figure shows it.
@@ -205,7 +205,8 @@ fn updates(count: u64) -> String {
     format!("{count} update{}", if count == 1 { "" } else { "s" })
 }
 
-/// Returns a sentence about replicas that have diverged, a counter that is too high, a faulty merge, or a write that the last change has lost.
+/// Returns a sentence about replicas that have diverged, a counter that is too high, a faulty merge, or a write that
+/// the last change has lost.
 fn harm(protocol: &Crdt, past: &Past<'_, Crdt>, replicas: &[Snapshot<'_>]) -> Option<String> {
     let ids = marked_first(past.example(), replicas.len());
     let in_order = || ids.iter().map(|id| &replicas[id.index()]);

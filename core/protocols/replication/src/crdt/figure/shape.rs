@@ -9,9 +9,9 @@ use playground_engine::toolkit::crdt::{LwwRegister, Tag};
 use playground_engine::toolkit::vector_clock::VectorClock;
 use playground_engine::view::figure::cards::{Item, Look, Row};
 
-/// The most words of a text that its value shows.
+/// Maximum number of words shown of a text.
 const WORDS_MAX: usize = 8;
-/// The most tags of an element that are listed.
+/// Maximum number of tags listed for an element.
 const TAGS_MAX: usize = 2;
 
 /// Returns the figure's title for a type, and its merge rule.
@@ -70,7 +70,7 @@ pub(super) fn value(nodes: &Nodes<Crdt>, data: &Data) -> String {
     }
 }
 
-/// Returns all that a replica keeps in order to merge. A type always has the same rows.
+/// Returns the figure rows for a replica's merge metadata. A type always has the same rows.
 pub(super) fn rows(nodes: &Nodes<Crdt>, data: &Data) -> Vec<Row> {
     let ids = || (0..nodes.len()).map(NodeId::at);
     let vector = |label: &str, clock: &VectorClock| {

@@ -1,6 +1,6 @@
 //! The figure: a card for each side of the partition, with its nodes and the writes that it handled.
 //!
-//! After the network has healed, the cards of the last partition stay, so that a write is lost where it was accepted.
+//! After the network has healed, the cards of the last partition stay, so that a lost write is shown on the side that accepted it.
 
 mod sides;
 
@@ -19,7 +19,7 @@ use sides::{Cluster, Cuts};
 
 /// The number of past steps that are searched for the last partition.
 pub(super) const STEPS: u64 = 1_000;
-/// The most writes that a card shows.
+/// Maximum number of writes that a card shows.
 const WRITES_MAX: usize = 5;
 
 /// A client's write, and the server at whose side it is shown.
@@ -118,7 +118,7 @@ fn clients<'a>(past: &Past<'a, Partition>) -> Vec<(NodeId, &'a Vec<Wish>)> {
     clients.collect()
 }
 
-/// Returns the server at whose side a client stands: the one that it asks, or else the first that it reaches.
+/// Returns the server on whose side a client is shown: its home server if reachable, or else the first server that it reaches.
 fn server_of(cluster: &Cluster<'_>, shown: &Cuts, client: NodeId) -> NodeId {
     let moves = cluster.past.nodes.playing::<Client>(client).map_or(0, |client| client.moves);
     let home = cluster.protocol.home(client, moves);

@@ -50,7 +50,8 @@ impl Cuts {
         self.passes(one, other) == [true; 2]
     }
 
-    /// Returns `[forward, backward]`: whether any link works from the servers in `one` to those in `other`, and whether any works in reverse.
+    /// Returns `[forward, backward]`: whether any link works from the servers in `one` to those in `other`, and whether
+    /// any works in reverse.
     pub(super) fn between(&self, one: ServerSet, other: ServerSet) -> [bool; 2] {
         [0, 1].map(|way| one.iter().any(|own| other.iter().any(|id| self.passes(own, id)[way])))
     }

@@ -19,7 +19,7 @@ use playground_engine::view::figure::sets::{Element, MarkedSets, Set, SetMember,
 pub(super) use rounds::subject;
 use rounds::{PastRound, clients};
 
-/// The steps in which the figure looks for rounds.
+/// The number of past steps that are searched for rounds.
 pub(super) const STEPS: u64 = 500;
 
 /// Returns the values of a copy, with `separator` between siblings.
@@ -121,7 +121,7 @@ impl Quorum {
         if let Some(replica) = blamed {
             pair.show_undone_write(past, &rounds, &replica.held);
         }
-        // The numbers of the rounds shown, or else the smallest that a client would use.
+        // Use the R and W of the rounds shown, or else the smallest that a client would use.
         let clients = clients(past);
         let r = pair.read.map(|read| read.needed).or(clients.iter().map(|(_, client)| client.r).min());
         let w = pair.write.map(|write| write.needed).or(clients.iter().map(|(_, client)| client.w).min());

@@ -13,7 +13,7 @@ use playground_engine::toolkit::servers::ServerSet;
 pub(super) enum Harm<'a> {
     /// The read missed the write of this value, which was complete before the read began.
     Missed(u32),
-    /// The read returned an earlier write than the last, because that has the higher version.
+    /// The read returned the value of an earlier write instead of the last write, because the earlier write has the higher version.
     Misordered,
     /// The read returned an older version than this earlier read.
     WentBack(&'a PastRound),
@@ -36,7 +36,7 @@ pub(super) struct Pair<'a> {
     is_read_in_focus: bool,
 }
 
-/// Returns the round that was active last. Of two in one step, that is the one whose operation returned, or else the later.
+/// Returns the round that was active last. Of two rounds in one step, prefers the round whose operation returned, or else the later.
 fn latest<'a>(rounds: impl Iterator<Item = &'a PastRound>) -> Option<&'a PastRound> {
     rounds.max_by_key(|round| (round.active, round.has_returned))
 }
@@ -68,7 +68,7 @@ impl<'a> Pair<'a> {
         let last = || latest(queries().filter(|query| query.is_of_read && !query.precedes(write)));
         let read = if write.is_of_read { own } else { last() };
         if let Some(pair) = read.map(|read| Self::for_read(quorum, past, rounds, read)) {
-            // ABD's argument is the overlap with an earlier quorum of the same value. Without one, the write-back forms the first.
+            // ABD relies on the overlap with an earlier write quorum of the same value. If there is none, the write-back is the first.
             let has_earlier = pair
                 .write
                 .zip(own)
@@ -195,7 +195,7 @@ impl<'a> Pair<'a> {
         )
     }
 
-    /// Returns the sentence under the figure. `r` and `w` are the numbers in force.
+    /// Returns the sentence under the figure. `r` and `w` are the quorum sizes that the figure shows.
     pub(super) fn conclusion(&self, quorum: &Quorum, past: &Past<'_, Quorum>, [r, w]: [u8; 2]) -> String {
         if let Some((first, second)) = self.write.zip(self.sibling) {
             let [first, second] = [first, second].map(|write| result(&write.held));

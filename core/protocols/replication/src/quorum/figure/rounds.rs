@@ -20,11 +20,11 @@ pub(super) struct PastRound {
     /// For a store round, the versions being written; for a query round, the newest versions among the replies.
     pub(super) held: Held,
     pub(super) replies: Vec<(NodeId, Held)>,
-    /// The client's W or R.
+    /// The number of replies that the round needs: the client's W for a store round, or R for a query round.
     pub(super) needed: u8,
     /// The step at which the round began; 0 if it began before the recent steps that `Past` keeps.
     pub(super) began: u64,
-    /// The last step at which it began or counted a reply.
+    /// The last step at which the round began or counted a reply.
     pub(super) active: u64,
     /// Whether the round had a quorum of replies at step `active`.
     pub(super) is_complete: bool,
