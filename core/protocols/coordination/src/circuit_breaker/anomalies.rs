@@ -19,7 +19,7 @@ pub(super) const ANOMALIES: &[Anomaly<CircuitBreaker>] = &[Anomaly {
 #[derive(Debug, Clone, Default)]
 pub struct Ghost {
     executed: Keys,
-    /// The number of jobs that the server had finished in its present life at the last observation.
+    /// The number of jobs that the server had finished since its last start, as of the last observation.
     finished: u32,
     /// For each node, the numbers that it has given its calls.
     numbers: Vec<Numbers>,
@@ -30,7 +30,7 @@ pub struct Ghost {
 #[derive(Debug, Clone, Copy, Default)]
 struct Numbers {
     highest: u32,
-    /// Up to here a number may stand for two calls, because the client's disk has lost its count.
+    /// Call numbers up to this value may each identify two calls, because the client's disk has lost its call counter.
     reused: u32,
 }
 

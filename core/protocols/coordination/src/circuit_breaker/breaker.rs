@@ -1,6 +1,6 @@
 //! A circuit breaker without a network: it is told how calls end, and says whether the next may pass (Nygard 2007 §5.2).
 
-/// In which of its three states a breaker is.
+/// The state of a breaker: closed, open or half-open.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub enum Phase {
     /// Calls pass.
@@ -8,7 +8,7 @@ pub enum Phase {
     Closed,
     /// Calls fail at once.
     Open,
-    /// A few calls pass, to see whether the server is well.
+    /// A few trial calls pass, to test whether the server has recovered.
     HalfOpen {
         /// Trial calls under way.
         running: u32,
@@ -19,24 +19,24 @@ pub enum Phase {
     },
 }
 
-/// When a breaker changes its phase.
+/// The thresholds at which a breaker changes its phase.
 #[derive(Debug, Clone, Copy)]
 pub struct Limits {
-    /// How many of the last calls it looks at.
+    /// Window size: the number of recent calls in which a closed breaker counts failures.
     pub window: u32,
-    /// How many of those must fail for it to open.
+    /// The number of failures in the window that opens the breaker.
     pub failures: u32,
-    /// How many trial calls must succeed for it to close.
+    /// The number of successful trial calls that closes the breaker.
     pub successes: u32,
     /// How many trial calls may be under way.
     pub trials: u32,
     /// Whether the breaker ignores failures older than the last `window` calls.
     pub forgets: bool,
-    /// Whether a call counts that began in another phase.
+    /// Whether the breaker counts the outcome of a call that began in an earlier phase.
     pub counts_late: bool,
 }
 
-/// The change of a breaker when a call has ended.
+/// A phase change caused by the outcome of a call.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Change {
     /// The breaker opens.
@@ -44,11 +44,11 @@ pub enum Change {
         /// Failures among the calls of the window.
         failures: u32,
     },
-    /// A trial call failed, so it opens again.
+    /// A trial call failed, so the breaker opens again.
     OpensAgain,
     /// The breaker closes.
     Closes {
-        /// Calls that succeeded meanwhile.
+        /// The number of calls that succeeded while the breaker was half-open.
         successes: u32,
         /// The number of successful calls that began before the breaker was half-open.
         late: u32,
@@ -60,19 +60,19 @@ pub enum Change {
 pub struct Breaker {
     /// Whether the breaker is closed, open or half-open.
     pub phase: Phase,
-    /// Changes of phase so far. A call counts only while this is as it was when the call began.
+    /// The number of phase changes so far. A call's outcome counts only if the term has not changed since the call began.
     pub term: u32,
     /// A bit for each of the last 64 calls in this phase, set if the call failed. The lowest bit is the newest call.
     pub failed: u64,
 }
 
 impl Breaker {
-    /// Begins a phase.
+    /// Enters `phase`, starts a new term and clears the recorded failures.
     pub fn turn(&mut self, phase: Phase) {
         *self = Self { phase, term: self.term.wrapping_add(1), failed: 0 };
     }
 
-    /// After the recovery timeout.
+    /// Makes the breaker half-open. Called when the recovery timeout fires.
     pub fn try_again(&mut self) {
         self.turn(Phase::HalfOpen { running: 0, successes: 0, late: 0 });
     }
@@ -86,7 +86,7 @@ impl Breaker {
         }
     }
 
-    /// A call passes. The term is to be said again when it ends.
+    /// Records that a call passes. Returns the current term, which the caller gives to `note` when the call ends.
     pub fn pass(&mut self) -> u32 {
         if let Phase::HalfOpen { running, .. } = &mut self.phase {
             *running = running.saturating_add(1);
@@ -94,13 +94,13 @@ impl Breaker {
         self.term
     }
 
-    /// Failures among the last calls, at most 64.
+    /// Returns the number of failures among the last `window` calls. At most 64 calls are remembered.
     pub const fn failures(&self, window: u32) -> u32 {
         let rest = u64::BITS.saturating_sub(window);
         if rest < u64::BITS { (self.failed << rest).count_ones() } else { 0 }
     }
 
-    /// A call ended.
+    /// Records the outcome of a call that began in `term`. Returns the resulting phase change, if any.
     pub fn note(&mut self, term: u32, is_ok: bool, limits: &Limits) -> Option<Change> {
         let is_late = term != self.term;
         if is_late && !limits.counts_late {

@@ -1,4 +1,4 @@
-//! A client: it calls the server through its breaker, and tries again what fails.
+//! A client: it calls the server through its breaker, and retries failed calls.
 
 use super::breaker::{Breaker, Change, Phase};
 use super::{CircuitBreaker, SERVER, Timer, rules};
@@ -14,7 +14,7 @@ use std::time::Duration;
 /// Calls of one client that may be under way at a time.
 const OPEN_MAX: usize = 32;
 
-/// How much of a retry an answer pays for, in hundredths.
+/// The retry budget that each successful call earns, in hundredths of a retry.
 pub(super) const BUDGET_PER_CENT: u64 = 10;
 
 /// A client.
@@ -36,7 +36,7 @@ pub struct Client {
     pub has_budget: bool,
     /// The client's retry budget.
     pub budget: Budget,
-    /// Whether a call has failed since the last answer, so that the next failure is no news.
+    /// Whether an attempt has failed since the last successful answer. Further failures are then explained as background steps.
     pub is_troubled: bool,
     /// Effects of the step just taken: properties look at them.
     pub effects: StepEffects,
@@ -61,9 +61,9 @@ pub struct Call {
     pub number: u32,
     /// The number of attempts made so far.
     pub attempt: u32,
-    /// The breaker's term when it passed.
+    /// The breaker's term when the call's latest attempt was sent.
     pub term: u32,
-    /// The operation that asked for it.
+    /// The user operation that started the call; `None` if the client called by itself.
     pub operation: Option<OperationId>,
 }
 
@@ -179,7 +179,7 @@ impl CircuitBreaker {
         }
     }
 
-    /// The server answers, or turns the client away.
+    /// Handles a message from the server: an answer, an error, a rejection, or advice on which defence to use.
     pub(super) fn on_reply(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, msg: Msg) {
         c.effects = StepEffects::default();
         if let Msg::Advice { defence } = msg {
@@ -243,7 +243,7 @@ impl CircuitBreaker {
         ctx.set_timer(Timer::Again(call.number), wait_us, wait_us);
     }
 
-    /// The breaker has changed (Nygard 2007 §5.2).
+    /// Explains the breaker's phase change, if any, and starts the recovery timeout if the breaker has opened (Nygard 2007 §5.2).
     fn explain_change(&self, ctx: &mut Ctx<'_, Self>, change: Option<Change>) {
         let recovery = Duration::from_micros(self.recovery_us);
         match change {
@@ -269,7 +269,7 @@ impl CircuitBreaker {
     }
 }
 
-/// The server tells its clients what to use from now on.
+/// Applies the server's advice: enables the retry budget or the breaker, or disables both.
 fn heed(ctx: &mut Ctx<'_, CircuitBreaker>, c: &mut Client, defence: Defence) {
     ctx.why(&rules::HEEDS, [], defence);
     match defence {
@@ -287,7 +287,7 @@ fn end(ctx: &mut Ctx<'_, CircuitBreaker>, operation: Option<OperationId>, is_ok:
     ctx.returned(operation, if is_ok { Outcome::Ok(vec![]) } else { Outcome::Fail });
 }
 
-/// A call's number among those of all clients, for measures.
+/// Returns an id for this client's call `number` that is unique across clients. The measures use it.
 fn key(ctx: &Ctx<'_, CircuitBreaker>, number: u32) -> u64 {
     u64::from(ctx.me().0) << 24 | u64::from(number & 0xff_ffff)
 }

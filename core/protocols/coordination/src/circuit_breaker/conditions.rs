@@ -159,7 +159,7 @@ fn has_retry_storm(protocol: &CircuitBreaker, _: &Shown<Ghost>, nodes: &Nodes<Ci
     server(nodes).is_some_and(|server| busy_server::is_storm(server, &protocol.capacity()))
 }
 
-/// Returns the phase of each running client's breaker. That of a client without a breaker is closed.
+/// Returns the phase of each running client's breaker. A client without a breaker counts as closed.
 fn phases(nodes: &Nodes<CircuitBreaker>) -> impl Iterator<Item = Phase> {
     nodes.iter().filter_map(move |(id, _)| client(nodes, id)).map(|client| client.breaker.phase)
 }

@@ -14,15 +14,17 @@ use playground_engine::view::figure::{Figure, FigureBody};
 
 /// The number of recent steps that the figure searches for calls.
 pub(super) const STEPS: u64 = 30;
-/// The indices of the states in the diagram, as [`position`] gives them.
+/// Index of the closed state in the diagram, as [`position`] gives it.
 const CLOSED: usize = 0;
+/// Index of the open state in the diagram.
 const OPEN: usize = 1;
+/// Index of the half-open state in the diagram.
 const HALF_OPEN: usize = 2;
 
 impl CircuitBreaker {
     pub(super) fn figures_of(&self, past: &Past<'_, Self>) -> Vec<Figure> {
         let (server, can) = (past.nodes.state(SERVER).and_then(Self::server), self.capacity());
-        // A rate says little about single calls.
+        // If clients call only on command, there are too few calls for a load chart, so the figure shows individual calls.
         let second = match self.think_us {
             0 if self.clients == 1 => calls::figure(past),
             0 => queue_figure(past, server, &can, |job| is_awaited(past.nodes, job)),

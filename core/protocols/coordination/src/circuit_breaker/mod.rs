@@ -68,9 +68,9 @@ const SERVER: NodeId = NodeId(0);
 /// One node.
 #[derive(Debug, Clone, Hash)]
 pub enum Part {
-    /// Calls, through its breaker.
+    /// A client, which calls the server through its breaker.
     Client(Client),
-    /// Answers.
+    /// The server, which answers calls.
     Server(BusyServer),
 }
 
@@ -81,7 +81,7 @@ timers! { Timer;
     Patience(number: u32) = "timeout";
     /// When it fires, an open breaker becomes half-open.
     Recovery = "recovery timeout";
-    /// One of the server's.
+    /// One of the server's timers.
     Server(timer: ServerTimer) = timer.label();
     /// When it fires, a client tries this call again.
     Again(number: u32) = "back-off";
@@ -172,7 +172,7 @@ impl Protocol for CircuitBreaker {
     type State = Part;
     type Msg = Msg;
     type Timer = Timer;
-    /// How many calls a client has made, so that no answer is taken for that to another call.
+    /// A client's call counter. It survives a crash, so that the answer to an old call cannot be mistaken for the answer to a new call.
     type Durable = u32;
     type Ghost = Shown<Ghost>;
 

@@ -28,6 +28,7 @@ pub(super) static TOUR: Tour = Tour {
 
 /// Index of the operation that slows the server down for a number of seconds. 0 seconds ends the slowdown.
 const SLOW: u8 = 1;
+/// Duration of the tour's slowdown, in seconds.
 const LONG: u64 = 10;
 
 /// Time for showing successful calls first, in microseconds.
@@ -59,9 +60,11 @@ tour_steps! { list STEPS;
         "A circuit breaker opens after repeated failures, fails fast while open, and closes when half-open trial calls succeed.";
 }
 
-/// The states of a breaker.
+/// The role that a client shows while its breaker is closed.
 const CLOSED: &str = "closed";
+/// The role that a client shows while its breaker is open.
 const OPEN: &str = "open";
+/// The role that a client shows while its breaker is half-open.
 const HALF_OPEN: &str = "half-open";
 
 fn be_slow(seconds: u64) -> Vec<Command> {

@@ -1,4 +1,4 @@
-//! Reading other clocks: requests, answers, and rounds of them.
+//! Reading other nodes' clocks: requests, replies, timeouts and rounds.
 
 use super::message::Msg;
 use super::rules::{self, Side};
@@ -12,7 +12,7 @@ use playground_engine::toolkit::time_exchange::Exchange;
 use std::time::Duration;
 
 impl ClockSync {
-    /// Whether each clock is asked several times before anybody decides.
+    /// Returns whether a node collects several samples of each clock in a round.
     pub(super) fn compares(&self) -> bool {
         self.algorithm != Algorithm::Cristian && self.samples > 1
     }
@@ -24,7 +24,7 @@ impl ClockSync {
         self.ask(ctx, s);
     }
 
-    /// Asks everybody at once. Whatever has no answer yet gets none: its T1 is forgotten.
+    /// Sends a request to every peer. The new T1 replaces that of any unanswered request, so a late reply is ignored.
     fn ask(&self, ctx: &mut Ctx<'_, Self>, s: &mut State) {
         s.asked += 1;
         let clocks = s.peers.iter().map(|peer| peer.node).fold(ServerSet::default(), ServerSet::with);
@@ -42,7 +42,7 @@ impl ClockSync {
         ctx.set_timer(Timer::Patience, self.patience_us, self.patience_us);
     }
 
-    /// Somebody wants to know the time. It takes no time to answer, so T2 and T3 are equal.
+    /// Replies to a request with this node's time. Replying takes no time, so T2 and T3 are equal.
     pub(super) fn on_request(&self, ctx: &mut Ctx<'_, Self>, s: &mut State, from: NodeId, t1: LocalTime) {
         if self.algorithm == Algorithm::Berkeley {
             s.awaits = Some(t1);
@@ -52,7 +52,7 @@ impl ClockSync {
         ctx.send(from, Msg::Reply { t1, t2: now, t3: now });
     }
 
-    /// RFC 5905 §8: an answer counts if it brings back the T1 of the request that is open, and only once.
+    /// Records a sample if the reply carries the T1 of the pending request. Ignores late and duplicate replies (RFC 5905 §8).
     pub(super) fn on_reply(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -78,7 +78,7 @@ impl ClockSync {
         }
     }
 
-    /// Some answers did not come in time.
+    /// Handles the reply timeout: continues the round without the missing replies.
     pub(super) fn on_silence(&self, ctx: &mut Ctx<'_, Self>, s: &mut State) {
         let silent = s.peers.iter().filter(|peer| peer.sent.is_some()).map(|peer| peer.node);
         let silent = silent.fold(ServerSet::default(), ServerSet::with);
@@ -86,7 +86,7 @@ impl ClockSync {
         self.go_on(ctx, s);
     }
 
-    /// Asks once more, or decides.
+    /// Sends the next requests if the round needs more samples. Otherwise ends the round and schedules the next round, if rounds repeat.
     fn go_on(&self, ctx: &mut Ctx<'_, Self>, s: &mut State) {
         ctx.cancel_timer(Timer::Patience);
         let is_enough = !self.compares() && s.peers.iter().any(|peer| !peer.samples.is_empty());
@@ -98,7 +98,7 @@ impl ClockSync {
         s.peers.iter_mut().for_each(|peer| peer.sent = None);
         self.conclude_round(ctx, s);
         if self.every_us > 0 {
-            // While a clock is slewed it is of no use to measure how wrong it is.
+            // The next round waits until the slew has finished: an offset measured earlier would soon be out of date.
             let slewing_us = s.correction.map_or(0, |correction| self.slewing_us(correction));
             let pause_us = self.every_us.max(slewing_us);
             ctx.set_timer(Timer::Round, pause_us, pause_us + self.every_us / 10);

@@ -7,7 +7,7 @@ use super::{Algorithm, ClockSync, rules};
 use playground_engine::prelude::*;
 use playground_engine::protocol::ActionSpec;
 
-/// All three depend on delays and on clocks that move, and the model checker has neither.
+/// The properties that the model checker cannot prove. They depend on message delays and running clocks, which it does not model.
 pub(super) const UNPROVABLE_PROPERTIES: &[&str] = &["half-delay", "outvoted", "no-step-back"];
 
 /// The labelled values that a node can show.

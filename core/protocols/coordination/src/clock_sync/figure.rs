@@ -20,8 +20,9 @@ use playground_engine::view::figure::{Figure, FigureBody};
 
 /// The number of steps that the figures look back.
 pub(super) const STEPS: u64 = 600;
-/// The least time and the least error that the plot's axes span, in microseconds.
+/// Minimum span of the plot's time axis, in microseconds.
 const SPAN_MIN_US: u64 = 100 * MS;
+/// Minimum clock error that the plot's vertical axis includes, in microseconds.
 const ERROR_MIN_US: u64 = 10 * MS;
 
 /// A request, and what has become of it.
@@ -85,7 +86,7 @@ impl ClockSync {
         Figure::new(title, FigureBody::Stamped(diagram)).concluding(conclusion)
     }
 
-    /// Returns the formulas of delay and offset. Cristian's are NTP's for T2 = T3.
+    /// Returns the formulas for delay and offset, each with its result. Cristian's formulas are NTP's with T2 = T3.
     fn formulas(&self, past: &Past<'_, Self>, sample: Option<Sample>) -> Vec<(String, String)> {
         let [delay, offset] = match self.algorithm {
             Algorithm::Ntp => ["delay δ = (T4 − T1) − (T3 − T2)", "offset θ = ((T2 − T1) + (T3 − T4)) / 2"],

@@ -8,12 +8,12 @@ use playground_engine::toolkit::shown::Shown;
 /// How the clocks have moved.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Ghost {
-    /// How wrong each clock was after the last step. Microseconds.
+    /// The error of each clock after the last step, in microseconds.
     errors: Vec<i64>,
     /// For each node: how much its own clock and those it reads drifted, were slewed or were made to jump since its round began.
     /// Microseconds.
     moved_us: Vec<u64>,
-    /// Unused in an exploration, which has no time.
+    /// Observations that need true time. The model checker has no time, and does not use them.
     timed: Shown<Timed>,
 }
 
@@ -21,7 +21,7 @@ pub struct Ghost {
 struct Timed {
     /// True time of the last observation.
     at: Time,
-    /// What was seen of each node then.
+    /// The state of each node at the last observation.
     seen: Vec<Snapshot>,
     /// Whether the last actor ended a round in that very step.
     ends_round: bool,
@@ -33,7 +33,7 @@ struct Timed {
 struct Snapshot {
     is_slewed: bool,
     is_asking: bool,
-    /// T1 of its last requests.
+    /// T1 of the node's last requests.
     asked_at: Option<LocalTime>,
 }
 
@@ -79,7 +79,7 @@ impl Ghost {
         let seen = &mut timed.seen[actor.index()];
         let asked_at = state.filter(|state| state.asked > 0).map(|state| state.asked_at);
         timed.ends_round = effects.ends && seen.is_asking;
-        // While T1 stays the same, answers to earlier requests count too, and so does what the clocks did since those.
+        // While T1 stays the same, replies to earlier requests are accepted too, so the clock movement since those requests still counts.
         if effects.begins && (asked_at != seen.asked_at || nodes.now().is_none()) {
             self.moved_us[actor.index()] = 0;
         }

@@ -1,4 +1,4 @@
-//! The result of a round, from its samples, and the correction of the own clock.
+//! Computes the result of a round from its samples, and corrects the node's clock.
 
 use super::message::Msg;
 use super::rules::{self, Pace, Way};
@@ -11,7 +11,7 @@ use playground_engine::toolkit::servers::ServerSet;
 use playground_engine::toolkit::time_exchange::{Offset, combine, mean, median, quickest};
 use playground_engine::trace::MarkKind;
 
-/// An error above this is stepped over: `STEPT` in RFC 5905 §11.3. Microseconds.
+/// The step threshold, in microseconds: with `slew-or-step`, a larger offset is corrected by a step (`STEPT` in RFC 5905 §11.3).
 pub(super) const STEP_US: u64 = 125 * MS;
 
 fn set_of(readings: &[Reading], counts: bool) -> ServerSet {
@@ -20,7 +20,7 @@ fn set_of(readings: &[Reading], counts: bool) -> ServerSet {
 }
 
 impl ClockSync {
-    /// Decides by the samples of a round.
+    /// Computes an offset from the round's samples with the configured algorithm, and corrects the clock if there is a result.
     pub(super) fn conclude_round(&self, ctx: &mut Ctx<'_, Self>, s: &mut State) {
         let readings = self.filter(ctx, &s.peers);
         (s.round, s.correction) = (None, None);
@@ -39,7 +39,7 @@ impl ClockSync {
         s.round = Some(round);
     }
 
-    /// One sample for each clock that was heard (RFC 5905 §10).
+    /// The clock filter: returns one reading for each peer that replied (RFC 5905 §10).
     fn filter(&self, ctx: &mut Ctx<'_, Self>, peers: &[Peer]) -> Vec<Reading> {
         let choose = match self.filter {
             _ if self.takes_mean => mean,
@@ -61,9 +61,10 @@ impl ClockSync {
         readings
     }
 
-    /// Berkeley's master: the mean of the largest group of clocks, its own among all. Each slave hears its difference.
+    /// Runs at the Berkeley master: averages the largest group of clocks within `apart_us` of each other, and sends each slave that
+    /// replied its adjustment. The master's own clock is a candidate for the group. Returns the round's result.
     fn average(&self, ctx: &mut Ctx<'_, Self>, mut readings: Vec<Reading>, t1: LocalTime) -> Round {
-        // Its own clock is 0 from itself.
+        // The master's own clock has offset 0.
         let offsets: Vec<i64> = readings.iter().map(|reading| reading.sample.offset.0).chain([0]).collect();
         let group = largest_group(&offsets, self.apart_us).unwrap_or(Interval::around(0, 0));
         let counted = offsets.iter().copied().filter(|offset| group.has(*offset));
@@ -80,7 +81,7 @@ impl ClockSync {
         Round { readings, within: None, offset: Some(mean) }
     }
 
-    /// A slave does as the master says, once.
+    /// Applies the master's adjustment at a slave, unless the adjustment is a duplicate or belongs to another request.
     pub(super) fn on_adjust(&self, ctx: &mut Ctx<'_, Self>, s: &mut State, by: Offset, t1: LocalTime) {
         if s.awaits != Some(t1) {
             return ctx.why(&rules::ADJUSTED_ALREADY, [false], ());
@@ -89,7 +90,7 @@ impl ClockSync {
         self.correct(ctx, s, by);
     }
 
-    /// Corrects the own clock: at once, or little by little. RFC 5905 §11.3 has the same threshold, but waits before a step.
+    /// Corrects the node's clock by a step or a slew. RFC 5905 §11.3 has the same threshold, but waits before a step.
     fn correct(&self, ctx: &mut Ctx<'_, Self>, s: &mut State, by: Offset) {
         let (size, is_far) = (by.about(), by.0.unsigned_abs() > STEP_US);
         let is_step = match self.manner {
@@ -116,7 +117,7 @@ impl ClockSync {
         ctx.mark(MarkKind::Decided);
     }
 
-    /// How long the clock is slewed for a correction, by that clock. Microseconds.
+    /// Returns the duration of a correction's slew, in microseconds of the slewed clock; 0 for a step.
     pub(super) const fn slewing_us(&self, Correction { by, is_step }: Correction) -> u64 {
         if is_step {
             return 0;
@@ -126,7 +127,8 @@ impl ClockSync {
     }
 }
 
-/// NTP: where more than half of the servers agree (RFC 5905 §11.2.1), and the mean of those (§11.2.3).
+/// NTP's selection: finds the interval on which a majority of the servers agree (RFC 5905 §11.2.1), and combines the offsets of
+/// those servers (§11.2.3). The returned round has no offset if there is no majority.
 fn select(ctx: &mut Ctx<'_, ClockSync>, mut readings: Vec<Reading>) -> Round {
     let heard = set_of(&readings, true);
     let intervals: Vec<Interval> = readings.iter().map(Reading::interval).collect();
@@ -151,7 +153,7 @@ fn select(ctx: &mut Ctx<'_, ClockSync>, mut readings: Vec<Reading>) -> Round {
     Round { offset: combine(&believed), readings, within }
 }
 
-/// The broken twin: the first server that was heard is right.
+/// The faulty variant of `select`: uses the first reading, whatever the other readings say.
 fn trust_first(ctx: &mut Ctx<'_, ClockSync>, readings: Vec<Reading>) -> Round {
     let intervals: Vec<Interval> = readings.iter().map(Reading::interval).collect();
     let agrees = intersection(&intervals).is_some_and(|within| within.has(readings[0].sample.offset.0));
@@ -159,7 +161,7 @@ fn trust_first(ctx: &mut Ctx<'_, ClockSync>, readings: Vec<Reading>) -> Round {
     believe(readings, 0)
 }
 
-/// One of the readings alone is believed.
+/// Returns a round that uses only the reading at index `which`.
 fn believe(mut readings: Vec<Reading>, which: usize) -> Round {
     for (at, reading) in readings.iter_mut().enumerate() {
         reading.counts = at == which;

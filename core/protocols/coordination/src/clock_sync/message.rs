@@ -8,11 +8,11 @@ messages! { list MESSAGES;
     /// The messages: timestamps, each by the clock of the node that wrote it.
     #[derive(Copy)]
     pub enum Msg;
-    /// What time is it? With the time at which it leaves.
+    /// A request for the receiver's time. `t1` is the time at which the request was sent.
     Request { t1: LocalTime }: A "ASK" "request", "T1 = {t1}";
-    /// The answer: T1 as it came, when the request came, and when this leaves.
+    /// The reply: `t1` is copied from the request, `t2` is when the request arrived, and `t3` is when the reply was sent.
     Reply { t1: LocalTime, t2: LocalTime, t3: LocalTime }: A reply "TIME" "reply", "T1 = {t1}, T2 = {t2}, T3 = {t3}";
-    /// Berkeley's master to a slave: correct your clock by so much. `t1` is that of the request which found that out, so that
-    /// an adjustment that comes twice is done once.
+    /// Berkeley master to slave: the amount by which the slave must correct its clock. `t1` identifies the master's last request,
+    /// so that a duplicate adjustment is applied only once.
     Adjust { by: Offset, t1: LocalTime }: B "ADJ" "adjust", "by {by}";
 }

@@ -94,7 +94,7 @@ words! {
         Ntp = "ntp",
         /// Each node asks one time server until an answer comes soon enough.
         Cristian = "cristian",
-        /// Nobody knows the time: a master asks all others, and tells each how far it is from the mean.
+        /// No node knows the true time: a master reads all other clocks, and sends each node its difference from the mean.
         Berkeley = "berkeley",
     }
 }
@@ -107,7 +107,7 @@ words! {
 words! {
     /// How a clock is corrected.
     pub enum Manner {
-        /// A small error is slewed away, and a large one is stepped over at once.
+        /// A small offset is corrected by slewing, and a large offset by a step.
         ByDistance = "slew-or-step",
         /// The clock is corrected gradually, by running it faster or slower.
         Slew = "slew",
@@ -168,7 +168,8 @@ const MEASURES: &[Measure] = &[
     },
 ];
 
-/// The messages of one round for each clock that it sets. `None` where a round can be cut short, miss an answer or find no majority.
+/// Returns the expected number of messages per clock correction. Returns `None` if a round can be cut short, miss a reply or find
+/// no majority.
 fn messages_in_theory(setting: &Setting<'_>) -> Option<Milli> {
     let sync = ClockSync::read(setting);
     let (min_us, max_us) = delay_range_us(setting)?;

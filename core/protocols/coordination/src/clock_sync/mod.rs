@@ -3,41 +3,42 @@
 //!
 //! # The problem
 //!
-//! Every node has a clock of its own, and no two run alike. A node that asks another for the time gets an answer that is
-//! old when it arrives, and it can't see how old: it only knows how long question and answer took together.
+//! Every node has its own clock, and no two clocks run at the same rate. A node that asks another node for the time gets a reply
+//! that is already old when it arrives. The node cannot measure the reply's age, only the round-trip time.
 //!
 //! # Four timestamps
 //!
-//! The question leaves at T1, by the clock of who asks, and arrives at T2, by the clock of who answers. The answer leaves at
-//! T3 and arrives at T4. If both ways take equally long, the other clock is ahead by *θ = ((T2 − T1) + (T3 − T4)) / 2*. The
-//! way there and back took *δ = (T4 − T1) − (T3 − T2)*. At worst one of them took all of δ, so θ is wrong by at most δ / 2
-//! (1989; RFC 5905 §8). Nothing that is measured at the two ends can tell more: a way that is always slower in one
-//! direction makes a clock wrong for good, and no node ever notices.
+//! The request leaves at T1, by the client's clock, and arrives at T2, by the server's clock. The reply leaves at T3 and arrives at
+//! T4. If both directions take equally long, the server's clock is ahead by the *offset* *θ = ((T2 − T1) + (T3 − T4)) / 2*. The
+//! round-trip *delay* is *δ = (T4 − T1) − (T3 − T2)*. At worst one direction took all of δ, so θ is wrong by at most δ / 2 (1989;
+//! RFC 5905 §8). No measurement at the two ends can do better: a link that is always slower in one direction causes a permanent
+//! clock error that no node can detect.
 //!
 //! # Cristian
 //!
-//! So a quick answer is a good one. A node asks one server, and asks again as long as the answer takes too long (1989).
+//! The shorter the round trip, the more accurate the estimate. A node asks one server, and retries if the reply takes too long (1989).
 //!
 //! # NTP
 //!
-//! A node asks each of several servers several times. Of the samples of one server it keeps that with the shortest delay: the
-//! *clock filter* (RFC 5905 §10). Each server then stands for an interval, θ ± δ / 2, in which the true time should lie. A
-//! server whose clock is wrong, a *falseticker*, stands apart. The node looks for the place where more than half of the
-//! intervals agree (§11.2.1, after Marzullo), and takes the mean of the servers whose middle lies there, each weighted by how
-//! sure it is (§11.2.3). The eight questions go out in a burst (§13).
+//! A node asks each of several servers several times. For each server it keeps the sample with the shortest delay: the
+//! *clock filter* (RFC 5905 §10). That sample gives an interval, θ ± δ / 2, in which the true time should lie. The interval of a
+//! server whose clock is wrong, a *falseticker*, lies apart from the others. The node finds the range in which more than half of
+//! the intervals overlap (§11.2.1, after Marzullo), and averages the offsets that lie in this range, giving more weight to those
+//! with a smaller error bound (§11.2.3). The eight requests go out in a burst (§13).
 //!
 //! # Berkeley
 //!
-//! Where nobody knows the true time, it may be enough that all agree. A *master* reads the clocks of all others, takes the mean
-//! of those that are not far apart, its own among them, and sends each the difference.
+//! If no node knows the true time, it may be enough that all clocks agree. A *master* reads the other clocks, averages those that
+//! are close together, its own included, and sends each node its difference from the average.
 //!
 //! # Step or slew
 //!
-//! A clock that is set back shows the same time twice, and whoever orders events by it orders them wrongly. So a small error
-//! is *slewed*: the clock runs a little slower or faster until it is right. Only a large one, above 125 ms, is stepped over
-//! (§11.3). Here that happens at once; NTP first waits to see whether the offset lasts. It is the node's one clock that changes: its timers, and whatever else reads it, follow.
+//! A clock that is set back shows the same time twice, so its timestamps can misorder events. A small error is therefore *slewed*:
+//! the clock runs a little slower or faster until it is right. Only an error above 125 ms is corrected by a *step*, which sets the
+//! clock at once (§11.3). Here the step is immediate; NTP first waits to see whether the offset lasts. A node has only one clock,
+//! so a correction also affects its timers and everything else that reads the clock.
 //!
-//! [`state`] has what everybody remembers; `asking` reads other clocks, `judging` makes something of it.
+//! [`state`] has the nodes' state; `asking` reads other clocks, and `judging` computes and applies the correction.
 //! [`Protocol::SIMPLIFICATIONS`] lists where the simulation differs from its sources.
 
 #![doc = include_str!("about.md")]
@@ -80,7 +81,7 @@ const NODE: Role = Role::client("n");
 const SERVER: Role = Role::server("s");
 
 impl ClockSync {
-    /// The time servers; of Berkeley the master.
+    /// Returns the time servers or, in the Berkeley algorithm, the master.
     fn servers(&self) -> impl Iterator<Item = NodeId> + use<> {
         self.cast().of(SERVER)
     }
@@ -89,7 +90,7 @@ impl ClockSync {
         id.index() >= self.nodes
     }
 
-    /// Whether a server shows a wrong time from the start: the first ones do.
+    /// Returns whether node `id` is a falseticker. In NTP, the first `false_servers` servers are falsetickers.
     fn is_false(&self, id: NodeId) -> bool {
         self.algorithm == Algorithm::Ntp && self.is_server(id) && id.index() < self.nodes + self.false_servers
     }
@@ -104,7 +105,7 @@ impl ClockSync {
         })
     }
 
-    /// A new node's clock is wrong: it is ahead, so that it reads more than 0 from the start.
+    /// Gives a node its initial clock error. The clock is set ahead, never back, because it cannot show a time before 0.
     fn make_wrong(&self, ctx: &mut Ctx<'_, Self>) {
         if self.is_false(ctx.me()) {
             ctx.step_clock(self.false_by_us.cast_signed());

@@ -53,13 +53,13 @@ pub(super) const ASSUMPTIONS: &[Assumption<ClockSync>] = &[
     },
 ];
 
-/// How far a clock may be off in the end, in microseconds.
+/// Maximum distance between a clock and the servers' time that the goal `clocks-agree` accepts, in microseconds.
 const CLOSE_US: u64 = 50 * MS;
 
-/// Servers that are no further than this from each other are believed together, however fast the links are. Microseconds.
+/// Maximum difference between two servers' clocks at which the goal `clocks-agree` counts them as agreeing, in microseconds.
 const SAME_US: u64 = 4 * MS;
 
-/// How far a clock really is ahead of the own one of a node that acted, before it corrected that.
+/// Returns how far a clock with error `other_error_us` was ahead of `actor`'s clock before this step's correction, in microseconds.
 fn true_offset(nodes: &Nodes<ClockSync>, actor: NodeId, state: &State, other_error_us: i64) -> i64 {
     other_error_us - (error_us(nodes, actor) - state.effects.moved_us)
 }
@@ -93,11 +93,11 @@ fn beyond_half_delay(
 
 /// A round of NTP, compared with the true time.
 struct Vote {
-    /// The servers whose intervals contain the true time.
+    /// The number of servers whose intervals contain the true time.
     right: usize,
-    /// The servers that answered.
+    /// The number of servers that replied.
     all: usize,
-    /// The longest delay to a right server; without one, to any. Microseconds.
+    /// The longest delay to a server whose interval contains the true time or, if there is none, to any server, in microseconds.
     delay_us: u64,
     /// The error of the time that the node took, if it took one. Microseconds.
     wrong_us: Option<u64>,
@@ -124,7 +124,7 @@ fn beyond_right_servers(
     actor: NodeId,
 ) -> Option<(Duration, usize, usize)> {
     let Vote { right, all, delay_us, wrong_us } = vote(protocol, ghost, nodes, actor)?;
-    // An exploration judges no assumptions, so it must not count a round that violates one.
+    // The model checker does not check assumptions, so a round without a correct majority must be excluded here.
     let counts = 2 * right > all || nodes.now().is_some();
     let wrong_us = wrong_us.filter(|wrong_us| counts && *wrong_us > delay_us + 2)?;
     Some((Duration::from_micros(wrong_us), right, all))

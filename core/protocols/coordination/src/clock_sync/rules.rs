@@ -7,7 +7,7 @@ use playground_engine::{rules, words};
 use std::time::Duration;
 
 words! {
-    /// Which way a clock is wrong, or is set.
+    /// The direction in which a clock is stepped.
     pub enum Way { Ahead = "ahead", Back = "back" }
 }
 

@@ -9,30 +9,29 @@ use playground_engine::toolkit::time_exchange::{Exchange, Offset, Sample};
 timers! { Timer;
     /// When it fires, a node asks for the time again.
     Round = "next round";
-    /// When it fires, a clock that was slewed is right, as far as its node knows.
+    /// When it fires, the node considers the slew of its clock finished.
     MadeUp = "end of slew";
-    /// When it fires, whatever has not been answered comes too late.
+    /// When it fires, the node stops waiting for the replies to its pending requests.
     Patience = "reply timeout";
 }
 
 /// A node's disk: all that a crash leaves.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
-    /// The node has run before: its clock, which runs on while the node is down, was wrong from the start and is not made
-    /// wrong again.
+    /// Whether the node has started before. Its clock keeps running during a crash, so only the first start sets an initial clock error.
     pub has_run: bool,
 }
 
 /// A node or a server.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct State {
-    /// The clocks that this node reads. Empty where it only answers.
+    /// The clocks that this node reads. Empty if the node only answers requests.
     pub peers: Vec<Peer>,
-    /// Requests that each was sent in this round; 0 between rounds.
+    /// The number of requests sent to each peer in this round; 0 between rounds.
     pub asked: u64,
     /// T1 of the last requests.
     pub asked_at: LocalTime,
-    /// The last answer that came in time, and whose it was.
+    /// The peer and the four timestamps of the last exchange whose reply arrived in time.
     pub exchange: Option<(NodeId, Exchange)>,
     /// The result of the last round.
     pub round: Option<Round>,
@@ -47,7 +46,7 @@ pub struct State {
 /// A clock that is read.
 #[derive(Debug, Clone, Hash)]
 pub struct Peer {
-    /// Whose.
+    /// The node whose clock is read.
     pub node: NodeId,
     /// T1 of the request that has no answer yet (`xmt` in RFC 5905 §8).
     pub sent: Option<LocalTime>,
@@ -60,9 +59,10 @@ pub struct Peer {
 pub struct Round {
     /// The reading of each clock.
     pub readings: Vec<Reading>,
-    /// Where the right time lies, counted from the node's own clock, if the node has an opinion.
+    /// The interval in which the true time should lie, as offsets from the node's clock in microseconds. `None` if NTP found no
+    /// majority, and in the Berkeley algorithm.
     pub within: Option<Interval>,
-    /// By how much the clock is to be corrected.
+    /// The correction to apply to the node's clock; `None` if NTP found no majority.
     pub offset: Option<Offset>,
 }
 
@@ -78,13 +78,13 @@ pub struct Reading {
 }
 
 impl Reading {
-    /// Where the time of that clock lies, counted from the node's own.
+    /// Returns the interval offset ± delay / 2, in microseconds, which should contain the true offset of the clock that was read.
     pub const fn interval(&self) -> Interval {
         Interval::around(self.sample.offset.0, self.sample.bound_us())
     }
 }
 
-/// A correction of the own clock.
+/// A correction of the node's own clock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Correction {
     /// The amount of the correction.
@@ -100,6 +100,6 @@ pub struct StepEffects {
     pub begins: bool,
     /// Whether the node finished a synchronisation round in this step.
     pub ends: bool,
-    /// By how much the clock moved at once, in microseconds.
+    /// The amount by which the clock was stepped, in microseconds; negative if it was set back.
     pub moved_us: i64,
 }

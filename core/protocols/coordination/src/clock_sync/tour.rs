@@ -23,13 +23,16 @@ pub(super) static TOUR: Tour = Tour {
     ..Tour::of(STEPS)
 };
 
-/// The node that asks for the time, and one of the servers it asks.
+/// The node that asks for the time.
 const ASKER: NodeId = NodeId(0);
+/// The server whose clock the tour sets ahead.
 const SERVER: NodeId = NodeId(1);
 
-/// The injected clock error, and the thresholds for calling a clock wrong or right, in microseconds.
+/// The injected clock error, in microseconds.
 const MINUTE_US: i64 = 60 * S.cast_signed();
+/// The error above which the tour calls a clock wrong, in microseconds.
 const WRONG_US: u64 = 50 * MS;
+/// The error below which the tour calls a clock right, in microseconds.
 const RIGHT_US: u64 = 20 * MS;
 
 tour_steps! { list STEPS;

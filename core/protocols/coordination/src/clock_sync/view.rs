@@ -14,10 +14,10 @@ use playground_engine::view::{
     Stretch, Thing, Tint,
 };
 
-/// A clock that is no further off than this is right, to the eye. Microseconds.
+/// Maximum error of a clock that is shown as correct, in microseconds.
 pub(super) const RIGHT_US: u64 = MS;
 
-/// `+400 ms`, to a tenth of a millisecond.
+/// Formats an offset with its sign, to a tenth of a millisecond: `+400 ms`.
 pub(super) fn signed(us: i64) -> Phrase {
     let size = Time(Offset(us).about().as_micros() as u64);
     let sign = if size == Time(0) {
@@ -30,12 +30,12 @@ pub(super) fn signed(us: i64) -> Phrase {
     (sign, size).phrase()
 }
 
-/// `400 ms ahead`.
+/// Formats an offset with its direction: `400 ms ahead`.
 pub(super) fn placed(us: i64) -> Phrase {
     (Offset(us).about(), if us < 0 { " behind" } else { " ahead" }).phrase()
 }
 
-/// Thousandths of a microsecond, as pictures want it.
+/// Converts microseconds to thousandths of a microsecond, the unit of chart coordinates.
 pub(super) const fn milli(us: i64) -> i64 {
     us.saturating_mul(1_000)
 }
@@ -78,8 +78,8 @@ impl ClockSync {
         view
     }
 
-    /// The true time beside each clock; and charts of the first node that asks: whom it believes if it asks several, else its
-    /// samples and its last question and answer.
+    /// Returns the overview panels: each clock beside the true time, and charts for the first running node that reads other clocks.
+    /// The charts show that node's intervals if it has several peers, and otherwise its samples and its last exchange.
     pub(super) fn overview_of(&self, nodes: &Nodes<Self>, now: Time) -> Vec<Panel> {
         // Like the playback row, a clock shows the whole milliseconds that have passed.
         let shown = |error_us: i64| now.us().saturating_add_signed(error_us) / MS;
@@ -99,7 +99,8 @@ impl ClockSync {
         panels
     }
 
-    /// A node believes that its clock is as right as its samples allow. `error_us` is how wrong it will be when it is slewed.
+    /// Adds a false belief to `view` if the clock's error exceeds the round's error bound. `error_us` is the error that will remain
+    /// after the slew.
     fn doubt(&self, view: NodeView, round: &Round, error_us: i64) -> NodeView {
         let (Some(within), Some(offset)) = (round.within, round.offset) else { return view };
         let sure_us = within.low.abs_diff(offset.0).max(within.high.abs_diff(offset.0));
@@ -109,7 +110,8 @@ impl ClockSync {
         view.believes(("I am right to ", Time(sure_us.div_ceil(MS) * MS)), placed(error_us))
     }
 
-    /// Offset against delay, of all servers that are right: the true offset lies within half the delay of each.
+    /// Returns a chart of offset against delay for the samples of all correct peers. The true offset is within half the delay of
+    /// each sample.
     fn wedge(&self, nodes: &Nodes<Self>, id: NodeId, state: &State) -> Panel {
         let corrected_us = state
             .correction
@@ -145,7 +147,7 @@ impl ClockSync {
     }
 }
 
-/// The four timestamps at the ends of the last request and its answer.
+/// Returns a diagram of the node's last request and reply, with their four timestamps.
 fn arrows(nodes: &Nodes<ClockSync>, id: NodeId) -> Panel {
     let details = match nodes.state(id).and_then(|state| state.exchange) {
         Some((from, Exchange { t1, t2, t3, t4 })) => {
@@ -182,7 +184,7 @@ fn exchange(state: &State) -> Option<Panel> {
     Some(Panel::facts("Latest exchange", Kept::Volatile, facts))
 }
 
-/// Where the time of each clock lies, and what the node makes of it.
+/// Returns a chart of each reading's interval, the interval on which the majority agrees, and the offset that the node took.
 fn intervals(nodes: &Nodes<ClockSync>, round: &Round, truth: Option<i64>, has_voted: bool) -> Panel {
     let row = |label: String, Interval { low, high }, tint, text: &str| SpanRow {
         label,

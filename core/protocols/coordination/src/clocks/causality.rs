@@ -5,13 +5,14 @@ use playground_engine::id::NodeId;
 use playground_engine::time::LocalTime;
 use std::hash::{Hash, Hasher};
 
-/// Events remembered. What an event has to do with older ones is not judged.
+/// Maximum number of events remembered. The properties do not compare an event with older events.
 const EVENTS_MAX: usize = 64;
 
 /// The most recent events with their causes.
 #[derive(Debug, Clone, Default, Hash)]
 pub(super) struct Causality {
-    /// A ring buffer of events, each with the places of all that happened before it as bits.
+    /// A ring buffer of events. Each entry holds the process, the event, and a bit set of the buffer indices of the events that
+    /// happened before it.
     events: Vec<(NodeId, Event, u64)>,
     /// The number of events recorded so far.
     next: u32,
@@ -20,10 +21,10 @@ pub(super) struct Causality {
     forgotten: Forgotten,
 }
 
-/// What is no longer known of events. It hashes to nothing while it is empty.
+/// Records which events have been lost or evicted. An empty record adds nothing to the hash.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 struct Forgotten {
-    /// The places of events that a disk has lost, as bits.
+    /// A bit set of the buffer indices of events that a disk has lost.
     places: u64,
     /// Processes that use event numbers again, so that the number in a message no longer identifies an event.
     renumbered: Vec<NodeId>,
@@ -49,7 +50,7 @@ pub(super) struct Recorded<'a> {
 }
 
 impl Recorded<'_> {
-    /// Whether a known chain of events leads from this one to the other.
+    /// Returns whether a known chain of events leads from this event to `other`.
     pub(super) fn happened_before(self, other: Self) -> bool {
         other.past >> self.place & 1 == 1
     }
@@ -95,8 +96,8 @@ impl Causality {
         self.forgotten.renumbered.is_empty()
     }
 
-    /// The latest physical time that an event can have heard of. The hybrid times of its direct causes stand for all earlier
-    /// events, because they have passed the same check. A cause that is not remembered may have heard of any clock.
+    /// Returns the latest physical time that an event can have heard of. The hybrid times of its direct causes cover all earlier
+    /// events, because those causes have passed the same check. A cause that is not remembered may have heard of any clock.
     pub(super) fn latest_heard(&self, node: NodeId, event: &Event) -> LocalTime {
         let previous = (event.number > 1).then(|| self.find(node, event.number - 1));
         let causes = previous.into_iter().chain(event.cause.map(|_| self.cause_of(event)));
@@ -112,7 +113,8 @@ impl Causality {
         }
         self.forgotten.idle.retain(|(idle, _)| *idle != node);
         self.latest = self.latest.max(event.wall);
-        // A cause that has left the ring buffer is older than everything in it, so nothing in it is missed.
+        // A cause that has left the ring buffer is older than every buffered event, so ignoring it loses no relation between
+        // buffered events.
         let causes = self.find(node, event.number - 1).into_iter().chain(self.cause_of(event));
         let past = causes.fold(0, |past, cause| past | cause.past | 1 << cause.place);
         let place = self.next as usize % EVENTS_MAX;

@@ -3,10 +3,10 @@
 use super::state::Disk;
 use playground_engine::id::NodeId;
 
-/// Posts remembered of each reader, and posts whose dependencies are remembered.
+/// Limit on the posts remembered for each reader, and on the posts whose dependencies are remembered.
 const POSTS_MAX: usize = 48;
 
-/// The author of a post, and its number there.
+/// A post's author, and the post's sequence number among that author's posts.
 type Post = (NodeId, u32);
 
 /// The posts that processes have read.
@@ -14,7 +14,7 @@ type Post = (NodeId, u32);
 pub(super) struct Delivery {
     /// Posts read, in their order: reader, author and number. The last post that a reader has of each author always stays.
     read: Vec<(NodeId, NodeId, u32)>,
-    /// For each post what its author had read before.
+    /// Each post with its dependencies: the posts that its author had read before posting it.
     before: Vec<(Post, Vec<Post>)>,
     /// A post that was read too early: its reader, its author, and the author of the post that should have come first.
     pub(super) early: Option<(NodeId, NodeId, NodeId)>,
@@ -30,7 +30,8 @@ impl Delivery {
         self.read_by(reader).any(|(of, read)| of == author && read >= number)
     }
 
-    /// Records the posts that a process has read or posted in a step. Its own are judged only if their numbers are unique.
+    /// Records the posts that `reader` has read or posted in a step. The dependencies of its own posts are recorded only if their
+    /// numbers are unique.
     pub(super) fn observe(&mut self, disk: &Disk, reader: NodeId, has_unique_numbers: bool) {
         for &(author, number, _) in &disk.read {
             if self.has_read(reader, (author, number)) {

@@ -14,7 +14,7 @@ use playground_engine::view::figure::{Figure, FigureBody};
 
 /// The number of steps that the figure looks back. It is more than the widest screen has room for.
 pub(super) const STEPS: u64 = 120;
-/// The number of events that the width is divided for at least.
+/// Minimum number of event columns in the diagram.
 const SLOTS: usize = 5;
 
 /// An event, with the step in which it happened.
@@ -110,7 +110,7 @@ impl Clocks {
 
     /// Formats an event's hybrid time as its physical part and its counter: `(1.1 s, 2)`.
     fn hybrid(&self, event: &Event) -> String {
-        // That twin's error is a few microseconds.
+        // In the variant without a separate counter, the error is only a few microseconds, so the time is not rounded.
         let time = if self.counts_in_time { Time(event.hybrid.time.0) } else { rounded(event.hybrid.time) };
         format!("({time}, {})", event.hybrid.count)
     }

@@ -20,7 +20,7 @@ struct Heard<'a> {
 }
 
 impl Clocks {
-    /// An event: all three clocks move on.
+    /// Records an event, advances all three clocks, and returns the event. `heard` is the send event if this event receives a message.
     fn happen<'p>(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -165,7 +165,8 @@ impl Clocks {
     }
 }
 
-/// Whether a post is the next of its sender, and answers nothing that is still missing (1991 §5.1, step 2).
+/// Returns whether a post can be delivered: every post that it depends on, including its sender's previous post, has been delivered
+/// (1991 §5.1, step 2).
 fn is_next(seen: &VectorClock, post: &Post) -> bool {
     post.seen.iter().all(|(node, count)| count <= seen.get(node) + u32::from(node == post.from))
 }

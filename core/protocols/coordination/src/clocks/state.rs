@@ -7,7 +7,7 @@ use playground_engine::value::{Phrase, Say};
 use playground_engine::words;
 
 words! {
-    /// The posts.
+    /// The texts that a post can have.
     pub enum Word { Lunch = "lunch?", Yes = "yes", No = "no", When = "when?", Noon = "noon", Bye = "bye" }
 }
 
@@ -16,17 +16,18 @@ words! {
     pub enum Did { Worked = "works", Sent = "sends", Heard = "hears" }
 }
 
-/// A hybrid time: the latest clock on the wall that it knows of, and a count of events at that time.
+/// A hybrid logical time: the latest physical time that a process knows of, and a counter that orders events with that same time.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Hybrid {
-    /// The latest clock on the wall known.
+    /// The latest physical time that the process knows of.
     pub time: LocalTime,
-    /// Events since, where it has not moved.
+    /// The logical counter, which orders events with the same `time`. It restarts at 0 when `time` advances past all known hybrid times.
     pub count: u32,
 }
 
 impl Hybrid {
-    /// The time of the next event, on which the wall shows `wall`, and which hears of `heard` (2014, figure 5).
+    /// Returns the hybrid time of the next event. `wall` is the physical clock's reading, and `heard` is the hybrid time of the
+    /// received message, if any (2014, figure 5).
     #[must_use]
     pub fn next(self, wall: LocalTime, heard: Option<Self>) -> Self {
         let heard = heard.unwrap_or_default();
@@ -43,9 +44,9 @@ impl Say for Hybrid {
     }
 }
 
-/// Events of its own that a process can show.
+/// Maximum number of its own events that a process keeps for display.
 pub const EVENTS_MAX: usize = 12;
-/// Posts that can wait for others at a process. A further one pushes the oldest out.
+/// Capacity of a hold-back queue, in posts. A further post pushes the oldest out.
 pub const KEPT_BACK_MAX: usize = 32;
 
 /// A process.
@@ -55,7 +56,7 @@ pub struct Process {
     pub disk: Disk,
     /// The process's last events, the newest last.
     pub events: Vec<Event>,
-    /// Posts that came before what they answer.
+    /// The hold-back queue: posts that arrived before a post that they depend on.
     pub kept_back: Vec<Post>,
 }
 
@@ -64,13 +65,14 @@ pub struct Process {
 pub struct Disk {
     /// Lamport's clock.
     pub lamport: u32,
-    /// The vector clock. Its own entry is the number of its events.
+    /// The vector clock. The process's own entry is the number of its events.
     pub vector: VectorClock,
     /// The hybrid clock.
     pub hybrid: Hybrid,
-    /// Posts read, of each process; of its own those posted.
+    /// For each process, the number of its posts that this process has delivered. A process delivers its own posts when it sends them.
     pub seen: VectorClock,
-    /// The last posts it has read, the newest last: [`EVENTS_MAX`] of them, or all that it last read in one step.
+    /// The last delivered posts as (author, number, text), the newest last. Holds up to [`EVENTS_MAX`] posts, or more if the last
+    /// delivering step delivered more.
     pub read: Vec<(NodeId, u32, Word)>,
 }
 
@@ -81,7 +83,7 @@ pub struct Event {
     pub number: u32,
     /// The event's kind.
     pub did: Did,
-    /// The event that sent what it heard.
+    /// For a receive event: the sender, and the number of the send event.
     pub cause: Option<(NodeId, u32)>,
     /// The vector-clock order of the send event `cause` relative to this process's previous event.
     pub compared: Option<Relation>,
@@ -91,17 +93,17 @@ pub struct Event {
     pub vector: VectorClock,
     /// Hybrid time.
     pub hybrid: Hybrid,
-    /// The clock on the wall.
+    /// The reading of the process's physical clock at the event.
     pub wall: LocalTime,
 }
 
-/// A post that waits.
+/// A received post, which may have to wait in the hold-back queue.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Post {
     /// The post's author.
     pub from: NodeId,
-    /// Posts that its sender had seen, this one included.
+    /// For each process, the number of its posts that the author had delivered, including this post.
     pub seen: VectorClock,
-    /// The post.
+    /// The post's text.
     pub word: Word,
 }

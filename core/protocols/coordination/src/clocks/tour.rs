@@ -12,9 +12,11 @@ use playground_engine::view::FlightFrame;
 /// In the tour, an answer overtakes its question, and then two messages are concurrent.
 pub(super) static TOUR: Tour = Tour { params: &[("whim-ms", 0)], seed: 1, tempo: 12, ..Tour::of(STEPS) };
 
-/// The participants of the chat.
+/// The process that posts the question.
 const ASKS: NodeId = NodeId(0);
+/// The process that posts the answer.
 const ANSWERS: NodeId = NodeId(1);
+/// The process that receives the answer before the question.
 const READS: NodeId = NodeId(2);
 
 /// Index of the operation that broadcasts a post.
@@ -25,8 +27,9 @@ const AHEAD_US: i64 = 60 * S as i64;
 /// Extra delay of the question to the third process, in microseconds. It lets the answer arrive first.
 const SLOW_US: u64 = 60 * MS;
 
-/// Table titles.
+/// Title of the table of delivered posts.
 const READ: &str = "Delivered, in this order";
+/// Title of the table of buffered posts.
 const HOLD_BACK_QUEUE: &str = "Hold-back queue";
 
 tour_steps! { list STEPS;

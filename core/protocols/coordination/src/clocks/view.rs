@@ -31,7 +31,7 @@ pub(super) fn view(nodes: &Nodes<Clocks>, id: NodeId) -> NodeView {
     }
 }
 
-/// The three clocks of each process, and the posts that it keeps back.
+/// Returns a table of each running process's three clocks and buffered posts.
 pub(super) fn all_clocks(nodes: &Nodes<Clocks>) -> Panel {
     let row = |(id, Process { disk, kept_back, .. }): (NodeId, &Process)| {
         let counts = nodes.iter().map(|(other, _)| disk.vector.get(other).phrase());

@@ -20,7 +20,7 @@ pub(super) const ANOMALIES: &[Anomaly<FailureDetector>] = &[
     },
 ];
 
-/// The past that the detectors of anomalies need.
+/// The history that the anomaly detectors need.
 #[derive(Debug, Clone, Default)]
 pub struct Ghost {
     /// What was last seen of each node.
@@ -33,12 +33,12 @@ pub struct Ghost {
     newest_writes: [Option<Pair>; Key::ALL.len()],
 }
 
-/// What was last seen of a node in its present life.
+/// What was last observed of a node since its last start.
 #[derive(Debug, Clone, Copy, Default)]
 struct Watcher {
     /// The suspects of each detector.
     suspects: [ServerSet; 2],
-    /// The nodes that have been down at some time during this life.
+    /// The nodes that have been down at some time since this node started.
     were_down: ServerSet,
     last_write: Option<Pair>,
 }
@@ -70,7 +70,7 @@ impl Ghost {
         }
     }
 
-    /// Tells every running node's record which nodes are down.
+    /// Adds the crashed nodes to `were_down` of every running node.
     fn note_crashed(&mut self, nodes: &Nodes<FailureDetector>) {
         for (down, _) in nodes.iter().filter(|(id, _)| nodes.state(*id).is_none()) {
             nodes.up().for_each(|(up, _)| self.watchers[up.index()].were_down.insert(down));
@@ -79,7 +79,8 @@ impl Ghost {
 }
 
 impl Watcher {
-    /// Whether a peer has not crashed since the last heartbeat that this node has of it; without any, since this node started.
+    /// Returns whether `peer` has not crashed since its last heartbeat that this node received or, if there is none, since this
+    /// node started.
     fn has_not_crashed(&self, peer: &Peer, state: Option<&Node>) -> bool {
         state.is_some_and(|state| match peer.newest {
             Some((life, _)) => life == state.started,
@@ -98,7 +99,8 @@ fn false_suspicion(step: &Observation<'_, FailureDetector>) -> Option<String> {
     Some(format!("{} suspects {} by {by}, although it has not crashed", step.say(watcher), step.say(suspect)))
 }
 
-/// The newest write of a key is lost if no node has it, and either a higher version has replaced it or no message can bring it back.
+/// Describes the lost writes, if any. A key's newest write is lost if no node has it, and either a higher version has replaced it
+/// or no message can bring it back.
 fn lost_write(step: &Observation<'_, FailureDetector>) -> Option<String> {
     let describe = |Pair(key, written): Pair| {
         let stored = || step.nodes.iter().filter_map(|(id, _)| data(step.nodes, id).get(key));

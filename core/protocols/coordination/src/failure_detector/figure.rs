@@ -24,7 +24,7 @@ fn shown_us(protocol: &FailureDetector) -> u64 {
     (10 * protocol.beat_us).max(3 * protocol.timeout_us).max(2 * protocol.pause_us)
 }
 
-/// Returns the number of steps in that time: each node's checks and heartbeats, and some room for other steps.
+/// Returns the number of steps in the time shown: each node's checks and heartbeats, and some room for other steps.
 pub(super) fn steps(protocol: &FailureDetector) -> u64 {
     let (n, us) = (protocol.n as u64, shown_us(protocol));
     (n * (us / protocol.look_us + n * us / protocol.beat_us) + 100).min(STEPS_MAX)

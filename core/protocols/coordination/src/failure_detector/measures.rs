@@ -57,9 +57,9 @@ const fn rate(id: &'static str, title: &'static str, value: Value) -> Measure {
     Measure { id, title, unit: Unit::Count, text, value, theory: None }
 }
 
-/// How long after a crash a silence is found to be longer than this: the last heartbeat was under way, and was sent somewhat before
-/// the crash, and a node does not look all the time. `None` where a running node can be silent that long: then it may be a suspect
-/// before it crashes, and the timeout grows.
+/// Returns the expected detection time, in microseconds, of a detector that tolerates a silence of `silence_us`. It allows for the
+/// last heartbeat's delay, for that heartbeat being sent before the crash, and for the wait until the next check. Returns `None` if
+/// a running node can be silent that long: the node may then be suspected before it crashes, and the timeout grows.
 fn noticed_in_theory(setting: &Setting<'_>, silence_us: u64) -> Option<Milli> {
     let FailureDetector { beat_us, look_us, .. } = FailureDetector::read(setting);
     let (_, delay_max_us) = delay_range_us(setting)?;
@@ -67,8 +67,9 @@ fn noticed_in_theory(setting: &Setting<'_>, silence_us: u64) -> Option<Milli> {
     (beat_us + delay_max_us <= silence_us).then(|| Milli::whole(latest_us - beat_us / 2))
 }
 
-/// The same for phi. `None` unless it learns from every interval, and they vary by no more than the least deviation. That includes
-/// the two made-up intervals, which are a quarter of the heartbeat interval off.
+/// Returns the expected detection time of phi, in microseconds. Returns `None` unless phi learns from every interval and the
+/// intervals vary by at most the minimum deviation. This includes phi's two initial intervals, which differ from the heartbeat
+/// interval by a quarter.
 fn phi_in_theory(setting: &Setting<'_>) -> Option<Milli> {
     let FailureDetector { beat_us, deviation_us, longest_us, pause_us, threshold, .. } =
         FailureDetector::read(setting);
@@ -79,13 +80,13 @@ fn phi_in_theory(setting: &Setting<'_>) -> Option<Milli> {
     noticed_in_theory(setting, Phi::whole(threshold).silence_us(beat_us + pause_us, deviation_us))
 }
 
-/// The mean of some times.
+/// Returns the mean of `times_us`, in microseconds; `None` if there are no times.
 fn mean(times_us: impl Iterator<Item = u64>) -> Option<Milli> {
     let (count, sum) = times_us.fold((0, 0), |(count, sum), us| (count + 1, sum + us));
     Milli::ratio(sum, count)
 }
 
-/// Marks of a kind that one of the detectors made, with the node that they are about.
+/// Returns the marks of `kind` that the detector `by` made, each with the peer that it concerns.
 fn made<'a>(run: &Evidence<'a>, kind: MarkKind, by: Detector) -> impl Iterator<Item = (&'a Mark, NodeId)> {
     let marks = run.marks.iter().filter(move |mark| mark.kind == kind);
     marks
@@ -93,7 +94,7 @@ fn made<'a>(run: &Evidence<'a>, kind: MarkKind, by: Detector) -> impl Iterator<I
         .filter(move |(mark, node)| mark.number == about(*node, by))
 }
 
-/// How long it took to notice crashes: from each to the next suspicion by every other node, if neither has restarted in between.
+/// Returns the mean detection time: from a crash to each other node's suspicion, if neither node has restarted in between.
 fn noticed(run: &Evidence<'_>, by: Detector) -> Option<Milli> {
     let crashed_at = |node: NodeId, suspicion: &Mark| -> Option<Time> {
         let matters = |command: &Command| match command {

@@ -3,37 +3,40 @@
 //!
 //! # The problem
 //!
-//! Every node tells all others again and again that it is alive: a *heartbeat*. When none comes, its sender has crashed, or it
-//! is paused, or the network is slow. From outside these look alike. So a detector can only *suspect*, and it is wrong at times.
+//! Every node regularly sends a *heartbeat* to all other nodes to show that it is alive. If the heartbeats stop, the sender has
+//! crashed, or it is paused, or the network is slow. The receiver cannot tell these cases apart. So a detector can only *suspect* a
+//! node, and is sometimes wrong.
 //!
 //! # Two ways to judge a silence
 //!
-//! A *timeout* suspects whoever is silent for longer than a given time. If the suspect is heard after all, the timeout was too short,
-//! and is a little longer from then on (1996, Figure 10). So on the same network it is wrong less often, and slower to notice a crash.
+//! A *timeout* detector suspects any peer that is silent for longer than a given time. If a heartbeat from the suspect arrives
+//! after all, the timeout was too short, and is increased a little (1996, Figure 10). So on the same network the detector makes
+//! fewer mistakes over time, and becomes slower to detect a crash.
 //!
-//! *Phi* remembers the last intervals between heartbeats. The longer a silence is compared with them, the less likely it is that the
-//! next heartbeat still comes, and the higher is φ (2004). It is a level of suspicion, not a verdict: somebody has to say from which
-//! level on to act. A silence of 200 ms means much where heartbeats are very regular, and little where they don't. Both detectors
-//! judge the same heartbeats here, and `acts-on` says which of them the node believes.
+//! *Phi* remembers the last intervals between heartbeats. The longer a silence is compared with these intervals, the less likely it
+//! is that another heartbeat will arrive, and the higher φ is (2004). φ is a level of suspicion, not a verdict: a threshold says at
+//! which level the node acts. A silence of 200 ms is suspicious if heartbeats are very regular, but not if they are irregular. Here
+//! both detectors judge the same heartbeats, and `acts-on` selects the detector that the node acts on.
 //!
 //! # Comparing them
 //!
-//! Any detector makes fewer mistakes if it waits longer, so mistakes can only be compared at equal detection time (2002). On a network that
-//! does not change, phi is no better here than a fixed timeout that is as slow. Its use is that it follows a network that does: it waits
-//! long while heartbeats are irregular, and is fast again when they are not.
+//! Any detector makes fewer mistakes if it waits longer, so mistakes can only be compared at equal detection time (2002). On a
+//! network that does not change, phi is no better here than a fixed timeout with the same detection time. Phi's advantage is that
+//! it adapts when the network changes: it waits long while heartbeats are irregular, and becomes fast again when they are regular.
 //!
 //! # What is promised
 //!
-//! Whoever has crashed ends up suspected by all that run: *strong completeness*. For that phi must not learn from outages, or one long
-//! silence would make the next seem normal. That nobody else is suspected can't be promised; it is measured (2002): how soon a crash is
-//! noticed, how often a detector is wrong, and for how long.
+//! Every crashed node is eventually suspected by all running nodes: *strong completeness*. For this, phi must not learn from
+//! outages, or one long silence would make the next seem normal. *Accuracy*, that no running node is suspected, cannot be
+//! guaranteed. Instead, a detector's quality is measured (2002): its detection time, its mistake rate and the duration of its
+//! mistakes.
 //!
 //! # Coming back
 //!
-//! A suspect is sent no writes, so it misses some. Its heartbeat tells how new its data are. Whoever hears one that lacks something sends
-//! it, and takes the node back once a heartbeat shows that nothing is missing. Each life of a node has a name, the time at which it
-//! began: so it comes out in the end who had crashed and who had only been slow. A disk that forgets in a crash can still make a node
-//! lack what its last heartbeat promised.
+//! A suspected node is sent no writes, so it misses some. Each heartbeat lists the versions of the sender's data. The receiver
+//! sends any newer writes that it has, and readmits the sender once a heartbeat shows that nothing is missing. Each *incarnation*
+//! of a node, from a start to the next crash, is identified by its start time. So a heartbeat also shows whether its sender had
+//! crashed or was only slow. A node whose disk loses data in a crash can still lack versions that its last heartbeat listed.
 //!
 //! [`state`] has what a node remembers; `watching` has the detectors, and what happens when a node returns. [`Protocol::SIMPLIFICATIONS`] lists
 //! where the simulation differs from its sources.
@@ -155,7 +158,7 @@ impl Protocol for FailureDetector {
         Cast::new([(Role::server("n"), self.n)])
     }
 
-    /// A new life has a later name than any before it, even where the clock was set back meanwhile.
+    /// Starts a new incarnation. Its start time is later than that of every earlier incarnation, even if the clock was set back.
     fn on_start(&self, ctx: &mut Ctx<'_, Self>, Disk { started, data }: Disk) -> Node {
         let (me, now) = (ctx.me(), ctx.clock());
         if started.is_some() {
@@ -197,7 +200,7 @@ impl Protocol for FailureDetector {
         }
     }
 
-    /// Somebody orders something. Suspects are not told: they hear of it when they are back.
+    /// Stores a write and sends it to the peers that are not suspected. A suspected peer gets the write when its heartbeats return.
     fn on_operation(&self, ctx: &mut Ctx<'_, Self>, node: &mut Node, operation: &Operation) {
         node.taken_back = None;
         let arg = |at: usize| operation.args.get(at).copied().unwrap_or(0);

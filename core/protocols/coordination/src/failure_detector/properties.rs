@@ -4,15 +4,14 @@ use super::FailureDetector;
 use super::state::{Data, Detector};
 use playground_engine::prelude::*;
 
-/// After so many times the longest interval that phi learns from, phi is above any threshold that can be set, whatever the
-/// intervals were.
+/// The silence after which phi exceeds every configurable threshold, as a multiple of the longest interval that phi learns from.
 const SILENCES_MAX: u64 = 5;
 
 properties! { FailureDetector;
     "suspected-in-time" = "Strong completeness: a crashed node is eventually suspected by every node that keeps running (Chandra and Toueg 1996). Both detectors must suspect a peer once it has been silent for five times the longest interval that phi can learn, plus the acceptable pause, by the observer’s clock and while the observer was running.",
         |protocol, _, nodes, actor| {
             let node = nodes.state(actor)?;
-            // The longer of the two made-up intervals can exceed the outage limit.
+            // The longer of phi's two initial intervals can exceed the outage limit.
             let interval_max_us = protocol.longest_us.max(protocol.beat_us + protocol.beat_us / 4);
             let bound_us = SILENCES_MAX * interval_max_us + protocol.pause_us;
             let mut missed = node.peers.iter().filter(|peer| peer.suspected != [true; 2]);

@@ -1,4 +1,4 @@
-//! The memory of a node: its data, and of every other node when it was heard.
+//! The state of a node: its data, and what it knows about each peer's heartbeats.
 
 use playground_engine::id::NodeId;
 use playground_engine::time::LocalTime;
@@ -31,14 +31,14 @@ words! {
 timers! { Timer;
     /// When it fires, a node sends its heartbeats.
     Beat = "next heartbeat";
-    /// When it fires, a node looks how long the others have been silent.
+    /// When it fires, a node checks how long each peer has been silent.
     Look = "next check";
 }
 
-/// Which of two writes of a key is newer: the count decides, and of equal ones the name.
+/// The version of a write. Versions are ordered by `count`, and ties are broken by the writer's id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
-    /// One more than the highest that the writer knew.
+    /// One more than the highest count that the writer knew for this key.
     pub count: u32,
     /// The node that was asked to write.
     pub by: NodeId,
@@ -59,7 +59,7 @@ pub struct Entry {
     pub value: Word,
 }
 
-/// A key with what stands for it.
+/// A key and its entry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Pair(pub Key, pub Entry);
 
@@ -80,12 +80,12 @@ impl Data {
         self.0[key as usize]
     }
 
-    /// How new each key is.
+    /// Returns the version of each key; `None` for a key without an entry.
     pub fn versions(&self) -> Vec<Option<Version>> {
         self.0.iter().map(|entry| entry.map(|entry| entry.version)).collect()
     }
 
-    /// Takes what is newer than the own; says whether it was.
+    /// Stores the entry if it is newer than the key's current entry. Returns whether it was stored.
     pub fn take(&mut self, Pair(key, entry): Pair) -> bool {
         let own = &mut self.0[key as usize];
         let is_newer = own.is_none_or(|own| own.version < entry.version);
@@ -95,7 +95,7 @@ impl Data {
         is_newer
     }
 
-    /// All that somebody with these versions lacks.
+    /// Returns the entries that are newer than `versions`, which lists another node's version of each key.
     pub fn lacking(&self, versions: &[Option<Version>]) -> Vec<Pair> {
         let newer = |(key, had): (&Key, &Option<Version>)| {
             let entry = self.get(*key).filter(|entry| Some(entry.version) > *had)?;
@@ -108,7 +108,7 @@ impl Data {
 /// A node's disk: all that a crash leaves.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
-    /// When the last life began; `None` before the first.
+    /// The start time of the node's last incarnation; `None` before the first start.
     pub started: Option<LocalTime>,
     /// The data.
     pub data: Data,
@@ -117,15 +117,16 @@ pub struct Disk {
 /// A node.
 #[derive(Debug, Clone, Hash)]
 pub struct Node {
-    /// When this life began, by the node's own clock: later than any life before it, so it is its name.
+    /// The start time of this incarnation, by the node's own clock. It is later than every earlier start time, so it identifies the
+    /// incarnation.
     pub started: LocalTime,
     /// The data.
     pub data: Data,
-    /// Heartbeats sent in this life.
+    /// The number of heartbeats sent to each peer since the node started.
     pub beats: u64,
     /// The local time at which the node last checked its peers for missing heartbeats.
     pub looked_at: LocalTime,
-    /// The others.
+    /// The detectors' state for each other node.
     pub peers: Vec<Peer>,
     /// The peer that this node trusted again in the last step. Only a property reads it.
     pub taken_back: Option<NodeId>,

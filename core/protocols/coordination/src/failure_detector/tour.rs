@@ -11,9 +11,11 @@ use playground_engine::view::{NodeFrame, Status};
 pub(super) static TOUR: Tour =
     Tour { params: &[("acts-on", 0)], seed: 1, tempo: 50, charts: &["Suspicion"], ..Tour::of(STEPS) };
 
-/// Indices of the tour steps at which a node is crashed, paused and resumed.
+/// Index of the tour step that crashes a node.
 const CRASH: usize = 1;
+/// Index of the tour step that pauses a node.
 const PAUSE: usize = 3;
+/// Index of the tour step that resumes the paused node.
 const RESUME: usize = 5;
 
 /// Time for showing heartbeats before the first fault, in microseconds.

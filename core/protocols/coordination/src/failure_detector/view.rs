@@ -12,12 +12,12 @@ use playground_engine::toolkit::phi::Phi;
 use playground_engine::value::{Phrase, Say};
 use playground_engine::view::{Axis, Curve, Fact, Kept, Lens, NodeView, Panel, SeriesView};
 
-/// Nodes whose suspicion is drawn as a curve, at most.
+/// Maximum number of peers for which a chart of phi is drawn.
 const CURVES_MAX: usize = 3;
-/// Stretches that a curve is drawn of.
+/// The number of line segments in a curve.
 const POINTS: u64 = 24;
 
-/// Numbers worth a curve: how much a node is suspected by whoever suspects it most.
+/// The gauge plotted for each node: the highest phi that any running node has for it.
 pub(super) static GAUGES: [Gauge<FailureDetector>; 1] = [Gauge {
     id: "phi",
     title: "Highest phi for this node, capped at twice the threshold",
@@ -28,12 +28,12 @@ pub(super) static GAUGES: [Gauge<FailureDetector>; 1] = [Gauge {
     },
 }];
 
-/// All that run, with what they know of a node.
+/// Returns each running node that monitors node `id`, with its detector state for `id`.
 fn watchers(nodes: &Nodes<FailureDetector>, id: NodeId) -> impl Iterator<Item = (&Node, &Peer)> {
     nodes.up().filter_map(move |(_, node)| Some((node, node.peers.iter().find(|peer| peer.node == id)?)))
 }
 
-/// Thousandths of a microsecond, as pictures want it.
+/// Converts microseconds to thousandths of a microsecond, the unit of chart coordinates.
 const fn milli(us: u64) -> i64 {
     us.saturating_mul(1_000).cast_signed()
 }
@@ -95,7 +95,7 @@ impl FailureDetector {
         .with(orders)
     }
 
-    /// As the first node that runs sees it: both verdicts, and the suspicion of one other.
+    /// Returns the overview panels of the first running node: both detectors' verdicts, and the chart of phi for one peer.
     pub(super) fn overview_of(&self, nodes: &Nodes<Self>) -> Vec<Panel> {
         let mut panels = vec![];
         if let Some((id, node)) = nodes.up().next() {
@@ -109,7 +109,7 @@ impl FailureDetector {
         panels
     }
 
-    /// Both verdicts beside each other.
+    /// Returns a table of both detectors' verdicts on each peer.
     fn verdicts(&self, title: &'static str, node: &Node) -> Panel {
         let columns = ["node", "by timeout", "by phi", "phi"];
         let row = |peer: &Peer| {
@@ -120,7 +120,7 @@ impl FailureDetector {
         Panel::table(title, Kept::Volatile, columns, node.peers.iter().map(row))
     }
 
-    /// How phi grows with the silence of a node: steeply where its heartbeats come regularly. The timeout stands upright.
+    /// Returns a chart of phi against a peer's silence. Regular heartbeats make the curve steep. A vertical line marks the timeout.
     fn curve(&self, nodes: &Nodes<Self>, node: &Node, peer: &Peer) -> Panel {
         let arrivals = &peer.arrivals;
         let top = Phi::whole(self.threshold).0 * 3 / 2;

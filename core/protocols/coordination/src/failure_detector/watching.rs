@@ -10,13 +10,13 @@ use playground_engine::toolkit::phi::Phi;
 use playground_engine::trace::MarkKind;
 use std::time::Duration;
 
-/// The number of a mark: whom it is about, and which detector.
+/// Returns the number of a timeline mark, which encodes the suspected node and the detector.
 pub(super) const fn about(node: NodeId, by: Detector) -> u64 {
     node.0 as u64 * 2 + by as u64
 }
 
 impl FailureDetector {
-    /// 1996, Figure 10, task 1.
+    /// Sends a heartbeat to every peer and schedules the next heartbeat (1996, Figure 10, task 1).
     pub(super) fn beat(&self, ctx: &mut Ctx<'_, Self>, s: &mut Node) {
         s.beats = s.beats.saturating_add(1);
         ctx.why(&rules::BEATS, [], ());
@@ -29,7 +29,8 @@ impl FailureDetector {
         ctx.set_timer(Timer::Beat, self.beat_us, self.beat_us);
     }
 
-    /// A node that has not looked for long was paused itself, or its clock jumped: the silence it finds is no fault of the others.
+    /// Restarts the measurements of silence if this node's last check is overdue. The node was then paused, or its clock jumped, so
+    /// the silence says nothing about its peers. A peer that both detectors suspect keeps its measurement.
     fn wake(&self, ctx: &mut Ctx<'_, Self>, s: &mut Node) {
         let now = ctx.clock();
         let away_us = now.0.saturating_sub(s.looked_at.0);
@@ -44,7 +45,7 @@ impl FailureDetector {
         }
     }
 
-    /// 1996, Figure 10, task 2; and the same with phi (2004).
+    /// Checks each peer's silence and raises new suspicions, by timeout (1996, Figure 10, task 2) and by phi (2004).
     pub(super) fn look(&self, ctx: &mut Ctx<'_, Self>, s: &mut Node) {
         self.wake(ctx, s);
         s.looked_at = ctx.clock();
@@ -93,7 +94,7 @@ impl FailureDetector {
         let (now, before) = (ctx.clock(), peer.newest.replace(heartbeat));
         let interval_us = peer.silence_us(now);
         let is_reborn = before.is_some_and(|(started, _)| started < heartbeat.0);
-        // An outage is no interval between heartbeats. Nor do those tell anything that waited together while this node was paused.
+        // Phi learns neither from an outage nor from the zero intervals between heartbeats that queued up while this node was paused.
         let is_outage = is_reborn || interval_us > self.longest_us;
         if before.is_some() && interval_us > 0 && (!is_outage || self.learns_outages) {
             peer.arrivals.push(interval_us, self.window as usize);
@@ -113,7 +114,8 @@ impl FailureDetector {
         }
     }
 
-    /// 1996, Figure 10, task 3: a suspect is heard. If it was never heard before, it may have been down, so no mistake is marked.
+    /// Handles a heartbeat from a suspected peer, and increases the timeout if it had expired (1996, Figure 10, task 3). A peer
+    /// that was never heard before may have been down, so its suspicion is not marked as a mistake.
     fn admit(&self, ctx: &mut Ctx<'_, Self>, peer: &mut Peer, suspected: [bool; 2], was_heard: bool) {
         if suspected[Detector::Timeout as usize] {
             peer.too_short_us = peer.timeout_us;
@@ -135,8 +137,8 @@ impl FailureDetector {
         }
     }
 
-    /// A heartbeat says which data its sender has. It gets what it lacks; one that was away and lacks nothing is taken back, and
-    /// only then is this `true`.
+    /// Sends `peer` the writes that it lacks according to the `versions` in its heartbeat. Readmits a returning peer that lacks
+    /// nothing, and returns whether the peer was readmitted.
     fn resynchronise(
         &self,
         ctx: &mut Ctx<'_, Self>,

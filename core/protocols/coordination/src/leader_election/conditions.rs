@@ -6,7 +6,7 @@ use super::{Algorithm, LeaderElection, rules};
 use playground_engine::prelude::*;
 use playground_engine::protocol::ActionSpec;
 
-/// A node with a lease counts as leader until its own clock ends the lease.
+/// The property that the model checker cannot prove. It needs time: a node counts as leader until its own clock ends the lease.
 pub(super) const UNPROVABLE_PROPERTIES: &[&str] = &["one-leader"];
 
 /// The labelled values that a node can show.

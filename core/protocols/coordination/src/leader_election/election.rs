@@ -11,11 +11,11 @@ use playground_engine::toolkit::servers::ServerSet;
 use playground_engine::trace::MarkKind;
 use std::cmp::Ordering;
 
-/// Messages that a node of the ring remembers until they are answered.
+/// Maximum number of unacknowledged messages that a node of the ring remembers.
 const PASSED_MAX: usize = 32;
 
 impl LeaderElection {
-    /// The number of a new node. No two are equal.
+    /// Returns the election number of a new node. No two nodes get the same number.
     pub(super) fn number(&self, ctx: &mut Ctx<'_, Self>) -> u32 {
         let (place, nodes) = (ctx.me().index() as u32 + 1, self.nodes as u32);
         match self.numbers {
@@ -26,7 +26,7 @@ impl LeaderElection {
         }
     }
 
-    /// The neighbour to whom a node sends.
+    /// Returns the successor of `node` in the ring.
     pub(super) fn next(&self, node: NodeId) -> NodeId {
         NodeId::at((node.index() + 1) % self.nodes)
     }
@@ -36,11 +36,11 @@ impl LeaderElection {
         ctx.set_timer(Timer::Silence, silence_us, silence_us + self.beat_us);
     }
 
-    /// Begins an election: asks all that are larger, or sends its own number round.
+    /// Starts an election. Bully: challenges all nodes with higher numbers. Ring: sends the node's number to its successor.
     pub(super) fn begin(&self, ctx: &mut Ctx<'_, Self>, s: &mut Node) {
         (s.part, s.leader) = (Part::Stands, None);
         ctx.mark(MarkKind::NewTerm);
-        // If nothing comes of it, it begins again.
+        // If no leader is heard in time, the node starts another election.
         self.expect_leader(ctx);
         let (me, msg) = (ctx.me(), Msg::Election { number: s.number });
         if self.algorithm == Algorithm::Ring {
@@ -81,7 +81,7 @@ impl LeaderElection {
         ctx.set_timer(Timer::Beat, self.beat_us, self.beat_us);
     }
 
-    /// Sends something on in the ring, and remembers it until the other has it.
+    /// Sends `msg` to the ring node `to`, and remembers the message until `to` acknowledges it.
     fn pass(&self, ctx: &mut Ctx<'_, Self>, s: &mut Node, to: NodeId, msg: Msg) {
         if to == ctx.me() {
             // Nobody else is up.
@@ -147,7 +147,8 @@ impl LeaderElection {
         }
     }
 
-    /// Whoever has not answered is taken for crashed.
+    /// Handles the answer timeout, treating silent nodes as crashed. Bully: a candidate becomes leader. Ring: each unacknowledged
+    /// message is sent to the next node.
     pub(super) fn on_patience(&self, ctx: &mut Ctx<'_, Self>, s: &mut Node) {
         let in_time = [!ctx.is_early()];
         if self.algorithm == Algorithm::Bully {
@@ -182,7 +183,7 @@ impl LeaderElection {
         self.on_leader(ctx, s, leader, number);
     }
 
-    /// A leader shows that it is there.
+    /// Handles a heartbeat or coordinator message from `leader`: the node follows that leader, or challenges or ignores a lower one.
     pub(super) fn on_leader(&self, ctx: &mut Ctx<'_, Self>, s: &mut Node, leader: NodeId, number: u32) {
         if number < s.number && (s.part == Part::Leads || self.algorithm == Algorithm::Bully) {
             if s.part != Part::Follows {

@@ -11,7 +11,7 @@ use playground_engine::view::figure::{Figure, FigureBody};
 
 type Snapshot<'a> = timeline::Snapshot<'a, LeaderElection>;
 
-/// The steps that the figure is drawn from.
+/// The number of recent steps that the figure is drawn from.
 pub(super) const STEPS: u64 = 600;
 
 /// What a node believes, and whether it is right.
@@ -112,7 +112,7 @@ fn with_expiries(timeline: Timeline<'_, LeaderElection>) -> Timeline<'_, LeaderE
     Timeline(snapshots)
 }
 
-/// Returns the snapshot at the first such expiry between two others.
+/// Returns a snapshot at the first time between `last` and `next` at which the lease of a paused or crashed node expires.
 fn first_expiry<'a>(last: &Snapshot<'a>, next: &Snapshot<'a>) -> Option<Snapshot<'a>> {
     let stopped = (0..last.nodes.len()).map(NodeId::at).filter(|id| last.node(*id).status != Status::Up);
     let expiries = stopped.filter_map(|id| {

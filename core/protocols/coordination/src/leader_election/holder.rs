@@ -10,31 +10,32 @@ use playground_engine::time::LocalTime;
 use playground_engine::trace::MarkKind;
 use std::time::Duration;
 
-/// A timer for less than this may fire before the clock of its node has moved.
+/// Minimum duration of a lease timer, in microseconds. A shorter timer may fire before its node's clock has advanced.
 pub(super) const LEFT_MIN_US: u64 = 2;
 
 impl LeaderElection {
-    /// How much of its lease a leader leaves unused.
+    /// Returns the drift margin: the part of its lease that a leader leaves unused, in microseconds.
     pub(super) const fn margin_us(&self) -> u64 {
         self.lease_us * self.margin / 100
     }
 
-    /// How long a leader leads, counted from when it asked, if it keeps to the margin.
+    /// Returns the lease length minus the margin, in microseconds.
     pub(super) const fn acts_us(&self) -> u64 {
         self.lease_us - self.margin_us()
     }
 
-    /// How long a leader leads, counted from when it asked.
+    /// Returns how long a leader leads after its request, in microseconds. The faulty variant without a margin uses the whole lease.
     pub(super) const fn leads_us(&self) -> u64 {
         if self.has_no_margin { self.lease_us } else { self.acts_us() }
     }
 
-    /// When a leader renews its lease, counted from when it asked the last time: as late as it dares.
+    /// Returns the time from a leader's last granted request to its renewal, in microseconds: 7/8 of the usable part of the lease.
     pub(super) const fn renews_us(&self) -> u64 {
         self.acts_us() / 8 * 7
     }
 
-    /// Before anything else a leader looks at its clock: it may have been paused. Whether it has just stopped leading.
+    /// Reads the node's clock, and steps down if the usable part of its lease is over. Returns whether the node stepped down. Every
+    /// message, timer and operation starts with this check, because the node may have been paused.
     pub(super) fn look_at_clock(&self, ctx: &mut Ctx<'_, Self>, s: &mut Node) -> bool {
         s.now = ctx.clock();
         let is_over = s.part == Part::Leads && s.lease.is_some_and(|lease| s.now >= lease.until);
@@ -62,17 +63,17 @@ impl LeaderElection {
             s.part = Part::Stands;
         }
         ctx.send(self.store(), msg);
-        // A leader has little time left.
+        // A leader retries sooner, because its lease is about to end.
         let retry_us = if s.part == Part::Leads { self.acts_us() / 16 } else { self.lease_us / 2 };
         ctx.set_timer(Timer::Ask, retry_us, 2 * retry_us);
     }
 
-    /// The store will say when nobody leads. That message may be lost, so the node asks in the end.
+    /// Schedules another request for the lease, in case the store's message that the lease is free gets lost.
     fn wait(&self, ctx: &mut Ctx<'_, Self>) {
         ctx.set_timer(Timer::Ask, 2 * self.lease_us, 3 * self.lease_us);
     }
 
-    /// The lease is its own. It counts from when the node asked, which was before the store's clock began to count.
+    /// Handles a grant or renewal. The node counts the lease from its request, which is before the store began to count.
     pub(super) fn on_granted(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -108,7 +109,7 @@ impl LeaderElection {
         ctx.set_timer(Timer::Stop, left_us, left_us);
     }
 
-    /// The lease is another's, or nobody's.
+    /// Handles a refusal: the node steps down if it leads, and follows `leader`. If the lease is free, the node requests it.
     pub(super) fn on_taken(&self, ctx: &mut Ctx<'_, Self>, s: &mut Node, leader: Option<NodeId>) {
         s.lease = None;
         if s.part == Part::Leads {
@@ -121,7 +122,7 @@ impl LeaderElection {
         self.wait(ctx);
     }
 
-    /// Nobody leads, as far as the store knows.
+    /// Handles the store's message that the lease is free: a node that does not lead requests the lease.
     pub(super) fn on_free(&self, ctx: &mut Ctx<'_, Self>, s: &mut Node) {
         if s.part != Part::Leads {
             (s.part, s.leader, s.lease) = (Part::Follows, None, None);
@@ -129,8 +130,8 @@ impl LeaderElection {
         }
     }
 
-    /// A leader gives its lease back. It stops leading first; the next claim is another, so that no late answer to this one
-    /// makes it lead again.
+    /// Steps down and releases the lease; fails if the node is not a leader with a lease. The claim number is incremented, so that
+    /// a late grant for the old claim cannot make the node leader again.
     pub(super) fn transfer(&self, ctx: &mut Ctx<'_, Self>, s: &mut Node) -> Outcome {
         if s.part != Part::Leads || s.lease.is_none() {
             ctx.why(&rules::KEEPS_NOTHING, [false], ());

@@ -79,17 +79,17 @@ pub(super) const SIMPLIFICATIONS: &[&str] = &[
 words! {
     /// How a leader is found.
     pub enum Algorithm {
-        /// Whoever has the lease of a store leads.
+        /// The node that holds the store's lease leads.
         Lease = "lease",
-        /// The largest node that is up leads: each asks all that are larger.
+        /// The running node with the highest number leads. A candidate challenges all nodes with higher numbers.
         Bully = "bully",
-        /// The largest node that takes part in an election wins it: each passes numbers to its neighbour.
+        /// The participant with the highest number wins an election. Each node passes numbers to its successor.
         Ring = "ring",
     }
 }
 
 words! {
-    /// How numbers stand round the ring.
+    /// The order of the election numbers around the ring.
     pub enum Numbers { Shuffled = "shuffled", Falling = "falling", Rising = "rising" }
 }
 
@@ -116,7 +116,7 @@ params! {
         "A leader uses the whole of its lease, measured by its own clock.";
 }
 
-/// Whether a question and its answer, so many times over, take all the time for which a node leads by its lease.
+/// Returns whether leases are in use and `parts` round trips take at least as long as the usable part of a lease.
 fn is_short(setting: &Setting<'_>, parts: u64) -> bool {
     let election = LeaderElection::read(setting);
     election.algorithm == Algorithm::Lease && setting.round_trip_us() * parts >= election.acts_us()

@@ -8,9 +8,9 @@
 //!
 //! # A lease
 //!
-//! A *store* gives the lead to one node at a time, and only for a while. A node writes its name there if no name stands there
-//! (*set if absent*), with a time after which the name is gone. The leader renews its lease before that; the store compares
-//! names first, since the lease may be another's by now. A leader that gives the lease back must be its owner, too.
+//! A *store* grants leadership to one node at a time, for a limited time: a *lease*. A node acquires the lease only if no other
+//! node holds it (*set if absent*). The leader renews the lease before it expires. The store renews or releases a lease only for
+//! its holder, since another node may hold it by now.
 //!
 //! # Two clocks
 //!
@@ -23,8 +23,9 @@
 //! With a lease of 1 s and a margin of 200 ms that is 0.8. If the leader's clock runs slower, the store lets another node lead
 //! while the first still does. Nothing that a node can see tells it so. A clock that is set back during a lease does the same.
 //!
-//! That holds whatever becomes of messages. While they arrive quickly, a slower clock is still safe: a leader renews after 7/8 of its
-//! time, and does so or is refused. So there are two leaders only from 7/8 of that bound downwards, here 0.7.
+//! This bound holds even if messages are lost or delayed. While messages arrive quickly, a slower clock is still safe: a leader
+//! asks to renew after 7/8 of its time, and either gets the renewal or learns that it has lost the lease. Two leaders are then
+//! possible only below 7/8 of the bound, here 0.7.
 //!
 //! # Fencing
 //!
@@ -33,10 +34,10 @@
 //!
 //! # Bully
 //!
-//! Without a store the node with the largest number that is up leads (1982). A node that hears no leader asks all that are larger
-//! whether they are up. If one answers, it takes over the election; if none does in time, the node leads, and tells all others.
-//! A node that comes back begins an election at once, and wins if it is the largest: hence the name. This assumes
-//! that no message is lost, and that whoever is up answers in time; otherwise several lead.
+//! Without a store, the running node with the highest number leads (1982). A node that hears no leader challenges all nodes with
+//! higher numbers. A node that answers takes over the election. If no node answers in time, the challenger becomes leader and tells
+//! all other nodes. A node that restarts begins an election at once, and wins if its number is the highest: hence the name. The
+//! algorithm assumes that no message is lost and that every running node answers in time; otherwise several nodes can lead.
 //!
 //! # Ring
 //!
@@ -95,7 +96,7 @@ parts! { LeaderElection: State, Disk;
 }
 
 impl LeaderElection {
-    /// The store, where there is one.
+    /// Returns the store's id. Only the lease algorithm has a store.
     fn store(&self) -> NodeId {
         NodeId::at(self.nodes)
     }
@@ -229,7 +230,7 @@ impl Protocol for LeaderElection {
         ghost.observe(self, nodes);
     }
 
-    /// The time to a new leader allows for the one crash or pause that it measures; the count of messages for no fault.
+    /// The theory for the time to a new leader allows one crash or pause. The theory for the message count allows no fault.
     fn theory_applies(&self, id: &str, disturbances: &Disturbances) -> bool {
         let mut others = *disturbances;
         others.pauses = 0;
@@ -239,7 +240,7 @@ impl Protocol for LeaderElection {
         }
     }
 
-    /// A bit for each node that takes itself for the leader.
+    /// Returns a bit set of the nodes that act as leader.
     fn level(&self, nodes: &Nodes<Self>) -> u64 {
         properties::acting(self, nodes).map(|id| 1 << id.index()).sum()
     }

@@ -1,8 +1,9 @@
 //! The property of a leader, checked after every step against all clocks.
 //!
-//! A leader leads while its own clock has advanced by less than *lease − margin* since it asked. The store gives the lease to
-//! nobody else before its clock has advanced by *lease* since. So there are two leaders only if the clock of one has advanced
-//! by less than *(lease − margin) / lease* of what the store's has: it ran too slow, or somebody set one of the two.
+//! A leader leads while its own clock has advanced by less than *lease − margin* since its request. The store grants the lease to
+//! no other node until its own clock has advanced by *lease*. So there are two leaders only if a leader's clock has advanced by
+//! less than *(lease − margin) / lease* times as much as the store's: the leader's clock ran too slow, or one of the two clocks
+//! jumped.
 
 use super::meta::{Algorithm, LeaderElection};
 use super::state::{Given, Lease, Node, Part};
@@ -19,7 +20,7 @@ properties! { LeaderElection;
         within 30 * S, |own, nodes| acting(own, nodes).count() == 1;
 }
 
-/// The nodes that take themselves for the leader.
+/// Returns the running nodes that believe that they are the leader.
 pub(super) fn leading(nodes: &Nodes) -> impl Iterator<Item = (NodeId, &Node)> {
     nodes.up().filter_map(|(id, state)| match state {
         State::Node(node) if node.part == Part::Leads => Some((id, node)),
@@ -52,10 +53,10 @@ pub(super) fn given(protocol: &LeaderElection, nodes: &Nodes) -> Option<Given> {
     }
 }
 
-/// What the assumption about clocks needs of the past.
+/// The history that the assumption `bounded-drift` needs.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Ghost {
-    /// For each node the lease during which a clock left the bound, if one did: when the node asked for it.
+    /// For each node, the request time of the last lease during which the drift bound was violated, if any.
     beyond_bound: Vec<Option<LocalTime>>,
     /// The store's lease after its last step.
     given: Shown<Option<Given>>,
@@ -91,7 +92,8 @@ impl Ghost {
         [own_us, if has_expired { store_us.max(moment.protocol.lease_us) } else { store_us }]
     }
 
-    /// A leader whose clock has left the bound, with how much of its lease has passed by its clock and by the store's.
+    /// Returns a leader whose clock has violated the drift bound, with the elapsed lease time by its clock and by the store's, in
+    /// microseconds.
     pub(super) fn slow_leader(&self, protocol: &LeaderElection, nodes: &Nodes) -> Option<(NodeId, [u64; 2])> {
         leading(nodes).find_map(|(id, node)| {
             let lease = node.lease.filter(|lease| self.beyond_bound[id.index()] == Some(lease.asked))?;
@@ -109,7 +111,8 @@ pub(super) struct Moment<'a> {
 }
 
 impl<'a> Moment<'a> {
-    /// The moment of the last step. An exploration has no time: there it is the latest at which a node read its clock.
+    /// Returns the moment of the last step; `None` for bully and ring. The model checker has no time, so there the moment is the
+    /// latest at which a node read its clock.
     pub(super) fn last(protocol: &'a LeaderElection, nodes: &'a Nodes) -> Option<Self> {
         if protocol.algorithm != Algorithm::Lease {
             return None;
@@ -133,7 +136,8 @@ impl<'a> Moment<'a> {
         [self.since(id, lease.asked), store_us].map(|us| us.max(0).cast_unsigned())
     }
 
-    /// The time since an earlier one, both by a node's own clock. A clock never shows less than 0.
+    /// Returns the time since `earlier` by node `id`'s clock, in microseconds; negative if `earlier` is still ahead. A clock never
+    /// shows less than 0.
     fn since(&self, id: NodeId, earlier: LocalTime) -> i64 {
         (self.now_us + self.nodes.clock_error_us(id)).max(0) - earlier.0.cast_signed()
     }

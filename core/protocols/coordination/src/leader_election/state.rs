@@ -15,9 +15,9 @@ timers! { Timer;
     Lease = "lease over";
     /// When it fires, a node has heard no leader for too long.
     Silence = "no leader heard";
-    /// When it fires, whoever has not answered is down.
+    /// When it fires, a node treats the nodes that have not answered as crashed.
     Patience = "answer timeout";
-    /// When it fires, the leader says that it is still there.
+    /// When it fires, the leader sends its heartbeats.
     Beat = "heartbeat";
 }
 
@@ -40,7 +40,7 @@ pub struct Node {
     pub now: LocalTime,
     /// The node's election priority. In the bully and ring algorithms, the node with the highest number becomes leader.
     pub number: u32,
-    /// Under which number it claims the lease: another one after each crash, and each time that it gave the lease back.
+    /// The claim number in the node's lease requests. It increases with each restart and each release of the lease.
     pub claim: u32,
     /// The role that the node believes it has.
     pub part: Part,
@@ -48,14 +48,15 @@ pub struct Node {
     pub leader: Option<NodeId>,
     /// When the node began to lead, by its own clock.
     pub since: LocalTime,
-    /// The last lease that it got. It is forgotten once the store says that it is another's.
+    /// The last lease granted to the node. It is cleared when the node releases it, or the store refuses the node or reports the
+    /// lease free.
     pub lease: Option<Lease>,
-    /// In the ring: what it sent, and to whom, until that is answered.
+    /// Ring only: the messages that are not yet acknowledged, each with its receiver.
     pub passed: Vec<(NodeId, Msg)>,
 }
 
 impl Node {
-    /// Whether an answer is to its present claim, and to no older question than the one that got it its lease.
+    /// Returns whether a reply is current: it has the node's claim number, and answers a request no older than that of the node's lease.
     pub(super) fn waits_for(&self, claim: u32, asked: LocalTime) -> bool {
         claim == self.claim && self.lease.is_none_or(|lease| asked >= lease.asked)
     }
@@ -79,7 +80,7 @@ pub struct Store {
     pub now: LocalTime,
     /// The lease, if somebody has it.
     pub lease: Option<Given>,
-    /// Nodes that were refused: they are told when nobody leads.
+    /// The nodes that were refused. The store notifies them when the lease becomes free.
     pub waits: ServerSet,
 }
 

@@ -59,7 +59,7 @@ impl Plays<Store> for LeaderElection {
 }
 
 impl LeaderElection {
-    /// Before anything else the store looks at its clock. Whether the lease has just ended.
+    /// Reads the store's clock, and frees the lease if it has expired. Returns whether the lease was freed.
     fn look_at_lease(&self, ctx: &mut Ctx<'_, Self>, s: &mut Store) -> bool {
         s.now = ctx.clock();
         let Some(lease) = s.lease.filter(|lease| s.now >= lease.until) else { return false };
@@ -68,7 +68,7 @@ impl LeaderElection {
         true
     }
 
-    /// Set if absent.
+    /// Grants the lease to `from` unless another node holds it (*set if absent*).
     fn on_acquire(&self, ctx: &mut Ctx<'_, Self>, s: &mut Store, from: NodeId, claim: u32, asked: LocalTime) {
         match s.lease {
             Some(lease) if lease.node != from => {
@@ -78,7 +78,7 @@ impl LeaderElection {
                 s.waits.insert(from);
                 ctx.send(from, Msg::Taken { claim, asked, leader: Some(lease.node) });
             }
-            // An older claim, which comes late: the node has given it up.
+            // Ignore a delayed request whose claim number the node has since replaced.
             Some(lease) if claim < lease.claim => {}
             _ => {
                 ctx.why(&rules::GIVES, [true], (from, Duration::from_micros(self.lease_us)));
@@ -87,7 +87,7 @@ impl LeaderElection {
         }
     }
 
-    /// Compare and extend.
+    /// Renews the lease if `from` holds it under this claim number, and refuses otherwise (*compare and extend*).
     fn on_renew(&self, ctx: &mut Ctx<'_, Self>, s: &mut Store, from: NodeId, claim: u32, asked: LocalTime) {
         match s.lease {
             Some(lease) if (lease.node, lease.claim) == (from, claim) => {
@@ -107,7 +107,7 @@ impl LeaderElection {
         }
     }
 
-    /// Lets the lease begin, and says so. It never ends earlier than the store has said before, even if its clock was set back.
+    /// Starts or renews the lease, and sends the grant to `node`. The expiry never moves earlier, even if the store's clock was set back.
     fn give(&self, ctx: &mut Ctx<'_, Self>, s: &mut Store, node: NodeId, claim: u32, asked: LocalTime) {
         let until = LocalTime(s.now.0.saturating_add(self.lease_us));
         let until = s.lease.map_or(until, |lease| lease.until.max(until));
@@ -118,7 +118,7 @@ impl LeaderElection {
     }
 }
 
-/// Nobody has the lease: whoever was refused hears of it.
+/// Frees the lease, and notifies the nodes that were refused.
 fn free(ctx: &mut Ctx<'_, LeaderElection>, s: &mut Store) {
     s.lease = None;
     ctx.cancel_timer(Timer::Lease);

@@ -21,8 +21,9 @@ pub(super) static TOUR: Tour = Tour {
 /// The store that grants the lease.
 const STORE: NodeId = NodeId(3);
 
-/// Indices of the tour steps at which the leader is partitioned, and at which the next leader's clock is slowed.
+/// Index of the tour step that shows the partitioned leader.
 const CUT_OFF: usize = 3;
+/// Index of the tour step that slows the next leader's clock.
 const SLOW: usize = 7;
 
 /// Remaining time above which a lease counts as fresh, in microseconds. With a fresh lease a slow clock soon has an effect.

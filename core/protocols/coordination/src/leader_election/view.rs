@@ -21,7 +21,7 @@ impl LeaderElection {
         }
     }
 
-    /// The nodes that take themselves for the leader, and the drift bound with its numbers.
+    /// Returns a panel with the nodes that act as leader and, if there is one, the drift bound with its formula.
     pub(super) fn leaders(&self, nodes: &Nodes<Self>) -> Panel {
         let leaders: Vec<NodeId> = acting(self, nodes).collect();
         let more = if leaders.len() > 1 { ": more than one" } else { "" };
@@ -46,7 +46,7 @@ impl LeaderElection {
         if self.has_no_margin { 100 } else { 100 - self.margin }
     }
 
-    /// The times at which each node took itself for the leader. They are wrong where two did.
+    /// Returns a chart of the periods in which each node acted as leader. Periods with several leaders are marked as wrong.
     pub(super) fn terms(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Panel {
         let names = (0..self.nodes).map(|at| nodes.say(NodeId::at(at))).collect();
         so_far.spans("Who acts as leader", names, &|at, leaders| {
@@ -95,8 +95,8 @@ impl LeaderElection {
         view.with(self.disk(node.claim, node.number))
     }
 
-    /// For how long two nodes lead at a time, by how fast the clock of the first one runs: not at all down to the bound, and from
-    /// there on ever longer. Messages take no time here: in a run they leave less.
+    /// Returns a chart of how long two leaders overlap, against the speed of the first leader's clock. There is no overlap at or
+    /// above the drift bound. The chart ignores message delays, which shorten the overlap in a run.
     fn overlap(&self, nodes: &Nodes<Self>) -> Panel {
         let curve = |when: String, leads_us: u64| {
             let bound = (leads_us * 1_000).div_ceil(self.lease_us);
@@ -125,7 +125,7 @@ impl LeaderElection {
         })
     }
 
-    /// How matters stand for a node that leads, if it is wrong.
+    /// Describes why the leader `id` is not the rightful leader; `None` if it is.
     fn truth(&self, nodes: &Nodes<Self>, id: NodeId) -> Option<Phrase> {
         if self.algorithm == Algorithm::Lease {
             return match given(self, nodes) {
@@ -166,7 +166,7 @@ impl LeaderElection {
         view.with(self.clocks(nodes))
     }
 
-    /// How much of its lease has passed, for each leader: by the two clocks that decide.
+    /// Returns a table of each leader's elapsed lease time, by its own clock and by the store's clock.
     fn clocks(&self, nodes: &Nodes<Self>) -> Panel {
         let row = |(id, node): (NodeId, &Node)| {
             let lease = node.lease?;

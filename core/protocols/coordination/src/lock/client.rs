@@ -8,7 +8,7 @@ use playground_engine::rule::Rule;
 use playground_engine::toolkit::role_set::RoleSet;
 
 impl Plays<Client> for Lock {
-    /// How many requests it has made, so that no owner comes twice.
+    /// The client's request counter. It survives a crash, so that no owner id is reused.
     type Disk = u32;
 
     fn on_start(&self, ctx: &mut Ctx<'_, Self>, requests: u32) -> Client {
@@ -20,7 +20,7 @@ impl Plays<Client> for Lock {
         c.requests
     }
 
-    /// A service or the storage answers.
+    /// Handles a reply from a lock service or the storage.
     fn on_message(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, from: NodeId, msg: Msg) {
         match msg {
             Msg::Granted { .. } => self.on_granted(ctx, c, from, msg),
@@ -39,7 +39,7 @@ impl Plays<Client> for Lock {
 
     fn on_timer(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, timer: Timer) {
         match timer {
-            // A client that nobody asked begins a job.
+            // An idle client starts a job of its own.
             Timer::Job if c.holds == [Hold::Free; 2] => self.ask(ctx, c, Item::X, None),
             Timer::Job => ctx.pace(Timer::Job, self.job_us),
             Timer::Work(lock) if c.write.is_none() => {
@@ -87,7 +87,7 @@ impl Plays<Client> for Lock {
 }
 
 impl Lock {
-    /// Until when a lease asked for at `asked` surely runs.
+    /// Returns the time, by the client's clock, until which the client relies on a lease that it requested at `asked`.
     const fn until(&self, asked: LocalTime) -> LocalTime {
         LocalTime(asked.0 + self.valid_us())
     }
@@ -99,14 +99,15 @@ impl Lock {
         self.send_again(ctx, c);
     }
 
-    /// Sends whatever has no answer yet, and sees to it that this happens again.
+    /// Sends every unanswered lock request, release and write, and sets the retry timer if any is pending.
     fn send_again(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client) {
         let now = ctx.clock();
         let mut is_pending = c.write.is_some();
         for (lock, hold) in Item::ALL.iter().copied().zip(&mut c.holds) {
             let (silent, msg) = match hold {
                 Hold::Asking { owner, asked, given, refused, .. } => {
-                    // One service gives a lock when its turn comes: then the lease counts from the last time it was asked.
+                    // Until the first grant, each retry updates the request time. A queued client's lease then counts from its
+                    // latest request.
                     *asked = if given.count() == 0 { now } else { *asked };
                     let silent = RoleSet::first(self.services).minus(*given).minus(*refused);
                     (silent, Msg::Acquire { lock, owner: *owner, asked: *asked })
@@ -152,13 +153,13 @@ impl Lock {
         self.send_again(ctx, c);
     }
 
-    /// The storage has stored a write, or refused it.
+    /// Handles the storage's reply to write `number`, which was stored or rejected.
     fn on_written(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, number: u32, is_stored: bool) {
         let Some(write) = c.write.take_if(|write| write.number == number) else { return };
         let rule = if is_stored { &rules::STORED } else { &rules::NOT_STORED };
         ctx.why(rule, [], write.lock);
         ctx.returned(write.operation, if is_stored { Outcome::Ok(vec![]) } else { Outcome::Fail });
-        // A job is over. Somebody may have locked it once more meanwhile, or it is another owner's by now.
+        // A job's write ends the job, which unlocks once. Meanwhile the user may have locked again, or the client may have lost the lock.
         match &mut c.holds[write.lock as usize] {
             Hold::Held { owner, depth, .. } if write.operation.is_none() && *owner == write.owner => {
                 if *depth > 1 {
@@ -186,7 +187,7 @@ impl Lock {
             return;
         }
         silent.remove(self.place(from));
-        // A majority is enough: where it is not heard of, the lease ends by itself.
+        // A majority of confirmations is enough: at a service that misses the release, the lease expires by itself.
         if silent.count() + self.majority() <= self.services {
             ctx.returned(*operation, Outcome::Ok(vec![]));
             self.be_free(ctx, c, lock);
@@ -248,7 +249,7 @@ impl Lock {
                     ctx.why(&rules::COUNTS, [false], values);
                 }
             }
-            // An answer to an older request for more time says nothing of this one.
+            // Ignore the reply to an earlier renewal request: it does not confirm the latest renewal.
             Hold::Held { owner, extended, .. } if *owner == by && at < *extended => {}
             Hold::Held { owner, until, given, extended, .. } if *owner == by => {
                 given.insert(place);
@@ -258,7 +259,8 @@ impl Lock {
                     ctx.why(&rules::EXTENDED, [], lock);
                 }
             }
-            // An answer to a request that it has forgotten or given up: nobody would ever release that.
+            // The client has forgotten or abandoned this request. It releases the grant, which would otherwise block the lock until
+            // it expires.
             _ => {
                 ctx.why(&rules::NOT_WANTED, [], lock);
                 ctx.send(from, Msg::Release { lock, owner: by });
@@ -294,7 +296,7 @@ impl Lock {
     }
 }
 
-/// A client begins to ask for a lock, as a new owner.
+/// Starts a request for `lock` under a new owner id. The caller sends the request.
 pub(super) fn become_asking(ctx: &mut Ctx<'_, Lock>, c: &mut Client, lock: Item, wish: Option<OperationId>) {
     c.requests += 1;
     let owner = Owner { client: ctx.me(), request: c.requests };
@@ -303,7 +305,7 @@ pub(super) fn become_asking(ctx: &mut Ctx<'_, Lock>, c: &mut Client, lock: Item,
     c.holds[lock as usize] = Hold::Asking { owner, asked: ctx.clock(), given: none, refused: none, wish };
 }
 
-/// An operation that makes no sense now.
+/// Fails an operation that is invalid in the client's current state, and explains the failure with `rule`.
 fn refuse(ctx: &mut Ctx<'_, Lock>, id: OperationId, rule: &'static Rule<0, Item>, lock: Item) {
     ctx.why(rule, [], lock);
     ctx.returned(id, Outcome::Fail);

@@ -8,10 +8,10 @@ use playground_engine::protocol::ActionSpec;
 
 const LOCK: &str = "x|y";
 
-/// The other anomalies need the history of writes, which only a run records.
+/// The anomalies that can be detected from the state alone. The other anomalies need the history of writes, which only a run records.
 pub(super) const STATE_ANOMALIES: &[AnomalyKind] = &[AnomalyKind::TwoLockHolders];
 
-/// A lease's length is measured in true time.
+/// The property that the model checker cannot prove, because a lease's length is measured in true time.
 pub(super) const UNPROVABLE_PROPERTIES: &[&str] = &["full-lease"];
 
 /// The labelled values that a node can show.

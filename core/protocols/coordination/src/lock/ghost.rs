@@ -10,7 +10,7 @@ use std::hash::{Hash, Hasher};
 /// Grants remembered for each lock. A write under an older grant counts as the earliest.
 const GRANTS_MAX: usize = 64;
 
-/// Stored writes remembered.
+/// Maximum number of stored writes remembered.
 const WRITES_MAX: usize = 32;
 
 /// The past of a run.
@@ -24,7 +24,7 @@ pub struct Ghost {
     pub(super) late: Option<(Item, Owner, Owner)>,
     /// The storage after its last step. A copy of a node's state, so it is not hashed.
     storage: Shown<Storage>,
-    /// What only a run records. An exploration has neither time nor anomalies, and leaves it alone.
+    /// The history that only a run records. The model checker has neither time nor these anomalies, and does not use it.
     history: Shown<History>,
 }
 
@@ -101,11 +101,11 @@ pub(super) struct LostWrite {
 /// Why a write was lost.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum LossCause {
-    /// This late write overwrote it.
+    /// This late write overwrote the lost write.
     Overwritten(Write),
-    /// The storage's disk lost it.
+    /// The storage's disk lost the write.
     Disk,
-    /// The storage took it for a repetition of another write with the same number.
+    /// The storage treated the write as a duplicate of another write with the same number.
     ReusedNumber,
 }
 
@@ -142,7 +142,7 @@ impl Ghost {
             return;
         }
         let earlier = grants.iter().rfind(|grant| grant.owner == owner);
-        // With several services no token tells an owner's grants apart, so only those count that it can still use.
+        // With several services, no token distinguishes an owner's grants. A repeated grant counts only while its client is still asking.
         let hold = nodes.playing::<Client>(owner.client).map(|client| client.holds[lock]);
         let is_asking = matches!(hold, Some(Hold::Asking { owner: asker, .. }) if asker == owner);
         if earlier.is_some() && !protocol.has_tokens() && !is_asking {
@@ -177,7 +177,8 @@ impl Ghost {
             if nodes.now().is_some() {
                 self.history.0.observe_write(write);
             }
-            // A client of several services may believe in a majority that never existed at one time: its write has no rank.
+            // Under Redlock, a client may count grants that never formed a majority at one time. Its write then has no place in the
+            // grant order.
             let Some(grant) = self.grant_of(protocol, lock, owner, write.token) else { continue };
             let rank = |grant: Grant| self.grants[lock].iter().position(|other| *other == grant);
             let later = self.last_writer[lock].filter(|last| rank(grant) < rank(*last));
@@ -250,7 +251,7 @@ impl History {
         self.writes.drain(..self.writes.len().saturating_sub(WRITES_MAX));
     }
 
-    /// Notices the acknowledgement of a write in whose place the storage has stored another one with the same number.
+    /// Records a lost write if a client's write was acknowledged although the storage stored a different write with the same number.
     fn observe_client(&mut self, nodes: &Nodes<Lock>, id: NodeId, storage: &Storage) {
         let client = nodes.playing::<Client>(id);
         let before = std::mem::replace(&mut self.pending[id.index()], client.and_then(|client| client.write));

@@ -4,38 +4,38 @@ use super::state::{Item, Owner, Word};
 use playground_engine::prelude::*;
 
 messages! { list MESSAGES;
-    /// The messages. `asked` is the client's own time when it asked: answers bring it back, so that a lease is counted from
-    /// before the service gave it, never from after.
+    /// The messages. `asked` is the time of the request by the client's own clock. Grants echo it, so that the client counts a
+    /// lease from before the service granted it, never from after.
     #[derive(Copy)]
     pub enum Msg;
-    /// Client to service: give me the lock.
+    /// Client to service: requests the lock.
     Acquire { lock: Item, owner: Owner, asked: LocalTime }: A "LOCK" "lock", "{lock}";
-    /// Service to client: it is yours, for a lease from `asked` on.
+    /// Service to client: grants or renews the lock, with its fencing token. The client counts the lease from `asked`.
     Granted { lock: Item, owner: Owner, asked: LocalTime, token: u32 }: A reply "YES" "granted", "{lock}, token {token}";
-    /// Service to client: wait, so many are before you.
+    /// Service to client: the request is queued. `before` is the number of clients ahead of it in the queue.
     Queued { lock: Item, owner: Owner, before: u8 }: A reply "WAIT" "wait", "{lock}, {before} ahead in the queue";
-    /// Service to client: no.
+    /// Service to client: refuses a lock request or a renewal.
     Refused { lock: Item, owner: Owner, why: Refusal }: D reply "NO" "refused", "{lock}: {why}";
-    /// Client to service: let my lease begin anew.
+    /// Client to service: requests that the lease be renewed for its full length.
     Extend { lock: Item, owner: Owner, asked: LocalTime }: E "EXT" "extend", "{lock}";
-    /// Client to service: I am done.
+    /// Client to service: releases the lock.
     Release { lock: Item, owner: Owner }: C "UNL" "unlock", "{lock}";
-    /// Service to client: it is not yours any more.
+    /// Service to client: acknowledges a release.
     Released { lock: Item, owner: Owner }: C reply "UNLD" "unlocked", "{lock}";
-    /// Client to storage: write. Writes have numbers, so that one that comes twice is stored once.
+    /// Client to storage: writes `value`. `number` identifies the write, so that a duplicate is stored only once.
     Write { lock: Item, owner: Owner, token: u32, number: u32, value: Word }: B "WR" "write", "{lock} ← {value}, token {token}";
-    /// Storage to client: it is written.
+    /// Storage to client: the write with this number is stored.
     Stored { number: u32 }: B reply "KEPT" "stored", "stored";
-    /// Storage to client: a later holder has written since.
+    /// Storage to client: the write with this number is rejected, because a later holder has already written.
     TooLate { number: u32 }: D reply "LATE" "too late", "refused";
 }
 
 words! {
     /// Why a service refuses.
     pub enum Refusal {
-        /// Somebody else has it, and there is no line: one of several services.
+        /// Another owner holds the lock. Only Redlock refuses for this reason, because its services have no queue.
         Taken = "somebody else has it",
-        /// Waiting would close a circle of clients that wait for each other.
+        /// Waiting would create a cycle in the wait-for graph.
         Deadlock = "deadlock",
         /// The lock now has another owner, or no owner.
         NotOwner = "not yours",

@@ -29,9 +29,9 @@
 //! # Several locks, several services
 //!
 //! With one service, clients wait in a queue. The service keeps a wait-for graph over all locks, and a request that would close a
-//! cycle is refused at once, since that would be a deadlock. With several services (*Redlock*) a client must get the
-//! lock from a majority of them before part of its lease has passed; otherwise it gives back what it has and tries again
-//! later. Their tokens don't grow together, so a storage can't compare them.
+//! cycle is refused at once, since that would be a deadlock. With several services (*Redlock*) a client must get the lock from a
+//! majority of them while its lease is still valid; otherwise it releases its grants and tries again later. Each service counts its
+//! tokens independently, so the storage cannot compare them.
 //!
 //! [`state`] has the nodes' state; `client`, `service` and `storage` are the handlers. `redlock` is what it takes to ask
 //! several services. [`Protocol::SIMPLIFICATIONS`] lists where the simulation departs from its sources.
@@ -71,11 +71,11 @@ const SERVICE: Role = Role::server("l");
 const STORAGE: Role = Role::server("s").in_band(1);
 
 parts! { Lock: Part, Disk;
-    /// Wants locks and writes.
+    /// A client, which acquires locks and writes to the storage.
     Client(Client) = CLIENT;
-    /// Gives locks.
+    /// A lock service, which grants locks.
     Service(Service) = SERVICE;
-    /// Keeps what is written.
+    /// The storage, which holds the values that the locks protect.
     Storage(Storage) = STORAGE;
 }
 
@@ -89,7 +89,7 @@ impl Lock {
         (self.clients..self.clients + self.services).contains(&id.index())
     }
 
-    /// How long a client relies on a lease: its length, less what clocks may differ by (Redlock: a hundredth and 2 ms).
+    /// Returns how long a client relies on a lease, in microseconds: its length minus Redlock's allowance for clock drift, 1 % plus 2 ms.
     const fn valid_us(&self) -> u64 {
         self.lease_us.saturating_sub(self.lease_us / 100 + 2 * MS)
     }

@@ -100,7 +100,7 @@ fn full_lease(protocol: &Lock, ghost: &Ghost, nodes: &Nodes<Lock>, actor: NodeId
     Err(format!("{lease} ended at {} after {} of its {length}", nodes.say(actor), nodes.say(short.ran)))
 }
 
-/// How the last leases of a service ended, if it just acted.
+/// Returns, for each lock, how its last lease ended at `actor`. A node that is not a service reports `Ended::InTime`.
 fn endings(nodes: &Nodes<Lock>, actor: NodeId) -> impl Iterator<Item = (Item, Ended)> {
     Item::ALL.iter().copied().zip(leases_of(nodes, actor)).map(|(lock, lease)| (lock, lease.ended))
 }

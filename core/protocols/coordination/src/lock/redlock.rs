@@ -1,4 +1,4 @@
-//! Redlock: a lock that has to be had from a majority of several services (Redis, distributed locks).
+//! Redlock: a client must acquire the lock from a majority of several services (Redis, distributed locks).
 
 use super::client::become_asking;
 use super::message::Msg;
@@ -9,22 +9,22 @@ use playground_engine::toolkit::role_set::{RoleSet, answers};
 use playground_engine::view::QuorumView;
 
 impl Lock {
-    /// Services that make a majority.
+    /// Returns the number of services that form a majority.
     pub(super) const fn majority(&self) -> usize {
         self.services / 2 + 1
     }
 
-    /// Whether tokens can be compared: only one service makes them grow.
+    /// Returns whether fencing tokens can be compared, which is the case only if a single service issues them.
     pub(super) const fn has_tokens(&self) -> bool {
         self.services == 1
     }
 
-    /// The place of a service among them.
+    /// Returns the index of `service` among the lock services.
     pub(super) const fn place(&self, service: NodeId) -> usize {
         service.index() - self.clients
     }
 
-    /// Whether so many refuse that the others are no majority.
+    /// Returns whether so many services have refused that the remaining services cannot form a majority.
     pub(super) const fn are_too_many(&self, refused: RoleSet) -> bool {
         refused.count() + self.majority() > self.services
     }
@@ -34,11 +34,12 @@ impl Lock {
         let Hold::Asking { owner, wish, .. } = c.holds[lock as usize] else { return };
         self.services().for_each(|id| ctx.send(id, Msg::Release { lock, owner }));
         become_asking(ctx, c, lock, wish);
-        // At random, so that clients that got in each other's way do not do so again.
+        // The delay is random, so that competing clients are unlikely to split the grants again.
         ctx.set_timer(Timer::Retry, self.retry_us / 2, self.retry_us * 2);
     }
 
-    /// Gives up whatever several services have answered in part: that is out of date by now. Whether there was anything.
+    /// Abandons each Redlock request that has some replies but no majority, since those replies are out of date by now. Returns
+    /// whether any request was abandoned.
     pub(super) fn gives_up_parts(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client) -> bool {
         let mut gave_up = false;
         for &lock in Item::ALL {
@@ -52,7 +53,7 @@ impl Lock {
         gave_up
     }
 
-    /// The grants that a client collects.
+    /// Returns a view of the grants and refusals that a client has collected; `None` unless the client is asking several services.
     pub(super) fn grants(&self, hold: &Hold, lock: &str) -> Option<QuorumView> {
         let Hold::Asking { given, refused, .. } = hold else { return None };
         let purpose = format!("grants of the lock on {lock}");

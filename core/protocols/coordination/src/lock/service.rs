@@ -37,7 +37,7 @@ impl Plays<Service> for Lock {
         }
     }
 
-    /// A lease has run its full length.
+    /// Ends the lease whose timer has fired, and grants the lock to the next queued client, if any.
     fn on_timer(&self, ctx: &mut Ctx<'_, Self>, s: &mut Service, timer: Timer) {
         let Timer::Lease(lock) = timer else { return };
         let lease = &mut s.leases[lock as usize];
@@ -61,7 +61,7 @@ impl Lock {
         let lease = &mut s.leases[lock as usize];
         let line = &mut s.lines[lock as usize];
         match lease.owner {
-            // It is its own already: the answer was lost, or comes twice. Its lease begins anew, as if it were extended.
+            // This owner already holds the lock: the grant was lost, or the request is a duplicate. The lease restarts, as in a renewal.
             Some(had) if had == owner => self.answer(ctx, lock, lease, asked),
             None => self.grant(ctx, lock, lease, owner, asked),
             Some(had) if self.trusts_clock && ctx.clock() >= lease.until => {
@@ -74,7 +74,7 @@ impl Lock {
                 ctx.send(owner.client, Msg::Refused { lock, owner, why: Refusal::Taken });
             }
             Some(had) => {
-                // A client waits once: an older request of its own is forgotten.
+                // A client has at most one entry in the queue: a new request replaces its older request.
                 let place = line.iter().position(|(waits, _)| waits.client == owner.client);
                 match place {
                     Some(place) => line[place] = (owner, asked),
@@ -93,7 +93,7 @@ impl Lock {
         }
     }
 
-    /// Gives the lock, with the next token.
+    /// Grants the lock to `owner`, with the next fencing token.
     fn grant(&self, ctx: &mut Ctx<'_, Self>, lock: Item, lease: &mut Lease, owner: Owner, asked: LocalTime) {
         lease.owner = Some(owner);
         lease.token += 1;
@@ -101,7 +101,7 @@ impl Lock {
         self.answer(ctx, lock, lease, asked);
     }
 
-    /// Lets a lease begin, and says so.
+    /// Starts or restarts the lease, and sends the grant to its owner.
     fn answer(&self, ctx: &mut Ctx<'_, Self>, lock: Item, lease: &mut Lease, asked: LocalTime) {
         let Some(owner) = lease.owner else { return };
         lease.until = LocalTime(ctx.clock().0 + self.lease_us);
@@ -109,7 +109,7 @@ impl Lock {
         ctx.send(owner.client, Msg::Granted { lock, owner, asked, token: lease.token });
     }
 
-    /// Compare and extend.
+    /// Renews the lease if `owner` holds the lock, and refuses otherwise (*compare and extend*).
     fn on_extend(
         &self,
         ctx: &mut Ctx<'_, Self>,
@@ -129,7 +129,7 @@ impl Lock {
         }
     }
 
-    /// Compare and delete.
+    /// Frees the lock if `owner` holds it (*compare and delete*), removes `owner` from the queue, and acknowledges the release.
     fn on_release(&self, ctx: &mut Ctx<'_, Self>, s: &mut Service, from: NodeId, lock: Item, owner: Owner) {
         s.lines[lock as usize].retain(|(waits, _)| *waits != owner);
         let lease = &mut s.leases[lock as usize];
@@ -151,7 +151,7 @@ impl Lock {
         ctx.send(from, Msg::Released { lock, owner });
     }
 
-    /// The lock is free: whoever waits longest gets it.
+    /// Frees the lock, and grants it to the first client in the queue, if any.
     fn next(&self, ctx: &mut Ctx<'_, Self>, s: &mut Service, lock: Item) {
         let lease = &mut s.leases[lock as usize];
         lease.owner = None;
@@ -162,7 +162,7 @@ impl Lock {
     }
 }
 
-/// The clients that wait for each other in a circle with this one.
+/// Returns the clients on a cycle of the wait-for graph that includes `client`; `None` if there is no such cycle.
 fn circle(s: &Service, client: NodeId) -> Option<ServerSet> {
     Some(wait_for::circle(&waits_for(s), client)?.into_iter().fold(ServerSet::default(), ServerSet::with))
 }
@@ -171,7 +171,7 @@ fn circle(s: &Service, client: NodeId) -> Option<ServerSet> {
 pub(super) fn waits_for(s: &Service) -> Vec<(NodeId, NodeId)> {
     let waits = |(lease, line): (&Lease, &VecDeque<(Owner, LocalTime)>)| {
         let holder = lease.owner?.client;
-        // A client that waits for a lease of its own, forgotten in a crash, waits until that is over.
+        // A client may be queued behind its own lease from before a crash. That is no deadlock, because the lease will expire.
         let others = line.iter().map(|(owner, _)| owner.client).filter(move |client| *client != holder);
         Some(others.map(move |client| (client, holder)).collect::<Vec<_>>())
     };

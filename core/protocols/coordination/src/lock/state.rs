@@ -5,7 +5,7 @@ use playground_engine::toolkit::role_set::RoleSet;
 use std::collections::VecDeque;
 
 words! {
-    /// The locks, each called as what it protects.
+    /// The locks, each named after the object that it protects.
     pub enum Item { X = "x", Y = "y" }
 }
 
@@ -14,7 +14,7 @@ words! {
     pub enum Word { Cat = "cat", Dog = "dog", Fox = "fox", Owl = "owl", Bee = "bee", Ant = "ant" }
 }
 
-/// Clients there may be.
+/// Maximum number of clients.
 pub const CLIENTS_MAX: usize = 8;
 
 /// The owner of a lock: a client, and the number of the request by which it got it. A client that gets the lock again is another
@@ -28,7 +28,7 @@ pub struct Owner {
 }
 
 impl Owner {
-    /// As a number, for measures.
+    /// Returns a number that identifies this owner. The measures use it.
     pub fn number(self) -> u64 {
         u64::from(self.request) << 8 | u64::from(self.client.0)
     }
@@ -41,11 +41,11 @@ impl From<Owner> for Value {
 }
 
 timers! { Timer;
-    /// When it fires, a client that nobody asked begins a job of its own: lock, work, write, release.
+    /// When it fires, an idle client starts a job of its own: lock, work, write, release.
     Job = "next job";
     /// When it fires, the work under this lock is done and can be written.
     Work(lock: Item) = "work done";
-    /// When it fires, a client asks again whatever was not answered.
+    /// When it fires, a client retries its unanswered requests.
     Retry = "ask again";
     /// When it fires, the holder extends its lease.
     Extend(lock: Item) = "extend the lease";
@@ -58,13 +58,13 @@ timers! { Timer;
 pub struct Client {
     /// Requests for locks and writes so far.
     pub requests: u32,
-    /// How it stands with each lock, as far as it knows.
+    /// The client's state for each lock, as far as the client knows.
     pub holds: [Hold; 2],
     /// The write that is not answered yet.
     pub write: Option<PendingWrite>,
 }
 
-/// How a client believes to stand with a lock.
+/// A client's state for one lock, as far as the client knows.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub enum Hold {
     /// The client neither holds nor wants the lock.
@@ -72,20 +72,20 @@ pub enum Hold {
     Free,
     /// The client has asked for the lock.
     Asking {
-        /// As whom.
+        /// The owner id under which the client requests the lock.
         owner: Owner,
-        /// When the client first requested the lock, by its own clock.
+        /// The request time from which the lease will count, by the client's clock. Each retry updates it until the first grant arrives.
         asked: LocalTime,
-        /// Services that gave it.
+        /// The services that have granted the lock.
         given: RoleSet,
         /// Services that refused.
         refused: RoleSet,
-        /// The operation that asked for it; none if it is for a job of the client's own.
+        /// The user operation that requested the lock; `None` for a job of the client's own.
         wish: Option<OperationId>,
     },
     /// The client believes that it holds the lock.
     Held {
-        /// As whom.
+        /// The owner id under which the client holds the lock.
         owner: Owner,
         /// The token that goes with each write.
         token: u32,
@@ -95,18 +95,18 @@ pub enum Hold {
         depth: u8,
         /// Services that extended the lease since `extended`.
         given: RoleSet,
-        /// Services that said that it is not theirs to extend.
+        /// The services that refused the latest renewal, because this owner does not hold the lock there.
         refused: RoleSet,
         /// When the client last asked to extend the lease, by its own clock.
         extended: LocalTime,
     },
-    /// The client has released the lock, and not every service has confirmed the release.
+    /// The client has released the lock, and waits for a majority of the services to confirm the release.
     Releasing {
-        /// As whom.
+        /// The owner id under which the client held the lock.
         owner: Owner,
         /// Services that have not answered.
         silent: RoleSet,
-        /// The operation that asked for it.
+        /// The user operation that requested the release; `None` for a job of the client's own.
         operation: Option<OperationId>,
     },
 }
@@ -116,7 +116,7 @@ pub enum Hold {
 pub struct PendingWrite {
     /// The lock.
     pub lock: Item,
-    /// As whom.
+    /// The owner id under which the client writes.
     pub owner: Owner,
     /// The owner's token.
     pub token: u32,
@@ -124,7 +124,7 @@ pub struct PendingWrite {
     pub number: u32,
     /// The word that is written.
     pub value: Word,
-    /// The operation that asked for it; none if it ends a job.
+    /// The user operation that requested the write; `None` if the write ends a job of the client's own.
     pub operation: Option<OperationId>,
 }
 
@@ -135,7 +135,7 @@ pub struct Lease {
     pub owner: Option<Owner>,
     /// The token of the last grant; 0 before the first.
     pub token: u32,
-    /// When the lease is over by the service's clock: only the twin that trusts clocks looks at it.
+    /// When the lease expires, by the service's clock. Only the faulty variant that trusts its clock acts on this time.
     pub until: LocalTime,
     /// How the last lease ended.
     pub ended: Ended,
@@ -144,43 +144,43 @@ pub struct Lease {
 /// How a lease ended.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub enum Ended {
-    /// None has ended yet, or its time was over.
+    /// The lease ran until its timer fired, or no lease has ended yet.
     #[default]
     InTime,
     /// The lease's owner released it.
     ByOwner,
-    /// Somebody else did.
+    /// Another owner released the lease. Only a faulty variant allows this.
     ByOther {
         /// The owner of the lease.
         owner: Owner,
         /// The owner that released it.
         by: Owner,
     },
-    /// The clock said that it was over before its timer fired.
+    /// This owner's lease expired by the service's clock before its timer fired.
     Early(Owner),
 }
 
 /// A lock service.
 #[derive(Debug, Clone, Default, Hash)]
 pub struct Service {
-    /// Each lock.
+    /// The lease of each lock.
     pub leases: [Lease; 2],
-    /// The owners that wait for each, first come first served.
+    /// For each lock, the first-in, first-out queue of waiting owners, each with its request time by the client's clock.
     pub lines: [VecDeque<(Owner, LocalTime)>; 2],
 }
 
 /// The storage: what each lock protects.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct Storage {
-    /// Each object.
+    /// The object that each lock protects.
     pub objects: [Object; 2],
     /// Writes refused because of their token.
     pub refused: u32,
-    /// The last write of each client, by number, and whether it was stored: one that comes twice is answered alike.
+    /// For each client, the number of its last write and whether that write was stored. A duplicate gets the same reply.
     pub answered: [(u32, bool); CLIENTS_MAX],
 }
 
-/// Something stored.
+/// The stored object that one lock protects.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct Object {
     /// The word, and who wrote it.

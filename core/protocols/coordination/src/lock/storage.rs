@@ -6,7 +6,7 @@ use super::{Lock, rules};
 use playground_engine::prelude::*;
 
 impl Plays<Storage> for Lock {
-    /// All of it.
+    /// The storage's whole state is durable.
     type Disk = Storage;
 
     fn on_start(&self, _: &mut Ctx<'_, Self>, disk: Storage) -> Storage {
@@ -22,7 +22,7 @@ impl Plays<Storage> for Lock {
         let Msg::Write { lock, owner, token, number, value } = msg else { return };
         let (last, was_stored) = s.answered[owner.client.index()];
         if number <= last {
-            // It comes twice, or was overtaken by the client's next one.
+            // The write is a duplicate, or the client's next write has overtaken it.
             if number == last {
                 ctx.why(&rules::ANSWERS_AGAIN, [], owner.client);
                 ctx.send(from, answer(number, was_stored));
@@ -30,7 +30,7 @@ impl Plays<Storage> for Lock {
             return;
         }
         let highest = s.objects[lock as usize].fence;
-        // Without tokens that grow together there is nothing to compare.
+        // Redlock's services count their tokens independently, so the storage cannot compare them.
         let is_fenced = self.has_tokens() && !self.is_unfenced;
         let is_in_order = self.has_tokens() && token >= highest;
         let is_stored = is_in_order || !is_fenced;

@@ -11,16 +11,22 @@ pub(super) static TOUR: Tour = Tour {
     ..Tour::of(STEPS)
 };
 
-/// The client that pauses, the one that writes meanwhile, and the storage.
+/// The client that is paused.
 const SLEEPER: NodeId = NodeId(0);
+/// The client that writes while the first client is paused.
 const OTHER: NodeId = NodeId(1);
+/// The storage node.
 const STORAGE: NodeId = NodeId(3);
 
-/// Operations of a client, the key that it locks, and the values that the two write.
+/// Index of the operation that requests a lock.
 const LOCK: u8 = 0;
+/// Index of the operation that writes a value.
 const WRITE: u8 = 1;
+/// The operation argument for lock x.
 const X: u64 = 0;
+/// The operation argument for “cat”, which the paused client writes.
 const CAT: u64 = 0;
+/// The operation argument for “dog”, which the other client writes.
 const DOG: u64 = 1;
 
 tour_steps! { list STEPS;

@@ -9,7 +9,7 @@ use playground_engine::toolkit::wait_for;
 use playground_engine::value::{listed, or};
 use playground_engine::view::Tint;
 
-/// The standings that a client can have with a lock.
+/// The label and tint of each state in the chart of lock holders: idle, waiting, holding, or wrongly believing to hold the lock.
 pub(super) const STANDINGS: [Option<(&str, Tint)>; 4] = [
     None,
     Some(("waits", Tint::Plain)),
@@ -18,7 +18,7 @@ pub(super) const STANDINGS: [Option<(&str, Tint)>; 4] = [
 ];
 
 impl Lock {
-    /// The standing of each client with the lock on x: two bits for each, its position in [`STANDINGS`].
+    /// Returns each client's state for lock x, packed as two bits per client: the state's index in [`STANDINGS`].
     pub(super) fn standings(&self, nodes: &Nodes<Self>) -> u64 {
         let truth = holder(self, nodes, 0).map(|owner| owner.client);
         let standing = |id| match nodes.playing::<Client>(id).map(|client| client.holds[0]) {
@@ -97,7 +97,7 @@ impl Lock {
     }
 }
 
-/// The phase that a client takes itself to be in; of two locks, the earlier phase.
+/// Returns the phase that client `id` believes it is in. If it uses both locks, returns the earlier phase.
 pub(super) fn track(nodes: &Nodes<Lock>, id: NodeId) -> Option<PhaseTrack> {
     let client = nodes.playing::<Client>(id)?;
     let phase = |hold: &Hold| match hold {

@@ -13,11 +13,11 @@ use playground_engine::toolkit::load::Load;
 use playground_engine::toolkit::shown::Shown;
 use std::time::Duration;
 
-/// The longest wait of the twin that knows no limits, in microseconds.
+/// The backoff cap of the faulty variant without limits, in microseconds.
 const FOR_EVER_US: u64 = 3_600 * S;
 
 impl Plays<Client> for Retry {
-    /// How many orders it has made, so that no key comes twice.
+    /// The client's order counter. It survives a crash, so that no idempotency key is reused.
     type Disk = u32;
 
     fn on_start(&self, ctx: &mut Ctx<'_, Self>, orders: u32) -> Client {
@@ -42,14 +42,14 @@ impl Plays<Client> for Retry {
         c.orders
     }
 
-    /// The server answers, or turns the client away.
+    /// Handles a message from the server: an answer, an error, a rejection, or advice on which defence to use.
     fn on_message(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, _: NodeId, msg: Msg) {
         if let Msg::Advice { defence } = msg {
             ctx.why(&rules::HEEDS, [], defence);
             (c.has_budget, c.budget, c.mood) = (defence != Defence::Nothing, Budget::default(), Mood::Fine);
         }
         let Some(([number, attempt], cause)) = msg.ends() else { return };
-        // An attempt that was given up is over: nobody listens to its answer.
+        // The client ignores the answer to an attempt that it no longer waits for.
         let is_awaited = |order: &Order| order.number == number && order.attempt == attempt && order.is_sent;
         match (c.open.iter().position(is_awaited), cause) {
             (None, _) if self.is_lookup => ctx.why(&rules::DATA_TOO_LATE, [false], (number, attempt)),
@@ -112,7 +112,7 @@ impl Retry {
         }
     }
 
-    /// Orders a ticket: somebody asked for it, or the client does by itself.
+    /// Starts an order or lookup. `operation` is the user operation that requested it; `None` if the client orders by itself.
     fn order(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, operation: Option<OperationId>) {
         if c.open.len() >= OPEN_MAX {
             ctx.why(&rules::TOO_MANY, [false], OPEN_MAX);
@@ -159,7 +159,7 @@ impl Retry {
         self.end(ctx, operation, true);
     }
 
-    /// An attempt came to nothing. The order is sent again if there are attempts left and the budget pays for it.
+    /// Handles a failed attempt: schedules a retry if attempts are left and the retry budget allows it, and gives up otherwise.
     fn fail(&self, ctx: &mut Ctx<'_, Self>, c: &mut Client, at: usize, cause: Cause) {
         let Order { number, attempt, waited_us, operation, .. } = c.open[at];
         ctx.cancel_timer(Timer::Patience(number));
@@ -199,7 +199,7 @@ impl Retry {
         ctx.set_timer(Timer::Again(number), wait_us, wait_us);
     }
 
-    /// An order has ended. With closed load the client thinks of the next only now.
+    /// Reports the outcome of an order. Under closed-loop load, also schedules the client's next order.
     fn end(&self, ctx: &mut Ctx<'_, Self>, operation: Option<OperationId>, is_ok: bool) {
         ctx.returned(operation, if is_ok { Outcome::Ok(vec![]) } else { Outcome::Fail });
         if self.load == Load::Closed {
@@ -208,7 +208,7 @@ impl Retry {
     }
 }
 
-/// An order's number among those of all clients, for measures.
+/// Returns an id for this client's order `number` that is unique across clients. The measures use it.
 fn key(ctx: &Ctx<'_, Retry>, number: u32) -> u64 {
     u64::from(ctx.me().0) << 24 | u64::from(number & 0xff_ffff)
 }

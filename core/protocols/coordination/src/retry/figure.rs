@@ -35,7 +35,7 @@ impl Retry {
     pub(super) fn figures_of(&self, past: &Past<'_, Self>) -> Vec<Figure> {
         let server = past.nodes.playing::<Server>(SERVER);
         let busy = server.map(|server| &server.busy);
-        // A queue and a rate say little about the single orders of one client.
+        // For one client that orders on command, the attempts of an order say more than the queue or the load.
         let (main, second) = match self.think_us {
             0 if self.clients == 1 && !self.is_lookup => (attempts::figure(past, self.ignores_keys), None),
             _ if self.is_together => (self.queue(past, busy), Some(self.bursts(past))),

@@ -16,7 +16,7 @@ pub struct Ghost {
     sales: Keys,
     /// The server's count of sales at the last observation.
     sold: u32,
-    /// The order that the server was working on then.
+    /// The order that the server was working on at the last observation.
     in_work: Option<OrderId>,
     /// For each client, the last order for which it was told that it has a ticket.
     tickets: Vec<Option<u32>>,
@@ -35,7 +35,7 @@ impl Ghost {
             (Cell::Up(Part::Client(client)), _) => self.observe_client(actor, client),
             (Cell::Down(_), None) => {}
             (Cell::Down(disk), Some(_)) if actor == SERVER => self.roll_back(disk),
-            // Orders that a hanging disk never took were never sent.
+            // An order that a hanging disk had not written was never sent, so its number can safely be used again.
             (Cell::Down(_), Some((_, DiskLoss::Unwritten))) => {}
             // The client will use its numbers again, for other orders.
             (Cell::Down(_), Some(_)) => {

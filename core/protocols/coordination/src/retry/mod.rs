@@ -82,14 +82,14 @@ const SELLER: Role = Role::server("s");
 const CLIENT: Role = Role::client("c");
 
 parts! { Retry: Part, Disk;
-    /// Orders tickets.
+    /// A client, which orders tickets.
     Client(Client) = CLIENT;
     /// The server, which sells tickets.
     Server(Server) = SELLER;
 }
 
 impl Plays<Server> for Retry {
-    /// The keys of what it sold, and how much that is, in one write.
+    /// The idempotency keys of the sold orders and the number of tickets sold. Both are stored in one write.
     type Disk = (Keys, u32);
 
     fn on_start(&self, ctx: &mut Ctx<'_, Self>, (keys, sold): (Keys, u32)) -> Server {
@@ -136,7 +136,7 @@ impl Retry {
         Capacity { work_us, slow_by, line_max: self.line_max as usize, patience_us }
     }
 
-    /// The server has worked for an order: it sells a ticket, unless it has done so before (Leach 2017).
+    /// Sells a ticket for a processed order, unless the order's idempotency key is already recorded (Leach 2017).
     fn sell(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, job: Job) {
         let (client, number) = (job.client, job.number);
         let is_new = !s.keys.has(client, number);
@@ -147,7 +147,7 @@ impl Retry {
                 ctx.why(&rules::SELLS_TWICE, [false], values);
                 s.sold_twice = Some(values);
             }
-            // In a storm nearly everything comes twice.
+            // In a storm nearly every order is a duplicate, so a duplicate is a background step while other requests are queued.
             false if s.busy.line.is_empty() => ctx.why(&rules::KNOWS, [false], values),
             false => ctx.why(&rules::KNOWS_TOO, [false], values),
         }
@@ -238,7 +238,7 @@ impl Protocol for Retry {
         ghost.refresh(nodes);
     }
 
-    /// Orders at the server, where all come at once: the mean of a second would hide their waves.
+    /// Returns the server's queue length if all clients order at once, and 0 otherwise. A mean per second would hide the bursts.
     fn level(&self, nodes: &Nodes<Self>) -> u64 {
         match nodes.state(SERVER) {
             Some(Part::Server(server)) if self.is_together => server.busy.line.len() as u64,

@@ -28,7 +28,7 @@ fn over_limits(
     actor: NodeId,
 ) -> Option<(u64, u64, u32, Duration)> {
     nodes.playing::<Client>(actor)?.open.iter().find_map(|order| {
-        // An order that waits to be sent again is beyond its attempts already.
+        // For an order in backoff, the planned attempt already counts against the limit.
         let attempt = u64::from(order.attempt) + u64::from(!order.is_sent);
         let is_within =
             (protocol.is_lookup || attempt <= protocol.attempts) && order.waited_us <= protocol.cap_us;

@@ -17,7 +17,7 @@ timers! { Timer;
     Patience(number: u32) = "timeout";
     /// When it fires, a client sends this order again.
     Again(number: u32) = "back-off";
-    /// One of the server's.
+    /// One of the server's timers.
     Server(timer: ServerTimer) = timer.label();
     /// When it fires, a client looks up its data. It replaces `Next` in a run with lookups.
     NextLookup = "next request";
@@ -44,9 +44,9 @@ pub struct Client {
     pub has_budget: bool,
     /// The client's retry budget.
     pub budget: Budget,
-    /// How it went lately, to be told once and not again for each order.
+    /// The outcome of the client's recent orders. Only the first retry or abandoned order of a series is explained prominently.
     pub mood: Mood,
-    /// The number of the last order that was answered in this life. Only the detector of lost writes reads it.
+    /// The number of the last order that was answered since the client started. Only the detector of lost writes reads it.
     pub last_ticket: Shown<Option<u32>>,
 }
 
@@ -69,11 +69,11 @@ pub struct Order {
     pub number: u32,
     /// The number of times that the order has been sent.
     pub attempt: u32,
-    /// Whether an answer to the last attempt is awaited; if not, the next attempt is.
+    /// Whether the client is waiting for the answer to the last attempt. If not, it is backing off before the next attempt.
     pub is_sent: bool,
     /// How long the client waited before the last retry, or is waiting. Microseconds.
     pub waited_us: u64,
-    /// The operation that asked for it.
+    /// The user operation that started the order; `None` if the client ordered by itself.
     pub operation: Option<OperationId>,
 }
 
@@ -86,6 +86,6 @@ pub struct Server {
     pub keys: Keys,
     /// Tickets sold.
     pub sold: u32,
-    /// The last order that got a second ticket: whose, and its number.
+    /// The client and the number of the last order that got a second ticket.
     pub sold_twice: Option<(NodeId, u32)>,
 }

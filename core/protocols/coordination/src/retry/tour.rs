@@ -15,17 +15,20 @@ use playground_engine::view::{NodeFrame, Panel};
 pub(super) static TOUR: Tour =
     Tour { params: &[("line", 18)], seed: 1, tempo: 200, charts: &["Load"], ..Tour::of(STEPS) };
 
-/// Operations of the server, and the defence that it can tell its clients to use.
+/// Index of the operation that slows the server down.
 const SLOW: u8 = 1;
+/// Index of the operation by which the server advises its clients to use a defence.
 const ADVISE: u8 = 4;
+/// The argument of `ADVISE` that selects a retry budget.
 const BUDGET: u64 = 1;
 
 /// Message latency in microseconds, long enough for a message to be visible at the tour's speed.
 const LATENCY_US: u32 = 40_000;
 /// Time after the server's recovery from which an overload counts as lasting, in microseconds.
 const MOMENT_US: u64 = 700 * MS;
-/// Queue lengths at which the tour calls the queue shorter, and short.
+/// Maximum queue length at which the tour says that the queue shrinks, in requests.
 const SHORTER: i64 = 13;
+/// Maximum queue length at which the tour calls the queue nearly empty, in requests.
 const SHORT: i64 = 3;
 
 tour_steps! { list STEPS;

@@ -46,7 +46,7 @@ impl Retry {
         if !lens.panels {
             return view;
         }
-        // To a tenth.
+        // The remaining tokens, rounded down to a tenth.
         let left = Value::Decimal(i64::from(client.budget.hundredths) / 10 * 100);
         let budget = or(client.has_budget.then_some((left, " left")), "none");
         let limits = [

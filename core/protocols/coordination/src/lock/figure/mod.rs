@@ -16,7 +16,7 @@ use writes::Write;
 
 type Snapshot<'a> = timeline::Snapshot<'a, Lock>;
 
-/// The steps that the figure is drawn from.
+/// The number of recent steps that the figure is drawn from.
 pub(super) const STEPS: u64 = 600;
 /// The most leases on x that are shown, so that each has room for its label.
 const LEASES_MAX: usize = 4;
@@ -63,7 +63,7 @@ fn leases(protocol: &Lock, past: &Past<'_, Lock>) -> Figure {
         chart.locks.push(Item::Y);
     }
 
-    // A lease allows for a client that outlives it. That is harm only once a property is violated.
+    // A client may outlive its lease. Its stale belief is drawn as harmful only once a property is violated.
     let is_harmful =
         writes.iter().any(|write| write.fate == Fate::WronglyAccepted) || chart.broken_lease().is_some();
     let stale = if is_harmful { BarKind::Wrong } else { BarKind::Mistaken };

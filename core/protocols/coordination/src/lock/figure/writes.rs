@@ -22,7 +22,7 @@ pub(super) struct Write {
 }
 
 impl Chart<'_, '_> {
-    /// Returns the write in a message, unless the storage took it for a repetition.
+    /// Returns the write that `message` carries, unless the storage treated it as a duplicate.
     pub(super) fn write(&self, message: &PastMessage<Msg>) -> Option<Write> {
         let Msg::Write { lock, owner, token, value, .. } = *message.msg else { return None };
         let ended = message.end.map_or(self.past.now, |end| end.at);
