@@ -1261,8 +1261,13 @@ function openingTable(nodes, run) {
   return { title: "The value and its copies, at the start", grid: { columns: ["holds", "activity"], rows } };
 }
 
-/** @type {(nodes: Snapshot<State>[], run: Drawn) => Figure} */
+/** @type {(nodes: Snapshot<State>[], run: Drawn) => Figure[]} */
 function figure(nodes, run) {
+  return [timeline(nodes, run), spaceTime(nodes, run)];
+}
+
+/** @type {(nodes: Snapshot<State>[], run: Drawn) => Figure} */
+function timeline(nodes, run) {
   const store = /** @type {Snapshot<State>} */ (nodes[0]);
   const cache = /** @type {Snapshot<State>} */ (nodes[1]);
   const clients = nodes.slice(2);
@@ -1360,6 +1365,120 @@ function memcacheSummary(nodes, run) {
   if (run.crashes.length > 0) return `${start}.`;
   const hits = total(nodes, "hits");
   return `${start}. Reads answered by the store: ${total(nodes, "misses")}. By m1: ${hits}.`;
+}
+// #endregion
+
+// #region Pictures: the space-time diagram
+/** @typedef {NonNullable<Figure["lanes"]>} Lanes */
+/** @typedef {Omit<Lanes["events"][number], "row">} Outcome */
+/** @typedef {Outcome & { row: string, step: number }} Moment A step that is drawn. */
+
+/** The number of recent moments that the diagram holds. */
+const MOMENTS_DRAWN = 30;
+
+/** @type {(note: string, value: number | undefined) => Outcome} */
+function valueOutcome(note, value) {
+  return { note, text: value, tone: toneOf(value) };
+}
+
+/** Returns what a step has done to a value or a lease, if anything. @type {(id: string, change: Change, run: Drawn) => Outcome | null} */
+function outcomeOf(id, change, run) {
+  const { before, state, body } = change;
+  if (!before) return null;
+  if (id === STORE) {
+    if (valueOf(state) > valueOf(before)) return valueOutcome("stores", valueOf(state));
+    if (body) return body.type === "update" && state.pending.length > 0 ? { note: "waits" } : null;
+    if (before.isRecovering && !state.isRecovering) return { note: "recovered" };
+    return Object.keys(state.leases).length < Object.keys(before.leases).length ? { note: "lease ends" } : null;
+  }
+  if (isRefusedSet(change, run)) return { note: "refuses" };
+  if (body?.type === "set") return valueOutcome("caches", body.value);
+  if (body?.type === "delete") return { note: "deletes" };
+  if (before.open?.type === "write" && !state.open) return { note: "done" };
+  if (state.hits + state.misses > before.hits + before.misses) {
+    // Hits of background reads would crowd out the messages.
+    if (!body && !run.calls.some((call) => call.node === id && call.requestedAtMs === change.atMs)) return null;
+    return valueOutcome("reads", body?.value ?? state.copy?.value);
+  }
+  return before.copy && !state.copy ? { note: body ? "drops copy" : "copy ends" } : null;
+}
+
+/** Returns whether an outcome is the read or the set that the run's example blames. @type {(moment: Moment, run: Drawn) => boolean} */
+function isBlamed({ row, step, text }, { example }) {
+  return example?.step === step && example.nodes.includes(row) && text !== undefined && text === example.data?.value;
+}
+
+/** Returns the recent crashes, and the steps that have a message or an outcome. @type {(rows: string[], run: Drawn) => Moment[]} */
+function momentsOf(rows, run) {
+  const messageSteps = new Set(run.messages.flatMap(({ sent, received }) => [sent, received]));
+  const moments = rows.flatMap((row) => {
+    const crashSteps = new Set(run.crashes.filter(({ node }) => node === row).map(({ step }) => step));
+    return changesOf(row, run).flatMap((change, index, changes) => {
+      const { step } = change;
+      if (crashSteps.has(step)) return { row, step, text: "–", note: "crashes" };
+      if (crashSteps.has(changes[index - 1]?.step ?? -1)) return { row, step, note: "restarts" };
+      const outcome = outcomeOf(row, change, run);
+      return outcome || messageSteps.has(step) ? { ...outcome, row, step } : [];
+    });
+  });
+  return moments.sort((a, b) => a.step - b.step).slice(-MOMENTS_DRAWN);
+}
+
+/**
+ * Returns the column of each moment. An outcome begins a new column, because the order of outcomes decides a race.
+ *
+ * @type {(moments: Moment[], run: Drawn) => number[]}
+ */
+function columnsOf(moments, run) {
+  const sendOf = new Map(run.messages.map(({ received, sent }) => [received, sent]));
+  /** @type {Moment[]} The moments in the current column. */
+  let shared = [];
+  let column = 0;
+  return moments.map((moment) => {
+    const { row, step, note } = moment;
+    if (shared.some((other) => note || other.row === row || other.step === sendOf.get(step))) {
+      column += 1;
+      shared = [];
+    }
+    shared.push(moment);
+    return column;
+  });
+}
+
+/** Puts the clients between the cache and the store, or around the store. @type {(nodes: Snapshot<State>[], run: Drawn) => string[]} */
+function laneNames(nodes, { params }) {
+  const clients = nodes.slice(2).map(({ id }) => id);
+  if (params.mode === "memcache") return [CACHE, ...clients, STORE];
+  return clients.toSpliced(Math.floor(clients.length / 2), 0, STORE);
+}
+
+/**
+ * Draws the messages and their outcomes. Messages that neither carry nor change a value are thin.
+ *
+ * @type {(nodes: Snapshot<State>[], run: Drawn) => Figure}
+ */
+function spaceTime(nodes, run) {
+  const rows = laneNames(nodes, run);
+  const moments = momentsOf(rows, run);
+  const eventAt = new Map(moments.map(({ step }, index) => [step, index]));
+  const columns = columnsOf(moments, run);
+  const events = moments.map((moment, index) => {
+    const { row, text, note, tone } = moment;
+    return { row, text, note, tone, column: columns[index], harmful: isBlamed(moment, run) };
+  });
+  const messages = run.messages.flatMap(({ to, body, sent, received, lost }) => {
+    const sending = eventAt.get(sent);
+    const receipt = received === null ? null : eventAt.get(received);
+    if (sending === undefined || receipt === undefined) return [];
+    const { text, tone } = label(body);
+    const thin = !body.value && !["update", "invalidate", "delete"].includes(body.type);
+    return { type: body.type, to, sent: sending, received: receipt, lost, text: text ?? "", tone: tone ?? toneOf(), thin };
+  });
+  return {
+    title: "The latest messages, in order but not to scale",
+    lanes: { rows, events, messages },
+    conclusion: run.sinceMs === 0 && run.messages.length === 0 ? "No message has been sent yet." : "",
+  };
 }
 // #endregion
 
