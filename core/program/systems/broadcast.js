@@ -1049,6 +1049,7 @@ function lanesOf(nodes, run) {
   const events = [];
   /** @type {NonNullable<Lanes["spans"]>} */
   const spans = [];
+  const rows = laneNames(nodes, run);
   const sendOf = new Map(run.messages.map(({ received, sent }) => [received, sent]));
   const eventAt = new Map();
   const freeColumns = new Map();
@@ -1059,12 +1060,15 @@ function lanesOf(nodes, run) {
     now = Math.max(now, (send?.column ?? -1) + 1, freeColumns.get(row) ?? 0);
     // An arrow through an unrelated event would look like two arrows.
     const receipt = { row, column: now };
-    if (send && events.some((event) => isHalfway(event, send, receipt))) now += 1;
+    if (send && events.some((event) => isHalfway(event, send, receipt, rows))) now += 1;
     eventAt.set(step, events.length);
     events.push(...added.map((event, index) => ({ ...event, row, column: now + index })));
     // A bar needs a column for its label.
     freeColumns.set(row, now + added.length + (awaited ? 1 : 0));
-    if (openSpans.has(row)) openSpans.get(row).to = eventAt.get(step);
+    const span = openSpans.get(row);
+    if (span) span.to = eventAt.get(step);
+    // A wait that goes on without a delivery is labelled only in its last part, which leaves room for the arrows.
+    if (span && awaited && added.every(({ text }) => !text)) span.text = "";
     openSpans.delete(row);
     if (!awaited) continue;
     spans.push({ from: events.length - 1, text: `awaits ${awaited}` });
@@ -1091,13 +1095,38 @@ function lanesOf(nodes, run) {
     };
   });
   const columns = Math.max(4, ...freeColumns.values()) + (openSpans.size > 0 ? 1 : 0);
-  return { rows: nodes.map(({ id }) => id), columns, events, spans, messages };
+  return { rows, columns, events, spans, messages: labelledOnce(messages) };
 }
 
-/** @type {(event: Event, from: Event, to: Event) => boolean} */
-function isHalfway(event, from, to) {
+/**
+ * Of the copies that leave one event, only the first to arrive keeps its label. The label of a long arrow can stray to another arrow.
+ *
+ * @type {(arrows: NonNullable<Lanes["messages"]>) => Lanes["messages"]}
+ */
+function labelledOnce(arrows) {
+  const arrival = (/** @type {typeof arrows[number]} */ { received }) => received ?? Number.MAX_SAFE_INTEGER;
+  const byArrival = arrows.toSorted((a, b) => arrival(a) - arrival(b));
+  return arrows.map((arrow) => {
+    const first = byArrival.find(({ sent, text }) => sent === arrow.sent && text === arrow.text);
+    return arrow === first ? arrow : { ...arrow, text: "" };
+  });
+}
+
+/**
+ * Every message starts or ends at the sequencer. With its lane in the middle, the fewest arrows cross a lane.
+ *
+ * @type {(nodes: Snapshot<State>[], run: ShownRun) => string[]}
+ */
+function laneNames(nodes, { params }) {
+  const ids = nodes.map(({ id }) => id);
+  if (params.mode !== "sequencer") return ids;
+  return ids.filter((id) => id !== SEQUENCER).toSpliced(Math.floor(ids.length / 2), 0, SEQUENCER);
+}
+
+/** @type {(event: Event, from: Event, to: Event, rows: string[]) => boolean} */
+function isHalfway(event, from, to, rows) {
   const x = (/** @type {Event} */ { column = 0 }) => column;
-  const y = (/** @type {Event} */ { row }) => Number(row.slice(1));
+  const y = (/** @type {Event} */ { row }) => rows.indexOf(row);
   return [x, y].every((axis) => 2 * axis(event) === axis(from) + axis(to));
 }
 
