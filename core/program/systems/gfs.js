@@ -56,6 +56,7 @@ const BUSY = 11;
 // The sections that steps cite.
 const READS = "GFS §2.4";
 const LEASES = "GFS §3.1";
+const DATA_FLOW = "GFS §3.2";
 const APPEND = "GFS §3.3";
 const STALE = "GFS §4.5";
 // #endregion
@@ -198,11 +199,14 @@ function onGrant(node, { version, replicas }) {
   node.why("becomes the primary", LEASES, { elected: "new primary" });
 }
 
-/** Buffers data. The record has no offset yet. @type {Handler<Chunkserver>} */
-function onPush(node, { src, attempt, record }) {
-  node.state.pushed[src] = record;
-  node.send(src, { type: "push_ok", attempt });
-  node.why(`buffers the data of ${record.text}`, LEASES, "routine");
+/** Buffers data, and passes it along the `chain`, if any. The record has no offset yet. @type {Handler<Chunkserver>} */
+function onPush(node, { src, client = src, attempt, record, chain = [] }) {
+  node.state.pushed[client] = record;
+  node.send(client, { type: "push_ok", attempt });
+  const [next, ...rest] = chain;
+  if (!next) return node.why(`buffers the data of ${record.text}`, LEASES, "routine");
+  node.send(next, { type: "push", client, attempt, record, chain: rest });
+  node.why(`buffers the data of ${record.text}, and passes it on to ${next}`, DATA_FLOW);
 }
 
 /** As a secondary, writes buffered data at the primary's offset. @type {Handler<Chunkserver>} */
@@ -400,6 +404,12 @@ function beginAttempt(node, hasTimedOut = false) {
     const replica = cached.replicas.includes(from) ? from : cached.replicas[0];
     node.send(replica, { type: "fetch", attempt });
     node.why(`reads from ${replica}, which is among the locations that it has cached`, READS);
+  } else if (node.params.pipeline) {
+    open.awaited = cached.replicas;
+    // The chain need not begin at the primary. In the paper it begins at the nearest replica.
+    const [first, ...chain] = cached.replicas.toReversed();
+    node.send(String(first), { type: "push", attempt, record: { id, text }, chain });
+    node.why(`pushes the data of ${text} to ${first}, the first replica of the chain`, DATA_FLOW, { began: "data pushed" });
   } else {
     open.awaited = cached.replicas;
     for (const replica of cached.replicas) {
@@ -585,6 +595,11 @@ export default {
       title: "Ignore version numbers",
       help: "The master lists any chunkserver that comes back with the chunk.",
     },
+    pipeline: {
+      default: false,
+      title: "Push data along a chain",
+      help: "As in the paper, the client sends the data only once, and each replica passes it to the next.",
+    },
   },
   timed: true,
   faults: ["crash", "partition", "loss", "delay", "duplication", "pause"],
@@ -740,7 +755,9 @@ export default {
       `There is one chunk, and an offset holds one record. The paper's chunks hold 64 MB, and are
         padded if a record does not fit. Here only a missed write leaves padding.
         There is no namespace, checksum or re-replication.`,
-      "A client sends the data to each replica itself. The paper pipelines it along a chain.",
+      `By default a client sends the data to each replica itself. The paper pipelines it along a chain,
+        to save the client's bandwidth. Here bandwidth is unlimited, so the optional chain only adds
+        hops. With three replicas, its appends time out over links of more than 31 ms.`,
       `A secondary writes each record at its offset as it arrives. In the paper it follows the
         primary's serial numbers.`,
       "By default a lease lasts a second instead of 60. A lease is never extended.",
@@ -868,6 +885,12 @@ export default {
         run 60 s
         c1 appends B
         until c1 completes`,
+    },
+    pipeline: {
+      title: "Data flows along a chain",
+      caption: "c1 sends A only once, and the replicas pass it on. The order still comes from the primary s1.",
+      params: { pipeline: true },
+      run: "c1 appends A\nuntil c1 completes",
     },
   },
   show: { place: "beside", steps: 200, label, fields, topology, phases: tracks, inspect },
@@ -1051,8 +1074,8 @@ function label({ type, record, chunk, offset, error, version, primary, isRead })
 }
 
 /** @param {Body} body */
-function fields({ type, record, chunk, attempt, id, client, offset, version, isRead, hasTimedOut }) {
-  if (type === "push") return { record: record.text, attempt };
+function fields({ type, record, chain, chunk, attempt, id, client, offset, version, isRead, hasTimedOut }) {
+  if (type === "push") return { record: record.text, attempt, "then to": chain?.join(", ") || undefined };
   if (type === "order") return { "data of": `request ${id}`, attempt };
   if (type === "forward") return { "data of": `request ${id} by ${client}`, offset, version };
   if (type === "fetch_ok") return { records: lastRecords(chunk, chunk.length) || null, attempt };
@@ -1329,7 +1352,7 @@ function phaseCells(client, append, nodes, run) {
   const primary = masterOf(nodes).primary ?? "primary";
   const texts = [
     reached > 0 ? `primary is ${primary}` : "ask the master",
-    `${append?.request.record ?? "data"} to all replicas`,
+    `${append?.request.record ?? "data"} ${run.params.pipeline ? "along the chain" : "to all replicas"}`,
     `${primary} picks offset`,
     "all write it there",
     reached === PHASES.length ? `at offset ${append?.reply.offset}` : `${primary} tells ${client.id}`,
