@@ -96,6 +96,15 @@ impl Rect {
         (self.x..self.right()).contains(&at.x) && (self.y..self.y + self.h).contains(&at.y)
     }
 
+    /// Returns whether the straight line from `from` to `to` passes through the rectangle.
+    pub(crate) fn is_crossed_by(&self, from: Point, to: Point) -> bool {
+        let side =
+            |corner: Point| (to.x - from.x) * (corner.y - from.y) > (to.y - from.y) * (corner.x - from.x);
+        let sides = self.corners().map(side);
+        let bounds = Self::around(from.lerp(to, 0.5), (to.x - from.x).abs(), (to.y - from.y).abs());
+        self.overlaps(&bounds) && sides.contains(&true) && sides.contains(&false)
+    }
+
     /// Returns the distance to another rectangle. It is negative if they overlap.
     pub fn gap(&self, other: &Self) -> f64 {
         let both = self.union(other);

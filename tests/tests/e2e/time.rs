@@ -1,8 +1,8 @@
 //! Time: a story opens paused, plays, stops, goes back and forth, and ends.
 
 use crate::steps::{
-    TOGGLE, at_step, click_text, flights, focus, from_menu, place, ready, says, set_value, step, texts,
-    titled, until_label, until_playing,
+    TOGGLE, at_step, click_text, flights, focus, from_menu, open_run, place, ready, says, set_value, step,
+    texts, titled, until_label, until_playing,
 };
 use anyhow::Result;
 use playground_tests::{Page, Visit};
@@ -231,11 +231,15 @@ fn on_a_slow_machine_autoplay_starts_at_the_step_of_the_link() {
     });
 }
 
-/// Counts the animation frames, and the messages that they show without a position.
-const COUNT_UNPLACED: &str = "window.seen = { frames: 0, unplaced: 0 };
+/// Counts the animation frames, the messages that they show without a position, and the drawings that do not fill their stage.
+const COUNT_UNPLACED: &str = "window.seen = { frames: 0, unplaced: 0, unfitted: 0 };
     const look = () => {
         const unplaced = [...document.querySelectorAll('.flight:not([transform])')];
         seen.unplaced += unplaced.filter(flight => getComputedStyle(flight).opacity !== '0').length;
+        for (const drawing of document.querySelectorAll('.stage-figure > .stage-svg')) {
+            const [own, stage] = [drawing, drawing.parentNode].map(element => element.getBoundingClientRect());
+            seen.unfitted += Math.abs(own.width - stage.width) + Math.abs(own.height - stage.height) > 4;
+        }
         seen.frames += 1;
         requestAnimationFrame(look);
     };
@@ -243,7 +247,7 @@ const COUNT_UNPLACED: &str = "window.seen = { frames: 0, unplaced: 0 };
 
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
-fn a_slow_computer_never_paints_a_message_before_its_position() {
+fn a_slow_computer_never_paints_a_message_or_a_stage_before_its_layout() {
     Visit::wide().run("unplaced-messages", "#pbft/twin-out-of-order@10", |page| {
         ready(page)?;
         page.throttle_processor(4)?;
@@ -252,8 +256,12 @@ fn a_slow_computer_never_paints_a_message_before_its_position() {
             page.key("ArrowRight")?;
             at_step(page, next)?;
         }
+        for run in ["gossip@3", "paxos@5", "raft/leader-crash@30"] {
+            open_run(page, run)?;
+        }
         page.wait_until("return seen.frames > 12")?;
         assert_eq!(page.eval("return seen.unplaced")?, 0);
+        assert_eq!(page.eval("return seen.unfitted")?, 0);
         Ok(())
     });
 }

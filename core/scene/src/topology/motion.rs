@@ -1,14 +1,19 @@
 //! Computes the positions of the message arrows at a simulated time, and places their labels so that they cover nothing.
 //!
-//! A label is omitted if there is no free position along its arrow. Only the message of the current step is always labelled.
+//! A label is omitted if there is no free position along its arrow, or if its message is old and the stage is crowded.
+//! Only the message of the current step is always labelled.
 
 use super::Drawing;
 use super::drawing::Flight;
-use super::label_placement::{SampledPath, head_area, label_place, nearest_free};
+use super::label_placement::{head_area, label_place, nearest_free};
 use crate::Subject;
-use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
 use crate::path::PathData;
+
+/// The area of the stage that each label needs, in square pixels, before an older message gets a label.
+const AREA_PER_LABEL: f64 = 40_000.0;
+/// The number of labels for which even the smallest stage has room.
+const LABELS_MIN: usize = 4;
 
 /// The position of a message's arrow and label at one simulated time.
 #[derive(Debug, Clone, PartialEq)]
@@ -30,6 +35,20 @@ impl Pose {
     }
 }
 
+/// A label that has its position, and the arrowhead to which its leader line goes.
+struct PlacedLabel {
+    area: Rect,
+    head: Point,
+}
+
+impl PlacedLabel {
+    /// Returns whether the leader line of either label passes through the other label.
+    fn crosses(&self, other: &Self) -> bool {
+        self.area.is_crossed_by(other.head, other.area.center())
+            || other.area.is_crossed_by(self.head, self.area.center())
+    }
+}
+
 impl Drawing {
     /// Returns the position of each arrow at `now_us`. The selected message gets space for its label first, then newly sent messages.
     pub fn poses(&self, now_us: f64, selected: Option<Subject>) -> Vec<Pose> {
@@ -48,15 +67,19 @@ impl Drawing {
         let mut is_labelled = vec![false; poses.len()];
         let sent =
             |is_new| (0..self.flights.len()).filter(move |index| self.flights[*index].is_new == is_new);
+        let mut placed = Vec::<PlacedLabel>::new();
+        let labels_max = ((self.geometry.w * self.geometry.h / AREA_PER_LABEL) as usize).max(LABELS_MIN);
         let order = self.flight_index(selected).into_iter().chain(sent(true)).chain(sent(false));
         // A newly sent message gets a second try further from its path, in case the path is too short for a label.
         let again = sent(true).filter(|index| self.flights[*index].broadcast == *index);
         for (index, is_far) in order.map(|index| (index, false)).chain(again.map(|index| (index, true))) {
             let (flight, head) = (&self.flights[index], poses[index].at);
             if !is_labelled[flight.broadcast]
-                && let Some(at) = self.label_center(flight, now_us, is_far, &taken)
+                && (flight.is_new || placed.len() < labels_max)
+                && let Some(at) = self.label_center(flight, now_us, is_far, &taken, &placed)
             {
                 taken.push(flight.label.area(at));
+                placed.push(PlacedLabel { area: flight.label.area(at), head });
                 is_labelled[flight.broadcast] = true;
                 poses[index].label = Some(Point::new(at.x - head.x, at.y - head.y));
             }
@@ -66,7 +89,14 @@ impl Drawing {
 
     /// Returns a free position for the centre of a message's label along its path, preferably clear of other broadcasts' paths.
     /// If `is_far`, searches outwards from the arrowhead instead.
-    fn label_center(&self, flight: &Flight, now_us: f64, is_far: bool, taken: &[Rect]) -> Option<Point> {
+    fn label_center(
+        &self,
+        flight: &Flight,
+        now_us: f64,
+        is_far: bool,
+        taken: &[Rect],
+        placed: &[PlacedLabel],
+    ) -> Option<Point> {
         let (Flight { route, label, .. }, regions) = (flight, &self.fences.regions);
         // Beyond a cut, the label would suggest that the message had passed it.
         let (lane, part) = (route.lane.part(0.0, route.open), route.part(now_us) / route.open.max(1e-6));
@@ -74,11 +104,11 @@ impl Drawing {
         let is_free = |area: &Rect| {
             self.geometry.has_room(area, taken)
                 && area.corners().iter().all(|corner| regions.side_at(*corner) == regions.side_at(head))
+                && !placed.iter().any(|other| other.crosses(&PlacedLabel { area: *area, head }))
         };
         if is_far {
             let crosses_card = |area: &Rect| {
-                let leader_line = SampledPath::of(&Arrow::straight(head, area.center()));
-                self.geometry.spots.iter().any(|spot| leader_line.crosses(&spot.card()))
+                self.geometry.spots.iter().any(|spot| spot.card().is_crossed_by(head, area.center()))
             };
             return nearest_free(label.area(head), &self.geometry, &|area| {
                 is_free(area) && !crosses_card(area)

@@ -4,7 +4,7 @@ use super::label_placement::{SampledPath, head_area, inside, label_place, neares
 use super::message_look::{DATA_HEAD, DATA_WIDTH};
 use super::routes::PITCH;
 use super::symbols::{MessageLabel, arrowhead, cross};
-use super::{Fences, Geometry};
+use super::{Fences, Geometry, Spot};
 use crate::arrows::Arrow;
 use crate::geometry::{Point, Rect};
 use crate::{Color, Shape};
@@ -76,7 +76,13 @@ impl StepArrow {
         taken.extend([head_area(lane.at(arrow.end())).grown(4.0), head_area(lane.from)]);
         let area = arrow.label.area(lane.at(arrow.end() / 2.0));
         let is_free = |area: &Rect| geometry.has_room(area, taken);
+        let is_in_sight = |free: &Rect| {
+            let mut cards = geometry.spots.iter().map(Spot::card);
+            is_free(free)
+                && !cards.any(|card| card.is_crossed_by(nearest_point(&lane, free.center()), free.center()))
+        };
         arrow.label_at = label_place(area, &lane, arrow.end() / 2.0, &is_free)
+            .or_else(|| nearest_free(area, geometry, &is_in_sight))
             .or_else(|| nearest_free(area, geometry, &is_free))
             .unwrap_or(inside(area, area.center(), geometry));
         taken.push(arrow.label.area(arrow.label_at));
@@ -92,11 +98,6 @@ impl StepArrow {
     pub(crate) fn line(&self) -> Shape {
         let (color, covered) = (self.label.color, self.lane.part(0.0, self.end()));
         let shaft = Shape::path(if self.is_forged { covered.zigzag() } else { covered.shaft() });
-        let nearest = self
-            .lane
-            .points()
-            .into_iter()
-            .min_by(|a, b| a.distance(self.label_at).total_cmp(&b.distance(self.label_at)));
         let end = match self.lost_at {
             Some(_) => cross().class("lost"),
             None => arrowhead(if self.is_data { DATA_HEAD } else { HEAD }, color)
@@ -105,7 +106,7 @@ impl StepArrow {
         let width = if self.is_data { DATA_WIDTH } else { 5.0 };
         Shape::group([
             Shape::path(self.lane.shaft()).stroke(color, 2.0).dashes(&[2.0, 5.0]),
-            Shape::line(nearest.unwrap_or(covered.to), self.label_at).stroke(color, 1.0),
+            Shape::line(nearest_point(&self.lane, self.label_at), self.label_at).stroke(color, 1.0),
             shaft.stroke(color, if self.is_forged { 3.5 } else { width }),
             end.translate(covered.to),
         ])
@@ -114,4 +115,12 @@ impl StepArrow {
     pub(crate) fn label(&self) -> Shape {
         self.label.shape().translate(self.label_at)
     }
+}
+
+/// Returns the point of `lane` at which the leader line to a label at `label` begins.
+fn nearest_point(lane: &Arrow, label: Point) -> Point {
+    lane.points()
+        .into_iter()
+        .min_by(|a, b| a.distance(label).total_cmp(&b.distance(label)))
+        .unwrap_or(lane.from)
 }

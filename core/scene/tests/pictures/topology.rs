@@ -79,7 +79,23 @@ fn shape_faults(name: &str, picture: &Picture, (width, height): (f64, f64)) -> V
             seen.push((class, own));
         }
     }
+    if is_a_label_struck_through(picture) {
+        faults.push(format!("{name}: the line from an arrowhead to its label crosses another label"));
+    }
     faults
+}
+
+fn is_a_label_struck_through(picture: &Picture) -> bool {
+    let label_of = |flight: Shape| {
+        let plate = with_class(std::slice::from_ref(&flight), "label-plate").pop()?;
+        let Form::Rect(Rect { w, h, .. }, _) = plate.form else { return None };
+        Some((flight.offset, Rect::around(plate.offset, w, h)))
+    };
+    let labels = Vec::from_iter(with_class(&picture.shapes, "flight").into_iter().filter_map(label_of));
+    labels.iter().any(|(head, own)| {
+        let mut line = (0..=50).map(|part| head.lerp(own.center(), f64::from(part) / 50.0));
+        line.any(|point| labels.iter().any(|(_, other)| other != own && other.grown(-1.0).contains(point)))
+    })
 }
 
 #[test]
@@ -122,10 +138,28 @@ fn crowded_labels_and_messages_find_room_on_a_phone() {
         ("pbft", "twin-2f-plus-1", 85, Placement::Ring),
         ("partition", "three-sides", 150, Placement::Line),
         ("circuit-breaker", "errors", 115, Placement::Line),
+        ("mapreduce", "both-attempts", 61, Placement::Ring),
     ] {
         let picture = draw(&mut *scenario_at(slug, Some(id), step), SIZES[2], placement, 0.0);
         assert_eq!([faults(id, &picture), shape_faults(id, &picture, SIZES[2])].concat(), [""; 0]);
     }
+}
+
+#[test]
+fn a_narrow_stage_labels_few_of_the_older_messages() {
+    let mut session = scenario_at("pbft", Some("equivocating-primary"), 0);
+    let mut most = [0, 0];
+    for step in 0..130 {
+        session.seek(step);
+        let frame = session.frame(&Lens::BARE);
+        if frame.flights.iter().all(|flight| flight.sent_step < step) {
+            for (most, size) in most.iter_mut().zip([SIZES[2], FULL]) {
+                let flights = with_class(&draw(&mut *session, size, Placement::Ring, 0.0).shapes, "flight");
+                *most = with_class(&flights, "label-plate").len().max(*most);
+            }
+        }
+    }
+    assert!(most[0] == 4 && most[1] > 4, "{most:?}");
 }
 
 #[test]
