@@ -1,6 +1,6 @@
 //! Chooses the sentence that summarises a step, and explains why a run is idle.
 
-use playground_course::live::{is_broken, main_actions};
+use playground_course::live::{awaited_role, is_broken, main_actions};
 pub use playground_course::stops::{append_other_nodes, breaks_rule, is_routine, main_reason, sentence};
 use playground_engine::entry::Entry;
 use playground_engine::protocol::MainEffect;
@@ -17,9 +17,16 @@ pub fn start_hint(frame: &Frame) -> Option<&'static str> {
     })
 }
 
-/// Returns whether a live cluster is idle or running, and which button gives it work.
-pub fn live_status(entry: &Entry, frame: &Frame) -> String {
-    let state = if frame.next_at.is_none() { "idle" } else { "running" };
+/// Returns whether a live cluster is idle, paused or running, and what it waits for.
+pub fn live_status(entry: &Entry, frame: &Frame, is_playing: bool) -> String {
+    let state = match frame.next_at {
+        None => "idle",
+        Some(_) if is_playing => "running",
+        Some(_) => "paused",
+    };
+    if let Some(role) = awaited_role(entry, frame) {
+        return format!("The cluster is {state}, and has no {role} yet.");
+    }
     let gives_work = |effect| match effect {
         MainEffect::StartAgain => frame.next_at.is_none(),
         _ => matches!(effect, MainEffect::Request(_)),

@@ -27,6 +27,16 @@ pub fn is_broken(frame: &Frame) -> bool {
     !repairs(frame).is_empty()
 }
 
+/// Returns the role, such as `leader`, that a main action needs and that the cluster has yet to fill by itself.
+///
+/// A role that sends requests, such as a lock's holder, is filled only by another request.
+pub fn awaited_role(entry: &Entry, frame: &Frame) -> Option<&'static str> {
+    let action = entry.main_actions.iter().find(|action| entry.meta.roles.contains(&action.nodes))?;
+    let is_vacant = frame.nodes.iter().all(|node| node.view.role != action.nodes);
+    let sends_requests = matches!(action.effect, MainEffect::Request(_));
+    (frame.next_at.is_some() && is_vacant && !sends_requests).then_some(action.nodes)
+}
+
 /// Returns the commands of one of `entry`'s main actions at the session's current step.
 /// [`MainEffect::StartAgain`] has none, because it replaces the run.
 ///
@@ -78,9 +88,13 @@ fn partition(group: &Group<'_>) -> Result<Command, String> {
     let mut nearest = Vec::from_iter(replicas.iter().cycle().skip(start).take(replicas.len()));
     // Servers that are down belong in the minority, so that the majority can go on.
     nearest.sort_by_key(|node| (!minority.contains(&node.id), node.status == Status::Up));
-    minority.extend(nearest.into_iter().take(count).map(|node| node.id));
+    minority.extend(nearest.iter().take(count).map(|node| node.id));
     if target.is_some_and(|node| node.kind == MemberKind::Server) {
         minority.extend(first(MemberKind::Client).map(|node| node.id));
+    }
+    // A partition that cut off no running node would change nothing.
+    if minority.iter().all(|id| frame.nodes[id.index()].status != Status::Up) {
+        minority.extend(nearest.iter().find(|node| node.status == Status::Up).map(|node| node.id));
     }
     let (from, to): (Vec<NodeId>, Vec<NodeId>) =
         frame.nodes.iter().map(|node| node.id).partition(|id| minority.contains(id));

@@ -45,7 +45,9 @@ fn each_system_has_three_to_five_main_actions_and_repair_undoes_their_faults() {
         let actions = main_actions(entry);
         assert_eq!(entry.main_actions.is_empty(), *slug == "ping-pong", "{slug} declares its actions");
         assert!((3..=5).contains(&actions.len()), "{slug}");
-        writeln!(text, "{slug}").unwrap();
+        let awaited = live::awaited_role(entry, &session.frame(&Lens::BARE));
+        writeln!(text, "{slug}{}", awaited.map(|role| format!(", with no {role} yet")).unwrap_or_default())
+            .unwrap();
         for action in actions.into_iter().filter(|action| action.effect != MainEffect::StartAgain) {
             session.seek(session.present() + 60);
             let label = action.label;

@@ -69,7 +69,7 @@ fn buttons(
     } else if lesson.is_some() && run.frame.idle == Some(Idle::NothingPending) {
         Some("Nothing happens until you act: select a node.".into())
     } else if run.is_live() && run.frame.idle == Some(Idle::NothingPending) {
-        Some(live_status(run.entry, &run.frame).into())
+        Some(live_status(run.entry, &run.frame, run.playing).into())
     } else {
         run.frame.next_at.is_none().then(|| AttrValue::from(why_no_step(&run.frame)))
     };

@@ -24,7 +24,7 @@ pub fn StepSummary() -> Html {
     let frame = &scene.narrated_frame;
     let (is_at_start, is_lesson) = (is_at_scenario_start(&run), run.shown_lesson().is_some());
     let status = if run.is_live() && frame.last.is_none() {
-        Some(live_status(run.entry, &run.frame))
+        Some(live_status(run.entry, &run.frame, run.playing))
     } else {
         before_wait(&run).or_else(|| status_text(&run, is_at_start).map(String::from))
     };
@@ -62,7 +62,7 @@ pub fn StepSummary() -> Html {
             if query.embed && !is_lesson && (is_at_start || has_ended(&run)) {
                 <Caption />
             } else if is_waiting {
-                <p class="why-full">{ live_status(run.entry, &run.frame) }</p>
+                <p class="why-full">{ live_status(run.entry, &run.frame, run.playing) }</p>
             } else if let Some(reason) = reason.filter(|reason| says_more(reason, &sentence.plain())) {
                 <p class="why-full">{ reason }</p>
             }
@@ -110,7 +110,7 @@ fn status_text(run: &RunState, is_at_start: bool) -> Option<&'static str> {
     } else if let Some(hint) = start_hint(&run.narrated_frame) {
         Some(hint)
     } else if is_at_start && step.is_none_or(|step| step.marks.is_empty()) {
-        Some("The run starts here. Press Play or Step.")
+        Some("The scenario starts here. Press Play or Step.")
     } else if run.playing && step.is_none() {
         Some("The simulation is starting.")
     } else if run.is_at_end && step.is_some_and(is_uninteresting) {
