@@ -40,7 +40,7 @@ tour_steps! { list STEPS;
     |seen| Some(FIRST).filter(|id| is_heard(seen, *id)) =>
         "Phase 1: {who} asks the acceptors to prepare. An acceptor promises to refuse all lower ballots.";
     |seen| Some(FIRST).filter(|id| fact(seen, *id, "proposes").is_some()) =>
-        "Two of three have promised: a majority. Neither has accepted a value yet, so {who} may propose its own.";
+        "Two promises have arrived: a majority of three. Neither reports an accepted value, so {who} may propose its own.";
     |seen| Some(FIRST).filter(|_| have_apple(seen).count() > 1) =>
         "Phase 2: {who} asks them to accept apple. A majority has accepted it, so apple is chosen.";
     |_| Some(FIRST) =>

@@ -38,6 +38,8 @@ impl Crdt {
         // Reading the clock rules out a proof by the model checker, so only the types with timestamps read it.
         let clock_us = if matches!(data, Data::Lww(_) | Data::LwwMap(_)) { ctx.clock().0 } else { 0 };
         let op = data.operation(change, me, count, clock_us);
+        let is_unseen =
+            matches!((&*data, &op), (Data::OrSet(_), Some(Op::Remove(_, tags))) if tags.is_empty());
         let is_done = match (&op, change) {
             (_, Change::Remove(word)) if self.removes_plainly => data.remove_plainly(word),
             (Some(op), _) => {
@@ -58,6 +60,7 @@ impl Crdt {
             (Change::Add(word) | Change::Insert(word, _), _) => {
                 ctx.why(&rules::CHANGES, [], (Did::Adds, word, count))
             }
+            (Change::Remove(word), _) if is_unseen => ctx.why(&rules::REMOVES_UNSEEN, [], word),
             (Change::Remove(word), _) => ctx.why(&rules::CHANGES, [], (Did::Removes, word, count)),
             (Change::Write(word) | Change::Map(_, word), _) => {
                 ctx.why(&rules::CHANGES, [], (Did::Writes, word, count))

@@ -9,6 +9,8 @@ rules! { list RULES;
         "{me} {did} {word} locally", "{me} applies its update {count} at once, without coordinating with any other replica", "Shapiro et al. 2011 §2.2";
     CHANGES_PLAINLY = "changes-plainly", TurningPoint, (did: Did, count: u32),
         "{me} {did} locally", "{me} applies its update {count} at once, without coordinating with any other replica", "Shapiro et al. 2011 §2.2";
+    REMOVES_UNSEEN = "removes-unseen", TurningPoint, (word: Word),
+        "{me} has no {word} to strike out", "{me} removes only the additions of {word} that it holds, and it holds none", "Shapiro et al. 2011 §3.3.5";
     LOSES = "loses", TurningPoint, (lost: Word, kept: Word),
         "{me} writes {lost}, but the write is lost at once", "{me} keeps {kept}, because the write of {lost} has no higher timestamp",
         ["its clock is past the timestamp of {kept}" / "its clock is not past the timestamp of {kept}, though {kept} was written earlier"],
