@@ -920,7 +920,7 @@ function deliveryOrder(nodes, run) {
     graph: {
       heading: "place",
       columns: places.map((place) => place + 1),
-      rows: nodes.map((node) => (isCorrect(node) ? node.id : `${node.id}, crashed`)),
+      rows: nodes.map((node) => (isCorrect(node) ? node.id : `${node.id}, ${node.up ? "out for good" : "crashed"}`)),
       nodes: cells,
       edges,
     },

@@ -754,7 +754,7 @@ export default {
     },
     "read-load": {
       title: "One miss for each term",
-      caption: `Each client reads eight times a second. A longer term means fewer misses, and slower
+      caption: `Each client reads about eight times a second. A longer term means fewer misses, and slower
         writes after a failure.`,
       params: { readRate: 8 },
       run: "run 2 s",
@@ -1263,7 +1263,8 @@ function openingTable(nodes, run) {
 
 /** @type {(nodes: Snapshot<State>[], run: Drawn) => Figure[]} */
 function figure(nodes, run) {
-  return [timeline(nodes, run), spaceTime(nodes, run)];
+  const hasRoom = nodes.length - 2 <= LANE_CLIENTS_MAX;
+  return [timeline(nodes, run), ...(hasRoom ? [spaceTime(nodes, run)] : [])];
 }
 
 /** @type {(nodes: Snapshot<State>[], run: Drawn) => Figure} */
@@ -1375,6 +1376,8 @@ function memcacheSummary(nodes, run) {
 
 /** The number of recent moments that the diagram holds. */
 const MOMENTS_DRAWN = 30;
+/** With more clients, the diagram does not fit under the time axis. */
+const LANE_CLIENTS_MAX = 2;
 
 /** @type {(note: string, value: number | undefined) => Outcome} */
 function valueOutcome(note, value) {

@@ -742,6 +742,7 @@ export default {
   },
   about: {
     group: "Scale",
+    basics: ["duplicate", "concurrent", "pipeline", "failover", "stale-read"],
     question: "How can many clients append to one replicated file?",
     without: "Concurrent writers overwrite each other, or queue for a lock.",
     summary: "A primary picks each offset. A record is stored at least once, and replicas may differ.",

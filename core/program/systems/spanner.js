@@ -450,7 +450,14 @@ export default {
       },
       properties: ["external consistency", "strict serializability", "liveness"],
     },
-    "no node crashes, and no message is duplicated": { never: ["crash", "duplication"] },
+    "no node crashes, and no message is duplicated": {
+      never: ["duplication"],
+      holds(nodes) {
+        const down = nodes.find(({ up }) => !up)?.id;
+        if (!down) return true;
+        return down.startsWith("s") ? `${down} lost all of its replicas, and its data` : `${down} crashed`;
+      },
+    },
     "no message is lost": { never: ["loss"], properties: ["liveness"] },
   },
   always: {

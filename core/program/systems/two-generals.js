@@ -455,7 +455,7 @@ export default {
       run: "run at most 1 s",
     },
     "never-attack": {
-      title: "So is never attacking",
+      title: "Never attacking also agrees",
       caption: "They agree, but ignore an order that has been sent and confirmed.",
       params: { neverAttack: true },
       run: "run at most 1 s",

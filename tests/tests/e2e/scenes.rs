@@ -97,5 +97,5 @@ fn switch_who_may_write_and_switch_back(page: &Page) -> Result<()> {
     titled(page, "Split brain: both sides accept writes")?;
     click_text(page, ".notes summary", "Tables and charts")?;
     click_text(page, ".notes .fold button", "sushi")?;
-    says(page, ".why-sentence", "sushi is lost")
+    says(page, ".why-sentence", "sushi of c2 is lost")
 }

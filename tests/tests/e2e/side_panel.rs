@@ -43,7 +43,8 @@ fn check_the_margins_of_the_nodes(page: &Page) -> Result<()> {
     let [x, y, w, h] = place(page, ".stage-figure")?;
     let [left, top, across, down] = place(page, ".nodes")?;
     let margins = [left - x, top - y, x + w - left - across, y + h - top - down];
-    assert!(margins.iter().all(|margin| (12.0..64.0).contains(margin)), "{margins:?}");
+    // The nodes' box includes their focus rings, which are 6 px wide.
+    assert!(margins.iter().all(|margin| (6.0..64.0).contains(margin)), "{margins:?}");
     axe(page)
 }
 

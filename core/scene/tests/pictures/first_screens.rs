@@ -33,6 +33,8 @@ const TOUR_ZOOM: f64 = 21.6 / 13.0;
 const FRAME: (f64, f64) = (684.0, 348.0);
 /// The width of the stage on a phone of 390 pixels, and the height that a figure aims at there.
 const PHONE: (f64, f64) = (374.0, 380.0);
+/// The height of a topology without a figure, as in a tour, on a phone of 390 × 664 pixels.
+const PHONE_TOUR_HEIGHT: f64 = 424.0;
 /// The height of a topology that stands over logs, and the height that those logs aim at.
 const STACKED_HEIGHT: f64 = 240.0;
 /// The height of the topology's legend.
@@ -147,7 +149,7 @@ impl Opening {
     fn on_phone(&self) -> (String, f64) {
         let (width, height) = PHONE;
         let Some(first) = self.figures.first() else {
-            return (self.topology(&self.annotations, width, height - LEGEND_HEIGHT), height);
+            return (self.topology(&self.annotations, width, PHONE_TOUR_HEIGHT), PHONE_TOUR_HEIGHT);
         };
         let draw =
             |height| figures::draw(first, &self.canvas(width - 2.0 * MARGIN, height).for_figure(first, 1));

@@ -132,10 +132,11 @@ fn figures_survive_random_faults_and_extreme_parameters() {
                 let (figures, _) = session.illustrate(&frame);
                 assert_eq!(figures.len(), count, "{recipe:?}");
                 for figure in figures {
-                    // There is no tree if all lieutenants are traitors, and no graph before a transaction has read.
+                    // There is no tree if all lieutenants are traitors, no graph before a transaction has read, and no event at first.
                     let is_blank = match &figure.body {
                         FigureBody::Forest(forest) => forest.trees.is_empty(),
                         FigureBody::Graph(graph) => graph.nodes.is_empty(),
+                        FigureBody::Stamped(lanes) => lanes.events.is_empty(),
                         _ => false,
                     };
                     assert!(is_blank || !figure.body.describe().is_empty(), "{recipe:?}");

@@ -63,7 +63,7 @@ fn a_one_way_partition_has_a_direction_and_no_wall() {
     assert_eq!((&*sides[1].divider.sign, sides[1].divider.is_cut), ("←", false));
     assert_eq!(
         figures_at("partition", "one-way", 114)[0].title,
-        "CAP in a one-way partition: consistency first"
+        "CAP in a one-way partition: aiming for consistency"
     );
 }
 

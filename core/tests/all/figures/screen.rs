@@ -3,7 +3,8 @@
 use super::subject::disagreements;
 use playground_core::id::MessageId;
 use playground_core::session::Session;
-use playground_core::view::figure::Figure;
+use playground_core::view::figure::sequence::Fault;
+use playground_core::view::figure::{Figure, FigureBody};
 use playground_core::view::{Annotations, Frame, Loss, Status, StrokeEnd};
 use std::collections::BTreeMap;
 
@@ -26,6 +27,7 @@ impl ScreenCheck {
         let mut found = disagreements(frame, figures, annotations);
         found.extend(self.renamed_message(frame, annotations));
         found.extend(loss_without_its_cause(session, frame, annotations));
+        found.extend(fault_without_its_card(frame, figures, annotations));
         found.extend(warning_without_a_finding(session, figures));
         found.extend(
             figures
@@ -66,6 +68,26 @@ fn loss_without_its_cause(
         Loss::Chance | Loss::Hand => true,
     };
     (!is_shown).then(|| format!("“{}” is lost by {how:?}, which the picture does not show", message.label))
+}
+
+/// A lane is marked as crashed, paused or Byzantine only if the node's card says so too.
+fn fault_without_its_card(frame: &Frame, figures: &[Figure], annotations: &Annotations) -> Option<String> {
+    let rows = figures.iter().flat_map(|figure| match &figure.body {
+        FigureBody::Sequence(sequence) => &sequence.rows[..],
+        _ => &[],
+    });
+    rows.filter(|row| !row.is_group).find_map(|row| {
+        let (node, card) =
+            frame.nodes.iter().zip(&annotations.cards).find(|(node, _)| node.name == row.name)?;
+        let is_on_card = match row.fault {
+            Some(Fault::Crashed) => node.status == Status::Crashed,
+            Some(Fault::Paused) => node.status == Status::Paused,
+            Some(Fault::Byzantine) => card.is_byzantine || card.role == "was Byzantine",
+            None => node.status != Status::Crashed && !card.is_byzantine,
+        };
+        (!is_on_card)
+            .then(|| format!("the lane of {} has the fault {:?}, unlike its card", row.name, row.fault))
+    })
 }
 
 /// A figure is red only if the line of findings is red too.

@@ -55,15 +55,15 @@ async fn escape_closes_the_tool_that_a_letter_opened() {
     page.press("main", "x").await;
     assert_eq!(page.text("output"), "Tool(Search)");
     page.press("main", "Escape").await;
-    assert_eq!(page.text("output"), "Run");
+    assert_eq!(page.text("output"), "Closed");
 }
 
 #[wasm_bindgen_test]
 async fn letters_do_nothing_in_a_text_field_or_when_switched_off() {
     let page = mount("#raft@0", html! { <Shortcuts /> }).await;
     page.press("input", "x").await;
-    assert_eq!(page.text("output"), "Run");
+    assert_eq!(page.text("output"), "Closed");
     page.send(SettingsAction::SetLetterKeys(false)).await;
     page.press("main", "x").await;
-    assert_eq!(page.text("output"), "Run");
+    assert_eq!(page.text("output"), "Closed");
 }

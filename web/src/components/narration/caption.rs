@@ -108,10 +108,12 @@ fn outcome(run: &RunState) -> Html {
 }
 
 /// Returns a sentence, with a leading space, about the last violation, or else the last loss, or else the last decision.
+/// Returns `None` if that is the current step, which has its own sentence.
 fn key_event(run: &RunState, marks: &[Mark]) -> Option<String> {
     let mark = [MarkKind::Violation, MarkKind::Lost, MarkKind::Decided]
         .iter()
-        .find_map(|kind| marks.iter().rfind(|mark| mark.kind == *kind))?;
+        .find_map(|kind| marks.iter().rfind(|mark| mark.kind == *kind))
+        .filter(|mark| mark.step < run.frame.step)?;
     let mut failures = run.session.borrow().findings().properties.into_iter().filter_map(|own| own.failure);
     if let Some(failure) = failures.find(|own| own.step == mark.step) {
         return Some(format!(" At step {}, {}.", mark.step, failure.text));

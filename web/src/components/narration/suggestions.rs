@@ -40,27 +40,25 @@ fn suggestions(entry: &Entry, current: Option<&Scenario>, overrides: &[(String, 
     let mut list = Vec::new();
     if !others.is_empty() {
         let (first, is_next) = (others.remove(0), !later.is_empty());
-        list.push(Suggestion {
-            is_next,
-            ..open(if is_next { "Next" } else { "Scenario" }, first.title, first)
-        });
+        list.push(Suggestion { is_next, ..open(if is_next { "Next: " } else { "" }, first.title, first) });
     }
     list.extend(other_switch_value(entry, overrides));
     let twin = others.iter().enumerate().find_map(|(index, scenario)| {
-        let mut twins = entry.meta.twins.iter();
+        let is_on = |id: &str| overrides.iter().any(|(own, value)| own == id && *value != 0);
+        let mut twins = entry.meta.twins.iter().filter(|twin| !is_on(twin.id));
         Some((index, twins.find(|twin| entry.shows(twin).is_some_and(|shown| shown.id == scenario.id))?))
     });
     if let Some((index, twin)) = twin {
-        list.push(open("Faulty variant", twin.title, others.remove(index)));
+        list.push(open("Faulty variant: ", twin.title, others.remove(index)));
     }
-    list.extend(others.into_iter().map(|scenario| open("Scenario", scenario.title, scenario)));
+    list.extend(others.into_iter().map(|scenario| open("", scenario.title, scenario)));
     list.truncate(SUGGESTIONS_MAX);
     list
 }
 
-fn open(kind: &str, title: &str, scenario: &Scenario) -> Suggestion {
+fn open(prefix: &str, title: &str, scenario: &Scenario) -> Suggestion {
     Suggestion {
-        label: format!("{kind}: {title}"),
+        label: format!("{prefix}{title}"),
         action: RunAction::OpenScenario(scenario.id.into()),
         is_next: false,
     }

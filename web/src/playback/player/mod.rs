@@ -10,7 +10,7 @@ use super::summary::why_no_step;
 use super::tour::Tour;
 use super::{Painter, Run, Seek, StepRange, Zoom};
 use playground_engine::id::NodeId;
-use playground_engine::view::Frame;
+use playground_engine::view::{Frame, Idle};
 use std::rc::Rc;
 use yew::Callback;
 
@@ -322,7 +322,9 @@ impl Player {
 
     fn take_step(&mut self) {
         let later = self.later_command_count();
-        if !self.run.step() {
+        // The caption already says that a run has ended.
+        if !self.run.step() && (self.run.frame.step == 0 || self.run.frame.idle != Some(Idle::NothingPending))
+        {
             self.hint(why_no_step(&self.run.frame));
         }
         self.after_jump();

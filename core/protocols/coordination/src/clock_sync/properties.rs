@@ -13,7 +13,7 @@ properties! { ClockSync;
         "{me}’s estimate of {other}’s clock is off by {wrong}, but half the delay is only {bound}" (other, wrong, bound);
     "outvoted" = "The time that a node takes from its servers is off by no more than the longest delay to a correct server, however wrong the falsetickers are (RFC 5905 §11.2.1).",
         beyond_right_servers,
-        "{me} takes a time that is off by {wrong}; {right} of its {all} intervals contain the true time" (wrong, right, all);
+        "{me} takes a time that is off by {wrong}; the true time is in {right} of its {all} intervals" (wrong, right, all);
     "no-step-back" = "A clock never goes back while it is slewed. A node sets its clock back only where a step is allowed: never with slew, and with slew-or-step only to correct more than 125 ms.",
         goes_back;
     goal "clocks-agree" = "Once faults have ended, all clocks are within 50 ms of what most servers show, or the master. This needs regular rounds and fast links, and does not apply while no majority of servers agrees.",

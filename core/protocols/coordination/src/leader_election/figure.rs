@@ -214,7 +214,7 @@ impl Chart<'_, '_> {
                 period.bar(wrong, "still acts as leader").or_short("leader")
             }
             Belief::LeadsWrongly => period.bar(BarKind::Wrong, "second leader").or_short("leader"),
-            Belief::Lapsed => period.bar(BarKind::Quiet, "lease ran out").or_short("ran out"),
+            Belief::Lapsed => period.bar(BarKind::Belief, "leader, unchecked").or_short("leader"),
         });
         let faults = self.timeline.faults(id, |snapshot| {
             if self.has_lease() {
@@ -293,7 +293,15 @@ impl Chart<'_, '_> {
         }
         let holder = self.holder(current);
         let owner = holder.map_or("nobody".to_owned(), |id| self.past.name(id));
+        let lapsed =
+            Vec::from_iter(self.ids().filter(|id| self.belief(current, *id) == Some(Belief::Lapsed)));
         match (leaders.as_slice(), holder) {
+            ([] | [_], _) if !lapsed.is_empty() && leaders.iter().all(|id| holder == Some(*id)) => {
+                figure.concluding(format!(
+                    "The lease is granted to {owner}. {} cannot act as leader without first checking the clock.",
+                    names(self.past, &lapsed)
+                ))
+            }
             ([], None) => figure.concluding("Nobody holds the lease, and there is no leader."),
             ([], Some(_)) => figure.concluding(format!(
                 "No node acts as leader. The lease is granted to {owner}, so no other node can take over yet."

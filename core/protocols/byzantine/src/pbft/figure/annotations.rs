@@ -32,6 +32,9 @@ impl Pbft {
                     (false, true) => ("next primary", Rank::Tries),
                     (_, false) => ("backup", Rank::Plain),
                 };
+                // A repaired replica still counts towards f, and the diagram still marks it.
+                let role =
+                    if past.nodes.is_correct(id) || card.is_byzantine { role } else { "was Byzantine" };
                 let view = format!("{}view {}", if disk.is_active() { "" } else { "to " }, disk.view);
                 (card.role, card.rank, card.value) = (role.to_owned(), rank, state_text(disk));
                 card.epoch = Some(Epoch::new(view, None, disk.view < latest));

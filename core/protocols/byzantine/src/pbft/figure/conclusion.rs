@@ -77,7 +77,13 @@ impl Round<'_> {
     fn share(&self, passes: impl Fn(NodeId, &ReplicaDisk) -> bool) -> Option<String> {
         let count = self.correct_disks().filter(|(id, disk)| passes(*id, disk)).count();
         let all = self.pbft.replicas().filter(|id| self.past.nodes.is_correct(*id)).count();
-        let correct = if all < self.pbft.n { "correct " } else { "" };
+        // A crashed replica still has its disk and is counted, although it is not correct.
+        let is_any_down = self.pbft.replicas().any(|id| self.past.nodes.state(id).is_none());
+        let correct = match (all < self.pbft.n, is_any_down) {
+            (false, _) => "",
+            (true, false) => "correct ",
+            (true, true) => "non-Byzantine ",
+        };
         (count > 0).then(|| format!("{count} of {all} {correct}replicas"))
     }
 

@@ -13,10 +13,10 @@ rules! { list LIES;
         "{me} is Byzantine: it drops a message that the protocol tells it to send to {to}", "PBFT §2";
     LIE_ORDER = "lie-order", TurningPoint, (to: NodeId, told: Seq, meant: Seq, request: Value),
         "{me} equivocates: “{request}” is number {meant} for some replicas and {told} for others",
-        "{me} equivocates: it sends {to} sequence number {told}, and the other half of the replicas {meant}", "PBFT §2";
+        "{me} equivocates: it sends {to} sequence number {told}, although its own log says {meant}", "PBFT §2";
     VOTES_BOTH_WAYS = "votes-both-ways", Ordinary, (to: NodeId, told: Seq, meant: Seq),
         "{me} equivocates again: it votes for both orders",
-        "{me} equivocates: its vote to {to} names sequence number {told}, while the other half of the replicas get {meant}", "PBFT §2";
+        "{me} equivocates: its vote to {to} names sequence number {told}, although its own log says {meant}", "PBFT §2";
     LIE_DIGEST = "lie-digest", TurningPoint, (to: NodeId, seq: Seq, told: Digest, meant: Digest),
         "{me} sends {to} a false digest for sequence number {seq}",
         "{me} is Byzantine: for sequence number {seq} it sends {to} {told} instead of {meant}", "PBFT §2";

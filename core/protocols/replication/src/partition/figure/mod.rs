@@ -71,7 +71,7 @@ pub(super) fn figure(protocol: &Partition, past: &Past<'_, Partition>) -> Figure
         sides.iter().any(|one| sides.iter().any(|other| shown.between(*one, *other) == [true, false]));
     let kind = if is_one_way { "one-way partition" } else { "partition" };
     let choice = if protocol.policy == Policy::EverySide { "availability" } else { "consistency" };
-    let title = format!("CAP in a {kind}: {choice} first");
+    let title = format!("CAP in a {kind}: aiming for {choice}");
     let figure =
         Figure::new(title, FigureBody::Cards(Cards { cards: cards.collect(), footnote: String::new() }))
             .about(past.subject.clone());
