@@ -105,7 +105,7 @@ impl Draft<'_> {
             ("deletes", "key") => {
                 first(&|key| own("value", Some(&arg.show(key))).is_some_and(|text| text != "deleted"))
             }
-            (_, "value" | "word" | "dish" | "news" | "order") => self.new_value(index),
+            (_, "value" | "word" | "dish" | "news" | "order" | "record") => self.new_value(index),
             (_, "expected") => {
                 let key = self.key(index);
                 let mut servers: Vec<_> = self.servers().collect();

@@ -589,7 +589,7 @@ function treesFigure(nodes, { current, params, example }) {
   const decision = haveDecided(nodes) && loyal[0]?.state.obeys;
   const who = nodes.every(({ up }) => up) ? "loyal lieutenants" : "running loyal lieutenants";
   const waiting = loyal.filter(({ state }) => state.obeys === "?").map(({ id }) => id);
-  const obstacle = loyal.length > 0 ? `Values have yet to reach ${waiting.join(", ")}` : `There are no ${who}`;
+  const obstacle = loyal.length > 0 ? `Not all values have reached ${waiting.join(", ")}` : `There are no ${who}`;
   const progress = decision ? `All ${who} ${decision}` : obstacle;
   const hasAbsent = loyal.some(({ state }) => state.absent.length > 0);
   const shown = trees.length < loyal.length ? ` (${trees.length} of ${loyal.length} shown)` : "";

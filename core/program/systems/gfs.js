@@ -1233,7 +1233,7 @@ function upcomingAppends(nodes) {
 }
 
 /**
- * Draws the first free offset, with the records that may be written there.
+ * Draws the records that have no offset yet.
  *
  * @type {(server: Snapshot<State>, nodes: Nodes) => Cell}
  */
@@ -1264,7 +1264,8 @@ function figure(nodes, run) {
 function replicasFigure(nodes, run) {
   const { length } = usedOffsets(nodes);
   const blamed = run.example?.data?.copies ?? [run.example?.data?.missing];
-  const count = Math.max(2, length + (upcomingAppends(nodes).length > 0 ? 1 : 0));
+  const hasUpcoming = upcomingAppends(nodes).length > 0;
+  const count = hasUpcoming ? length + 1 : Math.max(2, length);
   const offsets = Array.from({ length: count }, (_, offset) => offset);
   const columns = offsets.filter((offset) => offset >= length - 8 || blamed.includes(offset));
   const rows = chunkservers(nodes).map((node) => ({
@@ -1279,13 +1280,13 @@ function replicasFigure(nodes, run) {
   }));
   /** @type {Cell[]} */
   const regions = columns.map((offset) => {
-    return { note: offset < length ? regionAt(offset, nodes, run) : "not picked yet", look: "text" };
+    return { note: offset < length ? regionAt(offset, nodes, run) : "", look: "text" };
   });
   return {
     title: "The replicas of the chunk",
     grid: {
       heading: "offset",
-      columns,
+      columns: columns.map((offset) => (offset === length && hasUpcoming ? "not picked yet" : offset)),
       rows: [...rows, { text: "region", cells: regions }],
       wraps: true,
     },

@@ -56,13 +56,9 @@ const algorithm = {
       const candidates = shuffled(node, others(node).filter((id) => id !== target));
       const helpers = candidates.slice(0, node.params.k);
       node.check(`${ACK_MS} ms have passed since the ping`, true);
-      if (helpers.length === 0) {
-        node.why(`has no ack from ${target}, and no helper`, "SWIM §3.1");
-      }
-      for (const helper of helpers) {
-        send(node, helper, { type: "ping-req", target, period });
-        node.why(`has no ack from ${target}, and asks ${helper} to ping it`, "SWIM §3.1");
-      }
+      const help = helpers.length > 0 ? `asks ${helpers.join(" and ")} to ping it` : "no helper";
+      node.why(`has no ack from ${target}, and ${help}`, "SWIM §3.1");
+      for (const helper of helpers) send(node, helper, { type: "ping-req", target, period });
     },
   },
   // For an indirect probe, `asker` is the member that sent the ping-req.

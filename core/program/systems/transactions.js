@@ -42,7 +42,7 @@
  * @typedef {(node: Node<State>, msg: Message) => void} Handler
  * @typedef {(node: Node<State>, txn: Txn) => void} Step
  * @typedef {(node: Node<State>, txn: Txn, msg: Message) => void} TxnHandler
- * @typedef {{ title: string, source: string, steps: string[], protectsReads?: boolean,
+ * @typedef {{ title: string, source: string, steps: string[], faultySteps?: string[], protectsReads?: boolean,
  *   variant?: string, read: Handler, write?: Handler, prepare: Handler }} Mode
  */
 // #endregion
@@ -55,6 +55,7 @@ const locking = {
   source: "Eswaran et al. 1976",
   variant: "earlyUnlock",
   steps: ["under a shared lock", "under an exclusive lock", "releases the locks"],
+  faultySteps: ["unlocks at once", "under an exclusive lock", "releases the locks"],
   protectsReads: true,
   read(node, msg) {
     const { txn, key } = msg;
@@ -142,6 +143,7 @@ const snapshot = {
   source: "Percolator §2.2",
   variant: "noWriteCheck",
   steps: ["from the snapshot", "in a buffer", "if no writes conflict"],
+  faultySteps: ["from the snapshot", "in a buffer", "without any check"],
   read(node, msg) {
     const { txn, key, start } = msg;
     // A prepared writer may commit with a timestamp inside this snapshot.
@@ -611,6 +613,7 @@ const algorithm = {
   state: { txn: null, versions: [], locks: [], waiting: [], blocked: [], timestamp: 0 },
   start(node) {
     if (node.id.startsWith("s")) node.state.versions.push(latest(node, firstKey(node.id)));
+    node.why("starts afresh, because this model has no disk", "a choice of this simulation");
   },
   on: {
     read: serve,
@@ -1089,9 +1092,9 @@ function figure(nodes, drawn) {
 /** @type {(shown: Placed[], conflicts: Dependency[], run: Drawn) => Figure["graph"]} */
 function schedule(shown, conflicts, run) {
   if (shown.length === 0) {
-    const nodes = ["read", "write", "commit"].map((text, column) => {
-      return { text, note: modeOf(run).steps[column], column, row: 0 };
-    });
+    const { steps, faultySteps = steps, variant } = modeOf(run);
+    const notes = variant && run.params[variant] ? faultySteps : steps;
+    const nodes = ["read", "write", "commit"].map((text, column) => ({ text, note: notes[column], column, row: 0 }));
     return { columns: ["", "", ""], rows: ["each transaction"], nodes };
   }
   const ids = shown.map(({ id }) => id);
@@ -1787,7 +1790,13 @@ export default {
   faults: ["delay", "pause"],
   settleMs: 1000,
   assumes: {
-    "no node crashes, and no message is duplicated": { never: ["crash", "duplication"] },
+    "no node crashes, and no message is duplicated": {
+      never: ["duplication"],
+      holds(nodes) {
+        const down = nodes.find(({ up }) => !up);
+        return !down || `${down.id} crashed, and this model has no disk`;
+      },
+    },
     "no message is lost": { never: ["loss"], properties: ["liveness"] },
     "no transactions deadlock, and no stored procedure waits for the user": {
       holds: checkWaitsEnd,
@@ -2057,7 +2066,7 @@ export default {
   show: { place: "narrow", steps: FIGURE_STEPS, label, fields, topology, phases: tracks, inspect },
   figure,
   mainActions: [
-    { label: "Sign a doctor off", request: "leave" },
+    { label: "Run a transaction", request: "leave" },
     { label: "Crash a shard", command: "crash", at: "s" },
     { label: "Partition", command: "partition", at: "s" },
     { label: "Start again", command: "startAgain" },

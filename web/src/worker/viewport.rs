@@ -84,7 +84,7 @@ pub struct DiagramDrawing {
     pub height: u32,
     /// Each node's name and y coordinate.
     pub rows: Vec<(String, u32)>,
-    /// Each axis label and its x coordinate.
+    /// Each axis label and its x coordinate. Empty if the events are spaced by their order, and not by time.
     pub ticks: Vec<(String, u32)>,
     /// The events of each of [`RELATIONS`]. Without a highlighted event, all are in the first.
     pub events: [Vec<Position>; 4],

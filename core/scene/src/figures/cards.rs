@@ -93,7 +93,7 @@ fn framed(mut card: Picture, mood: Mood) -> Picture {
     let color = match mood {
         Mood::Neutral => Color::Edge,
         Mood::Good => Color::ToneC,
-        Mood::Limited => Color::ToneB,
+        Mood::Limited => Color::Ink2,
         Mood::Harmful => Color::Danger,
     };
     card.shapes.push(Shape::rect(Rect { x: 0.5, y: 0.0, w: card.width - 1.0, h: 5.0 }, 2.5).fill(color));

@@ -88,5 +88,5 @@ fn the_error_bound_is_labelled_only_once_its_band_is_visible() {
         _ => panic!("the second figure is not a plot"),
     };
     assert!(labels("twin-mean", 11).is_empty());
-    assert_eq!(labels("one-asks", 8), ["bound without drift"]);
+    assert_eq!(labels("one-asks", 8), ["bound of the last estimate"]);
 }

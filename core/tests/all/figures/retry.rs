@@ -112,7 +112,7 @@ fn a_client_backs_off_on_its_card_exactly_when_it_does_in_the_inspector() {
 
 #[test]
 fn the_load_agrees_with_a_slowdown() {
-    assert!(figures_at("retry", "storm", 15)[1].conclusion.ends_with("Capacity is now 2 a second."));
+    assert!(figures_at("retry", "storm", 15)[1].conclusion.ends_with("s1 is slow now."));
     assert_eq!(figures_at("retry", "storm", 330)[1].body.describe()[4], "server slow: from 250 ms to 1.25 s");
 }
 

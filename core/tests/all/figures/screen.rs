@@ -5,7 +5,7 @@ use playground_core::id::MessageId;
 use playground_core::session::Session;
 use playground_core::view::figure::sequence::Fault;
 use playground_core::view::figure::{Figure, FigureBody};
-use playground_core::view::{Annotations, Frame, Loss, Status, StrokeEnd};
+use playground_core::view::{Annotations, Frame, Loss, Status, StrokeEnd, main_reason};
 use std::collections::BTreeMap;
 
 /// Checks the screens of consecutive steps.
@@ -28,6 +28,7 @@ impl ScreenCheck {
         found.extend(self.renamed_message(frame, annotations));
         found.extend(loss_without_its_cause(session, frame, annotations));
         found.extend(fault_without_its_card(frame, figures, annotations));
+        found.extend(step_told_as_code(frame));
         found.extend(warning_without_a_finding(session, figures));
         found.extend(
             figures
@@ -88,6 +89,13 @@ fn fault_without_its_card(frame: &Frame, figures: &[Figure], annotations: &Annot
         (!is_on_card)
             .then(|| format!("the lane of {} has the fault {:?}, unlike its card", row.name, row.fault))
     })
+}
+
+/// The sentence of a built-in program is never the default for a user's program, which names the handler and quotes JSON.
+fn step_told_as_code(frame: &Frame) -> Option<String> {
+    let reason = main_reason(frame.last.as_ref()?)?;
+    let sentence = reason.thought.plain();
+    sentence.contains(&format!(" runs {}", reason.rule)).then(|| format!("“{sentence}” is no sentence"))
 }
 
 /// A figure is red only if the line of findings is red too.

@@ -34,6 +34,8 @@ pub struct Diagram {
     session: Box<dyn Session>,
     events: Vec<Event>,
     names: Vec<String>,
+    /// Whether the events' times have been replaced by their order, because some message takes no time and would be invisible.
+    is_by_order: bool,
 }
 
 impl Diagram {
@@ -46,7 +48,17 @@ impl Diagram {
         let events = session.timeline_mut().events();
         let nodes = session.frame(&Lens::BARE).nodes;
         let names = nodes.into_iter().map(|node| node.name).collect();
-        Ok(Self { link: link.to_owned(), session, events, names })
+        let mut diagram = Self { link: link.to_owned(), session, events, names, is_by_order: false };
+        diagram.is_by_order = diagram.events.iter().any(|event| diagram.is_heard_at_once(event));
+        if diagram.is_by_order {
+            (1..).zip(&mut diagram.events).for_each(|(place, event)| event.at = Time(place * SPAN_MIN_US));
+        }
+        Ok(diagram)
+    }
+
+    fn is_heard_at_once(&self, event: &Event) -> bool {
+        let sent = event.heard.and_then(|heard| self.event(heard.sent));
+        sent.is_some_and(|sent| sent.at == event.at && sent.node != event.node)
     }
 
     fn row(&self, node: NodeId) -> f64 {
@@ -104,7 +116,8 @@ impl Diagram {
             count(&self.events[self.events.partition_point(|own| own.at.us() <= to_us)..], Relation::After);
         let rows = self.names.iter().enumerate();
         let rows = rows.map(|(at, name)| (name.clone(), self.row(NodeId::at(at)) as u32)).collect();
-        let ticks = scale.labels(90.0).into_iter().map(|(x, text)| (text, x as u32)).collect();
+        let ticks = if self.is_by_order { vec![] } else { scale.labels(90.0) };
+        let ticks = ticks.into_iter().map(|(x, text)| (text, x as u32)).collect();
         let height = (self.pitch() * self.names.len() as f64) as u32;
         let about = cone.as_ref().and_then(|cone| self.about(&look, cone, earlier, later));
         DiagramDrawing { look, end_us, height, rows, ticks, events, messages, other, about, is_dense }
@@ -121,7 +134,7 @@ impl Diagram {
         let view = self.session.steps(step..step + 1).into_iter().next()?;
         Some(HighlightedEvent {
             text: format!("Step {step}: {}.", view.title.plain()),
-            at_us: view.at.us(),
+            at_us: self.event(step)?.at.us(),
             compared,
             earlier,
             later,
@@ -271,6 +284,21 @@ mod tests {
             "{text}"
         );
         assert_eq!(text.matches(" knows ").count(), 2, "{text}");
+    }
+
+    #[test]
+    fn events_without_time_between_them_are_spaced_by_their_order() {
+        let mut session = playground_core::registry::open(&Recipe {
+            params: vec![("whim-ms".into(), 0)],
+            ..Recipe::new("clocks")
+        })
+        .unwrap();
+        let text = "p1 tells to p2\nsettle\np3 works\np2 tells to p3\nsettle\np1 works";
+        playground_engine::script::play_on(&mut *session, text).unwrap();
+        let mut diagram = Diagram::of(&session.recipe_here().to_link()).unwrap();
+        let drawn = diagram.draw(Viewport { width: 600, ..Viewport::default() });
+        let columns = std::collections::BTreeSet::from_iter(drawn.events.concat().iter().map(|at| at.0));
+        assert_eq!((columns.len(), drawn.messages.concat().len(), drawn.ticks.len()), (6, 2, 0));
     }
 
     #[test]

@@ -116,8 +116,9 @@ pub fn load_figure<P: Protocol>(past: &Past<'_, P>, server: Option<&BusyServer>,
             "Overload: {name} runs at full speed, but its load is {requests} and its goodput 0."
         ));
     }
-    let impaired = server.filter(|server| server.trouble != Trouble::Well);
-    let now =
-        impaired.map(|it| format!(" Capacity is now {} a second.", (capacity(it.trouble) + 500) / 1_000));
-    figure.concluding(sentence + &now.unwrap_or_default())
+    figure.concluding(match server.map(|server| server.trouble) {
+        Some(Trouble::Slow) => format!("{sentence} {name} is slow now."),
+        Some(Trouble::Broken) => format!("{sentence} {name} now answers new requests with an error."),
+        _ => sentence,
+    })
 }

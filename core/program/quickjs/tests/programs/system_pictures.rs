@@ -30,7 +30,7 @@ fn the_cut_passes_through_a_recording_and_not_through_a_process_that_has_not_rec
         $10 from p1 90 to p2, in flight
         events of p1 before the cut: 0
         recorded so far: $100 + ? + $0 in transit = ?
-        Markers have yet to reach p1, p2."#]]
+        Not all markers have reached p1, p2."#]]
     .assert_eq(&screen("snapshot; with n 2, trades 0; p1 snapshots; p1 pays p2 10"));
 }
 
@@ -46,7 +46,7 @@ fn a_traitor_is_marked_and_its_orders_can_be_read() {
         OM(1): what each loyal lieutenant is told
         g2 waits: attack (from g1); ? (from g3); ? (traitor g4)
         g3 waits: ? (from g1); ? (from g2); ? (traitor g4)
-        Values have yet to reach g2, g3."#]]
+        Not all values have reached g2, g3."#]]
     .assert_eq(&screen(
         "byzantine-generals; with lies opposite; step; deliver g1 -> g4 order; deliver g1 -> g2 order",
     ));

@@ -23,6 +23,10 @@ pub(super) fn subject(protocol: &ClockSync, past: &Past<'_, ClockSync>) -> StepS
 }
 
 pub(super) fn annotate(protocol: &ClockSync, past: &Past<'_, ClockSync>, annotations: &mut Annotations) {
+    // As in the figure, the clocks that are read stand above their readers.
+    let (readers, read) =
+        past.nodes.iter().map(|(id, _)| id).partition(|id| protocol.peers(*id).next().is_some());
+    annotations.rows = vec![read, readers];
     for (id, _) in past.nodes.iter() {
         let (card, error_us) = (annotations.card(id), past.nodes.clock_error_us(id));
         let is_master = protocol.is_server(id) && protocol.peers(id).next().is_some();

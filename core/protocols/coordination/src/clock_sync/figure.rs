@@ -129,7 +129,7 @@ impl ClockSync {
         let band = error_band(past, since);
         // A band that starts now has no width, so its label would refer to nothing.
         if band.first().is_some_and(|(start, ..)| *start < plot::time(past.now)) {
-            plot = plot.band("bound without drift", band);
+            plot = plot.band("bound of the last estimate", band);
         }
         let title = if skipped > 0 {
             "Each clock against true time, without an earlier, larger error"

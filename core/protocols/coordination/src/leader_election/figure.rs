@@ -214,7 +214,7 @@ impl Chart<'_, '_> {
                 period.bar(wrong, "still acts as leader").or_short("leader")
             }
             Belief::LeadsWrongly => period.bar(BarKind::Wrong, "second leader").or_short("leader"),
-            Belief::Lapsed => period.bar(BarKind::Belief, "leader, unchecked").or_short("leader"),
+            Belief::Lapsed => period.bar(BarKind::Mistaken, "leader, lease over").or_short("leader"),
         });
         let faults = self.timeline.faults(id, |snapshot| {
             if self.has_lease() {

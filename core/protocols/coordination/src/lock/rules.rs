@@ -136,7 +136,7 @@ rules! { list STORAGE;
         "a faulty variant of Kleppmann 2016";
     HAS_NO_TOKENS = "has-no-tokens", TurningPoint, (lock: Item, client: NodeId, value: Word),
         "{me} accepts {value}: Redlock has no fencing",
-        "{me} accepts {client}’s write and stores {value} in {lock}: Redlock has no increasing tokens that it could check",
+        "{me} accepts {client}’s write and stores {value} in {lock}: Redlock’s numbers need not rise, so it cannot check them",
         "Kleppmann 2016";
     FENCES_OFF = "fences-off", TurningPoint, (lock: Item, client: NodeId, value: Word, token: u32, highest: u32),
         "{me} rejects {value}: token {token} is stale",

@@ -80,8 +80,8 @@ scenarios! { list ALL;
         ends "The stale write replaced dog: a lock alone cannot stop a client that was paused.", LATE;
 
     "redlock-late-writer" = "Redlock has no fencing", [("services", 5), ("job-ms", 0), ("twin-no-fencing", 1)],
-        "Again c1 is paused until its lease has expired, this time with five services. Each numbers its grants independently, so \
-         the numbers do not order the holders. Redlock cannot fence, whatever the switch says, and the stale write is accepted."
+        "Again c1 is paused until its lease has expired, this time with five services. Each numbers its grants independently. \
+         The numbers happen to rise here, but the storage cannot rely on that, so it accepts the stale write."
         ends "The stale write replaced dog: more services do not help against a paused client.", LATE;
 
     "redlock-numbers" = "Redlock: grant numbers are not fencing tokens", [("services", 3), ("job-ms", 0)],

@@ -16,7 +16,8 @@ const SLOTS: usize = 5;
 pub(super) fn figure(past: &Past<'_, Retry>, ignores_keys: bool) -> Figure {
     let order = current_order(past);
     let (client, server) = (past.name(order.map_or(NodeId(1), |(id, _)| id)), past.name(SERVER));
-    let mut diagram = Stamped::new(vec![server.clone(), client.clone()], SLOTS);
+    // The lanes have the order of the topology's rows.
+    let mut diagram = Stamped::new(vec![client.clone(), server.clone()], SLOTS);
     let steps: Vec<_> = past.steps.iter().filter(|step| order.is_some() && order_of(step) == order).collect();
     let count = |rule: &str| steps.iter().filter(|step| step.rules.contains(&rule)).count();
     let sales = count(rules::SELLS.words.id) + count(rules::SELLS_TWICE.words.id);
@@ -50,7 +51,7 @@ pub(super) fn figure(past: &Past<'_, Retry>, ignores_keys: bool) -> Figure {
 
 /// Adds the events and messages of one ticket order's `steps` to `diagram`, labelling each event with its attempt number.
 fn draw(diagram: &mut Stamped, past: &Past<'_, Retry>, steps: &[&PastStep<Retry>], request_label: &str) {
-    let row = |id: NodeId| usize::from(id != SERVER);
+    let row = |id: NodeId| usize::from(id == SERVER);
     // For each step that is drawn: its number, the index of its event, and the message that it sent.
     let mut drawn = vec![];
     // The attempt whose arrival in the queue is the last event so far.

@@ -119,11 +119,9 @@ impl Block<'_> {
         let rule = row
             .starts_group
             .then(|| Shape::line(Point::new(0.0, y), Point::new(right, y)).stroke(Color::Hairline, 1.0));
-        let band = Shape::rect(area, 6.0).fill(if row.heading.is_subject {
-            Color::AccentSoft
-        } else {
-            Color::Inset
-        });
+        // A grey band would look like a disabled cell.
+        let band = Shape::rect(area, 6.0);
+        let band = if row.heading.is_subject { band.fill(Color::AccentSoft) } else { band };
         let band = match row.is_highlighted {
             true => Some(band.stroke(Color::Ink, 1.5)),
             false => row.heading.is_subject.then_some(band),

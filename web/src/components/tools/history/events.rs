@@ -141,9 +141,13 @@ fn figure(diagram: &DiagramDrawing) -> Html {
         has_earlier.then(|| Shape::path("M52 2l-8 6l8 6z").fill(Color::Ink)),
         has_later.then(|| Shape::path(format!("M{width} 8l-8-6v12z")).fill(Color::Ink)),
     ];
+    let label = if diagram.ticks.is_empty() {
+        "All events, in order".into()
+    } else {
+        format!("All events from {} to {}", Time(from_us), Time(to_us))
+    };
     html! {
-        <svg class="diagram" width={width.to_string()} height={px(lanes.bottom())} role="img"
-            aria-label={format!("All events from {} to {}", Time(from_us), Time(to_us))}>
+        <svg class="diagram" width={width.to_string()} height={px(lanes.bottom())} role="img" aria-label={label}>
             { for lanes.layers().iter().chain(signs.iter().flatten()).map(paint::shape) }
         </svg>
     }

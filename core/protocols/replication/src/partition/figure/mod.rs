@@ -264,9 +264,9 @@ fn summary(cluster: &Cluster<'_>, sides: &[ServerSet], writes: &[PlacedWrite]) -
         _ if available == sides.len() => "Links are cut, but writes are available on every side.",
         _ if available == 0 => "No side can complete a write, so the store is unavailable.",
         _ if is_consistent => {
-            "Only one leader can write: the store stays consistent, but is not available on every side."
+            "Only one leader can write: the store stays consistent, but another side cannot write."
         }
-        _ => "At the moment, writes are not available on every side.",
+        _ => "At the moment, some side cannot write.",
     };
     sentence.into()
 }
