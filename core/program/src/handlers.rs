@@ -8,7 +8,7 @@ use crate::protocol::Interpreted;
 use crate::recorder::HandlerCall;
 use crate::state::State;
 use crate::workload::{ClientEvent, Reply};
-use playground_engine::internal::Citation;
+use playground_engine::internal::{Citation, is_built_in_program};
 use playground_engine::prelude::*;
 use playground_engine::rule::Wording;
 use std::sync::Arc;
@@ -51,7 +51,11 @@ impl Interpreted {
                 // A reason or an error takes the place of the step's usual sentence.
                 let is_minor = handled.is_routine || handled.thrown.is_some() || !handled.reasons.is_empty();
                 let rule = if is_minor { &handler.runs_routinely } else { &handler.runs };
+                // A built-in program is told in words, so its restart keeps the step's title.
+                let is_untold =
+                    matches!(trigger, Trigger::Start) && is_built_in_program(&self.program.source.slug);
                 match handled.guards.first().filter(|_| handled.reasons.is_empty()) {
+                    _ if is_untold => {}
                     Some(guards) => ctx.why_with_guards(rule, &handled.summary, guards, None),
                     None => ctx.why_with_text(rule, &handled.summary),
                 }

@@ -613,7 +613,6 @@ const algorithm = {
   state: { txn: null, versions: [], locks: [], waiting: [], blocked: [], timestamp: 0 },
   start(node) {
     if (node.id.startsWith("s")) node.state.versions.push(latest(node, firstKey(node.id)));
-    node.why("starts afresh, because this model has no disk", "a choice of this simulation");
   },
   on: {
     read: serve,

@@ -67,6 +67,10 @@ pub fn worst_finding(slug: &str, findings: &Findings, frame: &Frame) -> Option<(
     if let [first, others @ ..] = &harms[..] {
         let kinds: Vec<&str> = harms.iter().map(|anomaly| anomaly.spec.title()).collect();
         let heading = match (others, first.latest.step) {
+            // The timeline marks only the first occurrence.
+            ([], step) if step != first.first.step => {
+                format!("Anomaly at step {}, and again at {step}", first.first.step)
+            }
             ([], step) if step == frame.step => format!("Anomaly at step {step}"),
             ([], step) if first.is_detected_now => format!("Anomaly since step {step}"),
             ([], step) => format!("Earlier anomaly at step {step}"),

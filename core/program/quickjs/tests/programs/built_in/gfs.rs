@@ -97,10 +97,8 @@ fn the_replicas_show_a_record_before_it_has_an_offset() {
     ] {
         let figure = play_system(&format!("gfs; {lines}")).figures().remove(0);
         let FigureBody::Grid(grid) = figure.body else { panic!("no table") };
-        assert_eq!(
-            Vec::from_iter(grid.rows[0].cells.iter().map(|(_, cell)| cell.text.as_str())),
-            [expected, "empty"]
-        );
+        let heading = if note.is_empty() { "0" } else { "not picked yet" };
+        assert_eq!((&*grid.columns[0].label, &*grid.rows[0].cells[0].1.text), (heading, expected));
         assert_eq!(grid.rows[0].cells[0].1.note, note);
     }
 }
