@@ -53,3 +53,13 @@ fn a_participant_is_not_blocked_while_the_outcome_is_on_its_way_to_a_peer_that_i
     let figure = figures_at("two-phase-commit", "peers-unblock", 10).remove(0);
     assert_eq!(figure.conclusion, "t1 has decided to commit. Still in doubt: r1, r2 and r3.");
 }
+
+#[test]
+fn a_restarted_coordinator_of_three_phases_is_not_shown_with_an_outcome() {
+    let entry = playground_core::registry::find("two-phase-commit").unwrap();
+    let mut session = entry.scenario("termination").unwrap().session;
+    session.seek(19);
+    playground_core::script::play_on(&mut *session, "restart t1").unwrap();
+    let rows = session.figures()[0].body.describe();
+    assert!(rows[0].contains("outcome unknown"), "{rows:?}");
+}

@@ -66,9 +66,9 @@ impl MultiPaxos {
                     card.value = labels::registers(&s.machine);
                     card.counters = self.counter(past, id, s).into_iter().collect();
                 }
-                // A role is not on disk. A crashed server restarts as a follower.
+                // A role is not on disk, and a leader that has proposed nothing leaves no trace there.
                 None if self.has_led(past, id) => card.role = "was leader".into(),
-                None if id.index() < self.n => card.role = "follower".into(),
+                None if id.index() < self.n => card.role = "server".into(),
                 None => {}
             }
         }

@@ -1,5 +1,6 @@
 //! The properties of the clocks, checked after every step against the true time.
 
+use super::figure::tenths;
 use super::ghost::{Ghost, error_us};
 use super::judging::STEP_US;
 use super::state::{Reading, State};
@@ -127,7 +128,7 @@ fn beyond_right_servers(
     // The model checker does not check assumptions, so a round without a correct majority must be excluded here.
     let counts = 2 * right > all || nodes.now().is_some();
     let wrong_us = wrong_us.filter(|wrong_us| counts && *wrong_us > delay_us + 2)?;
-    Some((Duration::from_micros(wrong_us), right, all))
+    Some((Duration::from_micros(tenths(wrong_us).us()), right, all))
 }
 
 fn goes_back(protocol: &ClockSync, ghost: &Ghost, nodes: &Nodes<ClockSync>, actor: NodeId) -> Verdict {

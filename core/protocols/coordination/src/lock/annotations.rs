@@ -82,7 +82,9 @@ fn client_card(protocol: &Lock, past: &Past<'_, Lock>, id: NodeId, client: &Clie
                 let is_old = holder(protocol, past.nodes, lock as usize) != Some(owner);
                 // Of two locks, the card shows the token of one that is still held.
                 if held.is_empty() {
-                    card.epoch = Some(Epoch::new(format!("token {token}"), None, is_old));
+                    // Redlock's tokens have no order, so none is older than another.
+                    let is_superseded = is_old && protocol.services().count() == 1;
+                    card.epoch = Some(Epoch::new(format!("token {token}"), None, is_superseded));
                     (card.rank, card.role) = (Rank::Leads, "holder".into());
                 }
                 held.extend((!is_old).then_some(name));

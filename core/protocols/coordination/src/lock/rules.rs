@@ -135,7 +135,7 @@ rules! { list STORAGE;
         ["its token is not below that of the last write" / "its token is below that of the last write; the node acts anyway"],
         "a faulty variant of Kleppmann 2016";
     HAS_NO_TOKENS = "has-no-tokens", TurningPoint, (lock: Item, client: NodeId, value: Word),
-        "{me} accepts {value}: Redlock has no fencing",
+        "{me} accepts {value}: with Redlock, fencing cannot be used",
         "{me} accepts {client}’s write and stores {value} in {lock}: Redlock’s numbers need not rise, so it cannot check them",
         "Kleppmann 2016";
     FENCES_OFF = "fences-off", TurningPoint, (lock: Item, client: NodeId, value: Word, token: u32, highest: u32),

@@ -132,7 +132,14 @@ impl PrimaryBackup {
             let (from, end) = (first.max(store.log.last_index() + 1), primary.log.last_index());
             let lag = end - store.log.common_prefix(&primary.log);
             let span = (end + 1).checked_sub(from).filter(|span| *span > 0)?;
-            let cell = GridCell::new(Look::Distance, format!("lag {lag}")).spanning(span as usize);
+            // Entries that differ from the primary's count too, but the arrow does not span them.
+            let differing = store.log.last_index() - store.log.common_prefix(&primary.log);
+            let text = if differing > 0 {
+                format!("lag {} + {differing}", lag.saturating_sub(differing))
+            } else {
+                format!("lag {lag}")
+            };
+            let cell = GridCell::new(Look::Distance, text).spanning(span as usize);
             Some(((from - first) as usize, cell))
         });
         let role = match past.nodes.state(id) {

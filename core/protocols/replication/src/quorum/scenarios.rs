@@ -69,8 +69,8 @@ scenarios! { list ALL;
 
     "how-old" = "How often is a read stale?",
         [("n", 5), ("r", 2), ("w", 2), ("clients", 1), ("load-ms", 40), ("read-repair", 0), ("write-to-w", 1)],
-        "c1 writes to two of five replicas, chosen at random, and reads from the first two that reply. The chart compares theory \
-         with how many of its reads missed the last write, or the last two."
+        "c1 writes to two of five replicas, chosen at random, and reads from the first two that reply. Under Details, a chart compares \
+         theory with how many of its reads missed the last write, or the last two."
         ends "Nearly three reads in ten were stale, as theory predicts: 2 + 2 ≤ 5, so quorums need not overlap.", "
         links take at least 2 ms and on average 5 ms more
         run at most 9.5 s

@@ -54,8 +54,9 @@ pub(super) fn bar_style(kind: BarKind) -> BoxStyle {
         BarKind::Mistaken => BoxStyle::tinted(Color::ToneD, 2.5).dashed(),
         BarKind::Waiting => hollow.edge(Color::Edge, 1.0),
         BarKind::Deadline => hollow.edge(Color::ToneA, 1.0).dashed(),
-        BarKind::Paused => BoxStyle::tinted(Color::ToneB, 1.0),
-        BarKind::CutOff => BoxStyle::tinted(Color::ToneB, 1.0).dashed(),
+        // A fault is grey, because the tones name values.
+        BarKind::Paused => BoxStyle::tinted(Color::Ink2, 1.0),
+        BarKind::CutOff => BoxStyle::tinted(Color::Ink2, 1.0).dashed(),
         BarKind::Crashed => BoxStyle::filled(Color::Inset, Color::Ink).edge(Color::Ink, 2.0),
         _ => BoxStyle::filled(Color::Inset, Color::Ink2).edge(Color::Hairline, 1.0),
     }

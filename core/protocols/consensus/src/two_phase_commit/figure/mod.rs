@@ -108,6 +108,11 @@ impl Drawing<'_> {
             Decision::Commit => GridCell::new(Look::Solid, "decision: commit").toned(Tone::C),
             Decision::Abort => GridCell::new(Look::Solid, "decision: abort").toned(Tone::D),
             Decision::NoRecord if is_down => GridCell::new(Look::Pending, "no decision in its log"),
+            // The participants may have committed without the coordinator, so its presumption is no outcome.
+            Decision::NoRecord if self.protocol.has_third_phase => {
+                GridCell::new(Look::Pending, "outcome unknown")
+                    .noting("this model presumes abort; Skeen’s asks")
+            }
             Decision::NoRecord => GridCell::new(Look::Solid, "presumed abort")
                 .toned(Tone::D)
                 .noting("no commit record in its log"),
