@@ -61,5 +61,5 @@ fn a_restarted_coordinator_of_three_phases_is_not_shown_with_an_outcome() {
     session.seek(19);
     playground_core::script::play_on(&mut *session, "restart t1").unwrap();
     let rows = session.figures()[0].body.describe();
-    assert!(rows[0].contains("outcome unknown"), "{rows:?}");
+    assert!(rows[1].contains("outcome unknown"), "{rows:?}");
 }
