@@ -134,6 +134,7 @@ fn nothing_touches_the_edge_or_covers_anything_else() {
 
 #[test]
 fn crowded_labels_and_messages_find_room_on_a_phone() {
+    playground_quickjs::install();
     for (slug, id, step, placement) in [
         ("pbft", "twin-2f-plus-1", 85, Placement::Ring),
         ("partition", "three-sides", 150, Placement::Line),

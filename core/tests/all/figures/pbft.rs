@@ -267,3 +267,16 @@ fn each_execution_has_its_own_mark() {
     let executions = session.marks().iter().filter(|mark| mark.kind == MarkKind::Decided);
     assert_eq!(executions.count(), 8);
 }
+
+#[test]
+fn a_repaired_replica_is_marked_on_its_card_as_on_its_lane() {
+    let entry = playground_core::registry::find("pbft").unwrap();
+    let session = &mut *entry.scenario("forged-signatures").unwrap().session;
+    session.seek(28);
+    playground_core::script::play_on(session, "n1 now honest").unwrap();
+    let frame = session.frame(&playground_core::view::Lens::BARE);
+    let (figures, annotations) = session.illustrate(&frame);
+    assert_eq!(annotations.cards[0].role, "was Byzantine");
+    let found = super::screen::ScreenCheck::default().contradictions(session, &frame, &figures, &annotations);
+    assert_eq!(found, [""; 0]);
+}
