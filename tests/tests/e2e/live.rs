@@ -52,7 +52,7 @@ fn raft_elects_a_leader_by_itself_and_survives_its_crash() {
         focus(page, ".main-actions button:nth-child(3)")?;
         page.key("Enter")?;
         until_gone(page, ".main-actions .is-absent")?;
-        assert!(texts(page, CONTROLS)?.len() <= 18, "{:?}", texts(page, CONTROLS)?);
+        assert_eq!(texts(page, CONTROLS)?.len(), 17, "{:?}", texts(page, CONTROLS)?);
         assert_eq!(page.eval("return document.activeElement.textContent")?, "Crash the leader");
         until_told(page, "wins the election")?;
         press(page, "Repair")?;

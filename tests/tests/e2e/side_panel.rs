@@ -16,13 +16,13 @@ fn the_nodes_fill_a_large_stage_and_move_only_for_a_tool() {
     LAPTOP.run("side-panel", "#raft", |page| {
         ready(page)?;
         assert_eq!(step(page)?, 0);
-        for (visit, share) in [(LAPTOP, 0.45), (DESKTOP, 0.6)] {
+        for (visit, share, margin) in [(LAPTOP, 0.45, 6.0), (DESKTOP, 0.6, 12.0)] {
             resize(page, visit)?;
             open_run(page, "raft@174")?;
             check_the_share_of_the_picture(page, visit, share)?;
             open_run(page, "raft")?;
             check_the_share_of_the_picture(page, visit, share)?;
-            check_the_margins_of_the_nodes(page)?;
+            check_the_margins_of_the_nodes(page, margin)?;
             open_and_close_the_panels(page, visit.width_px)?;
         }
         drag_from_a_card_without_cutting(page)?;
@@ -39,12 +39,11 @@ fn check_the_share_of_the_picture(page: &Page, visit: Visit, share_min: f64) -> 
     Ok(())
 }
 
-fn check_the_margins_of_the_nodes(page: &Page) -> Result<()> {
+fn check_the_margins_of_the_nodes(page: &Page, margin_min: f64) -> Result<()> {
     let [x, y, w, h] = place(page, ".stage-figure")?;
     let [left, top, across, down] = place(page, ".nodes")?;
     let margins = [left - x, top - y, x + w - left - across, y + h - top - down];
-    // The nodes' box includes their focus rings, which are 6 px wide.
-    assert!(margins.iter().all(|margin| (6.0..64.0).contains(margin)), "{margins:?}");
+    assert!(margins.iter().all(|margin| (margin_min..64.0).contains(margin)), "{margins:?}");
     axe(page)
 }
 
