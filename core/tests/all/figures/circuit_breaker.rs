@@ -1,6 +1,7 @@
 //! The figures of the circuit breaker: its states, and the server's load.
 
 use super::{annotations_at, figures_at};
+use crate::support::play_to_end;
 
 #[test]
 fn breakers_start_closed() {
@@ -55,4 +56,10 @@ fn a_single_call_shows_its_backoffs_until_the_breaker_blocks_it() {
         ]
     );
     assert_eq!(figure.conclusion, "Call 1 failed fast: the breaker blocked it.");
+}
+
+#[test]
+fn closed_breakers_do_not_promise_that_calls_reach_a_crashed_server() {
+    let figure = play_to_end("protocol circuit-breaker\ncrash s1").figures().remove(0);
+    assert_eq!(figure.conclusion, "No breaker is open.");
 }

@@ -1,6 +1,7 @@
 //! The figure of `leader-election`.
 
 use super::{annotations_at, figures_at};
+use crate::support::play_to_end;
 
 #[test]
 fn a_slow_clock_outlasts_the_lease_and_the_overlap_is_marked() {
@@ -60,4 +61,10 @@ fn a_ring_links_each_node_to_its_successor() {
     let links: Vec<_> =
         annotations_at("leader-election", "ring", 0).links.iter().map(|(from, to)| (from.0, to.0)).collect();
     assert_eq!(links, [(0, 1), (1, 2), (2, 3), (3, 4), (4, 0)]);
+}
+
+#[test]
+fn the_crash_of_an_elected_leader_leaves_no_candidate() {
+    let text = "protocol leader-election\nwith n 5, algorithm bully\nrun 250 ms\ncrash n5";
+    assert_eq!(play_to_end(text).figures()[0].conclusion, "There is no leader, and no candidate.");
 }

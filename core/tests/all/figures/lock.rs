@@ -69,6 +69,7 @@ fn a_client_that_has_outlived_its_lease_has_an_old_token() {
     let tokens: Vec<_> =
         cards.iter().filter_map(|card| card.epoch.as_ref()).map(|it| (&*it.text, it.is_old)).collect();
     assert_eq!(tokens, [("token 1", true), ("token 2", false)]);
+    assert_eq!([&cards[0].role, &cards[1].role], ["claims x", "holds x"]);
     assert_eq!([&cards[2].value, &cards[3].value], ["x granted to c2", "x = dog"]);
 }
 

@@ -9,6 +9,7 @@ use playground_engine::time::MS;
 use playground_engine::toolkit::busy_server::{Busy, Trouble};
 use playground_engine::toolkit::pictures::value_in;
 use playground_engine::toolkit::timeline::{Snapshot, Timeline};
+use playground_engine::view::Status;
 use playground_engine::view::figure::intervals::{Bar, BarKind, Intervals, Row};
 use playground_engine::view::figure::{Figure, FigureBody};
 
@@ -80,6 +81,7 @@ fn breaker(snapshot: &Snapshot<'_, CircuitBreaker>) -> Look {
 fn health(snapshot: &Snapshot<'_, CircuitBreaker>) -> Look {
     match snapshot.state(SERVER).and_then(CircuitBreaker::server).map(|server| server.trouble) {
         None => (BarKind::Crashed, "crashed"),
+        Some(_) if snapshot.node(SERVER).status == Status::Paused => (BarKind::Quiet, "paused"),
         Some(Trouble::Well) => (BarKind::Quiet, "healthy"),
         Some(Trouble::Slow) => (BarKind::Quiet, "slow"),
         Some(Trouble::Broken) => (BarKind::Quiet, "failing"),
@@ -93,7 +95,7 @@ fn last_event(past: &Past<'_, CircuitBreaker>) -> Option<String> {
             &[rules::FAILS_FAST.words.id, rules::WAITS_FOR_TRIAL.words.id],
             "failed fast: the breaker blocked it",
         ),
-        (&[rules::BACKS_OFF.words.id], "failed, and backs off before its next attempt"),
+        (&[rules::BACKS_OFF.words.id], "failed, and a backoff began"),
         (&[rules::CALLS.words.id, rules::TRIES.words.id, rules::PASSES_ANYWAY.words.id], "was sent"),
         (&[rules::FAILS.words.id, rules::FAILS_TOO.words.id], "failed"),
         (&[rules::IS_ANSWERED.words.id], "was answered"),

@@ -9,6 +9,7 @@ use playground_engine::protocol::{Cell, Past};
 use playground_engine::time::Time;
 use playground_engine::toolkit::busy_server::{Busy, Trouble, load_figure, queue_figure};
 use playground_engine::toolkit::pictures::failure;
+use playground_engine::view::Status;
 use playground_engine::view::figure::states::States;
 use playground_engine::view::figure::{Figure, FigureBody};
 
@@ -49,14 +50,14 @@ impl CircuitBreaker {
         let server = past.name(SERVER);
         let conclusion: String = match counts {
             [0, 0, 0] => "No running client uses a circuit breaker.".into(),
-            [_, 0, 0] => format!("No breaker is open: calls go through to {server}."),
+            [_, 0, 0] => "No breaker is open.".into(),
             [_, 0, _] => format!(
                 "A half-open breaker lets trial calls through, to test whether {server} has recovered."
             ),
-            _ if health == Some(Trouble::Well) => {
+            _ if health == Some(Trouble::Well) && past.statuses[SERVER.index()] == Status::Up => {
                 format!("An open breaker makes calls fail fast, even though {server} is healthy now.")
             }
-            _ => format!("An open breaker makes calls fail fast, which keeps load away from {server}."),
+            _ => "An open breaker makes calls fail fast.".into(),
         };
         diagram.current = transition(past);
         let news = past.actor().zip(diagram.current).map_or_else(String::new, |(id, (_, to))| {
@@ -82,13 +83,18 @@ impl CircuitBreaker {
             (count, false) => format!("{count} trial calls succeed"),
             (count, true) => format!("{count} calls succeed, even old ones"),
         };
+        let half_open = match (self.lets_all_try, self.retries_pass) {
+            (true, _) => "all calls pass",
+            (false, true) => "trials and retries",
+            (false, false) => "trial calls only",
+        };
         States::default()
             .state("closed", "calls go through")
             .state("open", if self.retries_pass { "only retries pass" } else { "calls fail fast" })
-            .state("half-open", if self.lets_all_try { "all calls pass" } else { "trial calls only" })
+            .state("half-open", half_open)
             .transition(CLOSED, OPEN, format!("{} of the last {} fail", self.failures, self.counted_calls()))
             .transition(OPEN, HALF_OPEN, format!("after {}", Time(self.recovery_us)))
-            .transition(HALF_OPEN, OPEN, "a trial fails")
+            .transition(HALF_OPEN, OPEN, if self.counts_late { "any call fails" } else { "a trial fails" })
             .transition(HALF_OPEN, CLOSED, successes)
     }
 }

@@ -29,14 +29,14 @@ rules! { list CALLING;
         "{me} ignores a late answer", "{me} ignores the answer to call {number}",
         ["it is waiting for that answer" / "it is no longer waiting for that attempt"], "a choice of this simulation";
     HEEDS = "heeds", Ordinary, (defence: Defence),
-        "{me} now uses {defence}", "{me} follows the server’s advice and uses {defence} from now on", "a choice of this simulation";
+        "{me} now uses {defence}", "{me} follows the server’s advice and uses {defence}", "a choice of this simulation";
     ANSWERS = "answers", Background, (client: NodeId),
         "{me} answers {client}", "{me} finishes a call from {client} and sends the answer", "a choice of this simulation";
 }
 
 rules! { list BREAKER;
     OPENS = "opens", TurningPoint, (failures: u32, window: u64, recovery: Duration),
-        "{me} opens its breaker and stops calling for a while", "{me} opens its breaker for {recovery}",
+        "{me} opens its breaker", "{me} opens its breaker for {recovery}",
         ["{failures} of its last {window:call} failed" / "only {failures} of its last {window:call} failed"], "Nygard 2007 §5.2";
     OPENS_LATE = "opens-late", TurningPoint, (failures: u32, window: u64, recovery: Duration),
         "{me} opens its breaker, counting failures from outside its window too", "{me} opens its breaker for {recovery}",
@@ -51,13 +51,13 @@ rules! { list BREAKER;
     PASSES_ANYWAY = "passes-anyway", TurningPoint, (number: u32),
         "{me} retries, bypassing its breaker", "{me} sends call {number} again",
         ["its breaker lets the call through" / "its breaker does not let the call through; the node acts anyway"], "a faulty variant of Nygard 2007 §5.2";
-    HALF_OPENS = "half-opens", Background, (trials: u64),
-        "{me} half-opens its breaker", "{me} lets {trials:trial call|trial calls} through at a time, to test whether the server has recovered",
+    HALF_OPENS = "half-opens", Background, (),
+        "{me} half-opens its breaker", "{me} lets trial calls through, to test whether the server has recovered",
         ["the recovery timeout is over" / "the timer was fired early"], "Nygard 2007 §5.2";
     TRIES = "tries", Ordinary, (number: u32),
         "{me} sends a trial call", "{me} sends call {number} as a trial", "Nygard 2007 §5.2";
     OPENS_AGAIN = "opens-again", Ordinary, (recovery: Duration),
-        "{me} opens its breaker again", "{me} opens its breaker for another {recovery}: a trial call failed", "Nygard 2007 §5.2";
+        "{me} opens its breaker again", "{me} opens its breaker for another {recovery}: a call failed while the breaker was half-open", "Nygard 2007 §5.2";
     CLOSES = "closes", TurningPoint, (successes: u32),
         "{me} closes its breaker: the server seems healthy", "{me} closes its breaker after {successes:successful call|successful calls}",
         ["all of them were trials" / "not all of them were trials"], "Nygard 2007 §5.2";

@@ -66,16 +66,18 @@ impl ClockSync {
                 let side = if sample.offset.0 < 0 { "behind" } else { "ahead" };
                 let (size, bound) = (tenths(sample.offset.0.unsigned_abs()), tenths(sample.bound_us()));
                 let drift = progress.as_ref().and_then(|it| drift_note(it, sample)).unwrap_or_default();
-                format!("{asker} estimates that {other} is {size} {side}, give or take δ/2 = {bound}.{drift}")
+                format!(
+                    "{asker} estimated that {other} was {size} {side}, give or take δ/2 = {bound}.{drift}"
+                )
             }
             (None, _) => format!("{asker} is not reading a clock. That takes one request and its reply."),
             (Some(Progress { request, reply, .. }), _) => match (reply, reply.unwrap_or(request).end) {
-                (None, None) => format!("{asker} sends a request at T1, by its own clock."),
-                (Some(_), None) => format!("{other} replies with T2 and T3, by its own clock."),
+                (None, None) => format!("{asker} sent a request at T1, by its own clock."),
+                (Some(_), None) => format!("{other} replied with T2 and T3, by its own clock."),
                 (_, Some(end)) if end.is_lost => {
                     "The message is lost, so this exchange gives no sample.".into()
                 }
-                (_, Some(_)) => format!("{asker} ignores the reply: it no longer waits for it."),
+                (_, Some(_)) => format!("{asker} ignored the reply: it no longer waited for it."),
             },
         };
         let title = match self.algorithm {
@@ -129,7 +131,8 @@ impl ClockSync {
         let band = error_band(past, since);
         // A band that starts now has no width, so its label would refer to nothing.
         if band.first().is_some_and(|(start, ..)| *start < plot::time(past.now)) {
-            plot = plot.band("bound of the last estimate", band);
+            let whose = if self.nodes > 1 { format!("{}’s", past.name(NodeId(0))) } else { "the".into() };
+            plot = plot.band(format!("bound of {whose} last estimate"), band);
         }
         let title = if skipped > 0 {
             "Each clock against true time, without an earlier, larger error"
@@ -172,7 +175,9 @@ impl ClockSync {
         if round.offset.is_none() {
             return figure.concluding(text + ". It found no majority of servers that agree.");
         }
-        let misleading = servers(round, |it| it.counts && self.is_false(it.node) && error(it.node) != 0);
+        let misleading = servers(round, |it| {
+            it.counts && self.is_false(it.node) && error(it.node).unsigned_abs() > it.sample.bound_us()
+        });
         if !misleading.is_empty() {
             return figure
                 .warning(format!("{text}. It took a wrong time from {}.", past.nodes.say(misleading)));
@@ -198,7 +203,7 @@ fn drift_note(progress: &Progress<'_>, sample: Sample) -> Option<String> {
     let leg_us = |message: &PastMessage<Msg>| Some(tenths(message.end?.at.since(message.sent_at)).us());
     let true_us = leg_us(progress.request)? + leg_us(progress.reply?)?;
     (true_us.abs_diff(tenths(sample.delay_us).us()) > ROUNDING_US)
-        .then(|| format!(" It measures δ on its own clock: the messages really took {}.", Time(true_us)))
+        .then(|| format!(" It measured δ on its own clock: the messages really took {}.", Time(true_us)))
 }
 
 /// Returns the servers whose readings in a round meet a condition.

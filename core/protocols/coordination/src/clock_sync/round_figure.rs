@@ -36,14 +36,20 @@ impl ClockSync {
             let (offset, kind) =
                 (past.nodes.say(signed(offset_us)), if is_wrong { BarKind::Wrong } else { BarKind::Fact });
             ranges.push("result".into(), [low, offset_us, high].map(milli), kind, &offset);
-            let (error, side) =
-                (tenths(offset_us.abs_diff(truth_us)), if is_wrong { "outside" } else { "within" });
+            let error = tenths(offset_us.abs_diff(truth_us));
+            let side = if is_wrong {
+                ", outside its error bound"
+            } else if (low..=high).contains(&truth_us) {
+                ", within its error bound"
+            } else {
+                ""
+            };
             conclusion = if is_berkeley {
                 format!(
-                    "The clocks that agree average {offset}. {name} has sent each node its difference from that."
+                    "The clocks that agree average {offset}. {name} has sent each node that replied its difference from that."
                 )
             } else {
-                format!("{name} took an offset of {offset}. That is off by {error}, {side} its error bound.")
+                format!("{name} took an offset of {offset}. That is off by {error}{side}.")
             };
         }
         let title = format!("The offsets that {name} has measured, each ± half its round trip");

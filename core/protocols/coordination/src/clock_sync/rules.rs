@@ -54,8 +54,8 @@ rules! { list JUDGEMENT;
     KEEPS_MEDIAN = "keeps-median", Ordinary, (samples: u64),
         "{me} keeps each clock’s median sample", "{me} applies the clock filter: of up to {samples:sample} from each clock, it keeps the one with the median offset", "a choice of this simulation";
     TAKES_MEAN = "takes-mean", TurningPoint, (samples: u64),
-        "{me} averages all samples, including slow ones", "{me} takes the mean offset of up to {samples:sample} from each clock",
-        ["all were equally fast" / "some were slow; the node acts anyway"], "a faulty variant of RFC 5905 §10";
+        "{me} averages all samples, however slow", "{me} takes the mean offset of up to {samples:sample} from each clock",
+        ["it filters the samples" / "it does not filter the samples; the node acts anyway"], "a faulty variant of RFC 5905 §10";
     HEARS_NOBODY = "hears-nobody", Ordinary, (),
         "{me} got no reply, and leaves its clock unchanged", "{me} ends its round without a sample, so it has nothing to correct its clock by", "a choice of this simulation";
     FINDS_MAJORITY = "finds-majority", Ordinary, (agree: ServerSet, low: Offset, high: Offset),
@@ -82,7 +82,7 @@ rules! { list CORRECTION;
         "{me} runs its clock {ppm} ppm {pace} until the offset of {size} is gone, so the clock never jumps",
         ["the offset is within the step threshold of 125 ms" / "the offset exceeds the step threshold of 125 ms; the node acts anyway"], "RFC 5905 §11.3";
     MADE_UP = "made-up", Ordinary, (),
-        "{me} has finished slewing", "{me} lets its clock run at its normal rate again",
+        "{me} considers its slew finished", "{me} expects its clock to run at its normal rate again",
         ["the slew has taken its full time" / "the timer was fired early: the slew continues"], "RFC 5905 §11.3";
     ADJUSTED_ALREADY = "adjusted-already", Background, (),
         "{me} ignores a late or duplicate adjustment", "{me} ignores an adjustment",

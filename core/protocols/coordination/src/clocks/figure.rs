@@ -150,7 +150,7 @@ impl Clocks {
             let word = past.nodes.say(*word);
             if latest.fired(rules::KEEPS_BACK.words.id) {
                 return format!(
-                    "{name} buffers “{word}” in its hold-back queue: a post that it depends on has not been delivered."
+                    "{name} buffered “{word}” in its hold-back queue: a post that it depends on was missing."
                 );
             }
             if latest.fired(rules::RELEASES.words.id) {

@@ -7,7 +7,7 @@ use playground_engine::toolkit::vector_clock::Relation;
 
 rules! { list RULES;
     WORKS = "works", Background, (lamport: u32),
-        "{me} has a local event", "{me} has a local event: it adds 1 to its own counters, and its Lamport time is {lamport}", "Lamport 1978, IR1";
+        "{me} has a local event", "{me} has a local event: it adds 1 to its own vector entry, and its Lamport time is {lamport}", "Lamport 1978, IR1";
     TELLS = "tells", Ordinary, (other: NodeId, lamport: u32),
         "{me} sends {other} a message", "{me} sends {other} a message that carries its vector and its Lamport time {lamport}", "Lamport 1978, IR2 (a)";
     HEARS = "hears", Ordinary, (from: NodeId, event: u32, relation: Relation, lamport: u32),
@@ -33,7 +33,7 @@ rules! { list RULES;
         "{me} keeps {from}’s post “{word}” in its hold-back queue until it has delivered every post that {from} had",
         ["it has delivered every post that {from} had" / "{from} had delivered more"], "Birman et al. 1991 §5.1";
     COMES_TWICE = "comes-twice", Background, (word: Word, from: NodeId),
-        "{me} ignores a duplicate", "{me} has already received {from}’s post “{word}”", "a choice of this simulation";
+        "{me} ignores an old or duplicate post", "{me} already has {from}’s post “{word}”, or a later post from {from}", "a choice of this simulation";
     TALKS_TO_ITSELF = "talks-to-itself", Ordinary, (),
         "{me} sends nothing", "{me} sends nothing: the receiver must be another process of this run", "a choice of this simulation";
     DROPS_OLDEST = "drops-oldest", TurningPoint, (word: Word, from: NodeId),

@@ -244,13 +244,13 @@ impl<'a> Chart<'_, 'a> {
         })
     }
 
-    /// Returns a sentence ending such as “ now: it has withdrawn a false suspicion of n2”, for the latest false suspicion in the chart.
+    /// Returns a sentence ending such as “ now. Earlier it falsely suspected n2”, for the latest false suspicion in the chart.
     fn last_mistake(&self) -> Option<String> {
         self.timeline.0.iter().rev().find_map(|snapshot| {
             let peers = &snapshot.state(self.watcher)?.peers;
             let peer =
                 peers.iter().find(|peer| peer.suspected != [false; 2] && has_not_crashed(snapshot, peer))?;
-            Some(format!(" now: it has withdrawn a false suspicion of {}", self.past.name(peer.node)))
+            Some(format!(" now. Earlier it falsely suspected {}", self.past.name(peer.node)))
         })
     }
 

@@ -78,11 +78,11 @@ rules! { list RETURNS;
 rules! { list DATA;
     PUTS = "puts", Ordinary, (key: Key, value: Word, told: Value),
         "{me} stores {value} for {key}",
-        "{me} stores {value} for {key}, and sends it to the peers that it does not suspect: {told}", "a choice of this simulation";
+        "{me} stores {value} for {key}, and sends it to the peers that the detector in use does not suspect: {told}", "a choice of this simulation";
     TAKES = "takes", Ordinary, (key: Key, value: Word, from: NodeId),
         "{me} receives {value} for {key}",
         "{me} stores {value} for {key} from {from}, because that version is newer than its own", "a choice of this simulation";
     HAS = "has", Background, (key: Key, from: NodeId),
-        "{me} is already up to date for {key}", "{me} ignores {from}’s value for {key}",
+        "{me} keeps its value for {key}", "{me} ignores {from}’s value for {key}",
         ["it is newer than its own" / "it is no newer than its own"], "a choice of this simulation";
 }

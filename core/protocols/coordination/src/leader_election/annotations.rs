@@ -80,7 +80,7 @@ pub(super) fn label(protocol: &LeaderElection, msg: Msg, roster: &[Member]) -> S
         Msg::Release { .. } => "release lease",
         Msg::Granted { .. } => "lease granted",
         Msg::Taken { leader: Some(leader), .. } => return format!("no: {} has it", leader.say(roster)),
-        Msg::Taken { .. } => "no: expired",
+        Msg::Taken { .. } => "no: lease is free",
         Msg::Free => "lease is free",
         Msg::Election { number } if is_ring => return format!("election {number}"),
         Msg::Election { .. } => "election",

@@ -86,7 +86,7 @@ impl LeaderElection {
         if to == ctx.me() {
             // Nobody else is up.
             if msg == (Msg::Election { number: s.number }) && s.part == Part::Stands {
-                ctx.why(&rules::ALL_ROUND, [], s.number);
+                ctx.why(&rules::LARGEST, [!ctx.is_early()], ());
                 self.take_over(ctx, s);
             }
             return;

@@ -286,7 +286,7 @@ impl Chart<'_, '_> {
                 0 if self.ids().any(|id| self.belief(current, id) == Some(Belief::Candidate)) => {
                     figure.concluding("There is no leader: an election is under way.")
                 }
-                0 => figure.concluding("There is no leader, and no election has started yet."),
+                0 => figure.concluding("There is no leader, and no candidate."),
                 1 => figure.concluding(format!("{who} is the only leader.{}", self.last_overlap())),
                 _ => figure.warning(format!("Split brain: {who} act as leader at the same time.")),
             };
@@ -304,7 +304,7 @@ impl Chart<'_, '_> {
             }
             ([], None) => figure.concluding("Nobody holds the lease, and there is no leader."),
             ([], Some(_)) => figure.concluding(format!(
-                "No node acts as leader. The lease is granted to {owner}, so no other node can take over yet."
+                "No node acts as leader. The lease is granted to {owner}."
             )),
             ([leader], _) if holder == Some(*leader) => figure
                 .concluding(format!("{who} holds the lease and is the only leader.{}", self.last_overlap())),

@@ -8,20 +8,20 @@ use std::time::Duration;
 
 rules! { list HOLDER;
     WANTS = "wants", Ordinary, (),
-        "{me} requests the lease", "{me} asks the store for the lease, which it gets if no other node holds it", "client-go";
+        "{me} requests the lease", "{me} asks the store for the lease", "client-go";
     ASKS_AGAIN = "asks-again", Background, (),
         "{me} requests the lease again", "{me} asks the store for the lease again, in case it has become free", "client-go";
     RENEWS = "renews", Background, (),
         "{me} asks to renew its lease", "{me} asks the store to renew its lease for the full length", "Leases §2";
     LEADS = "leads", TurningPoint, (until: LocalTime, lease: Duration, margin: Duration),
-        "{me} becomes leader", "{me} leads until its own clock reads {until}: {lease} after it asked, minus a margin of {margin}",
+        "{me} becomes leader", "{me} may lead until its own clock reads {until}: {lease} after it asked, minus a margin of {margin}",
         ["by its own clock, its lease is still valid" / "by its own clock, its lease has expired"], "Leases §5";
     LEADS_TOO_LONG = "leads-too-long", TurningPoint, (until: LocalTime, lease: Duration),
         "{me} becomes leader, with no margin for clock drift",
-        "{me} leads until its own clock reads {until}: the full {lease} after it asked",
+        "{me} may lead until its own clock reads {until}: the full {lease} after it asked",
         ["it leaves a safety margin" / "it leaves no safety margin; the node acts anyway"], "a faulty variant of Leases §5";
     LEADS_ON = "leads-on", Background, (until: LocalTime),
-        "{me} remains leader", "{me} remains leader until its own clock reads {until}", "Leases §2";
+        "{me} remains leader", "{me} may lead until its own clock reads {until}", "Leases §2";
     TOO_LATE = "too-late", Ordinary, (),
         "{me} gets the lease too late to use it", "{me} does not use the lease, because the grant took too long to arrive",
         ["by its own clock, its lease is still valid" / "by its own clock, its lease has expired"], "Leases §2";
@@ -37,7 +37,7 @@ rules! { list HOLDER;
         "{me} learns from the store that {leader} holds the lease, and waits until it is free", "a choice of this simulation";
     GIVES_BACK = "gives-back", TurningPoint, (),
         "{me} steps down and releases the lease",
-        "{me} steps down first and only then releases the lease, so that it never leads without one",
+        "{me} steps down first, and only then releases the lease",
         "client-go, ReleaseOnCancel";
     KEEPS_NOTHING = "keeps-nothing", Ordinary, (),
         "{me} has no lease to release", "{me} does not release a lease",
@@ -90,7 +90,7 @@ rules! { list ELECTION;
         "{me} answers {node}’s election message", "{me} tells {node}, whose number is lower, that it is alive",
         "Garcia-Molina 1982";
     GIVES_WAY = "gives-way", Ordinary, (node: NodeId),
-        "{me} leaves the election to {node}", "{me} waits for a node with a higher number to win, because {node} is alive",
+        "{me} leaves the election to {node}", "{me} waits for a node with a higher number to win, because {node} has answered",
         "Garcia-Molina 1982";
     LARGEST = "largest", TurningPoint, (),
         "{me} wins the election", "{me} becomes the coordinator: no node with a higher number has answered",
@@ -118,9 +118,9 @@ rules! { list ELECTION;
         "{me} follows {leader}", "{me} accepts {leader} as the leader", "Garcia-Molina 1982, Chang and Roberts 1979";
     YIELDS = "yields", TurningPoint, (leader: NodeId),
         "{me} steps down in favour of {leader}",
-        "{me} learns that {leader} also leads, and steps down because {leader}’s number is higher", "a choice of this simulation";
+        "{me} steps down: {leader} also claims to lead, and {leader}’s number is higher", "a choice of this simulation";
     HEARS = "hears", Background, (node: NodeId),
-        "{me} hears from {node}", "{me} learns that {node} is alive", "a choice of this simulation";
+        "{me} hears from {node}", "{me} takes the message as a sign that {node} is alive", "a choice of this simulation";
     BEATS = "beats", Background, (),
-        "{me} sends heartbeats", "{me} tells all other nodes that it is still the leader", "a choice of this simulation";
+        "{me} sends heartbeats", "{me} sends every other node a heartbeat, to say that it still leads", "a choice of this simulation";
 }

@@ -131,7 +131,7 @@ impl LeaderElection {
             return match given(self, nodes) {
                 Some(lease) if lease.node == id => None,
                 Some(lease) => Some((lease.node, " holds the lease").phrase()),
-                None => Some("the lease has expired".phrase()),
+                None => Some("nobody holds the lease".phrase()),
             };
         }
         let (largest, _) = leading(nodes).max_by_key(|(_, node)| node.number)?;

@@ -85,7 +85,7 @@ fn client_card(protocol: &Lock, past: &Past<'_, Lock>, id: NodeId, client: &Clie
                     // Redlock's tokens have no order, so none is older than another.
                     let is_superseded = is_old && protocol.services().count() == 1;
                     card.epoch = Some(Epoch::new(format!("token {token}"), None, is_superseded));
-                    (card.rank, card.role) = (Rank::Leads, "holder".into());
+                    (card.rank, card.role) = (Rank::Leads, format!("claims {name}"));
                 }
                 held.extend((!is_old).then_some(name));
             }

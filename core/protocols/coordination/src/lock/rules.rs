@@ -15,7 +15,7 @@ rules! { list CLIENT;
     ASKS_AGAIN = "asks-again", Background, (),
         "{me} retries", "{me} resends every request that is still outstanding", "a choice of this simulation";
     HOLDS = "holds", TurningPoint, (lock: Item, count: usize, needed: usize),
-        "{me} acquires lock {lock}", "{me} now holds the lock on {lock}, until it releases it or its lease expires",
+        "{me} acquires lock {lock}", "{me} has been granted the lock on {lock}",
         ["it has {count} of the {needed:grant} it needs" / "it has only {count} of the {needed:grant} it needs",
          "its lease is still valid" / "its lease has already expired"], "Redis, Redlock step 3";
     COUNTS = "counts", Ordinary, (lock: Item, count: usize, needed: usize),
@@ -45,10 +45,10 @@ rules! { list CLIENT;
         "{me} is refused the lock on {lock}", "{me} stops waiting for {lock}: waiting would have caused a deadlock",
         "Gray 1978 §5.7";
     AGAIN = "again", Ordinary, (lock: Item, depth: u8),
-        "{me} already holds {lock}", "{me} already holds {lock}. The lock is reentrant, and {me} has now locked it {depth:time}",
+        "{me} locks {lock} again", "{me} believes that it already holds {lock}. The lock is reentrant, and {me} has now locked it {depth:time}",
         "a choice of this simulation";
     ONCE_LESS = "once-less", Ordinary, (lock: Item, depth: u8),
-        "{me} still holds {lock}", "{me} still holds {lock}: it must unlock it {depth:more time|more times}",
+        "{me} does not release {lock} yet", "{me} does not release {lock} yet: it must unlock it {depth:more time|more times}",
         "a choice of this simulation";
     WRITE = "write", TurningPoint, (lock: Item, value: Word, token: u32),
         "{me} writes {value} with token {token}",
@@ -111,7 +111,7 @@ rules! { list SERVICE;
         "a faulty variant of Redis, correct implementation with a single instance";
     KEEPS = "keeps", Ordinary, (lock: Item, client: NodeId),
         "{me} ignores {client}’s release", "{me} leaves the lock on {lock} with its owner, although {client} asks to release it",
-        ["{client} owns the lock" / "{client} does not own the lock"], "Redis, correct implementation with a single instance";
+        ["the release is for the current lease" / "the release is not for the current lease"], "Redis, correct implementation with a single instance";
     LEASE_OVER = "lease-over", TurningPoint, (lock: Item, client: NodeId),
         "{me} ends {client}’s expired lease", "{me} frees the lock on {lock}: {client}’s lease has expired",
         ["the lease ran its full length" / "its timer was fired early"], "Gray and Cheriton 1989 §2";

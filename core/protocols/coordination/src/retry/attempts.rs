@@ -41,7 +41,7 @@ pub(super) fn figure(past: &Past<'_, Retry>, ignores_keys: bool) -> Figure {
     figure.concluding(if count(rules::KNOWS.words.id) + count(rules::KNOWS_TOO.words.id) > 0 {
         format!("{server} recognised key {key}, and answered again without selling another ticket.")
     } else if count(rules::GETS.words.id) + count(rules::GETS_AGAIN.words.id) > 0 {
-        format!("{client} has its ticket.")
+        format!("{client} got its ticket.")
     } else if sales > 0 {
         format!("{server} has sold the ticket, but {client} does not know that.")
     } else {

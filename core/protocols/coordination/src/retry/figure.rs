@@ -85,9 +85,10 @@ impl Retry {
             .line("rejected", LineKind::Toned(Tone::B), staircase(&rejections, from, past.now));
         let clients = past.nodes.up().filter_map(|(id, _)| past.nodes.playing::<Client>(id));
         let given_up: u64 = clients.map(|client| u64::from(client.given_up)).sum();
+        let what = if self.is_lookup { "Lookups" } else { "Orders" };
         let (count, room) = (rejections.len(), self.line_max);
         Figure::new("Queue length and rejections", FigureBody::Plot(plot)).concluding(format!(
-            "The queue has room for {room}, and the server rejects the rest of a burst: {count} in the time shown. Orders given up: {given_up}."
+            "The queue has room for {room}, and the server rejects the rest of a burst: {count} in the time shown. {what} given up: {given_up}."
         ))
     }
 }

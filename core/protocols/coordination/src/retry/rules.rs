@@ -24,13 +24,13 @@ rules! { list CLIENT;
         ["it is waiting for that answer" / "it is no longer waiting for that attempt"], "Bronson et al. 2021";
     ASKS_AGAIN = "asks-again", Ordinary, (number: u32, cause: Cause, attempt: u32, wait: Duration),
         "{me} gets {cause} and will retry", "{me} gets {cause} for attempt {attempt} of order {number}, and will retry in {wait}",
-        ["it has attempts left" / "that was its last attempt", "its budget allows it" / "its budget is used up"], "Brooker 2015";
+        ["it has attempts left" / "that was its last attempt", "no retry budget forbids it" / "its budget is used up"], "Brooker 2015";
     ASKS_AGAIN_TOO = "asks-again-too", Background, (number: u32, cause: Cause, attempt: u32, wait: Duration),
         "{me} gets {cause} and will retry", "{me} gets {cause} for attempt {attempt} of order {number}, and will retry in {wait}",
-        ["it has attempts left" / "that was its last attempt", "its budget allows it" / "its budget is used up"], "Brooker 2015";
+        ["it has attempts left" / "that was its last attempt", "no retry budget forbids it" / "its budget is used up"], "Brooker 2015";
     ASKS_ANYWAY = "asks-anyway", TurningPoint, (number: u32, cause: Cause, attempt: u32, wait: Duration),
         "{me} will retry, breaking its own limits", "{me} gets {cause} for attempt {attempt} of order {number}, and will retry in {wait}",
-        ["it has attempts left" / "that was its last attempt; the node acts anyway", "its budget allows it" / "its budget is used up; the node acts anyway"],
+        ["it has attempts left" / "that was its last attempt; the node acts anyway", "no retry budget forbids it" / "its budget is used up; the node acts anyway"],
         "a faulty variant of Brooker 2022";
     SENDS_AGAIN = "sends-again", Background, (number: u32, attempt: u32),
         "{me} retries", "{me} sends attempt {attempt} of order {number}, with the same idempotency key", "Leach 2017";
@@ -47,7 +47,7 @@ rules! { list CLIENT;
         "{me} gives up without retrying", "{me} gets {cause} for attempt {attempt}, and gives up on order {number}",
         ["its budget allows another attempt" / "its budget is used up"], "Brooker 2022";
     HEEDS = "heeds", Ordinary, (defence: Defence),
-        "{me} now uses {defence}", "{me} follows the server’s advice and uses {defence} from now on", "Brooker 2022";
+        "{me} now uses {defence}", "{me} follows the server’s advice and uses {defence}", "Brooker 2022";
 }
 
 rules! { list SERVER;

@@ -4,7 +4,7 @@ use crate::lock::Lock;
 use crate::lock::annotations::claim;
 use crate::lock::message::{Msg, Refusal};
 use crate::lock::service::waits_for;
-use crate::lock::state::{Item, Service};
+use crate::lock::state::{Client, Hold, Item, Service};
 use playground_engine::prelude::*;
 use playground_engine::protocol::Past;
 use playground_engine::view::figure::states::States;
@@ -30,6 +30,10 @@ fn cycle(past: &Past<'_, Lock>, at: NodeId, asker: NodeId, lock: usize, is_refus
     let service = past.nodes.playing::<Service>(at)?;
     let holder = service.leases[lock].owner?.client;
     if !waits_for(service).contains(&(holder, asker)) || ![holder, asker].contains(&claim(past)?.0) {
+        return None;
+    }
+    // The service's queue keeps the request of a client that has crashed.
+    if !matches!(past.nodes.playing::<Client>(holder)?.holds[1 - lock], Hold::Asking { .. }) {
         return None;
     }
     let [service, holder, asker] = [at, holder, asker].map(|id| past.name(id));
