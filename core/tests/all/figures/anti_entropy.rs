@@ -1,6 +1,7 @@
 //! The figure of `anti-entropy`.
 
 use super::figures_at;
+use crate::support::play_to_end;
 
 #[test]
 fn the_comparison_follows_the_difference_to_one_leaf() {
@@ -52,11 +53,23 @@ fn versions_are_shown_where_they_decide() {
     );
     let annotations = super::annotations_at("anti-entropy", "twin-first-wins", 14);
     assert_eq!(annotations.cards[1].epoch.as_ref().unwrap().text, "version 1.r1");
-    assert_eq!(annotations.message_labels, ["ada: coffee v2"]);
+    assert_eq!(annotations.message_labels, ["ada: coffee v2.r2"]);
 }
 
 #[test]
 fn an_entry_that_its_receiver_ignored_is_not_shown_as_transferred() {
     let lines = figures_at("anti-entropy", "deleted-key", 17)[0].body.describe();
     assert_eq!(lines.last().unwrap(), "ada: deleted at r1, deleted at r2 (transferred)");
+}
+
+#[test]
+fn one_version_with_two_values_is_explained() {
+    let run = "protocol anti-entropy\nwith compare-ms 0, write-ms 0, twin-first-wins on\nr1 puts ada tea\n\
+               run 50 ms\ncut r1 | r2\nr2 puts ada coffee\nrun 50 ms\nheal\nr1 compares to r2\nrun 400 ms\n\
+               r2 puts ada milk";
+    let mut session = play_to_end(run);
+    assert_eq!(
+        session.figures()[0].conclusion,
+        "r2 gave version 2.r2 to two writes of ada, because it had lost the first."
+    );
 }

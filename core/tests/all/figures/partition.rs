@@ -94,3 +94,12 @@ fn an_epoch_without_a_tie_is_a_plain_number() {
     let cards = super::annotations_at("partition", "local-writes", 34).cards;
     assert_eq!(cards[1].epoch.as_ref().unwrap().text, "epoch 1");
 }
+
+#[test]
+fn a_server_with_a_wiped_disk_is_not_called_a_client() {
+    let mut session = play_to_end("protocol partition\nrun 190 ms\ncrash n2\ndisk of n2 is wiped");
+    assert_eq!(
+        session.figures()[0].body.describe()[2],
+        "Nodes and stored values: n1 (–; leader), n2 (–; crashed), n3 (–), n4 (–), c1 (client), c2 (client)"
+    );
+}

@@ -68,6 +68,6 @@ fn the_marker_and_the_rows_do_not_deny_a_lost_write() {
 fn a_next_primary_is_not_called_the_primary() {
     assert_eq!(
         figures_at("primary-backup", "ok-and-kept", 99)[0].conclusion,
-        "n2 will lead view 3 too, once its backups have its log and the monitor activates it."
+        "View 3, with n2 as its primary, is not active."
     );
 }

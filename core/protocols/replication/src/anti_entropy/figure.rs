@@ -44,7 +44,8 @@ pub(super) fn figure(protocol: &AntiEntropy, past: &Past<'_, AntiEntropy>) -> Fi
     };
     let [one, other] = &trees.names;
     let title = format!("Merkle trees of {one} and {other}");
-    let conclusion = progress(past, &trees, stores, comparison.as_ref());
+    let conclusion =
+        reused_version(past, stores).unwrap_or_else(|| progress(past, &trees, stores, comparison.as_ref()));
     let has_missed = protocol.looks_once
         && stores[0].entries != stores[1].entries
         && comparison.is_some_and(|found| found.walk.open.is_empty());
@@ -192,7 +193,19 @@ fn regression(past: &Past<'_, AntiEntropy>) -> Option<String> {
     })
 }
 
-/// Returns a sentence about the state of the comparison.
+/// Returns a sentence about a key for which the two stores hold different values under one version.
+fn reused_version(past: &Past<'_, AntiEntropy>, stores: [&Store; 2]) -> Option<String> {
+    Key::ALL.iter().find_map(|key| {
+        let (one, other) = (stores[0].get(*key)?, stores[1].get(*key)?);
+        (one.version == other.version && one.value != other.value).then(|| {
+            let (writer, version) = (past.name(one.version.by), past.nodes.say(one.version));
+            let key = past.nodes.say(*key);
+            format!("{writer} gave version {version} to two writes of {key}, because it had lost the first.")
+        })
+    })
+}
+
+/// Returns a sentence about the result of the comparison, or about the root hashes if it has no result.
 fn progress(
     past: &Past<'_, AntiEntropy>,
     trees: &Trees,
@@ -202,34 +215,24 @@ fn progress(
     let keys = |count: usize| format!("{count} key{}", if count == 1 { "" } else { "s" });
     let [one, other] = &trees.names;
     let different = trees.leaves.iter().flatten().filter(|entry| entry.differs).count();
-    let Some(Comparison { initiator, walk, hashes, keys: sent, .. }) = comparison else {
-        return match different {
-            0 => format!("The root hashes are equal, so {one} and {other} hold the same data."),
-            _ => {
-                format!("The root hashes differ, because {one} and {other} disagree on {}.", keys(different))
-            }
-        };
-    };
-    let (initiator, peer) = (past.name(*initiator), past.name(walk.peer));
     let has_skipped = past.steps.last().is_some_and(|step| step.rules.contains(&rules::SKIPS.words.id));
-    match walk.open[..] {
-        _ if has_skipped => format!("{initiator} has skipped a subtree whose hashes differ."),
-        [] if different > 0 => {
-            format!("The comparison has ended, but {one} and {other} still disagree on {}.", keys(different))
+    if let Some(comparison) = comparison.filter(|_| has_skipped) {
+        return format!("{} has skipped a subtree whose hashes differ.", past.name(comparison.initiator));
+    }
+    match (comparison.filter(|found| found.walk.open.is_empty()), different) {
+        (None, 0) => format!("The root hashes are equal, so {one} and {other} hold the same data."),
+        (None, _) => {
+            format!("The root hashes differ, because {one} and {other} disagree on {}.", keys(different))
         }
-        [] if *hashes == 1 => {
+        (Some(Comparison { hashes: 1, .. }), 0) => {
             format!("The roots match: one hash showed that {one} and {other} hold the same data.")
         }
-        [] => {
+        (Some(Comparison { hashes, keys: sent, .. }), 0) => {
             let held = keys(stores[0].entries.iter().flatten().count());
             format!("In sync after {hashes} hashes and {}; a full copy has {held}.", keys(sent.len()))
         }
-        [1] => format!("{initiator} starts at the root: if {peer} has the same hash there, nothing differs."),
-        _ if walk.open.iter().all(|place| usize::from(*place) >= RANGES) => {
-            format!(
-                "At the leaves, {initiator} and {peer} exchange only the key ranges whose hashes differed."
-            )
+        (Some(_), _) => {
+            format!("The comparison has ended, but {one} and {other} still disagree on {}.", keys(different))
         }
-        _ => format!("{initiator} descends only where the hashes differ."),
     }
 }

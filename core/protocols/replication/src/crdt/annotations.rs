@@ -1,7 +1,7 @@
 //! The cards of the topology, and the labels of messages.
 
 use super::Crdt;
-use super::data::Kind;
+use super::data::{Data, Kind};
 use super::message::Msg;
 use super::properties::replica;
 use playground_engine::protocol::Past;
@@ -22,7 +22,7 @@ pub(super) fn annotate(protocol: &Crdt, past: &Past<'_, Crdt>, annotations: &mut
     };
     for (id, _) in past.nodes.iter() {
         let (replica, card) = (replica(past.nodes, id), annotations.card(id));
-        let value = replica.data.as_ref().map_or("nothing".phrase(), Say::phrase);
+        let value = replica.data.as_ref().map_or_else(|| Data::of(protocol.kind).phrase(), Say::phrase);
         card.value = past.nodes.say(brief(name, &value));
         if !replica.bits.early.is_empty() {
             card.role = format!("{} held back", replica.bits.early.len());
@@ -48,6 +48,7 @@ pub(super) fn message_label(msg: &Msg) -> Phrase {
             [only] => only.phrase(),
             _ => (operations.len(), " operations").phrase(),
         },
+        Msg::Confirm { upto: 0 } => "resend all".phrase(),
         Msg::Confirm { .. } => "ack".phrase(),
     }
 }

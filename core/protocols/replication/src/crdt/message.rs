@@ -45,7 +45,7 @@ pub struct Delta {
 impl Say for Delta {
     fn phrase(&self) -> Phrase {
         let phrase = self.data.phrase();
-        if phrase == "nothing".phrase() { "a removal".phrase() } else { phrase }
+        if phrase == "nothing".phrase() && !self.is_whole { "a removal".phrase() } else { phrase }
     }
 }
 

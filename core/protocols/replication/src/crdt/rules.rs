@@ -21,20 +21,20 @@ rules! { list RULES;
     SENDS = "sends", Background, (other: NodeId),
         "{me} sends its state to {other}", "{me} sends {other} its whole state, including the metadata needed to merge it", "Shapiro et al. 2011 §2.2.1";
     JOINS = "joins", TurningPoint, (from: NodeId),
-        "{me} merges the state of {from}", "{me} merges the state of {from} into its own, and now has the updates of both",
-        ["{from} has updates that it lacks" / "{from} has no update that it lacks; the node acts anyway"], "Shapiro et al. 2011 §2.2.1";
+        "{me} merges the state of {from}", "{me} merges the state that {from} sent into its own",
+        ["that state has updates that it lacks" / "that state has no update that it lacks; the node acts anyway"], "Shapiro et al. 2011 §2.2.1";
     LOSES_IN_JOIN = "loses-in-join", TurningPoint, (lost: Word, kept: Word),
         "{me} keeps {kept}, not {lost}: the last writer wins",
         "{me} merges two concurrent states, and keeps only {kept}, which has the higher timestamp", "Shapiro et al. 2011 §3.2.1";
     LEARNS_NOTHING = "learns-nothing", Background, (from: NodeId),
         "{me} already has these updates", "{me} already has every update that {from} sent, so merging changes nothing", "Shapiro et al. 2011 §2.2.1";
     SENDS_DELTA = "sends-delta", Background, (other: NodeId, count: u32),
-        "{me} sends {other} a delta", "{me} sends, in one message, the {count:delta} that {other} has not acknowledged", "Almeida et al. 2018, algorithm 2";
+        "{me} sends {other} a delta", "{me} sends, in one message, the {count:delta} that it has queued for {other}", "Almeida et al. 2018, algorithm 2";
     SENDS_ALL = "sends-all", Background, (other: NodeId),
-        "{me} sends {other} its whole state", "{me} sends its whole state, because it no longer has every delta that {other} lacks",
+        "{me} sends {other} its whole state as a delta", "{me} sends its whole state, because it no longer has every delta that {other} lacks",
         "Almeida et al. 2018, algorithm 2";
     HAS_NO_NEWS = "has-no-news", Background, (other: NodeId),
-        "{me} has nothing new for {other}", "{me} sends nothing, because no update is waiting for an acknowledgement from {other}", "Almeida et al. 2018, algorithm 2";
+        "{me} has nothing to send to {other}", "{me} sends nothing, because it has no update queued for {other}", "Almeida et al. 2018, algorithm 2";
     JOINS_DELTA = "joins-delta", TurningPoint, (from: NodeId),
         "{me} merges a delta from {from}", "{me} merges the delta from {from} into its own state, as it would a whole state",
         ["it has every update that precedes the delta" / "it lacks an update that precedes the delta; the node acts anyway"], "Almeida et al. 2018, definition 6";

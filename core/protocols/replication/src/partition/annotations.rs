@@ -84,7 +84,9 @@ fn counter(protocol: &Partition, server: &Server) -> Option<Counter> {
     let (what, voters, subject) = match &server.office {
         Office::Asks { yes, .. } => ("votes", *yes, StepSubject::new("epoch", server.disk.epoch.round)),
         Office::Leads { pending, .. } => {
-            pending.first().map(|write| ("copies", write.stored, StepSubject::new(WRITE, write.dish)))?
+            // A witness counts towards the quorum, but keeps no copy.
+            let what = if protocol.policy == Policy::Witness { "votes" } else { "copies" };
+            pending.first().map(|write| (what, write.stored, StepSubject::new(WRITE, write.dish)))?
         }
         Office::None => return None,
     };

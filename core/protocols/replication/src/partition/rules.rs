@@ -16,12 +16,12 @@ rules! { list SIDES;
         "{me} has missed more than {misses:heartbeat} from {gone}, and cannot tell a crash from a partition",
         ["it has waited for the heartbeats" / "the timer was fired early"], "Gilbert and Lynch 2002";
     NOT_HEARD = "not-heard", TurningPoint, (deaf: ServerSet),
-        "{me} hears {deaf}, but is not heard in return", "{me} treats {deaf} as unreachable, because the link works in one direction only", "Alquraan et al. 2018";
+        "{me} hears {deaf}, but is not heard in return", "{me} treats {deaf} as unreachable, because the last heartbeat from there did not list {me} as heard", "Alquraan et al. 2018";
     HEARS_AGAIN = "hears-again", Ordinary, (back: ServerSet),
         "{me} reaches {back} again", "{me} exchanges heartbeats with {back} in both directions again", "a choice of this simulation";
     TOO_FEW = "too-few", TurningPoint, (heard: usize, voters: usize, needed: usize),
         "{me} steps down: it has lost its quorum",
-        "{me} steps down: it reaches {heard} of {voters} votes, and a leader needs {needed}", "Gilbert and Lynch 2002";
+        "{me} steps down: it is in contact with {heard} of {voters} voters, and a leader needs {needed}", "Gilbert and Lynch 2002";
     ASKS = "asks", Ordinary, (asked: ServerSet, epoch: Epoch),
         "{me} stands for election", "{me} asks {asked} to vote for it as the leader of epoch {epoch}", "Lamport 2001 §2.2, phase 1 (a)";
     VOTES = "votes", Background, (candidate: NodeId, epoch: Epoch),
@@ -63,17 +63,17 @@ rules! { list WRITES;
     ACCEPTS = "accepts", Ordinary, (dish: Dish),
         "{me} accepts {dish}", "{me} acknowledges {dish} at once, and replicates it asynchronously", "a choice of this simulation";
     ACCEPTS_ALONE = "accepts-alone", TurningPoint, (dish: Dish, away: ServerSet),
-        "{me} accepts {dish}, although it cannot reach {away}", "{me} stays available and accepts {dish}; meanwhile {away} may accept a conflicting write",
+        "{me} accepts {dish} while out of contact with {away}", "{me} stays available and accepts {dish}; meanwhile {away} may accept a conflicting write",
         "Gilbert and Lynch 2002";
     ACCEPTS_LOCALLY = "accepts-locally", Ordinary, (dish: Dish),
         "{me} accepts {dish} without asking a leader", "{me} accepts {dish} itself; meanwhile another server may accept a conflicting write",
         "Gilbert and Lynch 2002";
     SENDS = "sends", Ordinary, (dish: Dish, voters: ServerSet),
-        "{me} asks {voters} to store {dish}", "{me} sends its copy with {dish} to {voters}, and waits for a quorum to store it", "Lamport 2001 §2.2, phase 2 (a)";
+        "{me} asks {voters} to store {dish}", "{me} sends its copy with {dish} to {voters}, and waits for a quorum to confirm it", "Lamport 2001 §2.2, phase 2 (a)";
     ACCEPTS_STORED = "accepts-stored", TurningPoint, (dish: Dish, stored: ServerSet),
-        "{me} accepts {dish}: enough voters have stored it", "{me} acknowledges {dish} to the client, now that it is stored at {stored}", "Lamport 2001 §2.3";
+        "{me} accepts {dish}: enough voters have confirmed it", "{me} acknowledges {dish} to the client, now that it is confirmed by {stored}", "Lamport 2001 §2.3";
     STORES = "stores", Background, (leader: NodeId, epoch: Epoch, own: Epoch),
-        "{me} stores the write", "{me} stores the write from {leader}, since it knows of no newer epoch",
+        "{me} confirms the write", "{me} confirms the write from {leader}, since it knows of no newer epoch",
         ["epoch {epoch} ≥ {own}" / "epoch {epoch} < {own}"], "Lamport 2001 §2.2, phase 2 (b)";
     FENCES_OFF = "fences-off", TurningPoint, (leader: NodeId, epoch: Epoch, own: Epoch),
         "{me} fences off the old leader {leader}", "{me} refuses the write from {leader}, because it has seen a newer epoch",
@@ -107,6 +107,6 @@ rules! { list CLIENTS;
     HEARS_NO = "hears-no", Ordinary, (dish: Dish),
         "{me} learns that {dish} was refused", "{me} learns that its write of {dish} was refused, and will never take effect", "a choice of this simulation";
     HEARS_NOTHING = "hears-nothing", Ordinary, (next: NodeId),
-        "{me} times out", "{me} cannot tell whether its write took effect, and will send its next one to {next}",
+        "{me} times out", "{me} cannot tell whether its write took effect, and switches to {next}",
         ["no reply came in time" / "the timer was fired early"], "a choice of this simulation";
 }

@@ -162,7 +162,7 @@ impl Partition {
     fn votes(&self, server: &Server) -> Option<QuorumView> {
         let (purpose, yes) = match &server.office {
             Office::Asks { yes, .. } => ("votes", *yes),
-            Office::Leads { pending, .. } => ("write stored", pending.first()?.stored),
+            Office::Leads { pending, .. } => ("write confirmed", pending.first()?.stored),
             Office::None => return None,
         };
         let answer = |node| if yes.has(node) { view::Answer::Yes } else { view::Answer::Awaited };

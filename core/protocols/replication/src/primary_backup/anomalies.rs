@@ -225,7 +225,7 @@ impl Tracker {
             let [primary, client, first] = [primary, update.client, first].map(|id| nodes.say(id));
             let Update { sequence, call, .. } = update;
             self.duplicate = Some(format!(
-                "{primary} executes command {sequence} of {client}, “{call}”, which {first} has executed before"
+                "{primary} executes request {sequence} of {client}, “{call}”, which {first} has executed before"
             ));
         }
         self.executed.push((primary, update));
@@ -257,7 +257,7 @@ impl Tracker {
         if self.acknowledged.iter_from(1).any(is_other) {
             self.lost_count += 1;
             self.lost_write = Some(format!(
-                "“{}” of {} is acknowledged and never executed: an earlier command had its sequence number",
+                "“{}” of {} is acknowledged and never executed: an earlier request had its sequence number",
                 ended.call,
                 nodes.say(actor)
             ));

@@ -63,6 +63,7 @@ impl PrimaryBackup {
             grid.omitted = format!("Shown from entry {first} on.");
         }
         let title = match self.mode {
+            _ if self.is_early => "The logs under early acknowledgement",
             Mode::Sync => "The logs under synchronous replication",
             Mode::SemiSync => "The logs under semi-synchronous replication",
             Mode::Async => "The logs under asynchronous replication",
@@ -159,8 +160,12 @@ impl PrimaryBackup {
 
     /// Says how far the backups are behind, and what a failover would lose.
     fn replication_status(&self, past: &Past<'_, Self>) -> String {
+        let active = self.in_force(past.nodes).number;
         let Some((id, primary)) = self.current_primary(past) else {
-            return "No primary has the current log: the monitor must first set up a view.".into();
+            return match active {
+                0 => "The monitor has no active view.".into(),
+                _ => format!("The primary of view {active} has lost the log of that view."),
+            };
         };
         let (name, last) = (past.name(id), primary.log.last_index());
         let copied = |other: NodeId| {
@@ -173,30 +178,21 @@ impl PrimaryBackup {
             |other: &NodeId| past.nodes.state(*other).and_then(Node::server).is_some_and(|own| own.leads);
         if let Some(old) = others().find(leads) {
             return format!(
-                "{name} is the primary of view {}, but {} still acts as the primary of an older view.",
-                primary.view.number,
+                "{name} is the primary of view {active}, but {} still believes that it is the primary.",
                 past.name(old)
             );
         }
         match others().min_by_key(|other| copied(*other)).filter(|slowest| copied(*slowest) < last) {
-            _ if exposed == 0 && past.nodes.state(id).is_none() => format!(
-                "The primary {name} has crashed. No command is accepted until a primary is active again."
+            _ if exposed == 0 && past.nodes.state(id).is_none() => format!("The primary {name} has crashed."),
+            _ if exposed == 0 && primary.view.number > active => format!(
+                "View {}, with {} as its primary, is not active.",
+                primary.view.number,
+                past.name(primary.view.primary)
             ),
-            _ if exposed == 0
-                && primary.view.primary == id
-                && primary.view.number > self.in_force(past.nodes).number =>
-            {
-                format!(
-                    "{name} will lead view {} too, once its backups have its log and the monitor activates it.",
-                    primary.view.number
-                )
-            }
             _ if self.lacks_backups(primary.view) => {
                 format!("The primary {name} has too few backups, so it acknowledges nothing.")
             }
-            _ if last == 0 => format!(
-                "The primary {name} has an empty log. It appends each command, and copies it to its backups."
-            ),
+            _ if last == 0 => format!("The primary {name} has an empty log."),
             _ if exposed > 0 => format!(
                 "{} only on {name}, and would be lost with it.",
                 count(exposed, "acknowledged entry is", "acknowledged entries are")

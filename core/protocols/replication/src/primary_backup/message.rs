@@ -47,7 +47,7 @@ pub struct Asked(pub ClientRequest);
 
 impl Say for Asked {
     fn phrase(&self) -> Phrase {
-        ("command ", self.0.sequence, ": ", self.0.call).phrase()
+        ("request ", self.0.sequence, ": ", self.0.call).phrase()
     }
 }
 
@@ -58,7 +58,7 @@ pub struct Told(pub ClientReply);
 impl Say for Told {
     fn phrase(&self) -> Phrase {
         match self.0.outcome {
-            ReplyOutcome::Applied(answer) => ("command ", self.0.sequence, ": ", answer).phrase(),
+            ReplyOutcome::Applied(answer) => ("request ", self.0.sequence, ": ", answer).phrase(),
             ReplyOutcome::NotLeader { hint: Some(hint) } => ("not the primary, ask ", hint).phrase(),
             ReplyOutcome::NotLeader { hint: None } => "not the primary, and knows of none".phrase(),
         }

@@ -85,7 +85,7 @@ pub(super) const META: Meta = Meta {
         is_so: |setting| {
             setting.get("min-copies") >= setting.get("n") && Mode::at(setting.get("mode")) != Mode::Async
         },
-        text: "There are fewer backups than that, so no command is ever acknowledged.",
+        text: "There are fewer backups than that, so no request is ever acknowledged.",
     }],
     operations: OPERATIONS,
     messages: MESSAGES,

@@ -16,7 +16,7 @@ pub(super) const ALL: &[&[&Wording]] = &[PRIMARY, BACKUP, MONITOR, &CLIENT.all()
 
 rules! { list PRIMARY;
     SENDS = "sends", Ordinary, (number: u64, backups: ServerSet),
-        "{me} logs the command and sends it to {backups}", "{me} appends the command to its log as entry {number}, and sends it to {backups}", "Alsberg and Day 1976";
+        "{me} logs the request and sends it to {backups}", "{me} appends the request to its log as entry {number}, and sends it to {backups}", "Alsberg and Day 1976";
     SAYS_OK = "says-ok", Ordinary, (number: u64, count: usize),
         "{me} acknowledges: {count:backup has|backups have} the entry", "{me} acknowledges all entries up to {number}: {count:backup has|backups have} logged them", "Alsberg and Day 1976";
     SAYS_OK_AT_ONCE = "says-ok-at-once", Ordinary, (number: u64),
@@ -30,35 +30,35 @@ rules! { list PRIMARY;
         "{me} cannot acknowledge: it has too few backups", "{me} logs entry {number}, and waits for a view with more backups",
         ["it has {backups:backup}, at least {minimum}" / "it has {backups:backup}, and the minimum is {minimum}"], "Patroni, synchronous_mode_strict";
     RESUMES = "resumes", TurningPoint, (view: u32, last: u64),
-        "{me} is the primary again, with {last:entry|entries} in its log", "{me} accepts commands in view {view} again, with a log of {last:entry|entries}", "Redis replication";
+        "{me} is the primary again, with {last:entry|entries} in its log", "{me} accepts requests in view {view} again, with a log of {last:entry|entries}", "Redis replication";
     HEARS_WRITTEN = "hears-written", Background, (backup: NodeId, has: u64),
         "{me} receives an ack from {backup}", "{me} learns that {backup} has {has:entry|entries}", "Alsberg and Day 1976";
     IGNORES_ACK = "ignores-ack", Background, (server: NodeId),
         "{me} ignores an ack for a view that it does not lead", "{me} ignores the log position that {server} reports",
         ["it is the primary of that view" / "it is no longer the primary of that view"], "Liskov 2012 §4.1";
     SHIPS = "ships", Ordinary, (backups: ServerSet),
-        "{me} ships new entries to {backups}", "{me} sends {backups} all entries that may be missing there", "Alsberg and Day 1976";
+        "{me} ships log entries to {backups}", "{me} sends {backups} all entries that may be missing there", "Alsberg and Day 1976";
     SENDS_ON = "sends-on", Ordinary, (client: NodeId, primary: NodeId),
-        "{me} redirects {client} to {primary}", "{me} rejects the command from {client}: it believes that {primary} is the primary",
-        ["it is the primary" / "it is not the primary"], "Budhiraja 1993";
+        "{me} redirects {client} to {primary}", "{me} rejects the request from {client}: it believes that {primary} is the primary",
+        ["it is serving as the primary" / "it is not serving as the primary"], "Budhiraja 1993";
     CANT_HELP = "cant-help", Ordinary, (client: NodeId),
-        "{me} rejects {client}: it knows of no primary", "{me} rejects the command from {client}, and has no primary to redirect it to", ["it is the primary" / "it is not the primary"], "Budhiraja 1993";
+        "{me} rejects {client}: it knows of no serving primary", "{me} rejects the request from {client}, and has no primary to redirect it to", ["it is serving as the primary" / "it is not serving as the primary"], "Budhiraja 1993";
     ANSWERS_AGAIN = "answers-again", Ordinary, (client: NodeId, sequence: u32),
-        "{me} repeats its reply to {client}", "{me} recognises a retry, and sends {client} the saved reply to command {sequence}",
-        ["the command is new" / "the command has already taken effect"], "Liskov 2012 §4.1";
+        "{me} sends {client} the saved reply", "{me} recognises a retry, and sends {client} the saved reply to request {sequence}",
+        ["the request is new" / "the request has already taken effect"], "Liskov 2012 §4.1";
     KNOWS_IT = "knows-it", Background, (client: NodeId, sequence: u32),
-        "{me} ignores a duplicate command", "{me} does not log command {sequence} from {client} a second time",
-        ["the command is new" / "the command is not new"], "Liskov 2012 §4.1";
+        "{me} ignores a duplicate request", "{me} does not log request {sequence} from {client} a second time",
+        ["the request is new" / "the request is not new"], "Liskov 2012 §4.1";
     COPIES = "copies", Ordinary, (backups: ServerSet, last: u64),
         "{me} sends {backups} a copy of its log", "{me} starts a state transfer: it sends its log of {last:entry|entries} to {backups}", "Lamport 2009";
     IS_READY = "is-ready", Background, (),
         "{me} is ready: all members have its log", "{me} tells the monitor that all members have the same log", "Lamport 2009";
     IS_PRIMARY = "is-primary", TurningPoint, (view: u32),
-        "{me} is now the primary", "{me} is the primary of view {view}, and accepts commands", "Budhiraja 1993";
+        "{me} now acts as the primary", "{me} acts as the primary of view {view}, and accepts requests", "Budhiraja 1993";
     GOES_ON = "goes-on", Ordinary, (view: u32),
-        "{me} remains the primary", "{me} is also the primary of view {view}, and accepts commands again", "Budhiraja 1993";
+        "{me} remains the primary", "{me} is also the primary of view {view}, and accepts requests again", "Budhiraja 1993";
     FINDS_OUT = "finds-out", TurningPoint, (view: u32),
-        "{me} learns of a newer view and steps down", "{me} learns that view {view} has begun, and stops accepting commands", "Liskov 2012 §4.2";
+        "{me} learns of a newer view and steps down", "{me} learns that view {view} has begun, and stops accepting requests", "Liskov 2012 §4.2";
 }
 
 rules! { list BACKUP;
@@ -77,10 +77,10 @@ rules! { list BACKUP;
         "{me} ignores an update: it needs a state transfer first", "{me} ignores an update from {primary}",
         ["it has the log of view {view}" / "it does not have the log of view {view}"], "Lamport 2009";
     REFUSES = "refuses", TurningPoint, (primary: NodeId, view: u32, promised: u32),
-        "{me} rejects the old primary {primary}", "{me} fences off {primary}: it rejects messages of the old view {view}",
+        "{me} rejects {primary}: a newer view has begun", "{me} fences off {primary}: it rejects messages of the old view {view}",
         ["no later view has begun" / "view {promised} has begun"], "Liskov 2012 §4.1";
     TAKES_LATE = "takes-late", TurningPoint, (primary: NodeId, view: u32, promised: u32),
-        "{me} accepts an update from the old primary {primary}", "{me} accepts what {primary} sends for the old view {view}",
+        "{me} accepts an update from {primary} despite a newer view", "{me} accepts what {primary} sends for the old view {view}",
         ["no later view has begun" / "view {promised} has begun; the node acts anyway"], "a faulty variant of Liskov 2012 §4.1";
     SAYS_HOW_MUCH = "says-how-much", Ordinary, (last: u64, view: u32),
         "{me} reports a log of {last:entry|entries}", "{me} reports {last:entry|entries}, and from now on rejects views before {view}", "Liskov 2012 §4.2";
@@ -88,7 +88,7 @@ rules! { list BACKUP;
         "{me} reports a log of {last:entry|entries}, and stops following {primary}", "{me} reports {last:entry|entries}, and from now on rejects views before {view}, including the one led by {primary}",
         "Liskov 2012 §4.2";
     PAUSES = "pauses", Ordinary, (last: u64, view: u32),
-        "{me} pauses for the view change", "{me} reports {last:entry|entries}, and accepts no commands until view {view} is active", "Liskov 2012 §4.2";
+        "{me} pauses for the view change", "{me} reports {last:entry|entries}, and stops accepting requests, because view {view} has begun", "Liskov 2012 §4.2";
     TAKES_COPY = "takes-copy", Ordinary, (primary: NodeId),
         "{me} now has the same log as {primary}", "{me} adopts the log of {primary}, and discards nothing", "Lamport 2009";
     DROPS = "drops", Ordinary, (dropped: u64, primary: NodeId),
@@ -100,7 +100,7 @@ rules! { list BACKUP;
         "{me} follows {primary}, and discards {dropped:entry|entries}", "{me} replaces its log with that of {primary}, and discards {dropped:entry|entries}",
         ["a view change has compared the logs" / "no view change has compared the logs; the node acts anyway"], "a faulty variant of Liskov 2012 §4.3";
     HEARS_OF_PRIMARY = "hears-of-primary", Background, (primary: NodeId, view: u32),
-        "{me} learns that {primary} is the primary", "{me} learns that view {view} is active, with {primary} as its primary", "Budhiraja 1993";
+        "{me} is told that {primary} is the primary", "{me} is told that view {view} is active, with {primary} as its primary", "Budhiraja 1993";
     IGNORES_MONITOR = "ignores-monitor", Background, (view: u32),
         "{me} ignores an outdated message", "{me} ignores a message about view {view}", ["it is new" / "it is late, or a duplicate"], "Liskov 2012 §4.2";
 }
@@ -128,10 +128,10 @@ rules! { list MONITOR;
     TAKES_IN = "takes-in", Ordinary, (new: ServerSet, view: u32),
         "{me} starts a view change to add {new}", "{me} has had a heartbeat from {new}, outside the current view, and begins view {view}", "Lamport 2009";
     TRIES_AGAIN = "tries-again", Ordinary, (view: u32),
-        "{me} retries the view change", "{me} begins view {view}: the last view change did not complete", ["the timeout has elapsed" / "the timer was fired early"], "Lamport 2009";
+        "{me} starts another view change", "{me} begins view {view}: the last view change did not complete, or a member is no longer in the view", ["the timeout has elapsed" / "the timer was fired early"], "Lamport 2009";
     HEARS_TOO_FEW = "hears-too-few", Ordinary, (silent: ServerSet),
         "{me} waits for {silent}: the others may lack a write", "{me} begins no view without {silent}",
-        ["the live servers are sure to have every acknowledged write" / "the live servers may lack an acknowledged write"], "Lamport 2009";
+        ["the servers that it hears are sure to have every acknowledged write" / "the servers that it hears may lack an acknowledged write"], "Lamport 2009";
     NOTES = "notes", Background, (server: NodeId, last: u64),
         "{me} records the log position of {server}", "{me} records that {server} has {last:entry|entries}, and waits for the other replies", "Liskov 2012 §4.2";
     CANT_TELL = "cant-tell", Ordinary, (view: u32),
@@ -147,7 +147,7 @@ rules! { list MONITOR;
         "{me} promotes {server}, which replied first", "{me} makes {server}, which has {last:entry|entries}, the primary of view {view}",
         ["no reported log is newer" / "another reported log is newer; the node acts anyway"], "a faulty variant of Liskov 2012 §4.2";
     PUTS_IN_FORCE = "puts-in-force", Ordinary, (primary: NodeId, view: u32),
-        "{me} activates view {view}, with {primary} as the primary", "{me} records on disk that view {view} is active, and announces it, so that {primary} can accept commands", "Lamport 2009";
+        "{me} activates view {view}, with {primary} as the primary", "{me} records on disk that view {view} is active, and announces it, so that {primary} can accept requests", "Lamport 2009";
     IGNORES_ANSWER = "ignores-answer", Background, (server: NodeId),
         "{me} ignores a late or duplicate reply", "{me} ignores a reply from {server}", ["it is waiting for this reply" / "it is not waiting for this reply"], "Liskov 2012 §4.2";
     STAYS_IN_REGION = "stays-in-region", Ordinary, (remote: ServerSet),

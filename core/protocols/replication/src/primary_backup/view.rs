@@ -60,7 +60,7 @@ impl PrimaryBackup {
         if s.leads && self.lacks_backups(view) {
             let facts =
                 [Fact::new("backups in its view", backups.count()), Fact::new("minimum", self.copies_min)];
-            shown = shown.with(Panel::facts("Commands wait", Kept::Volatile, facts));
+            shown = shown.with(Panel::facts("Requests wait", Kept::Volatile, facts));
         }
         if s.leads {
             let last = s.store.log.last_index();

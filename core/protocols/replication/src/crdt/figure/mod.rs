@@ -62,7 +62,7 @@ fn card(protocol: &Crdt, past: &Past<'_, Crdt>, replicas: &[Snapshot<'_>], own: 
         _ if replicas.iter().any(|other| have_diverged(own, other)) => ("diverged".into(), Mood::Harmful),
         _ if faulty.is_some() => ("faulty merge".into(), Mood::Harmful),
         _ if have_converged(replicas) => ("converged".into(), Mood::Good),
-        0 => ("has every update".into(), Mood::Neutral),
+        0 => ("ahead".into(), Mood::Neutral),
         count => (format!("lacks {}", updates(count)), Mood::Limited),
     };
     let badge = match past.statuses[own.id.index()] {
@@ -181,7 +181,9 @@ fn faulty_merge(
         } else {
             format!("the older state of {}", past.name(other.id))
         };
-        Some((name, shape::value(past.nodes, &merged)))
+        let value = shape::value(past.nodes, &merged);
+        let remark = if value == shape::value(past.nodes, &own.data) { " with other metadata" } else { "" };
+        Some((name, value + remark))
     })
 }
 
@@ -249,7 +251,7 @@ fn harm(protocol: &Crdt, past: &Past<'_, Crdt>, replicas: &[Snapshot<'_>]) -> Op
 /// Returns a sentence about how far the replicas have converged.
 fn progress(past: &Past<'_, Crdt>, replicas: &[Snapshot<'_>]) -> String {
     if replicas.iter().all(|own| own.updates.iter().next().is_none()) {
-        return "No replica has an update yet; each can make one without asking the others.".into();
+        return "No replica has an update.".into();
     }
     if have_converged(replicas) {
         let has_siblings = matches!(&replicas[0].data, Data::Mv(register) if register.versions().len() > 1);

@@ -103,7 +103,7 @@ fn unreachable_sides(cluster: &Cluster<'_>, sides: &[ServerSet], own: ServerSet)
         }
     });
     let parts: Vec<String> = parts.collect();
-    if parts.is_empty() { "reaches all sides".into() } else { parts.join(", ") }
+    if parts.is_empty() { "linked to all sides".into() } else { parts.join(", ") }
 }
 
 /// Returns the clients, each with its writes.
@@ -138,6 +138,7 @@ fn members(cluster: &Cluster<'_>, shown: &Cuts, side: ServerSet) -> Vec<Item> {
         clients(past).into_iter().map(|(id, _)| id).filter(|id| side.has(server_of(cluster, shown, *id)));
     let item = |id: NodeId| {
         let (detail, role) = match disk_of(past.nodes, id).filter(|_| protocol.members().has(id)) {
+            None if protocol.members().has(id) => ("–".into(), ""),
             None => (
                 "client".into(),
                 if side.iter().any(|own| cluster.cuts.connects(own, id)) { "" } else { "cut off" },
@@ -259,8 +260,8 @@ fn summary(cluster: &Cluster<'_>, sides: &[ServerSet], writes: &[PlacedWrite]) -
     let is_consistent = protocol.policy != Policy::EverySide && !protocol.takes_half && !protocol.is_unfenced;
     let sentence = match (sides.len(), cluster.past.cuts.is_empty()) {
         (1, true) => "There is no partition; the CAP theorem forces a choice only during one.",
-        (1, false) => "Some links are cut, but all servers still reach each other.",
-        (_, true) => "The partition has healed, and all servers reach each other again.",
+        (1, false) => "Some links are cut, but none between two servers.",
+        (_, true) => "The partition has healed.",
         _ if available == sides.len() => "Links are cut, but writes are available on every side.",
         _ if available == 0 => "No side can complete a write, so the store is unavailable.",
         _ if is_consistent => {

@@ -189,7 +189,7 @@ impl Cluster<'_> {
         match (self.protocol.policy, voters.count() < self.protocol.needed()) {
             (Policy::Fencing, true) => "It cannot reach the storage.".into(),
             (_, true) => format!("No quorum: {}.", self.tally(voters.count())),
-            _ if voters.iter().any(is_taken) => "No leader: the witness backs the other side.".into(),
+            _ if voters.iter().any(is_taken) => "No leader: the witness backs another side.".into(),
             _ => "It has no leader yet.".into(),
         }
     }
