@@ -81,17 +81,14 @@ fn the_normal_case_is_figure_1_of_the_paper() {
     );
     assert_eq!(
         figure.conclusion,
-        "c1 accepts the result: of f + 1 = 2 matching replies, at least one is from a correct replica."
+        "c1 accepted the result: of f + 1 = 2 matching replies, at least one is from a correct replica."
     );
 }
 
 #[test]
 fn equivocation_alone_is_not_a_violation() {
     let figure = figure("equivocating-primary", 41);
-    assert_eq!(
-        figure.conclusion,
-        "n1 equivocated: it proposed B to n2 but A to n3. Neither is committed at a correct replica."
-    );
+    assert_eq!(figure.conclusion, "n1 equivocated: it proposed B to n2 but A to n3.");
     assert!(!figure.is_harmful);
 }
 
@@ -180,7 +177,7 @@ fn a_replica_that_missed_the_votes_is_shown_with_its_proof() {
         n2: h = 4 (stable checkpoint); number 5 is x ← 5 (executed); number 6 is x ← 6 (executed); watermarks 4 and 12; x = 6.
         n3: h = 4 (stable checkpoint); number 5 is x ← 5 (executed); number 6 is x ← 6 (executed); watermarks 4 and 12; x = 6.
         n4: h = 4 (state transferred); number 5 is x ← 5 (executed); number 6 is x ← 6 (executed); watermarks 4 and 12; x = 6.
-        c1 accepts the result: of f + 1 = 2 matching replies, at least one is from a correct replica."#]].assert_eq(&logs("catch-up", 162));
+        c1 accepted the result: of f + 1 = 2 matching replies, at least one is from a correct replica."#]].assert_eq(&logs("catch-up", 162));
 }
 
 #[test]
@@ -259,6 +256,16 @@ fn a_certificate_of_an_earlier_view_is_shown_with_that_view() {
     assert!(figure.conclusion.starts_with("Prepared at 1 of 3"), "{}", figure.conclusion);
     expect!["pre-prepared, prepared in view 0, prepared, prepared in view 0, carried over"]
         .assert_eq(&notes.join(", "));
+}
+
+#[test]
+fn prepares_are_not_called_matching_if_digests_are_not_compared() {
+    let mut session = open_with("pbft", &[("twin-unmatched-digests", 1)]);
+    playground_core::script::play_on(&mut *session, "c1 puts x 5\nuntil n1 -> n2 Pre-prepare").unwrap();
+    assert_eq!(
+        session.figures()[0].conclusion,
+        "The pre-prepare is logged at 1 of 4 replicas. Preparing also takes 2 prepares for any digest."
+    );
 }
 
 #[test]

@@ -36,7 +36,7 @@ pub(super) const BEHAVIOURS: &[Behaviour] = &[
     ),
     behaviour(
         "lies to clients",
-        "It sends clients a result other than the one it computed. A put returns no value, so its reply is unchanged.",
+        "It sends clients a result other than the one it computed. A write returns no value, so its reply is unchanged.",
     ),
     behaviour(
         "forges signatures",
@@ -184,7 +184,7 @@ impl Pbft {
         }
     }
 
-    /// Falsifies the result in a reply, in the same way at every Byzantine replica. A put's reply has no value, so it is left unchanged.
+    /// Falsifies the result in a reply, in the same way at every Byzantine replica. A write's reply has no value, so it is left unchanged.
     fn answer_falsely(&self, lie: Lie, msg: Msg, told: &mut Told<Msg>) -> Msg {
         match msg {
             Msg::Reply(reply) if reply.signer() == lie.from && reply.answer != Answer::Done => {

@@ -156,7 +156,7 @@ impl Pbft {
             purpose: format!("replies to request {} that match", client.asks.sequence),
             kept: Kept::Volatile,
             notches: self.replicas().map(|node| Notch { node, answer: answer(node) }).collect(),
-            threshold: Threshold::Of(self.faulty_max() + 1),
+            threshold: Threshold::Of(if self.takes_first_reply { 1 } else { self.faulty_max() + 1 }),
         })
     }
 

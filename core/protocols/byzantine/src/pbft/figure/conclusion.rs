@@ -49,10 +49,9 @@ impl Round<'_> {
                 ));
             }
             if let Some(part) = self.caught_up_now() {
-                let (proof, votes) =
-                    if part == Part::State { ("state", "checkpoints") } else { ("certificate", "commits") };
+                let votes = matching(quorum, if part == Part::State { "checkpoint" } else { "commit" });
                 return Some(format!(
-                    "{to} was behind. It accepted the {proof} for number {seq} from {from}, which came with {quorum} signed {votes}."
+                    "{to} was behind. It accepted {from}’s proof for number {seq}: {votes}."
                 ));
             }
         }
@@ -66,7 +65,7 @@ impl Round<'_> {
         let what =
             match self.new_view(view)?.proposals.iter().filter(|proposal| proposal.request.is_some()).count()
             {
-                0 => "nothing: no view-change message reported a prepared request".to_owned(),
+                0 => "no request".to_owned(),
                 1 => "1 prepared request, which keeps its sequence number".to_owned(),
                 count => format!("{count} prepared requests, which keep their sequence numbers"),
             };
@@ -126,7 +125,7 @@ impl Round<'_> {
                 format!("{name} accepted {count} matching replies, but more than f replicas are Byzantine.")
             }
             None => format!(
-                "{name} accepts the result: of f + 1 = {needed} matching replies, at least one is from a correct replica."
+                "{name} accepted the result: of f + 1 = {needed} matching replies, at least one is from a correct replica."
             ),
         })
     }
@@ -135,10 +134,15 @@ impl Round<'_> {
         let view = self.change.filter(|_| !self.has_begun)?;
         let share = self.share(|_, disk| disk.view == view)?;
         let (primary, quorum) = (self.primary_name(view), self.pbft.quorum());
-        let count = self.count(self.pbft.primary(view), Part::ViewChange(view)).unwrap_or(0);
-        Some(format!(
-            "{share} asked for view {view}. Its primary, {primary}, has {count} of the {quorum} view-change messages that it needs."
-        ))
+        // The diagram has no tally for a primary that is crashed or Byzantine.
+        let id = self.pbft.primary(view);
+        let count = self.count(id, Part::ViewChange(view)).filter(|_| self.past.nodes.is_correct(id));
+        let tally = count.map_or_else(String::new, |count| {
+            format!(
+                " Its primary, {primary}, has {count} of the {quorum} view-change messages that it needs."
+            )
+        });
+        Some(format!("{share} asked for view {view}.{tally}"))
     }
 
     fn vote_progress(&self) -> Option<String> {
@@ -166,9 +170,7 @@ impl Round<'_> {
                 format!("{} to {}", self.mark(self.subject(digest_of(request))), self.past.name(id))
             });
             let primary = self.primary_name(view);
-            return Some(format!(
-                "{primary} equivocated: it proposed {first} but {second}. Neither is committed at a correct replica."
-            ));
+            return Some(format!("{primary} equivocated: it proposed {first} but {second}."));
         }
         let renumbered = |(id, _)| match self.accepted_in(id, Part::PrePrepare(view))? {
             Subject::Renumbered(other) => Some((self.past.name(id), other)),
@@ -180,12 +182,17 @@ impl Round<'_> {
                 "{primary} equivocated: {name} got the request as sequence number {other}, not {seq}."
             ));
         }
+        let votes = if self.pbft.ignores_digests {
+            format!("{prepares} prepare{} for any digest", if prepares == 1 { "" } else { "s" })
+        } else {
+            matching(prepares, "prepare")
+        };
         if let Some(share) =
             self.share(|id, _| self.count(id, Part::Vote(Phase::Prepare, view)) == Some(prepares))
         {
-            let (prepares, commits) = (matching(prepares, "prepare"), matching(commits, "commit"));
+            let commits = matching(commits, "commit");
             return Some(format!(
-                "Prepared at {share}, with the pre-prepare and {prepares}. Committing takes {commits}."
+                "Prepared at {share}, with the pre-prepare and {votes}. Committing takes {commits}."
             ));
         }
         let share = self.share(|id, _| self.accepted(id, view).is_some())?;
@@ -194,9 +201,6 @@ impl Round<'_> {
         } else {
             "The pre-prepare"
         };
-        Some(format!(
-            "{source} is logged at {share}. Preparing also takes {}.",
-            matching(prepares, "prepare")
-        ))
+        Some(format!("{source} is logged at {share}. Preparing also takes {votes}."))
     }
 }

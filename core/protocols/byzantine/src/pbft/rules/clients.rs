@@ -14,7 +14,7 @@ rules! { list CLIENTS;
         "{me} sends its request {timestamp} to {replica}", "PBFT §4.1";
     RETRY = "retry", Ordinary, (timestamp: u32),
         "{me} times out and sends its request to all replicas",
-        "{me} did not get f + 1 matching replies in time, so it broadcasts request {timestamp}: the primary may be faulty", "PBFT §4.1";
+        "{me} has no result yet, so it broadcasts request {timestamp}: the primary may be faulty", "PBFT §4.1";
     COUNT_REPLY = "count-reply", Ordinary, (replica: NodeId, timestamp: u32, count: usize, needed: usize),
         "{me} has a reply from {replica} and waits for more that match",
         "{me} counts the reply from {replica} to request {timestamp}: {count} of the f + 1 = {needed} matching replies it needs", "PBFT §4.1";

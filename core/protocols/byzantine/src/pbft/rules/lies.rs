@@ -15,7 +15,7 @@ rules! { list LIES;
         "{me} equivocates: “{request}” is number {meant} for some replicas and {told} for others",
         "{me} equivocates: it sends {to} sequence number {told}, although its own log says {meant}", "PBFT §2";
     VOTES_BOTH_WAYS = "votes-both-ways", Ordinary, (to: NodeId, told: Seq, meant: Seq),
-        "{me} equivocates again: it votes for both orders",
+        "{me} equivocates: it votes for both orders",
         "{me} equivocates: its vote to {to} names sequence number {told}, although its own log says {meant}", "PBFT §2";
     LIE_DIGEST = "lie-digest", TurningPoint, (to: NodeId, seq: Seq, told: Digest, meant: Digest),
         "{me} sends {to} a false digest for sequence number {seq}",

@@ -129,7 +129,7 @@ rules! { list NORMAL;
          "prepared at {seq}" / "not prepared at {seq} yet"], "PBFT §4.2";
     AWAIT_COMMITS = "await-commits", Background, (voter: NodeId, seq: Seq, count: usize, needed: usize),
         "{me} counts {voter}’s commit for number {seq}",
-        "{me} counts the commit from {voter} for sequence number {seq} and waits for more: it has {count} of {needed}", "PBFT §4.2";
+        "{me} counts the commit from {voter} for sequence number {seq}: it has {count} of {needed}", "PBFT §4.2";
     PREPARED = "prepared", Ordinary, (view: View, seq: Seq, digest: Digest, count: usize, needed: usize),
         "{me} has prepared sequence number {seq} and sends a commit",
         "{me} has a prepared certificate for {digest} at sequence number {seq} in view {view}, so it multicasts a commit",

@@ -69,9 +69,9 @@ rules! { list RECOVERY;
     JOIN = "join", Ordinary, (view: View, others: usize, needed: usize),
         "{me} joins the view change",
         "{me} joins the change to view {view} without waiting for its own timer",
-        ["{others:other replica wants|other replicas want} a later view, f + 1 = {needed} needed: one of them is correct" / "only {others:other replica wants|other replicas want} a later view, f + 1 = {needed} needed"], "PBFT §4.5.2";
+        ["{others:other replica wants|other replicas want} a later view, f + 1 = {needed} needed" / "only {others:other replica wants|other replicas want} a later view, f + 1 = {needed} needed"], "PBFT §4.5.2";
     SEND_VIEW_CHANGE = "send-view-change", Ordinary, (view: View, stable: Seq, prepared: usize),
-        "{me} sends a view-change with its prepared certificates",
+        "{me} sends a view-change with {prepared:prepared certificate}",
         "{me} multicasts a view-change for view {view}, with its stable checkpoint at {stable} and {prepared:prepared certificate}", "PBFT §4.4";
     SEND_VIEW_CHANGE_BARE = "send-view-change-bare", TurningPoint, (view: View, stable: Seq, prepared: usize),
         "{me} sends a view-change without its prepared certificates",
@@ -97,7 +97,7 @@ rules! { list RECOVERY;
         "{me} ignores the view-change from {sender}: it has already entered view {view} or moved past it",
         ["view {view} > {own}" / "view {view} ≤ {own}"], "PBFT §4.4";
     HAS_BEGUN = "has-begun", Background, (primary: NodeId, view: View),
-        "{me} already knows that {primary} is the primary",
+        "{me} ignores a duplicate new-view from {primary}",
         "{me} ignores the new-view from {primary}: it is already active in view {view}",
         ["waiting for view {view}" / "already active in view {view}"], "PBFT §4.4";
     HAS_LEFT = "has-left", Background, (primary: NodeId, view: View, own: View),
@@ -108,8 +108,8 @@ rules! { list RECOVERY;
         "{me} forwards the new-view message to {sender}",
         "{me} sends {sender} the new-view message for view {view}, which it has not entered yet", "PBFT §4.4";
     AWAIT_NEW_VIEW = "await-new-view", Ordinary, (view: View, patience: Duration, count: usize, needed: usize),
-        "{me} waits for the next primary’s new-view message",
-        "{me} waits {patience} for view {view} to start, and will then try the next view",
+        "{me} waits for view {view} to start",
+        "{me} waits up to {patience} for view {view} to start before it tries the next view",
         ["{count:replica is|replicas are} changing view, {needed} needed" / "only {count} of {needed:replica is|replicas are} changing view; the node acts anyway"], "PBFT §4.5.2";
     NEW_VIEW = "new-view", TurningPoint, (view: View, count: usize, needed: usize, stable: Seq, again: usize, nulls: usize),
         "{me} becomes the primary and sends a new-view message",
@@ -169,7 +169,7 @@ rules! { list RECOVERY;
         "{me} has no certificate or state that {sender} is missing, and the two are not active in the same view", "a choice of this simulation";
     TAKE_COMMITTED = "take-committed", Ordinary, (sender: NodeId, seq: Seq, digest: Digest, count: usize, needed: usize),
         "{me} learns from {sender} that number {seq} is committed",
-        "{me} receives a commit certificate from {sender}, which proves that {digest} is committed at sequence number {seq}",
+        "{me} receives a commit certificate from {sender} for {digest} at sequence number {seq}",
         ["{count:valid commit}, {needed} needed" / "only {count} of {needed:valid commit}; the node acts anyway"], "a choice of this simulation";
     REJECT_COMMITTED = "reject-committed", Ordinary, (sender: NodeId),
         "{me} rejects an invalid certificate from {sender}",
