@@ -234,8 +234,24 @@ fn a_write_that_has_spread_to_enough_replicas_is_not_said_to_be_missable() {
     );
     assert_eq!(
         conclusion("c1 puts x 20\nrun 30 ms"),
-        "c1 has completed the write of 20 on a write quorum. It has spread to 3 of the 3 replicas, so a read from 1 now meets one of them."
+        "c1 has completed the write of 20 on a write quorum. It or a newer version is on 3 of the 3 replicas, so a read from 1 meets one of them."
     );
+}
+
+#[test]
+fn no_overlap_is_promised_if_reads_trust_the_first_reply() {
+    let figure = figure("twin-first-answer", 0);
+    assert_eq!(figure.body.describe()[0], "R + W > N (2 + 2 > 3): but reads do not wait for R");
+    assert_eq!(
+        figure.conclusion,
+        "A write waits for 2 of the 3 replicas to acknowledge it, and a read for 1 to reply."
+    );
+}
+
+#[test]
+fn the_write_of_a_crashed_client_is_not_denied() {
+    let figure = figure_after(0, "c1 puts x 20\ncrash c1\nrun 50 ms");
+    assert_eq!(quorums(&figure)[0], "Write quorum (no write shown): 0 of W = 2");
 }
 
 #[test]

@@ -113,6 +113,11 @@ impl Quorum {
         usize::from(r) + usize::from(w) > self.n
     }
 
+    /// Returns how many replies a query waits for if the client's read quorum is `r`.
+    const fn replies_awaited(&self, r: u8) -> u8 {
+        if self.trusts_first { 1 } else { r }
+    }
+
     /// Returns the W with which a version was written.
     const fn w_of(&self, version: &Version) -> u8 {
         if let Version::Turned(_, w) = version { *w } else { self.w as u8 }

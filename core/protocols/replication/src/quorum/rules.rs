@@ -9,7 +9,7 @@ rules! { list CLIENT;
     WRITES = "writes", Ordinary, (value: u32, needed: u8, n: usize),
         "{me} writes {value} and needs {needed} of {n} acknowledgements", "{me} sends {value} with a new version, and waits for a write quorum: {needed} of {n} replicas", "Gifford 1979, Dynamo §4.5";
     ASKS = "asks", Ordinary, (needed: u8, n: usize),
-        "{me} starts a read and needs {needed} of {n} replies", "{me} asks all replicas for x, and waits for a read quorum: {needed} of {n}", "Gifford 1979, Dynamo §4.5";
+        "{me} starts a read: a read quorum is {needed} of {n} replies", "{me} asks all replicas for x; a read quorum is {needed} of {n}", "Gifford 1979, Dynamo §4.5";
     ASKS_VERSION = "asks-version", Ordinary, (value: u32, needed: u8),
         "{me} queries the latest version before writing {value}", "{me} waits for {needed:reply|replies}, so that it can give {value} a higher version than any they report", "Lynch and Shvartsman 1997";
     NUMBERS = "numbers", Ordinary, (value: u32, count: u64),
@@ -40,15 +40,15 @@ rules! { list CLIENT;
     HAS_ENOUGH = "has-enough", Background, (from: NodeId),
         "{me} ignores a late reply", "{me} does not count the reply from {from}: that request or phase has ended, or the reply is a copy", "a choice of this simulation";
     REPAIRS = "repairs", Ordinary, (replica: NodeId, value: u32),
-        "{me} repairs {replica} with {value}", "{me} performs read repair: {replica} was out of date, so it is sent {value}", "Dynamo §5, read repair";
+        "{me} sends {replica} a repair with {value}", "{me} performs read repair: {replica} was out of date, so it is sent {value}", "Dynamo §5, read repair";
     WRITES_BACK = "writes-back", TurningPoint, (value: u32, needed: u8),
-        "{me} finds {value}, and writes it back before returning it", "{me} writes {value} back to {needed:replica}, so that later reads can find it", "ABD, read";
+        "{me} finds {value}, and writes it back before returning it", "{me} sends {value} back to all replicas and waits for {needed:acknowledgement}, so that later reads can find it", "ABD, read";
     WRITES_BACK_SAME = "writes-back-same", Ordinary, (value: u32, needed: u8),
-        "{me} gets {value} in every reply, but still writes it back", "{me} writes {value} back to {needed:replica}, so that later reads can find it", "ABD, read";
+        "{me} gets {value} in every reply, but still writes it back", "{me} sends {value} back to all replicas and waits for {needed:acknowledgement}, so that later reads can find it", "ABD, read";
     SAYS_AT_ONCE = "says-at-once", TurningPoint, (value: u32),
         "{me} returns {value} without waiting for a write-back", "{me} skips the write-back phase and returns {value}", ["enough replicas have it" / "some that replied lack it; the node acts anyway"], "a faulty variant of ABD, read";
     ASKS_AGAIN = "asks-again", Ordinary, (silent: ServerSet),
-        "{me} has no reply from {silent}, and retries", "{me} resends its request to {silent}", ["the request timed out" / "the timer was fired early"], "a choice of this simulation";
+        "{me} has no reply from {silent}, and retries", "{me} sends its request to {silent}, from which it has no reply", ["the request timed out" / "the timer was fired early"], "a choice of this simulation";
     ASKS_STAND_INS = "asks-stand-ins", TurningPoint, (silent: ServerSet, others: ServerSet),
         "{me} has no reply from {silent}, and asks {others} to stand in", "{me} falls back on a sloppy quorum: it sends its request to {others} in place of {silent}",
         ["the request timed out" / "the timer was fired early"], "Dynamo §4.6, hinted handoff";
@@ -69,9 +69,9 @@ rules! { list CLIENT;
     HEARS_OF_DELETE = "hears-of-delete", Ordinary, (from: NodeId),
         "{me} learns of a delete after its read", "{me} receives a late reply from {from} with a tombstone that it had not seen", "PBS, staleness detection";
     REPAIRS_DELETE = "repairs-delete", Ordinary, (replica: NodeId),
-        "{me} repairs {replica} with a tombstone", "{me} performs read repair: {replica} missed the delete, so it is sent the tombstone", "Dynamo §5, read repair";
+        "{me} sends {replica} a repair with a tombstone", "{me} performs read repair: {replica} missed the delete, so it is sent the tombstone", "Dynamo §5, read repair";
     WRITES_BACK_TOMBSTONE = "writes-back-tombstone", Ordinary, (needed: u8),
-        "{me} finds a tombstone, and writes it back before returning", "{me} writes the tombstone back to {needed:replica}, so that later reads can find it", "ABD, read";
+        "{me} finds a tombstone, and writes it back before returning", "{me} sends the tombstone back to all replicas and waits for {needed:acknowledgement}, so that later reads can find it", "ABD, read";
     QUEUES = "queues", Ordinary, (),
         "{me} queues the operation", "{me} queues the operation: it runs only one at a time", "a choice of this simulation";
     HAS_TOO_MUCH = "has-too-much", Ordinary, (),
@@ -94,7 +94,7 @@ rules! { list REPLICA;
     KEEPS = "keeps", Ordinary, (value: u32, own: u32),
         "{me} ignores {value}: it is not newer", "{me} ignores {value} and keeps {own}", ["the version is new to it" / "it already has this version or a newer one"], "Dynamo §4.4, §6";
     TAKES_ANY = "takes-any", TurningPoint, (value: u32, own: u32),
-        "{me} overwrites {own} with {value} without comparing versions", "{me} replaces {own} with {value}", ["the version is newer" / "the version is older; the node acts anyway"], "a faulty variant of Dynamo §4.4, §6";
+        "{me} overwrites {own} with {value} without comparing versions", "{me} replaces {own} with {value}", ["the version is not older" / "the version is older; the node acts anyway"], "a faulty variant of Dynamo §4.4, §6";
     STANDS_IN = "stands-in", Ordinary, (value: u32, home: NodeId),
         "{me} holds {value} for {home}", "{me} stores {value} with a hint that it belongs to {home}", "Dynamo §4.6, hinted handoff";
     HANDS_OVER = "hands-over", Ordinary, (value: u32, homes: ServerSet),

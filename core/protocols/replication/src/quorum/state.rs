@@ -176,7 +176,7 @@ pub(super) fn value_phrase(value: u32) -> Phrase {
 impl Say for Held {
     fn phrase(&self) -> Phrase {
         if self.0.is_empty() {
-            return "nothing yet".phrase();
+            return "nothing".phrase();
         }
         let describe =
             |(value, version): &(u32, Version)| (value_phrase(*value), " (", version.phrase(), ")").phrase();

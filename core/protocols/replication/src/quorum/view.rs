@@ -87,6 +87,7 @@ impl Quorum {
             (true, _) if !self.meet(r.0, self.least_stored_w(nodes)) => {
                 ", but the last write had a lower W, so a read may miss it"
             }
+            (true, _) if self.replies_awaited(r.1) < r.1 => ", but reads do not wait for R",
             (false, _) => ", so a read may miss the last write",
             (true, None) => ", so the quorums overlap",
             (true, Some(_)) => ", so the quorums overlap, unless they are sloppy",
@@ -144,10 +145,12 @@ impl Quorum {
         newest.0.iter().map(|(_, version)| self.w_of(version)).fold(self.n as u8, u8::min)
     }
 
-    /// Returns how many replies a client needs for a read if `reads`, or else for a write. ABD needs both quorums for either operation.
+    /// Returns how many replies a client needs for a read if `reads`, or else for a write. An ABD operation with two phases needs both quorums.
     fn needs(&self, client: &Client, reads: bool) -> usize {
-        let own = if reads { client.r } else { client.w };
-        if self.versions == Versions::Abd { client.r.max(client.w) } else { own }.into()
+        let r = self.replies_awaited(client.r);
+        let own = if reads { r } else { client.w };
+        let has_two_phases = self.versions == Versions::Abd && !(reads && self.skips_write_back);
+        if has_two_phases { r.max(client.w) } else { own }.into()
     }
 
     /// How many replicas and stand-ins run and can talk with a client.

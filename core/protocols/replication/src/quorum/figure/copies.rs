@@ -67,7 +67,7 @@ pub(super) fn last_event(past: &Past<'_, Quorum>) -> Option<String> {
     match sent.map(|sent| (past.name(sent.to), &*sent.msg)) {
         Some((to, Msg::Hand { held })) => {
             return Some(format!(
-                "Hinted handoff: {node} has kept {} for {to}, and tries to hand it over.",
+                "Hinted handoff: {node} has kept {} for {to}, and has tried to hand it over.",
                 result(held)
             ));
         }

@@ -6,6 +6,7 @@ mod pair;
 mod rounds;
 
 use super::Quorum;
+use super::message::Msg;
 use super::state::{Held, TOMBSTONE, Version, value_phrase};
 pub(super) use annotations::{annotate, message_label};
 use copies::Forgotten;
@@ -68,10 +69,12 @@ fn write_set(past: &Past<'_, Quorum>, pair: &Pair<'_>, write: Option<&PastRound>
             (false, false) => format!("{client} writes {value}"),
         }
     });
+    let has_written =
+        || !past.is_whole_run() || past.messages.iter().any(|sent| matches!(*sent.msg, Msg::Store { .. }));
     Set {
         name: "Write quorum".into(),
         purpose: purpose
-            .unwrap_or_else(|| if past.is_whole_run() { "no write yet" } else { "no recent write" }.into()),
+            .unwrap_or_else(|| if has_written() { "no write shown" } else { "no write yet" }.into()),
         tone: Tone::B,
         symbol: "W".into(),
         needed: w.into(),
@@ -163,9 +166,7 @@ impl Quorum {
 
     fn size_rule(&self, past: &Past<'_, Self>, pair: &Pair<'_>, [r, w]: [u8; 2]) -> SizeRule {
         let (sign, meaning) = match (self.meet(r, w), self.stand_ins().next()) {
-            (true, _) if pair.read.is_some_and(|read| read.is_complete && read.replies.len() < r.into()) => {
-                (">", "but the read did not wait for R")
-            }
+            (true, _) if self.replies_awaited(r) < r => (">", "but reads do not wait for R"),
             (true, _) if matches!(pair.harm, Some(Harm::WentBack(_))) => {
                 (">", "but that covers only completed writes")
             }

@@ -203,6 +203,7 @@ impl<'a> Pair<'a> {
                 "Neither writer had seen the other’s write, so {first} and {second} are siblings: neither replaces the other."
             );
         }
+        let r = quorum.replies_awaited(r);
         match (self.write, self.read) {
             (_, Some(read)) if self.is_read_in_focus => self.read_conclusion(past, read),
             (Some(write), _) => self.write_conclusion(quorum, past, write, r),
@@ -254,7 +255,7 @@ impl<'a> Pair<'a> {
                 format!("A read from {r} of the {n} replicas can miss it.")
             }
             holders => format!(
-                "It has spread to {holders} of the {n} replicas, so a read from {r} now meets one of them."
+                "It or a newer version is on {holders} of the {n} replicas, so a read from {r} meets one of them."
             ),
         };
         format!("{client} has completed {name} on {kind}. {read}")
@@ -323,9 +324,7 @@ impl<'a> Pair<'a> {
                 )
             }
             (_, Some(write)) if read.held.covers(&write.held) && shared.is_empty() => {
-                format!(
-                    "The quorums do not overlap. {client} finds {value} only because it had spread beyond this write quorum."
-                )
+                format!("The quorums do not overlap, but {client} finds {value} outside this write quorum.")
             }
             (_, Some(write)) if read.held.covers(&write.held) => {
                 let name = if write.is_of_read {
