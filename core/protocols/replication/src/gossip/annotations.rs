@@ -36,12 +36,15 @@ pub(super) fn annotate(past: &Past<'_, Gossip>, annotations: &mut Annotations) {
     let is_only_topic = Topic::ALL.iter().all(|other| *other == topic || newest(past, *other) == 0);
     let newest = newest(past, topic);
     for (id, cell) in past.nodes.iter() {
-        let Known { version, news, .. } = known(cell, topic);
+        let Known { version, news, is_hot, .. } = known(cell, topic);
         let card = annotations.card(id);
         card.rank = Rank::Plain;
         if version < newest && Topic::ALL.iter().any(|topic| known(cell, *topic).version > 0) {
             // The node is infected, but not with the update that the step is about.
             card.role = "out of date".into();
+        } else if version > 0 {
+            // The node's own role is about its newest update, which may be on another topic.
+            card.role = if is_hot { "infected" } else { "lost interest" }.into();
         }
         card.epoch = news.map(|_| Epoch::new(format!("version {version}"), Some(Tone::A), version < newest));
         card.value = match (past.nodes.state(id).map_or(0, |node| node.claims[topic as usize]), news) {

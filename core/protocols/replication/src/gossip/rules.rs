@@ -18,12 +18,12 @@ rules! { list RULES;
         "{me} gets a redundant update", "{me} ignores the update on {topic} from {from}",
         ["it is newer than its own" / "it is no newer than its own"], "Demers et al. 1987 §1.4";
     ANSWERS = "answers", Background, (from: NodeId, count: u32),
-        "{me} sends {from} what it lacks", "{me} sends {from} {count:update} that it lacks", "Demers et al. 1987 §1.3, pull";
+        "{me} answers {from} with {count:update}", "{me} sends {from} {count:update}, newer than the versions that {from} reported", "Demers et al. 1987 §1.3, pull";
     LOSES_INTEREST = "loses-interest", Ordinary, (topic: Topic, rebuffs: u8),
         "{me} stops spreading the rumour", "{me} loses interest in {topic} after {rebuffs:rebuff}",
         ["it has had enough “I know” replies" / "it has not had enough “I know” replies; the node acts anyway"], "Demers et al. 1987 §1.4, feedback and counter";
     TIRES = "tires", Ordinary, (topic: Topic),
         "{me} stops spreading the rumour", "{me} loses interest in {topic}, by a coin toss or because it has sent it often enough", "Demers et al. 1987 §1.4, blind, coin";
     ASKS_BACK = "asks-back", Background, (from: NodeId),
-        "{me} asks {from} in return", "{me} sees that {from} has a newer version, and asks for it", "Demers et al. 1987 §1.3, push-pull";
+        "{me} asks {from} in return", "{me} sees that {from} reports a newer version, and asks for it", "Demers et al. 1987 §1.3, push-pull";
 }

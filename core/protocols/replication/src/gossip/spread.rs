@@ -78,7 +78,7 @@ impl Gossip {
         let in_vain: u64 = nodes.up().map(|(_, node)| u64::from(node.in_vain.0)).sum();
         let facts = [
             Fact::new("reached", format!("{know} of {}", self.n)),
-            Fact::new("redundant deliveries", in_vain),
+            Fact::new("redundant deliveries of any update", in_vain),
         ];
         // Estimate the time by which spreading has usually ended, to size the time axis.
         let each_round = if self.mode == Mode::Both { 2 * self.fanout } else { self.fanout };
