@@ -234,7 +234,7 @@ fn words_at(slug: &str, scenario: &str, step: u64) -> String {
 fn a_past_anomaly_is_not_told_as_the_present_state() {
     let says = [26, 28].map(|step| {
         let words = words_at("two-phase-commit", "worst-moment", step);
-        (words.contains("stays safe by waiting"), words.contains("can neither commit nor abort"))
+        (words.contains("must not decide on its own"), words.contains("can neither commit nor abort"))
     });
     assert_eq!(says, [(true, true), (false, false)]);
 }

@@ -33,7 +33,7 @@ fn two_commands_chosen_in_one_slot_are_harm() {
     ] {
         assert!(described.iter().any(|own| own == line), "“{line}” is not among {described:#?}");
     }
-    assert_eq!(figure.conclusion, "Two commands are chosen in slot 1: x + 1 and x + 2.");
+    assert_eq!(figure.conclusion, "Two values are chosen in slot 1: x + 1 and x + 2.");
     assert!(figure.is_harmful);
 }
 

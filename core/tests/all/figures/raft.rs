@@ -218,3 +218,12 @@ fn a_coloured_message_has_the_colour_of_its_senders_term() {
     }
     assert!(coloured > 20, "{coloured}");
 }
+
+#[test]
+fn a_step_of_a_server_in_term_0_is_not_taken_for_an_empty_cluster() {
+    let mut session = play_to_end(
+        "protocol raft\nwith n 4, members 3\nfire n1 election timeout\nuntil entry 1 committed at n1\n\
+         n4 changes add learner n4",
+    );
+    assert_eq!(session.figures()[0].conclusion, "Index 1 is committed.");
+}

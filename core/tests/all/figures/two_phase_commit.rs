@@ -2,6 +2,7 @@
 
 use super::figures_at;
 use super::raft::cards;
+use crate::support::play_to_end;
 use expect_test::expect;
 
 #[test]
@@ -62,4 +63,13 @@ fn a_restarted_coordinator_of_three_phases_is_not_shown_with_an_outcome() {
     playground_core::script::play_on(&mut *session, "restart t1").unwrap();
     let rows = session.figures()[0].body.describe();
     assert!(rows[1].contains("outcome unknown"), "{rows:?}");
+}
+
+#[test]
+fn a_coordinator_that_crashed_long_ago_is_not_shown_with_a_decision() {
+    let mut session = play_to_end(
+        "protocol two-phase-commit\nwith begin-ms 0\nt1 begins\nuntil r1, r2, r3 is in doubt\ncrash t1\nrun 120 s",
+    );
+    let rows = session.figures()[0].body.describe();
+    assert!(rows.iter().any(|row| row == "t1 (crashed, coordinator): no decision in its log"), "{rows:?}");
 }

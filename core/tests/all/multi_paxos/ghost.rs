@@ -62,7 +62,7 @@ fn a_rival_is_seen_in_a_slot_whose_votes_are_forgotten() {
     cluster.accept(2, 7, 1, RIVAL);
     assert_eq!(
         cluster.accept(1, 7, 1, RIVAL),
-        ["agreement: with n2's acceptance a second command is chosen in slot 7"]
+        ["agreement: with n2's acceptance a second value is chosen in slot 7"]
     );
 }
 

@@ -53,7 +53,7 @@ fn a_new_leader_adopts_half_finished_slots_and_fills_the_gap() {
         [("ballot 2", Some(2)), ("slot 2", Some(0)), ("slot 3", Some(0)), ("slot 4", Some(0))]
     );
     let back = play.when(
-        "n1 hears that slot 1 is chosen, but the command that it accepted there may not be the chosen one",
+        "n1 hears that slot 1 is chosen, but the value that it accepted there may not be the chosen one",
     );
     assert_eq!(cells(&back, 1)[2], "1:z ← 7!", "what n1 accepted in slot 3 will be overwritten");
     let end = play.end();
@@ -92,8 +92,9 @@ fn a_stable_leader_needs_one_round_trip_a_command() {
 #[test]
 fn a_window_keeps_a_command_waiting_and_a_newer_slot_waits_for_an_older_one() {
     let mut play = play("window");
-    let waits =
-        play.when("n1 does not apply slot 2 yet: commands are applied in order, and it does not know slot 1 to be chosen");
+    let waits = play.when(
+        "n1 does not apply slot 2 yet: slots are applied in order, and it does not know slot 1 to be chosen",
+    );
     assert_eq!(cells(&waits, 1), ["1:z ← 3?", "1:x ← 1"]);
     assert_eq!(cells(&waits, 2), ["gap", "1:x ← 1~"]);
     assert_eq!(value(&waits, 1, "x"), "0", "chosen, and not applied");
@@ -125,7 +126,7 @@ fn a_partitioned_leader_does_not_take_its_own_command_for_the_chosen_one() {
     assert_eq!(cells(&opening, 1), ["1:x ← 1", "1:x ← 7!"]);
     assert_eq!(cells(&opening, 4), ["1:x ← 1", "4:x ← 9"]);
     let unsure = play.when(
-        "n1 hears that slot 2 is chosen, but the command that it accepted there may not be the chosen one",
+        "n1 hears that slot 2 is chosen, but the value that it accepted there may not be the chosen one",
     );
     assert_eq!((role(&unsure, 1), cells(&unsure, 1)[1].as_str()), ("follower", "1:x ← 7!"));
     assert_eq!(cells(&play.end(), 1), ["1:x ← 1", "4:x ← 9", "4:x ← 7"]);
@@ -136,7 +137,7 @@ fn a_follower_that_was_down_catches_up_four_commands_at_a_time() {
     let mut play = play("catch-up");
     let opening = play.opening();
     assert_eq!((log(&opening, 1).last_index, log(&opening, 3).last_index), (8, 1));
-    let half = play.when("n3 receives the chosen commands up to slot 5 from n1");
+    let half = play.when("n3 receives the chosen values up to slot 5 from n1");
     assert_eq!(log(&half, 3).last_index, 5);
     assert_eq!(log(&play.end(), 3).last_index, 8);
     assert_eq!(measure(&*play.session).unwrap().sent[6..8], [2, 2], "two questions, two answers");

@@ -143,7 +143,7 @@ pub(super) fn message_label(msg: &Msg) -> String {
         Msg::Refused { .. } => "refused".into(),
         Msg::Heartbeat { .. } => "heartbeat".into(),
         Msg::CatchUp { from } => format!("missing slot {from}"),
-        Msg::Decision(_) => "chosen commands".into(),
+        Msg::Decision(_) => "chosen values".into(),
         Msg::ClientRequest(request) => labels::request(request.call),
         Msg::ClientReply(reply) => labels::reply(*reply),
     }

@@ -138,7 +138,9 @@ impl MultiPaxos {
     /// Returns a sentence that names the first chosen slot that the latest leader does not know to be chosen, if there is one.
     fn leaders_knowledge(&self, past: &Past<'_, Self>) -> Option<String> {
         let servers = self.servers().filter_map(|id| Some((id, server_of(past.nodes, id)?)));
-        let leaders = servers.filter(|(_, server)| matches!(server.role, Role::Leader(_)));
+        let leaders = servers.filter(
+            |(_, server)| matches!(&server.role, Role::Leader(own) if !self.is_old(past, own.ballot)),
+        );
         let (id, leader) = leaders.max_by_key(|(_, server)| server.ballot())?;
         let unknown = Some(leader.chosen + 1).filter(|slot| *slot <= past.ghost.chosen().last_index())?;
         Some(format!(" The leader {} does not yet know that slot {unknown} is chosen.", past.name(id)))
@@ -147,7 +149,7 @@ impl MultiPaxos {
     /// Describes a violation of safety in the slots shown.
     fn harm(&self, past: &Past<'_, Self>, columns: &[Column]) -> Option<String> {
         let split = columns.iter().find_map(|Column { slot, chosen }| match chosen[..] {
-            [one, other, ..] => Some(format!("Two commands are chosen in slot {slot}: {one} and {other}.")),
+            [one, other, ..] => Some(format!("Two values are chosen in slot {slot}: {one} and {other}.")),
             _ => None,
         });
         split.or_else(|| {
@@ -156,18 +158,18 @@ impl MultiPaxos {
                 if let Some(Column { slot, .. }) = columns.iter().find(|column| is_mistaken(past, id, column))
                 {
                     return Some(format!(
-                        "{name} believes its command in slot {slot} is chosen, but it is not."
+                        "{name} believes its value in slot {slot} is chosen, but it is not."
                     ));
                 }
                 if let Some(Column { slot, .. }) = columns.iter().find(|column| self.has_strayed(past, id, column)) {
-                    return Some(format!("Slot {slot} is chosen, yet {name} has accepted another command there at a higher ballot."));
+                    return Some(format!("Slot {slot} is chosen, yet {name} has accepted another value there at a higher ballot."));
                 }
                 if let Some(early) = server.early.first() {
                     return Some(format!("{name} has applied slot {early} before slot {}.", server.last_applied + 1));
                 }
                 let count = server.applied.last_index();
                 (count > 0 && past.ghost.chosen().digest_at(count)? != server.applied.digest())
-                    .then(|| format!("{name} has not applied the chosen commands in the order of their slots."))
+                    .then(|| format!("{name} has not applied the chosen values in the order of their slots."))
             })
         })
     }
@@ -216,14 +218,12 @@ fn progress(prefix: Slot, last: Slot, columns: &[Column]) -> String {
         (Some(Column { slot, .. }), _) => {
             format!("Slot {slot} is chosen, but must not be applied until the gap at slot {next} is filled.")
         }
-        _ if last == 0 => {
-            "The log is empty. A leader runs phase 1 once, and then only phase 2 for each slot.".into()
-        }
+        _ if last == 0 => "The log is empty.".into(),
         (None, 1..) if last > prefix => {
-            format!("The log is chosen up to slot {prefix}. Slot {next} has no majority yet.")
+            format!("The log is chosen up to slot {prefix}. Slot {next} is open.")
         }
         _ if last > prefix => {
-            format!("Slot {next} is open: no majority has accepted a command there in one ballot.")
+            format!("Slot {next} is open: no majority has accepted a value there in one ballot.")
         }
         (None, 1) => "Slot 1 is chosen: a majority accepted it.".into(),
         (None, _) => format!("Slots 1 to {prefix} are chosen, with no gap."),

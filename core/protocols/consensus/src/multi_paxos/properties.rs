@@ -11,11 +11,11 @@ use playground_engine::toolkit::client::anomalies::{durable_client_disks, durabl
 properties! { MultiPaxos;
     "agreement" = "Agreement: at most one command is chosen in each slot, that is, accepted by a majority at one ballot (Lamport 2001 \
          §2.1, §3). Beyond the latest 256 slots, only what servers still hold is checked.",
-        |_, ghost, _, actor| ghost.news(actor)?.split, "with {me}'s acceptance a second command is chosen in slot {slot}" (slot);
+        |_, ghost, _, actor| ghost.news(actor)?.split, "with {me}'s acceptance a second value is chosen in slot {slot}" (slot);
     "chosen-stays" = "If a command is chosen in a slot, every command accepted there at a higher ballot is that command (Lamport \
          2001 §2.2, P2a).",
         |_, ghost, _, actor| ghost.news(actor)?.strayed.map(|(slot, ballot, first)| (slot, first, ballot)),
-        "a command is chosen in slot {slot} at ballot {first}, and another is accepted there at ballot {higher}" (slot, first, higher);
+        "a value is chosen in slot {slot} at ballot {first}, and another is accepted there at ballot {higher}" (slot, first, higher);
     "learned-is-chosen" = "A server learns a command only if it is chosen (Lamport 2001 §2.1).", learned_is_chosen;
     "applied-in-order" = "Each server applies the chosen commands in slot order: of any two servers, one has applied a prefix of what the \
          other has (Lamport 2001 §3).", applied_in_order;
@@ -103,7 +103,7 @@ fn applied_in_order(_: &MultiPaxos, ghost: &Ghost, nodes: &Nodes<MultiPaxos>, ac
     let differs = |slot: &Slot| chosen.get(*slot).map(|(_, command)| *command) != command(*slot);
     Err(match (1..=server.last_applied).find(differs) {
         Some(slot) => {
-            format!("{actor} applies “{}” in slot {slot}, which is not the chosen command", words(slot))
+            format!("{actor} applies “{}” in slot {slot}, which is not the chosen value", words(slot))
         }
         None => format!("{actor} has not applied its slots in order"),
     })

@@ -74,21 +74,21 @@ rules! { list SERVER;
 
     // Phase 2.
     PROPOSE = "propose", Ordinary, (slot: Slot, ballot: Ballot, client: Option<NodeId>, first: Slot, window: u64),
-        "{me} proposes the command from {client} in slot {slot}",
-        "{me} proposes the command from {client} in slot {slot}, at ballot {ballot}",
+        "{me} proposes the request from {client} in slot {slot}",
+        "{me} proposes the request from {client} in slot {slot}, at ballot {ballot}",
         ["within the window of {window:slot} from {first} on" / "beyond the window of {window:slot} from {first} on"], "Lamport 2001 §3";
     PROPOSE_ADOPTED = "propose-adopted", Ordinary, (slot: Slot, accepted: Ballot, ballot: Ballot),
-        "{me} re-proposes the command reported for slot {slot}",
-        "{me} proposes in slot {slot}, at ballot {ballot}, the command accepted there at ballot {accepted}: it may already be \
+        "{me} re-proposes the value reported for slot {slot}",
+        "{me} proposes in slot {slot}, at ballot {ballot}, the value accepted there at ballot {accepted}: it may already be \
          chosen",
-        ["a promise reports a command in slot {slot}" / "no promise reports a command in slot {slot}"], "Lamport 2001 §2.2";
+        ["a promise reports a value in slot {slot}" / "no promise reports a value in slot {slot}"], "Lamport 2001 §2.2";
     PROPOSE_NO_OP = "propose-no-op", Ordinary, (slot: Slot, ballot: Ballot),
         "{me} fills the gap at slot {slot} with a no-op",
         "{me} proposes a no-op in slot {slot}, at ballot {ballot}, so that later slots can be applied",
-        ["the promises report a command after slot {slot}, but none in it" / "a promise reports a command in slot {slot}"], "Lamport 2001 §3";
+        ["the promises report a value after slot {slot}, but none in it" / "a promise reports a value in slot {slot}"], "Lamport 2001 §3";
     WINDOW_FULL = "window-full", Ordinary, (slot: Slot, window: u64),
-        "{me} queues commands: its window is full",
-        "{me} queues commands: slot {slot} is beyond its window",
+        "{me} delays its next proposal: its window is full",
+        "{me} delays its next proposal: slot {slot} is beyond its window",
         ["fewer than {window:slot is|slots are} open" / "{window:slot is|slots are} open, as many as the window allows"], "Lamport 2001 §3";
     ACCEPT = "accept", Ordinary, (leader: NodeId, ballot: Ballot, promised: Ballot, slot: Slot),
         "{me} accepts the proposal for slot {slot}",
@@ -112,18 +112,18 @@ rules! { list SERVER;
          "slot {slot} is open" / "slot {slot} is chosen already"], "Lamport 2001 §2.2";
     CHOSEN = "chosen", TurningPoint, (slot: Slot, count: usize, servers: usize, majority: usize, ballot: Ballot, command: Value),
         "{me} learns that {command} is chosen for slot {slot}",
-        "{me} learns that slot {slot} is chosen: a majority accepted its command at ballot {ballot}",
+        "{me} learns that slot {slot} is chosen: a majority accepted its value at ballot {ballot}",
         ["accepted by {count} of {servers:server}, {majority} needed" / "accepted by only {count} of {servers:server}"], "Lamport 2001 §2.2";
     WAITS_FOR_GAP = "waits-for-gap", Ordinary, (slot: Slot, missing: Slot),
         "{me} cannot apply slot {slot} before slot {missing}",
-        "{me} does not apply slot {slot} yet: commands are applied in order, and it does not know slot {missing} to be chosen",
+        "{me} does not apply slot {slot} yet: slots are applied in order, and it does not know slot {missing} to be chosen",
         ["all slots before {slot} are chosen" / "slot {missing} is not known to be chosen"], "Lamport 2001 §3";
     HEARTBEAT_DUE = "heartbeat-due", Background, (ballot: Ballot, chosen: Slot),
         "{me} sends heartbeats",
         "{me} tells the others that it still leads ballot {ballot}, and that slots up to {chosen} are chosen", "van Renesse 2015 §3";
     PROPOSE_AGAIN = "propose-again", Ordinary, (slot: Slot),
         "{me} resends its unanswered proposals",
-        "{me} resends the proposals that still lack a majority, from slot {slot} on", "a choice of this simulation";
+        "{me} resends the proposals that it does not know to be chosen, from slot {slot} on", "a choice of this simulation";
 
     // Learning.
     HEARTBEAT = "heartbeat", Background, (leader: NodeId, ballot: Ballot, promised: Ballot),
@@ -139,62 +139,63 @@ rules! { list SERVER;
         "{me} learns from the leader that all slots up to {last} are chosen",
         ["accepted there at the leader's ballot {ballot}" / "not all accepted at the leader's ballot {ballot}; the node acts anyway"], "Lamport 2001 §2.3";
     UNSURE = "unsure", Ordinary, (slot: Slot, accepted: Ballot, ballot: Ballot),
-        "{me} knows that slot {slot} is chosen, but not its command",
-        "{me} hears that slot {slot} is chosen, but the command that it accepted there may not be the chosen one",
+        "{me} knows that slot {slot} is chosen, but not its value",
+        "{me} hears that slot {slot} is chosen, but the value that it accepted there may not be the chosen one",
         ["accepted at the leader's ballot {ballot}" / "accepted at ballot {accepted}, not {ballot}"], "Lamport 2001 §2.3";
     LACKS = "lacks", Ordinary, (slot: Slot, accepted: Ballot, ballot: Ballot),
-        "{me} is missing the chosen command of slot {slot}",
+        "{me} is missing the chosen value of slot {slot}",
         "{me} hears that slot {slot} is chosen, but has accepted nothing there",
         ["accepted at the leader's ballot {ballot}" / "nothing accepted in slot {slot}"], "Lamport 2001 §2.3";
     CATCH_UP = "catch-up", Ordinary, (leader: NodeId, first: Slot, chosen: Slot),
-        "{me} asks {leader} for the commands it missed",
-        "{me} asks {leader} for the chosen commands from slot {first} on",
-        ["slots up to {chosen} are chosen, and it does not know slot {first}" / "it knows every chosen command"], "Chandra 2007 §4.2";
+        "{me} asks {leader} for the slots it missed",
+        "{me} asks {leader} for the chosen values from slot {first} on",
+        ["slots up to {chosen} are chosen, and it does not know slot {first}" / "it knows every chosen value"], "Chandra 2007 §4.2";
     SEND_DECISIONS = "send-decisions", Ordinary, (follower: NodeId, last: Slot),
-        "{me} sends {follower} the commands it missed",
-        "{me} sends {follower} the chosen commands up to slot {last}", "Chandra 2007 §4.2";
+        "{me} sends {follower} the slots it missed",
+        "{me} sends {follower} the chosen values up to slot {last}", "Chandra 2007 §4.2";
     IGNORE_CATCH_UP = "ignore-catch-up", Background, (follower: NodeId),
         "{me} ignores {follower}: it is no longer the leader",
         "{me} ignores the catch-up request from {follower}: only the leader answers those",
         ["it is the leader" / "it is not the leader"], "Chandra 2007 §4.2";
     TAKE_DECISIONS = "take-decisions", Ordinary, (leader: NodeId, last: Slot, ballot: Ballot, promised: Ballot),
         "{me} catches up from {leader}",
-        "{me} receives the chosen commands up to slot {last} from {leader}",
+        "{me} receives the chosen values up to slot {last} from {leader}",
         ["ballot {ballot} ≥ {promised}, its promise" / "ballot {ballot} < {promised}"], "Chandra 2007 §4.2";
     IGNORE_DECISION = "ignore-decision", Background, (leader: NodeId, ballot: Ballot, promised: Ballot),
         "{me} ignores {leader}: it has promised a higher ballot",
-        "{me} ignores the chosen commands from {leader}: it has promised ballot {promised}",
+        "{me} ignores the chosen values from {leader}: it has promised ballot {promised}",
         ["ballot {ballot} ≥ {promised}" / "ballot {ballot} < {promised}"], "Lamport 2001 §2.2";
     APPLY = "apply", Background, (last: Slot),
-        "{me} applies the commands up to slot {last}",
-        "{me} applies the commands up to slot {last} to its state machine, in order",
+        "{me} applies its log up to slot {last}",
+        "{me} applies its log up to slot {last} to its state machine",
         ["all slots up to {last} are chosen" / "not all slots up to {last} are chosen"], "Lamport 2001 §3";
     APPLY_OVER_GAP = "apply-over-gap", TurningPoint, (slot: Slot, missing: Slot),
         "{me} applies slot {slot} before slot {missing}",
         "{me} applies slot {slot} immediately, skipping the gap at slot {missing}",
-        ["all slots before {slot} are chosen" / "slot {missing} is not chosen; the node acts anyway"], "a faulty variant of Lamport 2001 §3";
+        ["all slots before {slot} are chosen" / "slot {missing} is not known to be chosen; the node acts anyway"],
+        "a faulty variant of Lamport 2001 §3";
 
     // Clients.
     REPLY_APPLIED = "reply-applied", Ordinary, (client: NodeId, sequence: u32),
         "{me} replies to {client}",
-        "{me} replies to {client}: its command {sequence} is applied", "Lamport 2001 §3";
+        "{me} replies to {client}: its request {sequence} is applied", "Lamport 2001 §3";
     REPLY_AGAIN = "reply-again", Ordinary, (client: NodeId, sequence: u32),
         "{me} repeats its reply to {client}",
-        "{me} repeats its reply to {client}: command {sequence} has already been applied",
-        ["command {sequence} is new" / "command {sequence} was applied before"], "van Renesse 2015 §2";
+        "{me} repeats its reply to {client}: request {sequence} has already been applied",
+        ["request {sequence} is new" / "request {sequence} was applied before"], "van Renesse 2015 §2";
     IGNORE_OLD_COMMAND = "ignore-old-command", Background, (client: NodeId, sequence: u32),
-        "{me} ignores an old command from {client}",
-        "{me} ignores command {sequence} from {client}: a later one has already been applied",
-        ["command {sequence} is new" / "command {sequence} is old"], "van Renesse 2015 §2";
+        "{me} ignores an old request from {client}",
+        "{me} ignores request {sequence} from {client}: a later one has already been applied",
+        ["request {sequence} is new" / "request {sequence} is old"], "van Renesse 2015 §2";
     IGNORE_OPEN = "ignore-open", Background, (client: NodeId, sequence: u32, slot: Slot),
-        "{me} ignores a duplicate command from {client}",
-        "{me} already has command {sequence} from {client} in slot {slot}", "van Renesse 2015 §2";
+        "{me} ignores a duplicate request from {client}",
+        "{me} already has request {sequence} from {client} in slot {slot}", "van Renesse 2015 §2";
     IGNORE_WAITING = "ignore-waiting", Background, (client: NodeId, sequence: u32),
-        "{me} ignores a duplicate command from {client}",
-        "{me} already has command {sequence} from {client} in its queue", "van Renesse 2015 §2";
+        "{me} ignores a duplicate request from {client}",
+        "{me} already has request {sequence} from {client} in its queue", "van Renesse 2015 §2";
     WAITING_FULL = "waiting-full", Ordinary, (client: NodeId, sequence: u32),
-        "{me} drops the command from {client}: its queue is full",
-        "{me} has no room for command {sequence} from {client}, which must retry",
+        "{me} drops the request from {client}: its queue is full",
+        "{me} has no room for request {sequence} from {client}, which must retry",
         ["the queue has room" / "the queue is full"], "van Renesse 2015 §2";
     REDIRECT = "redirect", Ordinary, (client: NodeId, leader: NodeId),
         "{me} redirects {client} to {leader}",
@@ -202,7 +203,7 @@ rules! { list SERVER;
         ["it is the leader" / "it is not the leader"], "Lamport 2001 §3";
     REDIRECT_UNKNOWN = "redirect-unknown", Ordinary, (client: NodeId),
         "{me} rejects {client}: it knows of no leader",
-        "{me} rejects the command from {client}: it is not the leader, and does not know who is",
+        "{me} rejects the request from {client}: it is not the leader, and does not know who is",
         ["it is the leader" / "it is not the leader"], "Lamport 2001 §3";
 }
 

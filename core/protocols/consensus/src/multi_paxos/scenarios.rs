@@ -8,10 +8,10 @@ const SLOW_MAX: (&str, u64) = ("election-timeout-max-ms", 40_000);
 
 scenarios! { list ALL;
     "half-finished-slots" = "A leader crashes with half-finished slots", [("clients", 3)] seed 3,
-        "n1 has proposed commands in slots 2, 3 and 4, and crashes. Only those for slots 2 and 4 reached n3. The next leader \
+        "n1 has proposed writes in slots 2, 3 and 4, and crashes. Only those for slots 2 and 4 reached n3. The next leader \
          finds them in phase 1 and proposes them again. It fills the gap at slot 3 with a no-op, so that slot 4 can be \
-         applied. When n1 restarts, its command in slot 3 is overwritten."
-        ends "The overwritten command was never acknowledged. Its client retried, and it was chosen in a later slot.", "
+         applied. When n1 restarts, its write in slot 3 is overwritten."
+        ends "The dropped write was never acknowledged. Its client retried, and it was chosen in a later slot.", "
         fire n1 leader timeout
         until n1 is leader
         c1 puts x 1
@@ -37,10 +37,10 @@ scenarios! { list ALL;
         run at most 700 ms
     ";
 
-    "normal-case" = "One leader, one round trip per command", [("clients", 1)] seed 4,
-        "The first server to time out runs phase 1 once, for all slots. After that each command needs only phase 2: one round \
+    "normal-case" = "One leader, one round trip per request", [("clients", 1)] seed 4,
+        "The first server to time out runs phase 1 once, for all slots. After that each request needs only phase 2: one round \
          trip to a majority. The followers learn what is chosen from the leader's next message."
-        ends "Three commands are chosen, and x is 7 everywhere. One phase 1 served all three.", "
+        ends "Three requests are chosen, and x is 7 everywhere. One phase 1 served all three.", "
         until there is a leader
         run at most 40 ms
         c1 puts x 3
@@ -54,9 +54,9 @@ scenarios! { list ALL;
     ";
 
     "window" = "A window of two slots", [("clients", 3), ("window", 2), SLOW, SLOW_MAX, ("heartbeat-ms", 150)] seed 2,
-        "Three clients send commands at once, and the window allows two open slots. The proposals for slot 1 are slow, so \
-         slot 2 is chosen first but cannot be applied yet. The third command waits for a slot."
-        ends "All three commands are applied in slot order: one slow slot delays all later ones.", "
+        "Three clients send writes at once, and the window allows two open slots. The proposals for slot 1 are slow, so \
+         slot 2 is chosen first but cannot be applied yet. The third write waits for a slot."
+        ends "All three writes are applied in slot order: one slow slot delays all later ones.", "
         fire n1 leader timeout
         until n1 is leader
         run at most 30 ms
@@ -77,7 +77,7 @@ scenarios! { list ALL;
         "n1 and n2 both try to lead, and proposals are slow. Each time one finishes phase 1 and proposes, the other starts a \
          higher ballot, and the proposal arrives too late. Nothing is chosen, but safety holds. The duel ends when one of \
          them waits long enough."
-        ends "n1 leads ballot 7, and both commands are chosen: the duel cost time, but the servers agree.", "
+        ends "n1 leads ballot 7, and both writes are chosen: the duel cost time, but the servers agree.", "
         fire n1 leader timeout
         until n1 is leader
         c1 puts x 1
@@ -105,8 +105,8 @@ scenarios! { list ALL;
 
     "partitioned-leader" = "A partitioned leader", [("n", 5), ("clients", 2), ("request-timeout-ms", 200)] seed 2,
         "A partition left n1 with one follower and a client, so its proposal never reached a majority. The other side elected \
-         a new leader and chose another command for the same slot. Now the partition heals: n1 sees the higher ballot, steps \
-         down, and must not assume that its own command was chosen."
+         a new leader and chose another write for the same slot. Now the partition heals: n1 sees the higher ballot, steps \
+         down, and must not assume that its own proposal was chosen."
         ends "All five have x ← 9 in slot 2, where x ← 7 had no majority. c1 retried and got slot 3.", "
         fire n1 leader timeout
         until n1 is leader
@@ -125,9 +125,9 @@ scenarios! { list ALL;
     ";
 
     "catch-up" = "A follower catches up", [("clients", 1), ("entries-max", 4)] seed 5,
-        "n3 was down while seven commands were chosen. After its restart a heartbeat tells it that it is behind, and it \
-         fetches the missing commands, four at a time."
-        ends "n3 has all eight slots: a chosen command never changes, so it can simply be copied.", "
+        "n3 was down while seven writes were chosen. After its restart a heartbeat tells it that it is behind, and it \
+         fetches the missing slots, four at a time."
+        ends "n3 has all eight slots: a chosen value never changes, so it can simply be copied.", "
         fire n1 leader timeout
         until n1 is leader
         c1 puts x 1
@@ -158,7 +158,7 @@ scenarios! { list ALL;
         "n1 and n2 have accepted c1’s x + 1 in slot 1, so it is chosen, and c1 has its reply. n3, partitioned from n1, takes \
          over at ballot 3 without phase 1. It proposes c2’s x + 2 in slot 1, and n2 accepts, because the ballot is higher. c2 \
          is told that x is 2."
-        ends "Two commands are chosen in slot 1: a new leader must first find out what a majority has accepted.", "
+        ends "Two values are chosen in slot 1: a new leader must first find out what a majority has accepted.", "
         cut n1 | n3
         fire n1 leader timeout
         until n1 is leader
@@ -173,7 +173,7 @@ scenarios! { list ALL;
     "twin-forget-promise" = "Faulty variant: forget the promise on restart",
         [("clients", 2), SLOW, SLOW_MAX, ("twin-forget-promise", 1)] seed 3,
         "n3 promises ballot 2 to n2, crashes, and forgets the promise. n1's delayed proposal at ballot 1 arrives, and n3 \
-         accepts it, so it is chosen. But n2 relied on the promise, and has proposed another command in the same slot."
+         accepts it, so it is chosen. But n2 relied on the promise, and has proposed another write in the same slot."
         ends "x ← 1 and x ← 2 are both chosen in slot 1: a promise must survive a crash.", "
         fire n1 leader timeout
         until n1 is leader
@@ -194,10 +194,10 @@ scenarios! { list ALL;
     ";
 
     "twin-learn-any-ballot" = "Faulty variant: learn at any ballot", [("clients", 2), SLOW, SLOW_MAX, ("twin-learn-any-ballot", 1)] seed 3,
-        "During a partition only n1 has accepted its command in slot 1. n2 leads ballot 2, and another command is chosen \
-         there. The partition heals, n1 hears that slot 1 is chosen, and wrongly assumes that its own command is the chosen \
+        "During a partition only n1 has accepted c1’s write in slot 1. n2 leads ballot 2, and another write is chosen \
+         there. The partition heals, n1 hears that slot 1 is chosen, and wrongly assumes that its own proposal is the chosen \
          one."
-        ends "x is 1 at n1 and 2 at the others: a command from an older ballot may not be the chosen one.", "
+        ends "x is 1 at n1 and 2 at the others: a value from an older ballot may not be the chosen one.", "
         fire n1 leader timeout
         until n1 is leader
         run at most 30 ms
@@ -217,7 +217,7 @@ scenarios! { list ALL;
     "twin-apply-over-gap" = "Faulty variant: apply over a gap", [("clients", 2), SLOW, SLOW_MAX, ("twin-apply-over-gap", 1)] seed 3,
         "The proposals for slot 1 are slow, and slot 2 is chosen first. n1 applies slot 2 immediately, and slot 1 afterwards. \
          The others apply them in order, and end up with a different value of x."
-        ends "x is 1 at n1 and 2 at the others: servers must apply the same commands in the same order.", "
+        ends "x is 1 at n1 and 2 at the others: servers must apply the same writes in the same order.", "
         fire n1 leader timeout
         until n1 is leader
         run at most 30 ms

@@ -199,12 +199,15 @@ impl Paxos {
         let subject = attempts.iter().find(|(ballot, _)| Some(**ballot) == subject_ballot(past));
         let Some((ballot, attempt)) = subject.or(attempts.last_key_value()) else {
             return figure.concluding(
-                "No ballot has begun. A value is chosen once a majority accepts it in one ballot.",
+                "Nothing is chosen yet. A value is chosen once a majority accepts it in one ballot.",
             );
         };
         let (name, majority) = (past.nodes.say(*ballot), self.majority());
+        let is_bound_by = |chosen: &Proposal| {
+            !self.ignores_accepted && attempt.promises.values().flatten().any(|had| had.value == chosen.value)
+        };
         let sentence = match (past.ghost.chosen.first(), attempt.proposals.last()) {
-            (Some(chosen), Some(_)) if chosen.ballot < *ballot => {
+            (Some(chosen), Some(_)) if chosen.ballot < *ballot && is_bound_by(chosen) => {
                 let (value, first) = words(*chosen);
                 format!(
                     "Ballot {first} chose {value}. Ballot {name} found it in a promise, and had to propose it too."
@@ -227,7 +230,7 @@ impl Paxos {
                 by.count()
             ),
             (None, None) => format!(
-                "Nothing is chosen yet. Ballot {name} is in phase 1: {} promised, {majority} needed.",
+                "Nothing is chosen yet. Phase 1 of ballot {name}: {} promised, {majority} needed.",
                 attempt.promises.len()
             ),
         };

@@ -168,7 +168,7 @@ impl Paxos {
                 ctx.why(&rules::FREE_CHOICE, [true, true], (own, ballot, count, n));
                 Some(own)
             }
-            (Choice::Bound(had), Some(own)) if self.ignores_accepted => {
+            (Choice::Bound(had), Some(own)) if self.ignores_accepted && own != had.value => {
                 let values = (own, ballot, had.value, had.ballot, count, n);
                 ctx.why(&rules::IGNORE_ACCEPTED, [true, false], values);
                 Some(own)

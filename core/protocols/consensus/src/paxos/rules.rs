@@ -16,14 +16,15 @@ rules! { list ALL;
         "{me} wants {value} and starts phase 1",
         "{me} is asked to propose {value}, and needs a majority of promises first", "Lamport 2001 §2.1";
     WISH_JOINS = "wish-joins", Ordinary, (value: Word),
-        "{me} will use its current ballot for {value}",
-        "{me} wants {value} to be chosen; its current ballot will propose it, unless a promise reports an accepted value", "Lamport 2001 §2.2";
+        "{me} wants {value}, and already has a ballot in progress",
+        "{me} is asked to propose {value}, and starts no new ballot while one is in progress", "Lamport 2001 §2.2";
     BUSY = "busy", Ordinary, (value: Word, own: Word),
-        "{me} rejects {value}: it is still proposing {own}",
-        "{me} rejects the request for {value}: it handles one at a time, and is still trying to get {own} chosen", "a choice of this simulation";
+        "{me} rejects {value}: it still wants {own}",
+        "{me} rejects the request for {value}: it handles one at a time, and has not answered the request for {own}",
+        "a choice of this simulation";
     KNOWN = "known", Ordinary, (chosen: Word),
         "{me} proposes nothing: {chosen} is already chosen",
-        "{me} needs no new ballot: it knows that {chosen} is chosen, and a chosen value never changes", "Lamport 2001 §2.1";
+        "{me} needs no new ballot: it knows that {chosen} is chosen", "Lamport 2001 §2.1";
     ANSWER_CHOSEN = "answer-chosen", Ordinary, (chosen: Word),
         "{me} reports that {chosen} is chosen",
         "{me} answers the request: {chosen}, the requested value, is chosen", "Lamport 2001 §2.1";
@@ -34,7 +35,7 @@ rules! { list ALL;
         "{me} is not a proposer",
         "{me} rejects the request: only proposers can propose a value", "Lamport 2001 §2.1";
     ASKED = "asked", Ordinary, (learner: NodeId),
-        "{me} starts a ballot to find the chosen value for {learner}",
+        "{me} starts a ballot to find any chosen value for {learner}",
         "{me} starts a ballot so that {learner} can learn the chosen value, if there is one", "Lamport 2001 §2.3";
     ASKED_BUSY = "asked-busy", Background, (learner: NodeId),
         "{me} already has a ballot in progress",
@@ -120,7 +121,7 @@ rules! { list ALL;
         "{me} notes that {acceptor} has promised ballot {promised}; it is no longer working on the refused ballot {ballot}", "Lamport 2001 §2.2";
     TIMED_OUT = "timed-out", Ordinary, (ballot: Ballot),
         "{me} times out on ballot {ballot}",
-        "{me}’s ballot timeout fires: it has not seen a majority accept in ballot {ballot}, and will retry with a higher one",
+        "{me}’s ballot timeout fires: it has not seen a majority accept in ballot {ballot}",
         ["the ballot timeout has elapsed" / "the timer was fired early"], "Lamport 2001 §2.4";
     AT_ONCE = "at-once", Ordinary, (),
         "{me} retries immediately",
@@ -146,7 +147,7 @@ rules! { list ALL;
         "{me} starts as an acceptor, and has forgotten any promises that it made before", "a faulty variant of Lamport 2001 §2.5";
     PROMISE = "promise", Ordinary, (proposer: NodeId, ballot: Ballot, promised: Option<Ballot>),
         "{me} sends {proposer} a promise",
-        "{me} promises {proposer} to accept nothing below ballot {ballot}; it has accepted nothing so far",
+        "{me} promises {proposer} to accept nothing below ballot {ballot}; it reports no accepted value",
         ["promised so far: {promised}; {ballot} is above it" / "promised so far: {promised}, but it may have forgotten a higher one; the node acts anyway"], "Lamport 2001 §2.2, phase 1 (b)";
     PROMISE_ACCEPTED = "promise-accepted", Ordinary, (proposer: NodeId, ballot: Ballot, promised: Option<Ballot>, accepted: Ballot, value: Word),
         "{me} sends {proposer} a promise that reports {value}",
@@ -155,7 +156,7 @@ rules! { list ALL;
     // The paper answers only higher ballots. Here an equal ballot is answered again, since a prepare request may be duplicated.
     PROMISE_AGAIN = "promise-again", Background, (proposer: NodeId, ballot: Ballot, promised: Option<Ballot>),
         "{me} repeats its promise to {proposer}",
-        "{me} has already promised ballot {ballot}, and sends {proposer} the promise again; it has accepted nothing so far",
+        "{me} has already promised ballot {ballot}, and sends {proposer} the promise again; it reports no accepted value",
         ["promised so far: {promised}; {ballot} is the same" / "promised so far: {promised}; {ballot} is different"], "a choice of this simulation";
     PROMISE_AGAIN_ACCEPTED = "promise-again-accepted", Background, (proposer: NodeId, ballot: Ballot, promised: Option<Ballot>, accepted: Ballot, value: Word),
         "{me} repeats its promise to {proposer} and reports {value}",
@@ -191,7 +192,7 @@ rules! { list ALL;
         "{me} treats {value} as chosen as soon as one acceptor has accepted it, in ballot {ballot}",
         ["accepted by {count} of {acceptors}, {majority} needed" / "accepted by only {count} of {acceptors}, {majority} needed; the node acts anyway"], "a faulty variant of Lamport 2001 §2.3";
     VOTE_AFTER = "vote-after", Background, (acceptor: NodeId, value: Word, ballot: Ballot, learned: Word),
-        "{me} hears that {acceptor} has also accepted {value}",
+        "{me} hears that {acceptor} has accepted {value}",
         "{me} hears that {acceptor} accepted {value} in ballot {ballot}; it has already learned {learned}", "Lamport 2001 §2.3";
     IGNORE_VOTE = "ignore-vote", Background, (acceptor: NodeId, value: Word, ballot: Ballot),
         "{me} ignores an old acceptance from {acceptor}",

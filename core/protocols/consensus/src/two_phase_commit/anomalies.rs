@@ -7,8 +7,8 @@ use playground_engine::toolkit::synchrony::fired_timer;
 pub(super) const ANOMALIES: &[Anomaly<TwoPhaseCommit>] = &[
     Anomaly {
         kind: AnomalyKind::BlockedParticipant,
-        note: "Two-phase commit stays safe by waiting: a participant that voted yes is blocked until it reaches a node that knows \
-         the outcome.",
+        note: "A participant that voted yes must not decide on its own: it is blocked until it reaches a node that knows \
+               the outcome.",
         detect: blocked,
     },
     Anomaly {

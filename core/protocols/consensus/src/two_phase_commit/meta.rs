@@ -66,9 +66,9 @@ pub(super) const META: Meta = Meta {
     twins: TwoPhaseCommit::TWINS,
     measures: MEASURES,
     marks: &[
-        (MarkKind::Decided, ["committed", "transaction committed", "transactions committed"]),
+        (MarkKind::Decided, ["committed", "decision to commit", "decisions to commit"]),
         (MarkKind::NewTerm, ["begun", "transaction begun", "transactions begun"]),
-        (MarkKind::Lost, ["aborted", "transaction aborted", "transactions aborted"]),
+        (MarkKind::Lost, ["aborted", "decision to abort", "decisions to abort"]),
     ],
     shared_marks: &[MarkKind::Decided, MarkKind::Lost],
     roles: &["coordinator", "manager", "in doubt", "all ready", "committed", "aborted"],

@@ -8,23 +8,25 @@ rules! { list COORDINATOR;
     BUSY = "busy", Ordinary, (number: u32),
         "{me} must finish the current transaction first", "{me} cannot begin a new transaction while transaction {number} is in progress", "a choice of this simulation";
     VOTES_NOT = "votes-not", Ordinary, (number: u32),
-        "{me} does not vote: only participants do", "{me} is the coordinator, and has no vote on transaction {number}", "Gray 1978 §5.8.3.3";
+        "{me} does not vote: only participants do", "{me} is the coordinator, and has no vote", "Gray 1978 §5.8.3.3";
     COUNTS = "counts", Ordinary, (number: u32, count: usize, all: usize),
         "{me} has {count} of {all:yes vote|yes votes}", "{me} has {count} of {all:yes vote|yes votes} for transaction {number}, and waits for more",
-        ["all voted yes" / "not all have voted yes yet"], "Gray 1978 §5.8.3.3";
+        ["all voted yes" / "not all yes votes have arrived"], "Gray 1978 §5.8.3.3";
     COMMITS = "commits", TurningPoint, (number: u32, count: usize, all: usize),
         "{me} decides to commit: all voted yes", "{me} decides to commit transaction {number}, and sends commit to every participant",
-        ["all {all} voted yes" / "only {count} of {all} voted yes"], "Gray 1978 §5.8.3.3";
+        ["all {all} voted yes" / "only {count} of {all} yes votes have arrived"], "Gray 1978 §5.8.3.3";
     COMMITS_BY_MAJORITY = "commits-by-majority", TurningPoint, (number: u32, count: usize, all: usize),
         "{me} commits on a majority of votes", "{me} commits transaction {number} as soon as a majority has voted yes",
-        ["all {all} voted yes" / "only {count} of {all} voted yes; the node acts anyway"], "a faulty variant of Gray 1978 §5.8.3.3";
+        ["all {all} voted yes" / "only {count} of {all} yes votes have arrived; the node acts anyway"],
+        "a faulty variant of Gray 1978 §5.8.3.3";
     TELLS_ALL = "tells-all", TurningPoint, (number: u32, count: usize, all: usize),
         "{me} sends pre-commit to every participant", "{me} announces a pre-commit (“all ready”) of transaction {number}, before anyone commits",
-        ["all {all} voted yes" / "only {count} of {all} voted yes"], "Skeen 1981 §5";
+        ["all {all} voted yes" / "only {count} of {all} yes votes have arrived"], "Skeen 1981 §5";
     COMMITS_IN_THREE = "commits-in-three", TurningPoint, (number: u32),
         "{me} decides to commit: all have pre-committed", "{me} commits transaction {number}: every participant has acknowledged the pre-commit", "Skeen 1981 §5";
     COMMITS_WITHOUT = "commits-without", TurningPoint, (number: u32),
-        "{me} assumes that silent participants have crashed, and commits", "{me} commits transaction {number}: all voted yes, and all that still respond have pre-committed",
+        "{me} assumes that silent participants have crashed, and commits",
+        "{me} commits transaction {number} without waiting for the missing pre-commit acknowledgements",
         ["the timeout has elapsed" / "the timer was fired early"], "Skeen 1981 §5";
     ABORTS = "aborts", TurningPoint, (number: u32, manager: NodeId),
         "{me} decides to abort: {manager} voted no", "{me} aborts transaction {number}: {manager} cannot commit it, and one no is enough", "Gray 1978 §5.8.3.3";
@@ -59,11 +61,12 @@ rules! { list MANAGER;
     VOTES_NO = "votes-no", TurningPoint, (number: u32),
         "{me} votes no", "{me} cannot commit transaction {number}, so it votes no and aborts", "Gray 1978 §5.8.3.3";
     WILL_REFUSE = "will-refuse", Ordinary, (),
-        "{me} will vote no next time", "{me} will vote no on the next transaction that it is asked to prepare", "a choice of this simulation";
+        "{me} is set to vote no next time", "{me} is set to vote no on the next transaction that it is asked to prepare",
+        "a choice of this simulation";
     DECIDES_NOT = "decides-not", Ordinary, (),
         "{me} is not the coordinator", "{me} cannot begin a transaction: only the coordinator can", "a choice of this simulation";
     KNOWS_ALL_READY = "knows-all-ready", Ordinary, (number: u32),
-        "{me} pre-commits", "{me} logs a pre-commit of transaction {number}: it now knows that all voted yes", "Skeen 1981 §5";
+        "{me} pre-commits", "{me} logs a pre-commit of transaction {number}, and acknowledges it", "Skeen 1981 §5";
     DOES_COMMIT = "does-commit", Ordinary, (number: u32),
         "{me} commits", "{me} logs transaction {number} as committed, and is no longer in doubt", "Gray 1978 §5.8.3.3";
     DOES_ABORT = "does-abort", Ordinary, (number: u32),
@@ -73,7 +76,7 @@ rules! { list MANAGER;
         "{me} voted yes on transaction {number} and does not know the outcome, so it asks the coordinator", "Gray 1978 §5.8.3.3";
     FINDS_ABORTED = "finds-aborted", Ordinary, (number: u32),
         "{me} infers that the previous transaction aborted",
-        "{me} treats transaction {number} as aborted: after a commit, the next one begins only when all have acknowledged it", "Mohan et al. 1986 §3";
+        "{me} treats transaction {number} as aborted: a later one has begun, and it has received no commit", "Mohan et al. 1986 §3";
     ABORTS_ALONE = "aborts-alone", TurningPoint, (number: u32),
         "{me} times out and aborts on its own",
         "{me} aborts transaction {number} on its own: it has not pre-committed, so nobody has committed, provided that all \
@@ -88,10 +91,11 @@ rules! { list MANAGER;
     ADOPTS = "adopts", Ordinary, (backup: NodeId),
         "{me} adopts the state of {backup}", "{me} adopts the state of the backup coordinator {backup}, and waits for its decision", "Skeen 1981, termination protocol";
     COMMITS_FOR_ALL = "commits-for-all", TurningPoint, (number: u32),
-        "{me} decides to commit, as backup coordinator", "{me} commits transaction {number}: every participant that it can reach has pre-committed by now", "Skeen 1981, termination protocol";
+        "{me} decides to commit, as backup coordinator", "{me} commits transaction {number}: it has pre-committed, and has told the others to do the same",
+        "Skeen 1981, termination protocol";
     ABORTS_FOR_ALL = "aborts-for-all", TurningPoint, (number: u32),
-        "{me} decides to abort, as backup coordinator", "{me} aborts transaction {number}: it has not pre-committed, so nobody has committed, unless it was partitioned from \
-         them", "Skeen 1981, termination protocol";
+        "{me} decides to abort, as backup coordinator", "{me} aborts transaction {number}: it has not pre-committed, so it assumes that nobody has committed",
+        "Skeen 1981, termination protocol";
     ASKS_PEERS = "asks-peers", Ordinary, (number: u32),
         "{me} also asks the other participants", "{me} asks the other participants for the outcome of transaction {number}", "Bernstein et al. 1987 §7.4";
     SHARES_COMMIT = "shares-commit", TurningPoint, (number: u32, peer: NodeId),
@@ -109,7 +113,7 @@ rules! { list MANAGER;
         "{me} has already aborted, and votes no", "{me} votes no: it has already aborted transaction {number}", "Bernstein et al. 1987 §7.4";
     HAS_MOVED_ON = "has-moved-on", Ordinary, (number: u32, peer: NodeId),
         "{me} is at a later transaction, and tells {peer} to abort",
-        "{me} is past transaction {number}: if {peer} has not acknowledged a commit, there was none", "Mohan et al. 1986 §3";
+        "{me} is past transaction {number}, so it presumes abort: {peer} must abort if it is still in doubt", "Mohan et al. 1986 §3";
     STAYS_BLOCKED = "stays-blocked", TurningPoint, (number: u32),
         "{me} is blocked: it still does not know the outcome", "{me} stays in doubt about transaction {number}: no node that replied knows the outcome",
         ["the timeout has elapsed" / "the timer was fired early"], "Bernstein et al. 1987 §7.4";

@@ -24,9 +24,9 @@ impl Cluster<'_> {
             match self.past.nodes.state(id) {
                 Some(Node::Client(client)) => card.value = labels::client(client),
                 Some(Node::Server(s)) => (card.value, card.counters) = (value(id, s), self.counters(id, s)),
-                // A role is not on disk. A crashed server restarts as a follower.
+                // A role is not on disk.
                 None if self.past.ghost.leader_of(term) == Some(id) => card.role = "was leader".into(),
-                None if id.index() < self.raft.n => card.role = "follower".into(),
+                None if id.index() < self.raft.n => card.role = "server".into(),
                 None => {}
             }
         }

@@ -55,10 +55,7 @@ impl Cluster<'_> {
                 say("own")
             ),
             () if why.is(&rules::REFUSE_SHORT) || why.is(&rules::REFUSE_CONFLICT) => {
-                format!(
-                    "{actor} has rejected entries: it lacks the leader’s entry at index {}.",
-                    say("prev_index")
-                )
+                format!("{actor} lacks the leader’s entry at index {}.", say("prev_index"))
             }
             () if why.is(&rules::BACK_UP) => {
                 format!("{actor} has moved its nextIndex for {} back to {index}.", say("follower"))
@@ -116,7 +113,14 @@ impl Cluster<'_> {
         let leader = self.leader_of(holder.disk.current_term);
         let is_committed = index <= self.committed_in(&holder.disk);
         let state = format!("Index {index} is {}committed", if is_committed { "" } else { "not " });
-        let Some((id, s)) = leader else { return state + "." };
+        let is_superseded = !is_committed && index <= self.past.ghost.committed().last_index();
+        let Some((id, s)) = leader else {
+            return if is_superseded {
+                format!("Another entry is committed at index {index}.")
+            } else {
+                state + "."
+            };
+        };
         let (term, confirmed) = (s.disk.current_term, copies(s, index));
         if is_committed {
             let Some(old) = self.before(id).filter(|old| old.commit_index < index && index <= s.commit_index)
@@ -129,7 +133,8 @@ impl Cluster<'_> {
                 self.threat(s, index)
             );
         }
-        match s.disk.term_at(index).filter(|own| *own < term && s.config.has_majority(confirmed)) {
+        let is_on_majority = !is_superseded && s.config.has_majority(confirmed);
+        match s.disk.term_at(index).filter(|own| *own < term && is_on_majority) {
             Some(own) => format!(
                 "{state}, although a majority has it: it is from term {own}, and {id} leads term {term}.{}",
                 self.threat(s, index)

@@ -35,7 +35,8 @@ impl Cluster<'_> {
         let is_new = |id, s: &Server| {
             s.commit_index < s.disk.log.last_index() && leadership(s).is_some_and(|own| own.has_nobody(id))
         };
-        let term = match (named, self.leader()) {
+        // A server that has heard from nobody is in term 0, whatever the others have done.
+        let term = match (named.filter(|term| *term > 0), self.leader()) {
             (Some(term), _) => term,
             (None, Some((id, s))) if is_new(id, s) => s.disk.current_term.0,
             (None, Some((_, s))) => return StepSubject::new("index", self.working_index(s)),

@@ -9,8 +9,8 @@ use std::time::Duration;
 rules! { list CLIENTS;
     // Clients.
     REPLY_APPLIED = "reply-applied", Ordinary, (client: NodeId, sequence: u32, index: Index),
-        "{me} replies to {client}: the command is done",
-        "{me} replies to {client}: command {sequence} is committed and applied",
+        "{me} replies to {client}: the request is done",
+        "{me} replies to {client}: request {sequence} is committed and applied",
         ["entry {index} is applied" / "entry {index} is not applied"], "Raft §8";
     LOCAL_READ = "local-read", TurningPoint, (client: NodeId, applied: Index),
         "{me} answers {client} without confirming its leadership",
@@ -19,16 +19,16 @@ rules! { list CLIENTS;
          "has committed an entry of its term" / "has committed no entry of its term; the node acts anyway"], "a faulty variant of Raft §8";
     REPLY_AGAIN = "reply-again", Ordinary, (client: NodeId, sequence: u32),
         "{me} repeats its reply to {client}",
-        "{me} answers {client} from the client’s session: command {sequence} was already applied",
-        ["command {sequence} is new" / "command {sequence} was applied before"], "Raft thesis §6.3";
+        "{me} answers {client} from the client’s session: request {sequence} was already applied",
+        ["request {sequence} is new" / "request {sequence} was applied before"], "Raft thesis §6.3";
     IGNORE_OLD_COMMAND = "ignore-old-command", Background, (client: NodeId, sequence: u32),
-        "{me} ignores an old command from {client}",
-        "{me} ignores command {sequence} from {client}: a later one was already applied",
-        ["command {sequence} is new" / "command {sequence} is old"], "Raft thesis §6.3";
+        "{me} ignores an old request from {client}",
+        "{me} ignores request {sequence} from {client}: a later one was already applied",
+        ["request {sequence} is new" / "request {sequence} is old"], "Raft thesis §6.3";
     IGNORE_IN_LOG = "ignore-in-log", Background, (client: NodeId, sequence: u32, index: Index),
-        "{me} already has this command from {client}",
-        "{me} already has {client}’s command {sequence} in its log, at index {index}",
-        ["command {sequence} is not in the log" / "command {sequence} is at index {index}"], "Raft thesis §6.3";
+        "{me} already has this request from {client}",
+        "{me} already has {client}’s request {sequence} in its log, at index {index}",
+        ["request {sequence} is not in the log" / "request {sequence} is at index {index}"], "Raft thesis §6.3";
     REDIRECT = "redirect", Ordinary, (client: NodeId, leader: NodeId),
         "{me} redirects {client} to {leader}",
         "{me} redirects {client} to {leader}, the last leader it knows of",
@@ -66,7 +66,7 @@ rules! { list CLIENTS;
         ["applied {applied} ≥ read index {index}" / "applied {applied} < read index {index}"], "Raft thesis §6.4";
     FOLLOWER_READ = "follower-read", Ordinary, (client: NodeId, applied: Index, index: Index),
         "{me} answers {client}: it has reached the read index",
-        "{me} answers {client} from its state machine: it has applied everything that was committed when the read arrived",
+        "{me} answers {client} from its state machine: it has applied its log up to read index {index}",
         ["applied {applied} ≥ read index {index}" / "applied {applied} < read index {index}"], "Raft thesis §6.4";
     FOLLOWER_LOCAL_READ = "follower-local-read", TurningPoint, (client: NodeId, applied: Index),
         "{me} answers {client} without asking the leader",

@@ -28,11 +28,11 @@ rules! { list ELECTIONS;
         ["term {term} > {own}" / "term {term} ≤ {own}"], "Raft §5.1";
     YIELD = "yield", Ordinary, (leader: NodeId, term: Term, own: Term),
         "{me} withdraws: {leader} has won",
-        "{me} ends its candidacy: {leader} leads term {term}",
+        "{me} ends its candidacy: {leader} has won term {term}",
         ["term {term} ≥ {own}" / "term {term} < {own}"], "Raft §5.2";
     YIELD_ASKING = "yield-asking", Ordinary, (leader: NodeId, term: Term, own: Term),
-        "{me} withdraws: {leader} is the leader",
-        "{me} ends its pre-vote: {leader} leads term {term}",
+        "{me} withdraws: {leader} has already won",
+        "{me} ends its pre-vote: {leader} has won term {term}",
         ["term {term} ≥ {own}" / "term {term} < {own}"], "Raft §5.2";
     IGNORE_STALE = "ignore-stale", Background, (sender: NodeId, term: Term, own: Term),
         "{me} ignores a stale reply from {sender}",
@@ -85,8 +85,8 @@ rules! { list ELECTIONS;
         "{me} denies {candidate} its vote: it voted for {other} in term {term}",
         ["has not voted for anyone else in term {term}" / "has voted for {other} in term {term}"], "Raft §5.2";
     REFUSE_STALE = "refuse-vote-term", Ordinary, (candidate: NodeId, term: Term, own: Term),
-        "{me} refuses {candidate}: that election is over",
-        "{me} denies {candidate} its vote: term {term} is over",
+        "{me} refuses {candidate}: its own term is higher",
+        "{me} denies {candidate} its vote in term {term}: it is already in term {own}",
         ["term {term} ≥ {own}" / "term {term} < {own}"], "Raft §5.1";
     GRANT_VOTE_UNCHECKED = "grant-vote-unchecked", TurningPoint, (candidate: NodeId, term: Term, its_term: Term, its_index: Index, own_term: Term, own_index: Index),
         "{me} votes for {candidate}, although its own log is more up to date",
@@ -123,8 +123,8 @@ rules! { list ELECTIONS;
          "log ({its_term},{its_index}) ≥ ({own_term},{own_index})" / "log ({its_term},{its_index}) < ({own_term},{own_index})",
          "has not voted for anyone else in term {term}" / "has voted for someone else in term {term} and forgotten it; the node acts anyway"], "a faulty variant of Raft thesis §9.6";
     REFUSE_PRE_VOTE_STALE = "refuse-pre-vote-term", Ordinary, (candidate: NodeId, term: Term, own: Term),
-        "{me} would not vote for {candidate}: that election is over",
-        "{me} would not vote for {candidate}: term {term} is over",
+        "{me} would not vote for {candidate}: its own term is higher",
+        "{me} would not vote for {candidate} in term {term}: it is already in term {own}",
         ["term {term} ≥ {own}" / "term {term} < {own}"], "Raft thesis §9.6";
     REFUSE_PRE_VOTE_LEADS = "refuse-pre-vote-leads", Ordinary, (candidate: NodeId, term: Term, own: Term),
         "{me} would not vote for {candidate}: it is the leader itself",
@@ -132,7 +132,7 @@ rules! { list ELECTIONS;
         ["does not lead" / "leads term {own}"], "Raft thesis §9.6";
     // Where a twin skips some guards, only the deciding guard is reported.
     REFUSE_PRE_VOTE_HEARS = "refuse-pre-vote-hears", Ordinary, (candidate: NodeId, term: Term),
-        "{me} would not vote for {candidate}: it still hears from a leader",
+        "{me} would not vote for {candidate}: it recently heard from a leader",
         "{me} would not vote for {candidate} in term {term}",
         ["believes that no leader is alive" / "believes that a leader is alive"], "Raft thesis §9.6";
     REFUSE_PRE_VOTE_VOTED = "refuse-pre-vote-given", Ordinary, (candidate: NodeId, term: Term),
@@ -144,7 +144,7 @@ rules! { list ELECTIONS;
         "{me} would not vote for {candidate} in term {term}",
         ["log ({its_term},{its_index}) ≥ ({own_term},{own_index})" / "log ({its_term},{its_index}) < ({own_term},{own_index})"], "Raft thesis §9.6";
     IGNORE_HEARS_LEADER = "ignore-hears-leader", Ordinary, (candidate: NodeId, term: Term),
-        "{me} ignores {candidate}: it still hears from a leader",
+        "{me} ignores {candidate}: it recently heard from a leader",
         "{me} ignores {candidate} and its term {term}: it recently heard from a leader",
         ["no leader heard within the minimum election timeout" / "a leader heard within the minimum election timeout"], "Raft thesis §4.2.3";
     IGNORE_LEADS = "ignore-leads", Ordinary, (candidate: NodeId, term: Term, own: Term),
@@ -181,7 +181,7 @@ rules! { list ELECTIONS;
         ["heard {heard} ≥ {majority}, a majority" / "heard {heard} < {majority}, a majority",
          "the maximum election timeout has passed since its last check" / "the timer was fired early"], "Raft thesis §6.2";
     KEPT_QUORUM = "kept-quorum", Background, (heard: usize, servers: usize, majority: usize),
-        "{me} remains leader: it is in contact with a majority",
+        "{me} remains leader: it has heard from a majority",
         "{me} remains leader: it heard from {heard} of {servers:server} since its last check",
         ["heard {heard} ≥ {majority}, a majority" / "heard {heard} < {majority}, a majority",
          "the maximum election timeout has passed since its last check" / "the timer was fired early"], "Raft thesis §6.2";
@@ -192,7 +192,7 @@ rules! { list ELECTIONS;
          "heard {heard} ≥ {majority}, a majority of the new one" / "heard {heard} < {majority}, a majority of the new one",
          "the maximum election timeout has passed since its last check" / "the timer was fired early"], "Raft thesis §6.2, Raft §6";
     KEPT_QUORUM_JOINT = "kept-quorum-joint", Background, (old_heard: usize, old_servers: usize, old_majority: usize, heard: usize, servers: usize, majority: usize),
-        "{me} remains leader: it is in contact with both majorities",
+        "{me} remains leader: it has heard from both majorities",
         "{me} remains leader: since its last check it heard from {old_heard} of {old_servers:server} of the old configuration and {heard} of {servers} of the new one",
         ["heard {old_heard} ≥ {old_majority}, a majority of the old configuration" / "heard {old_heard} < {old_majority}, a majority of the old configuration",
          "heard {heard} ≥ {majority}, a majority of the new one" / "heard {heard} < {majority}, a majority of the new one",

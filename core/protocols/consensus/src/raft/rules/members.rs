@@ -9,7 +9,7 @@ rules! { list MEMBERS;
     // Handing over.
     TRANSFER = "transfer", Ordinary, (target: NodeId),
         "{me} starts transferring leadership to {target}",
-        "{me} starts transferring leadership to {target}, and accepts no commands meanwhile",
+        "{me} starts transferring leadership to {target}, and accepts no requests meanwhile",
         ["leads" / "does not lead",
          "{target} is another voter" / "{target} is not another voter",
          "is not handing over yet" / "is already handing over"], "Raft thesis §3.10";
@@ -28,8 +28,8 @@ rules! { list MEMBERS;
         "{me} tells {target} to start an election now",
         ["its log is as long: {matches} of {last}" / "its log is shorter: {matches} of {last}"], "Raft thesis §3.10";
     TRANSFER_ABORTED = "transfer-aborted", Ordinary, (target: NodeId),
-        "{me} remains leader: {target} did not take over",
-        "{me} aborts the transfer to {target} and remains leader",
+        "{me} gives up the transfer to {target}",
+        "{me} aborts the transfer to {target}, and accepts requests again",
         ["the minimum election timeout has passed since it began" / "the timer was fired early"], "Raft thesis §3.10";
     TIMEOUT_NOW = "timeout-now", Ordinary, (leader: NodeId, term: Term, own: Term, next: Term),
         "{me} asks for votes: {leader} is handing over to it",
@@ -44,7 +44,7 @@ rules! { list MEMBERS;
     HANDING_OVER = "handing-over", Ordinary, (client: NodeId, target: NodeId),
         "{me} rejects {client}: it is transferring leadership",
         "{me} rejects {client}’s request: it is transferring leadership to {target}",
-        ["accepts commands" / "accepts no commands during a transfer"], "Raft thesis §3.10";
+        ["accepts requests" / "accepts no requests during a transfer"], "Raft thesis §3.10";
 
     // Changing members.
     CHANGE = "change", Ordinary, (server: NodeId, config: Index, committed: Index, term: Term, matches: Index),
@@ -179,13 +179,13 @@ rules! { list MEMBERS;
          "on {holders} of {servers:server} of the new one" / "only on {holders} of {servers:server} of the new one",
          "from its own term {term}" / "from the earlier term {term}"], "Raft §6";
     COMMIT_OLD_JOINT = "commit-old-joint", TurningPoint, (index: Index, old_holders: usize, old_servers: usize, holders: usize, servers: usize, term: Term),
-        "{me} commits entry {index}, although it may still be lost",
+        "{me} commits entry {index}, although it is from an earlier term",
         "{me} commits up to index {index} by counting replicas, although that entry is from the earlier term {term}",
         ["on {old_holders} of {old_servers:server} of the old configuration" / "only on {old_holders} of {old_servers:server} of the old configuration",
          "on {holders} of {servers:server} of the new one" / "only on {holders} of {servers:server} of the new one",
          "from its own term {term}" / "from the earlier term {term}; the node acts anyway"], "a faulty variant of Raft §5.4.2";
     HOLD_COMMIT_JOINT = "hold-commit-joint", Ordinary, (index: Index, old_holders: usize, old_servers: usize, holders: usize, servers: usize, term: Term),
-        "{me} does not commit entry {index} yet: it may still be lost",
+        "{me} does not commit entry {index} yet: it is from an earlier term",
         "{me} does not commit index {index} by counting replicas: the entry is from the earlier term {term}",
         ["on {old_holders} of {old_servers:server} of the old configuration" / "only on {old_holders} of {old_servers:server} of the old configuration",
          "on {holders} of {servers:server} of the new one" / "only on {holders} of {servers:server} of the new one",

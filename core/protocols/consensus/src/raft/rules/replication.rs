@@ -11,10 +11,10 @@ rules! { list REPLICATION;
         "{me} appends a no-op at index {index}, so that it has an entry of term {term} to commit",
         [], "Raft §8";
     APPEND = "append", Ordinary, (client: NodeId, index: Index, term: Term, sequence: u32),
-        "{me} appends {client}’s command to its log",
-        "{me} appends {client}’s command at index {index}, in term {term}",
+        "{me} appends {client}’s request to its log",
+        "{me} appends {client}’s request at index {index}, in term {term}",
         ["leads term {term}" / "does not lead term {term}",
-         "command {sequence} is new" / "command {sequence} is a duplicate"], "Raft §5.3";
+         "request {sequence} is new" / "request {sequence} is a duplicate"], "Raft §5.3";
     HEARTBEAT_DUE = "heartbeat-due", Background, (term: Term),
         "{me} sends heartbeats",
         "{me} tells its followers that it still leads term {term}",
@@ -24,23 +24,23 @@ rules! { list REPLICATION;
         "{me} sends {follower} its entries from index {next} on",
         ["last index {last} ≥ nextIndex {next}" / "last index {last} < nextIndex {next}"], "Raft §5.3";
     REFUSE_LEADER = "refuse-leader", Ordinary, (leader: NodeId, term: Term, own: Term),
-        "{me} rejects {leader}: that leader’s term is over",
-        "{me} rejects {leader}’s message: term {term} is over",
+        "{me} rejects {leader}: its own term is higher",
+        "{me} rejects {leader}’s message of term {term}: it is already in term {own}",
         ["term {term} ≥ {own}" / "term {term} < {own}"], "Raft §5.1";
     HEARTBEAT = "heartbeat", Background, (leader: NodeId, prev_term: Term, prev_index: Index),
         "{me} hears from its leader",
         "{me} receives a heartbeat from its leader {leader}",
         ["has entry ({prev_term},{prev_index})" / "lacks entry ({prev_term},{prev_index})"], "Raft §5.2";
     ACCEPT = "accept", Ordinary, (leader: NodeId, prev_term: Term, prev_index: Index, last: Index),
-        "{me} appends {leader}’s entries to its log",
+        "{me} accepts {leader}’s entries",
         "{me} accepts entries up to index {last} from {leader}",
         ["has entry ({prev_term},{prev_index}) before them" / "lacks entry ({prev_term},{prev_index}) before them"], "Raft §5.3";
     REFUSE_SHORT = "refuse-short", Ordinary, (leader: NodeId, prev_term: Term, prev_index: Index, last: Index),
-        "{me} rejects {leader}’s entries: it is missing earlier ones",
+        "{me} rejects {leader}’s message: it is missing earlier entries",
         "{me} fails {leader}’s consistency check: its log ends at index {last}",
         ["has entry ({prev_term},{prev_index})" / "lacks entry ({prev_term},{prev_index})"], "Raft §5.3";
     REFUSE_CONFLICT = "refuse-conflict", Ordinary, (leader: NodeId, prev_term: Term, prev_index: Index, own: Term),
-        "{me} rejects {leader}’s entries: the preceding entry conflicts",
+        "{me} rejects {leader}’s message: the preceding entry conflicts",
         "{me} fails {leader}’s consistency check: its entry at index {prev_index} has term {own}, not {prev_term}",
         ["has entry ({prev_term},{prev_index})" / "has term {own} at {prev_index}, not {prev_term}"], "Raft §5.3";
     TRUNCATE = "truncate", TurningPoint, (first: Index, own: Term, its: Term, entry: Option<Command>),
@@ -79,12 +79,12 @@ rules! { list REPLICATION;
         ["on {holders} of {servers:server}, {majority} needed" / "only on {holders} of {servers:server}",
          "from its own term {term}" / "from the earlier term {term}"], "Raft §5.4.2";
     COMMIT_OLD = "commit-old", TurningPoint, (index: Index, holders: usize, servers: usize, majority: usize, term: Term, own: Term),
-        "{me} commits entry {index}, although it may still be lost",
+        "{me} commits entry {index}, although it is from an earlier term",
         "{me} commits up to index {index} by counting replicas, although that entry is from the earlier term {term}",
         ["on {holders} of {servers:server}, {majority} needed" / "only on {holders} of {servers:server}",
          "from its own term {own}" / "from term {term}, not {own}; the node acts anyway"], "a faulty variant of Raft §5.4.2";
     HOLD_COMMIT = "hold-commit", Ordinary, (index: Index, holders: usize, servers: usize, majority: usize, term: Term, own: Term),
-        "{me} does not commit entry {index} yet: it may still be lost",
+        "{me} does not commit entry {index} yet: it is from an earlier term",
         "{me} does not commit index {index} by counting replicas: the entry is from the earlier term {term}",
         ["on {holders} of {servers:server}, {majority} needed" / "only on {holders} of {servers:server}",
          "from its own term {own}" / "from term {term}, not {own}"], "Raft §5.4.2";

@@ -151,7 +151,7 @@ scenarios! { list ALL;
         ends "n2 leads, and x ← 2 did not wait for the partition to heal: the stuck leader stepped down.", HALF_A_CUT;
 
     "twin-no-up-to-date-check" = "Faulty variant: no up-to-date check", [("n", 3), SLOW, SLOW_MAX, ("twin-no-up-to-date-check", 1)] seed 3,
-        "n3 was partitioned while a command was committed. The leader crashes, n3 rejoins, and n2 votes for it without comparing \
+        "n3 was partitioned while a write was committed. The leader crashes, n3 rejoins, and n2 votes for it without comparing \
          logs. The new leader lacks a committed entry."
         ends "n2 has dropped the committed x ← 5: a voter must refuse a candidate whose log is behind its own.", "
         fire n1 election timeout
@@ -302,10 +302,10 @@ scenarios! { list ALL;
     ";
 
     "transfer" = "Leadership transfer", [("pre-vote", 1), ("check-quorum", 1)] seed 4,
-        "The leader is told to hand over. It stops accepting commands, brings the target’s log up to date, and tells the target to \
+        "The leader is told to hand over. It stops accepting requests, brings the target’s log up to date, and tells the target to \
          start an election at once. The vote request is marked as a transfer, so the others vote although they have just heard from \
          a leader."
-        ends "n2 leads, and no command is lost: with a handover, nobody has to wait for a timeout.", "
+        ends "n2 leads, and no write is lost: with a handover, nobody has to wait for a timeout.", "
         until there is a leader
         call the leader old
         c1 puts x 1
@@ -321,7 +321,7 @@ scenarios! { list ALL;
     ";
 
     "add-server" = "Adding a server: learn first, then vote", [("n", 4), ("members", 3)] seed 3,
-        "n4 is new, and its log is empty. If it became a voter at once, the next command might have to wait for it to catch up. So \
+        "n4 is new, and its log is empty. If it became a voter at once, the next write might have to wait for it to catch up. So \
          it starts as a learner, which receives entries but does not count towards a majority. Once it has caught up it is \
          promoted, and a majority is three of four."
         ends "n4 is a full member with the whole log: it caught up before any majority depended on it.", "

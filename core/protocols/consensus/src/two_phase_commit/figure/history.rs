@@ -19,7 +19,7 @@ pub(super) enum Decision {
     PreCommit,
     Commit,
     Abort,
-    /// The coordinator crashed without a commit record, and presumes abort once it is back.
+    /// The coordinator has no commit record, and is not known to have decided. While it runs, it presumes abort.
     NoRecord,
     /// The coordinator decided to commit, and lost that decision in a crash.
     Forgotten,
@@ -103,8 +103,8 @@ fn transaction_at(cell: &Cell<Part, Disk>) -> u32 {
 }
 
 fn decision(past: &Past<'_, TwoPhaseCommit>, number: u32) -> Decision {
-    // The default, for a transaction that ended before the recent steps.
-    let earlier = if past.ghost.was_committed(number) { Decision::Commit } else { Decision::Abort };
+    // The default, for a transaction that ended before the recent steps. The coordinator may have crashed without deciding.
+    let earlier = if past.ghost.was_committed(number) { Decision::Commit } else { Decision::NoRecord };
     let (mut decision, mut is_unfinished) = (earlier, false);
     for (_, cell) in past.states(COORDINATOR) {
         let is_current = transaction_at(cell) == number;

@@ -75,7 +75,7 @@ impl Drawing<'_> {
             coming.any(|message| matches!(*message.msg, Msg::Commit { .. } | Msg::Abort { .. }))
         };
         let can_ask_peer =
-            self.protocol.asks_peers() && !self.transaction.participants.iter().all(is_in_doubt);
+            self.protocol.asks_peers() && !self.transaction.participants.iter().all(awaits_outcome);
         is_in_doubt(own)
             && self.is_coordinator_down()
             && !self.protocol.has_third_phase
@@ -214,22 +214,18 @@ impl Drawing<'_> {
         if let Some(harm) = new_harm(self.past.example(), self.past.step) {
             return figure.warning(harm);
         }
-        if let Some(blocked) = self.names(|own| self.is_blocked(own)) {
+        if let Some(blocked) = self.names(|own| awaits_outcome(own) && self.is_blocked(own)) {
             return figure.concluding(format!(
                 "Blocked: {blocked} voted yes, and can neither commit nor abort while {coordinator} is down."
             ));
         }
         let all = |standing| self.transaction.participants.iter().all(|own| has(own, standing));
-        figure.concluding(match (self.transaction.decision, self.names(is_in_doubt)) {
-            _ if self.transaction.number == 0 => {
-                "A transaction commits only if every participant votes yes.".into()
-            }
+        figure.concluding(match (self.transaction.decision, self.names(awaits_outcome)) {
+            _ if self.transaction.number == 0 => "No node has a record of a transaction.".into(),
             _ if all(Standing::Committed) => "Every participant has committed.".into(),
-            _ if all(Standing::Aborted) => {
-                "Every participant has aborted, so nothing is left half done.".into()
-            }
+            _ if all(Standing::Aborted) => "Every participant has aborted.".into(),
             (Decision::Voting, _) => {
-                format!("Phase 1: {coordinator} has sent prepare, and is collecting votes.")
+                format!("Phase 1: {coordinator} has sent prepare, and has not decided yet.")
             }
             (Decision::PreCommit, _) => {
                 format!("{coordinator} has sent pre-commit, and has not decided yet.")
@@ -242,15 +238,21 @@ impl Drawing<'_> {
             }
             (_, Some(waiting)) => match backup(self.past).map(|id| self.past.name(id)) {
                 Some(backup) => {
-                    format!("{backup} has taken over from {coordinator}. Still in doubt: {waiting}.")
+                    format!("{backup} took over from {coordinator}. Still in doubt: {waiting}.")
                 }
                 None => format!("{coordinator} has no commit record. Still in doubt: {waiting}."),
             },
-            (_, None) => "No participant is in doubt, but some have no record of this transaction.".into(),
+            (_, None) => "Not every participant has a record of this transaction.".into(),
         })
     }
 }
 
+/// Returns whether the participant is in doubt about the transaction shown.
+fn awaits_outcome(participant: &Participant) -> bool {
+    participant.log.last().is_some_and(|standing| standing.is_open())
+}
+
+/// Returns whether the participant is in doubt about the transaction shown or an earlier one.
 const fn is_in_doubt(participant: &Participant) -> bool {
     participant.record.standing.is_open()
 }
