@@ -358,8 +358,8 @@ export default {
     "causal-violation": {
       title: "causal order violation",
       condition: "an effect is delivered before its cause",
-      note: `A message overtakes one that its sender had sent or delivered. Over links that keep
-        order, sequencer and lamport prevent that.`,
+      note: `A message overtakes one that its sender had sent or delivered. Over reliable links that
+        keep order, a sequencer and Lamport's algorithm prevent that.`,
       detect: findCausalViolation,
     },
     "fifo-violation": {
@@ -367,7 +367,7 @@ export default {
       condition: "messages of one sender are reordered",
       violates: "FIFO order",
       note: `A message overtakes an earlier one of its sender. FIFO broadcast prevents that. Over
-        links that keep order, so do a sequencer and Lamport timestamps.`,
+        reliable links that keep order, so do a sequencer and Lamport's algorithm.`,
       detect: findFifoViolation,
     },
     "opposite-orders": {
@@ -375,7 +375,7 @@ export default {
       condition: "two nodes deliver in different orders",
       violates: "total order",
       note: `Two nodes deliver two messages in opposite orders. A sequencer prevents that. Over
-        links that keep order, so do Lamport timestamps.`,
+        reliable links that keep order, so do Lamport timestamps, if nodes wait for acknowledgements.`,
       detect: findOppositeOrders,
     },
   },
@@ -839,10 +839,10 @@ function fields({ update, id, stamp }, { mode }) {
 function topology(nodes, { params: { mode } }) {
   const cards = nodes.map((node) => {
     const { id, state } = node;
-    const leader = mode === "sequencer" && id === SEQUENCER;
-    const role = state.status === "failed" ? "out for good" : leader ? "sequencer" : "replica";
+    const isSequencer = mode === "sequencer" && id === SEQUENCER;
+    const role = state.status === "failed" ? "out for good" : isSequencer ? "sequencer" : "replica";
     const epoch = mode === "lamport" && isCorrect(node) ? { text: `clock ${state.clock}` } : null;
-    return { role, leader, epoch, value: `value ${state.value}` };
+    return { role, leader: isSequencer && isCorrect(node), epoch, value: `value ${state.value}` };
   });
   return { cards };
 }
@@ -962,14 +962,6 @@ function describeValues(nodes, run) {
 /** The number of recent moments that the diagram holds, and of deliveries in one moment. */
 const MOMENTS_DRAWN = 30;
 const DELIVERIES_DRAWN = 10;
-/** The rule of each mode, which the diagram states before the first broadcast. */
-const RULES = {
-  "best-effort": "A sender will send one copy to each node.",
-  reliable: "A node will deliver each new message at once, and relay it.",
-  fifo: "A message will wait for the earlier messages of its sender.",
-  sequencer: "n1 will number the messages, and all nodes will deliver them by number.",
-  lamport: "The messages will be ordered by their timestamps.",
-};
 
 /**
  * Returns what the first held message of a node waits for.
@@ -1195,7 +1187,8 @@ function describeProgress(nodes, run) {
     return `${holder.id} holds back ${update.id} ${Reflect.get(reasons, run.params.mode)}.${rest}`;
   }
   const all = nodes.flatMap(broadcastsOf);
-  if (all.length === 0) return `Nothing has been broadcast yet. ${Reflect.get(RULES, run.params.mode)}`;
+  if (all.length === 0) return "Nothing has been broadcast yet.";
+  if (!nodes.some(isCorrect)) return "Every node has crashed.";
   const missing = findMissing(nodes, all);
   if (!missing) return `Each node ${nodes.every(isCorrect) ? "" : "that has never crashed "}has delivered every message.`;
   const isOver =
@@ -1218,7 +1211,7 @@ function inspect(node, { params: { mode } }) {
   ];
   if (status === "failed") return { role: "out for good", panels };
   const role = mode === "sequencer" && node.id === SEQUENCER ? "sequencer" : "replica";
-  return { role, panels: [...panels, ...orderingPanels(node, mode)] };
+  return { role, panels: node.up ? [...panels, ...orderingPanels(node, mode)] : panels };
 }
 
 /** Shows the state with which a mode orders messages. @type {(node: Snapshot<State>, mode: string) => Panel[]} */

@@ -451,7 +451,7 @@ function topology(nodes, { current, params }) {
     const card = { role, leader, byzantine, tone: TONES[state.obeys] };
     if (byzantine || !up) return { ...card, value: byzantine ? "traitor" : "" };
     const isOpen = state.obeys === "?";
-    if (leader) return { ...card, value: isOpen ? "no order yet" : `ordered ${state.obeys}` };
+    if (leader) return { ...card, value: isOpen ? `plan: ${params.order}` : `ordered ${state.obeys}` };
     const needed = messageCount(params.n, params.m) / (params.n - 1);
     const counter = { text: "values", count: Object.keys(state.heard).length, needed, tone: 0 };
     const counts = isOpen || (current?.node === id && current.before.obeys === "?");
@@ -539,7 +539,7 @@ function dilemmaFigure(nodes, params) {
       nodes: cases.flatMap((own) => own.nodes),
       edges: cases.flatMap((own) => own.edges),
     },
-    conclusion: order && report ? heard : "“?” is a value about which g2 has heard nothing yet.",
+    conclusion: order && report ? heard : "“?” is a value that g2 does not know.",
   };
 }
 
@@ -555,10 +555,13 @@ function sendersFigure(nodes, { params, messages }) {
     const path = sender === COMMANDER ? sender : `${COMMANDER},${sender}`;
     const isTraitor = roleOf(sender, params) === "traitor";
     /** @type {(Cell | null)[]} */
-    const cells = receivers.map(({ id, state }) => {
+    const cells = receivers.map(({ id, up, state }) => {
       if (id === sender) return null;
-      const sent = undelivered.find(({ from, to }) => from === sender && to === id);
-      if (sent && !state.heard[path]) return { text: sent.lost ? "lost" : "in flight", look: "text" };
+      if (!up) return { text: `${id} crashed`, look: "text" };
+      const copies = undelivered.filter(({ from, to }) => from === sender && to === id);
+      if (copies.length > 0 && !state.heard[path]) {
+        return { text: copies.every(({ lost }) => lost) ? "lost" : "in flight", look: "text" };
+      }
       const value = state.heard[path] ?? "?";
       const text = state.absent.some((own) => own.join() === path) ? "–" : value;
       return { text, look: isTraitor ? "pending" : "outline", tone: TONES[value] };
@@ -587,14 +590,15 @@ function treesFigure(nodes, { current, params, example }) {
     return own;
   });
   const decision = haveDecided(nodes) && loyal[0]?.state.obeys;
-  const who = nodes.every(({ up }) => up) ? "loyal lieutenants" : "running loyal lieutenants";
+  const hasCrashedLieutenant = nodes.slice(1).some(({ id, up }) => !up && roleOf(id, params) !== "traitor");
+  const who = hasCrashedLieutenant ? "running loyal lieutenant" : "loyal lieutenant";
   const waiting = loyal.filter(({ state }) => state.obeys === "?").map(({ id }) => id);
-  const obstacle = loyal.length > 0 ? `Not all values have reached ${waiting.join(", ")}` : `There are no ${who}`;
-  const progress = decision ? `All ${who} ${decision}` : obstacle;
+  const obstacle = loyal.length > 0 ? `Values are missing at ${waiting.join(", ")}` : `There is no ${who}`;
+  const progress = decision ? `All ${who}s ${decision}` : obstacle;
   const hasAbsent = loyal.some(({ state }) => state.absent.length > 0);
   const shown = trees.length < loyal.length ? ` (${trees.length} of ${loyal.length} shown)` : "";
   return {
-    title: `OM(${params.m}): what each loyal lieutenant is told${shown}`,
+    title: `OM(${params.m}): what each ${who} is told${shown}`,
     subject: { lieutenant: actor?.id },
     trees,
     legend: [
@@ -651,8 +655,9 @@ function tree(id, node) {
 /** @import { Inspection, Panel } from "quorum-playground/program" */
 
 /** @type {(node: Snapshot<State>, run: DrawnRun<State>) => Inspection} */
-function inspect({ id, state }, { params }) {
+function inspect({ id, up, state }, { params }) {
   const role = roleOf(id, params);
+  if (!up) return { role, panels: [] };
   const panels = [conductPanel(role, state, params)];
   if (id === COMMANDER) return { role, panels };
   const peers = Array.from({ length: params.n }, (_, index) => `g${index + 1}`).filter((own) => own !== id);
@@ -676,7 +681,7 @@ function inspect({ id, state }, { params }) {
 
 /** @type {(role: string, state: State, params: Node["params"]) => Panel} */
 function conductPanel(role, { obeys }, { lies, order }) {
-  if (role === "commander") return { title: "Command", facts: { Order: order, Sent: obeys !== "?" } };
+  if (role === "commander") return { title: "Command", facts: { Order: order } };
   if (role === "lieutenant") return { title: "Decision", facts: { Obeys: obeys === "?" ? "undecided" : obeys } };
   const words = {
     random: "random values",

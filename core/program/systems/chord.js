@@ -58,7 +58,8 @@ function findSuccessor(node, lookup) {
   } else {
     const next = closestPrecedingFinger(node.state, key);
     ask(node, next, { type: "find", lookup });
-    node.why(`passes key ${key} to ${next}, its last finger before the key`, LOOKUP, weight);
+    const pointer = node.state.fingers.includes(next) ? "last finger before the key" : "successor";
+    node.why(`passes key ${key} to ${next}, its ${pointer}`, LOOKUP, weight);
   }
 }
 
@@ -146,7 +147,7 @@ function becomeMember(node, { src, successors }) {
 /** @param {Node<State>} node */
 function onPeriod(node) {
   if (node.state.role === "joining") return join(node);
-  node.why("checks its successor, its predecessor and a finger", JOIN, "routine");
+  node.why(`checks its successor${node.state.predecessor ? ", its predecessor" : ""} and a finger`, JOIN, "routine");
   stabilise(node);
   checkPredecessor(node);
   fixFingers(node);
@@ -273,7 +274,7 @@ function onTimeout(node, { peer }, { type, lookup }) {
   if (successorOf(state) === peer) {
     const hasOther = state.successors.some((other) => other !== peer);
     if (!node.check(`its successor list has ${hasOther ? "another node" : `only ${peer}`}`, hasOther)) {
-      return node.why("has no successor left", FAILURES, { lost: "no successor left" });
+      return node.why(`has no successor left but ${peer}`, FAILURES, { lost: "no successor left" });
     }
     state.successors.shift();
     node.why(`moves on to its next successor, ${successorOf(state)}`, FAILURES, { event: "new successor" });
@@ -445,7 +446,7 @@ function fingerRows(name, fingers) {
 /** @type {(reply: Body, request: Body, name: string) => string} */
 function fingersAnswer({ type, bits, predecessor, fingers, initial }, _, name) {
   if (type === "error") return `${name} is not a member of the ring`;
-  const keys = predecessor ? `owns ${keysText(predecessor, name, bits)}` : "knows no predecessor";
+  const keys = predecessor ? `believes it owns ${keysText(predecessor, name, bits)}` : "knows no predecessor";
   const rows = fingerRows(name, fingers);
   const compared = rows.map((row, index) => {
     return fingers[index] === initial[index] ? row : `${row} (was ${initial[index]})`;
@@ -534,7 +535,7 @@ export default {
     "a node that misses a timeout has crashed": {
       holds(nodes) {
         const wrong = falseSuspecter(nodes);
-        return !wrong || `${wrong.id} takes the running ${wrong.state.suspected} for failed`;
+        return !wrong || `${wrong.id} takes ${wrong.state.suspected} for failed, although it is not down`;
       },
     },
     "at most one node crashes": {
@@ -586,7 +587,7 @@ export default {
     "wrong-lookup": {
       title: "wrong lookup",
       condition: "a lookup is wrong",
-      note: "After a join or a crash, a key's predecessor names the old owner until it has stabilised.",
+      note: "A node names its successor, which can be out of date after a join, a crash or a false suspicion.",
       detect: wrongLookup,
     },
     "false-suspicion": {
@@ -594,7 +595,7 @@ export default {
       detect(nodes) {
         const wrong = falseSuspecter(nodes);
         if (!wrong) return null;
-        const text = `${wrong.id} has taken the running ${wrong.state.suspected} for failed`;
+        const text = `${wrong.id} has taken ${wrong.state.suspected} for failed, although it is not down`;
         return { text, nodes: [wrong.id] };
       },
     },
@@ -1088,8 +1089,9 @@ function ringFigure(scene) {
     edgeLegend.push({ text: "outdated successor", look: "solid", tone: TONES.outdated });
   }
   if (fingers[0]) edgeLegend.push({ text: `finger of ${fingers[0].from}`, look: "pending", tone: TONES.finger });
+  const verb = lookup?.stage === "answered" ? "looked up" : "looks up";
   return {
-    title: lookup ? `${lookup.path[0]} looks up key ${lookup.key}` : `The ring of positions 0 to ${size - 1}`,
+    title: lookup ? `${lookup.path[0]} ${verb} key ${lookup.key}` : `The ring of positions 0 to ${size - 1}`,
     graph: { nodes: discs, edges: [...successors, ...fingers, ...hops], edgeLegend },
     conclusion: describeExample(run) ?? (lookup ? describeLookup(scene, lookup) : describeRing(scene)),
     harmful: run.example !== null,
@@ -1168,8 +1170,7 @@ function describeRing({ nodes, members }) {
   if (members.length === 0) return "No member is left.";
   // The table of changes already counts the joining nodes, so it would contradict a “should be” here.
   const joining = namesOf(nodes.filter(({ state }) => state.role === "joining"));
-  if (joining.length === 1) return `${joining[0]} is looking for its successor.`;
-  if (joining.length > 1) return `${listed(joining)} are looking for their successors.`;
+  if (joining.length > 0) return `${listed(joining)} ${joining.length === 1 ? "has" : "have"} no successor yet.`;
   const ranked = (/** @type {Omit<Pointers, "fingers">} */ own) => {
     return [own.successors[0], own.predecessor, own.successors[1]];
   };
@@ -1295,8 +1296,9 @@ function changesTable({ nodes, run: { params } }) {
   const changed = [...new Set(changes.filter((change) => change.firstFinger).map(({ id }) => id))];
   const doneCount = changes.filter(({ isDone }) => isDone).length;
   const tables = changed.length > 0 ? ` Existing fingers change at ${listed(changed)}.` : "";
+  const shown = changes.length > rows.length ? ` (${rows.length} of ${changes.length} shown)` : "";
   return {
-    title: "Pointers that must change",
+    title: `Pointers that must change${shown}`,
     grid: { columns: ["from", "to"], rows, wraps: true },
     conclusion: `Done: ${doneCount} of ${changes.length}.${tables}`,
   };

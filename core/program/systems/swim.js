@@ -311,7 +311,8 @@ export default {
         const [wronged] = believedToBe(nodes, params.noSuspicion ? "failed" : "suspect")
           .filter(({ up }) => up);
         if (!wronged) return null;
-        return { text: `${wronged.id} is suspected, although it is not down`, nodes: [wronged.id] };
+        const belief = params.noSuspicion ? "taken for failed" : "suspected";
+        return { text: `${wronged.id} is ${belief}, although it is not down`, nodes: [wronged.id] };
       },
     },
     "running-member-removed": {
@@ -519,7 +520,7 @@ const GREY = 4;
 /** @type {(body: Body) => MessageLabel} */
 function label({ type, target, asker, updates }) {
   const name = asker ? `indirect ${type}` : type;
-  if (updates.length === 0) return { text: target ? `request to ping ${target}` : name };
+  if (updates.length === 0) return { text: target ? `${name}, target ${target}` : name };
   if (updates.length > 1) return { text: `${name} + ${asker ? "news" : `${updates.length} updates`}` };
   const { id, status } = /** @type {Update} */ (updates[0]);
   return { text: `${name} + ${asker ? "news" : `${id} ${status}`}`, tone: TONES[status] };
@@ -575,7 +576,7 @@ function topology(nodes, run) {
     };
     const belief = holding("suspects", "suspect") || holding("removed", "failed");
     const isRemoved = members.some(({ id, status }) => id === self && status === "failed");
-    const activity = target ? `probes ${target}` : "suspects nobody";
+    const activity = target && !run.paused.includes(self) ? `probes ${target}` : "suspects nobody";
     const value = isRemoved ? "knows it is out" : belief || activity;
     const epoch = { text: `incarnation ${incarnation}`, tone: GREY };
     return { role: roleOf(self, nodes), value: up ? value : "", epoch };
@@ -588,8 +589,8 @@ function topology(nodes, run) {
   const before = run.current?.before;
   const isAwaited = before?.target && before.period === body?.period;
   const isLate = body?.type === "ack" && !body.asker && !isAwaited;
-  const isProbing = prober && (body ? !isLate : prober.state.target);
-  const current = names[probe?.news && run.params.k > 0 ? 1 : 0];
+  const isProbing = prober && (body ? !isLate && body.period === prober.state.period : prober.state.target);
+  const current = names[probe?.isIndirect ? 1 : 0];
   const phases = isProbing ? { title: `probe by ${prober.id}`, names, current } : null;
   return { cards, subject: { prober: probe?.prober }, phases: phases ?? { title: "probe", names } };
 }
@@ -599,18 +600,24 @@ function topology(nodes, run) {
  *
  * @param {Snapshot<State>[]} nodes
  * @param {DrawnRun<State>} run
- * @returns {{ prober: string, news?: string } | undefined}
+ * @returns {{ prober: string, news?: string, isIndirect?: boolean } | undefined}
  */
-function probeOf(nodes, { current }) {
+function probeOf(nodes, { current, params }) {
   if (!current) return undefined;
   const { node, before: { target, period }, from, body } = current;
+  const stateOf = (/** @type {string} */ name) => nodes.find(({ id }) => id === name)?.state;
   if (!body || !from) {
-    const hasTimedOut = target && nodes.find(({ id }) => id === node)?.state.period === period;
-    return { prober: node, news: hasTimedOut ? `${node} has no direct ack from ${target}.` : "" };
+    if (!target || stateOf(node)?.period !== period) return { prober: node };
+    const hasHelper = current.before.members.some(({ id, status }) => {
+      return id !== node && id !== target && status !== "failed";
+    });
+    const news = `${node} has no direct ack from ${target}.`;
+    return { prober: node, news, isIndirect: hasHelper && params.k > 0 };
   }
   /** @type {(prober: string, probed: string, ...route: string[]) => ReturnType<typeof probeOf>} */
   const indirect = (prober, probed, ...route) => {
-    return { prober, news: `Indirect probe of ${probed}: ${[prober, ...route].join(" → ")}.` };
+    const name = stateOf(prober)?.period === body.period ? "Indirect probe" : "An earlier indirect probe";
+    return { prober, news: `${name} of ${probed}: ${[prober, ...route].join(" → ")}.`, isIndirect: true };
   };
   const { type, asker } = body;
   if (type === "ping-req") return indirect(from, body.target, node);
@@ -624,13 +631,14 @@ function probeOf(nodes, { current }) {
 function figure(nodes, run) {
   const names = (/** @type {Snapshot[]} */ some) => some.map(({ id }) => id).join(", ") || "nobody";
   const suspected = names(believedToBe(nodes, "suspect"));
-  const failed = names(believedToBe(nodes, "failed"));
+  const failed = names(nodes.filter(({ id }) => removalOf(id, nodes).count > 0));
   const probe = probeOf(nodes, run);
   const { example } = run;
   const beliefs = nodes.map((node) => {
     const { id, up, state: { target, members } } = node;
     const activity = run.paused.includes(id) ? "paused" : target ? `probes ${target}` : "believes";
-    const cells = up ? members.map((entry) => beliefCell(node, entry, run)) : [];
+    // Of a crashed member's list, only the removals are drawn, because the cards count them.
+    const cells = members.map((entry) => (up || entry.status === "failed" ? beliefCell(node, entry, run) : null));
     return { text: id, note: up ? activity : "crashed", cells };
   });
   /** @type {Cell[]} */
@@ -641,7 +649,7 @@ function figure(nodes, run) {
   });
   const actor = nodes.find(({ id }) => id === run.current?.node);
   const hasRefuted = actor && actor.state.incarnation !== run.current?.before.incarnation;
-  const news = hasRefuted ? `${actor.id} refutes, but the others have yet to hear.` : (probe?.news ?? "");
+  const news = hasRefuted ? `Only ${actor.id} knows of its new incarnation.` : (probe?.news ?? "");
   const summary = `${news} Suspected: ${suspected}. Confirmed as failed: ${failed}.`.trim();
   const remark = example?.isAnomaly ? " SWIM allows this." : "";
   return {
@@ -653,7 +661,7 @@ function figure(nodes, run) {
       rows: [{ text: "in fact", highlighted: true, cells: truth }, ...beliefs],
       wraps: true,
     },
-    legend: legendOf(beliefs.flatMap(({ cells }) => cells)),
+    legend: legendOf(beliefs.flatMap(({ cells }) => cells).filter((cell) => cell !== null)),
     conclusion: example ? `At step ${example.step}: ${example.text}.${remark}` : summary,
     harmful: example !== null,
   };
@@ -671,13 +679,15 @@ function legendOf(cells) {
 }
 
 /** @type {(observer: Snapshot<State>, entry: Entry, run: DrawnRun<State>) => Cell} */
-function beliefCell(observer, entry, { current, params, example }) {
+function beliefCell(observer, entry, { current, params, example, paused }) {
   const { id, status, inc, since } = entry;
   const old = current?.node === observer.id && current.before.members.find((own) => own.id === id);
   const notes = status === "failed" ? [] : [`inc ${inc}`];
   if (old && old.inc > inc && status !== "failed") notes.push(`was ${old.inc}`);
   else if (old && (old.status !== status || old.inc !== inc)) notes.push("new");
-  else if (status === "suspect") notes.push(`${since + params.suspicion - observer.state.period} s left`);
+  else if (status === "suspect" && !paused.includes(observer.id)) {
+    notes.push(`${since + params.suspicion - observer.state.period} s left`);
+  }
   const cell = { text: status, note: notes.join(", ") };
   if (isBlamed(observer.id, entry, example?.data)) return { ...cell, look: "harm" };
   if (status === "alive" && inc === 0) return { ...cell, tone: GREY };

@@ -505,9 +505,9 @@ function otherGeneral(nodes, id) {
 
 /** Returns the numbers of a general's messages. @type {(view: View) => number[]} */
 function sentNumbers({ id, params, state }) {
-  const stride = params.strategy === "acks" ? 2 : 1;
-  const first = id === "g1" ? 1 : stride;
-  return Array.from({ length: state.sent }, (_, index) => first + index * stride);
+  if (params.strategy !== "acks") return Array.from({ length: state.sent }, (_, index) => index + 1);
+  const answers = state.received.filter((number) => number < params.k).map((number) => number + 1);
+  return id === "g1" && state.sent > answers.length ? [1, ...answers] : answers;
 }
 
 /** @type {(nodes: Snapshot<State>[], run: Pick<View, "params">) => true | string} */
@@ -707,9 +707,9 @@ function fields({ type, number, hasOrder, level, threshold }) {
 /** @type {(nodes: Snapshot<State>[], run: DrawnRun<State>) => Topology} */
 function topology(nodes, { params }) {
   return {
-    cards: nodes.map(({ id, state }) => ({
+    cards: nodes.map(({ id, up, state }) => ({
       name: id === "g1" ? "west hill" : "east hill",
-      value: progressOf({ id, params, state }),
+      value: up ? progressOf({ id, params, state }) : "",
       tone: state.role === "attacking" ? ATTACK_TONE : null,
     })),
     links: [["g1", "g2"]],
@@ -725,11 +725,18 @@ function topology(nodes, { params }) {
  *
  * @type {(view: View) => string}
  */
-function progressOf({ id, params: { strategy, k }, state }) {
+function progressOf({ id, params, state }) {
   if (!state.hasOrder) return "knows of no order";
-  if (state.threshold !== null) return `level ${state.level}, needs ${state.threshold}`;
-  const expected = strategy === "acks" ? messagesFor(id, k) : 0;
+  if (state.threshold !== null) {
+    return `level ${state.level}${hasFixedDecision(params) ? "" : `, needs ${state.threshold}`}`;
+  }
+  const expected = params.strategy === "acks" ? messagesFor(id, params.k) : 0;
   return expected > 0 ? `received ${state.received.length} of ${expected}` : "knows the order";
+}
+
+/** Returns whether a faulty variant decides regardless of the messages. @param {View["params"]} params */
+function hasFixedDecision({ alwaysAttack, neverAttack }) {
+  return alwaysAttack || neverAttack;
 }
 
 /**
@@ -870,7 +877,7 @@ function figure(nodes, run) {
   const notation = depth > 1 ? "K₁K₂ reads “g1 knows that g2 knows”" : "K₂ reads “g2 knows”";
   const titles = {
     acks: depth > 0 ? `This run. ${notation}` : "This run",
-    repeat: params.order === "attack" ? "This run, with each copy of the order" : "This run",
+    repeat: params.order === "attack" ? "This run, with the copies of the order" : "This run",
     random: "This run, with each general’s level",
   };
   const first = {
@@ -880,11 +887,7 @@ function figure(nodes, run) {
     harmful: example !== null,
   };
   const second = secondRun(trace);
-  if (!second) {
-    const lanes = { ...diagram({ ...trace, steps: [], messages: [], crashes: [] }, null), events: [] };
-    const conclusion = "Runs are compared only while lost messages are the only faults.";
-    return [first, { title: "No second run is drawn", lanes, conclusion }];
-  }
+  if (!second) return [first];
   const { id, state } = second.observer;
   const hasIgnored = first.lanes.events.some(({ row, note }) => row === id && note === "ignored");
   const view = hasIgnored ? "accepts the same messages" : "sees the same";
@@ -930,8 +933,7 @@ function decisionsIn({ nodes }) {
 function outcome(trace) {
   const { nodes, params, crashes } = trace;
   const crashed = nodes.find(({ up }) => !up)?.id ?? crashes.at(-1)?.node;
-  if (crashed)
-    return `${crashed} forgot everything in a crash. The model allows only lost messages.`;
+  if (crashed) return `${crashed} lost its state in a crash. The model allows only lost messages.`;
   const decisions = decisionsIn(trace);
   if (params.order !== "attack") return `There is no order. ${decisions}`.trim();
   if (params.strategy === "random") {
@@ -954,12 +956,13 @@ function outcome(trace) {
 /** @import { Inspection, Panel } from "quorum-playground/program" */
 
 /** @type {(node: Snapshot<State>, run: DrawnRun<State>) => Inspection} */
-function inspect({ id, state }, { params }) {
+function inspect({ id, up, state }, { params }) {
+  if (!up) return { panels: [] };
   const view = { id, params, state };
   const { attacks, reason } = decide(view);
   const round = { Round: `${state.round} of ${params.k}` };
   const plans = {
-    acks: { "Messages needed": messagesFor(id, params.k) },
+    acks: hasFixedDecision(params) ? {} : { "Messages needed": messagesFor(id, params.k) },
     repeat: round,
     random: { ...round, Level: state.level, Threshold: state.threshold ?? "not known yet" },
   };

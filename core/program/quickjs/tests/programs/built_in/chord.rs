@@ -58,7 +58,7 @@ fn a_join_changes_the_fingers_that_start_at_the_new_nodes_keys() {
     );
     assert_eq!(
         answer(&format!("{joined}; n3 shows fingers"), 2),
-        "4 → n6 (was n0), 5 → n6 (was n0), 7 → n0; n3 owns keys 2 to 3"
+        "4 → n6 (was n0), 5 → n6 (was n0), 7 → n0; n3 believes it owns keys 2 to 3"
     );
 }
 
@@ -98,7 +98,7 @@ fn only_a_running_node_is_falsely_suspected() {
     let lookup = "n8 looks up key 54; run 101 ms";
     assert_eq!(
         anomalies(&format!("chord; pause n42; {lookup}")),
-        ["n8 has taken the running n42 for failed"]
+        ["n8 has taken n42 for failed, although it is not down"]
     );
     assert_eq!(anomalies(&format!("chord; crash n42; {lookup}")), [""; 0]);
 }
@@ -160,5 +160,5 @@ fn the_inspector_shows_the_finger_table_of_a_member() {
 #[test]
 fn the_ring_names_no_right_pointer_while_a_node_is_joining() {
     let text = "chord; with singleFounder on; n42 joins; until n42 is member; n21 joins";
-    assert_eq!(play_system(text).figures()[0].conclusion, "n21 is looking for its successor.");
+    assert_eq!(play_system(text).figures()[0].conclusion, "n21 has no successor yet.");
 }
