@@ -115,7 +115,7 @@ function onApprove(node, { src, untilMs }) {
 
 /** @type {(node: Node<State>, holder: string) => void} */
 function onLeaseExpired(node, holder) {
-  node.why(`knows that the lease of ${holder} has expired`, LEASES, { lost: "lease expired" });
+  node.why(`knows that the lease of ${holder} has expired, by its own clock`, LEASES, { lost: "lease expired" });
   endTerm(node, holder);
   applyIfFree(node);
 }
@@ -146,7 +146,7 @@ function beginRecovery(node) {
 function endRecovery(node) {
   node.state.isRecovering = false;
   node.why(
-    "has waited for one term since its restart, so no lease is left",
+    "has waited for one term since its restart, so no lease is left by its own clock",
     LEASES,
     { event: "recovery wait over" },
   );
@@ -195,17 +195,18 @@ function keepCopy(node, { value, termMs }, { sentMs, invalidations }) {
 
 /** @type {Handler} */
 function onInvalidate(node, { untilMs }) {
+  if (node.state.copy) node.why("drops its copy, and approves the write", LEASES, { lost: "copy dropped" });
+  else node.why("has no copy, and approves the write", LEASES);
   node.state.copy = null;
   node.state.invalidations += 1;
   node.clearTimer("expiry");
   node.send(STORE, { type: "approve", untilMs });
-  node.why("drops its copy, and approves the write", LEASES, { lost: "copy dropped" });
 }
 
 /** @param {Node<State>} node */
 function onCopyExpired(node) {
   node.state.copy = null;
-  node.why("drops its copy: the lease has expired", LEASES, { lost: "lease expired" });
+  node.why("drops its copy: the lease has expired by its own clock", LEASES, { lost: "lease expired" });
 }
 
 // ---- Memcache: the cache m1 ----
@@ -255,10 +256,11 @@ function onSet(node, { value, token }) {
 
 /** @type {Handler} */
 function onDelete(node, msg) {
+  const remark = node.state.copy ? "" : ". The entry was already empty";
   node.state.copy = null;
   voidToken(node);
   node.reply(msg);
-  node.why("deletes its entry, and voids any token", TOKENS, { lost: "invalidation" });
+  node.why(`deletes its entry, and voids any token${remark}`, TOKENS, { lost: "invalidation" });
 }
 
 /** @param {Node<State>} node */
@@ -572,7 +574,7 @@ export default {
   },
   anomalies: {
     "stale-read": {
-      note: "In this model, a write is acknowledged only when no usable copy has the old value.",
+      note: "A write should be acknowledged only when no usable copy has the old value.",
       detect(_, run) {
         const last = Math.max(...run.spans.map(({ end }) => end ?? 0));
         return staleReadAt(run.spans.findIndex(({ end }) => end === last), run);
@@ -594,7 +596,7 @@ export default {
       title: "abandoned entry",
       condition: "there is an abandoned entry",
       note: `Only the writer sends a delete. Unless that delete is already on its way, the old value
-        stays in memcache until the next write.`,
+        stays in memcache until the next write, or until m1 crashes.`,
       detect: detectAbandonedEntry,
     },
   },
@@ -848,8 +850,8 @@ export default {
   mainActions: [
     { label: "Read", request: "read" },
     { label: "Write", request: "write" },
-    { label: "Crash the cache", command: "crash", at: "m" },
-    { label: "Partition", command: "partition", at: "m" },
+    { label: "Crash the store", command: "crash", at: "s" },
+    { label: "Partition", command: "partition", at: "c" },
   ],
 
   questions: questions(),
@@ -1251,10 +1253,11 @@ function openingTable(nodes, run) {
     const { id, up, state } = node;
     const value = id === STORE ? valueOf(state) : state.copy?.value;
     const busy = hasLeases && state.open ? `${state.open.type}s` : activity(state);
+    const status = run.paused.includes(id) ? "paused" : busy;
     /** @type {Cell[]} */
     const cells = [
       value ? { text: `value ${value}`, look: "solid", tone: toneOf(value) } : { text: "no copy" },
-      { text: up ? busy : "crashed", look: state.open ? "outline" : "text" },
+      { text: up ? status : "crashed", look: state.open ? "outline" : "text" },
     ];
     return { text: id, note: card(node, run).role ?? "", cells };
   });
@@ -1333,7 +1336,7 @@ function leaseSummary(nodes, run) {
   const start = `The store has the value ${valueOf(store)}`;
   const forgotten = nodes.find((node) => servedValue(node, run) && !(node.id in store.leases));
   if (forgotten) return `${forgotten.id} still trusts its copy, but s1 has no record of a lease for it.`;
-  if (readers) return `${start}, and ${readers} can read that value without a message.`;
+  if (readers) return `${start}, and a valid copy is at ${readers}.`;
   if (holders) return `${start}, and has granted a lease to ${holders}.`;
   return `${start}, and no client has a valid copy.`;
 }
@@ -1341,7 +1344,7 @@ function leaseSummary(nodes, run) {
 /** @type {(nodes: Snapshot<State>[], run: Drawn) => string} */
 function memcacheSummary(nodes, run) {
   const { copy, token, leases } = stateOf(nodes, CACHE);
-  const [lease] = Object.entries(leases);
+  const [holder] = Object.keys(leases);
   const refusal = changesOf(CACHE, run).filter((change) => isRefusedSet(change, run)).at(-1);
   const set = refusal?.body;
   const asking = fetchers(nodes);
@@ -1349,12 +1352,8 @@ function memcacheSummary(nodes, run) {
     return `m1 refuses the value ${set.value}: token ${set.token} is no longer valid.`;
   }
   if (asking.length > 1) return `A thundering herd: ${list(asking)} ask the store for the same key.`;
-  if (lease) {
-    const [holder, untilMs] = lease;
-    const leftMs = Math.max(0, Math.round(untilMs - run.nowMs - (run.clockErrorsMs[CACHE] ?? 0)));
-    return `m1 gave ${holder} token ${token}, and makes other misses wait for up to ${leftMs} ms more.`;
-  }
-  if (token) return `m1 is empty. Only its latest token, ${token}, is valid.`;
+  if (holder) return `m1 is empty, and has reserved token ${token} for ${holder}.`;
+  if (token) return `m1 is empty, and its latest token is ${token}.`;
   const readers = nodes.filter(({ state }) => activity(state) === `asks ${CACHE}`).map(({ id }) => id);
   if (!copy && readers.length > 0) {
     return `m1 is empty, and ${list(readers)} ${readers.length > 1 ? "await" : "awaits"} its answer.`;
@@ -1365,7 +1364,7 @@ function memcacheSummary(nodes, run) {
   // A crash resets a client's counters.
   if (run.crashes.length > 0) return `${start}.`;
   const hits = total(nodes, "hits");
-  return `${start}. Reads answered by the store: ${total(nodes, "misses")}. By m1: ${hits}.`;
+  return `${start}. Completed reads: ${total(nodes, "misses")} from the store, and ${hits} from m1.`;
 }
 // #endregion
 

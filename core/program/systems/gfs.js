@@ -250,7 +250,8 @@ function startMaster(node) {
   if (!node.state.primary) return;
   // After a restart, the master cannot know how much of the lease is left.
   node.setTimer("lease", node.params.leaseMs);
-  node.why(`waits a whole lease before it replaces ${node.state.primary}`, LEASES);
+  if (node.params.earlyLease) node.why(`counts the lease of ${node.state.primary} from the start again`, LEASES);
+  else node.why(`waits a whole lease before it replaces ${node.state.primary}`, LEASES);
 }
 
 /** Tells a client where the chunk is. An append also needs a primary. @type {Handler<Master>} */
@@ -261,7 +262,7 @@ function onLocate(node, { src, isRead, hasTimedOut }) {
     return node.why(`tells ${src} the replicas`, READS);
   }
   const isImpatient = hasTimedOut && node.params.earlyLease;
-  if (state.primary) node.check(`the lease of ${state.primary} still runs`, !isImpatient, isImpatient);
+  if (state.primary) node.check(`it still lists a lease for ${state.primary}`, !isImpatient, isImpatient);
   else node.check("it lists no unexpired lease", true);
   if (isImpatient) state.primary = null;
   if (!state.waiting.includes(src)) state.waiting.push(src);
@@ -307,7 +308,7 @@ function onRaiseTimeout(node) {
   const answered = node.state.raising?.answered ?? [];
   node.state.raising = null;
   if (answered.length > 0) raiseVersion(node, answered);
-  else node.why("has reached no replica", STALE, { lost: "no replica reached" });
+  else node.why("has reached no replica that answered in time", STALE, { lost: "no replica answered" });
 }
 
 /** @type {(node: Node<Master>, replicas: string[]) => void} */
@@ -334,7 +335,7 @@ function answerClients(node) {
 /** @param {Node<Master>} node */
 function onLeaseExpired(node) {
   node.why(
-    `knows that the lease of ${node.state.primary} has expired`,
+    `knows that the lease of ${node.state.primary} has expired, by its own clock`,
     LEASES,
     { lost: "lease expired" },
   );
@@ -415,7 +416,7 @@ function beginAttempt(node, hasTimedOut = false) {
     for (const replica of cached.replicas) {
       node.send(replica, { type: "push", attempt, record: { id, text } });
     }
-    node.why(`pushes the data of ${text} to every replica`, LEASES, { began: "data pushed" });
+    node.why(`pushes the data of ${text} to every replica on its list`, LEASES, { began: "data pushed" });
   }
 }
 
@@ -451,18 +452,19 @@ function onResult(node, { attempt, offset, error }) {
     );
     return answer(node, { offset });
   }
+  const mayRetry = open.tries < TRIES_MAX;
   if (error === "not primary") {
     node.state.cached = null;
     node.clearTimer("client");
     node.setTimer("retry", CLIENT_TIMEOUT_MS);
     return node.why(
-      "is refused, and will ask the master again after a pause",
+      `is refused${mayRetry ? ", and will ask the master again after a pause" : ""}`,
       LEASES,
       { lost: "refusal" },
     );
   }
   node.why(
-    `learns that the append of ${open.request.record} has failed, and retries it`,
+    `learns that the append of ${open.request.record} has failed${mayRetry ? ", and retries it" : ""}`,
     APPEND,
     { lost: "append failed" },
   );
@@ -660,7 +662,7 @@ export default {
   },
   anomalies: {
     "stale-read": {
-      note: "A client caches locations, so it can read a replica that the master no longer lists.",
+      note: "A read asks only one replica. That replica may lack records, for example if the cached locations are old.",
       detect: findStaleRead,
     },
     "duplicate-effect": {
@@ -678,7 +680,7 @@ export default {
       title: "stale replica",
       condition: "a replica is stale",
       harmless: "safe as long as no client reads it",
-      note: "A replica that misses a new version gets no further records.",
+      note: "A replica that has missed a new version may also have missed records.",
       detect(nodes) {
         const stale = chunkservers(nodes).filter(
           ({ state }) => state.version < masterOf(nodes).version,
@@ -1090,7 +1092,7 @@ function roleOf(node, master, run) {
   if (!up) return "crashed";
   if (holdsLease(node, run)) return "primary";
   if (state.version < master.version || !master.replicas.includes(id)) return "stale";
-  if (master.primary === id) return state.raisedMs > 0 && state.leaseEndMs === 0 ? "next primary" : "replica";
+  if (master.primary === id) return state.raisedMs > 0 && state.leaseEndMs === 0 ? "chosen by m1" : "replica";
   return master.primary ? "secondary" : "replica";
 }
 
@@ -1098,7 +1100,7 @@ function roleOf(node, master, run) {
 function cardOf(node, master, run) {
   const { version, chunk, primary } = node.state;
   const epoch = { text: `version ${version}`, old: version < master.version, tone: GREY };
-  if (node.id === MASTER) return { role: "master", value: `lease: ${primary ?? "nobody"}`, epoch };
+  if (node.id === MASTER) return { role: "master", value: `names ${primary ?? "no"} primary`, epoch };
   if (!isChunkserver(node.id)) return { role: "client", value: activityOf(node, run) };
   const role = roleOf(node, master, run);
   const value = chunk.length > 0 ? `holds ${lastRecords(chunk, 5)}` : "empty chunk";
@@ -1256,7 +1258,8 @@ function figure(nodes, run) {
   const { proposed, version, primary } = masterOf(nodes);
   const hasLeaseEnded = proposed > 1 || (version > 0 && !primary);
   const hasFault = run.crashes.length > 0 || run.messages.some(({ body }) => body.hasTimedOut);
-  const second = hasLeaseEnded || hasFault ? leasesFigure : phasesFigure;
+  const hasGivenUp = run.calls.some(({ reply }) => reply?.code === TIMED_OUT);
+  const second = hasLeaseEnded || hasFault || hasGivenUp ? leasesFigure : phasesFigure;
   return [replicasFigure(nodes, run), second(nodes, run)];
 }
 
@@ -1315,9 +1318,9 @@ function describeExample({ example }) {
 function appendProgress({ id, state: { open, cached, attempt } }, nodes, run) {
   const record = open?.request.record;
   if (!open || !record) return null;
-  if (!cached) return { phase: "locate", text: `${id} is looking for the primary.` };
+  if (!cached) return { phase: "locate", text: `${id} needs a primary for ${record}.` };
   if (open.awaited.length > 0) {
-    const text = `${id} has pushed ${record}, and waits to hear from ${open.awaited.join(", ")}.`;
+    const text = `${id} has pushed ${record}, and has not heard from ${open.awaited.join(", ")}.`;
     return { phase: "push data", text };
   }
   const appends = nodes.flatMap(({ state }) => state.appends);
@@ -1339,7 +1342,7 @@ function appendProgress({ id, state: { open, cached, attempt } }, nodes, run) {
 function describeProgress(nodes, run) {
   const sentences = nodes
     .filter(({ state }) => state.open)
-    .map((client) => appendProgress(client, nodes, run)?.text ?? `${client.id} is reading the chunk.`);
+    .map((client) => appendProgress(client, nodes, run)?.text ?? `The read of ${client.id} has no answer yet.`);
   return sentences.join(" ") || null;
 }
 
@@ -1364,7 +1367,7 @@ function phaseCells(client, append, nodes, run) {
     const isDone = index < reached;
     if (phase === "order" && progress?.error === "not primary") return { text: "refused", look: "text" };
     if (phase === "write" && progress?.error) return { text: "not confirmed", look: "text" };
-    if (phase === "write" && isDone && run.params.earlyReply) return { text: "not awaited", look: "text" };
+    if (phase === "write" && run.params.earlyReply) return { text: "not awaited", look: "text" };
     return { text: texts[index], tone, look: isDone ? "solid" : index === reached ? "outline" : "pending" };
   });
 }
@@ -1499,12 +1502,11 @@ function leasesFigure(nodes, run) {
 
 /** @type {(nodes: Nodes, run: Drawn) => string} */
 function describeLease(nodes, run) {
-  const { primary, raising, proposed } = masterOf(nodes);
   if (run.example) return "";
-  if (raising) return `Before it grants a lease, m1 moves the replicas to version ${proposed}.`;
-  if (!primary) return "m1 may grant a new lease when a client asks.";
-  if (run.params.earlyLease) return `m1 replaces ${primary} as soon as a client reports a timeout.`;
-  return `m1 names no other primary until the lease of ${primary} has expired.`;
+  const { primary } = masterOf(nodes);
+  const holders = nodes.filter((node) => holdsLease(node, run)).map(({ id }) => id);
+  if (primary && !holders.includes(primary)) return `m1 lists a lease for ${primary}, but ${primary} holds none.`;
+  return holders.length > 0 ? `A lease is held by ${holders.join(" and ")}.` : "No chunkserver holds a lease.";
 }
 // #endregion
 

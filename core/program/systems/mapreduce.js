@@ -85,7 +85,7 @@ function schedule(node) {
     const attempt = { task, worker, number: state.attempts, sources };
     state.running.push(attempt);
     node.send(worker, { type: "assign", attempt });
-    node.check(idle ? `${task} is idle` : `no task of this phase is idle, and ${task} still runs`, true);
+    node.check(idle ? `${task} is idle` : `no task of this phase is idle, and it lists ${task} as in progress`, true);
     if (idle) node.why(`assigns ${task} to ${worker}`, OVERVIEW);
     else node.why(`starts a backup of ${task} at ${worker}`, BACKUPS, { began: "backup task" });
   }
@@ -167,12 +167,13 @@ function onReport(node, { type, task, src: worker, number, unfetched }) {
   state.running = state.running.filter((attempt) => attempt.number !== number);
   const earlier = state.completed.filter((attempt) => attempt.task === task);
   const acceptsAny = node.params.bothAttempts && isMap(task);
+  const listing = `it lists ${earlier.length > 0 ? "a" : "no"} completed attempt of ${task}`;
   if (type === "failed") {
     node.why(`learns that ${task} has failed at ${worker}`, FAULTS);
     resetMaps(node, (attempt) => unfetched.includes(attempt.number));
   } else if (earlier.some((attempt) => attempt.number === number)) {
     node.why(`already has this report of ${task}`, FAULTS, "routine");
-  } else if (!node.check(`${earlier[0]?.worker ?? "nobody"} has completed ${task} before`, earlier.length === 0, acceptsAny)) {
+  } else if (!node.check(listing, earlier.length === 0, acceptsAny)) {
     node.why(
       `ignores the ${task} of ${worker}, because another attempt has completed`,
       FAULTS,
@@ -534,7 +535,7 @@ export default {
     "lost-map-output": {
       title: "lost map output",
       condition: "a map output is lost",
-      harmless: "safe only if the master runs the map task again",
+      harmless: "safe as long as the master can run the map task again",
       note: "A map's output is stored only at its worker.",
       detect: detectLostOutput,
     },
@@ -723,7 +724,7 @@ export default {
       run: "until m1 finishes",
     },
   },
-  show: { place: "beside", steps: 400, crash: { w: "its map output is lost" }, label, fields, topology, phases: tracks, inspect },
+  show: { place: "beside", steps: 400, crash: { w: "loses any map output" }, label, fields, topology, phases: tracks, inspect },
   figure,
   mainActions: [
     { label: "Crash a worker", command: "crash", at: "w" },
@@ -933,7 +934,7 @@ function card({ id, state }, master, params) {
   if (id === MASTER) {
     const count = new Set(master.completed.map(({ task }) => task)).size;
     const total = params.mapTasks + params.reduceTasks;
-    return { role: "master", leader: true, value: `${count} of ${total} tasks done` };
+    return { role: "master", leader: true, value: `lists ${count} of ${total} done` };
   }
   if (id === STORE) {
     const finals = allReduces(params).filter((task) => state.files[task]);
@@ -941,9 +942,10 @@ function card({ id, state }, master, params) {
   }
   const job = activeJob(state);
   const held = Object.keys(state.outputs).sort();
+  const outputs = held.length > 3 ? `${held.length} outputs` : held.join(" ");
   return {
     role: master.failed.includes(id) ? "marked failed" : "worker",
-    value: `holds ${held.length > 3 ? `${held.length} outputs` : held.join(" ") || "nothing"}`,
+    value: outputs ? `holds ${outputs}` : "",
     epoch: job && { text: `${job.attempt.task}: ${job.phase}`, tone: toneOf(job.attempt.task) ?? 4 },
   };
 }
@@ -980,7 +982,7 @@ function flow(nodes, run) {
       nodes: parts.flatMap(({ boxes }) => boxes),
       edges: parts.flatMap(({ edges }) => edges),
       edgeLegend: [
-        { text: "not yet", look: "struck" },
+        { text: "no data", look: "struck" },
         { text: "requested", look: "pending" },
         { text: "transferred" },
       ],
@@ -1076,7 +1078,7 @@ function taskBox(task, nodes, run) {
   if (statuses.includes("done")) return { ...box, look: "solid" };
   if (statuses.includes("lost")) return { ...box, look: "struck" };
   const isActive = workers.some(({ state }) => activeJob(state)?.attempt.task === task);
-  return { ...box, look: isActive || statuses.includes("reports") ? "outline" : "pending" };
+  return { ...box, look: isActive || statuses.includes("reported") ? "outline" : "pending" };
 }
 
 /**
@@ -1093,10 +1095,10 @@ function statusAt({ id, up, state }, task, master, run) {
     if (run.paused.includes(id)) return "paused";
     return job.phase === "fetch" ? "fetches" : `${job.phase}s`;
   }
-  if (reportsInFlight(run).some(({ from, body }) => from === id && body.task === task)) return "reports";
+  if (reportsInFlight(run).some(({ from, body }) => from === id && body.task === task)) return "reported";
   if (!assigned) return state.outputs[task] ? "unused" : null;
-  if (job?.attempt.number === assigned.number) return job.phase === "done" ? "reports" : "gave up";
-  return up ? "to start" : "down";
+  if (job?.attempt.number === assigned.number) return job.phase === "done" ? "reported" : "gave up";
+  return up ? "assigned" : "down";
 }
 
 /** Returns the reports of success that are on their way to the master. @param {FigureRun<State>} run */
@@ -1135,17 +1137,16 @@ function describeHarm({ step, text: verdict, data }, { step: now, params }) {
 function describeProgress(nodes, { params }) {
   const { master, files } = roles(nodes);
   if (master.finishedMs !== null) return "The job is done. Each word is counted in one output file.";
-  const lost = lostMaps(nodes).map(({ task }) => task).join(", ");
-  const stored = allReduces(params).filter((task) => files[task]).join(", ");
-  const safe = stored && ` The output of ${stored} is safe in the store.`;
-  if (lost && params.keepMaps) return `The output of ${lost} is lost, and this variant never runs ${lost} again.${safe}`;
-  if (lost) return `The output of ${lost} is lost, but m1 still lists ${lost} as completed.${safe}`;
-  const current = jobPhase(nodes, params);
-  const tasks = current === "map" ? allMaps(params) : allReduces(params);
-  const awaited = `m1 still waits for ${incomplete(master, tasks).join(", ")}.`;
-  if (current === "map") return `Map: each split becomes pairs of a word and a count. ${awaited}`;
-  if (current === "reduce") return `Reduce: the counts of each word are added up. ${awaited}`;
-  return "Shuffle: each reduce task fetches its words from every map's output.";
+  const lost = lostMaps(nodes);
+  if (lost.length > 0) {
+    const outputs = lost.map(({ task, worker }) => `${task} at ${worker}`).join(", ");
+    const tasks = [...new Set(lost.map(({ task }) => task))].join(", ");
+    const stored = allReduces(params).filter((task) => files[task]).join(", ");
+    const kept = stored && ` The output of ${stored} is in the store.`;
+    return `The output of ${outputs} is lost, but m1 still lists ${tasks} as completed.${kept}`;
+  }
+  const tasks = jobPhase(nodes, params) === "map" ? allMaps(params) : allReduces(params);
+  return `Still to complete: ${incomplete(master, tasks).join(", ")}.`;
 }
 
 // #endregion

@@ -197,7 +197,7 @@ function pay(node, receiver) {
 function onAttack(node, request) {
   if (node.state.attack !== "none" || node.state.payments.length > 0) {
     node.reply(request, { type: "error", code: PRECONDITION_FAILED });
-    return node.why("has already used its coin", ATTACK);
+    return node.why(node.state.attack === "preparing" ? "is already attacking" : "has already used its coin", ATTACK);
   }
   node.state.attack = "preparing";
   node.reply(request);
@@ -336,7 +336,7 @@ export default {
   operations: {
     attack: {
       verb: "attack",
-      answer: ({ type }) => (type === "error" ? "the coin is already used" : "begun"),
+      answer: ({ type }) => (type === "error" ? "the coin is already used or reserved" : "begun"),
     },
     pay: {
       verb: "pay",
@@ -404,15 +404,15 @@ export default {
     "reversed-payment": {
       title: "double spend against the shop",
       condition: "a payment is reversed",
-      note: `Validation keeps one chain from spending the coin twice. But the chain that wins
+      note: `No single chain has to spend the coin twice. The chain that wins
         may pay the attacker, and leave out the payment to the shop.`,
       detect: findReversal,
     },
     "dropped-payment": {
       title: "dropped payment",
       condition: "a confirmed payment is dropped",
-      note: `The payment's branch has lost, so the coin is unspent again. A miner may yet put the
-        payment into a new block.`,
+      note: `The shop has left the payment's branch, so in its chain the coin is unspent again. A miner
+        may yet put the payment into a new block.`,
       detect: findDroppedPayment,
     },
   },
@@ -1053,7 +1053,7 @@ function treeFigure(nodes, run, blocks, heights) {
   /** @type {Cell[]} */
   const legend = [
     { text: "filled: in the shop's chain", look: "solid", tone: boxes.findLast(({ look }) => look === "solid")?.tone },
-    { text: "outside that chain", look: "outline", tone: NEUTRAL_TONE },
+    { text: "outside the shop's chain", look: "outline", tone: NEUTRAL_TONE },
     { text: "being mined", look: "pending", tone: NEUTRAL_TONE },
     { text: "discarded", look: "struck" },
   ];
@@ -1151,7 +1151,7 @@ function conclusion(nodes, { example, params }) {
     return `At step ${example.step}: ${example.text}.${isUnmined ? " The payment to s1 is in no block." : ""}`;
   }
   const [attacker, shop] = /** @type {[State, State]} */ (nodes.map(({ state }) => state));
-  if (attacker.attack === "preparing") return "a1 will pay the shop once it has one secret block.";
+  if (attacker.attack === "preparing") return "a1 has no secret block yet, and has not paid the shop.";
   const race = {
     none: agreement(nodes.slice(1)),
     racing: `The secret branch is ${standing(leadOf(nodes))}.`,
@@ -1161,7 +1161,7 @@ function conclusion(nodes, { example, params }) {
   if (!attacker.payments.includes(SHOP)) return race;
   if (params.z === 0 && !shop.shipped) return `The shop has not heard of the payment yet. ${race}`;
   const count = counted(confirmations(shop, SHOP), "confirmation");
-  return `The shop sees ${count}, and ${shop.shipped ? "has shipped" : `needs ${params.z}`}. ${race}`;
+  return `The shop has ${count}, and ${shop.shipped ? "has shipped" : `needs ${params.z}`}. ${race}`;
 }
 
 /** @param {Snapshot<State>[]} honest */

@@ -27,7 +27,7 @@ fn a_step_lists_the_conditions_that_allow_it() {
     assert_guard("chain/write-and-read", 9, "s3 is the tail of the chain that it knows", true);
     assert_guard("chord/lookup", 3, "key 54 is in (n, successor] = (51, 56]", true);
     assert_guard("hash-ring/join", 1, "view 1 is newer than its own", true);
-    assert_guard("mapreduce/lost-map", 11, "nobody has completed M3 before", true);
+    assert_guard("mapreduce/lost-map", 11, "it lists no completed attempt of M3", true);
     assert_guard("swim/refuted", 17, "“suspect” in incarnation 0 overrides “alive” in incarnation 0", true);
     assert_guards(
         "two-generals/last-message",
@@ -53,5 +53,5 @@ fn an_ordinary_alternative_lists_its_own_reason() {
 
 #[test]
 fn a_faulty_variant_lists_the_condition_that_it_skips() {
-    assert_guard("gfs/early-lease", 31, "the lease of s1 still runs; the node acts anyway", false);
+    assert_guard("gfs/early-lease", 31, "it still lists a lease for s1; the node acts anyway", false);
 }

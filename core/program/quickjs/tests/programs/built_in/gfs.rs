@@ -116,7 +116,15 @@ fn the_figures_show_which_replica_and_which_step_have_failed() {
 #[test]
 fn after_a_crash_the_second_figure_explains_the_lease() {
     let figures = play_system(&format!("gfs; {APPEND}; crash s1")).figures();
-    assert_eq!(figures[1].conclusion, "m1 names no other primary until the lease of s1 has expired.");
+    assert_eq!(figures[1].conclusion, "m1 lists a lease for s1, but s1 holds none.");
+}
+
+#[test]
+fn a_crashed_master_is_not_said_to_grant_leases() {
+    assert_eq!(
+        play_system("gfs; run 10 ms; crash m1").figures()[1].conclusion,
+        "No chunkserver holds a lease."
+    );
 }
 
 #[test]

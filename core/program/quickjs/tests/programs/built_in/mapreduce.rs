@@ -22,12 +22,17 @@ fn boxes(session: &mut dyn Session, column: u32, look: Look) -> Vec<String> {
 #[test]
 fn the_sentence_and_the_flow_agree_that_a_crash_loses_map_output() {
     let mut session = play(LOST_MAP);
-    assert_eq!(session.steps(21..22)[0].title.plain(), "w2 crashes, and its map output is lost");
+    assert_eq!(session.steps(21..22)[0].title.plain(), "w2 crashes, and loses any map output");
     assert_eq!(boxes(&mut *session, 2, Look::Struck), ["(be,1)", "(not,1) (to,1)"]);
     assert_eq!(
         session.figures()[0].conclusion,
-        "The output of M2 is lost, but m1 still lists M2 as completed."
+        "The output of M2 at w2 is lost, but m1 still lists M2 as completed."
     );
+}
+
+#[test]
+fn a_crashed_master_is_not_said_to_wait() {
+    assert_eq!(play("run 100 ms; crash m1").figures()[0].conclusion, "Still to complete: M1, M2, M3, M4.");
 }
 
 #[test]

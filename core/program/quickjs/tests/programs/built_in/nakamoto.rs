@@ -79,7 +79,8 @@ fn the_mark_the_red_blocks_and_the_sentence_share_one_example() {
 fn a_refused_request_says_why() {
     for (lines, answer) in [
         ("a1 pays shop", "payment announced"),
-        ("a1 pays shop; a1 attacks", "the coin is already used"),
+        ("a1 pays shop; a1 attacks", "the coin is already used or reserved"),
+        ("a1 attacks; a1 attacks", "the coin is already used or reserved"),
         ("a1 attacks; a1 pays shop", "the attack needs the coin"),
     ] {
         let session = play_system(&format!("nakamoto; {lines}"));
@@ -189,6 +190,6 @@ fn a_shop_that_needs_1000_confirmations_is_drawn() {
     let text = "nakamoto; with z 1000; a1 pays shop; run 50 ms; fire m1 mine; run 50 ms";
     assert_eq!(
         play_system(text).figures()[0].conclusion,
-        "The shop sees 1 confirmation, and needs 1000. All honest nodes follow the same chain."
+        "The shop has 1 confirmation, and needs 1000. All honest nodes follow the same chain."
     );
 }
