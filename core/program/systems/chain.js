@@ -652,9 +652,8 @@ function figure(nodes, run) {
       return updateCell(node, seq, node.id === blamed?.server && seq === blamed.seq) ?? awaitedCell(chain, node, seq);
     });
     const read = stale?.node === node.id ? stale : reads.findLast((call) => call.node === node.id);
-    const note = (chain.includes(node) ? "" : "removed, ") + (node.up ? roleOf(node) : "crashed");
     if (read) cells.push(readCell(read, read === stale));
-    return { text: node.id, note, highlighted: node.id === run.current?.node, cells };
+    return { text: node.id, note: statusOf(node, chain), highlighted: node.id === run.current?.node, cells };
   });
   /** @type {Cell[]} */
   const legend = [
@@ -662,17 +661,26 @@ function figure(nodes, run) {
     { text: "acknowledged", look: "solid", tone: 1 },
   ];
   if (rows.some(({ cells }) => cells.some((cell) => cell?.look === "struck"))) {
-    legend.push({ text: "at a failed server", look: "struck" });
+    legend.push({ text: "at a server that counts as failed", look: "struck" });
   }
   const order = chain.map(({ id }) => id).join(" → ");
+  const readColumn = stale ? "read" : "last read";
   return {
     title: `The chain ${order}`,
     subject: { update },
-    grid: { heading: "update", columns: reads.length ? [...columns, "read"] : columns, rows },
+    grid: { heading: "update", columns: reads.length ? [...columns, readColumn] : columns, rows },
     legend,
     conclusion: conclusion(nodes, run),
     harmful: run.example !== null,
   };
+}
+
+/** @type {(node: Snapshot<State>, chain: Snapshot<State>[]) => string} */
+function statusOf(node, chain) {
+  const status = node.up ? roleOf(node) : "crashed";
+  if (chain.includes(node)) return status;
+  // The master may have removed a server that has never failed.
+  return status === "failed" ? "removed" : `removed, ${status}`;
 }
 
 /** @type {(node: Snapshot<State>, seq: number, isBlamed: boolean) => Cell | null} */
@@ -722,15 +730,16 @@ function describeChain(chain, { current }) {
   const failed = chain.find((node) => !isWorking(node));
   if (failed) return `${failed.id} has failed, but m1 has not removed it from the chain`;
   const unaware = chain.filter(({ state }) => state.chain.length > chain.length).map(({ id }) => id);
-  if (current?.body?.type === "ping" && current.body.chain.length < current.before.chain.length) {
+  const isNewest = current?.body?.type === "ping" && current.body.chain.length === chain.length;
+  if (isNewest && current.before.chain.length > chain.length) {
     return `${current.node} has learnt the new chain from the ping of m1`;
   }
   if (unaware.length > 0) return `The news of the shorter chain has yet to reach ${unaware.join(", ")}`;
   const ordered = chain[0]?.state.seq ?? 0;
   const complete = chain.at(-1)?.state.seq ?? 0;
-  if (ordered === 0) return "Writes enter at the head, and count once they reach the tail";
-  if (complete < ordered) return `Update ${complete + 1} has not reached the tail, so it does not count yet`;
-  return `Update ${complete} has reached the tail, so it counts`;
+  if (ordered === 0) return "No server of the chain has an update";
+  if (complete < ordered) return `Update ${complete + 1} has not reached the tail`;
+  return `Update ${complete} has reached the tail`;
 }
 
 /** @type {(nodes: Snapshot<State>[], run: DrawnRun<State>) => string} */
@@ -742,7 +751,7 @@ function conclusion(nodes, run) {
   const unanswered = open.length > 2 ? `${open.length} requests` : open.join(", ");
   const sentences = [
     example && `At step ${example.step}: ${describeExample(example, blamedRead(run))}`,
-    removed && `${removed.id} is removed, but still acts as the ${removed.state.role}`,
+    removed && `${removed.id} is removed, but believes that it is the ${removed.state.role}`,
     !example && !removed && describeChain(chain, run),
     !example && unanswered && `Unanswered: ${unanswered}`,
   ];

@@ -610,8 +610,10 @@ function conclusion(change, run) {
   if (example?.data?.view) return `The ${describeMoves(change)}. For example, ${example.text}.`;
   if (example) return `At step ${example.step}: ${example.text}.`;
   const call = currentLookup(run);
-  const lookup = call ? `${call.node} looks up key ${call.request.key}, and finds ${call.reply.owner}. ` : "";
-  return lookup + describeChange(change);
+  if (!call) return describeChange(change);
+  const number = run.current?.before.view.number;
+  const where = number === change.view.number ? "" : ` in view ${number}`;
+  return `${call.node} looks up key ${call.request.key}${where}, and finds ${call.reply.owner}. ${describeChange(change)}`;
 }
 
 /** @param {Change} change */
@@ -624,9 +626,14 @@ function describeChange(change) {
   return `${DIRECTORY} has ${event}: the ${describeMoves(change)}.`;
 }
 
+/** Returns whether a key's owner lacks the key. @type {(nodes: Snapshot<State>[], item: Change["keys"][0]) => boolean} */
+function isMissing(nodes, { key, to }) {
+  return !nodes.some(({ id, state }) => id === to && state.keys.includes(key));
+}
+
 /** Explains why a server holds fewer keys than it owns. @type {(nodes: Snapshot<State>[], change: Change) => string} */
 function describeMissing(nodes, { keys }) {
-  const { length } = keys.filter(({ key, to }) => !holders(nodes, key).split(",").includes(to));
+  const { length } = keys.filter((item) => isMissing(nodes, item));
   if (length === 0) return "";
   return length === 1 ? " 1 key is not at its owner." : ` ${length} keys are not at their owner.`;
 }
@@ -650,10 +657,11 @@ function ringFigure(nodes, { view, previous, keys }, run) {
     const isMarked = asked ? server === asked.to : previous?.members.includes(server) === false;
     return { at, text: server, tone: toneOf(server), look: isMarked ? "solid" : "outline" };
   });
-  const items = keys.map(({ key, from, to }) => {
+  const items = keys.map((item) => {
+    const { key, from, to } = item;
     /** @type {Cell["look"]} */
     let look = (asked ? key === asked.key : from !== to) ? "solid" : "outline";
-    if (holders(nodes, key) !== to) look = "pending";
+    if (isMissing(nodes, item)) look = "pending";
     if (run.example?.data?.keys.includes(key)) look = "harm";
     const note = from === to ? to : `from ${from} to ${to}`;
     return { at: hash(key, view.salt), text: key, note, tone: toneOf(to), look };
@@ -687,9 +695,9 @@ function movesTable(nodes, { view, previous, keys }, { example, params }) {
     const isExample = group.some(({ key }) => example?.data?.keys.includes(key));
     if (isExample) return { text, note: first.isNeedless ? "needless" : "", look: "harm" };
     if (first.isNeedless) return { text, note: "needless", tone: 1 };
-    const isThere = !isCurrent || group.every(({ key, to }) => holders(nodes, key) === to);
-    if (!isThere) return { text, note: first.from === first.to ? "missing" : "to move", look: "pending" };
-    if (first.from !== first.to) return { text, note: "moved", look: "solid" };
+    const missing = isCurrent ? group.filter((item) => isMissing(nodes, item)).length : 0;
+    if (missing > 0) return { text, note: `${missing} not at ${first.to}`, look: "pending" };
+    if (first.from !== first.to) return { text, note: isCurrent ? "moved" : "reassigned", look: "solid" };
     return { text, note: previous ? "kept" : "" };
   };
   if (!previous) {
@@ -699,7 +707,7 @@ function movesTable(nodes, { view, previous, keys }, { example, params }) {
     const noKeys = { text: "no keys", look: "pending" };
     const spares = nodes
       .filter(({ id }) => id !== DIRECTORY && !view.members.includes(id))
-      .map(({ id }) => ({ text: id, note: "can join", cells: [noKeys] }));
+      .map(({ id }) => ({ text: id, note: "spare", cells: [noKeys] }));
     return { grid: { columns: ["owns"], rows: [...(params.modulo ? remainders : rows), ...spares], wraps: true } };
   }
   const rows = previous.members.map((old) => ({

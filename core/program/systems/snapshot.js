@@ -463,12 +463,19 @@ function cutFigure(nodes, run) {
   const terms = run.params.ignoreChannels ? balances : [...balances, `$${inTransit} in transit`];
   const text = `${nodes.every(isDone) ? "recorded" : "recorded so far"}: ${terms.join(" + ")}`;
   const result = dollars(nodes.every(isDone) ? sum(nodes.map(recordedMoney)) : null);
+  const scope = lastMarkerStep(run) < Infinity ? ", up to the last marker" : "";
   return {
-    title: hasBegun(nodes) ? "The cut and its money, up to the last marker" : "Transfers and balances",
+    title: hasBegun(nodes) ? `The cut and its money${scope}` : "Transfers and balances",
     lanes: { ...lanes(nodes, run), sums: hasBegun(nodes) ? [{ text, result }] : [] },
     conclusion: describeCut(nodes, run),
     harmful: run.example !== null,
   };
+}
+
+/** Returns the step at which the last marker arrived, or `Infinity` unless all have arrived. @param {Drawn} run */
+function lastMarkerStep({ messages }) {
+  const markers = messages.filter(({ body }) => body.type === "marker");
+  return markers.length > 0 ? Math.max(...markers.map(({ received }) => received ?? Infinity)) : Infinity;
 }
 
 /** @param {number | null} amount */
@@ -525,13 +532,15 @@ function statesFigure(nodes, run) {
   const hasLoss = run.messages.some(({ body, lost }) => lost && body.type === "transfer");
   const labels = [...nodes.map(({ id }) => id), hasLoss ? "not arrived" : "in transit"];
   const rows = labels.map((text, row) => {
-    const amount = [...recorded, inTransit][row] ?? null;
+    const isIgnored = run.params.ignoreChannels && row === nodes.length;
+    const amount = isIgnored ? null : ([...recorded, inTransit][row] ?? null);
     /** @type {Cell[]} */
     const cells = shown.map((state) => {
       const real = state.balances[row] ?? state.inTransit;
       return { text: dollars(real), look: real === amount ? "outline" : "text" };
     });
-    cells.push({ text: dollars(amount), look: amount === null ? "pending" : "solid" });
+    if (isIgnored) cells.push({ text: "ignored", look: "text" });
+    else cells.push({ text: dollars(amount), look: amount === null ? "pending" : "solid" });
     return { text, cells };
   });
   const moment = match?.step ? `after step ${match.step}` : "at the start";
@@ -552,8 +561,8 @@ function statesFigure(nodes, run) {
 function lanes(nodes, run) {
   // The diagram ends with the last marker, so that later payments do not push the cut out of view.
   const markers = run.messages.filter(({ body }) => body.type === "marker");
-  const end = Math.max(...markers.map(({ received }) => received ?? Infinity));
-  const steps = run.steps.filter(({ step }) => markers.length === 0 || step <= end);
+  const end = lastMarkerStep(run);
+  const steps = run.steps.filter(({ step }) => step <= end);
   const eventOf = (/** @type {number | null} */ at) => steps.findIndex(({ step }) => step === at);
   const isBefore = (/** @type {number} */ event) => steps[event]?.state.recorded === null;
   const inTransit = nodes.flatMap(({ state }) => state.inTransit).map(({ id }) => id);

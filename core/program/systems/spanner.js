@@ -485,7 +485,7 @@ export default {
   },
   anomalies: {
     "stale-read": {
-      note: "Commit wait prevents this, as long as every clock is within ε of true time.",
+      note: "Correct Spanner prevents this, as long as every clock is within ε and no shard loses its data.",
       detect: staleRead,
     },
     "causal-reverse": {
@@ -851,6 +851,7 @@ function perSecond(periodMs) {
 /** @import { Card, Cell, DrawnRun, Figure, FigureRun } from "quorum-playground/program" */
 /** @import { IntervalRow, Topology } from "quorum-playground/program" */
 /** @typedef {FigureRun<State> & DrawnRun<State>} Drawn */
+/** @typedef {NonNullable<IntervalRow["bars"]>[number]} Bar */
 
 /** @type {Record<"paxos" | "commitWait" | "trueTime" | "blocked", Cell>} */
 const STYLES = {
@@ -940,8 +941,9 @@ function clientCard({ id, state: { txn } }, { calls }) {
   if (!last?.reply) return { value: "idle" };
   const { seen } = last.reply;
   if (!seen) return { value: `${nameOf(last)} committed` };
-  if (seen.x) return { value: seen.y ? "sees both writes" : "sees the removal" };
-  return { value: seen.y ? "sees the post" : "sees no post" };
+  if (!seen.x) return { value: seen.y ? "saw the post" : "saw no post" };
+  if (seen.x === seen.y) return { value: `saw all of T${seen.x}` };
+  return { value: seen.y ? "saw both writes" : "saw the removal" };
 }
 
 /** @type {(call: Call, run: Drawn) => boolean} */
@@ -968,6 +970,13 @@ function barsWhile({ steps, crashes }, style, isIn) {
   });
 }
 
+/** Returns the bar from a request to its reply, or to its client's crash. @type {(call: Call, run: Drawn) => Bar} */
+function requestBar({ node, lost, requestedAtMs, repliedAtMs }, { crashes, sinceMs }) {
+  if (!lost) return { fromMs: requestedAtMs, toMs: repliedAtMs };
+  const crash = crashes.find((own) => own.node === node && own.atMs >= requestedAtMs);
+  return { text: "no reply", fromMs: requestedAtMs, toMs: crash?.atMs ?? Math.max(requestedAtMs, sinceMs) };
+}
+
 /** Returns a transaction's phases in true time. @type {(call: Call, run: Drawn) => IntervalRow} */
 function phasesRow(call, run) {
   const txn = call.request.msg_id;
@@ -983,7 +992,7 @@ function phasesRow(call, run) {
     note: `${NAMES[call.node]} ${ACTIONS[call.request.keys] ?? "reads"}`,
     highlighted: txn === subjectOf(run),
     bars: [
-      { fromMs: call.requestedAtMs, toMs: call.repliedAtMs },
+      requestBar(call, run),
       // A read can be blocked at both shards at once, so only one bar gets the label.
       ...blocked.map((bar, index) => (index < blocked.length - 1 ? { ...bar, text: "" } : bar)),
       ...barsWhile(run, STYLES.paxos, isIn("prepare", "Paxos")),
@@ -992,12 +1001,21 @@ function phasesRow(call, run) {
   };
 }
 
-/** Returns a transaction's timestamp and interval. @type {(call: Call, run: Drawn) => IntervalRow} */
-function timestampRow(call, run) {
+/**
+ * Returns the timestamp and the interval that were chosen for a transaction, even if a crash has erased them.
+ *
+ * @type {(call: Call, run: Drawn) => { timestamp?: number, interval?: Interval }}
+ */
+function choiceOf(call, run) {
   const id = call.request.msg_id;
   const states = run.steps.filter(({ node }) => node === chooserOf(call)).map(({ state }) => state);
   const chosen = states.find(({ write, txn }) => (write?.txn ?? txn?.request.msg_id) === id);
-  const { interval, timestamp } = chosen?.write ?? chosen?.txn ?? {};
+  return chosen?.write ?? chosen?.txn ?? {};
+}
+
+/** Returns a transaction's timestamp and interval. @type {(call: Call, run: Drawn) => IntervalRow} */
+function timestampRow(call, run) {
+  const { interval, timestamp } = choiceOf(call, run);
   const row = { text: nameOf(call), note: `clock of ${chooserOf(call)}` };
   if (!interval || timestamp === undefined) return row;
   const look = isBlamed(call, run) && !run.example?.data.key ? "harm" : "solid";
@@ -1102,10 +1120,10 @@ function conclusion(nodes, shown, run) {
     const errorMs = Math.ceil(Math.abs(clockErrorMs(wrong.id, run)));
     return `The claim is false: the clock of ${wrong.id} is off by ${errorMs} ms, more than ε.`;
   }
-  const finding = explainMisplaced(nodes, shown, run) ?? explainPending(nodes);
+  const finding = explainMisplaced(nodes, shown, run) ?? explainPending(nodes, run);
   if (finding) return finding;
   if (shown.some(({ reply }) => reply?.type === "write_ok")) {
-    return "The timestamp of each answered write lies between its request and its reply.";
+    return "The timestamp of each answered write shown lies between its request and its reply.";
   }
   return "The clocks are within ε, so their intervals contain the true time.";
 }
@@ -1122,12 +1140,13 @@ function explainMisplaced(nodes, shown, run) {
   return undefined;
 }
 
-/** @param {Snapshot<State>[]} nodes */
-function explainPending(nodes) {
+/** @type {(nodes: Snapshot<State>[], run: Drawn) => string | undefined} */
+function explainPending(nodes, { paused }) {
   for (const { id, state: { write, waiting } } of nodes) {
     if (!write) continue;
     if (waiting[0]) return `T${waiting[0].txn} is blocked until ${id} has applied T${write.txn}.`;
     const hides = `${id} hides T${write.txn}`;
+    if (paused.includes(id)) return `${hides}, and is paused.`;
     if (write.phase === "prepared") return `${hides} until it learns the outcome from s1.`;
     if (write.phase !== "commit wait") return `${hides} while Paxos copies it to the replicas.`;
     return `${hides} until the earliest possible time is after ${write.timestamp}.`;
@@ -1153,7 +1172,7 @@ function columnOf(nodes, call, run) {
       const note = `read by ${NAMES[call.node]}`;
       return /** @type {Cell} */ ({ text: valueOf(key, seen[key]), note, look });
     });
-    return { name, timestamp, cells };
+    return { name, timestamp: timestamp ?? choiceOf(call, run).timestamp, cells };
   }
   /** @param {State | undefined} state */
   const heldIn = (state) => {
@@ -1165,7 +1184,7 @@ function columnOf(nodes, call, run) {
     const style = "phase" in held ? { note: "hidden", look: "pending" } : { look: "solid", tone: 4 };
     return /** @type {Cell} */ ({ text: valueOf(key, held.txn), ...style });
   });
-  return { name, timestamp: (reply ?? heldIn(chooser))?.timestamp, cells };
+  return { name, timestamp: (reply ?? heldIn(chooser) ?? choiceOf(call, run)).timestamp, cells };
 }
 
 /** @type {(nodes: Snapshot<State>[], shown: Call[], run: Drawn) => Figure} */

@@ -143,7 +143,7 @@ const snapshot = {
   source: "Percolator §2.2",
   variant: "noWriteCheck",
   steps: ["from the snapshot", "in a buffer", "if no writes conflict"],
-  faultySteps: ["from the snapshot", "in a buffer", "without any check"],
+  faultySteps: ["from the snapshot", "in a buffer", "despite newer writes"],
   read(node, msg) {
     const { txn, key, start } = msg;
     // A prepared writer may commit with a timestamp inside this snapshot.
@@ -720,6 +720,7 @@ const READ_TONE = 0;
 const WRITE_TONE = 1;
 const COMMIT_TONE = 2;
 const ABORT_TONE = 4;
+const FORGOTTEN = "Transactions that a client has forgotten in a crash are not shown.";
 
 /** @type {(run: Calls) => boolean} */
 function hasDoctors({ calls, params }) {
@@ -907,20 +908,31 @@ function inspect({ id, state }, run) {
   return { role: "shard", panels: [...panels, { title: "Simplified storage", facts }] };
 }
 
-/** @type {(txn: Outline, nodes: Nodes) => string} */
-function statusOf({ id, outcome }, nodes) {
+/** @type {(txn: Outline, nodes: Nodes, run: DrawnRun<State>) => string} */
+function statusOf({ id, outcome }, nodes, { paused }) {
   if (outcome !== "unknown") return outcome;
-  return nodes.some(({ state }) => state.waiting.some(({ txn }) => txn === id)) ? "waiting" : "running";
+  if (nodes.some(({ state }) => state.waiting.some(({ txn }) => txn === id))) return "waiting";
+  return nodes.some((node) => node.state.txn?.id === id && paused.includes(node.id)) ? "paused" : "running";
 }
 
-/** @type {(client: State, nodes: Nodes, run: Calls) => Card} */
+/** Returns whether a client's crash may have erased a transaction, which the figures then lack. @param {Drawn} run */
+function mayLackTransactions({ calls, crashes }) {
+  return calls.some(({ node, request, lost }) => {
+    return lost || (request.type.startsWith("txn") && crashes.some((crash) => crash.node === node));
+  });
+}
+
+/** Returns the label of a place that has no transaction. @param {Drawn} run */
+const vacancyOf = (run) => (mayLackTransactions(run) ? "none known" : "not begun");
+
+/** @type {(client: State, nodes: Nodes, run: DrawnRun<State>) => Card} */
 function clientCard({ txn }, nodes, run) {
   if (!txn) return { role: "client", value: "idle" };
   const votes = { text: "votes", count: txn.answers.length, needed: txn.keys.length, tone: 3 };
   return {
     name: hasDoctors(run) ? doctorOf(txn.request.key) : null,
     role: "client",
-    value: `${nameOf(txn.id)} ${statusOf(txn, nodes)}`,
+    value: `${nameOf(txn.id)} ${statusOf(txn, nodes, run)}`,
     counter: txn.phase === "prepare" ? votes : null,
   };
 }
@@ -964,7 +976,7 @@ function serverBoxes({ body, to, received }, run) {
   const shared = run.params.earlyUnlock ? "S, unlock" : "S lock";
   const held = mode === locking ? (type === "read" ? shared : "X lock") : "";
   const cell = isCheck
-    ? { text: `check ${wordFor(key, run)}`, note: "valid" }
+    ? { text: `check ${wordFor(key, run)}`, note: mode === snapshot && run.params.noWriteCheck ? "skipped" : "valid" }
     : { ...cellOf(op, run), held, id: `${txn}/${nth ?? kind + key}` };
   /** @type {Cell} */
   const refusal = { text: cell.text, note: "refused", look: "struck" };
@@ -1072,13 +1084,13 @@ function figure(nodes, drawn) {
       title: `${title}${variant && run.params[variant] ? " (faulty)" : ""}: the schedule${part}`,
       subject: subjectOf(current),
       legend: modeOf(run) === locking ? [{ text: "S: shared, X: exclusive", look: "text" }] : [],
-      graph: schedule(shown, conflicts, run),
+      graph: schedule(shown, conflicts, nodes, run),
       conclusion: progressOf(shown, nodes, run) + classesOf(run),
       harmful: run.example !== null,
     },
     {
-      title: isStuck ? "Wait-for graph" : "Precedence graph: who must come first",
-      legend: shown.some(({ ops }) => ops)
+      title: isStuck ? "Wait-for graph" : `Precedence graph${part}: who must come first`,
+      legend: shown.length > 0 && shown.every(({ ops }) => ops)
         ? [{ text: "T1a is your T1: the first transaction of c1", look: "text" }]
         : [],
       graph: { ...precedenceGraph(shown, conflicts, nodes, run), ...(isStuck && { edges: waits }) },
@@ -1088,13 +1100,13 @@ function figure(nodes, drawn) {
   ];
 }
 
-/** @type {(shown: Placed[], conflicts: Dependency[], run: Drawn) => Figure["graph"]} */
-function schedule(shown, conflicts, run) {
+/** @type {(shown: Placed[], conflicts: Dependency[], nodes: Nodes, run: Drawn) => Figure["graph"]} */
+function schedule(shown, conflicts, nodes, run) {
   if (shown.length === 0) {
     const { steps, faultySteps = steps, variant } = modeOf(run);
     const notes = variant && run.params[variant] ? faultySteps : steps;
-    const nodes = ["read", "write", "commit"].map((text, column) => ({ text, note: notes[column], column, row: 0 }));
-    return { columns: ["", "", ""], rows: ["each transaction"], nodes };
+    const cells = ["read", "write", "commit"].map((text, column) => ({ text, note: notes[column], column, row: 0 }));
+    return { columns: ["", "", ""], rows: ["each transaction"], nodes: cells };
   }
   const ids = shown.map(({ id }) => id);
   const requests = run.messages.filter(({ body }) => ids.includes(body.txn));
@@ -1114,11 +1126,14 @@ function schedule(shown, conflicts, run) {
   });
   const columns = Array(Math.max(8, boxes.length)).fill("");
   boxes.push(...shown.flatMap((txn) => plannedBoxes(txn, boxes, run)));
+  const hasUnlocked = (/** @type {Id} */ txn) =>
+    boxes.some((box) => box.txn === txn && box.held?.endsWith(" lock")) &&
+    nodes.every(({ state }) => state.locks.every((own) => own.txn !== txn));
   return {
     columns,
-    rows: rows.length > 1 ? rows : [...rows, "not begun"],
+    rows: rows.length > 1 ? rows : [...rows, vacancyOf(run)],
     nodes: boxes.map(({ txn, id, text, note, look, tone, column, held }, index) => {
-      if (look === "solid" && boxes.some((box) => box.txn === txn && box.held?.endsWith(" lock"))) held = "unlock";
+      if (look === "solid" && hasUnlocked(txn)) held = "unlock";
       return { id, text, note, look, tone, tag: held, column: column ?? index, row: ids.indexOf(txn) };
     }),
     edges: drawn.map((edge) => ({ from: edge.from.id, to: edge.to.id, text: edge.kind, look: lookOf(edge, run) })),
@@ -1146,7 +1161,7 @@ function precedenceGraph(shown, conflicts, nodes, run) {
     nodes: [shown[0], shown[1], ...shown.slice(2)].map((txn, index) => ({
       id: txn?.id,
       text: txn ? nameOf(txn.id) : "transaction",
-      note: txn ? statusOf(txn, nodes) : "not begun",
+      note: txn ? statusOf(txn, nodes, run) : vacancyOf(run),
       look: txn?.outcome === "aborted" ? "struck" : txn && isCommitted(txn) ? "outline" : "pending",
       column: shown.length === 3 && index === 2 ? 1 : 2 * (index % 2),
       row: Math.floor(index / 2),
@@ -1156,14 +1171,15 @@ function precedenceGraph(shown, conflicts, nodes, run) {
 }
 
 /** @type {(shown: Placed[], nodes: Nodes, run: Drawn) => string} */
-function progressOf(shown, nodes, { example }) {
+function progressOf(shown, nodes, run) {
+  const { example } = run;
   if (example) {
     const title = ANOMALIES[example.name]?.title;
     return `At step ${example.step}${title ? `, ${title}` : ""}: ${example.text}.`;
   }
-  if (shown.length === 0) return "No transaction has begun.";
+  if (shown.length === 0) return mayLackTransactions(run) ? FORGOTTEN : "No transaction has begun.";
   return shown
-    .map((txn) => `${nameOf(txn.id)} ${isRunning(txn) ? "is" : "has"} ${statusOf(txn, nodes)}.`)
+    .map((txn) => `${nameOf(txn.id)} ${isRunning(txn) ? "is" : "has"} ${statusOf(txn, nodes, run)}.`)
     .join(" ");
 }
 
@@ -1182,6 +1198,7 @@ function verdictOf(all, nodes, run) {
   const dirty = findDirtyRead(alive.order, all.filter(isAborted));
   const harm = run.example ?? dirty;
   if (harm) return `The arrows form no cycle, but ${harm.text}.`;
+  if (mayLackTransactions(run)) return FORGOTTEN;
   const { order } = modeOf(run) === none ? alive : committed;
   if (order.length === 0) return "No transaction has committed.";
   const names = order.slice(-8).map(({ id }) => nameOf(id));
@@ -1193,6 +1210,7 @@ function verdictOf(all, nodes, run) {
 /** @type {(run: Drawn) => string} */
 function classesOf(run) {
   if (modeOf(run) !== none || run.step > FIGURE_STEPS || run.calls.length === 0) return "";
+  if (mayLackTransactions(run)) return "";
   const states = new Map();
   let count = 0;
   for (const { node, state } of run.steps) {
@@ -1515,7 +1533,7 @@ function cycleAnomaly(id, title, condition) {
     [id]: {
       title,
       condition,
-      note: "Two-phase locking and optimistic validation prevent every cycle.",
+      note: "Correct two-phase locking and optimistic validation prevent every cycle, as long as no node crashes.",
       violates: "serializability",
       detect: (nodes, run) => cyclesOf(nodes, run)[id],
     },
@@ -1931,7 +1949,7 @@ export default {
         the snapshot.`,
       `There is no timestamp ordering, which aborts an older transaction that comes too late.
         Wait-die also compares ages, but uses locks and aborts the younger transaction.`,
-      "There are no crashes, replicas or predicate reads, and so no phantoms.",
+      "There are no disks or replicas. There are no predicate reads, and so no phantoms.",
     ],
     properties: {
       serializability: `The committed transactions are equivalent to some serial order: their

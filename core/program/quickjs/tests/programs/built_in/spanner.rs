@@ -168,3 +168,9 @@ fn the_figures_explain_an_early_timestamp_and_a_skipped_version() {
     let mut hasty = play_system(&format!("spanner; with noCommitWait on; {STORY}; until s1 answers T3"));
     assert_eq!(hasty.figures()[1].conclusion, "T3 reads as of 170, so it skips T1 at 200.");
 }
+
+#[test]
+fn a_paused_shard_hides_a_write_whose_timestamp_has_passed() {
+    let run = "spanner; run 100 ms; c1 writes friends; until commit wait; pause s1; run 500 ms";
+    assert_eq!(play_system(run).figures()[0].conclusion, "s1 hides T1, and is paused.");
+}

@@ -437,3 +437,18 @@ fn a_condition_can_name_an_account_or_its_key() {
         assert_eq!(play_system(&text).present(), 4, "{key}");
     }
 }
+
+#[test]
+fn a_skipped_check_is_not_called_valid() {
+    assert_eq!(
+        play_schedule("mode snapshot, noWriteCheck on", "w1(x) w2(x) c1 c2").figures()[0].body.describe()[1],
+        "T2a: snapshot (at 2); write x (← 20); check x (skipped); commit"
+    );
+}
+
+#[test]
+fn the_figures_do_not_deny_a_transaction_that_a_crash_has_erased() {
+    for figure in play_system("transactions; c1 leaves x; run 45 ms; crash c1; run 1 s").figures() {
+        assert_eq!(figure.conclusion, "Transactions that a client has forgotten in a crash are not shown.");
+    }
+}
