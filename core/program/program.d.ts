@@ -322,8 +322,8 @@ export interface MainAction {
   label: string;
   /** The type of request to send. The page chooses its arguments. */
   request?: string;
-  /** Crashes a node, separates a node and a minority from the others, or starts a new run with another seed. */
-  command?: "crash" | "partition" | "startAgain";
+  /** Crashes or pauses a node, separates a node and a minority from the others, or starts a new run with another seed. */
+  command?: "crash" | "pause" | "partition" | "startAgain";
   /** The nodes among which the button chooses: one of `roles`, a prefix of `nodes`, or a node's name. By default, any node. */
   at?: string;
 }

@@ -56,8 +56,8 @@ const algorithm = {
       const candidates = shuffled(node, others(node).filter((id) => id !== target));
       const helpers = candidates.slice(0, node.params.k);
       node.check(`${ACK_MS} ms have passed since the ping`, true);
-      const help = helpers.length > 0 ? `asks ${helpers.join(" and ")} to ping it` : "no helper";
-      node.why(`has no ack from ${target}, and ${help}`, "SWIM §3.1");
+      if (helpers.length === 0) node.why(`has no ack from ${target}, and no helper`, "SWIM §3.1");
+      else node.why(`has no ack from ${target}, and asks ${helpers.join(" and ")} to ping it`, "SWIM §3.1");
       for (const helper of helpers) send(node, helper, { type: "ping-req", target, period });
     },
   },
@@ -451,6 +451,7 @@ export default {
   figure,
   mainActions: [
     { label: "Crash a member", command: "crash" },
+    { label: "Pause a member", command: "pause" },
     { label: "Partition", command: "partition" },
   ],
 

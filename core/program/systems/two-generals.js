@@ -887,7 +887,10 @@ function figure(nodes, run) {
     harmful: example !== null,
   };
   const second = secondRun(trace);
-  if (!second) return [first];
+  if (!second) {
+    const conclusion = "Runs are compared only while lost messages are the only faults.";
+    return [first, { title: "No second run is drawn", lanes: { rows: [], events: [] }, conclusion }];
+  }
   const { id, state } = second.observer;
   const hasIgnored = first.lanes.events.some(({ row, note }) => row === id && note === "ignored");
   const view = hasIgnored ? "accepts the same messages" : "sees the same";

@@ -105,10 +105,7 @@ fn a_stale_read_is_told_with_what_it_should_have_been() {
     history.observe(1, told(None, Some(Answer::Value(0))));
     assert_eq!(history.verdict(Some(0)), Ok(()), "another one was answered");
     let stale = history.verdict(Some(1));
-    assert_eq!(
-        stale,
-        Err("c2 is answered “0” to “y ?”: in whatever order, one machine would have answered 7".into())
-    );
+    assert_eq!(stale, Err("c2 gets “0” for “read y”, but a single server would have answered 7".into()));
     history.forget_news();
     assert_eq!(history.verdict(Some(1)), Ok(()), "it is told once");
 }

@@ -50,7 +50,7 @@ fn a_busy_client_is_foretold_to_wait() {
     let clients = session.frame(&Lens::default()).nodes.iter().position(|node| node.name == "c1");
     let put = operation(&*session, clients.expect("there is a client"), "put", &[]);
     let is_waiting = |session: &dyn Session| match session.forecast(&put) {
-        Forecast::Waits(why) => why.contains("queues the command"),
+        Forecast::Waits(why) => why.contains("queues the request"),
         _ => false,
     };
     session.command(put.clone()).expect("a client can be asked");

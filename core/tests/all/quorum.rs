@@ -71,9 +71,7 @@ fn the_new_value_and_then_the_old_one_is_not_linearizable_unless_readers_write_b
     ];
     for (before, change, old, new) in cases {
         let lines = half_done(before, change);
-        let expected = format!(
-            "c2 is answered “{old}” to “x ?”: in whatever order, one machine would have answered {new}"
-        );
+        let expected = format!("c2 gets “{old}” for “read x”, but a single server would have answered {new}");
         let inverted = format!("{lines}\nuntil a read returns the new value and a later read the old one");
         for versions in ["versions newest-clock", "versions version-vectors"] {
             assert_eq!(failure(versions, &inverted), Some(expected.clone()), "{versions}: {change}");
@@ -113,7 +111,7 @@ fn an_abd_register_whose_quorums_need_not_overlap_is_checked_too() {
         "cut c1 | n2, n3\nc1 puts x 8\nuntil c1 is answered\ncut c2 | n1\nc2 gets x\nuntil c2 is answered";
     assert_eq!(
         failure("versions abd, r 1, w 1", lines).as_deref(),
-        Some("c2 is answered “0” to “x ?”: in whatever order, one machine would have answered 8")
+        Some("c2 gets “0” for “read x”, but a single server would have answered 8")
     );
 }
 

@@ -256,7 +256,11 @@ fn a_tour_shows_notation_only_after_its_text_has_named_it() {
         ("pbft", "view", "view change"),
         ("pbft", "f = 1", "2f + 1"),
         ("pbft", "watermarks", "watermark"),
+        ("pbft", "digest", "digest"),
+        ("paxos", "promised", "promises"),
         ("quorum", "R + W", "R + W"),
+        ("quorum", "Read quorum", "read quorum"),
+        ("quorum", " ms", "timestamp"),
     ];
     for (slug, word, term) in words {
         let (entry, tour) = tours().find(|(entry, _)| entry.meta.slug == slug).unwrap();

@@ -11,6 +11,7 @@ mod de95bc7f;
 mod deprecated;
 mod labels;
 mod renamed;
+mod rules;
 mod scenarios;
 
 #[path = "protocols/probe.rs"]

@@ -48,7 +48,7 @@ fn raft_elects_a_leader_by_itself_and_survives_its_crash() {
         press(page, "Write")?;
         says(page, ".why-sentence", "c1 sends")?;
         assert_eq!(page.text("#when")?, pressed_at, "the clock does not go back");
-        until_told(page, "c1 learns that its command is done")?;
+        until_told(page, "c1 learns that its request is done")?;
         focus(page, ".main-actions button:nth-child(3)")?;
         page.key("Enter")?;
         until_gone(page, ".main-actions .is-absent")?;

@@ -8,6 +8,7 @@ use playground_tests::Visit;
 fn a_typed_schedule_is_played_and_continued_by_hand() {
     Visit::wide().still().run("schedules", "#transactions/write-skew", |page| {
         ready(page)?;
+        click_text(page, ".switches .button", "Type a schedule")?;
         fill(page, "#schedule", "R1(A) W7(A)")?;
         page.click(".schedule-form .button")?;
         says(

@@ -66,29 +66,36 @@ pub fn use_media_listener(query: &'static str, on_change: Callback<bool>) {
 /// The size is `None` until the element has been laid out. While the element is hidden, its last size is kept.
 #[hook]
 pub fn use_element_size(node: &NodeRef) -> Option<(f64, f64)> {
+    use_element_size_with(node, ())
+}
+
+/// Like [`use_element_size`], but a change of `deps` or of the window's size takes effect before the browser paints.
+/// Any other change of size takes effect one frame later.
+#[hook]
+pub fn use_element_size_with<D: PartialEq + 'static>(node: &NodeRef, deps: D) -> Option<(f64, f64)> {
     let size = use_state_eq(|| None);
-    let set_size = size.setter();
+    let (set_size, measured) = (size.setter(), node.clone());
+    let measure = move || {
+        let Some(element) = measured.cast::<Element>() else { return };
+        let (width, height) = (f64::from(element.client_width()), f64::from(element.client_height()));
+        if width > 0.0 && height > 0.0 {
+            set_size.set(Some((width, height)));
+        }
+    };
+    let measure_now = measure.clone();
+    use_effect_with(deps, move |_| measure_now());
     use_effect_with(node.clone(), move |node| {
-        let observed = node.cast::<Element>().and_then(|element| {
-            let measured = element.clone();
-            let measure = move || {
-                let (width, height) =
-                    (f64::from(measured.client_width()), f64::from(measured.client_height()));
-                if width > 0.0 && height > 0.0 {
-                    set_size.set(Some((width, height)));
-                }
-            };
-            measure();
-            // A render during the observer's callback could resize an observed element, which browsers report as an error.
-            let on_resize = Closure::<dyn Fn()>::new(move || _ = Timeout::new(0, measure.clone()).forget());
-            let observer = ResizeObserver::new(on_resize.as_ref().unchecked_ref()).ok()?;
+        let measure_now = measure.clone();
+        let listener = EventListener::new(&dom::window(), "resize", move |_| measure_now());
+        // A render during the observer's callback could resize an observed element, which browsers report as an error.
+        let on_resize = Closure::<dyn Fn()>::new(move || _ = Timeout::new(0, measure.clone()).forget());
+        let observer = ResizeObserver::new(on_resize.as_ref().unchecked_ref()).ok();
+        if let Some((observer, element)) = observer.as_ref().zip(node.cast::<Element>()) {
             observer.observe(&element);
-            Some((observer, on_resize))
-        });
+        }
         move || {
-            if let Some((observer, _on_resize)) = observed {
-                observer.disconnect();
-            }
+            observer.inspect(ResizeObserver::disconnect);
+            drop((listener, on_resize));
         }
     });
     *size

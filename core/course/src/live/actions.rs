@@ -5,7 +5,7 @@ use super::requests::request;
 use playground_engine::action::{Command, CutFate, Ways};
 use playground_engine::entry::Entry;
 use playground_engine::id::NodeId;
-use playground_engine::protocol::{MainAction, MainEffect, OperationKind};
+use playground_engine::protocol::{MainAction, MainEffect, OperationKind, OperationSpec};
 use playground_engine::session::Session;
 use playground_engine::view::{Frame, Lens, MemberKind, NodeFrame, Status};
 
@@ -19,6 +19,22 @@ pub fn main_actions(entry: &Entry) -> Vec<MainAction> {
         actions.extend([MainAction::crash("Crash a node"), MainAction::PARTITION]);
     }
     actions.push(MainAction::REPAIR);
+    actions
+}
+
+/// Returns the [`main_actions`] that apply under the session's parameters.
+pub fn offered_actions(entry: &Entry, session: &dyn Session) -> Vec<MainAction> {
+    let applies = |(index, spec): (u8, &OperationSpec)| {
+        let defaults = Vec::from_iter(spec.args.iter().map(|arg| arg.default));
+        session.translate(index, &defaults).is_some_and(|(meant, _)| meant == index)
+    };
+    let mut actions = main_actions(entry);
+    actions.retain(|action| match action.effect {
+        MainEffect::Request(ids) => {
+            (0..).zip(entry.meta.operations).filter(|(_, spec)| ids.contains(&spec.id)).any(applies)
+        }
+        _ => true,
+    });
     actions
 }
 
@@ -50,6 +66,7 @@ pub fn commands(entry: &Entry, action: MainAction, session: &dyn Session) -> Res
         MainEffect::Partition => return Ok(vec![partition(&group)?]),
         MainEffect::Repair => return Ok(repairs(frame)),
         MainEffect::Crash => Command::Crash(group.target()?.id),
+        MainEffect::Pause => Command::Pause(group.target()?.id),
         MainEffect::Lie(behaviour) => lie(entry, group.target()?, behaviour)?,
         _ => return Ok(vec![]),
     };

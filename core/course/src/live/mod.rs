@@ -6,7 +6,7 @@ mod actions;
 mod nodes;
 mod requests;
 
-pub use actions::{awaited_role, commands, is_broken, main_actions};
+pub use actions::{awaited_role, commands, is_broken, main_actions, offered_actions};
 
 use playground_engine::entry::Entry;
 use playground_engine::recipe::Recipe;

@@ -3,7 +3,7 @@
 use crate::{catalogue, open};
 use expect_test::expect_file;
 use playground_core::recipe::Recipe;
-use playground_core::script::play_on;
+use playground_core::script::{Script, play_on};
 use playground_core::session::Session;
 use playground_core::view::{Lens, MarkKind};
 use playground_course::live::{self, is_broken, main_actions};
@@ -57,6 +57,17 @@ fn each_system_has_three_to_five_main_actions_and_repair_undoes_their_faults() {
         assert!(!is_broken(&session.frame(&Lens::BARE)), "{slug}");
     }
     expect_file!["main_actions.txt"].assert_eq(&text);
+}
+
+#[test]
+fn an_action_that_the_parameters_rule_out_is_not_offered() {
+    let entry = catalogue().find("crdt").unwrap();
+    let offers_remove = |kind: &str| {
+        let session =
+            Script::parse(&format!("protocol crdt\nwith type {kind}")).unwrap().play().unwrap().session;
+        live::offered_actions(entry, &*session).iter().any(|action| action.label == "Remove")
+    };
+    assert_eq!(["G-set", "2P-set"].map(offers_remove), [false, true]);
 }
 
 #[test]

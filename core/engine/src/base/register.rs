@@ -53,6 +53,16 @@ impl Call {
         key
     }
 
+    /// Returns the call as a verb phrase: `write x ← 7`, `read x`.
+    pub fn verb_phrase(self) -> String {
+        match self {
+            Self::Put { .. } => format!("write {self}"),
+            Self::Get { key } => format!("read {}", name(key)),
+            Self::Add { key, by } => format!("add {by} to {}", name(key)),
+            Self::Cas { .. } => format!("swap {self}"),
+        }
+    }
+
     /// Applies the call to a register that holds `value`. Returns the new value and the answer.
     pub const fn on(self, value: u32) -> (u32, Answer) {
         match self {

@@ -20,6 +20,12 @@ pub enum Notation {
     Formulas,
     /// The labels of the messages that mention the term.
     MessageLabels,
+    /// The counts of votes on the nodes.
+    Counters,
+    /// The details of values in a figure, such as versions and digests.
+    Details,
+    /// The label of the lower of two sets.
+    LowerSet,
 }
 
 impl Notation {
@@ -32,7 +38,8 @@ impl Notation {
                 let labels = annotations.message_labels.iter_mut();
                 labels.filter(|label| label.contains(term)).for_each(String::clear);
             }
-            Self::LogMarks | Self::LogStrip | Self::Formulas => {}
+            Self::Counters => annotations.cards.iter_mut().for_each(|card| card.counters.clear()),
+            Self::LogMarks | Self::LogStrip | Self::Formulas | Self::Details | Self::LowerSet => {}
         }
         for figure in figures {
             self.hide_in_figure(figure);
@@ -67,6 +74,17 @@ impl Notation {
             (Self::Formulas, FigureBody::Sets(sets) | FigureBody::MarkedSets(MarkedSets { sets, .. })) => {
                 let SizeRule { formula, numbers, meaning, remark } = &mut sets.rule;
                 [formula, numbers, meaning, remark].into_iter().for_each(String::clear);
+            }
+            (Self::Details, FigureBody::Sequence(sequence)) => {
+                for meaning in sequence.values.iter_mut().map(|content| &mut content.meaning) {
+                    meaning.truncate(meaning.find(',').unwrap_or(meaning.len()));
+                }
+            }
+            (Self::Details, FigureBody::Sets(sets) | FigureBody::MarkedSets(MarkedSets { sets, .. })) => {
+                sets.elements.iter_mut().for_each(|element| element.detail.clear());
+            }
+            (Self::LowerSet, FigureBody::Sets(sets) | FigureBody::MarkedSets(MarkedSets { sets, .. })) => {
+                sets.sets[1].name.clear();
             }
             _ => {}
         }

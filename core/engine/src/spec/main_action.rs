@@ -22,6 +22,8 @@ pub enum MainEffect {
     Lie(&'static str),
     /// Crashes a node.
     Crash,
+    /// Pauses a node.
+    Pause,
     /// Separates a node, a minority of the servers and the first client from the other nodes.
     Partition,
     /// Starts a new run with another seed, for a system that does its work only once.
@@ -53,6 +55,11 @@ impl MainAction {
     /// Creates an action that crashes a node.
     pub const fn crash(label: &'static str) -> Self {
         Self::new(label, MainEffect::Crash)
+    }
+
+    /// Creates an action that pauses a node.
+    pub const fn pause(label: &'static str) -> Self {
+        Self::new(label, MainEffect::Pause)
     }
 
     /// Restricts the action to the nodes with a role, such as `leader`, a prefix, such as `c`, or a name, such as `c2`.

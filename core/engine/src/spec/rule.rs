@@ -8,8 +8,8 @@ pub use crate::view::Weight;
 /// The text of a rule.
 ///
 /// `thought`, `says` and `guards` are templates. `{candidate}` inserts the value of that name. `{votes:vote}` inserts a
-/// count with its noun (`1 vote`, `2 votes`), and `{others:other wants|others want}` spells out singular and plural. `{me}`
-/// is the node at which the rule fired.
+/// count with its noun (`1 vote`, `2 votes`), and `{others:other wants|others want}` spells out singular and plural.
+/// `{call:verb}` inserts a client's call as a verb phrase (`read x`). `{me}` is the node at which the rule fired.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Wording {
     /// Stable name: `grant-vote`.

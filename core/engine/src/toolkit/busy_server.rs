@@ -70,7 +70,7 @@ impl Msg {
 
 timers! { ServerTimer;
     /// When the request at the head of the queue is done.
-    Work = "request done";
+    Work = "work";
     /// When the server recovers.
     Better = "recovery";
     /// When the server samples its load.

@@ -145,8 +145,9 @@ impl ClientHistory {
         let right: Vec<String> = expected.first.iter().take(expected.count).map(Answer::to_string).collect();
         let more = if expected.count > NAMED_MAX { " or something else" } else { "" };
         Err(format!(
-            "c{} is answered “{answer}” to “{call}”: in whatever order, one machine would have answered {}{more}",
+            "c{} gets “{answer}” for “{}”, but a single server would have answered {}{more}",
             client + 1,
+            call.verb_phrase(),
             right.join(" or "),
         ))
     }

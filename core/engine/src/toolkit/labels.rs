@@ -8,11 +8,7 @@ const LETTERS_MAX: usize = 16;
 
 /// Returns the label of a request: `write x ← 3`.
 pub fn request(call: Call) -> String {
-    match call {
-        Call::Put { .. } => format!("write {call}"),
-        Call::Get { .. } => format!("read {}", key(call)),
-        Call::Add { .. } | Call::Cas { .. } => call.to_string(),
-    }
+    call.verb_phrase()
 }
 
 /// Returns the label of a reply.

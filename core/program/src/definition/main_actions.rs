@@ -6,8 +6,9 @@ use playground_engine::protocol::{MainAction, MainEffect};
 
 /// Maximum length of a button's label, in characters.
 const LABEL_CHARS_MAX: usize = 24;
-const COMMANDS: [(&str, MainEffect); 3] = [
+const COMMANDS: [(&str, MainEffect); 4] = [
     ("crash", MainEffect::Crash),
+    ("pause", MainEffect::Pause),
     ("partition", MainEffect::Partition),
     ("startAgain", MainEffect::StartAgain),
 ];

@@ -8,7 +8,6 @@ use expect_test::expect_file;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, catalogue};
 use playground_core::session::Session;
-use playground_engine::internal::schedule_operations;
 use playground_engine::tour::TourProgress;
 use playground_engine::view::figure::{Figure, FigureBody};
 use playground_engine::view::{Annotations, Frame, Lens, Panel};
@@ -83,12 +82,6 @@ impl Opening {
     /// Draws the topology with the figures beside or under it. `side` is the width that the topology leaves for the side panel.
     fn side_by_side(&self, (width, height): (f64, f64), side: f64) -> String {
         let width = width - side;
-        // A system with a form for schedules has its side panel open.
-        let spare = if schedule_operations(self.session.timeline().detailed_operations()).is_some() {
-            0.0
-        } else {
-            side
-        };
         if self.figures.is_empty() {
             // The page puts the run's tables and charts beside the topology.
             let has_charts = self.frame.overview.iter().any(|panel| !matches!(panel, Panel::Facts { .. }));
@@ -101,7 +94,7 @@ impl Opening {
         annotations.topology_place = division.place();
         let beside = |share: f64, gap: f64| {
             let x = (1.0 - share) * width - MARGIN;
-            ((x - gap, height), Rect { x, y: 0.0, w: share * width + spare, h: height })
+            ((x - gap, height), Rect { x, y: 0.0, w: share * width + side, h: height })
         };
         let (topology, room) = match division {
             Division::Beside if self.has_only_logs() => beside(0.45, MARGIN),
@@ -109,7 +102,7 @@ impl Opening {
             Division::Narrow => beside(0.7, 2.0 * MARGIN),
             Division::Above => (
                 (width, 205.0),
-                Rect { x: 2.0 * MARGIN, y: 205.0, w: width + spare - 3.0 * MARGIN, h: height - 205.0 },
+                Rect { x: 2.0 * MARGIN, y: 205.0, w: width + side - 3.0 * MARGIN, h: height - 205.0 },
             ),
         };
         self.topology(&annotations, topology.0, topology.1 - LEGEND_HEIGHT) + &self.arranged(room, usize::MAX)

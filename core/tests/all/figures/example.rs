@@ -59,7 +59,7 @@ fn a_second_harm_follows_the_example_and_fails_the_catalogue_check() {
     let figures = session.figures();
     assert_eq!(
         figures[0].conclusion,
-        "At step 12: c2 is answered “0” to “x ?”: in whatever order, one machine would have answered 5. \
+        "At step 12: c2 gets “0” for “read x”, but a single server would have answered 5. \
          Now: Stale read: c3 returns the initial value 0 after the write of 5 completed. The quorums do not overlap."
     );
     let frame = session.frame(&Lens::BARE);

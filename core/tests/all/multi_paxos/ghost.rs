@@ -55,7 +55,7 @@ fn a_rival_is_seen_in_a_slot_whose_votes_are_forgotten() {
     );
     for (slot, ballot, chosen_at) in [(10, 2, None), (10, 3, Some(2)), (11, 3, None), (44, 5, Some(4))] {
         let expected = chosen_at.map(|first| {
-            format!("chosen-stays: a command is chosen in slot {slot} at ballot {first}, and another is accepted there at ballot {ballot}")
+            format!("chosen-stays: a value is chosen in slot {slot} at ballot {first}, and another is accepted there at ballot {ballot}")
         });
         assert_eq!(cluster.clone().accept(2, slot, ballot, RIVAL), expected.as_slice());
     }

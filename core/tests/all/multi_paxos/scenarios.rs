@@ -147,7 +147,7 @@ fn a_follower_that_was_down_catches_up_four_commands_at_a_time() {
 fn without_phase_1_a_second_command_is_chosen() {
     let mut play = play("twin-skip-phase-1");
     // Both are drawn as chosen: what the client was answered by is about to be lost nowhere.
-    let answered = play.when("c2 receives n3’s reply: command 1 took effect, and the value is 2");
+    let answered = play.when("c2 receives n3’s reply: request 1 took effect, and the value is 2");
     assert_eq!(cells(&answered, 1), ["1:x + 1, betrayed"]);
     assert_eq!(cells(&answered, 2), ["3:x + 2~"]);
     assert_eq!(cells(&answered, 3), ["3:x + 2, betrayed"]);

@@ -31,8 +31,6 @@ fn assert_adding_twice_is_caught<P: Protocol>(setup: &str, servers: &[&str], add
     let mutant = servers.iter().fold(mutant, |mutant, name| mutant.mutate(name, add_again));
     assert_eq!(
         mutant.then("c1 adds x by 1\nuntil c1 is answered").broken(),
-        [
-            "linearizable-history: c1 is answered “11” to “x + 1”: in whatever order, one machine would have answered 6"
-        ]
+        ["linearizable-history: c1 gets “11” for “add 1 to x”, but a single server would have answered 6"]
     );
 }

@@ -18,7 +18,7 @@ fn replicas_that_drop_a_write_break_all_three_properties() {
         [
             "fresh-read: c2 reads 0, although 20 had 2 of 3 acknowledgements before the read began",
             "never-older: n1 went back from 20 to 0, which is older",
-            "linearizable: c2 is answered “0” to “x ?”: in whatever order, one machine would have answered 20",
+            "linearizable: c2 gets “0” for “read x”, but a single server would have answered 20",
         ]
     );
 }

@@ -108,6 +108,7 @@ pub(super) const LIKELIHOOD: Task = Task {
 pub(super) const SCHEDULE: Task = Task {
     start: |page| {
         ready(page)?;
+        click_text(page, ".switches .button", "Type a schedule")?;
         fill(page, "#schedule", "r1(x) c1")?;
         page.click(".schedule-form .button")
     },

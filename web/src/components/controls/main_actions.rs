@@ -1,7 +1,7 @@
 //! The buttons of a system's main actions.
 
 use crate::state::{RunAction, use_dispatcher, use_run};
-use playground_course::live::{is_broken, main_actions};
+use playground_course::live::{is_broken, offered_actions};
 use playground_engine::protocol::{MainAction, MainEffect};
 use yew::prelude::*;
 
@@ -9,6 +9,7 @@ use yew::prelude::*;
 #[component]
 pub fn MainActions() -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());
+    let actions = use_memo(run.id, |_| offered_actions(run.entry, &*run.session.borrow()));
     let button = |action: MainAction| {
         let dispatcher = dispatcher.clone();
         let onclick = move |_| match action.effect {
@@ -24,5 +25,5 @@ pub fn MainActions() -> Html {
         let class = classes!("button", is_absent.then_some("is-absent"));
         html! { <button key={action.label} type="button" {class} {onclick}>{ action.label }</button> }
     };
-    html! { <div class="main-actions" role="group" aria-label="Main actions">{ for main_actions(run.entry).into_iter().map(button) }</div> }
+    html! { <div class="main-actions" role="group" aria-label="Main actions">{ for actions.iter().copied().map(button) }</div> }
 }

@@ -1,7 +1,6 @@
 //! The playback controls and view settings that are folded at first.
 
 use super::branch::BranchSelect;
-use super::live_settings::LiveSettings;
 use super::playback_row::{ThemeButton, rewind_buttons};
 use super::{PictureChoice, ScenarioList};
 use crate::playback::LARGE_CLUSTER_NODES;
@@ -24,14 +23,11 @@ pub(super) struct MoreControlsProps {
 #[component]
 pub(super) fn MoreControls(&MoreControlsProps { is_full }: &MoreControlsProps) -> Html {
     let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
-    let layout = use_layout();
     let may_replace_run = is_full && run.shown_lesson().is_none();
     html! {
         <>
             if !run.is_live() {
                 <SpeedSelect speed={run.speed} />
-            } else if layout.is_narrow {
-                <LiveSettings />
             }
             if is_full {
                 { rewind_buttons(dispatcher.callback(RunAction::Seek(0)), dispatcher.callback(RunAction::PreviousEvent)) }

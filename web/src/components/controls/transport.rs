@@ -38,7 +38,7 @@ pub fn Transport(TransportProps { children }: &TransportProps) -> Html {
     let (play, [back, step, next]) = buttons(&run, &dispatcher);
     // A live cluster has its speed and size in the place of Next event.
     let moves = [Some(back), Some(step), Some(next).filter(|_| !run.is_live())];
-    let has_settings = run.is_live() && !layout.is_narrow && controls != Controls::None;
+    let has_settings = run.is_live() && controls != Controls::None;
     let row = PlaybackRow {
         play,
         moves: moves.map(|button| button.filter(|_| controls != Controls::None)),

@@ -7,7 +7,7 @@ mod typical;
 pub use typical::use_typical_figures;
 
 use crate::state::{Scene, use_layout, use_run};
-use crate::ui::hooks::use_element_size;
+use crate::ui::hooks::use_element_size_with;
 use crate::ui::{dom, paint};
 use choice::use_choice;
 use playground_engine::view::figure::{Figure, FigureBody};
@@ -55,7 +55,7 @@ pub fn FigureList(FigureListProps { figures, scene, label, typical }: &FigureLis
     let is_in_lesson = run.shown_lesson().is_some();
     // Nodes are selectable only if the figure shows the open run, because the selection refers to that run.
     let open_scene = Rc::ptr_eq(&run.frame, &scene.frame).then_some(scene);
-    let size = use_element_size(&node);
+    let size = use_element_size_with(&node, (run.id, layout.clone()));
     let has_choice = figures.len() > 1 && !needs_topology(figures);
     let room = size.map(|(width, height)| {
         let narrow_height = if needs_topology(figures) { STACKED_HEIGHT } else { NARROW_HEIGHT };

@@ -33,6 +33,11 @@ pub fn StepSummary() -> Html {
     // A tour reports no findings, and the findings belong to the main run.
     let has_findings = run.tour.is_none() && Rc::ptr_eq(&run.frame, &scene.frame);
     let outcome = has_findings.then(|| outcome(&run.findings, frame.step)).flatten();
+    let class = classes!(
+        "why-sentence",
+        status.is_some().then_some("is-status"),
+        (status.is_none() && outcome.is_some()).then_some("is-outcome")
+    );
     let sentence =
         outcome.map_or_else(|| summary_sentence(frame), |text| Sentence(vec![Span::Text(text + ".")]));
     // The last step of a task's setup could be mistaken for progress towards the goal.
@@ -41,7 +46,7 @@ pub fn StepSummary() -> Html {
     let reason = step.and_then(main_reason).map(|reason| reason.sentence.plain() + ".");
     html! {
         <section class="why" aria-label="What just happened, and why">
-            <p class={classes!("why-sentence", status.is_some().then_some("is-status"))}>
+            <p {class}>
                 if let Some(status) = status {
                     { status }
                 } else if is_lesson {

@@ -2,6 +2,7 @@
 
 use super::guide::LessonReturn;
 use super::lesson::{NodeRow, figure_lacks_goal_nodes};
+use super::side_panel::is_folded;
 use crate::components::actions::Toolbar;
 use crate::components::charts::Chart;
 use crate::components::controls::{PictureChoice, Switches, shown_picture};
@@ -24,6 +25,7 @@ use crate::ui::dom;
 use crate::ui::focus::STAGE_ID;
 use crate::ui::hooks::use_change;
 use playground_analysis::drawing;
+use playground_engine::internal::schedule_operations;
 use playground_engine::view::Panel;
 use playground_scene::stage::Division;
 use std::rc::Rc;
@@ -205,6 +207,8 @@ fn OverviewLine() -> Html {
     // A frame has the phases under the picture, and a narrow page in its side panel.
     let has_phases = !layout.is_narrow && !query.embed && !is_editor_open;
     let has_sketch = is_free && !query.embed && run.entry.meta.slug == drawing::SLUG;
+    let offers_schedule =
+        is_folded(&run, &layout) && schedule_operations(run.entry.detailed_operations()).is_some();
     html! {
         <div class="overview-line">
             if let Some(label) = variant_label(&run.frame.twins) {
@@ -217,6 +221,11 @@ fn OverviewLine() -> Html {
                 if has_sketch {
                     <button type="button" class="button" onclick={dispatcher.callback(LayoutAction::ToggleTool(Tool::Sketch))}>
                         { "Draw a run, or practise clocks" }
+                    </button>
+                }
+                if offers_schedule {
+                    <button type="button" class="button" onclick={dispatcher.callback(LayoutAction::ShowPanel(SidePanel::Run))}>
+                        { "Type a schedule" }
                     </button>
                 }
             </div>

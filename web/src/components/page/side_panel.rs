@@ -21,7 +21,6 @@ use crate::state::{
 use crate::ui::focus::SIDE_ID;
 use crate::ui::hooks::use_change;
 use crate::ui::{Fold, dom, side};
-use playground_engine::internal::schedule_operations;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -41,9 +40,8 @@ pub(super) struct SideProps {
 
 /// Returns whether the side panel has nothing to show beside the picture, and so leaves its room to the figure.
 pub(super) fn is_folded(run: &RunState, layout: &Layout) -> bool {
-    let has_schedule_form = schedule_operations(run.entry.detailed_operations()).is_some();
     let is_opened = layout.panel != SidePanel::Closed || layout.shows_selection();
-    is_plain_simulator(run, layout) && !is_opened && !has_ended(run) && !has_schedule_form
+    is_plain_simulator(run, layout) && !is_opened && !has_ended(run)
 }
 
 /// The side panel. A frame has one only for the panels that its query names, and for what the reader opens.

@@ -20,8 +20,8 @@ pub use still::StillStage;
 
 use super::narration::Announcer;
 use crate::playback::PaintGuard;
-use crate::state::{Placement, Scene, use_run};
-use crate::ui::hooks::{use_element_size, use_latest};
+use crate::state::{Placement, Scene, use_layout, use_run};
+use crate::ui::hooks::{use_element_size_with, use_latest};
 use animation::Animation;
 use cache::{DrawingCache, GeometryCache};
 use figure::{draw_figure, view};
@@ -51,7 +51,8 @@ pub struct StageProps {
 #[component]
 pub fn Stage(StageProps { scene, placement, slide_zoom }: &StageProps) -> Html {
     let root = use_node_ref();
-    let size = use_element_size(&root);
+    let (run, layout) = (use_run(), use_layout());
+    let size = use_element_size_with(&root, (run.id, layout, scene.annotations.topology_place));
     let input = use_mut_ref(Input::default);
     let geometries = use_mut_ref(GeometryCache::default);
     let drawings = use_mut_ref(DrawingCache::default);

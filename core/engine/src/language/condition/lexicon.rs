@@ -3,7 +3,7 @@
 
 use super::anomalies;
 use super::literal::Literal;
-use super::reworded::Rewording;
+use super::reworded::{Rewording, released_wordings};
 use super::sentence::Template;
 use super::stems::{BE, significant_words, stem, stemmed_words, stems};
 use crate::base::id::NodeId;
@@ -116,19 +116,14 @@ impl Lexicon {
 }
 
 impl RulePhrase {
-    /// Returns the verb phrases that describe what `rule` does, skipping clauses about a state or the past, such as `has …` or `voted yes`.
+    /// Returns the verb phrases that describe what `rule` does, in its current, released and declared wordings.
     fn all_of(cast: &Cast, rule: &'static Wording) -> Vec<Self> {
-        let is_action = |own: &&str| {
-            !["has ", "already ", "still ", "and ", "{"].iter().any(|start| own.starts_with(start))
-        };
-        let mut all = vec![];
-        for (sentence, origin) in [(rule.thought, Origin::Summary), (rule.says, Origin::Explanation)] {
-            let predicate = main_clause(sentence.strip_prefix("{me} ").unwrap_or(sentence));
-            let actions = clauses(predicate).into_iter().filter(is_action);
-            // An explanation may begin with an earlier step: `voted yes`.
-            let actions = actions
-                .filter(|own| sentence.starts_with("{me}") && (origin == Origin::Summary || has_verb(own)));
-            all.extend(actions.map(|own| Self::new(rule, origin, own, "")));
+        let mut all = Self::of_sentences(rule, [rule.thought, rule.says]);
+        let current_text = all.first().map(|own| own.text.clone());
+        for released in released_wordings(cast.meta.slug, rule.id) {
+            // A released wording is accepted, but answers and suggestions show the current wording.
+            let phrases = Self::of_sentences(rule, released).into_iter();
+            all.extend(phrases.map(|own| Self { text: current_text.clone().unwrap_or(own.text), ..own }));
         }
         for spec in cast.vocabulary.actions {
             let (phrase, rules, stage) = match *spec {
@@ -137,6 +132,23 @@ impl RulePhrase {
                 ActionSpec::Route { .. } | ActionSpec::Subkind { .. } => continue,
             };
             all.extend(rules.contains(&rule.id).then(|| Self::new(rule, Origin::Declaration, phrase, stage)));
+        }
+        all
+    }
+
+    /// Returns the verb phrases of a summary and an explanation, skipping clauses about a state or the past, such as `has …` or `voted yes`.
+    fn of_sentences(rule: &'static Wording, [summary, explanation]: [&str; 2]) -> Vec<Self> {
+        let is_action = |own: &&str| {
+            !["has ", "already ", "still ", "and ", "{"].iter().any(|start| own.starts_with(start))
+        };
+        let mut all = vec![];
+        for (sentence, origin) in [(summary, Origin::Summary), (explanation, Origin::Explanation)] {
+            let predicate = main_clause(sentence.strip_prefix("{me} ").unwrap_or(sentence));
+            let actions = clauses(predicate).into_iter().filter(is_action);
+            // An explanation may begin with an earlier step: `voted yes`.
+            let actions = actions
+                .filter(|own| sentence.starts_with("{me}") && (origin == Origin::Summary || has_verb(own)));
+            all.extend(actions.map(|own| Self::new(rule, origin, own, "")));
         }
         all
     }

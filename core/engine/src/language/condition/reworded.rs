@@ -1,4 +1,6 @@
-//! The released wordings of built-in programs' sentences. A condition may quote either the released or the current wording.
+//! The released wordings of the built-in systems' sentences. A condition may quote either the released or the current wording.
+
+use std::sync::LazyLock;
 
 /// A row of `reworded.txt`, whose header describes the format.
 #[derive(Debug, Clone, Copy)]
@@ -40,6 +42,21 @@ impl Rewording {
         }
         rest.is_empty().then(|| released.replace(['{', '}'], ""))
     }
+}
+
+/// Returns the released summary and explanation of a reworded rule of a Rust protocol. Either may be empty.
+pub(super) fn released_wordings(slug: &str, rule: &str) -> impl Iterator<Item = [&'static str; 2]> {
+    /// The slugs, the rule's id and both sentences of each row.
+    static ROWS: LazyLock<Vec<[&str; 4]>> = LazyLock::new(|| {
+        let row = |line: &'static str| {
+            let mut columns = line.split(" |").map(str::trim);
+            std::array::from_fn(|_| columns.next().unwrap_or_default())
+        };
+        include_str!("reworded_rules.txt").lines().filter(|line| !line.starts_with('#')).map(row).collect()
+    });
+    let rows =
+        ROWS.iter().filter(move |[slugs, id, ..]| *id == rule && slugs.split(' ').any(|own| own == slug));
+    rows.map(|[.., summary, explanation]| [*summary, *explanation])
 }
 
 /// Returns the parts of `pattern` outside its braces.

@@ -38,10 +38,11 @@ fn fill(template: &str, why: &Why, me: NodeId, roster: &[Member]) -> Sentence {
         // A rule that names an undeclared value does not compile, so the only other name is `me`.
         let value = why.rule.values.iter().position(|known| *known == name).map(|at| why.values[at]);
         let value = value.unwrap_or(Value::Node(me));
-        words = words.value(roster, value);
-        if !noun.is_empty() {
-            words = words.text(" ").text(counted(noun, value));
-        }
+        words = match (value, noun) {
+            (Value::Call(call), "verb") => words.text(call.verb_phrase()),
+            (_, "") => words.value(roster, value),
+            _ => words.value(roster, value).text(" ").text(counted(noun, value)),
+        };
         rest = after;
     }
     words.text(rest).done()

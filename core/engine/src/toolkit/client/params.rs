@@ -8,17 +8,17 @@ use crate::toolkit::load::Load;
 pub const LOAD_MS: ParamSpec = ParamSpec {
     id: "client-load-ms",
     title: "Client command interval",
-    help: "How often each client generates a command. With 0, clients send only the commands that you give them.",
+    help: "How often each client generates a request. With 0, clients send only the requests that you give them.",
     kind: ParamKind::Number { min: 0, max: 60_000, default: 0, unit: "ms" },
     group: ParamGroup::Timing,
     bound: None,
 };
 
-/// Whether a client waits for an answer before it generates the next command.
+/// Whether a client waits for an answer before it generates the next request.
 pub const LOAD: ParamSpec = ParamSpec {
     id: "client-load",
     title: "Client load model",
-    help: "Closed loop: a client waits for each reply before it generates the next command, so a slow cluster gets less load. Open \
+    help: "Closed loop: a client waits for each reply before it generates the next request, so a slow cluster gets less load. Open \
            loop: commands arrive regardless, at fixed intervals or at random; they queue at the client, which rejects more when its \
            queue is full.",
     kind: ParamKind::Choice { options: Load::WORDS, default: Load::Closed as u64 },

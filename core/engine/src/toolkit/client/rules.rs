@@ -42,27 +42,27 @@ macro_rules! client_rules {
 
 client_rules! { leader, retry, session;
     starts = "client-starts", Background, (),
-        "{me} is idle", "{me} starts with no command outstanding", leader;
+        "{me} is idle", "{me} starts with no request outstanding", leader;
     request = "request", Ordinary, (server: NodeId, sequence: u32, call: Call),
-        "{me} sends {server} the command “{call}”", "{me} sends command {sequence} to {server}", leader;
+        "{me} asks {server} to {call:verb}", "{me} sends command {sequence} to {server}", leader;
     turn = "turn", Ordinary, (server: NodeId),
         "{me} switches to {server}", "{me} will send its next request to {server}", leader;
     queue = "queue", Ordinary, (position: usize),
-        "{me} queues the command",
-        "{me} is still waiting for a reply, so it queues the command at position {position}; its latency counts from now", session;
+        "{me} queues the request",
+        "{me} is still waiting for a reply, so it queues the request at position {position}; its latency counts from now", session;
     busy = "busy", Background, (),
-        "{me} is still waiting for a reply", "{me} waits for a reply before it generates its next command", session;
+        "{me} is still waiting for a reply", "{me} waits for a reply before it generates its next request", session;
     queue_full = "queue-full", Ordinary, (waiting: usize),
-        "{me} refuses the command: its queue is full", "{me} refuses the command: its queue of {waiting} is full", session;
+        "{me} refuses the request: its queue is full", "{me} refuses the request: its queue of {waiting} is full", session;
     retry = "retry", Ordinary, (server: NodeId, sequence: u32),
-        "{me} retries at {server}", "{me} has no result yet, and resends command {sequence} to {server}", retry;
+        "{me} retries at {server}", "{me} has no result yet, and resends request {sequence} to {server}", retry;
     answered = "answered", Ordinary, (server: NodeId, sequence: u32),
-        "{me} learns that its command is done", "{me} receives {server}’s reply: command {sequence} took effect", leader;
+        "{me} learns that its request is done", "{me} receives {server}’s reply: request {sequence} took effect", leader;
     answered_value = "answered-value", Ordinary, (server: NodeId, sequence: u32, value: u32),
         "{me} receives the result: {value}",
-        "{me} receives {server}’s reply: command {sequence} took effect, and the value is {value}", leader;
+        "{me} receives {server}’s reply: request {sequence} took effect, and the value is {value}", leader;
     follow_hint = "follow-hint", Background, (server: NodeId, hint: NodeId, sequence: u32),
-        "{me} is redirected to {hint}", "{me} is redirected by {server}, and resends command {sequence} to {hint}", leader;
+        "{me} is redirected to {hint}", "{me} is redirected by {server}, and resends request {sequence} to {hint}", leader;
     no_hint = "no-hint", Ordinary, (server: NodeId),
         "{me} is rejected by {server}", "{me} is rejected by {server}, and will try another server", leader;
     ignore_late = "ignore-late-reply", Background, (server: NodeId),

@@ -50,7 +50,7 @@ pub struct Element {
 /// A set of nodes that grows towards a required size.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Set {
-    /// The set's name: `Write quorum`.
+    /// The set's name: `Write quorum`. A set without a name has no label.
     pub name: String,
     /// The operation for which this set of nodes is gathered, such as `c1 writes 25`.
     pub purpose: String,
@@ -104,7 +104,7 @@ impl Sets {
             let parts = value.lines().chain([&**detail, status]).filter(|part| !part.is_empty());
             lines.push(format!("{name}: {}", parts.collect::<Vec<_>>().join(", ")));
         }
-        lines.extend(self.sets.iter().map(|set| self.describe_set(set)));
+        lines.extend(self.sets.iter().filter(|set| !set.name.is_empty()).map(|set| self.describe_set(set)));
         let shared = self.elements.iter().enumerate().filter(|(index, _)| self.is_shared(*index));
         let shared: Vec<_> = shared.map(|(_, element)| element.name.as_str()).collect();
         lines.push(format!("In both: {}", if shared.is_empty() { "none".into() } else { shared.join(", ") }));

@@ -38,7 +38,7 @@ fn a_wrong_main_action_is_refused_with_its_place() {
         “mainActions[0].label” needs a text of up to 24 characters, other than “Repair”
         “mainActions[0]” needs either “request” or “command”
         “mainActions[0].request” needs one of write, cas, read
-        “mainActions[0].command” needs one of crash, partition, startAgain
+        “mainActions[0].command” needs one of crash, pause, partition, startAgain
         “mainActions[0].at” needs a node, or one of head, n
         “mainActions” needs a different label for each action
         “mainActions” needs a list of at most 4 items"#]]

@@ -22,7 +22,7 @@ fn the_cut_passes_through_a_recording_and_not_through_a_process_that_has_not_rec
         p1 | recorded $100 | has $90 now | markers 0 of 1
         p2 | not recorded | has $100 now
         [marker; transfer $10]
-        The cut and its money, up to the last marker
+        The cut and its money
         Circle: balance. Filled: recorded. Shaded: before the cut. Thin arrow: marker. Dashed: in flight.
         p1 100: (on the cut)
         p1 90:
@@ -46,7 +46,7 @@ fn a_traitor_is_marked_and_its_orders_can_be_read() {
         OM(1): what each loyal lieutenant is told
         g2 waits: attack (from g1); ? (from g3); ? (traitor g4)
         g3 waits: ? (from g1); ? (from g2); ? (traitor g4)
-        Not all values have reached g2, g3."#]]
+        Values are missing at g2, g3."#]]
     .assert_eq(&screen(
         "byzantine-generals; with lies opposite; step; deliver g1 -> g4 order; deliver g1 -> g2 order",
     ));
@@ -77,9 +77,9 @@ fn under_modulo_each_owner_is_named() {
         s5 | spare | holds 0 keys | view 2
         [view 2; view 2; view 2; view 2]
         View 2: a key belongs to the server at position hash mod 4
-        from s1: to s1 2 keys (kept); to s2 3 keys (needless); to s3 1 key (needless); to s4 3 keys (to move)
-        from s2: to s1 1 key (needless); to s2 2 keys (kept); to s4 2 keys (to move)
-        from s3: to s1 1 key (needless); to s2 3 keys (needless); to s3 3 keys (kept); to s4 3 keys (to move)
+        from s1: to s1 2 keys (kept); to s2 3 keys (needless); to s3 1 key (needless); to s4 3 keys (3 not at s4)
+        from s2: to s1 1 key (needless); to s2 2 keys (kept); to s4 2 keys (2 not at s4)
+        from s3: to s1 1 key (needless); to s2 3 keys (needless); to s3 3 keys (kept); to s4 3 keys (3 not at s4)
         The owner changes for 17 of 24 keys, for 9 needlessly. For example, key 0 moves from s3 to s2, although both stay."#]].assert_eq(&screen("hash-ring; with modulo on; seed 20; settle; s4 joins; step; step"));
 }
 
@@ -97,7 +97,7 @@ fn a_chain_links_its_members_and_shows_a_stale_read() {
         s1 (head): update 1 k0 ← 1 (acknowledged); update 2 k0 ← 2 (acknowledged); update 3 k1 ← 3 (in the list Sent: kept until acknowledged)
         s2 (tail): update 1 k0 ← 1 (acknowledged); update 2 k0 ← 2 (acknowledged); update 3 k1 ← 3 (not received)
         s3 (removed, tail): update 1 k0 ← 1 (acknowledged); update 2 not received; update 3 not received; update read k0 = 1 (stale)
-        At step 22: a read at s3 returned the stale k0 = 1, which does not fit the requests at s1. s3 is removed, but still acts as the tail."#]].assert_eq(&screen(&format!("{cut}; s1 writes 0 2; run 100 ms; s3 reads 0; s1 writes 1 3")));
+        At step 22: a read at s3 returned the stale k0 = 1, which does not fit the requests at s1. s3 is removed, but believes that it is the tail."#]].assert_eq(&screen(&format!("{cut}; s1 writes 0 2; run 100 ms; s3 reads 0; s1 writes 1 3")));
 }
 
 #[test]

@@ -150,7 +150,7 @@ fn a_counterexample_violates_no_further_assumption() {
 #[test]
 fn the_figure_says_when_all_lieutenants_are_traitors() {
     let mut session = play_from(&recipe(GENERALS, &[("traitors", 3)]), "run 1 s");
-    assert_eq!(session.figures()[0].conclusion, "There are no loyal lieutenants.");
+    assert_eq!(session.figures()[0].conclusion, "There is no loyal lieutenant.");
 }
 
 #[test]

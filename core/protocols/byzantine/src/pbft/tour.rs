@@ -17,6 +17,8 @@ pub(super) static TOUR: Tour = Tour {
 /// What the tour hides, and the term that reveals it.
 pub(super) const NOTATION: &[(Notation, &str)] = &[
     (Notation::Figures, "phases"),
+    (Notation::Counters, "matching"),
+    (Notation::Details, "digest"),
     (Notation::Epochs, "view change"),
     (Notation::Formulas, "2f + 1"),
     (Notation::LogStrip, "watermark"),
@@ -39,7 +41,7 @@ tour_steps! { list STEPS;
         "First, everyone is honest. Your turn: let the client {who} write x = 5.",
         turn "Write 5", |_| vec![write(CLIENTS[0], 5)];
     |seen| seen.servers().find(|node| order(node, 1).is_some()).map(|node| node.id) =>
-        "A request passes through three phases. In the first, pre-prepare, the primary tells all that this request is number 1.";
+        "This request, A, passes through three phases. In the first, pre-prepare, the primary tells all that A is number 1.";
     |seen| honest(seen).find(|node| order(node, 1).is_some()).map(|node| node.id) =>
         "The primary could be lying. So {who} repeats the number to all other replicas, in a prepare.";
     |seen| seen.servers().find(|node| has_quorum(node)).map(|node| node.id) =>

@@ -66,7 +66,7 @@ timers! { Timer;
     /// When it fires, a client's request went unanswered: try another server.
     Request = "request timeout";
     /// When it fires, a client that generates load issues its next command.
-    Load = "next command";
+    Load = "next request";
 }
 
 /// One node.

@@ -31,7 +31,7 @@ const PROMISE: u8 = kind_named(MESSAGES, "Promise");
 
 tour_steps! { list STEPS;
     |_| Some(NodeId(0)) =>
-        "Multi-Paxos keeps the same list of commands, a log, on three servers. Each position, or slot, needs a majority.";
+        "Multi-Paxos keeps the same list of writes, a log, on three servers. Each position, or slot, needs a majority.";
     |seen| seen.leader() =>
         "{who} ran phase 1 once for all slots. A majority promised to follow its ballot, so it is the leader.", does |seen| write(seen, 0, 3);
     |seen| seen.leader().filter(|id| has(seen, *id, 1, CellState::Committed)) =>
@@ -43,9 +43,9 @@ tour_steps! { list STEPS;
         "Slot 3, x = 7, gets through, and leaves a gap. Your turn: crash {who} before it resends slot 2.",
         turn "Crash {who}" then "{who} has crashed. Another server must take over.", |seen| vec![Command::Crash(seen.who(CRASH))];
     |seen| promised_to(seen).or(seen.leader()).filter(|id| *id != seen.who(CRASH)) =>
-        "{who} runs phase 1 with a higher ballot. The promise on its way reports a command in slot 3, but none in slot 2.";
+        "{who} runs phase 1 with a higher ballot. The promise on its way reports a write in slot 3, but none in slot 2.";
     |seen| seen.leader().filter(|id| has(seen, *id, 3, CellState::Committed)) =>
-        "Slot 3 may have been chosen, so {who} keeps it. It fills slot 2 with an empty command, a no-op.";
+        "Slot 3 may have been chosen, so {who} keeps it. It fills slot 2 with a no-op, which changes nothing.";
     |seen| Some(seen.who(CRASH)).filter(|_| are_all_answered(seen)) =>
         "c1 got no reply for x = 5, so it retried, and that is now slot 4. Restart {who}.",
         turn "Restart {who}" then "{who} is back, and catches up.", |seen| vec![Command::Restart(seen.who(CRASH))];

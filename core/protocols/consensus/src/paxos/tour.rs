@@ -18,8 +18,12 @@ pub(super) static TOUR: Tour = Tour {
 };
 
 /// What the tour hides, and the term that reveals it.
-pub(super) const NOTATION: &[(Notation, &str)] =
-    &[(Notation::Figures, "ballot"), (Notation::Epochs, "ballot")];
+pub(super) const NOTATION: &[(Notation, &str)] = &[
+    (Notation::Epochs, "ballot"),
+    (Notation::MessageLabels, "prepare"),
+    (Notation::Figures, "promises"),
+    (Notation::Counters, "promises"),
+];
 
 /// The two proposers.
 const FIRST: NodeId = NodeId(0);

@@ -66,11 +66,11 @@ timers! { Timer;
     /// When it fires, a client's request went unanswered: try another server.
     Request = "request timeout";
     /// When it fires, a client that generates load issues its next command.
-    Load = "next command";
+    Load = "next request";
     /// When it fires, a leader gives up handing over (thesis §3.10).
     Transfer = "hand-over timeout";
     /// When it fires, a server has written its snapshot (§7).
-    Snapshot = "snapshot written";
+    Snapshot = "snapshot";
     /// When it fires, a leader gives up on a server that was to catch up (thesis §4.2.1).
     CatchUp = "catch-up timeout";
 }

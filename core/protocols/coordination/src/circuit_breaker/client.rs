@@ -173,7 +173,7 @@ impl CircuitBreaker {
             }
             Timer::Recovery if c.breaker.phase == Phase::Open => {
                 c.breaker.try_again();
-                ctx.why(&rules::HALF_OPENS, [!ctx.is_early()], ());
+                ctx.why(&rules::HALF_OPENS, [!ctx.is_early()], self.trials);
             }
             Timer::Recovery | Timer::Server(_) => {}
         }

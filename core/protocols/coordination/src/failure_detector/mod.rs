@@ -120,6 +120,7 @@ impl Protocol for FailureDetector {
     const MAIN_ACTIONS: &'static [MainAction] = &[
         MainAction::request("Record an order", &["puts"]),
         MainAction::crash("Crash a node"),
+        MainAction::pause("Pause a node"),
         MainAction::PARTITION,
     ];
     const KEYWORDS: &'static [&'static str] = &[

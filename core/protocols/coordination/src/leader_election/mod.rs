@@ -180,8 +180,8 @@ impl Protocol for LeaderElection {
     const ROLE_READS: Reads = Reads::OwnNode;
     const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
     const MAIN_ACTIONS: &'static [MainAction] = &[
-        MainAction::request("Release the lease", &["transfer"]).at("leader"),
         MainAction::crash("Crash the leader").at("leader"),
+        MainAction::pause("Pause the leader").at("leader"),
         MainAction::PARTITION.at("leader"),
     ];
     const KEYWORDS: &'static [&'static str] = &[

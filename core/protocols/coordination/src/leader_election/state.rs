@@ -10,11 +10,11 @@ timers! { Timer;
     /// When it fires, a node asks the store for the lease, or to renew it.
     Ask = "ask again";
     /// When it fires, a leader's lease may be over by its own clock.
-    Stop = "stop leading";
+    Stop = "usable lease";
     /// When it fires, the lease may be over by the store's clock.
-    Lease = "lease over";
+    Lease = "lease";
     /// When it fires, a node has heard no leader for too long.
-    Silence = "no leader heard";
+    Silence = "election timeout";
     /// When it fires, a node treats the nodes that have not answered as crashed.
     Patience = "answer timeout";
     /// When it fires, the leader sends its heartbeats.

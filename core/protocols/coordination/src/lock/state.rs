@@ -44,11 +44,11 @@ timers! { Timer;
     /// When it fires, an idle client starts a job of its own: lock, work, write, release.
     Job = "next job";
     /// When it fires, the work under this lock is done and can be written.
-    Work(lock: Item) = "work done";
+    Work(lock: Item) = "work";
     /// When it fires, a client retries its unanswered requests.
     Retry = "ask again";
     /// When it fires, the holder extends its lease.
-    Extend(lock: Item) = "extend the lease";
+    Extend(lock: Item) = "next renewal";
     /// When it fires, a lease is over at the service.
     Lease(lock: Item) = ["lease of x", "lease of y"][lock as usize];
 }

@@ -66,7 +66,7 @@ pub(super) fn message_label(msg: &Msg) -> Phrase {
         Msg::Below { .. } => "hash differs".phrase(),
         Msg::Return { pairs, .. } if pairs.is_empty() => "no newer keys".phrase(),
         Msg::Give { pairs, .. } | Msg::Return { pairs, .. } => match pairs[..] {
-            [Pair(_, entry)] => (brief(pairs), " v", entry.version).phrase(),
+            [Pair(_, entry)] if entry.value.is_some() => (brief(pairs), " v", entry.version).phrase(),
             _ => brief(pairs),
         },
         Msg::Write { key, entry } => {

@@ -244,7 +244,7 @@ impl Tracker {
             self.stale_read = Some(format!(
                 "{} gets {answer} for “{}”, although “{missed}” was acknowledged before the read began",
                 nodes.say(actor),
-                ended.call
+                ended.call.verb_phrase()
             ));
         }
         if !self.reuses_numbers[at] || matches!(ended.call, Call::Get { .. }) {

@@ -121,5 +121,5 @@ timers! { Timer;
     /// When it fires, a client asks another server.
     Request = "request timeout";
     /// When it fires, a client that generates load issues its next command.
-    Load = "next command";
+    Load = "next request";
 }

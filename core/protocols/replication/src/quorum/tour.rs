@@ -16,8 +16,13 @@ pub(super) static TOUR: Tour = Tour {
 };
 
 /// What the tour hides, and the term that reveals it.
-pub(super) const NOTATION: &[(Notation, &str)] =
-    &[(Notation::Figures, "write quorum"), (Notation::Formulas, "R + W > N")];
+pub(super) const NOTATION: &[(Notation, &str)] = &[
+    (Notation::Figures, "write quorum"),
+    (Notation::Counters, "write quorum"),
+    (Notation::LowerSet, "read quorum"),
+    (Notation::Details, "timestamp"),
+    (Notation::Formulas, "R + W > N"),
+];
 
 /// Index of the tour step that crashes the replica that then misses the write.
 const MISSES: usize = 2;

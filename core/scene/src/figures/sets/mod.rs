@@ -162,10 +162,11 @@ fn label(set: &Set, layout: &Layout) -> Picture {
         flow::row(progress, 3.0, Middle),
     ];
     let ends = if layout.is_large { 8.0 } else { 4.0 };
-    layout
-        .lines(parts)
-        .padded(font.size, ends)
-        .boxed(BoxStyle::outlined(label_color(set), 2.0), font.size + 3.0)
+    let content = layout.lines(parts).padded(font.size, ends);
+    if set.name.is_empty() {
+        return Picture::default().with_height_min(content.height);
+    }
+    content.boxed(BoxStyle::outlined(label_color(set), 2.0), font.size + 3.0)
 }
 
 /// Draws the shape of a set, the line to its label, and the notes of its members. The outline is dashed until the set is full.
