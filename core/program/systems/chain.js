@@ -625,7 +625,8 @@ function phases(chain, update) {
   const hasCrashed = chain.some(({ up }) => !up);
   const reached = [stored.some(Boolean), stored.at(-1), isDone];
   // A crashed server has lost its list Sent, so nothing says whether the ack had reached it.
-  const current = hasCrashed && stored.at(-1) ? null : names[reached.lastIndexOf(true)];
+  if (hasCrashed && stored.at(-1)) return { title: "update", names };
+  const current = names[reached.lastIndexOf(true)];
   return { title: update ? `update ${update}` : "update", names, current };
 }
 

@@ -1145,8 +1145,9 @@ function describeProgress(nodes, { params }) {
     const kept = stored && ` The output of ${stored} is in the store.`;
     return `The output of ${outputs} is lost, but m1 still lists ${tasks} as completed.${kept}`;
   }
-  const tasks = jobPhase(nodes, params) === "map" ? allMaps(params) : allReduces(params);
-  return `Still to complete: ${incomplete(master, tasks).join(", ")}.`;
+  const phase = jobPhase(nodes, params) === "map" ? "map" : "reduce";
+  const tasks = phase === "map" ? allMaps(params) : allReduces(params);
+  return `Incomplete ${phase} tasks: ${incomplete(master, tasks).join(", ")}.`;
 }
 
 // #endregion

@@ -1180,7 +1180,10 @@ function columnOf(nodes, call, run) {
   };
   const cells = ["x", "y"].map((key) => {
     const held = heldIn(stateOf(nodes, key));
-    if (!held) return null;
+    if (!held) {
+      const isLost = reply?.timestamp !== undefined && keysOf(request).includes(key);
+      return isLost ? /** @type {Cell} */ ({ text: valueOf(key, request.msg_id), note: "lost", look: "pending" }) : null;
+    }
     const style = "phase" in held ? { note: "hidden", look: "pending" } : { look: "solid", tone: 4 };
     return /** @type {Cell} */ ({ text: valueOf(key, held.txn), ...style });
   });

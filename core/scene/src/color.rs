@@ -101,8 +101,8 @@ impl Color {
             Self::ToneD => ("var(--tone-d)", 0xb0508a, 0x3c),
             Self::ToneE => ("var(--tone-e)", 0x66727e, 0x76),
             Self::OnTone => ("var(--on-tone)", 0xffffff, 0xff),
-            Self::SideA => ("var(--side-a)", 0xedf2f7, 0xf4),
-            Self::SideB => ("var(--side-b)", 0xf8f0e4, 0xe4),
+            Self::SideA => ("var(--side-a)", 0xeceae4, 0xe4),
+            Self::SideB => ("var(--side-b)", 0xfdfdfb, 0xf4),
         }
     }
 }

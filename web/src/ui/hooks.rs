@@ -100,3 +100,12 @@ pub fn use_element_size_with<D: PartialEq + 'static>(node: &NodeRef, deps: D) ->
     });
     *size
 }
+
+/// Returns whether the effects of the first render with `key` have run. Yew lets the browser paint between a render and its effects.
+#[hook]
+pub fn use_is_settled<K: Clone + PartialEq + 'static>(key: K) -> bool {
+    let settled = use_state_eq(|| key.clone());
+    let is_settled = *settled == key;
+    use_effect_with(key, move |key| settled.set(key.clone()));
+    is_settled
+}

@@ -38,12 +38,14 @@ pub fn StepSummary() -> Html {
         status.is_some().then_some("is-status"),
         (status.is_none() && outcome.is_some()).then_some("is-outcome")
     );
+    // The step's own reason may be about something else than its outcome.
+    let reason =
+        step.filter(|_| outcome.is_none()).and_then(main_reason).map(|reason| reason.sentence.plain() + ".");
     let sentence =
         outcome.map_or_else(|| summary_sentence(frame), |text| Sentence(vec![Span::Text(text + ".")]));
     // The last step of a task's setup could be mistaken for progress towards the goal.
     let task = run.shown_lesson().and_then(|state| state.active_task());
     let is_setup = task.is_some_and(|task| (1..=task.start.length).contains(&run.frame.step));
-    let reason = step.and_then(main_reason).map(|reason| reason.sentence.plain() + ".");
     html! {
         <section class="why" aria-label="What just happened, and why">
             <p {class}>

@@ -21,7 +21,7 @@ pub use still::StillStage;
 use super::narration::Announcer;
 use crate::playback::PaintGuard;
 use crate::state::{Placement, Scene, use_layout, use_run};
-use crate::ui::hooks::{use_element_size_with, use_latest};
+use crate::ui::hooks::{use_element_size_with, use_is_settled, use_latest};
 use animation::Animation;
 use cache::{DrawingCache, GeometryCache};
 use figure::{draw_figure, view};
@@ -53,6 +53,7 @@ pub fn Stage(StageProps { scene, placement, slide_zoom }: &StageProps) -> Html {
     let root = use_node_ref();
     let (run, layout) = (use_run(), use_layout());
     let size = use_element_size_with(&root, (run.id, layout, scene.annotations.topology_place));
+    let is_measured = use_is_settled((scene.meta.slug, run.scenario.map(|scenario| scenario.id)));
     let input = use_mut_ref(Input::default);
     let geometries = use_mut_ref(GeometryCache::default);
     let drawings = use_mut_ref(DrawingCache::default);
@@ -79,7 +80,7 @@ pub fn Stage(StageProps { scene, placement, slide_zoom }: &StageProps) -> Html {
         if slide_zoom.is_some() { Html::default() } else { legend.borrow_mut().draw(scene, view.as_ref()) };
     html! {
         <div class="stage">
-            <div class="stage-figure" ref={root}>
+            <div class={classes!("stage-figure", (!is_measured).then_some("is-unmeasured"))} ref={root}>
                 if let Some(view) = &view {
                     { draw_figure(view, guide, input.borrow().stroke.as_ref()) }
                 }

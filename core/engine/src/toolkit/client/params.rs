@@ -7,7 +7,7 @@ use crate::toolkit::load::Load;
 /// The interval at which each client generates commands.
 pub const LOAD_MS: ParamSpec = ParamSpec {
     id: "client-load-ms",
-    title: "Client command interval",
+    title: "Client request interval",
     help: "How often each client generates a request. With 0, clients send only the requests that you give them.",
     kind: ParamKind::Number { min: 0, max: 60_000, default: 0, unit: "ms" },
     group: ParamGroup::Timing,

@@ -119,7 +119,7 @@ struct Seen {
 #[derive(Debug, Clone, Default)]
 pub(super) struct News {
     pub(super) actor: NodeId,
-    /// A sequence number at which the actor and another correct replica executed different requests, and that other replica.
+    /// The lowest sequence number at which the actor and another correct replica executed different requests, and that other replica.
     pub(super) disagrees: Option<(Seq, NodeId)>,
     /// A sequence number that the actor executed out of order, and the number that it executed just before.
     pub(super) out_of_order: Option<(Seq, Seq)>,
@@ -249,7 +249,7 @@ impl Ghost {
             let (seq, digest) = (done.seq, digest_of(request.as_ref()));
             note(&mut self.executed, (seq, digest), actor);
             if let Some(who) = rival(&self.executed, seq, digest, nodes) {
-                self.news.disagrees = Some((seq, who));
+                self.news.disagrees.get_or_insert((seq, who));
             }
         }
         self.see_states(nodes, disk, actor);

@@ -133,7 +133,7 @@ params! {
     pub struct Raft;
     count n = 5 (1..=(SERVERS_MAX as u64)), "n", "Servers",
         "How many servers keep the log; a majority of them must be up to make progress.";
-    count clients = 1 (0..=(CLIENTS_MAX as u64)), "clients", "Clients", "How many clients send commands.";
+    count clients = 1 (0..=(CLIENTS_MAX as u64)), "clients", "Clients", "How many clients send requests.";
     ms election_timeout_min_us = 150 (10..=60_000), "election-timeout-min-ms", "Shortest election timeout",
         "A follower waits at least this long without hearing from a leader before it starts an election.";
     ms election_timeout_max_us = 300 (10..=60_000) at_least "election-timeout-min-ms", "election-timeout-max-ms", "Longest election timeout",

@@ -81,8 +81,8 @@ impl ClockSync {
             },
         };
         let title = match self.algorithm {
-            Algorithm::Ntp => "NTP: the latest exchange",
-            Algorithm::Cristian => "Cristian’s algorithm: the latest exchange",
+            Algorithm::Ntp => "NTP: one exchange",
+            Algorithm::Cristian => "Cristian’s algorithm: one exchange",
             Algorithm::Berkeley => "Berkeley algorithm: the master reads a clock",
         };
         Figure::new(title, FigureBody::Stamped(diagram)).concluding(conclusion)
@@ -166,8 +166,8 @@ impl ClockSync {
         let mut text = format!("{name} is {}", distance(error(id)));
         if left_us != 0 {
             let is_away = (error(id) + left_us).unsigned_abs() > error(id).unsigned_abs() + RIGHT_US;
-            let verb = if is_away { "but is slewing away, to" } else { "and slews to" };
-            text += &format!(", {verb} {}", past.nodes.say(signed(error(id) + left_us)));
+            let verb = if is_away { "but is slewing away, by" } else { "and is slewing by" };
+            text += &format!(", {verb} {}", past.nodes.say(signed(left_us)));
         }
         let Some(round) = past.nodes.state(id).and_then(|state| state.round.as_ref()) else {
             return figure.concluding(text + ".");

@@ -12,13 +12,13 @@ rules! { list RULES;
         "{me} sends {other} a message", "{me} sends {other} a message that carries its vector and its Lamport time {lamport}", "Lamport 1978, IR2 (a)";
     HEARS = "hears", Ordinary, (from: NodeId, event: u32, relation: Relation, lamport: u32),
         "{me} merges {from}’s clocks into its own",
-        "{me} merges the clocks of {from}’s event {event}, and its Lamport time becomes {lamport}; that event’s order relative to {me}’s previous one: {relation}",
+        "{me} merges the clocks of the event with {from}’s vector entry {event}, and its Lamport time becomes {lamport}; that event’s order relative to {me}’s previous one: {relation}",
         "Lamport 1978, IR2 (b); Mattern 1989 §7";
     HEARS_FIRST = "hears-first", Ordinary, (from: NodeId, event: u32, lamport: u32),
-        "{me} merges {from}’s clocks into its own", "{me} merges the clocks of {from}’s event {event} in its own first event, and its Lamport time becomes {lamport}",
+        "{me} merges {from}’s clocks into its own", "{me} merges the clocks of the event with {from}’s vector entry {event} in its own first event, and its Lamport time becomes {lamport}",
         "Lamport 1978, IR2 (b); Mattern 1989 §7";
     HEARS_IN_VAIN = "hears-in-vain", Ordinary, (from: NodeId, event: u32),
-        "{me} does not merge {from}’s vector", "{me} ignores the vector of {from}’s event {event}, and increments only its own entry",
+        "{me} does not merge {from}’s vector", "{me} ignores the vector of the event with {from}’s vector entry {event}, and increments only its own entry",
         "a faulty variant of Mattern 1989 §7";
     POSTS = "posts", TurningPoint, (word: Word),
         "{me} posts “{word}”", "{me} broadcasts “{word}”, with a vector that counts the posts it has delivered", "Birman et al. 1991 §5.1";

@@ -220,6 +220,13 @@ fn progress(
         return format!("{} has skipped a subtree whose hashes differ.", past.name(comparison.initiator));
     }
     match (comparison.filter(|found| found.walk.open.is_empty()), different) {
+        (None, 0)
+            if comparison.is_some_and(|found| found.walk.seen.iter().any(|(_, differed)| *differed)) =>
+        {
+            format!(
+                "{one} and {other} now hold the same data. The comparison still follows hashes that differed when they were sent."
+            )
+        }
         (None, 0) => format!("The root hashes are equal, so {one} and {other} hold the same data."),
         (None, _) => {
             format!("The root hashes differ, because {one} and {other} disagree on {}.", keys(different))

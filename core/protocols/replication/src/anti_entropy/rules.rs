@@ -31,7 +31,7 @@ rules! { list RULES;
     GIVES = "gives", TurningPoint, (place: u8, peer: NodeId),
         "{me} reaches a leaf that differs, and sends its keys", "{me} sends {peer} what it holds in the key range of the leaf at tree node {place}", "Dynamo 2007 §4.7";
     ENDS = "ends", TurningPoint, (peer: NodeId),
-        "{me} and {peer} have exchanged what differed", "{me} ends the comparison: {peer} has answered for every subtree that differed",
+        "{me} ends its comparison with {peer}", "{me} ends the comparison: {peer} has answered for every subtree that differed",
         "Dynamo 2007 §4.7";
     ENDS_UNSURE = "ends-unsure", TurningPoint, (peer: NodeId),
         "{me} assumes that both replicas are now equal", "{me} ends the comparison: {peer} has answered for every tree node that it asked about", "a faulty variant of Dynamo 2007 §4.7";

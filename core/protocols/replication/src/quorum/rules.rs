@@ -38,7 +38,7 @@ rules! { list CLIENT;
     IS_BEING_WRITTEN = "is-being-written", Background, (newer: u32),
         "{me} learns of {newer} after its read", "{me} receives a late reply with {newer}: R + W > N holds for that write, so it was not complete when the read began, unless a replica lost it", "Gifford 1979";
     HAS_ENOUGH = "has-enough", Background, (from: NodeId),
-        "{me} ignores a late reply", "{me} does not count the reply from {from}: that request or phase has ended, or the reply is a copy", "a choice of this simulation";
+        "{me} ignores a late message from {from}", "{me} does not count it: that request or phase has ended, or the reply is a copy", "a choice of this simulation";
     REPAIRS = "repairs", Ordinary, (replica: NodeId, value: u32),
         "{me} sends {replica} a repair with {value}", "{me} performs read repair: {replica} was out of date, so it is sent {value}", "Dynamo §5, read repair";
     WRITES_BACK = "writes-back", TurningPoint, (value: u32, needed: u8),

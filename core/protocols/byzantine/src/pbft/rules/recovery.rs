@@ -28,7 +28,7 @@ rules! { list RECOVERY;
         "{me} does not count the checkpoint from {sender} for sequence number {seq}: its own state has a different digest",
         ["{digest} = {own}" / "{digest} ≠ {own}"], "PBFT §4.3";
     STABLE = "stable", Ordinary, (seq: Seq, count: usize, needed: usize, discarded: usize),
-        "{me} has a stable checkpoint and truncates its log",
+        "{me} has a stable checkpoint",
         "{me} has a stable checkpoint at sequence number {seq}, so it discards {discarded:log entry|log entries} and advances its watermarks",
         ["{count:matching checkpoint}, {needed} needed" / "only {count} of {needed:matching checkpoint}; the node acts anyway"], "PBFT §4.3";
     LEARN_STABLE = "learn-stable", Ordinary, (seq: Seq, executed: Seq),

@@ -205,6 +205,14 @@ impl<'a> Pair<'a> {
         }
         let r = quorum.replies_awaited(r);
         match (self.write, self.read) {
+            (Some(write), Some(read))
+                if write.is_write() && read.is_of_read && !write.is_complete && !read.is_complete =>
+            {
+                let (reader, name) = (past.name(read.client), write_name(write.held.shown()));
+                format!(
+                    "The read of {reader} is concurrent with {name}, so it may or may not see that write."
+                )
+            }
             (_, Some(read)) if self.is_read_in_focus => self.read_conclusion(past, read),
             (Some(write), _) => self.write_conclusion(quorum, past, write, r),
             _ => format!(
