@@ -28,6 +28,25 @@
     }
   }
 
+  /**
+   * Handles the messages `theme:light` and `theme:dark`, with which a frame's host reports its own colours.
+   *
+   * @param {MessageEvent<unknown>} event
+   */
+  function onMessage({ source, data }) {
+    if (source !== parent || parent === window || (data !== "theme:light" && data !== "theme:dark")) return;
+    document.documentElement.dataset.theme = data.slice("theme:".length);
+  }
+
+  /** Prints a dark frame in the light theme, as most hosts print their own text. */
+  function onBeforePrint() {
+    const { dataset } = document.documentElement;
+    const { theme = "auto" } = dataset;
+    if (parent === window || !["auto", "dark"].includes(theme)) return;
+    dataset.theme = "light";
+    addEventListener("afterprint", () => (dataset.theme = theme), { once: true });
+  }
+
   /** Starts the module's download, which would otherwise wait for the style sheets and for `loader.js`. */
   function preloadModule() {
     const address = document.querySelector('meta[name="page-wasm"]');
@@ -87,4 +106,6 @@
   // The error events of elements do not bubble.
   addEventListener("error", onError, { capture: true });
   addEventListener("click", onClick);
+  addEventListener("message", onMessage);
+  addEventListener("beforeprint", onBeforePrint);
 })();

@@ -24,36 +24,47 @@
     });
   }));
 
-  const PARAMETERS = ["controls", "panel", "autoplay", "speed", "theme", "step", "links", "question", "goal", "since", "task", "student"];
+  const PARAMETERS = ["controls", "panel", "autoplay", "speed", "theme", "step", "links", "question", "goal", "since", "task", "student", "label"];
   const HEIGHT_MAX_PX = 2000;
+  /** From this width on, the topology stands beside the figure. */
+  const WIDE_FROM_PX = 600;
   /** After this time a frame that is not ready is uncovered: it shows its progress, or why it cannot start. */
   const UNCOVER_MS = 15_000;
   /** After this time the calls that wait for such a frame are rejected. */
   const GIVE_UP_MS = 120_000;
 
-  // The first height is about what the frame will ask for (`web/src/navigation/embed/height.rs`), so the page barely shifts.
+  // The box inherits the text colour, and its transition reports when the page changes its theme.
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(`
-    :host { display: flex; flex-direction: column; width: 100%; container-type: inline-size; }
+    :host { display: flex; flex-direction: column; width: 100%; container-type: inline-size; break-inside: avoid; }
     :host([hidden]), [hidden] { display: none !important; }
     .box {
       all: initial; display: block; position: relative; flex: 1 1 auto; min-height: 0; overflow: hidden; visibility: inherit;
-      pointer-events: inherit; height: calc(clamp(340px, 60cqw, 440px) + 215px); border-radius: 8px; color-scheme: light dark;
-      font: 15px/1.45 Inter, system-ui, sans-serif; box-shadow: 0 0 0 1px color-mix(in srgb, GrayText 35%, transparent);
+      pointer-events: inherit; border-radius: 8px; color-scheme: light;
+      font: 15px/1.45 Inter, system-ui, sans-serif; color: inherit; transition: color 1ms;
     }
-    :host([theme="dark"]) .box { color-scheme: dark; }
-    :host(:is([theme="light"], [theme="projector"], [theme="contrast"])) .box { color-scheme: light; }
+    .box::after {
+      content: ""; position: absolute; inset: 0; border: 1px solid #8886; border-radius: inherit; pointer-events: none;
+    }
+    @media screen {
+      .dark { color-scheme: dark; }
+      .dark img { filter: invert(0.92) hue-rotate(180deg); }
+    }
     iframe, .placeholder { position: absolute; inset: 0; box-sizing: border-box; width: 100%; height: 100%; border: 0; }
     .placeholder {
       display: grid; place-content: center; gap: 8px; padding: clamp(12px, 4cqw, 28px); background: Canvas; color: CanvasText;
     }
+    img { position: absolute; inset: 0; width: 100%; height: 100%; object-fit: contain; object-position: top; background: #fff; }
+    img ~ .title { visibility: hidden; }
+    [role="status"] { position: absolute; inset: auto 0 0; }
+    @media print { button, [role="status"] { display: none; } }
     .title { font-size: 20px; font-weight: 600; line-height: 1.25; }
     .title, [role="status"] { text-align: center; }
     p { margin: 0; min-height: 44px; align-content: center; white-space: pre-wrap; overflow-wrap: anywhere; }
     [role="alert"] { color: light-dark(#bf1722, #ff7168); font-weight: 600; }
     pre { margin: 0; overflow: hidden; }
     button {
-      justify-self: center; min-height: 44px; padding: 0 28px; border: 0; border-radius: 8px; cursor: pointer;
+      position: relative; justify-self: center; min-height: 44px; padding: 0 28px; border: 0; border-radius: 8px; cursor: pointer;
       background: CanvasText; color: Canvas; font: inherit; font-weight: 600;
     }
     button:focus-visible { outline: 3px solid CanvasText; outline-offset: 2px; }
@@ -135,15 +146,50 @@
     /** @type {Element} */ (currentTarget).parentNode?.parentNode?.dispatchEvent(copy);
   }
 
+  /**
+   * Returns whether a CSS colour is nearer to white than to black. A canvas converts it from any colour space.
+   *
+   * @param {string} color
+   */
+  function isLight(color) {
+    const context = document.createElement("canvas").getContext("2d");
+    if (!context) return false;
+    context.fillStyle = color;
+    context.fillRect(0, 0, 1, 1);
+    const [red = 0, green = 0, blue = 0] = context.getImageData(0, 0, 1, 1).data;
+    return 0.3 * red + 0.59 * green + 0.11 * blue > 128;
+  }
+
+  /**
+   * Returns the heights that an element's frame will ask for in a wide and in a narrow column, by the rule of
+   * `web/src/navigation/embed/height.rs`. For a lesson they are an estimate.
+   *
+   * @param {HTMLElement} element
+   * @returns {[number, number]}
+   */
+  function reservedHeights(element) {
+    if (element.hasAttribute("lesson")) return [660, 660];
+    const panels = (element.getAttribute("panel") ?? "stage").split(",");
+    const has = (/** @type {string[]} */ ...names) => names.some((name) => panels.includes(name));
+    const isLive = (element.getAttribute("link") ?? element.getAttribute("scenario") ?? "").endsWith("/live");
+    const actions = isLive && element.getAttribute("controls") !== "none" ? 56 : 0;
+    const extra = actions + (has("state", "log", "properties", "measures") ? 280 : 0);
+    const stageless = 190 + extra + (has("spacetime") ? 340 : 0);
+    if (!has("stage", "topology", "figure")) return [stageless, stageless];
+    return [560 + extra, (has("stage") || (has("topology") && has("figure")) ? 720 : 530) + extra];
+  }
+
   /** @type {Set<Playground>} */
   const elements = new Set();
 
   class Playground extends HTMLElement {
-    static observedAttributes = ["scenario", "link", "lesson", "load", "height", "label", ...PARAMETERS];
+    static observedAttributes = ["scenario", "link", "lesson", "load", "height", ...PARAMETERS];
 
     #box = Object.assign(document.createElement("div"), { className: "box", tabIndex: -1 });
     #placeholder = Object.assign(document.createElement("div"), { className: "placeholder" });
     #title = Object.assign(document.createElement("p"), { className: "title" });
+    /** @type {HTMLImageElement | undefined} */
+    #picture;
     #sizeSheet = new CSSStyleSheet();
     /** @type {Connection | undefined} */
     #connection;
@@ -157,7 +203,8 @@
     #timers = [];
     /** Counts the restarts, so that the work of an earlier start can stop. */
     #generation = 0;
-    #contentPx = 0;
+    /** The height that the frame has asked for, less the reserved height. */
+    #excessPx = 0;
     #is = { near: false, visible: false, clicked: false, ready: false, playing: false, suspended: false, onSlide: false };
 
     #nearness = new IntersectionObserver((entries) => {
@@ -167,6 +214,7 @@
     #visibility = new IntersectionObserver((entries) => {
       this.#is.visible = Boolean(entries.at(-1)?.isIntersecting);
       this.#followVisibility();
+      this.#followTheme();
     });
     #content = new MutationObserver(() => void this.#restart());
 
@@ -176,6 +224,7 @@
       root.adoptedStyleSheets = [sheet, this.#sizeSheet];
       root.append(this.#box);
       this.#box.append(this.#placeholder);
+      this.#box.addEventListener("transitionend", () => this.#followTheme());
       defineMethodAndAttribute(this, "step", () => this.#run({ type: "step" }));
       defineMethodAndAttribute(this, "load", this.load);
     }
@@ -185,7 +234,6 @@
       this.#nearness.observe(this);
       this.#visibility.observe(this);
       this.#content.observe(this, { childList: true, characterData: true, subtree: true });
-      this.#resize();
       void this.#restart();
     }
 
@@ -259,25 +307,28 @@
       this.#generation += 1;
       this.#timers.splice(0).forEach(clearTimeout);
       this.#connection?.close();
-      this.#connection = this.#source = this.#failure = undefined;
+      this.#connection = this.#source = this.#failure = this.#picture = undefined;
       Object.assign(this.#is, { ready: false, playing: false, suspended: false, onSlide: false });
     }
 
     /** Shows the placeholder of the current attributes and content, and loads the frame when it is wanted. */
     async #restart() {
       this.#stop();
+      this.#resize();
       const generation = this.#generation;
       // Several attributes may change at once.
       await undefined;
       if (generation !== this.#generation) return;
       const source = await loadSourceReader().then((read) => read(this, site)).catch((/** @type {Error} */ error) => error);
       if (generation !== this.#generation) return;
-      this.#title.textContent = this.getAttribute("label") || (source instanceof Error ? "Quorum Playground" : source.title);
+      this.#title.textContent = source instanceof Error ? this.getAttribute("label") || "Quorum Playground" : source.title;
+      this.#followTheme();
       if (source instanceof Error) {
         this.#fail(source);
         return this.#emit("error", { text: source.message });
       }
       this.#source = source;
+      this.#showPicture(source.pictures);
       const button = Object.assign(document.createElement("button"), { type: "button", textContent: "Run" });
       button.addEventListener("click", () => {
         this.#is.clicked = true;
@@ -288,9 +339,23 @@
       this.#startIfWanted();
     }
 
+    /**
+     * Puts the first of these pictures that loads into the placeholder.
+     *
+     * @param {import("./source.js").Picture[]} pictures
+     */
+    #showPicture([first, ...others]) {
+      const picture = Object.assign(document.createElement("img"), first);
+      const generation = this.#generation;
+      picture.addEventListener("load", () => {
+        if (generation === this.#generation) this.#placeholder.prepend((this.#picture = picture));
+      });
+      picture.addEventListener("error", () => generation === this.#generation && this.#showPicture(others));
+    }
+
     /** @param {Node[]} footer */
     #showPlaceholder(...footer) {
-      this.#placeholder.replaceChildren(this.#title, ...footer);
+      this.#placeholder.replaceChildren(...(this.#picture ? [this.#picture] : []), this.#title, ...footer);
       this.#placeholder.hidden = false;
     }
 
@@ -310,6 +375,8 @@
       const { fragment = "", text } = this.#source;
       const query = new URLSearchParams([["embed", "1"], ...(this.#source.query ?? [])]);
       for (const name of PARAMETERS.filter((parameter) => this.hasAttribute(parameter))) query.set(name, this.#parameter(name));
+      if (!this.getAttribute("label")) query.delete("label");
+      if (!query.has("theme")) query.set("theme", this.#isDark() ? "dark" : "light");
       // These two are meant for the text's run, which opens later.
       if (text) query.delete("step");
       if (text && query.get("autoplay") === "1") query.delete("autoplay");
@@ -317,9 +384,6 @@
       const title = this.#title.textContent;
       this.#box.prepend(Object.assign(this.#connection.frame, { src: `${site}?${query}#${fragment}`, title, inert: true }));
       this.#showPlaceholder(Object.assign(document.createElement("p"), { role: "status", textContent: "Loading the simulator\u2026" }));
-      // Until it is ready, the frame shows the first screen of a run that its address names.
-      const connection = this.#connection;
-      if (fragment) connection.frame.addEventListener("load", () => connection === this.#connection && this.#uncover(), { once: true });
       const giveUp = () => {
         this.#failure = new Error("The simulator has not loaded.");
         this.#rejectCalls(this.#failure);
@@ -351,6 +415,7 @@
       }
       if (connection !== this.#connection) return;
       this.#is.ready = true;
+      this.#followTheme();
       this.#uncover();
       this.#resize();
       if (this.shadowRoot?.activeElement === this.#box) connection?.frame.focus();
@@ -400,7 +465,9 @@
       const mayFocus = document.activeElement === this || document.activeElement === document.body;
       if (message.type === "release" && mayFocus) this.#box.focus({ preventScroll: true });
       if (message.type === "resize") {
-        this.#contentPx = Math.min(Number(message.height) || 0, HEIGHT_MAX_PX);
+        const [wide, narrow] = reservedHeights(this);
+        const reserved = this.clientWidth < WIDE_FROM_PX ? narrow : wide;
+        this.#excessPx = Math.min(Number(message.height) || reserved, HEIGHT_MAX_PX) - reserved;
         if (this.#is.ready) this.#resize();
       }
       if (message.type === "state") {
@@ -430,10 +497,27 @@
     }
 
     #resize() {
-      const height = Number(this.getAttribute("height")) || this.#contentPx;
+      const fixed = Number(this.getAttribute("height"));
+      const [wide, narrow] = reservedHeights(this).map((height) => (fixed > 0 ? fixed : height + this.#excessPx));
+      const rules = [`.box { height: ${wide}px; }`, `@container (width < ${WIDE_FROM_PX}px) { .box { height: ${narrow}px; } }`];
       // A slide does not scroll. This leaves room for a heading on a slide of the default size.
-      const limit = this.closest(".reveal .slides") && !this.hasAttribute("height") ? ":host { max-height: 560px; }" : "";
-      this.#sizeSheet.replaceSync(`${limit} ${height > 0 ? `.box { height: ${height}px; }` : ""}`);
+      if (this.closest(".reveal .slides") && !this.hasAttribute("height")) rules.push(":host { max-height: 560px; }");
+      // On paper a run has no controls, and two plain figures fit on one page.
+      const isPlain = !["height", "lesson", "panel"].some((name) => this.hasAttribute(name)) && !this.#excessPx;
+      if (isPlain) rules.push("@media print { .box { max-height: 460px; } }");
+      this.#sizeSheet.replaceSync(rules.join(" "));
+    }
+
+    /** Returns whether the figure is dark: by its `theme`, or else because the text around it is light. */
+    #isDark() {
+      const theme = this.getAttribute("theme");
+      if (theme) return theme === "dark" || (theme === "auto" && matchMedia("(prefers-color-scheme: dark)").matches);
+      return isLight(getComputedStyle(this).color);
+    }
+
+    #followTheme() {
+      const isDark = this.#box.classList.toggle("dark", this.#isDark());
+      if (this.#is.ready && !this.hasAttribute("theme")) this.#connection?.post(isDark ? "theme:dark" : "theme:light");
     }
 
     /** Pauses a run that plays off screen, and resumes it when it is back. */

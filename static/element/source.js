@@ -11,7 +11,9 @@
  * @property {string} [address] Where the lesson came from.
  */
 
-/** @typedef {(element: HTMLElement, site: URL) => Promise<Source & { title: string }>} SourceReader */
+/** @typedef {{ src: string, alt: string }} Picture A still picture with its text alternative. */
+
+/** @typedef {(element: HTMLElement, site: URL) => Promise<Source & { title: string, pictures: Picture[] }>} SourceReader */
 
 (function () {
   /** The parameters that belong to a run, and so are taken from a whole URL in `link`. */
@@ -138,12 +140,31 @@
     return /^# +(.{1,200})/m.exec(start)?.[1] ?? /^title *[:=] *(["']?)(.{1,200})\1 *$/m.exec(start)?.[2];
   }
 
+  /**
+   * Returns the pictures that can stand in for a run, best first: the element's own, the scenario's, and an example of its system.
+   *
+   * @param {HTMLElement} element
+   * @param {URL} site
+   * @param {Source} source
+   * @param {string} alt
+   * @returns {Picture[]}
+   */
+  function pictures(element, site, source, alt) {
+    const [, slug, scenario] = /^([a-z\d-]+)(?:\/([a-z\d-]+))?$/.exec(source.isLesson ? "" : subject(source)) ?? [];
+    const isAtOpening = !element.hasAttribute("step") && !source.fragment?.includes("@");
+    const names = [isAtOpening && scenario && scenario !== "live" && `${slug}.${scenario}`, !slug?.startsWith("js-") && slug];
+    const posters = names.filter(Boolean).map((name) => ({ src: new URL(`element/posters/${name}.svg`, site).href, alt }));
+    const own = element.querySelector("img");
+    return own ? [{ src: own.src, alt: own.alt }, ...posters] : posters;
+  }
+
   /** @type {SourceReader} */
   const detail = async (element, site) => {
     const source = await readSource(element, site);
     const heading = source.isLesson ? lessonTitle(source.text ?? "") : undefined;
     const words = subject(source).replace(/^(js-.*|program)$/s, "Program").slice(0, 100).replaceAll("-", " ").replace("/", ", ");
-    return { ...source, title: heading ?? `Quorum Playground: ${words || "a run"}` };
+    const title = element.getAttribute("label") || (heading ?? `Quorum Playground: ${words || "a run"}`);
+    return { ...source, title, pictures: pictures(element, site, source, title) };
   };
   document.currentScript?.dispatchEvent(new CustomEvent("reader", { detail }));
 })();

@@ -67,6 +67,7 @@ pub(crate) const PARTS: [Part; 6] = [
             "every_question_gets_the_answer_that_its_reason_explains",
             "the_catalogue_shows_each_system_by_its_current_figure",
             "the_page_begins_with_the_current_first_screen_of_each_system",
+            "each_scenario_has_a_current_poster_and_is_whole_in_a_frame_of_any_width",
             "the_manual_shows_each_real_failure_by_its_current_figure",
             "the_page_lists_each_system_as_its_source_describes_it",
             "the_search_of_the_site_knows_every_system_scenario_and_question",

@@ -38,9 +38,10 @@ const EMPTY_BUILD: &str = r#"{ hash: "", files: {} }"#;
 /// Number of hex digits of each file's hash in the service worker's file list.
 /// A prefix is enough to detect a stale or corrupt file, and the server is trusted anyway.
 const LISTED_DIGITS: usize = 16;
-/// Path prefixes that the service worker does not cache: only other pages use `hosts/`.
+/// Path prefixes that the service worker does not cache: only other pages use `hosts/` and the posters.
 /// Only crawlers need the pages and pictures of link previews.
-const UNSTORED_FOLDERS: [&str; 4] = ["hosts/", "share/lesson-", "share/system-", "share/pictures/"];
+const UNSTORED_FOLDERS: [&str; 5] =
+    ["hosts/", "element/posters/", "share/lesson-", "share/system-", "share/pictures/"];
 const PAGE: &str = "index.html";
 const VOTE_PAGE: &str = "vote.html";
 const SERVICE_WORKER: &str = "service-worker.js";

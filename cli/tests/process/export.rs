@@ -84,3 +84,24 @@ fn what_cannot_be_exported_is_refused() {
         assert!(refusal.contains(reason), "{line}: {refusal}");
     }
 }
+
+#[test]
+fn html_is_a_tag_that_opens_at_the_step_of_its_still_picture() {
+    let tag = output("export two-phase-commit/one-no --format html", "");
+    let [start, image, end] = Vec::from_iter(tag.lines())[..] else { panic!("{tag}") };
+    assert!(start.starts_with("<quorum-playground link=\"v1."), "{start}");
+    assert!(start.ends_with("@0\" label=\"Two-phase commit · One no is enough\">"), "{start}");
+    assert!(
+        image.contains("t1, coordinator") && image.contains("so the whole transaction aborts.\" width="),
+        "{image:.900}"
+    );
+    assert_eq!(end, "</quorum-playground>");
+
+    let tag = output("export two-phase-commit/one-no --format html --at 5 --title <b>\"", "");
+    assert!(
+        tag.contains("@5\" label=\"&lt;b>&quot;\">") && !tag.contains("the whole transaction aborts"),
+        "{tag:.900}"
+    );
+    let (status, _, error) = Folder::new("export-html").run("export raft --format html --steps key");
+    assert_eq!((status, error.contains("HTML holds the picture of one step")), (2, true), "{error}");
+}

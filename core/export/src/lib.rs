@@ -11,8 +11,10 @@
 //! | `series` | gives all sheets one size, and writes them one by one |
 //! | `slides` | lays out the slides of a presentation, and writes them as a PDF |
 //! | `paint` | SVG, PNG, PDF and GIF |
+//! | `html` | the tag of an embedded run, and its still picture |
 //! | `text` | Mermaid and ShiViz |
 
+pub mod html;
 mod paint;
 mod report;
 mod request;
@@ -65,7 +67,7 @@ impl Task for Export {
         let text = match options.format {
             Format::Mermaid => text::mermaid::write(&Trace::read(&mut *session, steps)?, &title),
             Format::Shiviz => text::shiviz::write(&Trace::read(&mut *session, steps)?)?,
-            Format::Svg | Format::Png | Format::Pdf | Format::Gif => {
+            Format::Svg | Format::Png | Format::Pdf | Format::Gif | Format::Html => {
                 let series = Series::new(session, options, title, steps)?;
                 let report = Err(Error::new("the export is not finished"));
                 return Ok(Self { progress: series.progress(), series: Some(series), report });

@@ -52,6 +52,8 @@ pub struct Options {
     pub speed: u16,
     /// The heading; `None` for the system's name. An empty one takes no room.
     pub title: Option<String>,
+    /// The text under the picture of one step, in the place of the step's sentence.
+    pub caption: Option<String>,
     /// If given, [numbered files](Self::has_numbered_files) come in one zip archive, and their names begin with this.
     pub archive_stem: Option<String>,
 }
@@ -65,6 +67,8 @@ pub enum Subject {
     Topology,
     /// The events and messages of a range of steps.
     SpaceTime,
+    /// The topology beside the main figure, as in an embedded run.
+    Embed,
 }
 
 /// The format of a file.
@@ -82,6 +86,8 @@ pub enum Format {
     Mermaid,
     /// A log with vector clocks, of [`Subject::SpaceTime`] only.
     Shiviz,
+    /// An `<img>` element that holds one picture as SVG, with its text alternative.
+    Html,
 }
 
 /// The steps of a range that get a picture.
@@ -103,6 +109,7 @@ impl Format {
             Self::Gif => "gif",
             Self::Mermaid => "mmd",
             Self::Shiviz => "log",
+            Self::Html => "html",
         }
     }
 
@@ -126,6 +133,7 @@ impl Options {
             width: WIDTH,
             speed: 1,
             title: None,
+            caption: None,
             archive_stem: None,
         }
     }
@@ -156,6 +164,8 @@ impl Options {
         let is_one_diagram = self.subject == Subject::SpaceTime && self.series.is_none();
         Err(Error(if !self.format.is_picture() && !is_one_diagram {
             "Mermaid and ShiViz hold one space-time diagram: for other pictures choose SVG, PNG or PDF".into()
+        } else if self.format == Format::Html && self.has_range() {
+            "HTML holds the picture of one step: for more pictures choose SVG, PNG or PDF".into()
         } else if !(WIDTH_MIN..=WIDTH_MAX).contains(&self.width) {
             format!("wanted a width from {WIDTH_MIN} to {WIDTH_MAX}, not {}", self.width)
         } else if last > length {

@@ -3,7 +3,9 @@
 
 use crate::paint::{self, Gif, Glyphs, Page, Pdf};
 use crate::sheet::{Rows, Sheets};
-use crate::{Error, Exported, Format, Options, PICTURES_MAX, Progress, Size, Steps, file_numbers, words};
+use crate::{
+    Error, Exported, Format, Options, PICTURES_MAX, Progress, Size, Steps, file_numbers, html, words,
+};
 use flate2::Compression;
 use flate2::write::DeflateEncoder;
 use playground_course::stops;
@@ -45,6 +47,8 @@ pub(crate) struct Series {
     scale: f64,
     /// The words of the last picture.
     words: String,
+    /// The text alternative of the last picture.
+    description: String,
     /// `None` until all pictures are measured.
     output: Option<Output>,
 }
@@ -77,6 +81,7 @@ impl Series {
             rows: Rows::default(),
             scale: 1.0,
             words: String::new(),
+            description: String::new(),
             output: None,
         })
     }
@@ -114,7 +119,7 @@ impl Series {
 
     fn open(&self) -> Result<Output, Error> {
         Ok(match self.sheets.options.format {
-            Format::Svg => Output::Svg(vec![]),
+            Format::Svg | Format::Html => Output::Svg(vec![]),
             Format::Png => Output::Png(vec![]),
             Format::Pdf => Output::Pdf(Box::new(Pdf::new(&self.sheets.title))),
             Format::Gif => Output::Gif(Gif::new(self.rows.size().scaled(self.scale)).map_err(Error::new)?),
@@ -126,6 +131,7 @@ impl Series {
         let sheet = self.sheets.at(self.steps[self.painted]);
         self.painted += 1;
         let before = std::mem::replace(&mut self.words, sheet.words.clone());
+        self.description.clone_from(&sheet.description);
         let palette = if self.sheets.options.is_grey { Palette::Grey } else { Palette::Color };
         let page = Page::new(&self.rows.arrange(sheet), palette, &mut self.glyphs);
         let image = || paint::rasterise(&page, self.scale);
@@ -149,11 +155,14 @@ impl Series {
             Output::Pdf(pdf) => vec![pdf.finish()],
             Output::Gif(gif) => vec![gif.finish().map_err(Error::new)?],
         };
+        if options.format == Format::Html {
+            files = vec![html::image(&files[0], self.rows.size(), &self.description).into()];
+        }
         if let Some(stem) = options.archive_stem.as_ref().filter(|_| options.has_numbered_files()) {
             files = vec![zip(files, stem, options.format).map_err(Error::new)?];
         }
         let consequence = match options.format {
-            Format::Svg => "text with those characters depends on the viewer's fonts",
+            Format::Svg | Format::Html => "text with those characters depends on the viewer's fonts",
             _ => "those characters are drawn as boxes; an SVG keeps them",
         };
         let warning = words::missing_glyphs(&self.glyphs, consequence);

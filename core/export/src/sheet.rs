@@ -1,7 +1,7 @@
 //! Composes what a file shows of a step: a heading, the drawings, and under a rule the step's sentence.
 
 use crate::trace::{Event, Trace};
-use crate::{Error, Options, Size, Steps, Subject, words};
+use crate::{Error, Format, Options, Size, Steps, Subject, words};
 use playground_course::stops;
 use playground_engine::session::Session;
 use playground_engine::view::figure::FigureBody;
@@ -9,6 +9,7 @@ use playground_engine::view::{Frame, Lens, Panel};
 use playground_scene::figures::{self, Canvas};
 use playground_scene::geometry::Point;
 use playground_scene::space_time::{self, Annotations, Note};
+use playground_scene::stage::compact;
 use playground_scene::topology::{self, Placement};
 use playground_scene::{Anchor, Color, Font, Picture, Shape, Story, flow};
 use std::ops::RangeInclusive;
@@ -21,6 +22,8 @@ const GAP: f64 = 12.0;
 const HEIGHT_MIN: f64 = 400.0;
 /// Extra height for a figure that has rows of logs (a `LogStrip`) below it, in pixels.
 const STRIP_HEIGHT: f64 = 130.0;
+/// Maximum number of nodes that a text alternative describes.
+const DESCRIBED_NODES_MAX: usize = 12;
 
 const HEADING_FONT: Font = Font::new(20.0).bold();
 const SENTENCE_FONT: Font = Font::new(15.0);
@@ -42,6 +45,8 @@ pub(crate) struct Sheet {
     footer: Picture,
     /// The sentences that a viewer needs time to read.
     pub words: String,
+    /// The text alternative. Empty unless the format is HTML.
+    pub description: String,
 }
 
 impl Sheets {
@@ -74,7 +79,7 @@ impl Sheets {
         let (meta, width) = (self.session.meta(), self.width());
         let canvas = Canvas { width, height: HEIGHT_MIN.max(width / 2.0), meta, frame: &frame };
         let own = if self.options.subject == Subject::Figure { self.session.figures() } else { vec![] };
-        let mut words = self.sentence(&frame);
+        let mut words = self.options.caption.clone().unwrap_or_else(|| self.sentence(&frame));
         let footer = self.footer(&frame, &words);
 
         let mut rows = vec![self.paragraph(&self.title, HEADING_FONT, Color::Ink)];
@@ -83,6 +88,10 @@ impl Sheets {
                 &space_time::Still { meta, excerpt, lanes, width, annotations },
                 step,
             ));
+        } else if self.options.subject == Subject::Embed {
+            let (figures, annotations) = self.session.illustrate(&frame);
+            let marked = topology::concerned_nodes(&self.session.findings(), &frame);
+            rows.push(compact::still(&figures, &annotations, &marked, &canvas));
         } else if own.is_empty() {
             let charts = if self.session.figures().is_empty() { self.charts() } else { vec![] };
             rows.push(self.topology(&canvas));
@@ -96,7 +105,22 @@ impl Sheets {
             rows.push(figures::with_captions(figure, &Canvas { height, ..canvas }.for_figure(figure, count)));
             words.extend([" ", &figure.conclusion]);
         }
-        Sheet { rows, footer, words }
+        let description =
+            if self.options.format == Format::Html { self.describe(&frame, &words) } else { String::new() };
+        Sheet { rows, footer, words, description }
+    }
+
+    /// Returns the title, the nodes, the main figure's captions and the sentence as one text.
+    fn describe(&mut self, frame: &Frame, sentence: &str) -> String {
+        let (meta, (figures, annotations)) = (self.session.meta(), self.session.illustrate(frame));
+        let nodes = frame.nodes.iter().take(DESCRIBED_NODES_MAX);
+        let mut parts = vec![self.title.clone(), topology::describe(meta, frame)];
+        parts.extend(nodes.map(|node| topology::describe_node(meta, node, &annotations)));
+        let figure = figures.get(compact::main_figure(&figures));
+        parts.extend(figure.into_iter().flat_map(|figure| [figure.title.clone(), figure.conclusion.clone()]));
+        parts.push(sentence.into());
+        let sentences = parts.iter().filter(|part| !part.is_empty()).map(|part| part.trim_end_matches('.'));
+        Vec::from_iter(sentences).join(". ") + "."
     }
 
     /// Returns the line charts that the page shows beside the topology, such as the spread of gossip.

@@ -119,7 +119,7 @@ fn the_height_is_that_of_the_content_whatever_the_frames_is() {
         page.eval(&format!("box.height = {height}"))?;
         page.wait_until(&format!("return box.contentDocument.documentElement.scrollHeight === {height}"))?;
         // Another width changes it, without a step of the run.
-        page.eval("box.width = 860")?;
+        page.eval("box.width = 400")?;
         page.wait_until(&format!("return {LAST_HEIGHT} !== {height}"))?;
         page.eval("box.width = 700")?;
         page.wait_until(&format!("return {LAST_HEIGHT} === {height}"))

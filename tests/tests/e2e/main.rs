@@ -5,6 +5,7 @@ mod catalogue;
 mod choosing;
 mod class;
 mod course;
+mod course_page;
 mod direct_actions;
 mod drafts;
 mod element;

@@ -43,6 +43,8 @@ pub struct Query {
     pub step: Option<u64>,
     /// `host`: the origin that may send commands.
     pub host: Option<String>,
+    /// `label`: the title of an embedded run, in the place of its own.
+    pub label: Option<String>,
     /// `question`: a question to show over the caption.
     pub question: Option<String>,
     /// `ask`: the id of the system's listed question to answer.
@@ -89,8 +91,12 @@ pub enum Controls {
 /// A value of the `panel` parameter.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PanelName {
-    /// The stage.
+    /// The stage: the topology and the system's figure.
     Stage,
+    /// The topology without the figure.
+    Topology,
+    /// The figure without the topology.
+    Figure,
     /// The slider that moves through the run's steps.
     Timeline,
     /// The space-time diagram.
@@ -139,6 +145,12 @@ impl Query {
         if self.panels.is_empty() { by_default } else { self.panels.contains(&panel) }
     }
 
+    /// Returns whether the topology and the figure are shown.
+    pub fn stage_parts(&self) -> [bool; 2] {
+        [PanelName::Topology, PanelName::Figure]
+            .map(|part| self.shows(PanelName::Stage, true) || self.shows(part, true))
+    }
+
     fn from_pairs(pairs: impl IntoIterator<Item = (String, String)>) -> (Self, Vec<QueryError>) {
         let (mut query, mut errors) = (Self::default(), Vec::new());
         for (name, value) in pairs {
@@ -169,8 +181,9 @@ impl Query {
             "controls" => self.controls = Some(Controls::parse(value).ok_or("full, min, none")?),
             "panel" => {
                 let panels: Option<_> = value.split(',').map(PanelName::parse).collect();
-                self.panels =
-                    panels.ok_or("any of stage, timeline, spacetime, state, log, measures, properties")?;
+                self.panels = panels.ok_or(
+                    "any of stage, topology, figure, timeline, spacetime, state, log, measures, properties",
+                )?;
             }
             "autoplay" => {
                 self.autoplay = flag("0", "1").ok_or("0, 1")?;
@@ -187,6 +200,7 @@ impl Query {
             "links" => self.hides_links = flag("1", "0").ok_or("1, 0")?,
             "step" => self.step = Some(parse_step(value).ok_or(STEP)?),
             "host" => self.host = Some(is_origin(value).then(|| value.into()).ok_or("an origin")?),
+            "label" => self.label = Some(text().ok_or("a title")?),
             "question" => self.question = Some(text().ok_or("a sentence")?),
             "ask" => self.ask = Some(text().ok_or("the id of a listed question")?),
             "goal" => self.goal = Some(text().ok_or("a condition, as after `until` in the run language")?),
@@ -232,6 +246,8 @@ impl PanelName {
     fn parse(word: &str) -> Option<Self> {
         match word {
             "stage" => Some(Self::Stage),
+            "topology" => Some(Self::Topology),
+            "figure" => Some(Self::Figure),
             "timeline" => Some(Self::Timeline),
             "spacetime" => Some(Self::Spacetime),
             "state" => Some(Self::State),

@@ -297,8 +297,16 @@ impl Layout {
 ///
 /// That page shows the main actions, and folds the choice of picture.
 pub fn is_plain_simulator(run: &RunState, layout: &Layout) -> bool {
-    let is_guided = run.tour.is_some() || run.shown_lesson().is_some() || run.shown_lab().is_some();
-    !is_guided && !layout.is_narrow && !layout.is_embedded && !layout.shows(Tool::Program)
+    !is_guided(run) && !layout.is_narrow && !layout.is_embedded && !layout.shows(Tool::Program)
+}
+
+/// Returns whether the page is a run in a frame, without a tour, a lesson or a lab. That page is a figure of a fixed height.
+pub fn is_compact(run: &RunState, layout: &Layout) -> bool {
+    layout.is_embedded && !is_guided(run)
+}
+
+fn is_guided(run: &RunState) -> bool {
+    run.tour.is_some() || run.shown_lesson().is_some() || run.shown_lab().is_some()
 }
 
 /// Returns whether the debugger is available: the run's protocol is a JavaScript program, and the editor is open.

@@ -27,7 +27,7 @@ pub use dispatcher::Dispatcher;
 pub use drafts::Drafts;
 pub use layout::{
     DialogKind, Layout, LayoutAction, MainPicture, SearchTab, Selection, SidePanel, Tool, has_debugger,
-    is_plain_simulator,
+    is_compact, is_plain_simulator,
 };
 pub use notices::{Notice, NoticeAction, Notices, Offer, Severity};
 pub use provider::{

@@ -72,3 +72,8 @@ pub fn copy_to_clipboard(text: &str) -> impl Future<Output = bool> + use<> {
         }
     }
 }
+
+/// Returns the window's width in CSS pixels, with its scroll bar, as a media query sees it.
+pub fn window_width() -> f64 {
+    window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or_default()
+}

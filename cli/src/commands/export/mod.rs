@@ -2,6 +2,7 @@
 
 mod files;
 pub(super) mod fonts;
+mod tag;
 
 use crate::args::values;
 use crate::error::{Result, Status, error};
@@ -12,6 +13,7 @@ use crate::work::{self, Monitor, TimeLimit};
 use playground_export::{Format, Options, Progress, Request, Steps, Subject, WIDTH, WIDTH_MAX, WIDTH_MIN};
 use playground_service::Task;
 use std::path::{Path, PathBuf};
+use tag::Tag;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -20,22 +22,24 @@ Examples:
   quorum export pbft --figure -o pbft.gif
   quorum export raft --stage --at 130 --grey -o stage.svg
   quorum export raft/figure-8 --from 20 --to 60 -o figure-8.png
-  quorum export my-run.txt --format mermaid";
+  quorum export my-run.txt --format mermaid
+  quorum export paxos/duel@40 --format html";
 
-const FORMATS: [(&str, Format, &str); 6] = [
+const FORMATS: [(&str, Format, &str); 7] = [
     ("svg", Format::Svg, "a vector picture"),
     ("png", Format::Png, "a picture at 288 dpi"),
     ("pdf", Format::Pdf, "a page for each picture"),
     ("gif", Format::Gif, "an animation"),
     ("mermaid", Format::Mermaid, "a sequence diagram (.mmd)"),
     ("shiviz", Format::Shiviz, "a log with vector clocks (.log)"),
+    ("html", Format::Html, "a <quorum-playground> tag with its still picture"),
 ];
 const STEPS: [(&str, Steps, &str); 2] = [
     ("all", Steps::All, "every step; the default of a GIF"),
     ("key", Steps::Key, "the first, the last, and those at which “Next event” stops"),
 ];
 
-/// Write a run as pictures, an animation, a Mermaid diagram or a ShiViz log
+/// Write a run as pictures, an animation, a Mermaid diagram, a ShiViz log or an HTML tag
 ///
 /// A picture shows the system's own figure (--figure), the topology (--stage), or else the space-time diagram. An export holds at
 /// most 2000 steps and 200 pictures; choose part of a longer run with --from and --to.
@@ -97,6 +101,8 @@ impl Export {
             }
             options.last = self.at.or(Some(opened.opens_at));
         }
+        let tag =
+            (options.format == Format::Html).then(|| Tag::new(&run, &opened, &mut options)).transpose()?;
         let is_numbered = options.has_numbered_files();
         let mut task =
             playground_export::Export::start(catalogue(), Request { run: opened.session.recipe(), options })?;
@@ -111,7 +117,10 @@ impl Export {
             return Ok(Status::Interrupted);
         }
 
-        let exported = task.report()?;
+        let mut exported = task.report()?;
+        if let Some(tag) = tag {
+            exported.files = vec![tag.around(&exported.files[0]).into()];
+        }
         if file.is_none() {
             console.print_user_text(&String::from_utf8_lossy(&exported.files[0]))?;
         }
@@ -128,11 +137,14 @@ impl Export {
     /// Returns the options that do not depend on the run, if the flags fit together.
     fn options(&self, file: Option<&Path>) -> Result<Options> {
         let format = self.format.or_else(|| format_of(file?)).ok_or_else(|| {
-            error!("wanted --format, or -o with a file that ends in .svg, .png, .pdf, .gif, .mmd or .log")
+            error!(
+                "wanted --format, or -o with a file that ends in .svg, .png, .pdf, .gif, .mmd, .log or .html"
+            )
         })?;
         let subject = match (self.figure, self.stage) {
             (true, _) => Subject::Figure,
             (_, true) => Subject::Topology,
+            _ if format == Format::Html => Subject::Embed,
             _ => Subject::SpaceTime,
         };
         let options = Options {

@@ -125,7 +125,7 @@ impl Arrangement {
 }
 
 /// Lays out a figure at the greatest magnification, up to `zoom_max`, at which the figure fits and loses nothing.
-fn magnify(figure: &Figure, canvas: &Canvas<'_>, zoom_max: f64) -> Magnified {
+pub(super) fn magnify(figure: &Figure, canvas: &Canvas<'_>, zoom_max: f64) -> Magnified {
     let plain =
         figures::draw(figure, &Canvas { height: (canvas.height - OVERHANG).max(HEIGHT_MIN), ..*canvas });
     for zoom in ZOOMS {
@@ -142,6 +142,11 @@ fn magnify(figure: &Figure, canvas: &Canvas<'_>, zoom_max: f64) -> Magnified {
         }
     }
     Magnified { picture: plain, zoom: 1.0 }
+}
+
+/// Returns whether a drawing lies within a canvas.
+pub(super) fn fits(Magnified { picture, zoom }: &Magnified, canvas: &Canvas<'_>) -> bool {
+    picture.width * zoom <= canvas.width + TOLERANCE && picture.height * zoom <= canvas.height + TOLERANCE
 }
 
 /// Returns the widths of two figures side by side; `None` if the figures are better stacked.

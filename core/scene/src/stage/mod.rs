@@ -1,6 +1,7 @@
 //! Divides the stage between the topology and the figures, and fits the figures into their part.
 
 mod arrangement;
+pub mod compact;
 pub(crate) mod zoom;
 
 pub(crate) use arrangement::OVERHANG;

@@ -13,7 +13,7 @@ use playground_engine::view::figure::{Figure, FigureBody};
 use playground_engine::view::{Annotations, Frame, Lens, Panel};
 use playground_scene::figures::{self, Canvas};
 use playground_scene::geometry::Rect;
-use playground_scene::stage::{Arrangement, Division, Magnified};
+use playground_scene::stage::{Arrangement, Division, Magnified, compact};
 use playground_scene::topology::{Placement, Still, still};
 use playground_scene::{Anchor, Color, Font, Picture, flow, svg};
 use std::collections::BTreeSet;
@@ -29,7 +29,7 @@ const DESKTOP_TOUR: (f64, f64) = (1424.0, 671.0);
 /// The magnification of a topology that a tour shows alone in that window.
 const TOUR_ZOOM: f64 = 21.6 / 13.0;
 /// The stage of a frame of 700 × 560 pixels.
-const FRAME: (f64, f64) = (684.0, 348.0);
+const FRAME: (f64, f64) = (684.0, 400.0);
 /// The width of the stage on a phone of 390 pixels, and the height that a figure aims at there.
 const PHONE: (f64, f64) = (374.0, 380.0);
 /// The height of a topology without a figure, as in a tour, on a phone of 390 × 664 pixels.
@@ -85,7 +85,7 @@ impl Opening {
         if self.figures.is_empty() {
             // The page puts the run's tables and charts beside the topology.
             let has_charts = self.frame.overview.iter().any(|panel| !matches!(panel, Panel::Facts { .. }));
-            let share = if has_charts && width > FRAME.0 { 0.66 } else { 1.0 };
+            let share = if has_charts { 0.66 } else { 1.0 };
             return self.topology(&self.annotations, share * width, height - LEGEND_HEIGHT);
         }
         let division =
@@ -130,12 +130,10 @@ impl Opening {
         markup
     }
 
-    /// Draws the stage of a frame, which has the first figure alone unless the topology is needed.
     fn in_frame(&self) -> String {
-        if self.has_only_logs() {
-            return self.side_by_side(FRAME, 0.0);
-        }
-        self.arranged(Rect { x: MARGIN, y: 0.0, w: FRAME.0 - 2.0 * MARGIN, h: FRAME.1 }, 1)
+        let picture = compact::still(&self.figures, &self.annotations, &[], &self.canvas(FRAME.0, FRAME.1));
+        let zoom = (100.0 * FRAME.1 / picture.height).floor().min(100.0) / 100.0;
+        placed(picture, zoom, 0.0, 0.0)
     }
 
     /// Draws the stage of a phone, which takes its height from its pictures. Returns its markup and that height.

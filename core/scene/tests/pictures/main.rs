@@ -3,6 +3,7 @@
 //! With `PICTURES=FOLDER`, the tests also write what they check as SVG files.
 
 mod cycle;
+mod embeds;
 mod figure_nodes;
 mod figures;
 mod findings;

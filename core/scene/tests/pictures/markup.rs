@@ -1,27 +1,33 @@
-//! Writes pictures as short SVG markup, for the generated files that the page loads. Colours stay CSS variables.
+//! Writes pictures as short SVG markup, for the generated files that the page loads. By default, colours stay CSS variables.
 
 use playground_scene::geometry::{Point, Rect};
-use playground_scene::{Form, Picture, Shape, flow, svg};
+use playground_scene::{Form, Palette, Picture, Shape, flow, svg};
 
 /// The SVG elements of a picture. Coordinates are rounded, to keep the file small.
 pub(crate) struct Markup {
     pub(crate) elements: String,
     pub(crate) height: f64,
     has_legend: bool,
+    palette: Option<Palette>,
 }
 
 impl Markup {
     pub(crate) fn of(picture: Picture) -> Self {
-        Self::new(picture, true)
+        Self::new(picture, true, None)
     }
 
     /// Leaves out the legend, and the height that the legend takes below the picture.
     pub(crate) fn without_legend(picture: Picture) -> Self {
-        Self::new(picture, false)
+        Self::new(picture, false, None)
     }
 
-    fn new(picture: Picture, has_legend: bool) -> Self {
-        let mut markup = Self { elements: String::new(), height: picture.height, has_legend };
+    /// Writes the colours themselves, for an image that is shown outside the page.
+    pub(crate) fn in_color(picture: Picture) -> Self {
+        Self::new(picture, true, Some(Palette::Color))
+    }
+
+    fn new(picture: Picture, has_legend: bool, palette: Option<Palette>) -> Self {
+        let mut markup = Self { elements: String::new(), height: picture.height, has_legend, palette };
         picture.shapes.into_iter().for_each(|shape| markup.add(shape, Point::default()));
         markup
     }
@@ -44,7 +50,7 @@ impl Markup {
             _ if is_plain => apply_offset(&mut shape),
             _ => {}
         }
-        let (name, mut attributes) = svg::element(&shape, None);
+        let (name, mut attributes) = svg::element(&shape, self.palette);
         // The attributes that repeat come first, and compress as one string.
         attributes.sort_by_key(|(name, _)| is_geometry(name));
         self.elements += &format!("<{name}");

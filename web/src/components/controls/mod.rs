@@ -21,4 +21,4 @@ pub use params::Switches;
 pub use picture_choice::{PictureChoice, shown_picture};
 pub use playback_row::{PlaybackButton, PlaybackRow, ThemeButton, rewind_buttons};
 pub use scenarios::ScenarioList;
-pub use transport::{Transport, TransportProps};
+pub use transport::{FullPageLink, Transport, TransportProps};

@@ -6,8 +6,8 @@ use super::{PictureChoice, ScenarioList};
 use crate::playback::LARGE_CLUSTER_NODES;
 use crate::playback::speed::Speed;
 use crate::state::{
-    DialogKind, LayoutAction, Placement, RunAction, SettingsAction, is_plain_simulator, use_dispatcher,
-    use_layout, use_query, use_run, use_settings,
+    DialogKind, LayoutAction, Placement, RunAction, SettingsAction, is_compact, is_plain_simulator,
+    use_dispatcher, use_layout, use_query, use_run, use_settings,
 };
 use crate::ui::{Button, Icon, Menu, Select, SelectProps};
 use yew::prelude::*;
@@ -23,6 +23,7 @@ pub(super) struct MoreControlsProps {
 #[component]
 pub(super) fn MoreControls(&MoreControlsProps { is_full }: &MoreControlsProps) -> Html {
     let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
+    let layout = use_layout();
     let may_replace_run = is_full && run.shown_lesson().is_none();
     html! {
         <>
@@ -42,6 +43,9 @@ pub(super) fn MoreControls(&MoreControlsProps { is_full }: &MoreControlsProps) -
             if may_replace_run {
                 <Button class="seed" icon={Icon::NewSeed} label={format!("Seed {}", run.recipe.seed)}
                     description="start a new run with a random seed" onclick={dispatcher.callback(RunAction::RestartWithRandomSeed)} />
+            }
+            if is_compact(&run, &layout) {
+                <PictureChoice />
             }
             if !query.embed {
                 <ViewSettings />

@@ -7,7 +7,9 @@ use crate::navigation::query::Controls;
 use crate::playback::Painter;
 use crate::playback::lesson::{LessonState, PAGE_ENDS};
 use crate::playback::summary::{live_status, why_no_step};
-use crate::state::{Dispatcher, RunAction, RunState, use_dispatcher, use_layout, use_query, use_run};
+use crate::state::{
+    Dispatcher, RunAction, RunState, is_compact, use_dispatcher, use_layout, use_query, use_run,
+};
 use crate::ui::{Icon, IconImage};
 use playground_engine::time::{MS, Time};
 use playground_engine::view::Idle;
@@ -27,14 +29,10 @@ pub fn Transport(TransportProps { children }: &TransportProps) -> Html {
     let (run, query, dispatcher) = (use_run(), use_query(), use_dispatcher());
     let layout = use_layout();
     let controls = query.controls.unwrap_or(if query.embed { Controls::Min } else { Controls::Full });
-    let end = html! {
-        if let Some(href) = (query.embed && !query.hides_links).then(|| run.full_page_url()).flatten() {
-            <a class="quiet full" {href} target="_blank" rel="noopener" title="Continue in the full page">
-                <IconImage icon={Icon::Full} />
-                <span class="hidden">{ "Open full page" }</span>
-            </a>
-        }
-    };
+    let is_compact = is_compact(&run, &layout);
+    // A figure has this link beside its title.
+    let has_link = query.embed && !is_compact && !query.hides_links;
+    let end = html! { if has_link { <FullPageLink /> } };
     let (play, [back, step, next]) = buttons(&run, &dispatcher);
     // A live cluster has its speed and size in the place of Next event.
     let moves = [Some(back), Some(step), Some(next).filter(|_| !run.is_live())];
@@ -48,11 +46,25 @@ pub fn Transport(TransportProps { children }: &TransportProps) -> Html {
         time: html! { <Clock painter={run.painter.clone()} /> },
         settings: html! { if has_settings { <LiveSettings /> } },
         end,
-        more: (controls != Controls::None)
+        more: (controls == Controls::Full || controls == Controls::Min && !is_compact)
             .then(|| html! { <MoreControls is_full={controls == Controls::Full} /> }),
         is_unfolded: layout.shows_all_controls,
     };
     row.render(&dispatcher)
+}
+
+/// The link from a frame to the same run in the full page.
+#[component]
+pub fn FullPageLink() -> Html {
+    let run = use_run();
+    html! {
+        if let Some(href) = run.full_page_url() {
+            <a class="quiet full" {href} target="_blank" rel="noopener" title="Continue in the full page">
+                <IconImage icon={Icon::Full} />
+                <span class="hidden">{ "Open full page" }</span>
+            </a>
+        }
+    }
 }
 
 /// Returns the *Play* button with its icon and label, and the *Back*, *Step* and *Next event* buttons.

@@ -2,6 +2,7 @@
 
 use crate::state::use_run;
 use playground_engine::view::figure::Figure;
+use playground_scene::stage::compact::main_figure;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -22,7 +23,7 @@ pub(super) fn use_choice(figures: Rc<Vec<Figure>>, has_choice: bool) -> Option<C
     has_choice.then(|| {
         let index = match *chosen {
             Some((id, index)) if id == run_id && index < count => index,
-            _ => figures.iter().position(|figure| figure.is_harmful).unwrap_or(0),
+            _ => main_figure(&figures),
         };
         let next = (index + 1) % count;
         let position = format!("{}/{count}", index + 1);

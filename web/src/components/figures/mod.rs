@@ -1,9 +1,11 @@
 //! A system's own figures, with their captions and their text for screen readers.
 
 mod choice;
+mod fitted;
 mod selectable;
 mod typical;
 
+pub use fitted::FittedFigure;
 pub use typical::use_typical_figures;
 
 use crate::state::{Scene, use_layout, use_run};

@@ -46,9 +46,13 @@ pub fn StepSummary() -> Html {
     // The last step of a task's setup could be mistaken for progress towards the goal.
     let task = run.shown_lesson().and_then(|state| state.active_task());
     let is_setup = task.is_some_and(|task| (1..=task.start.length).contains(&run.frame.step));
+    let has_caption = query.embed && !is_lesson && (is_at_start || has_ended(&run));
+    // An embedded scenario opens with its story alone, which says what will happen.
+    let has_sentence = !has_caption || !is_at_start && status.is_none();
+    let step = step.filter(|_| has_sentence);
     html! {
         <section class="why" aria-label="What just happened, and why">
-            <p {class}>
+            <p {class} hidden={!has_sentence}>
                 if let Some(status) = status {
                     { status }
                 } else if is_lesson {
@@ -66,7 +70,7 @@ pub fn StepSummary() -> Html {
                     { "Why?" }
                 </button>
             }
-            if query.embed && !is_lesson && (is_at_start || has_ended(&run)) {
+            if has_caption {
                 <Caption />
             } else if is_waiting {
                 <p class="why-full">{ live_status(run.entry, &run.frame, run.playing) }</p>

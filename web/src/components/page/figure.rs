@@ -54,9 +54,6 @@ pub(super) fn Figure() -> Html {
     let has_task = run.shown_lesson().is_some_and(|state| state.active_task().is_some());
     html! {
         <main class="figure">
-            if query.embed && is_free && run.shown_lab().is_none() {
-                <h1 class="hidden">{ run.title() }</h1>
-            }
             <LessonReturn />
             if query.question.is_some() && is_free {
                 <Question />
@@ -76,9 +73,6 @@ pub(super) fn Figure() -> Html {
                     // The debugger shows the failure itself.
                     if !is_tour && shown_picture(&run, &layout) != MainPicture::Debugger {
                         <Finding />
-                    }
-                    if query.embed && is_free {
-                        <PhaseRibbon />
                     }
                 </div>
             </div>
@@ -148,7 +142,7 @@ fn shows_topology(run: &RunState, layout: &Layout) -> bool {
 
 /// The main area: the chosen picture. The topology is the stage, or the large-cluster view if there are too many nodes for that.
 #[component]
-fn StageBox() -> Html {
+pub(super) fn StageBox() -> Html {
     let (scene, settings) = (use_scene(), use_settings());
     let (layout, run) = (use_layout(), use_run());
     let picture = shown_picture(&run, &layout);
@@ -204,7 +198,7 @@ fn OverviewLine() -> Html {
         is_free && query.controls != Some(Controls::None) && !run.entry.meta.switches.is_empty();
     let layout = use_layout();
     let is_editor_open = layout.shows(Tool::Program) || run.shown_lab().is_some();
-    // A frame has the phases under the picture, and a narrow page in its side panel.
+    // A narrow page has the phases in its side panel.
     let has_phases = !layout.is_narrow && !query.embed && !is_editor_open;
     let has_sketch = is_free && !query.embed && run.entry.meta.slug == drawing::SLUG;
     let offers_schedule =

@@ -5,6 +5,7 @@
 //!
 //! The picture must stay still. Only a tool, an unfolded control or a sentence of more than three lines takes room from it.
 
+mod compact;
 mod course;
 mod dialogs;
 mod figure;
@@ -23,8 +24,8 @@ mod tour;
 use super::keyboard::{use_keyboard_shortcuts, use_search_shortcut};
 use super::recording::RecordingPage;
 use crate::components::lazy::Lazy;
-use crate::navigation::query::PanelName;
-use crate::state::{use_dispatcher, use_layout, use_query, use_run};
+use crate::state::{is_compact, use_dispatcher, use_layout, use_query, use_run};
+use compact::{CompactFigure, TitleRow};
 use dialogs::Dialogs;
 use figure::Figure;
 use footer::Footer;
@@ -66,6 +67,7 @@ fn RunPage() -> Html {
     let lesson = run.shown_lesson();
     let is_guided = lesson.is_some() || run.tour.is_some();
     let is_side_folded = side_panel::is_folded(&run, &layout);
+    let is_compact = is_compact(&run, &layout);
     let flag = |is_set: bool| is_set.then_some("");
     html! {
         <div
@@ -78,9 +80,12 @@ fn RunPage() -> Html {
             data-live={flag(footer::shows_live_actions(&run, &query))}
             data-tour={flag(run.tour.is_some())}
             data-lesson={lesson.map(|state| if state.active_task().is_some() { "task" } else { "text" })}
-            data-stageless={flag(query.embed && !is_guided && !query.shows(PanelName::Stage, true))}
+            data-compact={flag(is_compact)}
+            data-stageless={flag(is_compact && query.stage_parts() == [false; 2])}
         >
-            if is_guided || !query.embed {
+            if is_compact {
+                <TitleRow />
+            } else {
                 <Header />
             }
             // Outside a lesson the Tab key reaches the controls before the many nodes of the picture.
@@ -89,7 +94,11 @@ fn RunPage() -> Html {
             } else {
                 <Footer />
             }
-            <Figure />
+            if is_compact {
+                <CompactFigure />
+            } else {
+                <Figure />
+            }
             if lesson.is_some() {
                 <Footer />
             }

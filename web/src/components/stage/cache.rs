@@ -69,26 +69,26 @@ impl GeometryCache {
     /// Returns the positions of the nodes on a stage of `size` CSS pixels.
     ///
     /// When a panel opens beside or under the stage, the nodes stay where they are as long as all remain visible.
-    /// On a slide the nodes are always placed for the current size.
+    /// With a `fixed_zoom`, as on a slide, the nodes are always placed for the current size.
     pub(super) fn geometry(
         &mut self,
         root: &Element,
         Scene { frame, annotations, .. }: &Scene,
         placement: Placement,
         size: (f64, f64),
-        slide_zoom: Option<f64>,
+        fixed_zoom: Option<f64>,
     ) -> Rc<Geometry> {
         let inputs = GeometryInputs {
             roster: Roster::of(frame, annotations),
             placement,
             size,
-            slide_zoom,
+            fixed_zoom,
             cuts: frame.cuts.clone(),
         };
         if let Some((_, geometry)) = self.last.as_ref().filter(|(last, _)| *last == inputs) {
             return geometry.clone();
         }
-        let zoom = slide_zoom.unwrap_or_else(|| text_scale(root));
+        let zoom = fixed_zoom.unwrap_or_else(|| text_scale(root));
         let (w, h) = (size.0 / zoom, size.1 / zoom);
         let page = dom::document().document_element().map(|page| (page.client_width(), page.client_height()));
         let page = page.unwrap_or_default();
@@ -99,7 +99,7 @@ impl GeometryCache {
             .is_some_and(|(last, _)| last.roster == inputs.roster && last.placement == placement);
         let unmoved = self
             .placed_for
-            .filter(|_| slide_zoom.is_none())
+            .filter(|_| fixed_zoom.is_none())
             .filter(|old| has_same_nodes && old.page == page && w <= old.w && h <= old.h * HEIGHT_GROWTH_MAX)
             .and_then(|old| place(old.w, old.h).cropped(w, h));
         let geometry = unmoved.unwrap_or_else(|| {
@@ -117,7 +117,7 @@ struct GeometryInputs {
     roster: Roster,
     placement: Placement,
     size: (f64, f64),
-    slide_zoom: Option<f64>,
+    fixed_zoom: Option<f64>,
     cuts: Arc<[CutLink]>,
 }
 
@@ -134,7 +134,7 @@ fn receiver(frame: &Frame, message: MessageId) -> Option<NodeId> {
 }
 
 /// Returns the factor by which the theme enlarges an element's text.
-fn text_scale(element: &Element) -> f64 {
+pub(super) fn text_scale(element: &Element) -> f64 {
     let style = dom::window().get_computed_style(element).ok().flatten();
     let size = style.and_then(|style| style.get_property_value("font-size").ok());
     let size = size.and_then(|size| size.strip_suffix("px")?.parse::<f64>().ok());

@@ -23,11 +23,12 @@ use crate::playback::PaintGuard;
 use crate::state::{Placement, Scene, use_layout, use_run};
 use crate::ui::hooks::{use_element_size_with, use_is_settled, use_latest};
 use animation::Animation;
-use cache::{DrawingCache, GeometryCache};
+use cache::{DrawingCache, GeometryCache, text_scale};
 use figure::{draw_figure, view};
 use input::{Input, Shown};
 use legend::Legend;
 use playground_engine::id::NodeId;
+use playground_scene::stage::compact;
 use playground_scene::topology::{Drawing, View, concerned_nodes, draw_guide};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -45,11 +46,14 @@ pub struct StageProps {
     /// The magnification on a slide, where the stage has no legend. Elsewhere the theme's font size sets the magnification.
     #[prop_or_default]
     pub slide_zoom: Option<f64>,
+    /// Whether the stage is part of an embedded figure, where it has no legend and shrinks to fit.
+    #[prop_or_default]
+    pub is_compact: bool,
 }
 
 /// The drawing of the run, with its legend.
 #[component]
-pub fn Stage(StageProps { scene, placement, slide_zoom }: &StageProps) -> Html {
+pub fn Stage(StageProps { scene, placement, slide_zoom, is_compact }: &StageProps) -> Html {
     let root = use_node_ref();
     let (run, layout) = (use_run(), use_layout());
     let size = use_element_size_with(&root, (run.id, layout, scene.annotations.topology_place));
@@ -61,7 +65,9 @@ pub fn Stage(StageProps { scene, placement, slide_zoom }: &StageProps) -> Html {
     let marked = use_concerned_nodes(scene);
 
     let drawing = size.zip(root.cast::<Element>()).map(|(size, root)| {
-        let geometry = geometries.borrow_mut().geometry(&root, scene, *placement, size, *slide_zoom);
+        let fitted = is_compact.then(|| text_scale(&root).min(compact::topology_zoom_max(size.0, size.1)));
+        let geometry =
+            geometries.borrow_mut().geometry(&root, scene, *placement, size, slide_zoom.or(fitted));
         drawings.borrow_mut().drawing(scene, geometry, &mut input.borrow_mut())
     });
     use_input_listeners(
@@ -76,8 +82,11 @@ pub fn Stage(StageProps { scene, placement, slide_zoom }: &StageProps) -> Html {
         drawing.as_ref().map(|drawing| View { marked: &marked, ..view(scene, drawing, &input.borrow()) });
     let guide =
         scene.suggested_cut.as_ref().zip(view).map(|(cut, view)| draw_guide(cut, &view.drawing.geometry));
-    let legend =
-        if slide_zoom.is_some() { Html::default() } else { legend.borrow_mut().draw(scene, view.as_ref()) };
+    let legend = if slide_zoom.is_some() || *is_compact {
+        Html::default()
+    } else {
+        legend.borrow_mut().draw(scene, view.as_ref())
+    };
     html! {
         <div class="stage">
             <div class={classes!("stage-figure", (!is_measured).then_some("is-unmeasured"))} ref={root}>

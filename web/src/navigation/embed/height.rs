@@ -1,9 +1,15 @@
 //! The height that the page asks of its host.
 //!
 //! The layout fills whatever frame it has, so its own height only repeats the frame's. The height asked for is therefore the sum
-//! of the parts that do not stretch, plus a preferred height for each part that does. Only figures that do not fit get more.
+//! of the parts that do not stretch, plus a preferred height for each part that does. Only a lesson's or a tour's figures that do not
+//! fit get more.
+//!
+//! The height of a run depends only on the frame's width and query, so that `quorum-playground.js` can reserve that height.
 
+use crate::navigation::location;
+use crate::navigation::query::Query;
 use crate::ui::dom;
+use playground_scene::stage::compact::BESIDE_WIDTH_MIN;
 use std::cell::Cell;
 use web_sys::Element;
 
@@ -16,7 +22,7 @@ const FIGURES_MAX_PX: i32 = 900;
 
 /// The preferred height of the side panel, which scrolls.
 const SIDE_PANEL_PX: i32 = 280;
-/// The minimum height of a layout with a stage.
+/// The minimum height of a lesson or a tour.
 const LAYOUT_MIN_PX: i32 = 420;
 /// The preferred height of the full page, without `embed=1`: all of its columns stretch.
 const FULL_PAGE_PX: i32 = 800;
@@ -27,6 +33,15 @@ const WIDE_LESSON_FROM_PX: i32 = 680;
 const WIDE_LESSON_PX: i32 = 660;
 /// The preferred height of a lab in one column.
 const NARROW_LAB_PX: i32 = 1_100;
+
+/// The height of a run's title, picture, sentence and playback row, if the topology stands beside the figure.
+const WIDE_RUN_PX: i32 = 560;
+/// The same in a narrower frame, with one picture and with two.
+const NARROW_RUN_PX: [i32; 2] = [530, 720];
+/// The height of a run's title, sentence and playback row.
+const STAGELESS_RUN_PX: i32 = 190;
+/// The height that the main actions of a live cluster add.
+const ACTIONS_PX: i32 = 56;
 
 /// The attribute of the layout that turns off the styles for low frames.
 const MEASURING: &str = "data-measuring";
@@ -40,6 +55,9 @@ pub(super) fn content_height_px() -> Option<i32> {
     if !layout.has_attribute("data-embed") && !layout.has_attribute("data-tour") {
         return Some(FULL_PAGE_PX);
     }
+    if layout.has_attribute("data-compact") {
+        return Some(run_height_px(&layout));
+    }
     let is_wide = window_width_px() >= WIDE_LESSON_FROM_PX;
     if layout.has_attribute("data-lab") {
         return Some(if is_wide { WIDE_LESSON_PX } else { NARROW_LAB_PX });
@@ -48,12 +66,30 @@ pub(super) fn content_height_px() -> Option<i32> {
         let stage_px = layout.query_selector(".stage-box").ok()??.client_height();
         return Some(WIDE_LESSON_PX.max(layout.client_height() - stage_px + tallest_figures_px()));
     }
-    let has_stage = !layout.has_attribute("data-stageless");
     // A low frame hides some parts. They count, since they are shown once the frame has grown.
     layout.set_attribute(MEASURING, "").ok()?;
-    let height = children_px(&layout, has_stage).ceil() as i32;
+    let height = children_px(&layout).ceil() as i32;
     layout.remove_attribute(MEASURING).ok()?;
-    Some(if has_stage { height.max(LAYOUT_MIN_PX) } else { height })
+    Some(height.max(LAYOUT_MIN_PX))
+}
+
+/// Returns the height of a run, with the parts that its query adds or its reader has opened.
+fn run_height_px(layout: &Element) -> i32 {
+    let base = match Query::parse(&location::query()).0.stage_parts() {
+        [false, false] => STAGELESS_RUN_PX,
+        _ if dom::window_width() >= BESIDE_WIDTH_MIN => WIDE_RUN_PX,
+        [has_topology, has_figure] => NARROW_RUN_PX[usize::from(has_topology && has_figure)],
+    };
+    let find = |selector| layout.query_selector(selector).ok().flatten();
+    let fixed = [(".action-row", ACTIONS_PX), (".side", SIDE_PANEL_PX)]
+        .map(|(part, px)| find(part).map_or(0, |_| px));
+    let measured = [".question", ".spacetime-box", ".more-controls"];
+    // Without a stage, the diagram takes whatever height the frame has.
+    let measured = measured.map(|part| match find(part) {
+        Some(_) if part == ".spacetime-box" && base == STAGELESS_RUN_PX => STAGE_MIN_PX,
+        part => part.map_or(0, |part| part.client_height()),
+    });
+    base + fixed.iter().chain(&measured).sum::<i32>()
 }
 
 /// Returns the height of the tallest figures that have not fitted at this width, or 0. It is remembered, because figures fill
@@ -74,17 +110,17 @@ fn tallest_figures_px() -> i32 {
 
 /// Returns the window's width. It includes a scrollbar, which a low frame may have.
 fn window_width_px() -> i32 {
-    dom::window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or_default() as i32
+    dom::window_width() as i32
 }
 
 /// Returns the sum of the preferred heights of an element's children, which stand in one column.
-fn children_px(parent: &Element, has_stage: bool) -> f64 {
+fn children_px(parent: &Element) -> f64 {
     let children = std::iter::successors(parent.first_element_child(), Element::next_element_sibling);
     let height = |child: Element| {
         let is = |class| child.class_list().contains(class);
         if is("figure") || is("picture") {
-            children_px(&child, has_stage)
-        } else if is("stage-box") && has_stage {
+            children_px(&child)
+        } else if is("stage-box") {
             (window_width_px() * STAGE_PERCENT / 100)
                 .clamp(STAGE_MIN_PX, STAGE_MAX_PX)
                 .max(tallest_figures_px())

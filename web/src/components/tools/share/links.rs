@@ -1,8 +1,6 @@
-//! The run's link, and the code that embeds it in another page. Both open at the current step.
+//! The run's link, which opens at the current step.
 
 use super::copy_with_notice;
-use super::snippet::Snippet;
-use super::snippet_form::SnippetForm;
 use crate::components::tools::program::on_save;
 use crate::navigation::preview;
 use crate::protocols;
@@ -51,26 +49,6 @@ pub(super) fn LongProgram() -> Html {
                 <input id="share-link" aria-label="Link without the program" readonly=true value={run.url()} onfocus={select_all_text} />
                 <button type="button" class="button primary" onclick={on_save(source.into(), &dispatcher)}>{ "Save the program" }</button>
             </div>
-        </>
-    }
-}
-
-/// The Embed tab: a form of options, and the resulting code for embedding the run in another page.
-#[component]
-pub(super) fn EmbedTab() -> Html {
-    let (run, dispatcher) = (use_run(), use_dispatcher());
-    let snippet = use_state(Snippet::default);
-    let code = snippet.code(&run.url(), &run.title());
-    let (value, set_snippet) = (code.clone(), snippet.setter());
-    let onclick = move |_| copy_with_notice(&dispatcher, &code, "embed code");
-    html! {
-        <>
-            <SnippetForm snippet={(*snippet).clone()} on_change={move |changed| set_snippet.set(changed)} />
-            <div class="field">
-                <textarea id="share-code" aria-label="Embed code" rows="6" readonly=true {value} onfocus={select_all_text} />
-                <button type="button" class="button primary" {onclick}>{ "Copy embed code" }</button>
-            </div>
-            <p class="fine">{ snippet.format.advice() }</p>
         </>
     }
 }

@@ -1,6 +1,7 @@
 //! The content of the share dialog: the run as a link, as embed code, as pictures, as text, and with a question.
 
 mod clipboard;
+mod embed_tab;
 mod export;
 mod links;
 mod page_link;
@@ -16,8 +17,9 @@ pub use standalone::SaveAsHtml;
 
 use crate::components::panel::ToolPanel;
 use crate::state::use_run;
+use embed_tab::EmbedTab;
 use export::ExportTab;
-use links::{EmbedTab, LinkTab, LongProgram};
+use links::{LinkTab, LongProgram};
 use page_link::PageLink;
 use question_form::QuestionForm;
 use run_text::RunText;

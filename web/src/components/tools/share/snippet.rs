@@ -1,5 +1,7 @@
 //! Writes the code that embeds a run in a page, a slide or a notebook.
 
+use playground_export::html::{self, escape};
+
 /// The script that gives each frame of the site the height that it asks for.
 const SIZING_LISTENER: &str = r#"<script>
   addEventListener("message", ({ source, data }) => {
@@ -34,6 +36,11 @@ impl Format {
         (Self::Jupyter, "Jupyter cell"),
     ];
 
+    /// Returns whether the code has a `<quorum-playground>` element.
+    pub(super) fn has_element(self) -> bool {
+        !matches!(self, Self::Frame | Self::SizedFrame)
+    }
+
     /// Returns a sentence on where to paste the code.
     pub(super) fn advice(self) -> &'static str {
         match self {
@@ -63,26 +70,29 @@ pub(super) struct Snippet {
     pub autoplay: bool,
     /// Whether the engine waits for a click.
     pub loads_on_click: bool,
+    /// Whether an element holds the still picture of its run.
+    pub has_still: bool,
 }
 
 impl Snippet {
     /// Returns the code for a run. `url` is its address in the full page, which may have a query.
-    pub(super) fn code(&self, url: &str, title: &str) -> String {
+    /// `still` is the HTML of its still picture, or empty.
+    pub(super) fn code(&self, url: &str, title: &str, still: &str) -> String {
         match self.format {
             Format::Frame => self.frame(url, title),
             Format::SizedFrame => format!("{}\n{SIZING_LISTENER}", self.frame(url, title)),
-            Format::Element => self.element(url, title),
+            Format::Element => self.element(url, title, still),
             Format::Slide => {
-                format!("<section>\n  {}\n</section>", self.element(url, title).replace('\n', "\n  "))
+                format!("<section>\n  {}\n</section>", self.element(url, title, still).replace('\n', "\n  "))
             }
             Format::Jupyter => {
-                format!("from IPython.display import HTML\nHTML('''{}''')", self.element(url, title))
+                format!("from IPython.display import HTML\nHTML('''{}''')", self.element(url, title, still))
             }
         }
     }
 
     /// Returns the parameters that differ from their defaults.
-    fn parameters(&self) -> impl Iterator<Item = (&'static str, &str)> {
+    fn parameters(&self) -> impl Iterator<Item = (&str, &str)> {
         let autoplay = match (self.autoplay, self.format) {
             (true, _) => "1",
             // A slide would play when it is shown.
@@ -113,17 +123,15 @@ impl Snippet {
         )
     }
 
-    fn element(&self, url: &str, title: &str) -> String {
+    fn element(&self, url: &str, title: &str, still: &str) -> String {
         let (page, query, fragment) = split(url);
         let site = escape(page.rsplit_once('/').map_or(page, |(folder, _)| folder));
         // The element reads a question or a lesson from the query of a whole URL.
-        let link = escape(if query.is_some() { url } else { fragment });
-        let options: String = self.parameters().map(|(name, value)| format!(" {name}=\"{value}\"")).collect();
-        format!(
-            "<script src=\"{site}/element/quorum-playground.js\" defer></script>\n\
-             <quorum-playground link=\"{link}\" label=\"{}\"{options}></quorum-playground>",
-            escape(title)
-        )
+        let link = if query.is_some() { url } else { fragment };
+        let tag =
+            html::element([("link", link), ("label", title)].into_iter().chain(self.parameters()), still);
+        // Without `defer`, the element has its height when the page is first painted.
+        format!("<script src=\"{site}/element/quorum-playground.js\"></script>\n{tag}")
     }
 }
 
@@ -134,21 +142,12 @@ fn split(url: &str) -> (&str, Option<&str>, &str) {
     (page, query, fragment)
 }
 
-/// Escapes an attribute's value, so that it is also safe inside a Python string.
-fn escape(text: &str) -> String {
-    text.replace('&', "&amp;")
-        .replace('"', "&quot;")
-        .replace('<', "&lt;")
-        .replace('\'', "&#39;")
-        .replace('\\', "&#92;")
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     fn code(format: Format, url: &str) -> String {
-        Snippet { format, theme: "dark".into(), ..Snippet::default() }.code(url, "A \"run\" <b>'''")
+        Snippet { format, theme: "dark".into(), ..Snippet::default() }.code(url, "A \"run\" <b>'''", "")
     }
 
     #[test]

@@ -10,13 +10,15 @@ type Choices = &'static [(&'static str, &'static str)];
 const CONTROLS: Choices = &[("", "Main controls"), ("full", "All controls"), ("none", "Play only")];
 const PANELS: Choices = &[
     ("", "Stage"),
+    ("topology,timeline", "Topology only"),
+    ("figure,timeline", "Protocol view only"),
     ("stage,spacetime", "Stage and diagram"),
     ("stage,timeline,state", "Stage and state"),
     ("stage,timeline,properties", "Stage and properties"),
     ("spacetime", "Diagram only"),
 ];
 const THEMES: Choices = &[
-    ("", "Reader’s theme"),
+    ("", "Automatic theme"),
     ("light", "Light"),
     ("dark", "Dark"),
     ("projector", "Projector"),
@@ -58,6 +60,13 @@ pub(super) fn SnippetForm(props: &SnippetFormProps) -> Html {
                 checked={snippet.loads_on_click}
                 on_change={props.setter::<bool>(|snippet, is_on| snippet.loads_on_click = is_on)}
             />
+            if snippet.format.has_element() {
+                <Checkbox
+                    label="Still picture"
+                    checked={snippet.has_still}
+                    on_change={props.setter::<bool>(|snippet, is_on| snippet.has_still = is_on)}
+                />
+            }
         </div>
     }
 }

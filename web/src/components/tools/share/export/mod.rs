@@ -91,7 +91,7 @@ fn file_stem(slug: &str, options: &Options) -> String {
     let subject = match (options.format, options.subject) {
         (Format::Mermaid, _) => "sequence",
         (Format::Shiviz, _) => "shiviz",
-        (_, Subject::Figure) => "figure",
+        (_, Subject::Figure | Subject::Embed) => "figure",
         (_, Subject::Topology) => "topology",
         (_, Subject::SpaceTime) => "space-time",
     };
@@ -108,7 +108,7 @@ fn advice(options: &Options) -> &'static str {
         Format::Pdf if options.series.is_some() => "A page for each picture, for overlays in beamer.",
         Format::Pdf => "For LaTeX and print.",
         Format::Png => "For any slide or document.",
-        Format::Svg => "Sharp at any size.",
+        Format::Svg | Format::Html => "Sharp at any size.",
         Format::Gif => "Each picture stays long enough to read.",
         Format::Mermaid => "A sequence diagram for Markdown.",
         Format::Shiviz => "A log with vector clocks.",

@@ -1,0 +1,104 @@
+//! A run in a frame, as a figure: a title, the topology, the system's figure and one sentence.
+
+use super::figure::StageBox;
+use crate::components::actions::Toolbar;
+use crate::components::controls::{FullPageLink, Switches, shown_picture};
+use crate::components::figures::FittedFigure;
+use crate::components::large_cluster::{self, LargeCluster};
+use crate::components::narration::{Announcer, Finding, StepSummary, variant_label};
+use crate::components::question::Question;
+use crate::components::spacetime::Timeline;
+use crate::components::stage::Stage;
+use crate::navigation::query::Controls;
+use crate::state::{MainPicture, use_layout, use_query, use_run, use_scene, use_settings};
+use crate::ui::dom;
+use crate::ui::focus::STAGE_ID;
+use crate::ui::hooks::use_element_size;
+use playground_scene::stage::compact;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The title, the faulty variant, and the link to the full page.
+#[component]
+pub(super) fn TitleRow() -> Html {
+    let (run, query) = (use_run(), use_query());
+    let title = match &query.label {
+        // The author's title is about the run that the frame opened.
+        Some(label) if run.branch == 0 => label.clone(),
+        _ => run.title(),
+    };
+    html! {
+        <header class="title-row">
+            <h1>{ title }</h1>
+            if let Some(label) = variant_label(&run.frame.twins) {
+                <p class="why-twin">{ label }</p>
+            }
+            if !query.hides_links {
+                <FullPageLink />
+            }
+        </header>
+    }
+}
+
+/// The main column.
+#[component]
+pub(super) fn CompactFigure() -> Html {
+    let (run, query, layout) = (use_run(), use_query(), use_layout());
+    let has_switches = query.controls.map_or(run.is_live(), |controls| controls == Controls::Full);
+    // With all controls the reader can choose another picture.
+    let is_other_picture =
+        !matches!(shown_picture(&run, &layout), MainPicture::Figure | MainPicture::Topology);
+    html! {
+        <main class="figure">
+            if query.question.is_some() {
+                <Question />
+            }
+            if has_switches && !run.entry.meta.switches.is_empty() {
+                <div class="overview-line"><div class="switches"><Switches /></div></div>
+            }
+            <div class="picture">
+                if is_other_picture {
+                    <StageBox />
+                } else {
+                    <CompactStage />
+                }
+                <div class="picture-foot">
+                    <Toolbar />
+                    <Finding />
+                </div>
+            </div>
+            <StepSummary />
+            <Timeline />
+        </main>
+    }
+}
+
+/// The topology with the figure, or the one that the query names. A system without a figure always has its topology.
+#[component]
+fn CompactStage() -> Html {
+    let (run, query, layout) = (use_run(), use_query(), use_layout());
+    let (scene, settings, node) = (use_scene(), use_settings(), use_node_ref());
+    // The place of the topology depends on the frame's width, so a new size must render again.
+    use_element_size(&node);
+    let [wants_topology, wants_figure] = query.stage_parts();
+    let has_figure = wants_figure && shown_picture(&run, &layout) == MainPicture::Figure;
+    let mut placed = scene.clone();
+    if has_figure {
+        Rc::make_mut(&mut placed.annotations).topology_place = compact::topology_place(dom::window_width());
+    }
+    html! {
+        <div class="stage-box" id={STAGE_ID} tabindex="-1" ref={node}>
+            if has_figure && !wants_topology {
+                // The stage has its own announcer.
+                <Announcer {scene} />
+            } else if large_cluster::is_needed(&scene.frame) {
+                <LargeCluster {scene} />
+            } else {
+                <Stage scene={placed} placement={settings.placement} is_compact=true />
+            }
+            if has_figure {
+                <FittedFigure />
+            }
+        </div>
+    }
+}
