@@ -48,16 +48,21 @@
     }
     @media screen {
       .dark { color-scheme: dark; }
-      .dark img { filter: invert(0.92) hue-rotate(180deg); }
+      .dark figure { filter: invert(0.92) hue-rotate(180deg); }
     }
     iframe, .placeholder { position: absolute; inset: 0; box-sizing: border-box; width: 100%; height: 100%; border: 0; }
     .placeholder {
       display: grid; place-content: center; gap: 8px; padding: clamp(12px, 4cqw, 28px); background: Canvas; color: CanvasText;
     }
-    img { position: absolute; inset: 0; width: 100%; height: 100%; object-fit: contain; object-position: top; background: #fff; }
-    img ~ .title { visibility: hidden; }
+    figure { position: absolute; inset: 0; display: flex; flex-direction: column; margin: 0; background: #fff; color: #1b1d20; }
+    figcaption:not(:empty) { padding: 8px 16px 0; font-weight: 600; }
+    img { flex: 1 1 0; min-height: 0; width: 100%; object-fit: contain; object-position: top; }
+    figure ~ .title { visibility: hidden; }
     [role="status"] { position: absolute; inset: auto 0 0; }
-    @media print { button, [role="status"] { display: none; } }
+    @media print {
+      .box { max-height: min(460px, 75cqw); }
+      button, [role="status"] { display: none; }
+    }
     .title { font-size: 20px; font-weight: 600; line-height: 1.25; }
     .title, [role="status"] { text-align: center; }
     p { margin: 0; min-height: 44px; align-content: center; white-space: pre-wrap; overflow-wrap: anywhere; }
@@ -168,13 +173,14 @@
    * @returns {[number, number]}
    */
   function reservedHeights(element) {
-    if (element.hasAttribute("lesson")) return [660, 660];
+    if (element.hasAttribute("lesson")) return [660, 1000];
     const panels = (element.getAttribute("panel") ?? "stage").split(",");
     const has = (/** @type {string[]} */ ...names) => names.some((name) => panels.includes(name));
-    const isLive = (element.getAttribute("link") ?? element.getAttribute("scenario") ?? "").endsWith("/live");
-    const actions = isLive && element.getAttribute("controls") !== "none" ? 56 : 0;
-    const extra = actions + (has("state", "log", "properties", "measures") ? 280 : 0);
-    const stageless = 190 + extra + (has("spacetime") ? 340 : 0);
+    let extra = has("spacetime") ? 120 : 0;
+    if (element.getAttribute("controls") === "full") extra += 110;
+    if (element.hasAttribute("question")) extra += 70;
+    if (has("state", "log", "properties", "measures")) extra += 280;
+    const stageless = (has("spacetime") ? 410 : 190) + extra;
     if (!has("stage", "topology", "figure")) return [stageless, stageless];
     return [560 + extra, (has("stage") || (has("topology") && has("figure")) ? 720 : 530) + extra];
   }
@@ -188,7 +194,7 @@
     #box = Object.assign(document.createElement("div"), { className: "box", tabIndex: -1 });
     #placeholder = Object.assign(document.createElement("div"), { className: "placeholder" });
     #title = Object.assign(document.createElement("p"), { className: "title" });
-    /** @type {HTMLImageElement | undefined} */
+    /** @type {HTMLElement | undefined} */
     #picture;
     #sizeSheet = new CSSStyleSheet();
     /** @type {Connection | undefined} */
@@ -345,12 +351,16 @@
      * @param {import("./source.js").Picture[]} pictures
      */
     #showPicture([first, ...others]) {
-      const picture = Object.assign(document.createElement("img"), first);
+      if (!first) return;
+      const image = Object.assign(document.createElement("img"), { src: first.src, alt: first.alt });
       const generation = this.#generation;
-      picture.addEventListener("load", () => {
-        if (generation === this.#generation) this.#placeholder.prepend((this.#picture = picture));
+      image.addEventListener("load", () => {
+        if (generation !== this.#generation) return;
+        this.#picture = document.createElement("figure");
+        this.#picture.append(Object.assign(document.createElement("figcaption"), { textContent: first.caption }), image);
+        this.#placeholder.prepend(this.#picture);
       });
-      picture.addEventListener("error", () => generation === this.#generation && this.#showPicture(others));
+      image.addEventListener("error", () => generation === this.#generation && this.#showPicture(others));
     }
 
     /** @param {Node[]} footer */
@@ -502,9 +512,6 @@
       const rules = [`.box { height: ${wide}px; }`, `@container (width < ${WIDE_FROM_PX}px) { .box { height: ${narrow}px; } }`];
       // A slide does not scroll. This leaves room for a heading on a slide of the default size.
       if (this.closest(".reveal .slides") && !this.hasAttribute("height")) rules.push(":host { max-height: 560px; }");
-      // On paper a run has no controls, and two plain figures fit on one page.
-      const isPlain = !["height", "lesson", "panel"].some((name) => this.hasAttribute(name)) && !this.#excessPx;
-      if (isPlain) rules.push("@media print { .box { max-height: 460px; } }");
       this.#sizeSheet.replaceSync(rules.join(" "));
     }
 

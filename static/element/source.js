@@ -11,7 +11,7 @@
  * @property {string} [address] Where the lesson came from.
  */
 
-/** @typedef {{ src: string, alt: string }} Picture A still picture with its text alternative. */
+/** @typedef {{ src: string, alt: string, caption: string }} Picture A still picture, with a title that the picture itself lacks. */
 
 /** @typedef {(element: HTMLElement, site: URL) => Promise<Source & { title: string, pictures: Picture[] }>} SourceReader */
 
@@ -153,9 +153,10 @@
     const [, slug, scenario] = /^([a-z\d-]+)(?:\/([a-z\d-]+))?$/.exec(source.isLesson ? "" : subject(source)) ?? [];
     const isAtOpening = !element.hasAttribute("step") && !source.fragment?.includes("@");
     const names = [isAtOpening && scenario && scenario !== "live" && `${slug}.${scenario}`, !slug?.startsWith("js-") && slug];
-    const posters = names.filter(Boolean).map((name) => ({ src: new URL(`element/posters/${name}.svg`, site).href, alt }));
+    const caption = element.getAttribute("label") ?? "";
+    const posters = names.filter(Boolean).map((name) => ({ src: new URL(`element/posters/${name}.svg`, site).href, alt, caption }));
     const own = element.querySelector("img");
-    return own ? [{ src: own.src, alt: own.alt }, ...posters] : posters;
+    return own ? [{ src: own.src, alt: own.alt, caption: "" }, ...posters] : posters;
   }
 
   /** @type {SourceReader} */

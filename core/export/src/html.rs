@@ -2,6 +2,7 @@
 
 use crate::Size;
 use base64ct::{Base64, Encoding};
+pub use playground_scene::stage::compact::story;
 
 /// Returns the tag with these attributes. `still` is an export in [`Format::Html`](crate::Format::Html), or empty.
 ///

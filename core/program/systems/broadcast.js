@@ -501,7 +501,7 @@ export default {
   scenarios: {
     relay: {
       title: "A relay saves the message",
-      caption: "n1 crashes when only its copy for n2 is out. n2 relays it, so n3 delivers it too.",
+      caption: "n1 crashes, and only its copy for n2 arrives. n2 relays it, so n3 delivers it too.",
       run: crashAfterOneCopy(),
     },
     "best-effort": {
@@ -840,7 +840,7 @@ function topology(nodes, { params: { mode } }) {
   const cards = nodes.map((node) => {
     const { id, state } = node;
     const isSequencer = mode === "sequencer" && id === SEQUENCER;
-    const role = state.status === "failed" ? "out for good" : isSequencer ? "sequencer" : "replica";
+    const role = state.status === "failed" ? "out: crashed once" : isSequencer ? "sequencer" : "replica";
     const epoch = mode === "lamport" && isCorrect(node) ? { text: `clock ${state.clock}` } : null;
     return { role, leader: isSequencer && isCorrect(node), epoch, value: `value ${state.value}` };
   });
@@ -920,7 +920,7 @@ function deliveryOrder(nodes, run) {
     graph: {
       heading: "place",
       columns: places.map((place) => place + 1),
-      rows: nodes.map((node) => (isCorrect(node) ? node.id : `${node.id}, ${node.up ? "out for good" : "crashed"}`)),
+      rows: nodes.map((node) => (isCorrect(node) ? node.id : `${node.id}, ${node.up ? "crashed once" : "crashed"}`)),
       nodes: cells,
       edges,
     },

@@ -1,8 +1,8 @@
 //! Runs as figures in a course page: their height, their theme, their still pictures, and small frames.
 
 use crate::element::{IDLE_PAGE, VISIT, event, host_folder, open_host};
-use crate::steps::{click_text, from_header, is_shown, place, ready, set_value, settle};
-use anyhow::{Context, Result};
+use crate::steps::{click_text, from_header, is_shown, place, ready, settle};
+use anyhow::Context;
 use playground_tests::{Page, Visit};
 use serde_json::json;
 
@@ -10,7 +10,7 @@ use serde_json::json;
 const FIGURES: [&str; 5] = [
     "scenario=raft/live",
     "scenario=quorum/old-read panel=topology,timeline",
-    "scenario=paxos/duel@40",
+    "scenario=paxos/duel@40 controls=full panel=stage,spacetime",
     "scenario=pbft/silent-primary",
     "scenario=two-phase-commit/one-no panel=stage,timeline,state",
 ];
@@ -71,7 +71,7 @@ fn a_small_frame_has_its_cluster_its_figure_and_a_usable_timeline() {
     VISIT.run("small-frames", IDLE_PAGE, |page| {
         for (visit, run) in [
             (Visit::phone().still().sized(320, 720), "pbft/silent-primary@30"),
-            (Visit::phone().still().sized(320, 776), "raft/live"),
+            (Visit::phone().still().sized(320, 720), "raft/live"),
             (Visit::wide().still().sized(640, 400), "raft/figure-8@40"),
         ] {
             page.become_viewer(&visit)?;
@@ -88,6 +88,9 @@ fn a_small_frame_has_its_cluster_its_figure_and_a_usable_timeline() {
             )?;
             assert_eq!(outside, 0, "{run}");
         }
+        page.eval("dispatchEvent(new Event('beforeprint'))")?;
+        page.wait_until("return document.querySelector('.printed')?.textContent.startsWith('Raft · Figure 8')")?;
+        assert_eq!(page.count(".printed .node-card")?, 6);
         Ok(())
     });
 }
@@ -99,7 +102,6 @@ fn the_share_dialog_writes_a_tag_whose_still_picture_shows_before_it_loads() {
         ready(page)?;
         from_header(page, "Share")?;
         click_text(page, ".share-tabs button", "Embed")?;
-        set_value(page, ".snippet-format", "2")?;
         click_text(page, ".snippet-form label", "Load on click")?;
         click_text(page, ".snippet-form label", "Still picture")?;
         page.wait_until("return document.querySelector('#share-code').value.includes('<img')")?;

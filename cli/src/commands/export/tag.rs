@@ -31,7 +31,7 @@ impl Tag {
         let system = entry.meta.title;
         let title = scenario.map_or(system.into(), |scenario| format!("{system} · {}", scenario.title));
         let is_opening = matches!(run, Run::Address(Address { step: None, .. })) && step == opened.opens_at;
-        options.caption = scenario.filter(|_| is_opening).map(|scenario| scenario.caption.into());
+        options.caption = scenario.filter(|_| is_opening).map(|scenario| html::story(scenario.caption));
         Ok(Self {
             link: format!("{}@{step}", recipe.to_link()),
             label: options.title.get_or_insert(title).clone(),

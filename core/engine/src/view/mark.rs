@@ -64,7 +64,7 @@ impl MarkKind {
     /// Returns the default names, used unless the protocol defines its own.
     pub const fn words(self) -> MarkWords {
         const WORDS: [MarkWords; 8] = [
-            ["election", "election", "elections"],
+            ["election", "election won", "elections won"],
             ["commit", "commit", "commits"],
             ["new term", "new term", "new terms"],
             ["loss", "loss", "losses"],

@@ -97,6 +97,11 @@ pub fn still(figures: &[Figure], annotations: &Annotations, marked: &[NodeId], r
     )
 }
 
+/// Returns the text under the still picture of a scenario's opening step, given the scenario's caption.
+pub fn story(caption: &str) -> String {
+    format!("In this scenario: {caption}")
+}
+
 /// Returns the figure without the logs under it, unless the room is high enough for both.
 fn simplified<'a>(figure: &'a Figure, room: &Canvas<'_>) -> Cow<'a, Figure> {
     let mut figure = Cow::Borrowed(figure);

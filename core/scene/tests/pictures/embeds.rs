@@ -103,7 +103,8 @@ fn each_scenario_has_a_current_poster_and_is_whole_in_a_frame_of_any_width() {
         for (index, scenario) in entry.scenarios.iter().enumerate() {
             let session = &mut *entry.scenario(scenario.id).unwrap().session;
             let title = format!("{system} · {}", scenario.title);
-            check_poster(format!("{slug}.{}.svg", scenario.id), poster(session, &title, scenario.caption));
+            let story = compact::story(scenario.caption);
+            check_poster(format!("{slug}.{}.svg", scenario.id), poster(session, &title, &story));
             for step in [session.present(), session.length()] {
                 session.seek(step);
                 for frame in FRAMES {

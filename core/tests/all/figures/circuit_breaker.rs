@@ -30,7 +30,7 @@ fn open_breakers_block_calls_to_a_server_that_has_recovered() {
         figures[0].conclusion,
         "An open breaker makes calls fail fast, even though s1 is healthy now."
     );
-    assert_eq!(figures[1].conclusion, "In the last second measured, the load was 2 and the goodput 0.");
+    assert_eq!(figures[1].conclusion, "At the last measurement, the load was 2 and the goodput 0.");
 }
 
 #[test]

@@ -34,8 +34,7 @@ fn pbft_blames_the_replicas_and_the_sequence_number_of_the_verdict() {
     assert_eq!(example.nodes, [NodeId(2), NodeId(3)]);
     assert_eq!(
         session.figures()[0].conclusion,
-        "n3 executed c1’s x ← 1 and n4 executed c2’s x ← 10 at sequence number 2: two correct replicas disagree. \
-         The diagram shows sequence number 1, where correct replicas disagree too."
+        "n3 executed c2’s x ← 10 and n4 executed c1’s x ← 1 at sequence number 1: two correct replicas disagree."
     );
     let frame = session.frame(&Lens::BARE);
     let contradicts = |sentence| example.is_contradicted_by(sentence, 83, frame.roster());

@@ -117,8 +117,7 @@ fn two_byzantine_replicas_of_four_cause_disagreement() {
     assert!(figure.body.describe().iter().any(|line| line == forgery));
     assert_eq!(
         figure.conclusion,
-        "n3 executed c1’s x ← 1 and n4 executed c2’s x ← 10 at sequence number 2: two correct replicas disagree. \
-         The diagram shows sequence number 1, where correct replicas disagree too."
+        "n3 executed c2’s x ← 10 and n4 executed c1’s x ← 1 at sequence number 1: two correct replicas disagree."
     );
     assert!(figure.is_harmful);
 }

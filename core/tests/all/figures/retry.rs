@@ -121,7 +121,7 @@ fn the_tour_ends_with_goodput_in_its_chart() {
     let entry = playground_core::registry::find("retry").unwrap();
     let tour = entry.tour.unwrap();
     let (_, mut session) = crate::tours::tell(entry, tour, tour.seed, &mut |_| ());
-    expect_test::expect!["In the last second measured, the load was 10 and the goodput 1."]
+    expect_test::expect!["At the last measurement, the load was 10 and the goodput 1."]
         .assert_eq(&session.figures()[1].conclusion);
 }
 

@@ -14,4 +14,4 @@ pub use announcer::{Announcer, AnnouncerProps};
 pub use caption::{Caption, StoryLine, has_ended};
 pub use findings::{Finding, worst_finding};
 pub use ribbon::PhaseRibbon;
-pub use step_summary::{StepSummary, variant_label};
+pub use step_summary::{StepSummary, plain_summary, variant_label};

@@ -7,6 +7,7 @@ use crate::playback::summary::{is_routine, live_status, main_reason, sentence, s
 use crate::state::{LayoutAction, RunState, Scene, Selection, use_query, use_run, use_scene};
 use playground_engine::action::Command;
 use playground_engine::view::{Frame, Idle, Sentence, Span, StepView};
+use playground_scene::stage::compact;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -78,6 +79,16 @@ pub fn StepSummary() -> Html {
                 <p class="why-full">{ reason }</p>
             }
         </section>
+    }
+}
+
+/// Returns the text under a still picture of the run: a scenario's story where it opens, or else the step's outcome or sentence.
+pub fn plain_summary(run: &RunState) -> String {
+    match run.scenario.filter(|_| is_at_scenario_start(run) && run.shown_lesson().is_none()) {
+        Some(scenario) => compact::story(scenario.caption),
+        None if run.frame.last.is_none() => "Nothing has happened yet.".into(),
+        None => outcome(&run.findings, run.frame.step)
+            .map_or_else(|| summary_sentence(&run.frame).plain(), |text| text + "."),
     }
 }
 

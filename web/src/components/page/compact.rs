@@ -9,9 +9,8 @@ use crate::components::narration::{Announcer, Finding, StepSummary, variant_labe
 use crate::components::question::Question;
 use crate::components::spacetime::Timeline;
 use crate::components::stage::Stage;
-use crate::navigation::query::Controls;
-use crate::state::{MainPicture, use_layout, use_query, use_run, use_scene, use_settings};
-use crate::ui::dom;
+use crate::navigation::query::{Controls, Query};
+use crate::state::{MainPicture, RunState, use_layout, use_query, use_run, use_scene, use_settings};
 use crate::ui::focus::STAGE_ID;
 use crate::ui::hooks::use_element_size;
 use playground_scene::stage::compact;
@@ -22,14 +21,9 @@ use yew::prelude::*;
 #[component]
 pub(super) fn TitleRow() -> Html {
     let (run, query) = (use_run(), use_query());
-    let title = match &query.label {
-        // The author's title is about the run that the frame opened.
-        Some(label) if run.branch == 0 => label.clone(),
-        _ => run.title(),
-    };
     html! {
         <header class="title-row">
-            <h1>{ title }</h1>
+            <h1>{ title(&run, &query) }</h1>
             if let Some(label) = variant_label(&run.frame.twins) {
                 <p class="why-twin">{ label }</p>
             }
@@ -40,14 +34,21 @@ pub(super) fn TitleRow() -> Html {
     }
 }
 
+/// Returns the title of an embedded run or lesson.
+pub(super) fn title(run: &RunState, query: &Query) -> String {
+    match (&query.label, run.guide()) {
+        // The author's title is about the run that the frame opened.
+        (Some(label), _) if run.branch == 0 => label.clone(),
+        (_, Some(guide)) => guide.title.to_string(),
+        _ => run.title(),
+    }
+}
+
 /// The main column.
 #[component]
 pub(super) fn CompactFigure() -> Html {
-    let (run, query, layout) = (use_run(), use_query(), use_layout());
+    let (run, query) = (use_run(), use_query());
     let has_switches = query.controls.map_or(run.is_live(), |controls| controls == Controls::Full);
-    // With all controls the reader can choose another picture.
-    let is_other_picture =
-        !matches!(shown_picture(&run, &layout), MainPicture::Figure | MainPicture::Topology);
     html! {
         <main class="figure">
             if query.question.is_some() {
@@ -57,11 +58,7 @@ pub(super) fn CompactFigure() -> Html {
                 <div class="overview-line"><div class="switches"><Switches /></div></div>
             }
             <div class="picture">
-                if is_other_picture {
-                    <StageBox />
-                } else {
-                    <CompactStage />
-                }
+                <CompactStage />
                 <div class="picture-foot">
                     <Toolbar />
                     <Finding />
@@ -75,16 +72,20 @@ pub(super) fn CompactFigure() -> Html {
 
 /// The topology with the figure, or the one that the query names. A system without a figure always has its topology.
 #[component]
-fn CompactStage() -> Html {
+pub(super) fn CompactStage() -> Html {
     let (run, query, layout) = (use_run(), use_query(), use_layout());
     let (scene, settings, node) = (use_scene(), use_settings(), use_node_ref());
-    // The place of the topology depends on the frame's width, so a new size must render again.
-    use_element_size(&node);
+    let width = use_element_size(&node).map_or(0.0, |(width, _)| width);
+    // With all controls, or in a lesson, the reader can choose another picture.
+    if !matches!(shown_picture(&run, &layout), MainPicture::Figure | MainPicture::Topology) {
+        return html! { <StageBox /> };
+    }
     let [wants_topology, wants_figure] = query.stage_parts();
     let has_figure = wants_figure && shown_picture(&run, &layout) == MainPicture::Figure;
     let mut placed = scene.clone();
     if has_figure {
-        Rc::make_mut(&mut placed.annotations).topology_place = compact::topology_place(dom::window_width());
+        Rc::make_mut(&mut placed.annotations).topology_place =
+            compact::topology_place(width + 2.0 * compact::GAP);
     }
     html! {
         <div class="stage-box" id={STAGE_ID} tabindex="-1" ref={node}>

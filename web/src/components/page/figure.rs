@@ -1,5 +1,6 @@
 //! The main column: the stage, with what stands over, beside and under it.
 
+use super::compact::CompactStage;
 use super::guide::LessonReturn;
 use super::lesson::{NodeRow, figure_lacks_goal_nodes};
 use super::side_panel::is_folded;
@@ -62,7 +63,11 @@ pub(super) fn Figure() -> Html {
                 <OverviewLine />
             }
             <div class="picture">
-                <StageBox />
+                if query.embed && run.shown_lesson().is_some() && run.shown_lab().is_none() {
+                    <CompactStage />
+                } else {
+                    <StageBox />
+                }
                 <div class="picture-foot">
                     <div class="node-bar">
                         if has_task && !shows_topology(&run, &layout) {

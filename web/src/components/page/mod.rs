@@ -17,6 +17,7 @@ mod lesson;
 mod notices;
 pub mod parts;
 mod present;
+mod printed;
 mod related;
 mod side_panel;
 mod tour;
@@ -34,6 +35,7 @@ use lab::LabPage;
 use lesson::{LessonCard, LoadingPage};
 use notices::NoticeList;
 use present::PresentPage;
+use printed::Printed;
 use side_panel::Side;
 use yew::prelude::*;
 
@@ -104,6 +106,9 @@ fn RunPage() -> Html {
             }
             if !is_guided && !is_side_folded {
                 <Side />
+            }
+            if query.embed {
+                <Printed />
             }
             <Dialogs />
         </div>

@@ -1,13 +1,12 @@
 //! The height that the page asks of its host.
 //!
 //! The layout fills whatever frame it has, so its own height only repeats the frame's. The height asked for is therefore the sum
-//! of the parts that do not stretch, plus a preferred height for each part that does. Only a lesson's or a tour's figures that do not
-//! fit get more.
+//! of the parts that do not stretch, plus a preferred height for each part that does. Only a tour's figures that do not fit get more.
 //!
 //! The height of a run depends only on the frame's width and query, so that `quorum-playground.js` can reserve that height.
 
 use crate::navigation::location;
-use crate::navigation::query::Query;
+use crate::navigation::query::{Controls, PanelName, Query};
 use crate::ui::dom;
 use playground_scene::stage::compact::BESIDE_WIDTH_MIN;
 use std::cell::Cell;
@@ -38,10 +37,14 @@ const NARROW_LAB_PX: i32 = 1_100;
 const WIDE_RUN_PX: i32 = 560;
 /// The same in a narrower frame, with one picture and with two.
 const NARROW_RUN_PX: [i32; 2] = [530, 720];
-/// The height of a run's title, sentence and playback row.
-const STAGELESS_RUN_PX: i32 = 190;
-/// The height that the main actions of a live cluster add.
-const ACTIONS_PX: i32 = 56;
+/// The height of a run without a stage. The second has room for a larger space-time diagram.
+const STAGELESS_RUN_PX: [i32; 2] = [190, 410];
+/// The heights that the space-time diagram, `controls=full` and a question add.
+const DIAGRAM_PX: i32 = 120;
+const ALL_CONTROLS_PX: i32 = 110;
+const QUESTION_PX: i32 = 70;
+/// The height of a topology above a figure, in a lesson of one column.
+const STACKED_STAGE_PX: i32 = 480;
 
 /// The attribute of the layout that turns off the styles for low frames.
 const MEASURING: &str = "data-measuring";
@@ -63,8 +66,7 @@ pub(super) fn content_height_px() -> Option<i32> {
         return Some(if is_wide { WIDE_LESSON_PX } else { NARROW_LAB_PX });
     }
     if layout.has_attribute("data-lesson") && is_wide {
-        let stage_px = layout.query_selector(".stage-box").ok()??.client_height();
-        return Some(WIDE_LESSON_PX.max(layout.client_height() - stage_px + tallest_figures_px()));
+        return Some(WIDE_LESSON_PX);
     }
     // A low frame hides some parts. They count, since they are shown once the frame has grown.
     layout.set_attribute(MEASURING, "").ok()?;
@@ -73,23 +75,23 @@ pub(super) fn content_height_px() -> Option<i32> {
     Some(height.max(LAYOUT_MIN_PX))
 }
 
-/// Returns the height of a run, with the parts that its query adds or its reader has opened.
+/// Returns the height of a run, with the parts that its query adds. The picture makes up for a part that is higher or lower.
 fn run_height_px(layout: &Element) -> i32 {
-    let base = match Query::parse(&location::query()).0.stage_parts() {
-        [false, false] => STAGELESS_RUN_PX,
-        _ if dom::window_width() >= BESIDE_WIDTH_MIN => WIDE_RUN_PX,
+    let (query, _) = Query::parse(&location::query());
+    let is_wide = dom::window_width() >= BESIDE_WIDTH_MIN;
+    let has_diagram = query.shows(PanelName::Spacetime, false);
+    let base = match query.stage_parts() {
+        [false, false] => STAGELESS_RUN_PX[usize::from(has_diagram)],
+        _ if is_wide => WIDE_RUN_PX,
         [has_topology, has_figure] => NARROW_RUN_PX[usize::from(has_topology && has_figure)],
     };
-    let find = |selector| layout.query_selector(selector).ok().flatten();
-    let fixed = [(".action-row", ACTIONS_PX), (".side", SIDE_PANEL_PX)]
-        .map(|(part, px)| find(part).map_or(0, |_| px));
-    let measured = [".question", ".spacetime-box", ".more-controls"];
-    // Without a stage, the diagram takes whatever height the frame has.
-    let measured = measured.map(|part| match find(part) {
-        Some(_) if part == ".spacetime-box" && base == STAGELESS_RUN_PX => STAGE_MIN_PX,
-        part => part.map_or(0, |part| part.client_height()),
-    });
-    base + fixed.iter().chain(&measured).sum::<i32>()
+    let parts = [
+        (has_diagram, DIAGRAM_PX),
+        (query.controls == Some(Controls::Full), ALL_CONTROLS_PX),
+        (query.question.is_some(), QUESTION_PX),
+        (layout.query_selector(".side").is_ok_and(|side| side.is_some()), SIDE_PANEL_PX),
+    ];
+    base + parts.into_iter().filter_map(|(is_shown, px)| is_shown.then_some(px)).sum::<i32>()
 }
 
 /// Returns the height of the tallest figures that have not fitted at this width, or 0. It is remembered, because figures fill
@@ -120,6 +122,10 @@ fn children_px(parent: &Element) -> f64 {
         let is = |class| child.class_list().contains(class);
         if is("figure") || is("picture") {
             children_px(&child)
+        } else if child.query_selector(":scope > .fitted").is_ok_and(|figure| figure.is_some())
+            && dom::window_width() < BESIDE_WIDTH_MIN
+        {
+            STACKED_STAGE_PX.into()
         } else if is("stage-box") {
             (window_width_px() * STAGE_PERCENT / 100)
                 .clamp(STAGE_MIN_PX, STAGE_MAX_PX)

@@ -115,7 +115,11 @@ pub(super) fn command_sentence<'a>(
 ) -> Sentence {
     let of = |node: &NodeId, text: &str| SentenceBuilder::default().node(roster, *node).text(text);
     let plain = |text: &str| SentenceBuilder::default().text(text);
-    let side = |nodes: &[NodeId]| names(roster, nodes);
+    // Without braces, `a, b and c` would read as one list.
+    let side = |nodes: &[NodeId]| match names(roster, nodes) {
+        list if list.contains(',') => format!("{{{list}}}"),
+        name => name,
+    };
     let cut = |fate: &CutFate| if *fate == CutFate::Hold { "are held" } else { "are lost" };
     let words = match command {
         Command::Crash(node) => match crash_effect(*node) {

@@ -107,7 +107,7 @@ pub fn load_figure<P: Protocol>(past: &Past<'_, P>, server: Option<&BusyServer>,
             "Load counts the requests that reach {name}. Goodput counts those that it answers in time."
         ));
     };
-    let sentence = format!("In the last second measured, the load was {requests} and the goodput {in_time}.");
+    let sentence = format!("At the last measurement, the load was {requests} and the goodput {in_time}.");
     if server.is_some_and(|server| server.trouble == Trouble::Well && server.tally.is_overloaded())
         && in_time == 0
         && plot::count(requests.into()) > capacity(Trouble::Well)

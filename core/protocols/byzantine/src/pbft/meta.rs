@@ -139,7 +139,7 @@ params! {
         "Safe only if n = 3f + 1: with 6 replicas, two quorums of 3 need not overlap.";
     twin hides_certificates breaks "agreement", "twin-no-certificates", "View changes without certificates",
         "View-change messages omit prepared certificates, so a new view can overwrite a committed request.";
-    twin ignores_digests breaks "one-certificate", "twin-unmatched-digests", "Digests not compared",
+    twin ignores_digests breaks "one-certificate", "twin-unmatched-digests", "Digests of prepares not compared",
         "Prepares are counted without comparing their digests with the pre-prepare's.";
     twin believes_signatures breaks "agreement", "twin-no-signature-check", "Signatures not checked",
         "Signatures are not verified, so one replica can impersonate the others.";

@@ -179,7 +179,7 @@ scenarios! { list ALL;
         run at most 100 ms
     ";
 
-    "twin-unmatched-digests" = "Faulty variant: digests not compared",
+    "twin-unmatched-digests" = "Faulty variant: digests of prepares not compared",
         [("clients", 2), ("twin-unmatched-digests", 1)] seed 3,
         "n1 equivocates. n3 counts the prepares from n2 and n4 although they are for the other request, so two requests are \
          prepared at the same sequence number in the same view."

@@ -44,7 +44,7 @@ rules! { list CLIENT;
         "{me} does not retry: its retry budget is used up", "{me} gets {cause} for attempt {attempt}, and gives up on order {number}",
         ["its budget allows another attempt" / "its budget is used up"], "Brooker 2022";
     SPARES_TOO = "spares-too", Background, (number: u32, cause: Cause, attempt: u32),
-        "{me} gives up without retrying", "{me} gets {cause} for attempt {attempt}, and gives up on order {number}",
+        "{me} gives up without another retry", "{me} gets {cause} for attempt {attempt}, and gives up on order {number}",
         ["its budget allows another attempt" / "its budget is used up"], "Brooker 2022";
     HEEDS = "heeds", Ordinary, (defence: Defence),
         "{me} now uses {defence}", "{me} follows the server’s advice and uses {defence}", "Brooker 2022";

@@ -19,9 +19,9 @@ const SPLIT: &str = "
 scenarios! { list ALL;
     "every-side" = "Split brain: both sides accept writes", [],
         "The CAP theorem says that during a partition a system must give up consistency or availability. Here four servers store \
-         what is for lunch, and each side elects its own leader. c2 writes sushi and c1 writes pizza. After healing, only one of \
+         what is for lunch, and each side has its own leader. c2 writes sushi and c1 writes pizza. After healing, only one of \
          them survives."
-        ends "Not consistent: each side elected a leader and accepted a write, and the sushi is lost.", SPLIT;
+        ends "Not consistent: each side had a leader and accepted a write, and the sushi is lost.", SPLIT;
 
     "keep-all" = "Split brain, keeping both writes", [("merge", 1)],
         "Both sides of the partition accept a write. After healing, the servers keep both values as siblings: lunch is sushi and \

@@ -8,6 +8,7 @@ use crate::state::{Phase, RunState, use_dispatcher, use_run, use_task_for};
 use crate::ui::select_all_text;
 use crate::worker::jobs::Export;
 use playground_export::{Format, Options, Request, Subject};
+use playground_scene::stage::compact::story;
 use yew::prelude::*;
 
 /// A form of options, and the resulting code. A worker draws the still picture.
@@ -59,7 +60,7 @@ fn still_options(run: &RunState, snippet: &Snippet) -> Options {
     Options {
         last: Some(run.frame.step),
         title: Some(run.title()),
-        caption: run.scenario.filter(|_| is_opening).map(|scenario| scenario.caption.into()),
+        caption: run.scenario.filter(|_| is_opening).map(|scenario| story(scenario.caption)),
         ..Options::new(subject, Format::Html)
     }
 }

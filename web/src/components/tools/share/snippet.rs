@@ -13,12 +13,12 @@ const SIZING_LISTENER: &str = r#"<script>
 /// Where the code goes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub(super) enum Format {
-    /// An `<iframe>` of a fixed height. It is the default because it works where scripts are removed.
-    #[default]
+    /// An `<iframe>` of a fixed height. It works where scripts are removed.
     Frame,
     /// An `<iframe>` with [`SIZING_LISTENER`].
     SizedFrame,
     /// The `<quorum-playground>` element with its script.
+    #[default]
     Element,
     /// A slide of reveal.js with that element.
     Slide,
@@ -46,7 +46,9 @@ impl Format {
         match self {
             Self::Frame => "For learning platforms and other pages that allow no scripts.",
             Self::SizedFrame => "One copy of the script sizes all frames of a page.",
-            Self::Element => "For your own pages. It sizes itself, and loads when it is scrolled into view.",
+            Self::Element => {
+                "For your own pages. It follows their theme, and loads when it is scrolled into view."
+            }
             Self::Slide => {
                 "Paste it among your slides. A clicker steps through the run, and then goes to the next slide."
             }

@@ -194,7 +194,7 @@ impl Chart<'_, '_> {
             let periods = self.timeline.periods(|snapshot| self.grant(snapshot, lock));
             let bars = periods.iter().map(|period| {
                 let name = self.past.name(period.value.0.client);
-                period.bar(BarKind::Fact, format!("{name} has a majority")).or_short(name)
+                period.bar(BarKind::Fact, format!("granted to {name}")).or_short(name)
             });
             rows.push(Row::new("", self.topic("majority", "majority", lock), bars.collect()));
         }
