@@ -158,7 +158,7 @@ const lamport = {
     // Links keep order, so nothing earlier can come from a peer that has reached this timestamp.
     const silent = silentPeers(state, peers, stamp);
     if (silent.length === 0 || params.noWait) return null;
-    return silent.length === 1 ? `ack of ${silent[0]}` : `${silent.length} acks`;
+    return `a high enough timestamp from ${silent.length === 1 ? silent[0] : `${silent.length} peers`}`;
   },
 };
 

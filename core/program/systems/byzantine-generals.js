@@ -92,7 +92,12 @@ function onRoundEnd(node) {
   for (const path of missing) {
     node.state.absent.push(path);
     node.check(`round ${node.state.round} has ended without this order`, true);
-    node.why(`has no order from ${path.at(-1)} in time, and uses “retreat”`, PAPER);
+    // A longer path is one of several that end at the same sender.
+    if (path.length > 2) {
+      node.why(`has no order from ${path.at(-1)} in time for the path ${path.join(" → ")}, and uses “retreat”`, PAPER);
+    } else {
+      node.why(`has no order from ${path.at(-1)} in time, and uses “retreat”`, PAPER);
+    }
     receive(node, path, "retreat");
   }
 }

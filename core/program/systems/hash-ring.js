@@ -101,7 +101,7 @@ function onView(node, { view, keys }) {
     node.check(`view ${view.number} is newer than its own`, true);
     node.state.view = view;
     node.state.role = view.members.includes(node.id) ? "member" : "spare";
-    node.why(`learns that the members are ${view.members.join(", ")}`, "Dynamo §4.8.1");
+    node.why(`learns of a view whose members are ${view.members.join(", ")}`, "Dynamo §4.8.1");
   } else if (keys.length === 0) {
     node.check(`view ${view.number} is no newer than its own`, false);
     node.why(`already has view ${node.state.view.number}`, "Dynamo §4.8.1", "routine");
@@ -117,7 +117,7 @@ function handOver(node) {
   for (const [owner, moving = []] of Object.entries(byOwner)) {
     if (owner === node.id) continue;
     node.send(owner, { type: "view", view, keys: moving });
-    node.why(`hands ${named(moving)} to ${owner}, the new owner`, "Dynamo §4.9", { event: "handover" });
+    node.why(`hands ${named(moving)} to ${owner}, the owner in its view`, "Dynamo §4.9", { event: "handover" });
   }
   node.state.keys = byOwner[node.id] ?? [];
   node.state.load = node.state.keys.length;

@@ -66,7 +66,7 @@ function onTransfer(node, { src, id, amount }) {
     node.check(`it is recording the channel from ${src}`, true);
     node.state.inTransit.push({ id, from: src, amount });
     node.why(
-      `${receipt}, and records $${amount} as in transit: no marker yet`,
+      `${receipt}, and records $${amount} as in transit: no marker yet on that channel`,
       cite("3.2"),
       { event: "transfer recorded" },
     );

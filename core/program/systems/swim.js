@@ -123,7 +123,7 @@ function endPeriod(node) {
       const verdict = isFinal ? `confirms ${id} as failed at once` : `suspects ${id}`;
       const source = isFinal ? "SWIM §3.1" : "SWIM §4.2";
       const mark = isFinal ? { lost: "declared failed" } : { event: "suspicion" };
-      node.why(`has had no ack in this period, and ${verdict}`, source, mark);
+      node.why(`has had no ack of its own ping in this period, and ${verdict}`, source, mark);
     } else if (status === "suspect" && period - since >= node.params.suspicion) {
       node.check(`a suspicion of ${id} has timed out`, true);
       adopt(node, { id, inc, status: "failed" });
@@ -645,7 +645,7 @@ function figure(nodes, run) {
   /** @type {Cell[]} */
   const truth = nodes.map(({ id, up, state }) => {
     const cell = { note: `inc ${state.incarnation}`, tone: GREY };
-    if (up && !run.paused.includes(id)) return { ...cell, text: "running" };
+    if (up && !run.paused.includes(id)) return { ...cell, text: "up" };
     return { ...cell, text: up ? "paused" : "crashed", look: "solid" };
   });
   const actor = nodes.find(({ id }) => id === run.current?.node);
@@ -672,7 +672,7 @@ function figure(nodes, run) {
 function legendOf(cells) {
   /** @type {Cell[]} */
   const keys = [
-    { text: "suspected, with the time left rounded up", look: "solid", tone: TONES.suspect },
+    { text: "suspected; any time left is rounded up", look: "solid", tone: TONES.suspect },
     { text: "has refuted", look: "solid", tone: TONES.alive },
     { text: "removed for good", look: "solid", tone: TONES.failed },
   ];

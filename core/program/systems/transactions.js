@@ -247,7 +247,8 @@ function rivalOf({ state }, msg) {
 /** @type {(node: Node<State>, msg: Message) => boolean} */
 function isFree(node, msg) {
   const rival = rivalOf(node, msg);
-  const text = `${rival ? `T${short(rival)}` : "nobody"} has a conflicting lock on ${msg.key}`;
+  const claim = modeOf(node).write ? "lock" : "reservation";
+  const text = `${rival ? `T${short(rival)}` : "nobody"} has a conflicting ${claim} on ${msg.key}`;
   return node.check(inWords(text, node.params, !isTyped(msg.txn)), !rival);
 }
 
@@ -1961,7 +1962,7 @@ export default {
       "an audit has a total other than 2": "A committed audit has read x and y with another sum.",
       "a transaction has aborted": "The latest transaction of some client has aborted.",
       "read committed": "No transaction reads or overwrites another's uncommitted write.",
-      "a transaction waits": "A request waits for a lock.",
+      "a transaction waits": "A request waits for a lock or a reservation.",
       "there is a dirty read": "A transaction has read a write before its shard knew of a commit.",
       "nobody is on call": "Both x and y are 0.",
       "the schedule is not strict": "A transaction reads or overwrites another's uncommitted write.",

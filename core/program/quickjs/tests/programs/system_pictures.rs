@@ -110,10 +110,10 @@ fn a_paused_member_is_in_fact_paused() {
         n4 | member | suspects nobody | incarnation 0
         [ping; indirect ping; indirect ping]
         Who believes what of whom, and in which incarnation (inc)
-        in fact: n1 running (inc 0); n2 running (inc 0); n3 running (inc 0); n4 paused (inc 0)
-        n1 (believes): n1 alive (inc 0); n2 alive (inc 0); n3 alive (inc 0); n4 suspect (inc 0, 4 s left, suspected, with the time left rounded up)
-        n2 (believes): n1 alive (inc 0); n2 alive (inc 0); n3 alive (inc 0); n4 suspect (inc 0, 4 s left, suspected, with the time left rounded up)
-        n3 (believes): n1 alive (inc 0); n2 alive (inc 0); n3 alive (inc 0); n4 suspect (inc 0, 4 s left, suspected, with the time left rounded up)
+        in fact: n1 up (inc 0); n2 up (inc 0); n3 up (inc 0); n4 paused (inc 0)
+        n1 (believes): n1 alive (inc 0); n2 alive (inc 0); n3 alive (inc 0); n4 suspect (inc 0, 4 s left, suspected; any time left is rounded up)
+        n2 (believes): n1 alive (inc 0); n2 alive (inc 0); n3 alive (inc 0); n4 suspect (inc 0, 4 s left, suspected; any time left is rounded up)
+        n3 (believes): n1 alive (inc 0); n2 alive (inc 0); n3 alive (inc 0); n4 suspect (inc 0, 4 s left, suspected; any time left is rounded up)
         n4 (paused): n1 alive (inc 0); n2 alive (inc 0); n3 alive (inc 0); n4 alive (inc 0)
         Suspected: n4. Confirmed as failed: nobody."#]]
     .assert_eq(&screen("swim; pause n4; run 2500 ms"));
