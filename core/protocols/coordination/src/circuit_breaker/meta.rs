@@ -98,7 +98,7 @@ pub(super) const META: Meta = Meta {
     activities: &[("open", Activity::BacksOff), ("half-open", Activity::Waits)],
     marks: &[
         (MarkKind::NewTerm, ["recovered", "recovery", "recoveries"]),
-        (MarkKind::Lost, ["breaker opens", "breaker opened", "breakers opened"]),
+        (MarkKind::Lost, ["breaker opens", "opening of a closed breaker", "openings of a closed breaker"]),
         (MarkKind::Decided, ["breaker closes", "breaker closed", "breakers closed"]),
     ],
     roles: &["server", "slow server", "broken server", "client", "closed", "open", "half-open", "no breaker"],

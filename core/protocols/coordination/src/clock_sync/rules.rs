@@ -79,7 +79,7 @@ rules! { list CORRECTION;
         ["the offset exceeds the step threshold of 125 ms" / "the offset is within the step threshold of 125 ms; the node acts anyway"], "RFC 5905 §11.3, without its stepout wait";
     SLEWS = "slews", Ordinary, (size: Duration, pace: Pace, ppm: u64),
         "{me} slews its clock by {size}: it runs {pace} for a while",
-        "{me} runs its clock {ppm} ppm {pace} until the offset of {size} is gone, so the clock never jumps",
+        "{me} runs its clock {ppm} ppm {pace} until the offset of {size} is gone, without a jump",
         ["the offset is within the step threshold of 125 ms" / "the offset exceeds the step threshold of 125 ms; the node acts anyway"], "RFC 5905 §11.3";
     MADE_UP = "made-up", Ordinary, (),
         "{me} considers its slew finished", "{me} expects its clock to run at its normal rate again",

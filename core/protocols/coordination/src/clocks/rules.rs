@@ -21,7 +21,7 @@ rules! { list RULES;
         "{me} does not merge {from}’s vector", "{me} ignores the vector of the event with {from}’s vector entry {event}, and increments only its own entry",
         "a faulty variant of Mattern 1989 §7";
     POSTS = "posts", TurningPoint, (word: Word),
-        "{me} posts “{word}”", "{me} broadcasts “{word}”, with a vector that counts the posts it has delivered", "Birman et al. 1991 §5.1";
+        "{me} posts “{word}”", "{me} broadcasts “{word}”, which depends on every post that it has delivered", "Birman et al. 1991 §5.1";
     RELEASES = "releases", TurningPoint, (word: Word, first: Word),
         "{me} delivers “{first}”, and then the buffered “{word}”", "{me} takes “{word}” out of its hold-back queue, now that “{first}” is delivered",
         ["every post it depends on is delivered" / "a post it depends on is missing"], "Birman et al. 1991 §5.1";

@@ -208,7 +208,7 @@ impl<'a> Chart<'_, 'a> {
         let crashed: Vec<NodeId> = self.others().filter(|id| current.state(*id).is_none()).collect();
         figure.concluding(match rightly.as_slice() {
             [] if crashed.is_empty() => {
-                format!("{watcher} suspects nobody{}.", self.last_mistake().unwrap_or_default())
+                format!("{watcher} suspects nobody{}.", self.earlier_mistakes().unwrap_or_default())
             }
             [] => format!("{watcher} has not yet detected the crash of {}.", names(self.past, &crashed)),
             [id] => format!(
@@ -244,14 +244,18 @@ impl<'a> Chart<'_, 'a> {
         })
     }
 
-    /// Returns a sentence ending such as “ now. Earlier it falsely suspected n2”, for the latest false suspicion in the chart.
-    fn last_mistake(&self) -> Option<String> {
-        self.timeline.0.iter().rev().find_map(|snapshot| {
-            let peers = &snapshot.state(self.watcher)?.peers;
-            let peer =
-                peers.iter().find(|peer| peer.suspected != [false; 2] && has_not_crashed(snapshot, peer))?;
-            Some(format!(" now. Earlier it falsely suspected {}", self.past.name(peer.node)))
-        })
+    /// Returns a sentence ending such as “ now. Earlier it falsely suspected n2”, for the false suspicions in the chart.
+    fn earlier_mistakes(&self) -> Option<String> {
+        let mut wronged: Vec<NodeId> = vec![];
+        for snapshot in &self.timeline.0 {
+            let Some(node) = snapshot.state(self.watcher) else { continue };
+            let suspects = node.peers.iter().filter(|peer| peer.suspected != [false; 2]);
+            wronged.extend(suspects.filter(|peer| has_not_crashed(snapshot, peer)).map(|peer| peer.node));
+        }
+        wronged.sort_by_key(|id| id.index());
+        wronged.dedup();
+        (!wronged.is_empty())
+            .then(|| format!(" now. Earlier it falsely suspected {}", names(self.past, &wronged)))
     }
 
     /// Returns the words for the detectors that suspect a peer.

@@ -41,21 +41,21 @@ rules! { list WATCHING;
 
 rules! { list RETURNS;
     TIMEOUT_WRONG = "timeout-wrong", TurningPoint, (node: NodeId, timeout: Duration),
-        "{me} hears from {node}: the timeout was wrong",
-        "{me} withdraws its false suspicion of {node} by timeout. The timeout for {node} is now {timeout}",
+        "{me} hears from {node}: it withdraws its suspicion by timeout",
+        "{me} withdraws its suspicion of {node} by timeout. The timeout for {node} is now {timeout}",
         ["a mistake adds the configured increase, if any, up to the outage limit" / "a mistake should make the timeout longer; the node acts anyway"],
         "Chandra and Toueg 1996, Figure 10";
     PHI_WRONG = "phi-wrong", TurningPoint, (node: NodeId),
-        "{me} hears from {node}: phi was wrong",
-        "{me} withdraws its false suspicion of {node} by phi. The timeout had not expired", "Hayashibara et al. 2004";
+        "{me} hears from {node}: it withdraws its suspicion by phi",
+        "{me} withdraws its suspicion of {node} by phi. The timeout had not expired", "Hayashibara et al. 2004";
     BOTH_WRONG = "both-wrong", TurningPoint, (node: NodeId, timeout: Duration),
-        "{me} hears from {node}: both detectors were wrong",
-        "{me} withdraws both suspicions: the heartbeat shows that {node} has not restarted. The timeout for {node} is now {timeout}",
+        "{me} hears from {node}: it withdraws both suspicions",
+        "{me} withdraws both suspicions: the heartbeat shows no restart of {node}. The timeout for {node} is now {timeout}",
         ["a mistake adds the configured increase, if any, up to the outage limit" / "a mistake should make the timeout longer; the node acts anyway"],
         "Chandra and Toueg 1996, Figure 10";
     HEARS_FIRST = "hears-first", TurningPoint, (node: NodeId, timeout: Duration),
         "{me} hears from {node} for the first time",
-        "{me} gets its first heartbeat from {node}, which was slow or down, and stops suspecting it. The timeout is now {timeout}",
+        "{me} gets its first heartbeat from {node} since its own start, and stops suspecting it. The timeout is now {timeout}",
         "Chandra and Toueg 1996, Figure 10";
     REBORN = "reborn", TurningPoint, (node: NodeId),
         "{me} learns that {node} has restarted",

@@ -324,7 +324,10 @@ impl Chart<'_, '_> {
             .periods(|snapshot| Some(self.leaders(snapshot)).filter(|leaders| leaders.len() > 1));
         let last = overlaps.last().filter(|overlap| overlap.from > self.timeline.start());
         last.map_or_else(String::new, |overlap| {
-            let length = timeline::rounded(overlap.to().unwrap_or(self.past.now).since(overlap.from));
+            let length = match overlap.to().unwrap_or(self.past.now).since(overlap.from) {
+                0 => "an instant".to_owned(),
+                length_us => timeline::rounded(length_us).to_string(),
+            };
             format!(" Earlier, {} overlapped as leaders for {length}.", names(self.past, &overlap.value))
         })
     }

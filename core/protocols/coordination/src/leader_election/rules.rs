@@ -73,7 +73,7 @@ rules! { list STORE;
         ["{node} holds the lease" / "{node} does not hold the lease"], "client-go, ReleaseOnCancel";
     KEEPS = "keeps", Background, (node: NodeId),
         "{me} ignores {node}’s release", "{me} ignores {node}’s request to release the lease",
-        ["{node} holds the lease" / "{node} does not hold the lease"], "client-go, ReleaseOnCancel";
+        ["the release is for the current lease" / "the release is not for a current lease"], "client-go, ReleaseOnCancel";
     ONLY_GIVES = "only-gives", Ordinary, (),
         "{me} only grants the lease, and never leads", "{me} does not take part in elections",
         ["it is a node" / "it is the store"], "a choice of this simulation";

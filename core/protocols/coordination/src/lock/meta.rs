@@ -82,7 +82,7 @@ pub(super) const META: Meta = Meta {
     marks: &[
         (MarkKind::Elected, ["locked", "lock taken", "locks taken"]),
         (MarkKind::Decided, ["stored", "write stored", "writes stored"]),
-        (MarkKind::Lost, ["too late", "late write or lost lock", "late writes and lost locks"]),
+        (MarkKind::Lost, ["too late", "late write or lost lock", "late writes or lost locks"]),
     ],
     switches: &["twin-no-fencing"],
     roles: &["idle", "waits", "holder", "wrongly sure", "gives back", "client", "lock service", "storage"],

@@ -27,10 +27,10 @@ rules! { list CLIENT;
          "its lease is still valid" / "its lease has already expired"], "Redis, Redlock step 3";
     GIVES_UP = "gives-up", Ordinary, (lock: Item, refusals: usize),
         "{me} backs off and will retry",
-        "{me} has no majority for {lock} after {refusals:refusal}, so it releases its grants and retries after a random delay",
+        "{me} has no majority for {lock} ({refusals:refusal} so far), so it releases any grants and retries after a random delay",
         "Redis, Redlock step 5";
     NOT_WANTED = "not-wanted", Background, (lock: Item),
-        "{me} releases a grant that came too late", "{me} releases {lock}: the grant answers a request that it has abandoned",
+        "{me} releases a grant that came too late", "{me} releases {lock}: the grant answers a request that is no longer current",
         "a choice of this simulation";
     EXTEND = "extend", Background, (lock: Item),
         "{me} asks to renew its lease", "{me} asks to renew its lease on {lock}, as it does after every third of the lease time",
@@ -100,14 +100,14 @@ rules! { list SERVICE;
         ["{client} owns the lock" / "{client} does not own the lock"], "Gray and Cheriton 1989 §2";
     REFUSES_EXTENSION = "refuses-extension", Ordinary, (lock: Item, client: NodeId),
         "{me} refuses to renew {client}’s lease", "{me} refuses to renew {client}’s lease on {lock}",
-        ["{client} owns the lock" / "{client} does not own the lock"], "Redis, making the algorithm more reliable";
+        ["the renewal is for the current lease" / "the renewal is not for a current lease"], "Redis, making the algorithm more reliable";
     RELEASES = "releases", Ordinary, (lock: Item, client: NodeId),
         "{me} frees lock {lock}", "{me} frees the lock on {lock}, which {client} has released",
         ["{client} owns the lock" / "{client} does not own the lock"], "Redis, correct implementation with a single instance";
     RELEASES_ANY = "releases-any", TurningPoint, (lock: Item, client: NodeId),
-        "{me} lets {client} release a lock that it has lost",
+        "{me} lets {client}’s release end another lease",
         "{me} frees the lock on {lock} at {client}’s request, without checking the owner",
-        ["{client} owns the lock" / "{client} does not own the lock; the node acts anyway"],
+        ["the release is for the current lease" / "the release is not for the current lease; the node acts anyway"],
         "a faulty variant of Redis, correct implementation with a single instance";
     KEEPS = "keeps", Ordinary, (lock: Item, client: NodeId),
         "{me} ignores {client}’s release", "{me} leaves the lock on {lock} with its owner, although {client} asks to release it",

@@ -11,8 +11,8 @@ rules! { list CLIENT;
     ORDERS_TOO = "orders-too", Background, (number: u32),
         "{me} orders a ticket", "{me} orders a ticket, with idempotency key {number}", "Leach 2017";
     TOO_MANY = "too-many", Ordinary, (open: usize),
-        "{me} has too many pending orders", "{me} does not order: too many of its orders are pending",
-        ["fewer than {open} orders are pending" / "{open:order is|orders are} pending"], "a choice of this simulation";
+        "{me} has too many pending requests", "{me} starts no new request: too many are pending",
+        ["fewer than {open} requests are pending" / "{open:request is|requests are} pending"], "a choice of this simulation";
     GETS = "gets", Ordinary, (number: u32),
         "{me} gets its ticket", "{me} gets the ticket for order {number}", "a choice of this simulation";
     GETS_TOO = "gets-too", Background, (number: u32),
@@ -41,10 +41,10 @@ rules! { list CLIENT;
         "{me} gives up", "{me} gets {cause}, and gives up on order {number}",
         ["it has attempts left" / "attempt {attempt} was the last"], "Brooker 2015";
     SPARES = "spares", Ordinary, (number: u32, cause: Cause, attempt: u32),
-        "{me} does not retry: its retry budget is used up", "{me} gets {cause} for attempt {attempt}, and gives up on order {number}",
+        "{me} does not retry: its retry budget is used up", "{me} gets {cause} for attempt {attempt}, and gives up on request {number}",
         ["its budget allows another attempt" / "its budget is used up"], "Brooker 2022";
     SPARES_TOO = "spares-too", Background, (number: u32, cause: Cause, attempt: u32),
-        "{me} gives up without another retry", "{me} gets {cause} for attempt {attempt}, and gives up on order {number}",
+        "{me} gives up without another retry", "{me} gets {cause} for attempt {attempt}, and gives up on request {number}",
         ["its budget allows another attempt" / "its budget is used up"], "Brooker 2022";
     HEEDS = "heeds", Ordinary, (defence: Defence),
         "{me} now uses {defence}", "{me} follows the server’s advice and uses {defence}", "Brooker 2022";
