@@ -155,9 +155,9 @@ fn the_warning_of_a_stale_read_stays_after_its_step() {
         figure.is_harmful.then_some(figure.conclusion)
     });
     assert_eq!(warnings[0], None);
-    assert!(warnings[1..].iter().all(|own| *own == warnings[1]), "{warnings:?}");
-    expect!["c1 has read x = 1, but entries up to 4 were committed before the read began, and x was 9."]
-        .assert_eq(warnings[1].as_ref().unwrap());
+    assert!(warnings[1..].iter().all(Option::is_some), "{warnings:?}");
+    expect!["Earlier, c1 read x = 1, but entries up to 4 were committed before the read began, and x was 9."]
+        .assert_eq(warnings[3].as_ref().unwrap());
 }
 
 /// A run in which n2 has committed the removal of n1, while n1 and n5 hold an older entry that adds n5.

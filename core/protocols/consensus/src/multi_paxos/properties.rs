@@ -16,7 +16,8 @@ properties! { MultiPaxos;
          2001 §2.2, P2a).",
         |_, ghost, _, actor| ghost.news(actor)?.strayed.map(|(slot, ballot, first)| (slot, first, ballot)),
         "a value is chosen in slot {slot} at ballot {first}, and another is accepted there at ballot {higher}" (slot, first, higher);
-    "learned-is-chosen" = "A server learns a command only if it is chosen (Lamport 2001 §2.1).", learned_is_chosen;
+    "learned-is-chosen" = "A server learns a command in a slot only if it is the value that was chosen first there (Lamport 2001 §2.1).",
+        learned_is_chosen;
     "applied-in-order" = "Each server applies the chosen commands in slot order: of any two servers, one has applied a prefix of what the \
          other has (Lamport 2001 §3).", applied_in_order;
     "linearizable-history" = "Linearizability: clients get the replies that a single server would give, with each command taking effect once, \
@@ -71,7 +72,9 @@ fn learned_is_chosen(paxos: &MultiPaxos, ghost: &Ghost, nodes: &Nodes<MultiPaxos
         let taken = command(slot).map_or_else(|| "nothing".into(), |command| command.to_string());
         Err(match ghost.chosen().get(slot) {
             Some((_, chosen)) => {
-                format!("{actor} has learned “{taken}” in slot {slot}, but “{chosen}” is chosen there")
+                format!(
+                    "{actor} has learned “{taken}” in slot {slot}, but the value that was chosen first is “{chosen}”"
+                )
             }
             None => format!("{actor} has learned “{taken}” in slot {slot}, but nothing is chosen there"),
         })
@@ -103,7 +106,10 @@ fn applied_in_order(_: &MultiPaxos, ghost: &Ghost, nodes: &Nodes<MultiPaxos>, ac
     let differs = |slot: &Slot| chosen.get(*slot).map(|(_, command)| *command) != command(*slot);
     Err(match (1..=server.last_applied).find(differs) {
         Some(slot) => {
-            format!("{actor} applies “{}” in slot {slot}, which is not the chosen value", words(slot))
+            format!(
+                "{actor} applies “{}” in slot {slot}, which is not the value that was chosen first",
+                words(slot)
+            )
         }
         None => format!("{actor} has not applied its slots in order"),
     })

@@ -123,7 +123,7 @@ rules! { list SERVER;
         "{me} tells the others that it still leads ballot {ballot}, and that slots up to {chosen} are chosen", "van Renesse 2015 §3";
     PROPOSE_AGAIN = "propose-again", Ordinary, (slot: Slot),
         "{me} resends its unanswered proposals",
-        "{me} resends the proposals that it does not know to be chosen, from slot {slot} on", "a choice of this simulation";
+        "{me} resends overdue proposals that it does not know to be chosen, from slot {slot} on", "a choice of this simulation";
 
     // Learning.
     HEARTBEAT = "heartbeat", Background, (leader: NodeId, ballot: Ballot, promised: Ballot),

@@ -117,7 +117,7 @@ rules! { list ALL;
         "{me} is pre-empted: {acceptor} has promised ballot {promised}, and refuses lower ones",
         ["its own {ballot} is not below {promised}" / "its own {ballot} is below {promised}"], "Lamport 2001 §2.2";
     IGNORE_REFUSAL = "ignore-refusal", Background, (acceptor: NodeId, ballot: Ballot, promised: Ballot),
-        "{me} ignores a refusal of an old ballot",
+        "{me} ignores a late refusal",
         "{me} notes that {acceptor} has promised ballot {promised}; it is no longer working on the refused ballot {ballot}", "Lamport 2001 §2.2";
     TIMED_OUT = "timed-out", Ordinary, (ballot: Ballot),
         "{me} times out on ballot {ballot}",
@@ -155,12 +155,12 @@ rules! { list ALL;
         ["promised so far: {promised}; {ballot} is above it" / "promised so far: {promised}, but it may have forgotten a higher one; the node acts anyway"], "Lamport 2001 §2.2, phase 1 (b)";
     // The paper answers only higher ballots. Here an equal ballot is answered again, since a prepare request may be duplicated.
     PROMISE_AGAIN = "promise-again", Background, (proposer: NodeId, ballot: Ballot, promised: Option<Ballot>),
-        "{me} repeats its promise to {proposer}",
-        "{me} has already promised ballot {ballot}, and sends {proposer} the promise again; it reports no accepted value",
+        "{me} has already promised this ballot, and tells {proposer}",
+        "{me} has already promised ballot {ballot}, and sends {proposer} that promise; it reports no accepted value",
         ["promised so far: {promised}; {ballot} is the same" / "promised so far: {promised}; {ballot} is different"], "a choice of this simulation";
     PROMISE_AGAIN_ACCEPTED = "promise-again-accepted", Background, (proposer: NodeId, ballot: Ballot, promised: Option<Ballot>, accepted: Ballot, value: Word),
-        "{me} repeats its promise to {proposer} and reports {value}",
-        "{me} has already promised ballot {ballot}, sends {proposer} the promise again, and reports that it accepted {value} \
+        "{me} has already promised this ballot, and reports {value} to {proposer}",
+        "{me} has already promised ballot {ballot}, sends {proposer} that promise, and reports that it accepted {value} \
          in {accepted}",
         ["promised so far: {promised}; {ballot} is the same" / "promised so far: {promised}; {ballot} is different"], "a choice of this simulation";
     REFUSE_PREPARE = "refuse-prepare", Ordinary, (proposer: NodeId, ballot: Ballot, promised: Option<Ballot>),

@@ -66,16 +66,16 @@ impl TwoPhaseCommit {
             }
             _ => (c.stage, None),
         };
-        let (what, tone, mut by) = match stage {
+        let (what, tone, mut by, needed) = match stage {
             Phase::Over => return None,
-            Phase::Voting { yes } => ("yes votes", Tone::A, yes),
-            Phase::Telling { told } => ("acks", Tone::B, told),
-            Phase::Committed { done } => ("acks", Tone::C, done),
+            Phase::Voting { yes } => ("yes votes", Tone::A, yes, self.votes_needed()),
+            Phase::Telling { told } => ("acks", Tone::B, told, self.n),
+            Phase::Committed { done } => ("acks", Tone::C, done, self.n),
         };
         if let Some(sender) = sender {
             by.insert(place(sender));
         }
-        let counter = Counter::new(what, by.among(self.managers()).collect(), self.n);
+        let counter = Counter::new(what, by.among(self.managers()).collect(), needed);
         Some(counter.about(StepSubject::new("transaction", c.transaction), tone))
     }
 }

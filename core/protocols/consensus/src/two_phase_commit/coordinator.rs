@@ -49,9 +49,8 @@ impl Plays<Coordinator> for TwoPhaseCommit {
             (Msg::Yes { .. }, Phase::Voting { yes }) if is_present => {
                 yes.insert(place(from));
                 let count = yes.count();
-                let needed = if self.commits_by_majority { self.n / 2 + 1 } else { self.n };
                 let values = (number, count, self.n);
-                if count < needed {
+                if count < self.votes_needed() {
                     return ctx.why(&rules::COUNTS, [false], values);
                 }
                 if self.has_third_phase {
@@ -106,6 +105,11 @@ impl Plays<Coordinator> for TwoPhaseCommit {
 }
 
 impl TwoPhaseCommit {
+    /// The number of yes votes that the coordinator waits for.
+    pub(super) const fn votes_needed(&self) -> usize {
+        if self.commits_by_majority { self.n / 2 + 1 } else { self.n }
+    }
+
     fn set_begin_timer(&self, ctx: &mut Ctx<'_, Self>) {
         if self.begin_us > 0 {
             ctx.set_timer(Timer::Begin, self.begin_us, self.begin_us * 2);

@@ -10,7 +10,8 @@ rules! { list COORDINATOR;
     VOTES_NOT = "votes-not", Ordinary, (number: u32),
         "{me} does not vote: only participants do", "{me} is the coordinator, and has no vote", "Gray 1978 §5.8.3.3";
     COUNTS = "counts", Ordinary, (number: u32, count: usize, all: usize),
-        "{me} has {count} of {all:yes vote|yes votes}", "{me} has {count} of {all:yes vote|yes votes} for transaction {number}, and waits for more",
+        "{me} has yes votes from {count} of {all:participant}",
+        "{me} has yes votes from {count} of {all:participant} for transaction {number}, and waits for more",
         ["all voted yes" / "not all yes votes have arrived"], "Gray 1978 §5.8.3.3";
     COMMITS = "commits", TurningPoint, (number: u32, count: usize, all: usize),
         "{me} decides to commit: all voted yes", "{me} decides to commit transaction {number}, and sends commit to every participant",
@@ -73,7 +74,7 @@ rules! { list MANAGER;
         "{me} aborts", "{me} logs transaction {number} as aborted, and is no longer in doubt", "Gray 1978 §5.8.3.3";
     IN_DOUBT = "in-doubt", TurningPoint, (number: u32),
         "{me} is in doubt, and asks for the outcome",
-        "{me} voted yes on transaction {number} and does not know the outcome, so it asks the coordinator", "Gray 1978 §5.8.3.3";
+        "{me} voted yes on transaction {number} and does not know the outcome, so it asks for it", "Gray 1978 §5.8.3.3";
     FINDS_ABORTED = "finds-aborted", Ordinary, (number: u32),
         "{me} infers that the previous transaction aborted",
         "{me} treats transaction {number} as aborted: a later one has begun, and it has received no commit", "Mohan et al. 1986 §3";
@@ -86,7 +87,7 @@ rules! { list MANAGER;
         "{me} commits transaction {number} on its own: it has pre-committed, so nobody aborts, provided that all received the \
          same messages and the coordinator never restarts", ["the timeout has elapsed" / "the timer was fired early"], "Skeen and Stonebraker 1983";
     TAKES_OVER = "takes-over", TurningPoint, (number: u32),
-        "{me} times out and becomes the backup coordinator", "{me} is the backup coordinator of transaction {number}, and first moves every participant to its own state",
+        "{me} times out and becomes the backup coordinator", "{me} is the backup coordinator of transaction {number}, and first asks the others to adopt its state",
         ["the timeout has elapsed" / "the timer was fired early"], "Skeen 1981, termination protocol";
     ADOPTS = "adopts", Ordinary, (backup: NodeId),
         "{me} adopts the state of {backup}", "{me} adopts the state of the backup coordinator {backup}, and waits for its decision", "Skeen 1981, termination protocol";
@@ -115,6 +116,6 @@ rules! { list MANAGER;
         "{me} is at a later transaction, and tells {peer} to abort",
         "{me} is past transaction {number}, so it presumes abort: {peer} must abort if it is still in doubt", "Mohan et al. 1986 §3";
     STAYS_BLOCKED = "stays-blocked", TurningPoint, (number: u32),
-        "{me} is blocked: it still does not know the outcome", "{me} stays in doubt about transaction {number}: no node that replied knows the outcome",
+        "{me} is blocked: it still does not know the outcome", "{me} stays in doubt about transaction {number}: no reply has told it the outcome",
         ["the timeout has elapsed" / "the timer was fired early"], "Bernstein et al. 1987 §7.4";
 }

@@ -32,7 +32,8 @@ impl TwoPhaseCommit {
             Phase::Committed { done } => (Some(done), "commit acknowledgements for"),
         };
         let purpose = format!("{purpose} transaction {}", c.transaction);
-        let quorum = yes.map(|yes| answers(purpose, self.managers(), yes, RoleSet::default(), self.n));
+        let needed = if matches!(c.stage, Phase::Voting { .. }) { self.votes_needed() } else { self.n };
+        let quorum = yes.map(|yes| answers(purpose, self.managers(), yes, RoleSet::default(), needed));
         let is_committed = matches!(c.stage, Phase::Committed { .. }) && !self.forgets_decision;
         let mut panels = vec![disk(c.transaction, is_committed)];
         panels.extend(quorum.clone().map(Panel::Quorum));

@@ -48,7 +48,7 @@ rules! { list NORMAL;
         "{me} waits for {client}’s request to be executed",
         "{me} stores request {timestamp} from {client}, forwarded by another replica, and waits for it to be executed", "PBFT §4.4";
     WAIT_FOR_VIEW = "wait-for-view", Ordinary, (client: NodeId, timestamp: u32, view: View),
-        "{me} holds {client}’s request for the next primary",
+        "{me} holds {client}’s request during the view change",
         "{me} is in a view change, so it holds request {timestamp} from {client} until view {view} starts", "PBFT §4.4";
     HAS_PROPOSED = "has-proposed", Background, (client: NodeId, timestamp: u32, seq: Seq),
         "{me} has already proposed {client}’s request",
@@ -88,7 +88,7 @@ rules! { list NORMAL;
         "{me} ignores a message from {sender} for view {view}, which it has left",
         ["view {view} = {own}" / "view {view} < {own}"], "PBFT §4.2";
     EARLY = "early", Background, (sender: NodeId, view: View),
-        "{me} buffers {sender}’s message for a view that has not started",
+        "{me} buffers {sender}’s message for a view that it has not entered",
         "{me} buffers a message from {sender} until it enters view {view}",
         ["active in view {view}" / "not active in view {view}"], "PBFT §4.4";
     EARLY_SECOND = "early-second", Background, (primary: NodeId, view: View, seq: Seq, kept: View),
@@ -113,8 +113,8 @@ rules! { list NORMAL;
         "{me} does not count a prepare from the primary, {voter}",
         "{me} does not count the prepare from {voter} for sequence number {seq}: the primary’s pre-prepare is already its vote", "PBFT §4.2";
     VOTE_KEPT = "vote-kept", Background, (voter: NodeId, seq: Seq),
-        "{me} stores {voter}’s vote until a pre-prepare arrives",
-        "{me} stores the vote from {voter} for sequence number {seq}: it has no pre-prepare to match it against yet", "PBFT §4.2";
+        "{me} stores {voter}’s vote without counting it",
+        "{me} stores the vote from {voter} for sequence number {seq}: it has no pre-prepare to match it against", "PBFT §4.2";
     COUNT_PREPARE = "count-prepare", Background, (voter: NodeId, seq: Seq, count: usize, needed: usize),
         "{me} counts {voter}’s prepare for number {seq}",
         "{me} counts the prepare from {voter} for sequence number {seq}: it matches the pre-prepare’s view and number",

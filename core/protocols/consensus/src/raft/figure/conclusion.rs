@@ -2,6 +2,7 @@
 
 use super::{Cluster, committing_config, copies, leadership, number, read_replies};
 use crate::raft::properties::leader_not_deposed;
+use crate::raft::reads::fresh_reads;
 use crate::raft::rules;
 use crate::raft::state::{Config, Index, Role, Server, ServerSet, Term};
 use playground_engine::id::NodeId;
@@ -25,7 +26,11 @@ impl Cluster<'_> {
             return Some(format!("{entry} was committed at index {index}, but {id} has gone on without it."));
         }
         if let Some(read) = ghost.reads().stale {
-            return Some(read.describe(self.raft, "has read") + ".");
+            let new =
+                self.past.actor().and_then(|id| fresh_reads(self.raft, ghost, self.past.nodes, id).err());
+            return Some(
+                new.unwrap_or_else(|| format!("Earlier, {}", read.describe(self.raft, "read"))) + ".",
+            );
         }
         Some(leader_not_deposed(self.raft, ghost, self.past.nodes, self.past.actor()?).err()? + ".")
     }

@@ -71,7 +71,7 @@ rules! { list REPLICATION;
         ["about a message of term {term}" / "about a message of a term before {term}"], "Raft §5.1";
     IGNORE_NOT_LEADING = "ignore-not-leading", Background, (follower: NodeId, term: Term),
         "{me} ignores {follower}: it is no longer the leader",
-        "{me} ignores a reply from {follower}: only a leader tracks replication",
+        "{me} ignores a message from {follower}: only a leader handles it",
         ["leads term {term}" / "does not lead term {term}"], "Raft §5.1";
     COMMIT = "commit", TurningPoint, (index: Index, holders: usize, servers: usize, majority: usize, term: Term, entry: Option<Command>),
         "{me} commits {entry}: {holders} of {servers} have confirmed it",
