@@ -59,7 +59,7 @@ fn a_write_is_accepted_before_its_client_has_the_reply() {
 #[test]
 fn a_one_way_partition_has_a_direction_and_no_wall() {
     let sides = sides_at("one-way", 114);
-    assert_eq!([&sides[0].badge, &sides[1].badge], ["cannot send to B", "cannot hear A"]);
+    assert_eq!([&sides[0].badge, &sides[1].badge], ["no server link to B", "no server link from A"]);
     assert_eq!((&*sides[1].divider.sign, sides[1].divider.is_cut), ("←", false));
     assert_eq!(
         figures_at("partition", "one-way", 114)[0].title,

@@ -24,7 +24,7 @@ rules! { list RULES;
     IS_OTHER = "is-other", Ordinary, (place: u8),
         "{me} has a different hash than it received", "{me} has a different hash at tree node {place}, and replies with the hashes of its two children", "Merkle 1987";
     LOOKS_BELOW = "looks-below", Ordinary, (place: u8, differ: u32),
-        "{me} descends where the hashes differ", "{me} compares the children of tree node {place}, finds {differ:difference}, and skips any equal subtree", "Dynamo 2007 §4.7";
+        "{me} compares the hashes one level down", "{me} compares the children of tree node {place}, finds {differ:difference}, and skips any equal subtree", "Dynamo 2007 §4.7";
     SKIPS = "skips", Ordinary, (place: u8),
         "{me} skips the second subtree", "{me} does not descend into tree node {place}",
         ["its hashes are equal" / "its hashes differ too; the node acts anyway"], "a faulty variant of Dynamo 2007 §4.7";
@@ -39,7 +39,7 @@ rules! { list RULES;
         "{me} learns that the root hashes matched", "{me} ends the comparison without sending a key: its root hash matched that of {peer}", "Merkle 1987";
     GIVES_UP = "gives-up", Ordinary, (peer: NodeId),
         "{me} times out waiting for {peer}", "{me} abandons the comparison with {peer}",
-        ["no reply came in time" / "the timer was fired early"], "a choice of this simulation";
+        ["a reply did not come in time" / "the timer was fired early"], "a choice of this simulation";
     DROPS = "drops", TurningPoint, (key: Key),
         "{me} drops the tombstone of {key}", "{me} drops the tombstone of {key}, and can no longer tell that deletion from a missed write", "a faulty variant of Cassandra, tombstones";
     IS_ALONE = "is-alone", Ordinary, (),

@@ -25,13 +25,13 @@ rules! { list RULES;
         ["that state has updates that it lacks" / "that state has no update that it lacks; the node acts anyway"], "Shapiro et al. 2011 §2.2.1";
     LOSES_IN_JOIN = "loses-in-join", TurningPoint, (lost: Word, kept: Word),
         "{me} keeps {kept}, not {lost}: the last writer wins",
-        "{me} merges two concurrent states, and keeps only {kept}, which has the higher timestamp", "Shapiro et al. 2011 §3.2.1";
+        "{me} merges two concurrent states, and keeps only {kept}, which has the higher timestamp or wins the tie", "Shapiro et al. 2011 §3.2.1";
     LEARNS_NOTHING = "learns-nothing", Background, (from: NodeId),
         "{me} already has these updates", "{me} already has every update that {from} sent, so merging changes nothing", "Shapiro et al. 2011 §2.2.1";
     SENDS_DELTA = "sends-delta", Background, (other: NodeId, count: u32),
         "{me} sends {other} a delta", "{me} sends, in one message, the {count:delta} that it has queued for {other}", "Almeida et al. 2018, algorithm 2";
     SENDS_ALL = "sends-all", Background, (other: NodeId),
-        "{me} sends {other} its whole state as a delta", "{me} sends its whole state, because it no longer has every delta that {other} lacks",
+        "{me} sends {other} its whole state as a delta", "{me} sends its whole state, because it no longer has every delta that {other} may lack",
         "Almeida et al. 2018, algorithm 2";
     HAS_NO_NEWS = "has-no-news", Background, (other: NodeId),
         "{me} has nothing to send to {other}", "{me} sends nothing, because it has no update queued for {other}", "Almeida et al. 2018, algorithm 2";

@@ -8,7 +8,7 @@ use playground_engine::toolkit::servers::ServerSet;
 
 rules! { list SIDES;
     BEATS = "beats", Background, (),
-        "{me} sends heartbeats", "{me} sends every other server a heartbeat, which carries its copy of the data", "a choice of this simulation";
+        "{me} sends heartbeats", "{me} sends every other server a heartbeat, which reports what it stores", "a choice of this simulation";
     HEARS = "hears", Background, (from: NodeId),
         "{me} hears from {from}", "{me} processes a message from {from}, which needs no reply", "a choice of this simulation";
     LOSES = "loses", Ordinary, (gone: ServerSet, misses: u64),
@@ -25,11 +25,11 @@ rules! { list SIDES;
     ASKS = "asks", Ordinary, (asked: ServerSet, epoch: Epoch),
         "{me} stands for election", "{me} asks {asked} to vote for it as the leader of epoch {epoch}", "Lamport 2001 §2.2, phase 1 (a)";
     VOTES = "votes", Background, (candidate: NodeId, epoch: Epoch),
-        "{me} votes for {candidate}", "{me} promises to reject epochs older than {epoch}, and sends {candidate} its copy",
+        "{me} votes for {candidate}", "{me} promises to reject epochs older than {epoch}, and tells {candidate} what it stores",
         ["it hears no leader that reaches as many servers" / "it hears a leader that reaches as many servers"], "Lamport 2001 §2.2, phase 1 (b)";
     HOLDS_TO = "holds-to", TurningPoint, (candidate: NodeId, leader: NodeId),
-        "{me} denies {candidate} its vote: it still hears {leader}", "{me} does not vote for {candidate}, and stays with its leader {leader}",
-        ["it hears no leader that reaches as many servers" / "it hears {leader}, which reaches as many servers"], "a choice of this simulation";
+        "{me} denies {candidate} its vote: to it, {leader} is still the leader", "{me} does not vote for {candidate}, and keeps {leader} as the leader",
+        ["it hears no leader that reaches as many servers" / "the leader {leader} reaches as many servers"], "a choice of this simulation";
     PROMISED_MORE = "promised-more", Background, (candidate: NodeId, epoch: Epoch, own: Epoch),
         "{me} denies {candidate} its vote", "{me} does not vote for {candidate}, because it has already seen this epoch or a newer one",
         ["epoch {epoch} > {own}" / "epoch {epoch} ≤ {own}"], "Lamport 2001 §2.2, phase 1 (b)";
@@ -87,7 +87,7 @@ rules! { list WRITES;
         "{me} catches up with {from}", "{me} replaces its copy with the newer one from {from}", "a choice of this simulation";
     DROPS = "drops", TurningPoint, (lost: Dish),
         "{me} resolves a conflict by last writer wins: {lost} is lost",
-        "{me} discards the acknowledged write of {lost} in favour of a concurrent write with a higher timestamp", "Shapiro et al. 2011 §3.2.1";
+        "{me} discards the acknowledged write of {lost} in favour of a concurrent write that has a higher timestamp or wins the tie", "Shapiro et al. 2011 §3.2.1";
     KEEPS_ALL = "keeps-all", TurningPoint, (count: usize),
         "{me} finds {count:write} in conflict, and keeps them all",
         "{me} keeps {count:write} that were concurrent as siblings, until a client resolves the conflict by writing again", "Shapiro et al. 2011 §3.2.2";
@@ -103,7 +103,7 @@ rules! { list CLIENTS;
     BUSY = "busy", Ordinary, (),
         "{me} is still waiting for a reply", "{me} sends no new write while its last one is outstanding", "a choice of this simulation";
     HEARS_YES = "hears-yes", Ordinary, (dish: Dish),
-        "{me} learns that {dish} was accepted", "{me} receives the acknowledgement for {dish}, and now relies on that write", "a choice of this simulation";
+        "{me} learns that {dish} was accepted", "{me} receives the acknowledgement for {dish}", "a choice of this simulation";
     HEARS_NO = "hears-no", Ordinary, (dish: Dish),
         "{me} learns that {dish} was refused", "{me} learns that its write of {dish} was refused, and will never take effect", "a choice of this simulation";
     HEARS_NOTHING = "hears-nothing", Ordinary, (next: NodeId),

@@ -37,7 +37,7 @@ rules! { list PRIMARY;
         "{me} ignores an ack for a view that it does not lead", "{me} ignores the log position that {server} reports",
         ["it is the primary of that view" / "it is no longer the primary of that view"], "Liskov 2012 §4.1";
     SHIPS = "ships", Ordinary, (backups: ServerSet),
-        "{me} ships log entries to {backups}", "{me} sends {backups} all entries that may be missing there", "Alsberg and Day 1976";
+        "{me} ships log entries to {backups}", "{me} sends {backups} entries that may be missing there", "Alsberg and Day 1976";
     SENDS_ON = "sends-on", Ordinary, (client: NodeId, primary: NodeId),
         "{me} redirects {client} to {primary}", "{me} rejects the request from {client}: it believes that {primary} is the primary",
         ["it is serving as the primary" / "it is not serving as the primary"], "Budhiraja 1993";
@@ -109,7 +109,7 @@ rules! { list MONITOR;
     BEGINS = "begins", Ordinary, (servers: ServerSet),
         "{me} asks {servers} for their log positions", "{me} begins the first view, and asks {servers} for their log positions", "Lamport 2009";
     LISTENS = "listens", Ordinary, (view: u32),
-        "{me} restarts and waits for heartbeats", "{me} starts with view {view} active, and waits for heartbeats", "Lamport 2009";
+        "{me} restarts and waits for heartbeats", "{me} starts with view {view} on its disk, and waits for heartbeats", "Lamport 2009";
     HEARS = "hears", Background, (server: NodeId),
         "{me} receives a heartbeat from {server}", "{me} receives a heartbeat, and counts {server} as alive in this period", "Budhiraja 1993";
     REMINDS = "reminds", Background, (server: NodeId, view: u32),
@@ -120,17 +120,17 @@ rules! { list MONITOR;
     ALL_WELL = "all-well", Background, (),
         "{me} has heard from every member", "{me} has had heartbeats from exactly the members of the current view, so it changes nothing", "Budhiraja 1993";
     MISSES_PRIMARY = "misses-primary", TurningPoint, (primary: NodeId, view: u32),
-        "{me} suspects the primary {primary}, and starts a failover", "{me} has had no heartbeat from the primary {primary}, and begins view {view}",
+        "{me} suspects the primary {primary}, and starts a failover", "{me} has had no heartbeat from the primary {primary} in this period, and begins view {view}",
         ["no heartbeat for a whole timeout" / "the timer was fired early"], "Budhiraja 1993";
     MISSES_BACKUP = "misses-backup", Ordinary, (silent: ServerSet, view: u32),
-        "{me} suspects {silent}, and starts a view change", "{me} has had no heartbeat from {silent}, and begins view {view} with the others",
+        "{me} suspects {silent}, and starts a view change", "{me} has had no heartbeat from {silent} in this period, and begins view {view} with the others",
         ["no heartbeat for a whole timeout" / "the timer was fired early"], "Lamport 2009";
     TAKES_IN = "takes-in", Ordinary, (new: ServerSet, view: u32),
         "{me} starts a view change to add {new}", "{me} has had a heartbeat from {new}, outside the current view, and begins view {view}", "Lamport 2009";
     TRIES_AGAIN = "tries-again", Ordinary, (view: u32),
         "{me} starts another view change", "{me} begins view {view}: the last view change did not complete, or a member is no longer in the view", ["the timeout has elapsed" / "the timer was fired early"], "Lamport 2009";
     HEARS_TOO_FEW = "hears-too-few", Ordinary, (silent: ServerSet),
-        "{me} waits for {silent}: the others may lack a write", "{me} begins no view without {silent}",
+        "{me} waits for {silent}: the others may lack a write", "{me} begins no view until it hears enough of {silent}",
         ["the servers that it hears are sure to have every acknowledged write" / "the servers that it hears may lack an acknowledged write"], "Lamport 2009";
     NOTES = "notes", Background, (server: NodeId, last: u64),
         "{me} records the log position of {server}", "{me} records that {server} has {last:entry|entries}, and waits for the other replies", "Liskov 2012 §4.2";
@@ -144,7 +144,7 @@ rules! { list MONITOR;
         "{me} keeps {server} as the primary: no reported log is newer", "{me} keeps {server}, which has {last:entry|entries}, as the primary of view {view}",
         ["no reported log is newer" / "another reported log is newer"], "Liskov 2012 §4.2";
     TAKES_ANY = "takes-any", TurningPoint, (server: NodeId, last: u64, view: u32),
-        "{me} promotes {server}, which replied first", "{me} makes {server}, which has {last:entry|entries}, the primary of view {view}",
+        "{me} picks {server}, which replied first", "{me} makes {server}, which has {last:entry|entries}, the primary of view {view}",
         ["no reported log is newer" / "another reported log is newer; the node acts anyway"], "a faulty variant of Liskov 2012 §4.2";
     PUTS_IN_FORCE = "puts-in-force", Ordinary, (primary: NodeId, view: u32),
         "{me} activates view {view}, with {primary} as the primary", "{me} records on disk that view {view} is active, and announces it, so that {primary} can accept requests", "Lamport 2009";

@@ -224,6 +224,8 @@ impl Ghost {
         });
         let Some(last) = facts.flatten().find(|fact| fact.label == OPERATION) else { return };
         let old = self.clients.iter().filter_map(|seen| seen.old).find(|(id, _)| id.phrase() == last.value);
+        // The card of a client that is reading or writing is about that newer operation.
+        let old = old.filter(|_| view.role == "client");
         if let (Some((_, missed)), Some(Fact { value: Phrase::Parts(parts), .. })) = (old, &view.headline) {
             let (thinks, truth) =
                 (("x is ", parts[0].clone()).phrase(), (name(missed), " had already been written").phrase());

@@ -11,7 +11,7 @@ rules! { list CLIENT;
     ASKS = "asks", Ordinary, (needed: u8, n: usize),
         "{me} starts a read: a read quorum is {needed} of {n} replies", "{me} asks all replicas for x; a read quorum is {needed} of {n}", "Gifford 1979, Dynamo §4.5";
     ASKS_VERSION = "asks-version", Ordinary, (value: u32, needed: u8),
-        "{me} queries the latest version before writing {value}", "{me} waits for {needed:reply|replies}, so that it can give {value} a higher version than any they report", "Lynch and Shvartsman 1997";
+        "{me} queries the latest version before writing {value}", "{me} queries the replicas, so that it can give {value} a higher version than any they report; a read quorum is {needed:reply|replies}", "Lynch and Shvartsman 1997";
     NUMBERS = "numbers", Ordinary, (value: u32, count: u64),
         "{me} writes {value} with a higher version", "{me} writes {value} as version {count}, higher than any that its query found", "Lynch and Shvartsman 1997";
     WAITS = "waits", Background, (count: usize, needed: u8),
@@ -26,7 +26,7 @@ rules! { list CLIENT;
     READS = "reads", Ordinary, (value: u32),
         "{me} reads {value}", "{me} returns {value}: a quorum has replied, and its read found no newer version", "Gifford 1979, Dynamo §4.5";
     TAKES_NEWER = "takes-newer", TurningPoint, (value: u32, old: u32),
-        "{me} receives {old} and {value}, and returns the newer: {value}", "{me} returns {value}: its version is newer than the version of {old}", "Gifford 1979, Dynamo §4.4, §6";
+        "{me} receives different versions, and returns the newest: {value}", "{me} returns {value}: its version is newer than that of another reply, which alone would have given {old}", "Gifford 1979, Dynamo §4.4, §6";
     TAKES_ONLY = "takes-only", TurningPoint, (value: u32, empty: NodeId),
         "{me} finds no value at {empty}, and returns {value} from another reply", "{me} returns {value}: any version is newer than no value, which is what {empty} has", "Gifford 1979, Dynamo §4.4, §6";
     SIBLINGS = "siblings", TurningPoint, (count: usize),
@@ -34,11 +34,11 @@ rules! { list CLIENT;
     TRUSTS_FIRST = "trusts-first", TurningPoint, (value: u32, needed: u8),
         "{me} trusts the first reply: {value}", "{me} returns {value} without waiting for a read quorum", ["{needed} have replied" / "fewer than {needed} have replied; the node acts anyway"], "a faulty variant of Gifford 1979";
     LEARNS_LATE = "learns-late", TurningPoint, (value: u32, newer: u32),
-        "{me} learns of {newer} too late: it has already returned {value}", "{me} receives a late reply with {newer}, which is newer than {value}", "PBS, staleness detection";
+        "{me} learns of {newer} too late: it has already returned {value}", "{me} receives a late reply with {newer}, a version that it lacked when it returned {value}", "PBS, staleness detection";
     IS_BEING_WRITTEN = "is-being-written", Background, (newer: u32),
         "{me} learns of {newer} after its read", "{me} receives a late reply with {newer}: R + W > N holds for that write, so it was not complete when the read began, unless a replica lost it", "Gifford 1979";
     HAS_ENOUGH = "has-enough", Background, (from: NodeId),
-        "{me} ignores a late message from {from}", "{me} does not count it: that request or phase has ended, or the reply is a copy", "a choice of this simulation";
+        "{me} does not count a late message from {from}", "{me} does not count it: that request or phase has ended, or the reply is a copy", "a choice of this simulation";
     REPAIRS = "repairs", Ordinary, (replica: NodeId, value: u32),
         "{me} sends {replica} a repair with {value}", "{me} performs read repair: {replica} was out of date, so it is sent {value}", "Dynamo §5, read repair";
     WRITES_BACK = "writes-back", TurningPoint, (value: u32, needed: u8),
@@ -50,18 +50,18 @@ rules! { list CLIENT;
     ASKS_AGAIN = "asks-again", Ordinary, (silent: ServerSet),
         "{me} has no reply from {silent}, and retries", "{me} sends its request to {silent}, from which it has no reply", ["the request timed out" / "the timer was fired early"], "a choice of this simulation";
     ASKS_STAND_INS = "asks-stand-ins", TurningPoint, (silent: ServerSet, others: ServerSet),
-        "{me} has no reply from {silent}, and asks {others} to stand in", "{me} falls back on a sloppy quorum: it sends its request to {others} in place of {silent}",
+        "{me} has no reply from {silent}, and asks {others} to stand in", "{me} falls back on a sloppy quorum: it sends its request to {others} as well as to {silent}",
         ["the request timed out" / "the timer was fired early"], "Dynamo §4.6, hinted handoff";
     OUT_OF_RANGE = "out-of-range", TurningPoint, (r: u8, w: u8, n: usize),
         "{me} uses {r} and {w} instead: a quorum is 1 to {n} replicas", "{me} sets R = {r} and W = {w}, because both must be between 1 and N = {n}", "Gifford 1979";
     MEETS = "meets", Ordinary, (r: u8, w: u8, n: usize),
-        "{me} now uses R = {r} and W = {w}: its quorums overlap", "{me} now uses R = {r} and W = {w}, so R + W > N = {n}: its read and write quorums overlap", "Gifford 1979";
+        "{me} now uses R = {r} and W = {w}: its quorums overlap", "{me} now uses R = {r} and W = {w}, so R + W > N = {n}: its read and write quorums overlap, unless they are sloppy", "Gifford 1979";
     MAY_MISS = "may-miss", TurningPoint, (r: u8, w: u8, n: usize),
         "{me} now uses R = {r} and W = {w}: its quorums need not overlap", "{me} now uses R = {r} and W = {w}, so R + W ≤ N = {n}: a read can miss a completed write", "PBS §2";
     DELETES = "deletes", Ordinary, (needed: u8, n: usize),
         "{me} deletes x and needs {needed} of {n} acknowledgements", "{me} sends a tombstone with a new version, and waits for a write quorum: {needed} of {n} replicas", "Cassandra, tombstones";
     ASKS_VERSION_TO_DELETE = "asks-version-to-delete", Ordinary, (needed: u8),
-        "{me} queries the latest version before deleting x", "{me} waits for {needed:reply|replies}, so that it can give the tombstone a higher version than any they report", "Lynch and Shvartsman 1997";
+        "{me} queries the latest version before deleting x", "{me} queries the replicas, so that it can give the tombstone a higher version than any they report; a read quorum is {needed:reply|replies}", "Lynch and Shvartsman 1997";
     DELETED = "deleted", Ordinary, (count: usize, replicas: u8),
         "{me} completes its delete", "{me} has {count:acknowledgement} for its tombstone, {replicas} of them from replicas", "Cassandra, tombstones";
     READS_DELETED = "reads-deleted", Ordinary, (),
@@ -94,13 +94,13 @@ rules! { list REPLICA;
     KEEPS = "keeps", Ordinary, (value: u32, own: u32),
         "{me} ignores {value}: it is not newer", "{me} ignores {value} and keeps {own}", ["the version is new to it" / "it already has this version or a newer one"], "Dynamo §4.4, §6";
     TAKES_ANY = "takes-any", TurningPoint, (value: u32, own: u32),
-        "{me} overwrites {own} with {value} without comparing versions", "{me} replaces {own} with {value}", ["the version is not older" / "the version is older; the node acts anyway"], "a faulty variant of Dynamo §4.4, §6";
+        "{me} overwrites its copy without comparing versions", "{me} replaces {own} with {value}, where a copy without a value counts as 0", ["the version is the same or newer" / "the version is older or concurrent; the node acts anyway"], "a faulty variant of Dynamo §4.4, §6";
     STANDS_IN = "stands-in", Ordinary, (value: u32, home: NodeId),
         "{me} holds {value} for {home}", "{me} stores {value} with a hint that it belongs to {home}", "Dynamo §4.6, hinted handoff";
     HANDS_OVER = "hands-over", Ordinary, (value: u32, homes: ServerSet),
         "{me} tries to hand {value} over to {homes}", "{me} attempts a hinted handoff: it sends {value} to {homes}", "Dynamo §4.6, hinted handoff";
     IS_BACK_WITH_TOMBSTONE = "is-back-with-tombstone", Ordinary, (),
-        "{me} restarts with a tombstone", "{me} recovers a tombstone from its disk, so it still knows that x is deleted", "a choice of this simulation";
+        "{me} restarts with a tombstone", "{me} recovers a tombstone from its disk", "a choice of this simulation";
     TELLS_DELETED = "tells-deleted", Ordinary, (),
         "{me} replies that x is deleted", "{me} replies with its tombstone and the version", "Cassandra, tombstones";
     STORES_TOMBSTONE = "stores-tombstone", Ordinary, (),
@@ -117,7 +117,7 @@ rules! { list REPLICA;
         "{me} purges its tombstone, and forgets the delete", "{me} removes its tombstone: it can no longer tell that an older version was deleted",
         ["the grace period is over" / "the timer was fired early"], "Cassandra, tombstones";
     IS_FREE = "is-free", Ordinary, (home: NodeId),
-        "{me} completes the handoff to {home}", "{me} discards its copy: {home} has acknowledged the last hint", "Dynamo §4.6, hinted handoff";
+        "{me} completes the handoff to {home}", "{me} keeps no copy: {home} has acknowledged the handoff, and no hint is left", "Dynamo §4.6, hinted handoff";
     STILL_KEEPS = "still-keeps", Background, (home: NodeId),
         "{me} still has a hint to deliver", "{me} receives an acknowledgement from {home}, but still has a hint to deliver", "Dynamo §4.6, hinted handoff";
 }

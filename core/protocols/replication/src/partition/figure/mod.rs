@@ -88,10 +88,13 @@ pub(super) fn figure(protocol: &Partition, past: &Past<'_, Partition>) -> Figure
     }
 }
 
-/// Describes which other sides of the partition `own` cannot communicate with, such as “cut off from B, cannot hear C”.
+/// Describes which other sides of the partition `own` cannot communicate with, such as “cut off from B, no server link to C”.
 fn unreachable_sides(cluster: &Cluster<'_>, sides: &[ServerSet], own: ServerSet) -> String {
-    let faults =
-        [([false, false], "cut off from"), ([false, true], "cannot send to"), ([true, false], "cannot hear")];
+    let faults = [
+        ([false, false], "cut off from"),
+        ([false, true], "no server link to"),
+        ([true, false], "no server link from"),
+    ];
     let parts = faults.into_iter().filter_map(|(ways, words)| {
         let others =
             sides.iter().zip('A'..='Z').filter(|(side, _)| cluster.cuts.between(own, **side) == ways);
