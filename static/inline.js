@@ -29,13 +29,13 @@
   }
 
   /**
-   * Handles the messages `theme:light` and `theme:dark`, with which a frame's host reports its own colours.
+   * Handles the messages `theme:auto`, `theme:light` and `theme:dark`, with which a frame's host reports its own colours.
    *
    * @param {MessageEvent<unknown>} event
    */
   function onMessage({ source, data }) {
-    if (source !== parent || parent === window || (data !== "theme:light" && data !== "theme:dark")) return;
-    document.documentElement.dataset.theme = data.slice("theme:".length);
+    const theme = typeof data === "string" && /^theme:(auto|light|dark)$/.exec(data)?.[1];
+    if (theme && source === parent && parent !== window) document.documentElement.dataset.theme = theme;
   }
 
   /** Prints a dark frame in the light theme, as most hosts print their own text. */

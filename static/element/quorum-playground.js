@@ -25,6 +25,7 @@
   }));
 
   const PARAMETERS = ["controls", "panel", "autoplay", "speed", "theme", "step", "links", "question", "goal", "since", "task", "student", "label"];
+  const darkSystem = matchMedia("(prefers-color-scheme: dark)");
   const HEIGHT_MAX_PX = 2000;
   /** From this width on, the topology stands beside the figure. */
   const WIDE_FROM_PX = 600;
@@ -386,7 +387,7 @@
       const query = new URLSearchParams([["embed", "1"], ...(this.#source.query ?? [])]);
       for (const name of PARAMETERS.filter((parameter) => this.hasAttribute(parameter))) query.set(name, this.#parameter(name));
       if (!this.getAttribute("label")) query.delete("label");
-      if (!query.has("theme")) query.set("theme", this.#isDark() ? "dark" : "light");
+      if (!query.has("theme")) query.set("theme", this.#pageTheme());
       // These two are meant for the text's run, which opens later.
       if (text) query.delete("step");
       if (text && query.get("autoplay") === "1") query.delete("autoplay");
@@ -515,16 +516,17 @@
       this.#sizeSheet.replaceSync(rules.join(" "));
     }
 
-    /** Returns whether the figure is dark: by its `theme`, or else because the text around it is light. */
-    #isDark() {
-      const theme = this.getAttribute("theme");
-      if (theme) return theme === "dark" || (theme === "auto" && matchMedia("(prefers-color-scheme: dark)").matches);
-      return isLight(getComputedStyle(this).color);
+    /** Returns the theme that matches the text around the element. It is `auto` if the reader's system has the same colours. */
+    #pageTheme() {
+      const isDark = isLight(getComputedStyle(this).color);
+      if (isDark === darkSystem.matches) return "auto";
+      return isDark ? "dark" : "light";
     }
 
     #followTheme() {
-      const isDark = this.#box.classList.toggle("dark", this.#isDark());
-      if (this.#is.ready && !this.hasAttribute("theme")) this.#connection?.post(isDark ? "theme:dark" : "theme:light");
+      const theme = this.getAttribute("theme") ?? this.#pageTheme();
+      this.#box.classList.toggle("dark", theme === "dark" || (theme === "auto" && darkSystem.matches));
+      if (this.#is.ready && !this.hasAttribute("theme")) this.#connection?.post(`theme:${theme}`);
     }
 
     /** Pauses a run that plays off screen, and resumes it when it is back. */
@@ -565,6 +567,7 @@
     }
 
     static {
+      darkSystem.addEventListener("change", () => elements.forEach((figure) => figure.#followTheme()));
       addEventListener("keydown", Playground.#onKeyDown, { capture: true });
       for (const type of ["ready", "slidechanged"]) addEventListener(type, () => elements.forEach((figure) => figure.#followSlide()));
     }

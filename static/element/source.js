@@ -150,10 +150,10 @@
    * @returns {Picture[]}
    */
   function pictures(element, site, source, alt) {
-    const [, slug, scenario] = /^([a-z\d-]+)(?:\/([a-z\d-]+))?$/.exec(source.isLesson ? "" : subject(source)) ?? [];
+    const [, slug, scenario] = /^([a-z\d-]+)(?:\/([a-z\d-]+))?$/.exec(subject(source)) ?? [];
     const isAtOpening = !element.hasAttribute("step") && !source.fragment?.includes("@");
     const names = [isAtOpening && scenario && scenario !== "live" && `${slug}.${scenario}`, !slug?.startsWith("js-") && slug];
-    const caption = element.getAttribute("label") ?? "";
+    const caption = source.isLesson ? alt : (element.getAttribute("label") ?? "");
     const posters = names.filter(Boolean).map((name) => ({ src: new URL(`element/posters/${name}.svg`, site).href, alt, caption }));
     const own = element.querySelector("img");
     return own ? [{ src: own.src, alt: own.alt, caption: "" }, ...posters] : posters;

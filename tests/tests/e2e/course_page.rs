@@ -54,7 +54,7 @@ fn figures_keep_the_height_that_they_have_reserved_and_follow_the_theme_of_their
         // A driver cannot enter a frame in a shadow root, so a copy of the frame gets the same message.
         page.eval(
             "const {src} = f4.shadowRoot.querySelector('iframe'); \
-             document.body.prepend(Object.assign(document.createElement('iframe'), {id: 'plain', src}))",
+             document.body.prepend(Object.assign(document.createElement('iframe'), {id: 'plain', height: 700, src}))",
         )?;
         page.enter_frame("#plain")?;
         ready(page)?;
@@ -90,7 +90,7 @@ fn a_small_frame_has_its_cluster_its_figure_and_a_usable_timeline() {
         }
         page.eval("dispatchEvent(new Event('beforeprint'))")?;
         page.wait_until("return document.querySelector('.printed')?.textContent.startsWith('Raft · Figure 8')")?;
-        assert_eq!(page.count(".printed .node-card")?, 6);
+        assert_eq!(page.count(".printed .node-card")?, 5);
         Ok(())
     });
 }

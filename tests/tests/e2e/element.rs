@@ -111,7 +111,8 @@ fn a_run_text_takes_commands_and_a_mistake_is_shown_with_its_place() {
         assert_eq!([&error["line"], &error["column"]], [2, 7]);
         page.wait_until("return b.shadowRoot.querySelector('pre')?.textContent === 'crash <b>\\n      ^'")?;
         assert!(event(page, "c", "error")?["text"].as_str().is_some_and(|text| text.contains("nothing")));
-        Ok(())
+        page.wait_until("return performance.getEntriesByType('resource').some(({name}) => name.endsWith('raft.nothing.svg'))")?;
+        page.expect_errors(&["raft.nothing.svg"])
     });
 }
 

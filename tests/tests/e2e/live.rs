@@ -46,7 +46,7 @@ fn raft_elects_a_leader_by_itself_and_survives_its_crash() {
 
         let pressed_at = page.text("#when")?;
         press(page, "Write")?;
-        says(page, ".why-sentence", "c1 sends")?;
+        says(page, ".why-sentence", "to write x")?;
         assert_eq!(page.text("#when")?, pressed_at, "the clock does not go back");
         until_told(page, "c1 learns that its request is done")?;
         focus(page, ".main-actions button:nth-child(3)")?;

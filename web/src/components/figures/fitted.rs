@@ -35,9 +35,10 @@ pub fn FittedFigure() -> Html {
             <figcaption>{ for choice.map(|choice| choice.switch) }{ &figure.title }</figcaption>
             <div class="figure-room" ref={room}>{ for drawing }</div>
             <ul class="hidden">
-                for line in figure.describe().into_iter().chain([figure.conclusion.clone()]) {
+                for line in figure.describe() {
                     <li>{ line }</li>
                 }
+                <li class={classes!("conclusion", figure.is_harmful.then_some("harmful"))}>{ &figure.conclusion }</li>
             </ul>
         </figure>
     }
