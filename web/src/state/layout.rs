@@ -300,7 +300,7 @@ pub fn is_plain_simulator(run: &RunState, layout: &Layout) -> bool {
     !is_guided(run) && !layout.is_narrow && !layout.is_embedded && !layout.shows(Tool::Program)
 }
 
-/// Returns whether the page is a run in a frame, without a tour, a lesson or a lab. That page is a figure of a fixed height.
+/// Returns whether the page is an embedded run without a tour, a lesson or a lab. Such a run has the layout of `page/compact.rs`.
 pub fn is_compact(run: &RunState, layout: &Layout) -> bool {
     layout.is_embedded && !is_guided(run)
 }

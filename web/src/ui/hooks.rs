@@ -69,8 +69,8 @@ pub fn use_element_size(node: &NodeRef) -> Option<(f64, f64)> {
     use_element_size_with(node, ())
 }
 
-/// Like [`use_element_size`], but a change of `deps` or of the window's size takes effect before the browser paints.
-/// Any other change of size takes effect one frame later.
+/// Like [`use_element_size`], but also measures the element right after a render in which `deps` has changed.
+/// The browser may still paint before that measurement: see [`use_is_settled`].
 #[hook]
 pub fn use_element_size_with<D: PartialEq + 'static>(node: &NodeRef, deps: D) -> Option<(f64, f64)> {
     let size = use_state_eq(|| None);

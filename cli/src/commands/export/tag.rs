@@ -8,14 +8,16 @@ use playground_core::registry::Opened;
 use playground_export::{Options, html};
 use playground_service::address::{Address, Target, link_overflow};
 
-/// The attributes that open the exported run.
+/// The attributes of the `<quorum-playground>` tag for an exported run.
 pub(super) struct Tag {
     link: String,
     label: String,
 }
 
 impl Tag {
-    /// Returns the tag for the step that `options` shows. Gives a scenario's picture the title and the story that the frame will show.
+    /// Returns the tag that opens the run at the exported step.
+    ///
+    /// Also sets the picture's title and caption in `options`, so that the picture matches the frame that will replace it.
     pub(super) fn new(run: &Run, opened: &Opened, options: &mut Options) -> Result<Self> {
         let (recipe, step) = (opened.session.recipe(), options.last.unwrap_or(opened.opens_at));
         if let Some((_, why)) = link_overflow(&recipe) {

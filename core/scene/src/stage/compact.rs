@@ -1,6 +1,6 @@
 //! The picture of an embedded run: the topology and one figure, in a room whose size does not depend on the run.
 //!
-//! A picture that is too large for its room is scaled down, so that nothing is cut off. `static/styles/embed.css` divides the room.
+//! A picture that is too large for its room is scaled down, so that nothing is cut off. `static/styles/compact.css` divides the room.
 
 use super::arrangement::{Magnified, fits, magnify};
 use crate::figures::{self, Canvas};
@@ -11,7 +11,8 @@ use playground_engine::view::figure::Figure;
 use playground_engine::view::{Annotations, TopologyPlace};
 use std::borrow::Cow;
 
-/// Minimum width of a frame in which the topology stands beside the figure, in pixels. In a narrower frame it stands above.
+/// Minimum width of a frame in which the topology stands beside the figure, in pixels. In a narrower frame the
+/// topology stands above the figure.
 pub const BESIDE_WIDTH_MIN: f64 = 600.0;
 /// The topology's share of the width beside a figure, and of the height above a figure.
 pub const TOPOLOGY_SHARE: f64 = 0.42;
@@ -39,7 +40,7 @@ pub fn topology_place(frame_width: f64) -> TopologyPlace {
     if frame_width < BESIDE_WIDTH_MIN { TopologyPlace::Above } else { TopologyPlace::Narrow }
 }
 
-/// Returns the index of the figure to show if only one has room: the first that shows harm, or else the first.
+/// Returns the index of the figure to show where only one figure fits: the first harmful figure, or else the first figure.
 pub fn main_figure(figures: &[Figure]) -> usize {
     figures.iter().position(|figure| figure.is_harmful).unwrap_or(0)
 }

@@ -30,7 +30,7 @@ pub fn Transport(TransportProps { children }: &TransportProps) -> Html {
     let layout = use_layout();
     let controls = query.controls.unwrap_or(if query.embed { Controls::Min } else { Controls::Full });
     let is_compact = is_compact(&run, &layout);
-    // A figure has this link beside its title.
+    // An embedded run has the link to the full page in its title row.
     let has_link = query.embed && !is_compact && !query.hides_links;
     let end = html! { if has_link { <FullPageLink /> } };
     let (play, [back, step, next]) = buttons(&run, &dispatcher);

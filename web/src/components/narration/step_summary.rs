@@ -39,7 +39,7 @@ pub fn StepSummary() -> Html {
         status.is_some().then_some("is-status"),
         (status.is_none() && outcome.is_some()).then_some("is-outcome")
     );
-    // The step's own reason may be about something else than its outcome.
+    // The step's own reason may be about something other than its outcome.
     let reason =
         step.filter(|_| outcome.is_none()).and_then(main_reason).map(|reason| reason.sentence.plain() + ".");
     let sentence =

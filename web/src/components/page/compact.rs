@@ -37,14 +37,14 @@ pub(super) fn TitleRow() -> Html {
 /// Returns the title of an embedded run or lesson.
 pub(super) fn title(run: &RunState, query: &Query) -> String {
     match (&query.label, run.guide()) {
-        // The author's title is about the run that the frame opened.
+        // On a new branch the reader has changed the run, so the author's title may be false.
         (Some(label), _) if run.branch == 0 => label.clone(),
         (_, Some(guide)) => guide.title.to_string(),
         _ => run.title(),
     }
 }
 
-/// The main column.
+/// The main column of an embedded run: the question, the pictures, the finding and the sentence.
 #[component]
 pub(super) fn CompactFigure() -> Html {
     let (run, query) = (use_run(), use_query());
@@ -70,7 +70,7 @@ pub(super) fn CompactFigure() -> Html {
     }
 }
 
-/// The topology with the figure, or the one that the query names. A system without a figure always has its topology.
+/// The topology and the system's figure, or only the part that `panel` names. A system without a figure always shows its topology.
 #[component]
 pub(super) fn CompactStage() -> Html {
     let (run, query, layout) = (use_run(), use_query(), use_layout());

@@ -11,7 +11,8 @@ use playground_scene::stage::compact::{main_figure, still};
 use playground_scene::topology::concerned_nodes;
 use yew::prelude::*;
 
-/// The width and height for which the picture is laid out. It is scaled to the paper, because no script runs once that size is known.
+/// The width and height for which the picture is laid out. The picture is then scaled, because the paper's size is not
+/// known when printing begins.
 const SIZE: (f64, f64) = (744.0, 380.0);
 
 /// Renders the still picture while the browser prints, and otherwise nothing.

@@ -35,13 +35,15 @@ const NARROW_LAB_PX: i32 = 1_100;
 
 /// The height of a run's title, picture, sentence and playback row, if the topology stands beside the figure.
 const WIDE_RUN_PX: i32 = 560;
-/// The same in a narrower frame, with one picture and with two.
+/// The height of a run in a narrower frame: with only the topology or the figure, and with both.
 const NARROW_RUN_PX: [i32; 2] = [530, 720];
-/// The height of a run without a stage. The second has room for a larger space-time diagram.
+/// The height of a run that shows neither the topology nor the figure: without a space-time diagram, and with that diagram.
 const STAGELESS_RUN_PX: [i32; 2] = [190, 410];
-/// The heights that the space-time diagram, `controls=full` and a question add.
+/// The height that the space-time diagram adds.
 const DIAGRAM_PX: i32 = 120;
+/// The height that `controls=full` adds.
 const ALL_CONTROLS_PX: i32 = 110;
+/// The height that a question adds.
 const QUESTION_PX: i32 = 70;
 /// The height of a topology above a figure, in a lesson of one column.
 const STACKED_STAGE_PX: i32 = 480;

@@ -44,7 +44,8 @@ impl Rewording {
     }
 }
 
-/// Returns the released summary and explanation of a reworded rule of a Rust protocol. Either may be empty.
+/// Returns the released summary and explanation of a reworded rule of a Rust protocol. A sentence that has not
+/// changed is returned as an empty text.
 pub(super) fn released_wordings(slug: &str, rule: &str) -> impl Iterator<Item = [&'static str; 2]> {
     /// The slugs, the rule's id and both sentences of each row.
     static ROWS: LazyLock<Vec<[&str; 4]>> = LazyLock::new(|| {
