@@ -163,7 +163,7 @@ impl dyn Session + '_ {
     }
 
     /// Returns the title of `step`, with its message named as in the pictures: `c1 receives “has data” from s1`.
-    /// Returns `None` unless the step delivers or loses a message.
+    /// Returns `None` unless the step delivers, loses, delays or duplicates a message.
     #[doc(hidden)]
     pub fn labelled_title(&mut self, step: u64) -> Option<crate::view::Sentence> {
         self.timeline_mut().labelled_title(step)

@@ -3,9 +3,7 @@
 use super::View;
 use crate::words::counted;
 use playground_engine::protocol::Meta;
-use playground_engine::view::{
-    Annotations, FlightFate, FlightFrame, Frame, LogView, NodeFrame, Panel, Status,
-};
+use playground_engine::view::{Annotations, FlightFate, Frame, LogView, NodeFrame, Panel, Status};
 
 /// Returns the log in the first `Panel::Log` of the node's view, if there is one.
 fn log(node: &NodeFrame) -> Option<&LogView> {
@@ -81,8 +79,10 @@ pub fn describe_node(meta: &Meta, node: &NodeFrame, annotations: &Annotations) -
 }
 
 /// Returns the accessible name of a message: `RequestVote #17 from n1 to n2, term 2, will be lost in transit`.
-pub(super) fn describe_flight(view: &View<'_>, flight: &FlightFrame) -> String {
+pub(super) fn describe_flight(view: &View<'_>, index: usize) -> String {
+    let flight = &view.frame.flights[index];
     let kind = view.meta.message_name(flight.kind);
+    let name = view.annotations.message_labels.get(index).unwrap_or(&kind);
     let fate = match flight.fate {
         FlightFate::Arrives => "",
         FlightFate::Dies { at_cut: true, .. } => ", will be lost: its link is cut",
@@ -95,7 +95,7 @@ pub(super) fn describe_flight(view: &View<'_>, flight: &FlightFrame) -> String {
     let (from, to) = (view.node_name(flight.from), view.node_name(flight.to));
     let copy = flight.copy_of.map_or_else(String::new, |id| format!(", a duplicate of {id}"));
     let forged = if flight.forged { ", a lie" } else { "" };
-    format!("{kind} {} from {from} to {to}, {}{forged}{copy}{fate}", flight.id, flight.summary)
+    format!("{name} {} from {from} to {to}, {}{forged}{copy}{fate}", flight.id, flight.summary)
 }
 
 #[cfg(test)]

@@ -71,12 +71,7 @@ fn draw_flight(view: &View<'_>, flight: &Flight, pose: Option<&Pose>, is_tab_sto
         Shape::path(pose.map_or_else(String::new, Pose::leader_line))
             .stroke(flight.label.color, 1.0)
             .attribute("pointer-events", "none"),
-        button(
-            target,
-            labels::describe_flight(view, &view.frame.flights[flight.index]),
-            is_tab_stop,
-            is_selected,
-        ),
+        button(target, labels::describe_flight(view, flight.index), is_tab_stop, is_selected),
     ];
     parts.extend(
         pose.map_or(Some(ORIGIN), |pose| pose.label)

@@ -17,7 +17,8 @@ pub fn EventList() -> Html {
     let (current, reason) = (scene.frame.step.saturating_sub(first_step), (scene.clone(), use_layout()));
     let (Range { start, end }, onscroll) =
         use_rendered_rows(&list, current, row_count, scene.playing, reason);
-    let steps = scene.session.borrow_mut().steps(first_step + start..first_step + end);
+    let steps =
+        scene.session.borrow_mut().timeline_mut().labelled_steps(first_step + start..first_step + end);
     // Wording an answer calls the interpreter, which is too slow for every frame of a playback.
     let shows_answers = !scene.playing;
     let operations = if shows_answers { scene.session.borrow().operations() } else { Vec::new() };

@@ -4,6 +4,7 @@ use super::buttons::cause_button;
 use super::card::DetailsCard;
 use super::panels::value;
 use super::sentence::reason;
+use crate::protocols::is_user_program;
 use crate::state::Scene;
 use crate::ui::{Fact, Section};
 use playground_engine::id::MessageId;
@@ -19,13 +20,6 @@ pub(super) struct MessageDetailsProps {
     pub id: MessageId,
 }
 
-/// Returns the label of a message's arrow, if the current step draws that arrow.
-fn arrow_label(scene: &Scene, id: MessageId) -> Option<&String> {
-    let in_flight = scene.frame.flights.iter().map(|flight| flight.id).zip(&scene.annotations.message_labels);
-    let ended = scene.annotations.step_message.iter().map(|message| (message.id, &message.label));
-    in_flight.chain(ended).find_map(|(own, label)| (own == id && !label.is_empty()).then_some(label))
-}
-
 /// A message's route, fate and fields, and why it was sent.
 #[component]
 pub(super) fn MessageDetails(MessageDetailsProps { scene, id }: &MessageDetailsProps) -> Html {
@@ -38,10 +32,10 @@ pub(super) fn MessageDetails(MessageDetailsProps { scene, id }: &MessageDetailsP
     };
     let kind = scene.meta.message_name(message.kind);
     let (from, to) = (scene.node_name(message.from), scene.node_name(message.to));
-    let (title, subtitle) = match arrow_label(scene, *id).filter(|label| **label != kind) {
-        Some(label) => (label.clone(), format!("{kind} {id}")),
-        None => (kind, id.to_string()),
-    };
+    let title = scene.session.borrow_mut().timeline_mut().message_label(*id).unwrap_or_else(|| kind.clone());
+    // The author of a program needs the message's type, but a reader knows only the pictures.
+    let has_type = is_user_program(scene.meta.slug) && title != kind;
+    let subtitle = if has_type { format!("{kind} {id}") } else { id.to_string() };
     html! {
         <DetailsCard {title} {subtitle}>
             <p>{ format!("{from} → {to}, sent at {}. {}", message.sent_at, describe_fate(scene, &message)) }</p>

@@ -131,7 +131,7 @@ impl Diagram {
         later: usize,
     ) -> Option<HighlightedEvent> {
         let (step, compared) = (look.about, self.compare(look, cone).unwrap_or_default());
-        let view = self.session.steps(step..step + 1).into_iter().next()?;
+        let view = self.session.timeline_mut().labelled_steps(step..step + 1).pop()?;
         Some(HighlightedEvent {
             text: format!("Step {step}: {}.", view.title.plain()),
             at_us: self.event(step)?.at.us(),

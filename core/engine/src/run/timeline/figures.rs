@@ -47,7 +47,8 @@ impl Timeline {
         annotations.step_title = label
             .filter(|label| !label.is_empty())
             .zip(self.store.get(frame.step))
-            .map(|(label, (record, _))| self.step_title(frame.step, record, Some((label, &*self.world))));
+            .map(|(label, (record, _))| self.step_title(frame.step, record, Some((label, &*self.world))))
+            .or_else(|| self.title_with_label(frame.step, &*self.world));
         // A story name from the run replaces the nickname from the program.
         for (index, card) in annotations.cards.iter_mut().enumerate() {
             if self.names.roster[index] != self.members()[index] {

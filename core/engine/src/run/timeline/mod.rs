@@ -14,6 +14,7 @@ mod fork;
 mod gauge;
 mod history;
 mod internal;
+mod labels;
 mod last_answer;
 mod link_order;
 mod liveness;

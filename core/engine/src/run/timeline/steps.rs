@@ -8,7 +8,6 @@ use crate::base::sentence::{Sentence, SentenceBuilder};
 use crate::base::time::Time;
 use crate::kernel::trace::{About, Effect, Effects, StepRecord, Trigger, WhyText};
 use crate::run::any_world::AnyWorld;
-use crate::run::session::Session as _;
 use crate::view::{Loss, MarkKind, MessageView, StepKind, StepView, StrokeEnd, WhyView};
 
 /// Maximum number of steps after a send that are searched for the message's delivery or loss.
@@ -73,18 +72,7 @@ impl Timeline {
         }
     }
 
-    /// Returns the title of `step` with the label of its message. Returns `None` unless the step delivers or loses a message.
-    pub(crate) fn labelled_title(&mut self, step: u64) -> Option<Sentence> {
-        let id = self.steps(step..step + 1).pop()?.message?;
-        let (record, _) = self.store.get(step)?;
-        let world = self.world_at(step - 1, false);
-        let mut flights = world.flight_frames(true).into_iter().zip(world.kernel().slots_by_message());
-        let (_, slot) = flights.find(|(flight, _)| flight.id == id)?;
-        let label = world.message_label(slot);
-        Some(self.names.with_story_names(self.step_title(step, record, Some((&label, &*world)))))
-    }
-
-    /// Describes a step. A delivered or lost message is named by its kind, unless `picture` is given.
+    /// Describes a step. Its message is named by its kind, unless `picture` is given.
     ///
     /// `picture` has the message's label and the world at that step, and makes the title agree with the topology.
     pub(super) fn step_title(
@@ -126,9 +114,11 @@ impl Timeline {
                 let command =
                     self.current_branch().commands.get(position as usize).map(|(_, command)| command);
                 match (command, about) {
-                    (Some(Command::Duplicate(_)), Some(about)) => self.named(about).text(" is duplicated"),
-                    (Some(Command::Delay { by_us, .. }), Some(about)) => {
-                        self.named(about).text(format!(" is delayed by {}", Time(*by_us)))
+                    (Some(Command::Duplicate(_)), Some(About { from, to, kind })) => {
+                        self.with_route(name(kind), from, to).text(" is duplicated")
+                    }
+                    (Some(Command::Delay { by_us, .. }), Some(About { from, to, kind })) => {
+                        self.with_route(name(kind), from, to).text(format!(" is delayed by {}", Time(*by_us)))
                     }
                     // The next event ends a wait early, so the command's duration may be wrong.
                     (Some(Command::Wait { .. }), _) => {
@@ -158,7 +148,7 @@ impl Timeline {
     }
 
     /// Returns the step that sent a message. Replays from a checkpoint if the message is no longer in flight.
-    fn sent_step(&self, id: MessageId) -> Option<u64> {
+    pub(super) fn sent_step(&self, id: MessageId) -> Option<u64> {
         if let Some((_, flight)) = self.world.kernel().find_flight(id) {
             return Some(flight.sent_step);
         }
