@@ -1083,7 +1083,7 @@ function timeFigure(nodes, shown, run) {
   const isClipped = bars.some((bar) => bar.tone === STYLES.trueTime.tone && bar.fromMs < fromMs);
   const hasEmptyClock = rows.some((row) => row.bars?.length === 0);
   if ((isClipped || hasEmptyClock) && shown.length === 0) return { ...frame, grid: clockTable(run) };
-  const clipping = isClipped ? ` (${2 * run.params.epsilon} ms, cut at ${Math.round(fromMs)})` : "";
+  const clipping = isClipped ? ` (${2 * run.params.epsilon} ms, cut at ${Math.floor(fromMs)})` : "";
   return {
     ...frame,
     intervals: { fromMs, untilMs, rows },

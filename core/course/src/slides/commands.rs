@@ -79,7 +79,7 @@ fn describe_wait(step: &StepView) -> String {
     if begins_with_node && !stops::is_routine(step) {
         format!("Wait until {}", sentence.plain())
     } else {
-        format!("Wait until the clock shows {} ms", step.at.us() / 1_000)
+        format!("Wait until the clock shows {}", step.at.short())
     }
 }
 

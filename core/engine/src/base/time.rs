@@ -31,6 +31,22 @@ impl Time {
         Self(self.0.saturating_add(us))
     }
 
+    /// Returns the time as the playback clock shows it: from 10 ms on, in whole milliseconds.
+    ///
+    /// A point in time is cut and never rounded up, so it cannot seem later than the same time with more digits.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn short(self) -> Self {
+        if self.0 < 10 * MS { self } else { self.cut_to(MS) }
+    }
+
+    /// Returns the last multiple of `unit_us` that is not after this time.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn cut_to(self, unit_us: u64) -> Self {
+        Self(self.0 / unit_us * unit_us)
+    }
+
     /// Returns the microseconds from `earlier` to `self`, or 0 if `earlier` is later.
     pub const fn since(self, earlier: Self) -> u64 {
         self.0.saturating_sub(earlier.0)
@@ -95,5 +111,11 @@ mod tests {
     fn times_print_with_their_unit() {
         let shown = [0, 840, 12_500, 152_000, 3_250_000].map(|us| Time(us).to_string());
         assert_eq!(shown, ["0 µs", "840 µs", "12.5 ms", "152 ms", "3.25 s"]);
+    }
+
+    #[test]
+    fn a_short_time_is_never_later_than_the_exact_time() {
+        let shown = [840, 9_999, 64_960, 1_999_999].map(|us| Time(us).short().to_string());
+        assert_eq!(shown, ["840 µs", "9.999 ms", "64 ms", "1.999 s"]);
     }
 }

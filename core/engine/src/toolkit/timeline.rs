@@ -255,5 +255,5 @@ pub const fn rounded(us: u64) -> Time {
         10_000..1_000_000 => 1_000,
         _ => 10_000,
     };
-    Time(us.saturating_add(unit / 2) / unit * unit)
+    Time(us).after(unit / 2).cut_to(unit)
 }

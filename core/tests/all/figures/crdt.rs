@@ -30,7 +30,7 @@ fn last_writer_wins_shows_the_concurrent_write_as_lost() {
     let figure = &figures_at("crdt", "last-writer", 8)[0];
     assert_eq!(
         figure.body.describe()[1],
-        "Value and timestamp: jam (50 ms, r2; from r2), tea (0 ms, r1; lost)"
+        "Value and timestamp: jam (50 ms, r2; from r2), tea (0 µs, r1; lost)"
     );
     assert_eq!(
         figure.conclusion,

@@ -11,7 +11,7 @@ use crate::state::{
     Dispatcher, RunAction, RunState, is_compact, use_dispatcher, use_layout, use_query, use_run,
 };
 use crate::ui::{Icon, IconImage};
-use playground_engine::time::{MS, Time};
+use playground_engine::time::Time;
 use playground_engine::view::Idle;
 use yew::prelude::*;
 
@@ -162,9 +162,7 @@ fn Clock(ClockProps { painter }: &ClockProps) -> Html {
     html! { <span ref={node} class="when" id="when">{ format_time(painter.now_us()) }</span> }
 }
 
-/// Formats a time. From 10 ms on it is cut to whole milliseconds, because finer digits change too fast to be read.
+/// Formats a time without the digits that change too fast to be read.
 fn format_time(time_us: f64) -> String {
-    let time_us = time_us as u64;
-    let resolution_us = if time_us < 10 * MS { 1 } else { MS };
-    Time(time_us / resolution_us * resolution_us).to_string()
+    Time(time_us as u64).short().to_string()
 }

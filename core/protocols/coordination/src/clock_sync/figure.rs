@@ -18,6 +18,8 @@ use playground_engine::view::figure::plot::{self, LineKind, Plot};
 use playground_engine::view::figure::stamped::{Arrival, Stamped, StampedEvent, StampedMessage};
 use playground_engine::view::figure::{Figure, FigureBody};
 
+/// A tenth of a millisecond, the precision of the times in the figures.
+const TENTH_US: u64 = 100;
 /// The number of steps that the figures look back.
 pub(super) const STEPS: u64 = 600;
 /// Minimum span of the plot's time axis, in microseconds.
@@ -103,11 +105,11 @@ impl ClockSync {
         };
         let results = exchange.map(|exchange| {
             let Exchange { t1, t2, t3, t4 } = exchange;
-            let [t1, t2, t3, t4] = [t1, t2, t3, t4].map(|time| LocalTime(tenths(time.0).us()));
+            let [t1, t2, t3, t4] = [t1, t2, t3, t4].map(|time| LocalTime(Time(time.0).cut_to(TENTH_US).us()));
             let [exact, shown] = [exchange, Exchange { t1, t2, t3, t4 }]
                 .map(|it| it.sample())
                 .map(|it| [tenths(it.delay_us).to_string(), past.nodes.say(signed(it.offset.0))]);
-            // The timestamps are drawn rounded, so a reader's result can differ in the last digit.
+            // The timestamps are drawn without their last digits, so a reader's result can differ in the last digit.
             [0, 1].map(|at| format!("{}{}", if exact[at] == shown[at] { "" } else { "about " }, exact[at]))
         });
         [delay, offset]
@@ -157,7 +159,7 @@ impl ClockSync {
             plot = plot.band(format!("± half {whose} round trip"), band);
         }
         let title = if skipped > 0 {
-            format!("Each clock against true time, since a large correction at {}", tenths(since.us()))
+            format!("Each clock against true time, since a large correction at {}", since.short())
         } else {
             "Each clock against true time".into()
         };
@@ -244,14 +246,14 @@ fn servers(round: &Round, is_wanted: impl Fn(&Reading) -> bool) -> ServerSet {
     wanted.map(|reading| reading.node).fold(ServerSet::default(), ServerSet::with)
 }
 
-/// Rounds microseconds to a tenth of a millisecond.
+/// Rounds a length of time to a tenth of a millisecond.
 pub(super) const fn tenths(us: u64) -> Time {
-    Time(us.saturating_add(50) / 100 * 100)
+    Time(us).after(TENTH_US / 2).cut_to(TENTH_US)
 }
 
 /// Formats a clock reading in milliseconds, so that readings can be subtracted as they stand: `1412.3 ms`.
 pub(super) fn reading(time: LocalTime) -> String {
-    let tenths = tenths(time.0).us() / 100;
+    let tenths = time.0 / TENTH_US;
     format!("{}.{} ms", tenths / 10, tenths % 10)
 }
 

@@ -6,7 +6,7 @@ use super::{Clocks, rules};
 use playground_engine::action::Command;
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Cell, Message, Past, PastStep};
-use playground_engine::time::{LocalTime, Time};
+use playground_engine::time::{LocalTime, MS, Time};
 use playground_engine::toolkit::pictures::violation;
 use playground_engine::toolkit::vector_clock::{Relation, VectorClock};
 use playground_engine::view::StepSubject;
@@ -68,7 +68,7 @@ impl Clocks {
             let Happened { node, event, .. } = happened;
             let mut stamp = vec![self.vector(event)];
             // One variant lets hybrid time pass the clock by microseconds, so that needs the exact clock.
-            let clock = if self.counts_in_time { Time(event.wall.0) } else { rounded(event.wall) };
+            let clock = if self.counts_in_time { Time(event.wall.0) } else { whole_ms(event.wall) };
             stamp.extend((clocks_differ || self.counts_in_time).then(|| format!("clock {clock}")));
             stamp.extend(shows_hybrid.then(|| format!("HLC {}", self.hybrid(event))));
             let mut stamped = StampedEvent::new(node.index(), event.lamport.to_string(), stamp);
@@ -116,7 +116,7 @@ impl Clocks {
     /// Formats an event's hybrid time as its physical part and its counter: `(1.1 s, 2)`.
     fn hybrid(&self, event: &Event) -> String {
         // In the variant without a separate counter, the error is only a few microseconds, so the time is not rounded.
-        let time = if self.counts_in_time { Time(event.hybrid.time.0) } else { rounded(event.hybrid.time) };
+        let time = if self.counts_in_time { Time(event.hybrid.time.0) } else { whole_ms(event.hybrid.time) };
         format!("({time}, {})", event.hybrid.count)
     }
 
@@ -191,7 +191,7 @@ impl Clocks {
         }
         if let Some(Msg::Tell { hybrid, .. } | Msg::Post { hybrid, .. }) = received(past, latest) {
             if shows_hybrid && hybrid.time > event.wall && !self.counts_in_time {
-                let (sent, own) = (rounded(hybrid.time), rounded(event.wall));
+                let (sent, own) = (whole_ms(hybrid.time), whole_ms(event.wall));
                 return format!(
                     "The message has hybrid time {sent}, but {name}’s clock shows {own}. Hybrid time keeps the later time and raises its counter."
                 );
@@ -228,9 +228,8 @@ impl Clocks {
     }
 }
 
-/// Rounds a clock reading down to milliseconds.
-const fn rounded(time: LocalTime) -> Time {
-    Time(time.0 / 1_000 * 1_000)
+const fn whole_ms(time: LocalTime) -> Time {
+    Time(time.0).cut_to(MS)
 }
 
 fn running(cell: &Cell<Process, Disk>) -> Option<&Process> {

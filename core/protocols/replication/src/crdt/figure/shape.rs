@@ -4,7 +4,7 @@ use crate::crdt::Crdt;
 use crate::crdt::data::{Data, Kind, Word};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::Nodes;
-use playground_engine::time::MS;
+use playground_engine::time::Time;
 use playground_engine::toolkit::crdt::{LwwRegister, Tag};
 use playground_engine::toolkit::vector_clock::VectorClock;
 use playground_engine::view::figure::cards::{Item, Look, Row};
@@ -124,5 +124,5 @@ pub(super) fn rows(nodes: &Nodes<Crdt>, data: &Data) -> Vec<Row> {
 pub(super) fn register(nodes: &Nodes<Crdt>, key: Option<Word>, own: &LwwRegister<Word>) -> Option<Item> {
     let (word, (at_us, by)) = (nodes.say(own.value?), own.at);
     let text = key.map_or_else(|| word.clone(), |key| format!("{}: {word}", nodes.say(key)));
-    Some(Item::new(text, format!("{} ms, {}", at_us as f64 / MS as f64, nodes.say(by))))
+    Some(Item::new(text, format!("{}, {}", Time(at_us), nodes.say(by))))
 }
