@@ -106,6 +106,8 @@ pub(crate) fn scenarios(definition: &'static Definition) -> &'static [Scenario] 
 }
 
 /// Returns a kind for each handler of messages, in their order, and then the other kinds that services take and send.
+///
+/// A request and its reply share a colour. After the fourth request, kinds are grey, so that no colour has two meanings.
 fn messages(definition: &'static Definition) -> &'static [MessageKind] {
     const TONES: [Tone; 4] = [Tone::A, Tone::B, Tone::C, Tone::D];
     let handled = names(&definition.on);
@@ -125,7 +127,7 @@ fn messages(definition: &'static Definition) -> &'static [MessageKind] {
         kinds.push(MessageKind {
             name,
             code: code.leak(),
-            tone: TONES[index % TONES.len()],
+            tone: TONES.get(index).copied().unwrap_or(Tone::E),
             reply: request != name,
         });
     }

@@ -947,7 +947,8 @@ function label({ type, lookup, successors, predecessor }) {
   if (lookup) {
     const text = type === "find" ? `who owns ${lookup.key}?` : `${successors[0]} owns ${lookup.key}`;
     const tone = type === "find" ? TONES.hop : TONES.owner;
-    return { text, tone: lookup.purpose === "finger" ? TONES.finger : tone };
+    // The figure shows only a client's lookup, so the lookups that maintain the ring have no colour.
+    return lookup.purpose === "client" ? { text, tone } : { text };
   }
   if (type === "query") return { text: "your neighbours?" };
   if (type === "query_ok") return { text: `predecessor ${predecessor ?? "none"}` };

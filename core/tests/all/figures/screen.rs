@@ -2,6 +2,7 @@
 
 use super::subject::disagreements;
 use playground_core::id::MessageId;
+use playground_core::protocol::{Meta, Tone};
 use playground_core::session::Session;
 use playground_core::view::figure::sequence::Fault;
 use playground_core::view::figure::{Figure, FigureBody};
@@ -29,6 +30,8 @@ impl ScreenCheck {
         found.extend(loss_without_its_cause(session, frame, annotations));
         found.extend(fault_without_its_card(frame, figures, annotations));
         found.extend(step_told_as_code(frame));
+        found.extend(title_with_another_name(session, frame, annotations));
+        found.extend(color_with_two_meanings(session.meta(), frame, annotations));
         found.extend(warning_without_a_finding(session, figures));
         found.extend(outcome_about_unmarked_nodes(session, frame));
         found.extend(
@@ -115,4 +118,34 @@ fn outcome_about_unmarked_nodes(session: &dyn Session, frame: &Frame) -> Option<
     let example = findings.example.as_ref()?;
     (example.step < frame.step && example.is_contradicted_by(&harm.text, frame.step, frame.roster()))
         .then(|| format!("the sentence is “{}”, but the marks show “{}”", harm.text, example.text))
+}
+
+/// The list of events and the inspector call the step's message what its arrow calls it.
+fn title_with_another_name(
+    session: &mut dyn Session,
+    frame: &Frame,
+    annotations: &Annotations,
+) -> Option<String> {
+    let message = annotations.step_message.as_ref().filter(|message| !message.label.is_empty())?;
+    let timeline = session.timeline_mut();
+    let listed = timeline.labelled_steps(frame.step..frame.step + 1).pop()?.title;
+    let inspected = timeline.message_label(message.id)?;
+    (Some(&listed) != annotations.step_title.as_ref() || inspected != message.label).then(|| {
+        format!("“{}” is inspected as “{inspected}” and listed as “{}”", message.label, listed.plain())
+    })
+}
+
+/// Where colours stand for kinds of messages, two kinds in flight share a colour only if one is a reply. Grey has no meaning.
+fn color_with_two_meanings(meta: &Meta, frame: &Frame, annotations: &Annotations) -> Option<String> {
+    if annotations.cards.iter().any(|card| card.tone.is_some()) {
+        return None;
+    }
+    let flights = frame.flights.iter().zip(&annotations.message_looks);
+    let kinds =
+        flights.filter(|(_, look)| look.is_none()).map(|(own, _)| &meta.messages[usize::from(own.kind)]);
+    let requests = Vec::from_iter(kinds.filter(|kind| !kind.reply && kind.tone != Tone::E));
+    requests.iter().find_map(|one| {
+        let other = requests.iter().find(|other| other.tone == one.tone && other.code != one.code)?;
+        Some(format!("“{}” and “{}” have the same colour", one.name, other.name))
+    })
 }

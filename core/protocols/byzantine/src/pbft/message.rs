@@ -22,9 +22,9 @@ messages! { list MESSAGES;
     /// A replica says what its state is at a sequence number (§4.3).
     Checkpoint(checkpoint: Signed<Checkpoint>): E "CP" "Checkpoint";
     /// A replica gives up a view (§4.4).
-    ViewChange(change: Signed<ViewChange>): A reply "VC" "View-change";
+    ViewChange(change: Signed<ViewChange>): E reply "VC" "View-change";
     /// The primary of the next view begins it (§4.4).
-    NewView(new_view: Signed<NewView>): A "NV" "New-view";
+    NewView(new_view: Signed<NewView>): E "NV" "New-view";
     /// A replica reports its progress, so that other replicas resend what it lacks (Castro and Liskov 2002).
     Status(status: Signed<Status>): E "ST" "Status";
     /// A stable checkpoint with its proof, for a replica that fell behind it (§4.4 of OSDI '99).

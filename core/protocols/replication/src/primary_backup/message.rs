@@ -36,7 +36,7 @@ messages! { list MESSAGES;
     /// Monitor to server: the view is in force.
     InForce { view: u32, primary: NodeId }: A "VIEW" "view", "view {view}, primary {primary}";
     /// Monitor to a restarted primary, in a faulty variant: tells the primary to lead the view in force again.
-    Resume { view: u32, members: ServerSet }: A "RES" "resume", "view {view} with {members}";
+    Resume { view: u32, members: ServerSet }: E "RES" "resume", "view {view} with {members}";
     /// Restarted primary to its backups, in a faulty variant: a log that replaces the backup's own.
     Resync { view: u32, members: ServerSet, log: Copied, acknowledged: u64 }: C "SYNC" "resync", "view {view}: {log}";
 }

@@ -101,7 +101,7 @@ impl Round<'_> {
         let (what, tone, needed) = match part {
             Part::Vote(Phase::Prepare, _) => ("prepares", Tone::B, self.pbft.needed(Phase::Prepare)),
             Part::Vote(Phase::Commit, _) => ("commits", Tone::C, self.pbft.quorum()),
-            Part::ViewChange(_) => ("view-changes", Tone::A, self.pbft.quorum()),
+            Part::ViewChange(_) => ("view-changes", Tone::E, self.pbft.quorum()),
             _ => ("checkpoints", Tone::E, self.pbft.quorum()),
         };
         let subject = match part {
