@@ -274,7 +274,7 @@ fn a_read_is_shown_with_an_unfinished_write_that_the_read_does_not_see() {
     assert_eq!(quorums(&figure)[0], "Write quorum (c1 writes 25): 1 of W = 2, n1 acknowledged");
     assert_eq!(
         figure.conclusion,
-        "c2 reads 20. The read is concurrent with the write of 25, so it is allowed to see or to miss that write."
+        "The read of c2 is concurrent with the write of 25, so it is allowed to see or to miss that write."
     );
 }
 
@@ -329,7 +329,8 @@ fn stand_ins_are_said_to_count_towards_a_write_quorum() {
 
 #[test]
 fn a_completed_write_is_not_paired_with_a_concurrent_read_that_missed_it() {
-    assert_eq!(quorums(&figure("turned", 600))[1], "Read quorum (a future read): 0 of R = 1");
+    let figure = figure_after(0, "c2 gets x\nrun 5 ms\nc1 puts x 20\nrun 100 ms");
+    assert_eq!(quorums(&figure)[1], "Read quorum (a future read): 0 of R = 2");
 }
 
 #[test]
@@ -343,6 +344,38 @@ fn two_running_writes_are_drawn_together() {
         figure.conclusion,
         "The two writes are concurrent. A replica that gets both keeps 30, which has the higher version."
     );
+}
+
+#[test]
+fn two_overlapping_writes_stay_in_the_figure_until_both_are_complete() {
+    let figure = figure_after(0, "c1 puts x 20\nrun 14 ms\nc2 puts x 30\nrun 20 ms");
+    let [first, second, _] = &quorums(&figure)[..] else { panic!("{figure:?}") };
+    assert!(first.starts_with("Write quorum (c1 wrote 20): 2 of W = 2"), "{first}");
+    assert!(second.starts_with("Write quorum (c2 writes 30)"), "{second}");
+}
+
+#[test]
+fn a_running_read_stays_concurrent_with_a_write_that_has_completed() {
+    let figure = figure_after(0, "c1 puts x 20\nrun 20 ms\nc2 gets x\nrun 12 ms");
+    assert!(quorums(&figure)[0].starts_with("Write quorum (c1 wrote 20)"), "{figure:?}");
+    assert_eq!(
+        figure.conclusion,
+        "The read of c2 is concurrent with the write of 20, so it may or may not see that write."
+    );
+}
+
+#[test]
+fn neither_of_two_writes_is_said_to_win_if_the_replicas_hold_a_newer_version() {
+    assert_eq!(
+        figure("turned", 600).conclusion,
+        "The two writes are concurrent, and both have lower versions than 263."
+    );
+}
+
+#[test]
+fn a_third_running_operation_is_named() {
+    let figure = figure_after(0, "c1 puts x 20\nc2 puts x 30\nc3 gets x");
+    assert!(figure.body.describe().contains(&"also running: c1’s write".into()), "{figure:?}");
 }
 
 #[test]

@@ -131,8 +131,7 @@ impl Quorum {
         let r = pair.read.map(|read| read.needed).or(clients.iter().map(|(_, client)| client.r).min());
         let w = pair.write.map(|write| write.needed).or(clients.iter().map(|(_, client)| client.w).min());
         let (r, w) = (r.unwrap_or(self.r as u8), w.unwrap_or(self.w as u8));
-        let mut newest = Held::default();
-        self.stores(past.nodes).for_each(|held| newest.merge(held));
+        let newest = self.newest(past);
         let is_pending =
             rounds.iter().any(|round| round.is_write() && !round.is_complete && round.held == newest);
         let servers = (0..self.n).map(NodeId::at).chain(self.stand_ins());
@@ -141,7 +140,7 @@ impl Quorum {
             None => read_set(past, &rounds, &pair, r),
         };
         let sets = Sets {
-            rule: self.size_rule(past, &pair, [r, w]),
+            rule: self.size_rule(past, &rounds, &pair, [r, w]),
             elements: servers.map(|id| self.element(past, id, &newest, is_pending, &forgotten)).collect(),
             sets: [write_set(past, &pair, pair.write, w), second],
         };
@@ -168,7 +167,20 @@ impl Quorum {
         }
     }
 
-    fn size_rule(&self, past: &Past<'_, Self>, pair: &Pair<'_>, [r, w]: [u8; 2]) -> SizeRule {
+    /// Returns the newest versions that the servers hold.
+    fn newest(&self, past: &Past<'_, Self>) -> Held {
+        let mut newest = Held::default();
+        self.stores(past.nodes).for_each(|held| newest.merge(held));
+        newest
+    }
+
+    fn size_rule(
+        &self,
+        past: &Past<'_, Self>,
+        rounds: &[PastRound],
+        pair: &Pair<'_>,
+        [r, w]: [u8; 2],
+    ) -> SizeRule {
         let (sign, meaning) = match (self.meet(r, w), self.stand_ins().next()) {
             (true, _) if self.replies_awaited(r) < r => (">", "but reads do not wait for R"),
             (true, _) if matches!(pair.harm, Some(Harm::WentBack(_))) => {
@@ -187,6 +199,7 @@ impl Quorum {
         if pair.write.is_some_and(has_other_w) {
             remarks.push(format!("this write used W = {w}"));
         }
+        remarks.extend(pair.others_running(past, rounds));
         SizeRule {
             formula: format!("R + W {sign} N"),
             numbers: format!("{r} + {w} {sign} {}", self.n),

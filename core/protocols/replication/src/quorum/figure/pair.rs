@@ -27,7 +27,7 @@ pub(super) struct Pair<'a> {
     pub(super) write: Option<&'a PastRound>,
     pub(super) read: Option<&'a PastRound>,
     pub(super) harm: Option<Harm<'a>>,
-    /// A later write that runs at the same time as `write`, or whose version is concurrent. If set, the figure shows it instead of `read`.
+    /// A later write that overlaps `write`, or whose version is concurrent. If set, the figure shows it instead of `read`.
     pub(super) sibling: Option<&'a PastRound>,
     /// The round in which `read` writes its result back to the replicas, unless that round is already shown as `write`.
     pub(super) write_back: Option<&'a PastRound>,
@@ -56,8 +56,17 @@ pub(super) fn result(held: &Held) -> String {
     }
 }
 
-/// Says which of two concurrent writes wins.
-fn compare_writes(first: &PastRound, second: &PastRound) -> String {
+/// Says which of two concurrent writes wins. `newest` has the newest versions that the replicas hold.
+fn compare_writes(first: &PastRound, second: &PastRound, newest: &Held) -> String {
+    if [first, second]
+        .iter()
+        .all(|write| newest.0.iter().all(|own| !write.held.0.contains(own)) && newest.covers(&write.held))
+    {
+        return format!(
+            "The two writes are concurrent, and both have lower versions than {}.",
+            result(newest)
+        );
+    }
     let [one, other] = [first, second].map(|write| result(&write.held));
     let winner = match (first.held.covers(&second.held), second.held.covers(&first.held)) {
         (false, false) => {
@@ -106,14 +115,6 @@ impl<'a> Pair<'a> {
         let is_sibling = |other: &&PastRound| {
             other.is_write() && !other.held.covers(&write.held) && !write.held.covers(&other.held)
         };
-        let is_running_too = |other: &&PastRound| {
-            [write, other].iter().all(|own| own.is_write() && !own.is_complete)
-                && other.client != write.client
-        };
-        if let Some(other) = rounds.iter().rfind(is_sibling).or_else(|| rounds.iter().rfind(is_running_too)) {
-            let (first, second) = if other.began < write.began { (other, write) } else { (write, other) };
-            return Self { write: Some(first), sibling: Some(second), ..Self::default() };
-        }
         let wins = |earlier: &&PastRound| {
             earlier.is_write()
                 && earlier.precedes(own.unwrap_or(write))
@@ -122,7 +123,32 @@ impl<'a> Pair<'a> {
                 && quorum.stores(past.nodes).any(|store| *store == earlier.held)
         };
         let winner = rounds.iter().rfind(wins).filter(|_| write.is_write() && write.is_complete);
+        // Two overlapping writes stay in the figure until both are complete.
+        let overlaps = |other: &&PastRound| {
+            let are_writes = write.is_write() && other.is_write() && other.client != write.client;
+            are_writes && other.overlaps(write) && !(write.is_complete && other.is_complete)
+        };
+        let concurrent = latest(rounds.iter().filter(overlaps)).filter(|_| winner.is_none());
+        if let Some(other) = rounds.iter().rfind(is_sibling).or(concurrent) {
+            let (first, second) = if other.began < write.began { (other, write) } else { (write, other) };
+            return Self { write: Some(first), sibling: Some(second), ..Self::default() };
+        }
         Self { write: Some(write), read: own, harm: winner.map(Harm::Lost), ..Self::default() }
+    }
+
+    /// Names the running operations that the figure has no room to draw: `also running: c3’s read`.
+    pub(super) fn others_running(&self, past: &Past<'_, Quorum>, rounds: &[PastRound]) -> Option<String> {
+        let drawn = [self.write, self.read, self.sibling];
+        let is_drawn = |round: &PastRound| drawn.iter().flatten().any(|own| own.operation == round.operation);
+        // A write-back of the same version stands for the unfinished write that it completes.
+        let is_written_back =
+            |round: &PastRound| round.is_write() && self.write.is_some_and(|drawn| drawn.held == round.held);
+        let others =
+            rounds.iter().filter(|round| !round.is_complete && !is_drawn(round) && !is_written_back(round));
+        let names = Vec::from_iter(others.map(|round| {
+            format!("{}’s {}", past.name(round.client), if round.is_of_read { "read" } else { "write" })
+        }));
+        (!names.is_empty()).then(|| format!("also running: {}", names.join(", ")))
     }
 
     /// Shows the write of `undone`, a version that a replica has lost. Does nothing unless the step is about a harmless read.
@@ -231,12 +257,12 @@ impl<'a> Pair<'a> {
         [r, w]: [u8; 2],
     ) -> String {
         if let Some((first, second)) = self.write.zip(self.sibling) {
-            return compare_writes(first, second);
+            return compare_writes(first, second, &quorum.newest(past));
         }
         let r = quorum.replies_awaited(r);
         match (self.write, self.read) {
             (Some(write), Some(read))
-                if write.is_write() && read.is_of_read && !write.is_complete && !read.is_complete =>
+                if write.is_write() && read.is_of_read && !read.is_complete && !write.precedes(read) =>
             {
                 let (reader, name) = (past.name(read.client), write_name(write.held.shown()));
                 format!(
@@ -392,7 +418,7 @@ impl<'a> Pair<'a> {
             (_, Some(write)) if !write.precedes(read) => {
                 let name = write_name(write.held.shown());
                 format!(
-                    "{client} reads {value}. The read is concurrent with {name}, so it is allowed to see or to miss that write."
+                    "The read of {client} is concurrent with {name}, so it is allowed to see or to miss that write."
                 )
             }
             (_, Some(write)) if read.held.covers(&write.held) && shared.is_empty() => {

@@ -81,6 +81,11 @@ impl PastRound {
         self.is_complete && self.active <= other.began
     }
 
+    /// Returns whether both rounds were running at some step.
+    pub(super) fn overlaps(&self, other: &Self) -> bool {
+        !self.precedes(other) && !other.precedes(self)
+    }
+
     /// Returns whether this is the store round of a write or a delete, and not a write-back.
     pub(super) const fn is_write(&self) -> bool {
         self.stores && !self.is_of_read
