@@ -293,7 +293,8 @@ function onFetch(node, { src, task, number, source }) {
   const pairs = partFor(output, task, node.params);
   node.state.served += 1;
   node.send(src, { type: "fetch_ok", task, number, source, pairs });
-  node.why(`sends ${src} the words of ${source.task} that belong to ${task}`, OVERVIEW, "routine");
+  const verb = src === node.id ? "reads from its own disk" : `sends ${src}`;
+  node.why(`${verb} the words of ${source.task} that belong to ${task}`, OVERVIEW, "routine");
 }
 
 // ---- A worker with a reduce task: fetch, reduce, write, rename ----
@@ -909,10 +910,7 @@ function topology(nodes, { params }) {
   const ids = workers.map(({ id }) => id);
   // Two rows of workers leave room for the arrows of the shuffle.
   const upper = Math.max(2, Math.ceil(ids.length / 2));
-  const first = ids.slice(0, upper);
-  const second = ids.slice(upper);
-  // A longer row has no gap through which the master could reach the row behind it.
-  const rows = upper > 2 ? [first, [MASTER, STORE], second] : [[MASTER], first, second, [STORE]];
+  const rows = [[MASTER], ids.slice(0, upper), ids.slice(upper), [STORE]];
   return {
     cards: nodes.map((node) => card(node, master, params)),
     rows: rows.filter((row) => row.length > 0),

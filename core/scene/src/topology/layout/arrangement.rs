@@ -2,6 +2,7 @@
 
 use super::MARGIN;
 use super::card_size::CardSize;
+use super::geometry::Geometry;
 use super::reserved::{band_area, reserve};
 use super::roster::{Roster, Spot};
 use crate::geometry::{Point, Rect};
@@ -17,6 +18,8 @@ const RING_ASPECT_MAX: (f64, f64) = (1.7, 1.25);
 const CLIENT_ROW_MAX: usize = 3;
 /// Up to this many servers, a protocol that asks for rows never falls back to a ring, even if a ring would allow larger nodes.
 const STRAIGHT_SERVERS_MAX: usize = 8;
+/// Maximum number of nodes for which the text of the cards matters more than a clear path for every message.
+const SMALL_CLUSTER_MAX: usize = 7;
 /// The ratio of width to height from which a stage above a figure is a strip.
 const STRIP_ASPECT: f64 = 3.0;
 /// The height that a strip keeps free for messages that pass a card, in pixels.
@@ -51,38 +54,51 @@ pub(super) fn arrange(roster: &Roster, placement: Placement, w: f64, h: f64) -> 
     let margin = ((w.min(h) - 300.0) / 4.0).clamp(MARGIN + 2.0, 22.0);
     let mut stage = Rect { x: 0.0, y: 0.0, w, h }.grown(-margin);
     let unused = reserve(roster, band_area(roster, w, h), &mut stage);
-    let mut spots = largest_layout(&Cluster::of(roster, placement), stage);
+    let mut spots = largest_layout(&Cluster::of(roster, placement), stage, (w, h));
     for (index, spot) in unused {
         spots[index] = spot;
     }
     spots
 }
 
-/// Returns the layout with the largest cards that fits into `stage`.
-fn largest_layout(cluster: &Cluster<'_>, stage: Rect) -> Vec<Spot> {
+/// Returns the layout with the largest cards that fits into `stage`, and in which no message of a large cluster passes under a card.
+/// If only cards without text would let every message pass, returns the largest layout that fits.
+fn largest_layout(cluster: &Cluster<'_>, stage: Rect, (w, h): (f64, f64)) -> Vec<Spot> {
     let (preferred, fallbacks) = cluster.plans(stage);
     let is_passed = cluster.is_strip(stage) && cluster.count() > 2;
-    let mut best = (0.0, vec![]);
+    let (mut largest_fitting, mut roomiest) = (None, vec![]);
     for (index, size) in CardSize::ALL.into_iter().enumerate() {
+        if size.rows == 0
+            && let Some(spots) = largest_fitting
+        {
+            return spots;
+        }
         // Accept a fallback plan or a tight gap to avoid losing a row of text, but not merely to get a larger font.
+        let tight_weight = if cluster.is_large() { 2.0 } else { 3.5 };
         let (fallbacks, quiet_weight) =
-            if index >= CardSize::SMALLEST_FULL { (fallbacks, 3.5) } else { (&[][..], 1.25) };
+            if index >= CardSize::SMALLEST_FULL { (fallbacks, tight_weight) } else { (&[][..], 1.25) };
         let spare = if is_passed && index < CardSize::SMALLEST_FULL { PASSING_HEIGHT } else { 0.0 };
-        best.0 = f64::NEG_INFINITY;
+        let is_low_enough = size.h + size.tab_rise() + spare <= stage.h;
+        let mut widest_gap = f64::NEG_INFINITY;
         for plans in [preferred, fallbacks] {
-            for plan in plans {
+            let mut layouts = Vec::from_iter(plans.iter().map(|plan| {
                 let spots = cluster.place(*plan, size, stage);
-                let gap = cluster.least_gap(*plan, &spots, quiet_weight);
-                if gap > best.0 {
-                    best = (gap, spots);
+                (cluster.least_gap(*plan, &spots, quiet_weight), spots)
+            }));
+            layouts.sort_by(|a, b| b.0.total_cmp(&a.0));
+            for (gap, spots) in layouts {
+                if gap >= size.gap && is_low_enough {
+                    if size.rows == 0 || !cluster.hides_messages(&spots, w, h) {
+                        return spots;
+                    }
+                    largest_fitting.get_or_insert(spots);
+                } else if gap > widest_gap {
+                    (widest_gap, roomiest) = (gap, spots);
                 }
-            }
-            if best.0 >= size.gap && size.h + size.tab_rise() + spare <= stage.h {
-                return best.1;
             }
         }
     }
-    best.1
+    roomiest
 }
 
 /// The indices of the nodes, grouped into clients and tiers of servers.
@@ -138,6 +154,16 @@ impl<'a> Cluster<'a> {
         self.clients.len() + self.tiers.concat().len()
     }
 
+    fn is_large(&self) -> bool {
+        self.count() > SMALL_CLUSTER_MAX
+    }
+
+    /// Returns whether the cluster is large, and a message would pass under a third node in a drawing of `w` by `h` pixels.
+    fn hides_messages(&self, spots: &[Spot], w: f64, h: f64) -> bool {
+        let used = spots.iter().enumerate().filter(|(index, _)| self.roster.is_used(*index));
+        self.is_large() && Geometry::of_spots(used.map(|(_, spot)| *spot).collect(), w, h).has_hidden_lane()
+    }
+
     /// Returns whether `stage` is a low strip above a figure, with few enough nodes for straight rows.
     fn is_strip(&self, stage: Rect) -> bool {
         self.roster.place == TopologyPlace::Above
@@ -148,7 +174,7 @@ impl<'a> Cluster<'a> {
     /// Returns the preferred layout plans for this cluster, and the fallback plans to try if no preferred plan fits.
     fn plans(&self, stage: Rect) -> (&'static [Plan], &'static [Plan]) {
         match self.tiers.concat().len() {
-            _ if self.has_own_rows => (&[Plan::Rows], &[Plan::StaggeredRows]),
+            _ if self.has_own_rows => (&[Plan::Rows], &[Plan::StaggeredRows, Plan::SharedRing]),
             _ if self.is_strip(stage) => (&[Plan::Rows], &[Plan::SingleRow]),
             _ if self.is_line && self.roster.place == TopologyPlace::Narrow => {
                 (&[Plan::Rows, Plan::Columns], &[])

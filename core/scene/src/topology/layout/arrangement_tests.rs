@@ -2,6 +2,7 @@
 
 use super::MARGIN;
 use super::arrangement::arrange;
+use super::geometry::Geometry;
 use super::roster::Roster;
 use crate::geometry::Point;
 use crate::topology::Placement;
@@ -64,6 +65,14 @@ fn own_rows_keep_their_order_and_their_text_in_a_strip_and_in_a_column() {
         assert!(spots[..4].iter().all(|spot| spot.center.y > spots[4].center.y), "{w}×{h}");
         assert_eq!(spots[0].size.rows, 3, "{w}×{h}");
     }
+}
+
+#[test]
+fn long_rows_in_a_narrow_column_leave_every_message_a_clear_path() {
+    let rows = [0..4, 4..6, 6..10].map(|row| Vec::from_iter(row.map(NodeId))).to_vec();
+    let geometry = Geometry::new(&Roster { rows, ..Roster::ring(10, 0) }, Placement::Ring, 300.0, 440.0);
+    assert!(!geometry.has_hidden_lane());
+    assert!(geometry.spots.iter().all(|spot| spot.size.rows > 0));
 }
 
 #[test]

@@ -40,6 +40,16 @@ impl Geometry {
         }
     }
 
+    /// Returns whether the messages of some link must pass under a third node, where they would seem to begin or end.
+    pub(super) fn has_hidden_lane(&self) -> bool {
+        let ids = || (0..self.spots.len()).map(NodeId::at);
+        let is_hidden = |lane: Arrow| {
+            let mut points = (0..=SAMPLES).map(|sample| lane.at(f64::from(sample) / f64::from(SAMPLES)));
+            points.any(|point| self.spots.iter().any(|spot| spot.card().contains(point)))
+        };
+        ids().any(|from| ids().any(|to| self.is_linked(from, to) && is_hidden(self.lane(from, to))))
+    }
+
     fn routed(&self, from: NodeId, to: NodeId) -> (f64, Arrow) {
         match self.lanes.get(from.index() * self.spots.len() + to.index()) {
             Some(cached) => *cached.get_or_init(|| self.best(from, to, &BENDS)),
@@ -75,10 +85,12 @@ impl Geometry {
     fn bent(&self, from: NodeId, to: NodeId, bend: f64) -> Arrow {
         let [a, b] = [from, to].map(|id| &self.spots[id.index()]);
         if from == to {
-            let side = if a.center.x < self.w / 2.0 { 1.0 } else { -1.0 };
-            let end =
-                |y: f64| Point::new(a.center.x + side * (a.size.w / 2.0 + GAP + 1.0), a.center.y + side * y);
-            return Arrow::new(end(-10.0), end(10.0), 28.0, 0.0);
+            // The messages between nodes cross the middle of the stage, so a loop is on the outer side if it fits there.
+            let outwards = if a.center.x < self.w / 2.0 { -1.0 } else { 1.0 };
+            let sides = [(outwards, 0.0), (-outwards, 0.0), (0.0, 1.0), (0.0, -1.0)];
+            let mut loops = sides.into_iter().map(|(x, y)| self_loop(a, Point::new(x, y)));
+            let free = loops.find(|own| self.obstacle_cost(own) == 0.0);
+            return free.unwrap_or_else(|| self_loop(a, Point::new(-outwards, 0.0)));
         }
         let whole = Arrow::new(a.center, b.center, bend, 0.0);
         whole.part(exit(&whole, a, 0.0, 0.49), exit(&whole, b, 1.0, 0.51))
@@ -96,6 +108,14 @@ impl Geometry {
     }
 }
 
+/// Returns the path of a node's messages to itself. `side` is a unit vector that points to one side of the node.
+fn self_loop(spot: &Spot, side: Point) -> Arrow {
+    let edge = spot.card().grown(GAP + 1.0);
+    let middle = Point::new(spot.center.x + side.x * edge.w / 2.0, spot.center.y + side.y * edge.h / 2.0);
+    let end = |along: f64| Point::new(middle.x - side.y * along, middle.y + side.x * along);
+    Arrow::new(end(-10.0), end(10.0), 28.0, 0.0)
+}
+
 /// Finds where `curve` leaves the node at `spot`, by bisection between `inside` and `outside`. All positions are fractions of the curve.
 fn exit(curve: &Arrow, spot: &Spot, mut inside: f64, mut outside: f64) -> f64 {
     let area = spot.outer().grown(GAP);
@@ -110,6 +130,24 @@ fn exit(curve: &Arrow, spot: &Spot, mut inside: f64, mut outside: f64) -> f64 {
 mod tests {
     use super::*;
     use crate::topology::{Placement, Roster};
+
+    #[test]
+    fn a_loop_is_on_the_outer_side_of_its_node_if_it_fits_there() {
+        let is_left = |w| {
+            let geometry = Geometry::new(&Roster::ring(2, 0), Placement::Line, w, 600.0);
+            geometry.lane(NodeId(0), NodeId(0)).at(0.5).x < geometry.spots[0].center.x
+        };
+        assert_eq!([1_140.0, 366.0].map(is_left), [true, false]);
+    }
+
+    #[test]
+    fn a_loop_between_close_neighbours_is_under_its_node() {
+        let spot = Geometry::new(&Roster::ring(1, 0), Placement::Ring, 900.0, 600.0).spots[0];
+        let beside =
+            |cards: f64| Spot { center: Point::new(450.0 + cards * (spot.size.w + 12.0), 300.0), ..spot };
+        let geometry = Geometry::of_spots([-1.0, 0.0, 1.0].map(beside).to_vec(), 900.0, 600.0);
+        assert!(geometry.lane(NodeId(1), NodeId(1)).at(0.5).y > 300.0 + spot.size.h / 2.0);
+    }
 
     #[test]
     fn lanes_pass_under_no_card_and_their_two_directions_are_apart() {
