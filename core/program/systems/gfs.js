@@ -1030,8 +1030,6 @@ const GREY = 4;
 /** @type {Cell} */
 const EMPTY = { text: "empty", look: "pending" };
 const PHASES = ["locate", "push data", "order", "write", "reply"];
-/** The heading of each phase, with its numbers in Figure 2 of the paper. */
-const PAPER_STEPS = ["1–2 locate", "3 push", "4 order", "5–6 write", "7 reply"];
 
 /** Returns a record's colour. @param {string} text */
 function toneOf(text) {
@@ -1269,18 +1267,9 @@ function upcomingCell(server, nodes, run) {
   return { text, note, look: "pending", tone: upcoming.length > 1 ? GREY : toneOf(text) };
 }
 
-/**
- * The second figure follows the appends, until a crash, a timeout or an expiry makes the leases matter.
- *
- * @type {(nodes: Nodes, run: Drawn) => Figure[]}
- */
+/** @type {(nodes: Nodes, run: Drawn) => Figure[]} */
 function figure(nodes, run) {
-  const { proposed, version, primary } = masterOf(nodes);
-  const hasLeaseEnded = proposed > 1 || (version > 0 && !primary);
-  const hasFault = run.crashes.length > 0 || run.messages.some(({ body }) => body.hasTimedOut);
-  const hasGivenUp = run.calls.some(({ reply }) => reply?.code === TIMED_OUT);
-  const second = hasLeaseEnded || hasFault || hasGivenUp ? leasesFigure : phasesFigure;
-  return [replicasFigure(nodes, run), second(nodes, run)];
+  return [replicasFigure(nodes, run), leasesFigure(nodes, run)];
 }
 
 /** @type {(nodes: Nodes, run: Drawn) => Figure} */
@@ -1331,92 +1320,36 @@ function describeExample({ example }) {
 }
 
 /**
- * Returns the phase of a client's open append, and a sentence about it.
+ * Says how far a client's open request has got.
  *
- * @type {(client: Snapshot<State>, nodes: Nodes, run: Drawn) =>
- *   { phase: string, text: string, error?: string } | null}
+ * @type {(client: Snapshot<State>, nodes: Nodes, run: Drawn) => string}
  */
-function appendProgress({ id, state: { open, cached, attempt } }, nodes, run) {
+function describeRequest({ id, state: { open, cached, attempt } }, nodes, run) {
   const record = open?.request.record;
-  if (!open || !record) return null;
-  if (!cached) return { phase: "locate", text: `${id} needs to know the primary to append ${record}.` };
+  if (!open || !record) return `The read of ${id} has no answer yet.`;
+  if (!cached) return `${id} needs to know the primary to append ${record}.`;
   if (open.awaited.length > 0) {
     const isRetry = run.messages.some(({ from, body }) => {
       return from === id && body.record?.id === open.request.msg_id && body.attempt < attempt;
     });
-    const text = `${id} has pushed ${record}${isRetry ? " again" : ""}, and waits for ${open.awaited.join(", ")}.`;
-    return { phase: "push data", text };
+    return `${id} has pushed ${record}${isRetry ? " again" : ""}, and waits for ${open.awaited.join(", ")}.`;
   }
   const appends = nodes.flatMap(({ state }) => state.appends);
   const append = appends.find((own) => own.client === id && own.attempt === attempt);
   if (append) {
-    const text = `${record} at offset ${append.offset} awaits the confirmation of ${append.awaited.join(" and ")}.`;
-    return { phase: "write", text };
+    return `${record} at offset ${append.offset} awaits the confirmation of ${append.awaited.join(" and ")}.`;
   }
   const result = run.messages.find(({ to, body }) => {
     return to === id && body.type === "result" && body.attempt === attempt;
   });
-  if (!result) return { phase: "order", text: `${id} has asked ${cached.primary} to pick an offset for ${record}.` };
-  const { error } = result.body;
-  const text = `${result.from} has reported ${error ? "failure" : "success"} for ${record}.`;
-  return { phase: "reply", text, error };
+  if (!result) return `${id} has asked ${cached.primary} to pick an offset for ${record}.`;
+  return `${result.from} has reported ${result.body.error ? "failure" : "success"} for ${record}.`;
 }
 
 /** Says how far the open requests have got. @type {(nodes: Nodes, run: Drawn) => string | null} */
 function describeProgress(nodes, run) {
-  const sentences = nodes
-    .filter(({ state }) => state.open)
-    .map((client) => appendProgress(client, nodes, run)?.text ?? `The read of ${client.id} has no answer yet.`);
-  return sentences.join(" ") || null;
-}
-
-/**
- * Returns a cell for each phase of a client's latest append.
- *
- * @type {(client: Snapshot<State>, append: Call | undefined, nodes: Nodes, run: Drawn) => Cell[]}
- */
-function phaseCells(client, append, nodes, run) {
-  const progress = appendProgress(client, nodes, run);
-  const reached = append?.reply?.offset >= 0 ? PHASES.length : PHASES.indexOf(progress?.phase ?? "");
-  const primary = masterOf(nodes).primary ?? "primary";
-  const texts = [
-    reached > 0 ? `primary is ${primary}` : "ask the master",
-    `${append?.request.record ?? "data"} ${run.params.pipeline ? "along the chain" : "to all replicas"}`,
-    `${primary} picks offset`,
-    "all write it there",
-    reached === PHASES.length ? `at offset ${append?.reply.offset}` : `${primary} tells ${client.id}`,
-  ];
-  const tone = append ? toneOf(append.request.record) : GREY;
-  return PHASES.map((phase, index) => {
-    const isDone = index < reached;
-    if (phase === "order" && progress?.error === "not primary") return { text: "refused", look: "text" };
-    if (phase === "write" && progress?.error) return { text: "not confirmed", look: "text" };
-    if (phase === "write" && run.params.earlyReply) return { text: "not awaited", look: "text" };
-    return { text: texts[index], tone, look: isDone ? "solid" : index === reached ? "outline" : "pending" };
-  });
-}
-
-/** @type {(nodes: Nodes, run: Drawn) => Figure} */
-function phasesFigure(nodes, run) {
-  const appends = run.calls.filter(({ request, reply }) => request.record && reply?.code !== BUSY);
-  const clients = nodes.filter(({ id }) => id === "c1" || appends.some(({ node }) => node === id));
-  const boxes = clients.flatMap((client, row) => {
-    const append = appends.findLast(({ node }) => node === client.id);
-    return phaseCells(client, append, nodes, run).map((cell, column) => ({ ...cell, row, column }));
-  });
-  return {
-    title: "The steps of an append",
-    graph: {
-      columns: PAPER_STEPS,
-      rows: clients.map(({ id }) => id),
-      nodes: boxes,
-    },
-    legend: [
-      { text: "done", look: "solid", tone: GREY },
-      { text: "under way", tone: GREY },
-      { text: "to come", look: "pending", tone: GREY },
-    ],
-  };
+  const clients = nodes.filter(({ state }) => state.open);
+  return clients.map((client) => describeRequest(client, nodes, run)).join(" ") || null;
 }
 
 /** @type {(nodes: Nodes, run: Drawn) => string} */
@@ -1586,7 +1519,7 @@ function chunkserverPanels(node, run) {
   ];
   if (holdsLease(node, run)) {
     const secondaries = listOrNone(replicas.filter((id) => id !== node.id));
-    panels.push({ title: "Lease", facts: { "ends at": `${Math.round(leaseEndMs)} ms`, secondaries } });
+    panels.push({ title: "Lease", facts: { "ends at": `${Math.floor(leaseEndMs)} ms`, secondaries } });
   }
   if (appends.length > 0) {
     const rows = appends.map(({ offset, client, awaited }) => [offset, client, listOrNone(awaited)]);

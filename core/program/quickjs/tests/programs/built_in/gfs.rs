@@ -104,13 +104,10 @@ fn the_replicas_show_a_record_before_it_has_an_offset() {
 }
 
 #[test]
-fn the_figures_show_which_replica_and_which_step_have_failed() {
+fn the_figure_shows_which_replica_has_missed_a_failed_append() {
     let figures = play_system(&format!("gfs; {APPEND}; {LOST_WRITE}; until s1 reports failure")).figures();
     assert_eq!(figures[0].body.describe()[2], "s3 (secondary, version 1): 0 A; 1 missed B");
-    assert_eq!(
-        figures[1].body.describe()[0],
-        "c1: primary is s1; B to all replicas; s1 picks offset; not confirmed; s1 tells c1"
-    );
+    assert_eq!(figures[0].conclusion, "s1 has reported failure for B.");
 }
 
 #[test]
