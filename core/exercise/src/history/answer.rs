@@ -8,6 +8,9 @@ use std::cell::Cell;
 /// Maximum number of search steps for one model in a quick answer. An exam's history needs far fewer.
 const QUICK_STEPS_MAX: usize = 3_000;
 
+/// Models of which each implies the next. The orders that satisfy one of them also satisfy the next.
+const CHAIN: [Model; 4] = [Model::Linearizable, Model::Sequential, Model::Causal, Model::Pram];
+
 /// Checks a model together with some session guarantees.
 type Check<'a> = &'a dyn Fn(Model, &[Model]) -> Outcome;
 
@@ -91,13 +94,17 @@ impl History {
     }
 
     fn answer_by(&self, check: Check<'_>) -> Answer {
-        let sequential = check(Model::Sequential, &[]);
+        let chain = with_implications(CHAIN.map(|model| check(model, &[])));
+        let [_, sequential, ..] = &chain;
         let finding = |model, along_with: &[Model]| {
-            let own = if model == Model::Sequential { sequential.clone() } else { check(model, along_with) };
-            // A sequential order shows that every weaker model holds.
-            let is_implied =
-                own == Outcome::Unknown && model != Model::Linearizable && sequential.holds() == Some(true);
-            let outcome = if is_implied { sequential.clone() } else { own };
+            let outcome = match CHAIN.iter().position(|own| *own == model) {
+                Some(index) => chain[index].clone(),
+                None => match check(model, along_with) {
+                    // A sequential order shows that every weaker model holds.
+                    Outcome::Unknown if sequential.holds() == Some(true) => sequential.clone(),
+                    own => own,
+                },
+            };
             Finding { model, reason: self.reason(model, &outcome, along_with, check), outcome }
         };
         let mut findings =
@@ -168,6 +175,16 @@ impl History {
     }
 }
 
+/// Replaces each unknown outcome of [`CHAIN`] by that of a stronger model that holds, or of a weaker model that fails.
+fn with_implications(outcomes: [Outcome; 4]) -> [Outcome; 4] {
+    std::array::from_fn(|index| {
+        let stronger = outcomes[..index].iter().find(|own| own.holds() == Some(true));
+        let weaker = outcomes[index..].iter().find(|own| own.holds() == Some(false));
+        let implied = stronger.or(weaker).filter(|_| outcomes[index] == Outcome::Unknown);
+        implied.unwrap_or(&outcomes[index]).clone()
+    })
+}
+
 /// Returns the start of the sentence that lists a conflict.
 const fn failure(model: Model) -> &'static str {
     match model {
@@ -180,5 +197,22 @@ const fn failure(model: Model) -> &'static str {
         Model::MonotonicReads => "A process goes back to an older value in",
         Model::MonotonicWrites => "A process sees a write, but misses an earlier write of that writer, in",
         _ => "A process sees a write before a write that its writer had read, in",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Outcome::{Fails, Holds, NeedsTimes, Unknown};
+    use super::with_implications;
+
+    #[test]
+    fn a_stopped_search_takes_a_verdict_that_another_model_implies() {
+        let (yes, no) = (|| Holds(vec![]), || Fails(vec![0, 1]));
+        assert_eq!(with_implications([Unknown, Unknown, yes(), Unknown]), [Unknown, Unknown, yes(), yes()]);
+        assert_eq!(with_implications([Unknown, Unknown, no(), Unknown]), [no(), no(), no(), Unknown]);
+        assert_eq!(
+            with_implications([NeedsTimes, Unknown, Unknown, yes()]),
+            [NeedsTimes, Unknown, Unknown, yes()]
+        );
     }
 }

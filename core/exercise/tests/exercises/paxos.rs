@@ -148,7 +148,15 @@ fn a_wrong_or_impossible_state_gets_its_reason() {
     expect![[r#"
         Possible in a run: no. A ballot has one value, but ballot 1 has x and y.
         Possible in a run: no. x was chosen in ballot 1, so every higher ballot has that value. But ballot 2 has y.
+        With promises from A and B: must propose x. The highest ballot that these acceptors have accepted is 1, at A. Its value is x.
+        With promises from A and C: must propose y. The highest ballot that these acceptors have accepted is 2, at C. Its value is y.
+        With promises from B and C: must propose y. The highest ballot that these acceptors have accepted is 2, at C. Its value is y.
+        With promises from A, B and C: must propose y. The highest ballot that these acceptors have accepted is 2, at C. Its value is y.
         Possible in a run: no. Ballot 3 was accepted, but no majority has promised that ballot or a higher one.
+        With promises from A and B: may propose any value. None of these acceptors has accepted a proposal, so the proposer is free.
+        With promises from A and C: must propose y. The highest ballot that these acceptors have accepted is 3, at C. Its value is y.
+        With promises from B and C: must propose y. The highest ballot that these acceptors have accepted is 3, at C. Its value is y.
+        With promises from A, B and C: must propose y. The highest ballot that these acceptors have accepted is 3, at C. Its value is y.
         line 1, column 14: wanted a ballot, such as “3” or “3.1”, not “x,”
         line 1, column 1: an accepted proposal has a ballot and a value, as in “A1: promised 5, accepted (3, x)”
         line 2, column 1: only the acceptors are read: put “#” before this line

@@ -25,15 +25,19 @@ impl Acceptors {
                 accepted.map_or(blank, |(_, value)| Cell::ranked(value, &values)),
             ]
         };
-        let rows = match self.flaw() {
+        let mut rows = vec![match self.flaw() {
             Some((reason, cells)) => {
-                vec![Row::yes_or_no("Possible in a run", false, reason).showing(Evidence::HarmedCells(cells))]
+                Row::yes_or_no("Possible in a run", false, reason).showing(Evidence::HarmedCells(cells))
             }
-            None => {
-                let proposals = self.majorities().into_iter().map(|members| self.proposal_row(&members));
-                [self.choice_row()].into_iter().chain(proposals).collect()
-            }
-        };
+            None => self.choice_row(),
+        }];
+        // The proposer's rule also applies to an impossible state, unless a ballot has two values.
+        let is_ambiguous = self.proposals().any(|(_, ballot, value)| {
+            self.proposals().any(|(_, other_ballot, other)| other_ballot == ballot && other != value)
+        });
+        if !is_ambiguous {
+            rows.extend(self.majorities().iter().map(|members| self.proposal_row(members)));
+        }
         let note = format!(
             "In a pair, the ballot comes first. The lines are all acceptors, so a majority is {} of {}. A new proposer has a \
              ballot above all of these. Not every impossible state is noticed.",
