@@ -7,7 +7,7 @@ pub(super) fn without_remarks(mut lines: Vec<Line>) -> (Vec<Line>, Vec<String>) 
     let mut notes = vec![];
     for Line { letters, .. } in &mut lines {
         let opens = |start: &usize| {
-            matches!(letters[*start..], ['(' | '←', ..] | ['<', '-', ..])
+            matches!(letters[*start..], ['(' | '←' | '✓' | '✔', ..] | ['<', '-', ..])
                 && (*start == 0 || letters[start - 1] == ' ')
         };
         // No value is assigned to a bracket, as in `[1] [2] ← leader`.
@@ -31,6 +31,10 @@ fn is_remark(rest: &[char]) -> bool {
     let text = String::from_iter(rest);
     let is_word = |word: &&str| word.trim_matches(['(', ')', ',', '.']).chars().all(char::is_alphabetic);
     let words = text.split_whitespace().filter(|word| word.len() > 1).filter(is_word).count();
+    // A tick with only words after it, as in `✓ majority`. A cross may state a fact, such as a lost message.
+    if text.starts_with(['✓', '✔']) {
+        return rest[1..].iter().all(|letter| letter.is_alphabetic() || *letter == ' ');
+    }
     let mut depth = 0;
     let closes = |letter: &char| {
         depth += i32::from(*letter == '(') - i32::from(*letter == ')');

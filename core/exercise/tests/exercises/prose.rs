@@ -253,3 +253,47 @@ fn data_is_not_taken_for_a_remark_a_name_or_another_register() {
         A:W(x)1 None; B:R(x)1 None
     "#]].assert_eq(&all.concat());
 }
+
+#[test]
+fn a_result_may_have_its_own_column_or_name_its_key() {
+    let table = |result: &str| {
+        format!(
+            "| Client | Op | Invoke | Respond | Result |\n|-|-|-|-|-|\n| A | write(x, 3) | 0 | 4 | — |\n| B | {result} |"
+        )
+    };
+    let rows = [
+        "read(x) | 2 | 6 | returns 3",
+        "read(x) → 2 | 2 | 6 | 3",
+        "read(x) | 2 | 6 | 3 or 4",
+        "write(4) | 2 | 6 | failed",
+    ]
+    .map(table);
+    expect![[r#"
+        A:W(x)3 Some((0, 4)); B:R(x)3 Some((2, 6))
+        line 4, column 7: wanted one operation, with its result only in the column of results, not “read(x)”
+        line 4, column 25: wanted one result, such as “1” or “ok”, not “3”
+        line 4, column 7: wanted “ok” or nothing as this operation's result, not “failed”
+        A:W(y)3 Some((6, 36)); B:R(y)3 Some((12, 46))
+        A:W(x)1 None; A:R(x)1 None
+    "#]]
+    .assert_eq(&readings(
+        Kind::History,
+        &[
+            &rows[0],
+            &rows[1],
+            &rows[2],
+            &rows[3],
+            "A: |--write(y=3)--|\nB:    |--read()-->y=3--|",
+            "A: W(x,1) --> R(x)1",
+        ],
+    ));
+}
+
+#[test]
+fn a_tick_after_a_row_is_a_remark_unless_data_follows() {
+    expect![[r#"
+        A 1 2; B 1
+        line 1, column 6: wanted only the term of each entry, as in “S1: 1 1 2”, or “#” before a note, not “✓”
+    "#]]
+    .assert_eq(&readings(Kind::Raft, &["A: 1 2 ✓ replicated\nB: 1 ✓", "A: 1 ✓ 2\nB: 1"]));
+}

@@ -5,7 +5,7 @@ use crate::text::{Cursor, ReadError};
 
 const WANTED: &str = "an operation such as W(x)1, R(x)1, cas(x,1,2)→true or q.enq(1)";
 /// The signs between an operation and its result.
-const RESULT_SIGNS: [&str; 8] = ["->", "=>", "→", "==", "=", ":", "returns", "/"];
+const RESULT_SIGNS: [&str; 9] = ["-->", "->", "=>", "→", "==", "=", ":", "returns", "/"];
 
 /// What an operation's name stands for.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -106,6 +106,17 @@ fn call(cursor: &mut Cursor<'_>) -> Option<Call> {
         && let Some(result) = value(&mut ahead)
     {
         (call.result, *cursor) = (Some(result), ahead);
+        // In `read() → x=1`, the result names its key.
+        if call.verb == Verb::Read
+            && call.object.is_none()
+            && call.arguments.is_empty()
+            && ahead.peek() == Some('=')
+            && ahead.takes(&["="])
+            && let Some(own) = value(&mut ahead)
+        {
+            call.arguments.extend(call.result.replace(own));
+            *cursor = ahead;
+        }
     }
     Some(call)
 }
@@ -193,12 +204,15 @@ pub(super) fn value(cursor: &mut Cursor<'_>) -> Option<String> {
     Some(if is_nil { NIL.into() } else { text })
 }
 
+/// Returns whether a result says only that the operation has succeeded.
+pub(super) fn is_acknowledgement(result: &str) -> bool {
+    ["ok", "void", "done"].iter().any(|own| own.eq_ignore_ascii_case(result))
+}
+
 impl Call {
     /// Returns the object and the action; `Ok(None)` for a pending read, which says nothing. An error says what is missing.
     pub(super) fn resolve(self, is_pending: bool) -> Result<Option<(String, Action)>, &'static str> {
         let Self { object, verb, mut arguments, result, .. } = self;
-        let is_acknowledgement =
-            |word: &String| ["ok", "void", "done"].iter().any(|own| own.eq_ignore_ascii_case(word));
         let result = result.filter(|word| {
             matches!(verb, Verb::Read | Verb::Dequeue | Verb::Cas) || !is_acknowledgement(word)
         });

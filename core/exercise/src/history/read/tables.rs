@@ -1,5 +1,6 @@
 //! Reads a history from a table: in Markdown with a process in each row or column, or in plain columns under a line of names.
 
+use super::operation::{Call, Verb};
 use super::rows::{self, FILLERS};
 use super::{Time, Typed, events, operation};
 use crate::text::{Cursor, Line, ReadError};
@@ -70,25 +71,71 @@ pub(super) fn read(lines: &[Line], has_times: Option<bool>) -> Result<(Vec<Typed
     Ok((typed, if has_times { time } else { Time::None }))
 }
 
-/// Returns the columns of the process, the operation, the start and the end, if the table has one operation in each row.
-fn record_columns(header: &Line) -> Option<[usize; 4]> {
+/// The indexes of the columns of a table that has one operation in each row.
+#[derive(Clone, Copy)]
+struct RecordColumns {
+    /// The columns of the process, the operation, the start and the end.
+    required: [usize; 4],
+    result: Option<usize>,
+}
+
+/// Returns the columns, if the table has one operation in each row.
+fn record_columns(header: &Line) -> Option<RecordColumns> {
     let column = |words: &[&str]| header.cells().into_iter().position(|cell| begins_with(cell, words));
     let (start, end) = (
         ["start", "begin", "invoke", "invoked", "invocation", "call"],
-        ["end", "finish", "return", "response"],
+        ["end", "finish", "return", "respond", "response"],
     );
-    let columns = [column(&PROCESS_WORDS)?, column(&["operation", "op"])?, column(&start)?, column(&end)?];
-    (header.cells().len() == columns.len()).then_some(columns)
+    let required = [column(&PROCESS_WORDS)?, column(&["operation", "op"])?, column(&start)?, column(&end)?];
+    let result = column(&["result", "returns", "output"]);
+    (header.cells().len() == required.len() + usize::from(result.is_some()))
+        .then_some(RecordColumns { required, result })
 }
 
-fn records(body: &[&Line], columns: [usize; 4]) -> Result<Vec<Typed>, ReadError> {
+/// Reads the cell of a result: `1` or `returns 1`. Returns `None` if the cell is empty or has only a dash.
+fn result_in(mut cell: Cursor<'_>) -> Result<Option<String>, ReadError> {
+    if cell.is_at_end("-–—") {
+        return Ok(None);
+    }
+    let error = cell.wanted("one result, such as “1” or “ok”");
+    cell.skip("`");
+    cell.takes(&["returns", "returned", "->", "→"]);
+    operation::value(&mut cell).filter(|_| cell.is_at_end("`")).map(Some).ok_or(error)
+}
+
+/// Reads a cell with one operation, whose `result` is in another cell.
+fn with_result(mut cell: Cursor<'_>, result: String) -> Result<Option<Typed>, ReadError> {
+    cell.skip(FILLERS);
+    let start = cell;
+    let call = operation::read(&mut cell)?;
+    if call.result.is_some() || !cell.is_at_end(FILLERS) {
+        return Err(start.wanted("one operation, with its result only in the column of results"));
+    }
+    if matches!(call.verb, Verb::Write | Verb::Enqueue) && !operation::is_acknowledgement(&result) {
+        return Err(start
+            .place()
+            .error(format!("wanted “ok” or nothing as this operation's result, not “{result}”")));
+    }
+    let (place, call) = (start.place(), Call { result: Some(result), ..call });
+    let resolved = call.resolve(false).map_err(|why| place.error(why))?;
+    Ok(resolved.map(|(object, action)| Typed {
+        process: String::new(),
+        object,
+        action,
+        place,
+        interval: (0, 0),
+        is_pending: false,
+    }))
+}
+
+fn records(body: &[&Line], columns: RecordColumns) -> Result<Vec<Typed>, ReadError> {
     let (mut typed, mut unit) = (vec![], None);
     for line in body {
         let cells = line.cells();
         let [Some(&process), Some(&operation), Some(&start), Some(&end)] =
-            columns.map(|column| cells.get(column))
+            columns.required.map(|column| cells.get(column))
         else {
-            return Err(line.cursor().wanted("four cells"));
+            return Err(line.cursor().wanted("a cell for each heading"));
         };
         let mut time = |mut cell: Cursor<'_>| {
             let error = cell.wanted("a whole number, in the unit of the other times");
@@ -102,11 +149,12 @@ fn records(body: &[&Line], columns: [usize; 4]) -> Result<Vec<Typed>, ReadError>
         if interval.1 < interval.0 {
             return Err(end.wanted("an end that is not before the start"));
         }
-        typed.extend(rows::operations(operation)?.into_iter().map(|own| Typed {
-            process: text(process),
-            interval,
-            ..own
-        }));
+        let result = columns.result.and_then(|column| cells.get(column)).map(|cell| result_in(*cell));
+        let operations = match result.transpose()?.flatten() {
+            Some(result) => Vec::from_iter(with_result(operation, result)?),
+            None => rows::operations(operation)?,
+        };
+        typed.extend(operations.into_iter().map(|own| Typed { process: text(process), interval, ..own }));
     }
     typed.sort_by_key(|own| own.interval);
     Ok(typed)
