@@ -373,6 +373,16 @@ fn neither_of_two_writes_is_said_to_win_if_the_replicas_hold_a_newer_version() {
 }
 
 #[test]
+fn a_read_is_not_allowed_to_miss_an_unfinished_write_that_another_read_has_returned() {
+    let script =
+        "cut c1 | n2, n3\nc1 puts x 25\nrun 30 ms\ncut c2 | n3\nc2 gets x\nuntil c2 is answered\nc3 gets x";
+    assert_eq!(
+        figure_after(0, script).conclusion,
+        "The read of c3 is concurrent with the write of 25, but c2 has already read it, so missing it is not linearizable."
+    );
+}
+
+#[test]
 fn a_third_running_operation_is_named() {
     let figure = figure_after(0, "c1 puts x 20\nc2 puts x 30\nc3 gets x");
     assert!(figure.body.describe().contains(&"also running: c1’s write".into()), "{figure:?}");

@@ -1,7 +1,8 @@
 //! What happens to the replicas' copies outside the two quorums: read repair, handoff, write-back, and the loss of a version.
 
 use super::annotations::brief;
-use super::pair::{Pair, result};
+use super::conclusion::result;
+use super::pair::Pair;
 use super::rounds::PastRound;
 use crate::quorum::message::Msg;
 use crate::quorum::state::{Held, Replica};

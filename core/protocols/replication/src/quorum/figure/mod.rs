@@ -1,6 +1,7 @@
 //! The figure: a write quorum and a read quorum as two sets over the replicas.
 
 mod annotations;
+mod conclusion;
 mod copies;
 mod pair;
 mod rounds;
