@@ -36,6 +36,9 @@ pub(super) fn MessageDetails(MessageDetailsProps { scene, id }: &MessageDetailsP
     // The author of a program needs the message's type, but a reader knows only the pictures.
     let has_type = is_user_program(scene.meta.slug) && title != kind;
     let subtitle = if has_type { format!("{kind} {id}") } else { id.to_string() };
+    // A rule does not say which message it explains, so all reasons of the sending step are shown.
+    let sending_step = scene.session.borrow_mut().steps(message.sent_step..message.sent_step + 1).pop();
+    let reasons = sending_step.as_ref().map_or_else(Vec::new, |step| step.shown_whys(scene.meta.slug));
     html! {
         <DetailsCard {title} {subtitle}>
             <p>{ format!("{from} → {to}, sent at {}. {}", message.sent_at, describe_fate(scene, &message)) }</p>
@@ -50,7 +53,7 @@ pub(super) fn MessageDetails(MessageDetailsProps { scene, id }: &MessageDetailsP
                 }
             </Section>
             <Section title="Why it was sent">
-                { for message.why.iter().map(|why| reason(why, scene)) }
+                { for reasons.iter().map(|why| reason(why, scene)) }
                 { cause_button(&scene.dispatcher, message.sent_step) }
             </Section>
         </DetailsCard>

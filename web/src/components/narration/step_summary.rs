@@ -22,7 +22,7 @@ pub fn StepSummary() -> Html {
     let status = if run.is_live() && frame.last.is_none() {
         Some(live_status(run.entry, &run.frame, run.playing))
     } else {
-        before_wait(&run).or_else(|| status_text(&run, is_at_start).map(String::from))
+        before_wait(&run).or_else(|| status_text(&run, is_at_start))
     };
     let is_waiting = run.is_live() && status.is_none() && run.frame.idle == Some(Idle::NothingPending);
     let step = frame.last.as_ref().filter(|step| status.is_none() && !step.whys.is_empty());
@@ -101,21 +101,23 @@ fn is_at_scenario_start(run: &RunState) -> bool {
 }
 
 /// Returns the text that replaces the summary of an uninteresting step at the start or the end of a run.
-fn status_text(run: &RunState, is_at_start: bool) -> Option<&'static str> {
+fn status_text(run: &RunState, is_at_start: bool) -> Option<String> {
     let step = run.narrated_frame.last.as_ref();
     let is_uninteresting =
         |step: &StepView| is_routine(step) || step.marks.is_empty() && step.step < run.frame.step;
     if run.shown_lesson().is_some_and(|state| state.active_task().is_none()) {
         // On a lesson's page without a task, the user can neither act nor play on.
-        step.is_none().then_some("Nothing has happened yet.")
+        step.is_none().then(|| "Nothing has happened yet.".into())
     } else if let Some(hint) = start_hint(&run.narrated_frame) {
-        Some(hint)
+        Some(hint.into())
     } else if is_at_start && step.is_none_or(|step| step.marks.is_empty()) {
-        Some("The scenario starts here. Press Play or Step.")
+        Some("The scenario starts here. Press Play or Step.".into())
     } else if run.playing && step.is_none() {
-        Some("The simulation is starting.")
+        Some("The simulation is starting.".into())
     } else if run.is_at_end && step.is_some_and(is_uninteresting) {
-        Some("The run ends here.")
+        // The line of findings has only the verdict, and on a phone the figure's conclusion may be out of sight.
+        let example = run.findings.example.as_ref().filter(|_| run.tour.is_none());
+        Some(example.map_or_else(|| "The run ends here.".into(), |example| example.sentence()))
     } else {
         None
     }
