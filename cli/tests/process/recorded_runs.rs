@@ -48,7 +48,7 @@ fn an_unanswered_request_is_reported_but_fails_no_recording_of_an_earlier_releas
     assert!(status == 0 && out.starts_with("ok       old.txt, but a request is unanswered"), "{out}");
     folder.write("other.txt", told.replace("100 ms)", "200 ms)"));
     assert_eq!(folder.run("test other.txt").0, 1);
-    assert!(folder.run("replay run.txt --summary").1.contains("“put x 1” at c1, since step 2 (100 ms)"));
+    assert!(folder.run("replay run.txt --summary").1.contains("“put x 1” at c1, since step 2 (100 ms ago)"));
     let json = folder.run("replay run.txt --json").1;
     assert!(json.contains(r#""unanswered":[{"#) && json.contains(r#""call":"put x 1""#), "{json}");
 }

@@ -1245,7 +1245,7 @@ function fingerInUse({ id, state }, { key, path, owner }) {
     return { index, tone: TONES.hop, reason: `${next} is the last finger before key ${key}.` };
   }
   if (!owner || owner !== state.fingers[0]) return null;
-  return { index: 0, tone: TONES.owner, reason: `Key ${key} belongs to the successor, ${owner}.` };
+  return { index: 0, tone: TONES.owner, reason: `${id} has named its successor ${owner} as the owner of key ${key}.` };
 }
 
 /**

@@ -1461,7 +1461,9 @@ function leasesFigure(nodes, run) {
 function describeLease(nodes, run) {
   if (run.example) return "";
   const { primary, raising, proposed, version } = masterOf(nodes);
-  if (raising && proposed > version + 1) return `m1 lacks a confirmation of version ${proposed - 1}, so it tries ${proposed}.`;
+  if (raising && proposed > version + 1) {
+    return `Not every replica confirmed version ${proposed - 1} in time, so m1 tries ${proposed}.`;
+  }
   const holders = nodes.filter((node) => holdsLease(node, run)).map(({ id }) => id);
   if (primary && !holders.includes(primary)) return `m1 lists a lease for ${primary}, but ${primary} holds none.`;
   return holders.length > 0 ? `A lease is held by ${holders.join(" and ")}.` : "No chunkserver holds a lease.";

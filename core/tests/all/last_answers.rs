@@ -43,7 +43,7 @@ fn a_request_that_is_stuck_is_reported_with_the_goal_and_is_no_failure() {
         told.split_once("show properties\n").unwrap().1.to_owned()
     };
     expect![[r#"
-        > unanswered: “add y 4” at c1, since step 3 (13 s); the goal requests-executed is not reached
+        > unanswered: “add y 4” at c1, since step 3 (13 s ago); the goal requests-executed is not reached
         > no property has failed
     "#]]
     .assert_eq(&told(10, 0));

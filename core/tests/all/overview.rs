@@ -109,7 +109,7 @@ fn the_rule_of_quorums_stands_over_the_stage_as_clients_are_turned() {
     session.command(turn(3, 1, 2)).unwrap();
     assert_eq!(
         facts(&*session)[0],
-        "R + W after a client’s change 1 + 2 ≤ 3, so a read may miss the last write"
+        "R + W after a client’s change 1 + 2 ≤ 3, so the quorums need not overlap"
     );
     session.command(turn(3, 1, 3)).unwrap();
     session.command(turn(4, 1, 3)).unwrap();

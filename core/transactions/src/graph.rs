@@ -7,7 +7,8 @@ use crate::transaction::{Access, Outcome, Transactions};
 use crate::{Dependency, Order, Shape};
 use std::ops::Range;
 
-/// The nodes are the transactions, followed by the hubs. No transaction has an edge to itself, and an aborted one has none.
+/// The dependency graph. Transactions are numbered first, and then the auxiliary nodes, called hubs.
+/// No transaction has an edge to itself, and an aborted transaction has no edges.
 pub(crate) struct Graph {
     edges: Vec<Vec<Edge>>,
     outcomes: Vec<Outcome>,

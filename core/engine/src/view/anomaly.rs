@@ -83,7 +83,9 @@ impl AnomalyKind {
             Self::TwoLeaders => Some("safe as long as only one of them can commit"),
             Self::TwoLockHolders => Some("safe as long as the storage refuses the earlier one"),
             Self::BlockedParticipant => Some("safe, because it waits for the decision"),
-            Self::FalseSuspicion => Some("allowed, because a slow node is as silent as a crashed one"),
+            Self::FalseSuspicion => {
+                Some("allowed, because a slow or unreachable node is as silent as a crashed one")
+            }
             Self::ClockStepBack => Some("safe as long as nothing orders events by that clock"),
         }
     }

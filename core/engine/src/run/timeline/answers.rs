@@ -42,7 +42,7 @@ impl Timeline {
     pub fn describe_unanswered_requests(&self, requests: &[OperationView]) -> Option<String> {
         let (oldest, later) = requests.split_first()?;
         let mut text = format!(
-            "“{}” at {}, since step {} ({})",
+            "“{}” at {}, since step {} ({} ago)",
             self.operation_phrase(oldest),
             self.names.roster[oldest.node.index()].name,
             oldest.invoked_step,

@@ -122,7 +122,7 @@ impl Timeline {
                     }
                     // The next event ends a wait early, so the command's duration may be wrong.
                     (Some(Command::Wait { .. }), _) => {
-                        words.text(format!("nothing happens until {}", record.at))
+                        words.text(format!("nothing happens until {}", record.at.short()))
                     }
                     (Some(command), _) => {
                         let operations = self.detailed_operations();

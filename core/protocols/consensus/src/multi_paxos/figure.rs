@@ -225,7 +225,7 @@ fn chosen_row(columns: &[Column], note: String) -> Row {
         let cell = match column.chosen[..] {
             [] if Some(index) < last_chosen => GridCell::new(Look::Pending, "gap"),
             [] => GridCell::new(Look::Pending, "open"),
-            [command] => GridCell::new(Look::Solid, command.to_string()),
+            [command] => GridCell::new(Look::Solid, command.to_string()).toned(Tone::B),
             [one, other, ..] => GridCell::new(Look::Harm, one.to_string()).noting(format!("& {other}")),
         };
         (index, cell)

@@ -13,7 +13,7 @@ use playground_engine::view::{Fact, Kept, NodeView, Panel, PhaseTrack, Rank};
 pub(super) const PHASES: &[&str] = &["prepare", "promise", "accept", "chosen", "learned"];
 
 impl Paxos {
-    /// The view of an agent.
+    /// Returns what the inspector shows about node `id`, according to its role in Paxos.
     pub(super) fn agent_view(&self, nodes: &Nodes<Self>, id: NodeId) -> NodeView {
         match nodes.cell(id) {
             Cell::Up(Agent::Proposer(proposer)) => self.proposer_view(nodes, proposer),

@@ -105,7 +105,7 @@ impl ClockSync {
         };
         let results = exchange.map(|exchange| {
             let Exchange { t1, t2, t3, t4 } = exchange;
-            let [t1, t2, t3, t4] = [t1, t2, t3, t4].map(|time| LocalTime(Time(time.0).cut_to(TENTH_US).us()));
+            let [t1, t2, t3, t4] = [t1, t2, t3, t4].map(|time| LocalTime(tenths(time.0).us()));
             let [exact, shown] = [exchange, Exchange { t1, t2, t3, t4 }]
                 .map(|it| it.sample())
                 .map(|it| [tenths(it.delay_us).to_string(), past.nodes.say(signed(it.offset.0))]);
@@ -246,9 +246,9 @@ fn servers(round: &Round, is_wanted: impl Fn(&Reading) -> bool) -> ServerSet {
     wanted.map(|reading| reading.node).fold(ServerSet::default(), ServerSet::with)
 }
 
-/// Rounds a length of time to a tenth of a millisecond.
+/// Cuts microseconds to tenths of a millisecond. Lengths are cut like the timestamps from which a reader computes them.
 pub(super) const fn tenths(us: u64) -> Time {
-    Time(us).after(TENTH_US / 2).cut_to(TENTH_US)
+    Time(us).cut_to(TENTH_US)
 }
 
 /// Formats a clock reading in milliseconds, so that readings can be subtracted as they stand: `1412.3 ms`.

@@ -11,7 +11,7 @@ use playground_engine::view::{
     Answer, CutLink, Fact, Kept, NodeView, Notch, Panel, PhaseTrack, QuorumView, Threshold,
 };
 
-/// The label of a client's last completed operation, by which the ghost recognises the client's view.
+/// The label of the fact that shows a client's last completed operation. `ghost.rs` finds that fact by this label.
 pub(super) const OPERATION: &str = "operation";
 
 fn values(held: &Held) -> Phrase {
@@ -85,10 +85,10 @@ impl Quorum {
         let (r, w) = (ends(|own| own.r, self.r), ends(|own| own.w, self.w));
         let meets = match (self.meet(r.0, w.0), self.stand_ins().next()) {
             (true, _) if !self.meet(r.0, self.least_stored_w(nodes)) => {
-                ", but the last write had a lower W, so a read may miss it"
+                ", but the last write had a lower W, so its quorum need not overlap that of a read"
             }
             (true, _) if self.replies_awaited(r.1) < r.1 => ", but reads do not wait for R",
-            (false, _) => ", so a read may miss the last write",
+            (false, _) => ", so the quorums need not overlap",
             (true, None) => ", so the quorums overlap",
             (true, Some(_)) => ", so the quorums overlap, unless they are sloppy",
         };

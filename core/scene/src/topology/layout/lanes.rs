@@ -113,7 +113,9 @@ fn self_loop(spot: &Spot, side: Point) -> Arrow {
     let edge = spot.card().grown(GAP + 1.0);
     let middle = Point::new(spot.center.x + side.x * edge.w / 2.0, spot.center.y + side.y * edge.h / 2.0);
     let end = |along: f64| Point::new(middle.x - side.y * along, middle.y + side.x * along);
-    Arrow::new(end(-10.0), end(10.0), 28.0, 0.0)
+    // The ends are as far apart as the card allows, so that the head of a thick arrow does not fill the loop.
+    let reach = (spot.size.h / 3.0).clamp(10.0, 24.0);
+    Arrow::new(end(-reach), end(reach), 28.0, 0.0)
 }
 
 /// Finds where `curve` leaves the node at `spot`, by bisection between `inside` and `outside`. All positions are fractions of the curve.

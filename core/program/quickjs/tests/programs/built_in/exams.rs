@@ -81,7 +81,7 @@ fn liveness_is_undecided_while_a_fault_keeps_a_request_open() {
     assert_eq!(
         last_output(&format!("{blocked}; show properties")),
         "liveness is undecided: a request at c1 is still open, and answers are due only after all faults have ended\n\
-         unanswered: “read” at c1, since step 2 (1 s)\n\
+         unanswered: “read” at c1, since step 2 (1 s ago)\n\
          no property has failed"
     );
     let repaired = format!("{blocked}; restart m1; until c1 is answered; show properties");
@@ -125,6 +125,6 @@ fn show_separates_columns_whose_cells_have_several_words() {
 fn an_open_request_without_a_fault_is_a_goal_not_yet_reached() {
     assert_eq!(
         last_output("cache-leases; with mode memcache; c1 reads; show properties"),
-        "liveness goal: not yet\nunanswered: “read” at c1, since step 1 (0 µs)\nno property has failed"
+        "liveness goal: not yet\nunanswered: “read” at c1, since step 1 (0 µs ago)\nno property has failed"
     );
 }
