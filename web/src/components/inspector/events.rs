@@ -17,11 +17,14 @@ pub fn EventList() -> Html {
     let (current, reason) = (scene.frame.step.saturating_sub(first_step), (scene.clone(), use_layout()));
     let (Range { start, end }, onscroll) =
         use_rendered_rows(&list, current, row_count, scene.playing, reason);
-    let steps =
-        scene.session.borrow_mut().timeline_mut().labelled_steps(first_step + start..first_step + end);
-    // Wording an answer calls the interpreter, which is too slow for every frame of a playback.
-    let shows_answers = !scene.playing;
-    let operations = if shows_answers { scene.session.borrow().operations() } else { Vec::new() };
+    let rows = first_step + start..first_step + end;
+    // Labels need a replay, and answers call the interpreter. Both are too slow for every frame of a playback.
+    let (steps, operations) = if scene.playing {
+        (scene.session.borrow_mut().steps(rows), Vec::new())
+    } else {
+        let mut session = scene.session.borrow_mut();
+        (session.timeline_mut().labelled_steps(rows), session.operations())
+    };
     html! {
         <section class="events" aria-label="Events">
             <div ref={list} class="event-list" id="event-list" tabindex="0" role="group"
