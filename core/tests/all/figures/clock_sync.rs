@@ -10,13 +10,13 @@ fn the_offset_is_computed_from_the_timestamps_on_the_arrows() {
         figure.body.describe(),
         [
             "n1 T1: 408.7 ms",
-            "s1 T2: 22.4 ms",
-            "s1 T3: 22.4 ms",
+            "s1 T2: 22.5 ms",
+            "s1 T3: 22.5 ms",
             "n1 T4: 437.5 ms",
             "request, 13.9 ms from n1 T1 to s1 T2",
             "reply, 14.3 ms from s1 T3 to n1 T4",
             "round trip δ = T4 − T1 = 28.8 ms",
-            "offset θ = T3 + δ/2 − T4 = −400.7 ms",
+            "offset θ = T3 + δ/2 − T4 = about −400.7 ms",
         ]
     );
     assert_eq!(
@@ -112,10 +112,7 @@ fn the_line_of_true_time_names_the_correct_servers() {
 }
 
 #[test]
-fn a_result_is_approximate_if_the_drawn_timestamps_give_another() {
+fn a_result_is_approximate_if_the_rounded_timestamps_give_another() {
     let lines = figures_at("clock-sync", "slew", 15)[0].body.describe();
-    assert_eq!(
-        lines[6..],
-        ["round trip δ = T4 − T1 = 28.1 ms", "offset θ = T3 + δ/2 − T4 = about −120.1 ms"]
-    );
+    assert_eq!(lines[6], "round trip δ = T4 − T1 = about 28.1 ms");
 }

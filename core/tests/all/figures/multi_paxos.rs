@@ -12,7 +12,7 @@ fn a_no_op_fills_the_gap_that_a_crashed_leader_left() {
     for line in [
         "n1 crashed (promised 1): slot 1 x ← 1 (ballot 1, chosen value); slot 2 x ← 7 (ballot 1, chosen value); \
          slot 3 z ← 7 (ballot 1, another was chosen); slot 4 y ← 7 (ballot 1, chosen value)",
-        "chosen (2 needed): slot 1 x ← 1; slot 2 x ← 7; slot 3 no-op; slot 4 y ← 7",
+        "chosen (2 needed): slot 1 x ← 1 (chosen value); slot 2 x ← 7 (chosen value); slot 3 no-op (chosen value); slot 4 y ← 7 (chosen value)",
     ] {
         assert!(described.iter().any(|own| own == line), "“{line}” is not among {described:#?}");
     }
@@ -48,7 +48,7 @@ fn the_tour_shows_phase_1_while_it_speaks_of_it() {
         n1 (promised 5): slot 1 x ← 3 (ballot 3, chosen value); slot 3 x ← 7 (ballot 3, chosen value)
         n2 (promised 5): slot 1 x ← 3 (ballot 3, chosen value); slot 3 x ← 7 (ballot 3, chosen value)
         n3 crashed (promised 3): slot 1 x ← 3 (ballot 3, chosen value); slot 2 x ← 5 (ballot 3, accepted); slot 3 x ← 7 (ballot 3, chosen value)
-        chosen (2 needed): slot 1 x ← 3; slot 2 gap; slot 3 x ← 7
+        chosen (2 needed): slot 1 x ← 3 (chosen value); slot 2 gap; slot 3 x ← 7 (chosen value)
         Phase 1 of ballot 5: n2 has 1 of the 2 promises needed, its own. Slot 3 is chosen, but must not be applied until the gap at slot 2 is filled."#]].assert_eq(&format!("{}\n{}", figure.body.describe().join("\n"), figure.conclusion));
 }
 

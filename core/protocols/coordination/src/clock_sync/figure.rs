@@ -18,8 +18,6 @@ use playground_engine::view::figure::plot::{self, LineKind, Plot};
 use playground_engine::view::figure::stamped::{Arrival, Stamped, StampedEvent, StampedMessage};
 use playground_engine::view::figure::{Figure, FigureBody};
 
-/// A tenth of a millisecond, the precision of the times in the figures.
-const TENTH_US: u64 = 100;
 /// The number of steps that the figures look back.
 pub(super) const STEPS: u64 = 600;
 /// Minimum span of the plot's time axis, in microseconds.
@@ -109,7 +107,7 @@ impl ClockSync {
             let [exact, shown] = [exchange, Exchange { t1, t2, t3, t4 }]
                 .map(|it| it.sample())
                 .map(|it| [tenths(it.delay_us).to_string(), past.nodes.say(signed(it.offset.0))]);
-            // The timestamps are drawn without their last digits, so a reader's result can differ in the last digit.
+            // The timestamps are drawn rounded, so a reader's result can differ in the last digit.
             [0, 1].map(|at| format!("{}{}", if exact[at] == shown[at] { "" } else { "about " }, exact[at]))
         });
         [delay, offset]
@@ -246,14 +244,14 @@ fn servers(round: &Round, is_wanted: impl Fn(&Reading) -> bool) -> ServerSet {
     wanted.map(|reading| reading.node).fold(ServerSet::default(), ServerSet::with)
 }
 
-/// Cuts microseconds to tenths of a millisecond. Lengths are cut like the timestamps from which a reader computes them.
+/// Rounds microseconds to a tenth of a millisecond. Clock readings are rounded like offsets, so that a reader can check the formulas.
 pub(super) const fn tenths(us: u64) -> Time {
-    Time(us).cut_to(TENTH_US)
+    Time(us).after(50).cut_to(100)
 }
 
 /// Formats a clock reading in milliseconds, so that readings can be subtracted as they stand: `1412.3 ms`.
 pub(super) fn reading(time: LocalTime) -> String {
-    let tenths = time.0 / TENTH_US;
+    let tenths = tenths(time.0).us() / 100;
     format!("{}.{} ms", tenths / 10, tenths % 10)
 }
 
