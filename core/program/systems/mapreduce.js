@@ -293,8 +293,7 @@ function onFetch(node, { src, task, number, source }) {
   const pairs = partFor(output, task, node.params);
   node.state.served += 1;
   node.send(src, { type: "fetch_ok", task, number, source, pairs });
-  const verb = src === node.id ? "reads from its own disk" : `sends ${src}`;
-  node.why(`${verb} the words of ${source.task} that belong to ${task}`, OVERVIEW, "routine");
+  node.why(`sends ${src} the words of ${source.task} that belong to ${task}`, OVERVIEW, "routine");
 }
 
 // ---- A worker with a reduce task: fetch, reduce, write, rename ----
