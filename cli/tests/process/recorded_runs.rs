@@ -46,7 +46,7 @@ fn an_unanswered_request_is_reported_but_fails_no_recording_of_an_earlier_releas
     );
     let (status, out, _) = folder.run("test old.txt");
     assert!(status == 0 && out.starts_with("ok       old.txt, but a request is unanswered"), "{out}");
-    folder.write("other.txt", told.replace("100 ms)", "200 ms)"));
+    folder.write("other.txt", told.replace("100 ms ago", "200 ms ago"));
     assert_eq!(folder.run("test other.txt").0, 1);
     assert!(folder.run("replay run.txt --summary").1.contains("“put x 1” at c1, since step 2 (100 ms ago)"));
     let json = folder.run("replay run.txt --json").1;
