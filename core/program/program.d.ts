@@ -515,7 +515,7 @@ export interface Topology {
   relabel?: string[][];
   /**
    * Up to six rows of nodes, from the top left, in place of `show.arrangement`: `[["c1", "c2"], ["m1"], ["s1"]]`. Each node or service
-   * that is not `unused` must be in exactly one row. A row that is too long zigzags. Use only the parameters, so that nodes do not move.
+   * that is not `unused` must be in exactly one row. A row that is too long zigzags, and a crowded cluster of eight or more nodes may become a ring. Use only the parameters, so that nodes do not move.
    */
   rows?: string[][] | null;
   /** The nodes that the parameters give nothing to do. They are drawn small in a corner, even if `rows` lists them. */

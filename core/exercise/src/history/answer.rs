@@ -8,7 +8,7 @@ use std::cell::Cell;
 /// Maximum number of search steps for one model in a quick answer. An exam's history needs far fewer.
 const QUICK_STEPS_MAX: usize = 3_000;
 
-/// Models of which each implies the next. The orders that satisfy one of them also satisfy the next.
+/// Consistency models, from the strongest to the weakest. An order of operations that satisfies one model also satisfies the weaker models.
 const CHAIN: [Model; 4] = [Model::Linearizable, Model::Sequential, Model::Causal, Model::Pram];
 
 /// Checks a model together with some session guarantees.

@@ -284,7 +284,7 @@ fn a_result_may_have_its_own_column_or_name_its_key() {
             &rows[2],
             &rows[3],
             "A: |--write(y=3)--|\nB:    |--read()-->y=3--|",
-            "A: W(x,1) --> R(x)1",
+            "A: W(x,1) --> Rx1",
         ],
     ));
 }

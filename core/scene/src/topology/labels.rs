@@ -78,7 +78,7 @@ pub fn describe_node(meta: &Meta, node: &NodeFrame, annotations: &Annotations) -
     parts.join(", ")
 }
 
-/// Returns the accessible name of a message: `RequestVote #17 from n1 to n2, term 2, will be lost in transit`.
+/// Returns the accessible name of the message at `index` in the frame's flights: `heartbeat #17 from n1 to n2, term 2, will be lost in transit`.
 pub(super) fn describe_flight(view: &View<'_>, index: usize) -> String {
     let flight = &view.frame.flights[index];
     let kind = view.meta.message_name(flight.kind);

@@ -93,15 +93,15 @@ pub(super) fn invocation(cursor: &mut Cursor<'_>) -> Option<Call> {
 fn call(cursor: &mut Cursor<'_>) -> Option<Call> {
     let mut call = invocation(cursor)?;
     let mut ahead = *cursor;
-    // In `W(x, 1) → R(y)0`, the arrow leads to the next operation.
-    let has_sign = ahead.takes(&RESULT_SIGNS) && invocation(&mut { ahead }).is_none();
-    let is_adjacent = ahead.peek().is_some_and(|letter| letter != ' ' && letter != '-');
-    // After a space, a word is the result only if the operation still lacks its value, and no other operation begins there.
-    let lacks_value = call.object.is_none() && call.arguments.len() <= 1 || call.arguments.is_empty();
     let begins_operation = |mut own: Cursor<'_>| {
         [invocation, result_first, arrow, compact].iter().any(|spelling| spelling(&mut { own }).is_some())
             || own.takes(&["--"])
     };
+    // In `W(x, 1) → R(y)0`, the arrow leads to the next operation.
+    let has_sign = ahead.takes(&RESULT_SIGNS) && !begins_operation(ahead);
+    let is_adjacent = ahead.peek().is_some_and(|letter| letter != ' ' && letter != '-');
+    // After a space, a word is the result only if the operation still lacks its value, and no other operation begins there.
+    let lacks_value = call.object.is_none() && call.arguments.len() <= 1 || call.arguments.is_empty();
     if (has_sign || (is_adjacent || lacks_value) && !begins_operation(ahead))
         && let Some(result) = value(&mut ahead)
     {

@@ -1,7 +1,7 @@
 //! Reads a history with one row for each process, whose operations may be spaced by time or stand between bars.
 
 use super::{Time, Typed, operation, stated};
-use crate::text::{Cursor, Line, ReadError};
+use crate::text::{Cursor, Line, Place, ReadError};
 use std::collections::BTreeSet;
 
 /// The characters that may stand between two operations.
@@ -172,10 +172,20 @@ pub(super) fn operations(mut cursor: Cursor<'_>) -> Result<Vec<Typed>, ReadError
 
 pub(super) fn one(cursor: &mut Cursor<'_>, is_pending: bool) -> Result<Option<Typed>, ReadError> {
     let place = cursor.place();
-    let mut call = operation::read(cursor)?;
+    let call = operation::read(cursor)?;
+    typed(call, place, cursor.column - 1, is_pending)
+}
+
+/// Resolves a call that stands in its line from `place` to the column `last`. Returns `None` for a pending read.
+pub(super) fn typed(
+    mut call: operation::Call,
+    place: Place,
+    last: usize,
+    is_pending: bool,
+) -> Result<Option<Typed>, ReadError> {
     let process = call.process.take().unwrap_or_default();
     let resolved = call.resolve(is_pending).map_err(|why| place.error(why))?;
-    let interval = (place.column, cursor.column - 1);
+    let interval = (place.column, last);
     Ok(resolved.map(|(object, action)| Typed { process, object, action, place, interval, is_pending }))
 }
 

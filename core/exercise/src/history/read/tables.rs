@@ -116,16 +116,7 @@ fn with_result(mut cell: Cursor<'_>, result: String) -> Result<Option<Typed>, Re
             .place()
             .error(format!("wanted “ok” or nothing as this operation's result, not “{result}”")));
     }
-    let (place, call) = (start.place(), Call { result: Some(result), ..call });
-    let resolved = call.resolve(false).map_err(|why| place.error(why))?;
-    Ok(resolved.map(|(object, action)| Typed {
-        process: String::new(),
-        object,
-        action,
-        place,
-        interval: (0, 0),
-        is_pending: false,
-    }))
+    rows::typed(Call { result: Some(result), ..call }, start.place(), cell.column - 1, false)
 }
 
 fn records(body: &[&Line], columns: RecordColumns) -> Result<Vec<Typed>, ReadError> {

@@ -16,9 +16,9 @@ const GAP_MAX: f64 = 1.3;
 const RING_ASPECT_MAX: (f64, f64) = (1.7, 1.25);
 /// Maximum number of clients that are placed in a row when there is one server. More clients form a ring around the server.
 const CLIENT_ROW_MAX: usize = 3;
-/// Up to this many servers, a protocol that asks for rows never falls back to a ring, even if a ring would allow larger nodes.
+/// Up to this many servers, a tiered arrangement never falls back to a ring, even if a ring would allow larger nodes.
 const STRAIGHT_SERVERS_MAX: usize = 8;
-/// Maximum number of nodes for which the text of the cards matters more than a clear path for every message.
+/// A cluster with more nodes than this gets smaller cards, or a ring, if a message would otherwise pass under a card.
 const SMALL_CLUSTER_MAX: usize = 7;
 /// The ratio of width to height from which a stage above a figure is a strip.
 const STRIP_ASPECT: f64 = 3.0;
@@ -174,7 +174,10 @@ impl<'a> Cluster<'a> {
     /// Returns the preferred layout plans for this cluster, and the fallback plans to try if no preferred plan fits.
     fn plans(&self, stage: Rect) -> (&'static [Plan], &'static [Plan]) {
         match self.tiers.concat().len() {
-            _ if self.has_own_rows => (&[Plan::Rows], &[Plan::StaggeredRows, Plan::SharedRing]),
+            _ if self.has_own_rows && self.is_large() => {
+                (&[Plan::Rows], &[Plan::StaggeredRows, Plan::SharedRing])
+            }
+            _ if self.has_own_rows => (&[Plan::Rows], &[Plan::StaggeredRows]),
             _ if self.is_strip(stage) => (&[Plan::Rows], &[Plan::SingleRow]),
             _ if self.is_line && self.roster.place == TopologyPlace::Narrow => {
                 (&[Plan::Rows, Plan::Columns], &[])

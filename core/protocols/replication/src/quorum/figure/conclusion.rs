@@ -202,7 +202,7 @@ fn write_name(value: u32) -> String {
     if value == TOMBSTONE { "the delete".into() } else { format!("the write of {value}") }
 }
 
-/// Returns what a read returns, as the object of a sentence.
+/// Describes stored values for use after a verb such as “reads”: `25`, `the initial value 0` or `the siblings 3 and 4`.
 pub(super) fn result(held: &Held) -> String {
     match held.0.len() {
         _ if held.is_deleted() => "“deleted”".into(),

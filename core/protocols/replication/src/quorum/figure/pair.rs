@@ -190,9 +190,7 @@ impl<'a> Pair<'a> {
         }
         let before = latest(stores().filter(|write| write.precedes(read)));
         let is_concurrent_and_newer = |write: &&PastRound| {
-            !write.precedes(read)
-                && !read.precedes(write)
-                && before.is_none_or(|before| !before.held.covers(&write.held))
+            write.overlaps(read) && before.is_none_or(|before| !before.held.covers(&write.held))
         };
         let concurrent = || stores().filter(is_concurrent_and_newer);
         pair(
