@@ -3,11 +3,11 @@
 
 use divan::Bencher;
 use divan::counter::ItemsCount;
+use playground_consensus::paxos::state::Proposer;
 use playground_core::id::NodeId;
 use playground_core::param::Params;
 use playground_core::protocol::Protocol;
 use playground_core::protocols::paxos::Paxos;
-use playground_core::protocols::paxos::state::Proposer;
 use playground_core::workload;
 use playground_core::world::World;
 

@@ -1,6 +1,6 @@
 //! Benchmarks of the model checker: `cargo bench -p playground-core --bench explore`.
 
-#[path = "../tests/released/protocols/two_phase.rs"]
+#[path = "../tests/all/support/two_phase.rs"]
 mod two_phase;
 
 use divan::Bencher;

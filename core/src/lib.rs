@@ -85,8 +85,6 @@
 //! ```
 
 // This crate adds the catalogue. The rest is in `playground-engine`, `playground-analysis` and the crates of protocols.
-mod deprecated;
-pub mod drawing;
 pub mod guide;
 pub mod protocols;
 pub mod registry;
@@ -95,25 +93,25 @@ pub mod workload;
 pub use playground_analysis::{chaos, compare, replay, search, sweep};
 pub use playground_engine::{
     action, ctx, fingerprint, history, id, kernel, lie, linearizability, measure, nodes, param, prelude,
-    protocol, recipe, rule, scenario, session, text, time, timeline, toolkit, tour, trace, value, view,
-    world,
+    protocol, recipe, rule, scenario, script, session, text, time, timeline, toolkit, tour, trace, value,
+    view, world,
 };
-#[allow(deprecated, reason = "the released paths")]
-pub use playground_engine::{beats, tale};
 pub use playground_engine::{
     measures, messages, params, parts, properties, rules, scenarios, timers, tour_steps, words,
 };
 
 /// The model checker: explores every execution of a run within bounds. [`Explorer`](explore::Explorer) says how.
 pub mod explore {
-    pub use crate::registry::catalogue::explore;
     pub use playground_engine::explore::*;
-}
 
-/// The run language: parses and plays a run written as text, and writes a recipe as text.
-///
-/// `docs/run-language.md` in the repository describes the language.
-pub mod script {
-    pub use crate::registry::script::{Script, tell, tell_with};
-    pub use playground_engine::script::*;
+    use crate::recipe::Recipe;
+    use crate::registry::{OpenError, find};
+
+    /// Creates a model checker that starts from a recipe's last step.
+    ///
+    /// # Errors
+    /// The protocol is not in the catalogue, or [`Entry::explore`](crate::registry::Entry::explore) fails.
+    pub fn explore(recipe: &Recipe, bounds: Bounds) -> Result<Box<dyn Exploration>, OpenError> {
+        find(&recipe.protocol)?.explore(recipe, bounds)
+    }
 }

@@ -1,4 +1,5 @@
-//! The protocols. Each is a folder in one of the crates under `core/protocols/`.
+//! The protocols. Each is a folder in one of the crates under `core/protocols/`, whose documentation explains the algorithm.
+//! Only its type is public here: its states, messages and timers may change in any version.
 //!
 //! A system outside the group `Examples` is teaching material, and the tests ask for more:
 //!
@@ -14,11 +15,23 @@
 //! | a test that each clause of a property can fail, where no twin shows it | `core/tests/all/mutations/` |
 //! | a case for each measure that has a formula | `core/tests/all/theory/` |
 
-#[allow(deprecated, reason = "the released paths")]
-pub use crate::deprecated::{engines, pages};
-pub use playground_byzantine::pbft;
-pub use playground_consensus::{multi_paxos, paxos, raft, two_phase_commit};
-pub use playground_coordination::{
-    circuit_breaker, clock_sync, clocks, failure_detector, leader_election, lock, ping_pong, retry,
-};
-pub use playground_replication::{anti_entropy, crdt, gossip, partition, primary_backup, quorum};
+/// Expands to `$call!(package, module, Type);` for each protocol, in the order of the catalogue.
+macro_rules! for_each_protocol {
+    ($call:ident) => {
+        playground_consensus::for_each_system!(playground_consensus, $call);
+        playground_byzantine::for_each_system!(playground_byzantine, $call);
+        playground_replication::for_each_system!(playground_replication, $call);
+        playground_coordination::for_each_system!(playground_coordination, $call);
+    };
+}
+pub(crate) use for_each_protocol;
+
+macro_rules! export {
+    ($package:ident, $module:ident, $protocol:ident) => {
+        #[doc = concat!("The protocol `", stringify!($protocol), "`.")]
+        pub mod $module {
+            pub use $package::$module::$protocol;
+        }
+    };
+}
+for_each_protocol!(export);

@@ -1,6 +1,6 @@
 //! `cargo xtask generate`: rewrites the generated files, and the snapshots that cover the catalogue.
 //!
-//! The names of the built-in programs come first, because the engine is compiled with them. Every other file is written by the test
+//! The names of the built-in programs come first, because the adapter of programs is compiled with them. Every other file is written by the test
 //! that checks it, except the pictures of link previews.
 
 use std::fs;
@@ -12,8 +12,8 @@ use crate::check_steps::{FULL_TEST, native_test};
 use crate::command::{root, run};
 
 const SYSTEMS: &str = "core/program/systems";
-/// Path of the generated list of built-in programs. It is inside the engine's crate, which cannot include files from outside its folder.
-const NAMES: &str = "core/engine/src/base/program_names.in";
+/// Path of the generated list of built-in programs.
+const NAMES: &str = "core/program/src/program_names.in";
 
 /// A named group of tests that regenerate files when `UPDATE_EXPECT` is set.
 pub(crate) struct Part {
@@ -36,7 +36,6 @@ pub(crate) const PARTS: [Part; 6] = [
             "rules_read_as_they_are_written_down",
             "everything_to_try_has_a_run_with_the_recorded_outcome",
             "each_tour_reads_as_it_is_written_down",
-            "the_catalogue_shows_each_first_run",
             "random_faults_find_these_twins",
             "the_model_checker_finds_these_twins",
             "the_model_checker_finds_nothing_with_the_rules_in_place",
@@ -103,7 +102,7 @@ pub(crate) const PARTS: [Part; 6] = [
 pub(crate) fn write(only: Option<&str>) -> Result<()> {
     let stored = fs::read_to_string(root().join(NAMES))?;
     let current = program_names(&stored)?;
-    // Writing the same text again would recompile the engine.
+    // Writing the same text again would recompile the adapter.
     if current != stored {
         fs::write(root().join(NAMES), current)?;
     }
@@ -160,7 +159,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_engine_names_every_program_of_the_folder() {
+    fn the_list_names_every_program_of_the_folder() {
         let stored = fs::read_to_string(root().join(NAMES)).unwrap();
         assert_eq!(program_names(&stored).unwrap(), stored, "run `cargo xtask generate`");
     }

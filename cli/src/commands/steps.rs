@@ -2,6 +2,7 @@
 
 use crate::output::report::{FAINT, PLAIN, Report, cell, number_cell};
 use playground_core::view::StepView;
+use playground_program::catalogue::is_built_in_program;
 
 /// Adds a row for each step of a run of the system `slug`: its number, its simulated time and its event. Under it stand the rules that fired.
 pub(super) fn table(report: &mut Report, slug: &str, steps: &[StepView]) {
@@ -13,7 +14,7 @@ pub(super) fn table(report: &mut Report, slug: &str, steps: &[StepView]) {
             number_cell(FAINT, time),
             cell(PLAIN, step.title.plain()),
         ]);
-        for why in step.shown_whys(slug) {
+        for why in step.shown_whys(is_built_in_program(slug)) {
             rows.push([cell(PLAIN, ""), cell(PLAIN, ""), cell(FAINT, format!("→ {}", why.sentence.plain()))]);
         }
     }

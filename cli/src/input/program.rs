@@ -6,8 +6,8 @@ use crate::error::{Result, error};
 use crate::output::Console;
 use crate::protocols::catalogue;
 use playground_core::recipe::Recipe;
-use playground_core::registry::Entry;
-use playground_core::script::{TEXT_BYTES_MAX, protocol_of};
+use playground_core::registry::{Entry, Systems as _};
+use playground_core::script::TEXT_BYTES_MAX;
 use playground_program::ProgramSource;
 use playground_service::address::{Address, Target};
 use playground_service::edit;
@@ -31,7 +31,7 @@ pub(crate) fn split(word: &str) -> Option<(&str, Option<&str>)> {
 /// Returns whether a file is a run text, which may have any name.
 fn holds_run_text(file: &str) -> bool {
     let text = read_text(Path::new(file), &mut std::io::empty(), TEXT_BYTES_MAX, "a run");
-    text.is_ok_and(|text| protocol_of(&text).is_some())
+    text.is_ok_and(|text| catalogue().slug_in(&text).is_some())
 }
 
 pub(crate) fn load(file: &str, console: &mut Console<'_>) -> Result<&'static Entry> {

@@ -4,8 +4,6 @@
 
 pub mod chaos;
 pub mod compare;
-mod deprecated;
-pub mod drawing;
 mod faults;
 pub mod replay;
 pub mod search;

@@ -2,7 +2,6 @@
 
 use divan::Bencher;
 use playground_core::registry::catalogue;
-use playground_core::script::Script;
 use playground_course::homework::{Assignment, Input, Plan};
 use playground_course::lesson::check;
 
@@ -49,7 +48,8 @@ fn grade(bencher: Bencher<'_, '_>, start: &str, goal: &str, most_pass: bool, act
         .expect("the lesson has no mistake");
     let assignment = Assignment::new(&lesson, &markdown);
     let rows = (0..LINKS).map(|student| {
-        let run = Script::parse(&format!("{start}\n{}", actions(student))).and_then(|script| script.play());
+        let run =
+            all_systems::parse(&format!("{start}\n{}", actions(student))).and_then(|script| script.play());
         let link = run.expect("the answer can be played").session.recipe().to_link();
         format!("Student {student},https://example.org/?lesson=week1.md&task=1#{link}@99\n")
     });

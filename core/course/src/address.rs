@@ -4,10 +4,9 @@
 
 use crate::lesson::truncated;
 use percent_encoding::percent_decode_str;
-use playground_engine::entry::{Entry, OpenError, Opened};
-use playground_engine::internal::{PROGRAM_NAMES, PROTOCOL_NAMES};
+use playground_engine::entry::{Entry, OpenError, Opened, Systems as _};
 use playground_engine::recipe::{LINK_CHARS_MAX, LinkError, Recipe};
-use playground_engine::script::{did_you_mean, protocol_slug};
+use playground_engine::script::did_you_mean;
 use playground_program::Catalogue;
 use std::fmt;
 use std::num::IntErrorKind;
@@ -151,14 +150,8 @@ impl From<OpenError> for AddressError {
 /// # Errors
 /// The protocol is not in the catalogue.
 pub fn find_protocol(catalogue: Catalogue, name: &str) -> Result<&'static Entry, AddressError> {
-    let slug = protocol_slug(name);
-    let found = catalogue.find(name).or_else(|error| slug.map_or(Err(error), |slug| catalogue.find(slug)));
-    found.map_err(|error| {
-        // The page's catalogue has only the protocols that it has downloaded.
-        let slugs = PROTOCOL_NAMES.iter().chain(PROGRAM_NAMES).map(|(slug, _)| *slug);
-        let suggestion = if slug.is_none() { did_you_mean(name, slugs) } else { String::new() };
-        AddressError::Open { error, suggestion }
-    })
+    let found = catalogue.find(catalogue.slug_named(name).unwrap_or(name));
+    found.map_err(|error| AddressError::Open { error, suggestion: catalogue.suggestion(name) })
 }
 
 /// If the link of `run` would not open, returns the number of first steps whose link does open, and the reason as a clause.

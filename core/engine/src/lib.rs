@@ -7,6 +7,8 @@
 #[macro_use]
 mod base;
 
+mod stored;
+
 pub mod history;
 
 pub mod view;
@@ -30,14 +32,11 @@ mod checker;
 pub mod entry;
 
 // Not layers.
-mod deprecated;
 #[cfg(feature = "testing")]
 pub mod mutation;
 
 // The other public modules. Their paths do not depend on the layer that defines an item.
 pub use base::{action, fingerprint, id, text, time, value};
-#[allow(deprecated, reason = "the released path")]
-pub use deprecated::tale;
 pub use history::linearizability;
 pub use kernel::trace;
 pub use run::{measure, recipe, session, timeline, tour};
@@ -85,8 +84,8 @@ pub mod scenario {
 /// `docs/run-language.md` in the repository describes the language.
 pub mod script {
     pub use crate::base::suggest::did_you_mean;
-    pub use crate::entry::run_header::{protocol_of, protocol_slug, set_params};
-    pub use crate::entry::run_text::{write, write_for_any_seed};
+    pub use crate::entry::run_header::set_params;
+    pub use crate::entry::run_text::{RunText, tell, write, write_for_any_seed};
     pub use crate::language::{
         Aliases, ConditionError, ConditionErrorKind, Correction, Doubts, Evaluator, LINES_MAX, Note,
         Predicate, STEPS_MAX, ScriptError, TEXT_BYTES_MAX, WAIT_STEPS_MAX, Watch, first_at_which, play_on,
@@ -98,16 +97,12 @@ pub mod script {
 #[doc(hidden)]
 pub mod internal {
     pub use crate::base::duration::{duration_us, time_text};
-    pub use crate::base::protocol_names::{
-        PROGRAM_NAMES, PROGRAM_PREFIX, PROTOCOL_NAMES, is_built_in_program,
-    };
     pub use crate::base::random::Stream;
     pub use crate::base::self_check::HAS_SELF_CHECKS;
     pub use crate::base::suggest::identifier_words;
     pub use crate::checker::{Enumeration, ExtraOperations, Question, Transitions, Wanted};
     pub use crate::entry::guarantees::{Guarantee, GuaranteeCase, guarantees, needed_assumptions};
     pub use crate::entry::run_header::param_named;
-    pub use crate::entry::run_text::{RunText, annotate};
     pub use crate::history::import::{ImportLimits, import_within, read_edn_forms, read_json, read_records};
     pub use crate::history::value::client_name;
     pub use crate::language::{
@@ -121,7 +116,7 @@ pub mod internal {
     pub use crate::run::coverage::ProgramCoverage;
     pub use crate::run::link_defaults::is_off_in_released_links;
     pub use crate::run::mark_label::{MarkLabel, MarkLabels};
-    pub use crate::run::program_source::{ProgramSource, SOURCE_BYTES_MAX};
+    pub use crate::run::program_source::{PROGRAM_PREFIX, ProgramSource, SOURCE_BYTES_MAX};
     pub use crate::run::vocabulary::OtherModes;
     pub use crate::spec::action::{ProgramWords, SENTENCE_RULE};
     pub use crate::spec::citation::Citation;

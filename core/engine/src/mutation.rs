@@ -20,12 +20,8 @@ impl<P: Protocol> Mutant<P> {
     /// Plays a run text, given without its `protocol` line, and asserts that nothing is broken at its end.
     pub fn after(text: &str) -> Self {
         let text = format!("protocol {}\n{text}", P::META.slug);
-        let text = RunText::parse(
-            &|slug| crate::entry::find_among(const { &[Entry::without_checker::<P>()] }, slug),
-            &text,
-            None,
-        )
-        .expect("the run is valid");
+        let systems: &[Entry] = const { &[Entry::without_checker::<P>()] };
+        let text = RunText::parse(&systems, &text, None).expect("the run is valid");
         let recipe = text.play_watched(&mut |_| ()).expect("the run plays").session.recipe();
         let timeline = Timeline::open::<P>(&recipe).expect("the recipe opens");
         let mutant = Self { timeline, protocol: PhantomData };

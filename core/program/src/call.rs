@@ -2,6 +2,7 @@
 //!
 //! A call is a pure function of its input, so results are cached: heartbeats, seeking and shortening repeat most calls.
 
+use crate::catalogue::is_built_in_program;
 use crate::data::readable;
 use crate::definition::names;
 use crate::description::reason;
@@ -11,7 +12,7 @@ use crate::pending::TimerRequest;
 use crate::program::Program;
 use crate::seen::Seen;
 use playground_engine::fingerprint::Fingerprint;
-use playground_engine::internal::{Citation, ProgramSource, is_built_in_program};
+use playground_engine::internal::{Citation, ProgramSource};
 use playground_engine::rule::{Weight, Wording};
 use playground_engine::trace::MarkKind;
 use playground_engine::view::GuardView;

@@ -7,11 +7,18 @@ use crate::error::ProgramError;
 use crate::interpreter::{HostFault, Interpreter};
 use crate::program::Program;
 use crate::protocol::Interpreted;
-use playground_engine::entry::{Entry, OpenError, unknown_protocol};
-pub use playground_engine::internal::{PROGRAM_NAMES, is_built_in_program};
-use playground_engine::internal::{ProgramSource, RunText, SOURCE_BYTES_MAX};
-use playground_engine::script::ScriptError;
+use playground_engine::entry::{Entry, OpenError, SystemName, Systems};
+use playground_engine::internal::{PROGRAM_PREFIX, ProgramSource, SOURCE_BYTES_MAX};
+use playground_engine::script::{RunText, ScriptError};
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
+
+/// The slug and the title of each built-in program, in the order of the catalogue.
+pub const PROGRAM_NAMES: &[SystemName] = &include!("program_names.in");
+
+/// Returns whether a slug is one of [`PROGRAM_NAMES`].
+pub fn is_built_in_program(slug: &str) -> bool {
+    PROGRAM_NAMES.iter().any(|(own, _)| *own == slug)
+}
 
 /// The available protocols, in Rust or JavaScript, which can be looked up by slug, such as `raft`.
 #[derive(Clone, Copy)]
@@ -19,17 +26,25 @@ pub struct Catalogue {
     /// The protocols that are implemented in Rust.
     pub protocols: &'static [Entry],
     programs: Option<&'static Programs>,
+    /// The names of all protocols in Rust, if `protocols` has only those that have been downloaded.
+    listed: Option<&'static [SystemName]>,
 }
 
 impl Catalogue {
     /// Creates a catalogue with only the Rust `protocols`. It cannot load JavaScript programs.
     pub const fn without_programs(protocols: &'static [Entry]) -> Self {
-        Self { protocols, programs: None }
+        Self { protocols, programs: None, listed: None }
     }
 
     /// Creates a catalogue with the Rust `protocols` and the JavaScript `programs`.
     pub const fn new(protocols: &'static [Entry], programs: &'static Programs) -> Self {
-        Self { protocols, programs: Some(programs) }
+        Self { protocols, programs: Some(programs), listed: None }
+    }
+
+    /// Sets the names of all protocols in Rust, for a front end that downloads each protocol on demand.
+    #[must_use]
+    pub const fn listing(self, names: &'static [SystemName]) -> Self {
+        Self { listed: Some(names), ..self }
     }
 
     /// Returns the Rust protocols, followed by those built-in JavaScript programs that can currently be loaded.
@@ -46,11 +61,18 @@ impl Catalogue {
         if let Some(entry) = self.protocols.iter().find(|entry| entry.meta.slug == slug) {
             return Ok(entry);
         }
-        let programs = self.programs.ok_or_else(|| unknown_protocol(slug))?;
-        let source = programs.source(slug);
-        let Some(source) = source.filter(|_| programs.has_interpreter()) else {
-            programs.contents().needs_download |= source.is_some() || is_built_in_program(slug);
-            return Err(unknown_protocol(slug));
+        let source = self.programs.and_then(|programs| programs.source(slug));
+        if source.is_none() && !is_built_in_program(slug) {
+            return Err(if slug.starts_with(PROGRAM_PREFIX) {
+                OpenError::MissingSource
+            } else {
+                self.unknown(slug)
+            });
+        }
+        let ready = self.programs.filter(|programs| programs.has_interpreter()).zip(source);
+        let Some((programs, source)) = ready else {
+            self.programs.inspect(|programs| programs.contents().needs_download = true);
+            return Err(OpenError::MissingInterpreter { slug: slug.into() });
         };
         let why = |error| OpenError::Unexplorable { why: format!("its program cannot be loaded: {error}") };
         Ok(&programs.load(source).map_err(why)?.entry)
@@ -61,7 +83,7 @@ impl Catalogue {
     /// # Errors
     /// Returns the first error, with its line and column.
     pub fn parse_script(self, text: &str) -> Result<RunText, ScriptError> {
-        RunText::parse(&|slug| self.find(slug), text, None)
+        RunText::parse(&self, text, None)
     }
 
     /// Looks up a JavaScript program by `slug`. Returns `None` if there is no such program, or it cannot be loaded.
@@ -93,6 +115,16 @@ impl Catalogue {
             return Err(HostFault::NoInterpreter);
         }
         Ok(())
+    }
+}
+
+impl Systems for Catalogue {
+    fn names(&self) -> Vec<SystemName> {
+        [&self.listed.map_or_else(|| self.protocols.names(), Vec::from), PROGRAM_NAMES].concat()
+    }
+
+    fn find(&self, slug: &str) -> Result<&'static Entry, OpenError> {
+        Self::find(*self, slug)
     }
 }
 

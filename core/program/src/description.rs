@@ -2,13 +2,14 @@
 //!
 //! The engine's released types borrow for `'static`, so these values are leaked: a few kilobytes for each different source.
 
+use crate::catalogue::is_built_in_program;
 use crate::definition::about::About;
 use crate::definition::{Definition, PLAIN_ROLE, SERVICE_ROLE, members, names, operations};
 use crate::reader::leaked;
 use crate::services;
 use playground_engine::internal::SENTENCE_RULE;
 use playground_engine::param::Params;
-use playground_engine::protocol::{MessageKind, Meta, Tone};
+use playground_engine::protocol::{MessageKind, Meta, Origin, Tone};
 use playground_engine::rule::{Weight, Wording};
 use playground_engine::scenario::Scenario;
 use playground_engine::view::MemberKind;
@@ -69,6 +70,7 @@ pub(crate) fn meta(slug: &'static str, definition: &'static Definition) -> Meta 
     let on = if definition.clients.is_some() { MemberKind::Client } else { MemberKind::Server };
     let About { group, question, without, summary, sources, .. } = definition.about;
     Meta {
+        origin: if is_built_in_program(slug) { Origin::BuiltInProgram } else { Origin::UserProgram },
         group,
         question,
         without,

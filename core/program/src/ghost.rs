@@ -2,15 +2,13 @@
 
 use crate::anomalies::Detections;
 use crate::call::{DATA_BYTES_MAX, call_with_seen};
-use crate::data;
 use crate::definition::{Definition, names};
 use crate::error::{ProgramError, one_line};
 use crate::example::Witness;
-use crate::isolation;
 use crate::protocol::Interpreted;
-use crate::released::Released;
 use crate::seen::Seen;
 use crate::workload::{Clients, ObservedStep, Workload, milliseconds};
+use crate::{data, isolation};
 use playground_engine::prelude::*;
 use playground_engine::time::MS;
 use playground_engine::toolkit::shown::Shown;
@@ -22,15 +20,13 @@ use std::sync::Arc;
 /// State that exists only for checking a run: the results of the program's properties, and the history of client requests.
 #[derive(Debug, Clone, Default, Hash)]
 pub(crate) struct Ghost {
-    /// The JSON input of the last evaluation of the properties, with `Interpreted::hashed_setup` as its setup.
+    /// The JSON input of the last evaluation of the properties.
     /// The properties are evaluated again only when this input changes.
     /// It omits the order of requests and replies (`Clients::spans`), which changes only when the calls in it do.
     /// That order is part of the hash of `clients`, so the model checker still distinguishes states that differ only in it.
     seen: Arc<str>,
     /// The results of the last evaluation.
-    results: Shown<Results>,
-    /// The part of `results` that the run's fingerprint covers. See [`Released`].
-    hashed_results: Results,
+    results: Results,
     /// The first error of a property.
     error: Option<ProgramError>,
     /// What is wrong with the first “eventually” property that did not hold although the run had settled.
@@ -51,30 +47,6 @@ struct Results {
     all: Arc<Vec<Evaluated>>,
     /// The index of the first `sometimes` property.
     sometimes_start: usize,
-}
-
-impl Results {
-    /// Returns the results as the released version of a built-in program computed them.
-    ///
-    /// A property that was added after the release is left out, because its result follows from its input, which is hashed anyway.
-    /// The exception is a property that uses its `memory`: without that memory, the model checker would merge different states.
-    fn as_released(&self, released: &Released) -> Self {
-        let (always, sometimes) = self.all.split_at(self.sometimes_start);
-        let (always, later_always) = always.split_at(released.always);
-        let (sometimes, later_sometimes) = sometimes.split_at(released.sometimes_lines.len());
-        let sometimes = sometimes.iter().zip(released.sometimes_lines).map(|(result, line)| Evaluated {
-            verdict: result.verdict.clone().map_err(|_| format!("the function at line {line} returns false")),
-            ..result.clone()
-        });
-        let later = later_always.iter().chain(later_sometimes).filter(|result| result.memory != "{}");
-        // The text of a failure may contain a source line, which must not affect the fingerprint.
-        let later = later.map(|result| Evaluated {
-            verdict: result.verdict.clone().map_err(|_| String::new()),
-            ..result.clone()
-        });
-        let all = always.iter().cloned().chain(sometimes).chain(later);
-        Self { all: Arc::new(all.collect()), sometimes_start: released.always }
-    }
 }
 
 /// The result of one call of a property.
@@ -110,17 +82,12 @@ impl Ghost {
         let seen =
             self.without_spans(protocol, nodes, definition.spec_state.as_deref(), has_calls(definition));
         let (json, seen) = (seen.to_json(), self.with_spans(seen));
-        let hashed_seen = ["[", &protocol.hashed_setup, &json[1 + protocol.setup.len()..]].concat();
-        let hashed_seen = protocol.released.and_then(|own| own.states(&hashed_seen)).unwrap_or(hashed_seen);
-        if count > 0 && *self.seen != hashed_seen {
+        if count > 0 && *self.seen != json {
             let memories = Vec::from_iter((0..count).map(|index| self.memory(index)));
             let (all, error) = evaluate(protocol, 0, &memories, &seen);
-            let results = Results { all, sometimes_start: definition.always.len() };
-            self.hashed_results =
-                protocol.released.map_or_else(|| results.clone(), |own| results.as_released(own));
-            self.results = Shown(results);
+            self.results = Results { all, sometimes_start: definition.always.len() };
             self.error = error;
-            self.seen = hashed_seen.into();
+            self.seen = json.into();
         }
         if is_due {
             let (results, error) = evaluate(protocol, count, &vec!["{}"; definition.eventually.len()], &seen);
@@ -141,7 +108,7 @@ impl Ghost {
 
     /// Returns the JSON of the `memory` object, in which the property at `index` keeps data between evaluations. Initially `{}`.
     pub(crate) fn memory(&self, index: usize) -> &str {
-        self.results.0.all.get(index).map_or("{}", |own| &own.memory)
+        self.results.all.get(index).map_or("{}", |own| &own.memory)
     }
 
     /// Returns whether no request is open and every `eventually` property is true now, even if the run has not settled.
@@ -167,16 +134,16 @@ impl Ghost {
     }
 
     pub(crate) fn has_reached(&self, index: usize) -> bool {
-        self.results.0.all.get(self.results.0.sometimes_start + index).is_some_and(|own| own.verdict.is_ok())
+        self.results.all.get(self.results.sometimes_start + index).is_some_and(|own| own.verdict.is_ok())
     }
 
     /// Returns the nodes and the data that the `always` property at `index` has last returned.
     pub(crate) fn details(&self, index: usize) -> Option<ExampleDetails> {
-        self.results.0.all.get(index)?.details.0.as_deref().cloned()
+        self.results.all.get(index)?.details.0.as_deref().cloned()
     }
 
     pub(crate) fn verdict(&self, index: usize) -> Verdict {
-        self.results.0.all.get(index).map_or(Ok(()), |own| own.verdict.clone())
+        self.results.all.get(index).map_or(Ok(()), |own| own.verdict.clone())
     }
 
     /// Returns the input of the program's properties: the run's configuration, the state field names, the nodes and, where

@@ -1,6 +1,7 @@
 //! Runs a program's handlers, and applies their effects.
 
 use crate::call::{CLOCK, Handled};
+use crate::catalogue::is_built_in_program;
 use crate::description::{Handler, wording};
 use crate::error::{ProgramError, one_line};
 use crate::evaluation::{Evaluation, TimerChange, Trigger};
@@ -9,7 +10,7 @@ use crate::recorder::HandlerCall;
 use crate::state::State;
 use crate::workload::{ClientEvent, Reply};
 use playground_engine::id::OperationId;
-use playground_engine::internal::{Citation, is_built_in_program};
+use playground_engine::internal::Citation;
 use playground_engine::prelude::*;
 use playground_engine::rule::Wording;
 use std::sync::Arc;
@@ -116,7 +117,6 @@ impl Interpreted {
     ) -> Result<(), String> {
         let Evaluation { handled, placeholders, pending, timers } = evaluation;
         state.fields = handled.fields.clone();
-        state.hashed_fields = self.released.and_then(|own| own.states(&handled.fields)).map(Arc::from);
         state.pending = pending;
         for TimerChange { timer, delay_us, .. } in timers {
             match delay_us {

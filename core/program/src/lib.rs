@@ -41,7 +41,6 @@ mod property_names;
 mod protocol;
 mod reader;
 mod recorder;
-mod released;
 mod repeated_inputs;
 mod seen;
 mod sentences;

@@ -2,8 +2,6 @@
 
 use crate::call_ids::Placeholders;
 use serde::Deserialize;
-use serde_json::Value as Json;
-use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 /// Maximum combined number of keyed timers and unanswered `node.call`s for one node.
@@ -13,7 +11,7 @@ pub(crate) const PENDING_BYTES_MAX: usize = 1 << 20;
 
 /// A node's keyed timers (those set with a key such as `{ peer }`) and unanswered `node.call`s.
 /// Each is backed by a simulator timer, which is identified by a slot number.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, Default, Hash)]
 pub(crate) struct Pending {
     /// `entries[i]` holds the timer or call in slot `i + 1`, or `None` if that slot is free. The last element is never `None`.
     entries: Vec<Option<Arc<Entry>>>,
@@ -22,7 +20,7 @@ pub(crate) struct Pending {
 }
 
 /// A running timer that was set with a key, or a `node.call` that is waiting for its reply.
-#[derive(Debug)]
+#[derive(Debug, Hash)]
 pub(crate) struct Entry {
     /// The path of the timer's handler, such as `timers.retry` or `timeouts.append`.
     pub(crate) path: &'static str,
@@ -122,21 +120,5 @@ impl Pending {
 
     fn slots(&self, matches: impl Fn(&Entry) -> bool) -> impl Iterator<Item = u16> {
         (1..).zip(&self.entries).filter_map(move |(slot, entry)| matches(entry.as_deref()?).then_some(slot))
-    }
-}
-
-/// Hashes the timers and calls as JSON. The format must not change, so that state fingerprints match those of released versions.
-impl Hash for Pending {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        if self.entries.is_empty() && self.call_count == 0 {
-            return;
-        }
-        let entries = self.entries.iter().map(|entry| match entry.as_deref() {
-            Some(Entry { path, id, values, .. }) => {
-                format!(r#"{{"path":"{path}","id":{},"values":{values}}}"#, Json::from(id.as_str()))
-            }
-            None => "null".into(),
-        });
-        (Vec::from_iter(entries).join(","), self.call_count).hash(hasher);
     }
 }

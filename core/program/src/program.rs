@@ -1,5 +1,6 @@
 //! A loaded program: its declarations, and its entry as a system.
 
+use crate::catalogue::is_built_in_program;
 use crate::definition::{Definition, names};
 use crate::description::{self, Handler};
 use crate::error::ProgramError;
@@ -11,7 +12,7 @@ use crate::reader::leaked;
 use crate::workload::MessageIds;
 use playground_analysis::search::testing::{BURST_REQUESTS, LAG, OUTAGE_SECONDS, Settings};
 use playground_engine::entry::Entry;
-use playground_engine::internal::{ProgramSource, ProgramWords, RunTimeDefinition, is_built_in_program};
+use playground_engine::internal::{ProgramSource, ProgramWords, RunTimeDefinition};
 use playground_engine::kernel::KINDS_MAX;
 use playground_engine::protocol::ValueSpec;
 use playground_engine::recipe::Recipe;

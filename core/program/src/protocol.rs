@@ -1,32 +1,24 @@
 //! The one [`Protocol`] that runs all programs.
 
 use crate::call::{CLIENT, CLOCK};
-use crate::coverage;
+use crate::catalogue::is_built_in_program;
 use crate::definition::checks::{LATENCY, LIVENESS, SMALL_HISTORY};
 use crate::description::wording;
-use crate::display;
 use crate::error::ProgramError;
 use crate::evaluation::Trigger;
-use crate::example;
-use crate::figures;
 use crate::ghost::Ghost;
-use crate::inspection;
 use crate::listing::{GoalState, goal_state_of, undecided_goal};
-use crate::measures;
 use crate::program::Program;
 use crate::properties::Checks;
 use crate::recorder::Recorder;
-use crate::released::Released;
 use crate::services::{self, CONVERGE_US, Service};
 use crate::state::{Msg, State, Timer};
-use crate::topology;
-use crate::view;
-use crate::worded;
 use crate::workload::{ClientEvent, MessageIds, Workload};
+use crate::{coverage, display, example, figures, inspection, measures, topology, view, worded};
 use playground_engine::entry::OpenError;
 use playground_engine::history::History;
 use playground_engine::internal::{
-    Declarations, OperationDetails, ProgramCoverage, ProgramHooks, RunTimeDefinition, is_built_in_program,
+    Declarations, OperationDetails, ProgramCoverage, ProgramHooks, RunTimeDefinition,
 };
 use playground_engine::measure::{Disturbances, Evidence, Reading};
 use playground_engine::prelude::*;
@@ -50,10 +42,6 @@ pub(crate) struct Interpreted {
     pub(crate) roster: Arc<[Member]>,
     /// The JSON of the runtime's `Setup`.
     pub(crate) setup: Arc<str>,
-    /// The part of `setup` that a run's fingerprint covers.
-    pub(crate) hashed_setup: Arc<str>,
-    /// The program's released declarations, if it is built in.
-    pub(crate) released: Option<&'static Released>,
     /// Like `setup`, with all faulty variants off; `None` if no faulty variant is on.
     pub(crate) correct_setup: Option<Arc<str>>,
     /// Whether the network links deliver messages in FIFO order in this run.
@@ -125,8 +113,7 @@ impl Protocol for Interpreted {
     }
 
     fn open_for_recipe(recipe: &Recipe, definition: RunTimeDefinition) -> Result<(Self, Params), OpenError> {
-        let program = Program::defined_by(definition)
-            .ok_or_else(|| OpenError::UnknownProtocol { slug: recipe.protocol.clone() })?;
+        let program = Program::defined_by(definition).ok_or(OpenError::MissingSource)?;
         let params = params_of(recipe, program.entry.meta.params)?;
         let refusal = |error: ProgramError| OpenError::Unexplorable { why: error.to_string() };
         Ok((Self::new(program, &params).map_err(refusal)?, params))

@@ -8,7 +8,6 @@ use crate::program::Program;
 use crate::protocol::Interpreted;
 use crate::reader::Reader;
 use crate::recorder::Recorder;
-use crate::released::Released;
 use crate::workload::MessageIds;
 use playground_engine::param::{ParamKind, node_numbers};
 use playground_engine::prelude::*;
@@ -37,7 +36,6 @@ impl Interpreted {
             check_params(program, &setup, line)?;
         }
         let mut skipped = definition.skipped_properties(params);
-        // The setup is part of a run's fingerprint, so released programs must not get this key.
         if !skipped.is_empty() {
             setup["skipped"] = json!(skipped);
         }
@@ -53,12 +51,7 @@ impl Interpreted {
         if definition.has_fifo && !is_fifo {
             skipped.push(FIFO_LINKS);
         }
-        let released = Released::of(program.entry.meta.slug);
-        let hashed_setup =
-            released.map_or_else(|| setup.to_string(), |own| own.setup(setup.clone(), definition, params));
         Ok(Self {
-            released,
-            hashed_setup: hashed_setup.into(),
             program,
             roster: roster.into(),
             setup: setup.to_string().into(),

@@ -3,7 +3,7 @@
 use anyhow::{Context, Result, ensure};
 use playground_core::recipe::Recipe;
 use playground_core::registry;
-use playground_core::script::{Script, TEXT_BYTES_MAX};
+use playground_core::script::TEXT_BYTES_MAX;
 use playground_core::text::decode;
 use playground_course::address::Address;
 use playground_program::Catalogue;
@@ -29,7 +29,14 @@ fn of_file(path: &str) -> Result<Recipe> {
     let mut bytes = vec![];
     File::open(path)?.take(TEXT_BYTES_MAX as u64 + 1).read_to_end(&mut bytes)?;
     ensure!(bytes.len() <= TEXT_BYTES_MAX, "a run may have at most {TEXT_BYTES_MAX} bytes");
-    Ok(Script::parse(&decode(&bytes)?)?.play()?.session.recipe())
+    Ok(playground_core::script::RunText::parse(
+        &playground_core::registry::catalogue(),
+        &decode(&bytes)?,
+        None,
+    )?
+    .play()?
+    .session
+    .recipe())
 }
 
 #[cfg(test)]

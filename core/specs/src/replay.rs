@@ -100,8 +100,7 @@ fn difference<'a, M>(
 mod tests {
     use super::*;
     use crate::systems;
-    use playground_core::protocols::raft::Raft;
-    use playground_core::script::Script;
+    use playground_consensus::raft::Raft;
 
     #[test]
     fn every_message_is_seen_once_when_it_is_sent_and_once_when_it_ends() -> Result<()> {
@@ -124,7 +123,14 @@ mod tests {
     #[test]
     fn a_disk_fault_is_out_of_scope_and_a_long_run_is_an_error() -> Result<()> {
         let error = |recipe| replay::<Raft>(&recipe, |_| Ok(())).unwrap_err();
-        let wiped = Script::parse("protocol raft\ncrash n1\ndisk of n1 is wiped")?.play()?.session.recipe();
+        let wiped = playground_core::script::RunText::parse(
+            &playground_core::registry::catalogue(),
+            "protocol raft\ncrash n1\ndisk of n1 is wiped",
+            None,
+        )?
+        .play()?
+        .session
+        .recipe();
         assert_eq!(error(wiped).downcast_ref(), Some(&OutOfScope("disk faults")));
         let long = Recipe { length: STEPS_MAX + 1, ..Recipe::new("raft") };
         assert_eq!(error(long).to_string(), "the run has 10001 steps, and at most 10000 can be checked");

@@ -4,12 +4,12 @@ use super::{Load, world};
 use crate::id::NodeId;
 use crate::protocol::Protocol;
 use crate::protocols::multi_paxos::MultiPaxos;
-use crate::protocols::multi_paxos::state::Node as PaxosNode;
 use crate::protocols::pbft::Pbft;
-use crate::protocols::pbft::state::Node as PbftNode;
 use crate::protocols::raft::Raft;
-use crate::protocols::raft::state::Node as RaftNode;
 use crate::world::World;
+use playground_byzantine::pbft::state::Node as PbftNode;
+use playground_consensus::multi_paxos::state::Node as PaxosNode;
+use playground_consensus::raft::state::Node as RaftNode;
 
 /// Steps between two progress checks when many commands are requested.
 const STEPS_AT_ONCE: u64 = 64;

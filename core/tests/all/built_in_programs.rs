@@ -3,21 +3,19 @@
 //! Their links carry no source, so a changed fingerprint can mean that existing links now open different runs.
 
 use crate::support::built_in_programs;
+use all_systems::find;
 use expect_test::expect_file;
 use playground_core::recipe::Recipe;
-use playground_core::registry::find;
-use playground_core::script::Script;
 use playground_program::ProgramSource;
 use playground_program::catalogue::PROGRAM_NAMES;
 use std::fmt::Write;
 
 #[test]
 fn each_loads_under_its_name_and_has_the_texts_of_a_card() {
-    playground_quickjs::install();
     for &(slug, title) in PROGRAM_NAMES {
         let meta = find(slug).unwrap().meta;
         assert_eq!((meta.slug, meta.title), (slug, title));
-        assert_eq!(Script::parse(&format!("protocol {title}")).unwrap().begins(), &Recipe::new(slug));
+        assert_eq!(all_systems::parse(&format!("protocol {title}")).unwrap().begins(), &Recipe::new(slug));
         assert!(meta.question.ends_with('?') && meta.without.ends_with('.'), "{slug}");
     }
 }
@@ -39,7 +37,6 @@ fn scenarios_end_in_the_recorded_state() {
 
 #[test]
 fn a_link_names_the_slug_and_a_copy_of_the_source_is_another_program() {
-    playground_quickjs::install();
     assert_eq!(Recipe::new("swim").to_link().len(), Recipe::new("raft").to_link().len());
     let text = include_str!("../../program/systems/swim.js");
     assert_eq!(
@@ -50,7 +47,7 @@ fn a_link_names_the_slug_and_a_copy_of_the_source_is_another_program() {
 
 #[test]
 fn a_misspelt_name_gets_a_suggestion() {
-    let error = Script::parse("protocol hash-rign").err().unwrap().to_string();
+    let error = all_systems::parse("protocol hash-rign").err().unwrap().to_string();
     let slugs = Vec::from_iter(PROGRAM_NAMES.iter().map(|(slug, _)| *slug)).join(", ");
     assert!(error.ends_with(&format!("{slugs} (did you mean “hash-ring”?)")), "{error}");
 }

@@ -1,12 +1,12 @@
 //! Random faults on every protocol in Rust: safety during the faults, liveness after them, and the shortening of failed runs.
 
 use crate::support::{entries, run_clean, seeds};
+use all_systems::{find, open};
 use playground_core::action::Command;
 use playground_core::chaos::{Plan, Report, run, shrink};
 use playground_core::param::ParamKind;
 use playground_core::protocol::{AT, TO};
 use playground_core::recipe::Recipe;
-use playground_core::registry::{find, open};
 use playground_core::view::Lens;
 
 #[test]

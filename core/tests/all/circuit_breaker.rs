@@ -1,7 +1,7 @@
 //! What the page is given of the circuit breaker.
 
 use crate::support::open_with;
-use playground_core::protocols::circuit_breaker::breaker::{Breaker, Change, Limits};
+use playground_coordination::circuit_breaker::breaker::{Breaker, Change, Limits};
 use playground_core::view::Lens;
 
 /// The page shows three tracks and counts the rest.

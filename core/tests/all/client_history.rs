@@ -1,7 +1,7 @@
 //! Compares the `linearizable-history` property with a brute-force check that tries every order of a small history.
 
 use crate::support::{Dice, scenario_at_end};
-use playground_core::registry::find;
+use all_systems::find;
 use playground_core::toolkit::client_history::{ClientHistory, ClientSeen};
 use playground_core::toolkit::registers::{Answer, Call};
 use playground_core::view::Lens;

@@ -1,8 +1,8 @@
 //! Generated client load, closed and open: how the number of commands changes when answers are slow.
 
 use crate::support::recipe_with;
+use all_systems::open;
 use playground_core::recipe::Recipe;
-use playground_core::registry::open;
 use playground_core::script::play_on;
 use playground_core::time::{S, Time};
 

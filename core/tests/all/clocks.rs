@@ -1,7 +1,7 @@
 //! Logical clocks: the checks raise no false alarm at the limits of what processes and the checker remember.
 
 use crate::support::play_to_end;
-use playground_core::protocols::clocks::state::Hybrid;
+use playground_coordination::clocks::state::Hybrid;
 use playground_core::session::Session;
 use playground_core::time::LocalTime;
 use playground_core::view::Standing;

@@ -1,9 +1,9 @@
 //! The same script on several protocols.
 
+use all_systems::{find, open};
 use playground_core::compare::{self, CONTESTANTS, Contestant, Row, SCRIPTS, Script};
 use playground_core::measure::Milli;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{find, open};
 use playground_core::time::MS;
 use playground_core::view::Lens;
 

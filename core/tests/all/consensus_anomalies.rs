@@ -1,9 +1,9 @@
 //! The consensus protocols report a lost write or a stale read only where a twin or a violated assumption explains it.
 
 use crate::support::{entries, scenario_at_end, seeds};
+use all_systems::{find, open};
 use playground_core::chaos::{ExtraFaults, Plan, run_with};
 use playground_core::protocol::AnomalyKind;
-use playground_core::registry::{find, open};
 use playground_core::view::Findings;
 
 const SLUGS: [&str; 4] = ["raft", "paxos", "multi-paxos", "pbft"];

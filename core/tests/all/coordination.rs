@@ -2,10 +2,10 @@
 //! random runs violate at once. And the order of writes under a lock.
 
 use crate::support::{play_to_end, seeds};
+use all_systems::{explore, find, open};
 use playground_core::chaos::{ExtraFaults, Plan, run, run_with};
-use playground_core::explore::{Bounds, Ending, explore};
+use playground_core::explore::{Bounds, Ending};
 use playground_core::recipe::Recipe;
-use playground_core::registry::{find, open};
 use playground_core::session::Session;
 use playground_core::view::Standing;
 

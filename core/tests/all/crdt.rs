@@ -1,9 +1,9 @@
 //! Replicated data types: nine types, and three ways to send what has changed.
 
 use crate::support::{measure_of, open_scenario, open_with, run_clean, seeds};
+use all_systems::{find, open};
 use playground_core::chaos::{Plan, run};
 use playground_core::measure::Milli;
-use playground_core::registry::{find, open};
 use playground_core::scenario::Director;
 
 /// The values of the parameter `sends`, in order.

@@ -1,9 +1,9 @@
 //! The laws of each replicated data type, under random changes.
 
 use playground_core::id::NodeId;
-use playground_core::protocols::crdt::data::{Change, Data, Kind, Word};
 use playground_core::toolkit::crdt::Join;
 use playground_engine::internal::Stream;
+use playground_replication::crdt::data::{Change, Data, Kind, Word};
 
 fn any_change(random: &mut Stream) -> Change {
     let (word, place) = (Word::ALL[random.below(5) as usize], random.below(4) as usize);

@@ -1,9 +1,10 @@
 //! Causes of an event (its past in happened-before), over whole runs.
 
 use crate::support::recipe_with;
+use all_systems::open;
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{catalogue, open};
+use playground_core::registry::catalogue;
 use playground_core::session::Session;
 use playground_core::time::Time;
 use playground_core::toolkit::vector_clock::{Relation, VectorClock};

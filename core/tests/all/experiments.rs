@@ -4,8 +4,8 @@
 //! To update the `>` lines, run `cargo xtask generate protocols`.
 
 use crate::support::entries;
+use all_systems::tell;
 use expect_test::expect_file;
-use playground_core::script::tell;
 use std::fs;
 use std::path::Path;
 

@@ -5,9 +5,9 @@
 
 use crate::support::two_phase::TwoPhase;
 use crate::support::{LoopBound, assert_replays, backwards, explored, open_with, recipe_with, world_with};
-use playground_core::explore::{Bounds, Ending, Exploration, Explorer, NetworkKind, Order, explore};
+use all_systems::{explore, open};
+use playground_core::explore::{Bounds, Ending, Exploration, Explorer, NetworkKind, Order};
 use playground_core::recipe::Recipe;
-use playground_core::registry::open;
 use playground_core::session::Session;
 use playground_core::workload::PaxosRegister;
 

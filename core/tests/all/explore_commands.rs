@@ -1,11 +1,11 @@
 //! The model checker with `Bounds::commands`, which lets clients make requests during the search.
 
 use crate::support::{recipe_with, search};
+use all_systems::{explore, find};
 use playground_core::action::Command;
-use playground_core::explore::{Bounds, Ending, MoveKind, Order, explore};
+use playground_core::explore::{Bounds, Ending, MoveKind, Order};
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
-use playground_core::registry::find;
 
 fn bounds(commands: u8, timers: u8, crashes: u8) -> Bounds {
     Bounds { commands, timers: Some(timers), crashes, ..Bounds::default() }

@@ -3,11 +3,12 @@
 use crate::paxos::explore::{bounds, paxos, second_life};
 use crate::support::two_phase::TwoPhase;
 use crate::support::{backwards, search, world_with};
+use all_systems::{explore, find};
 use playground_core::action::{Command, CutFate, Ways};
-use playground_core::explore::{Bounds, Ending, Explorer, NetworkKind, NoSymmetry, Order, explore};
+use playground_core::explore::{Bounds, Ending, Explorer, NetworkKind, NoSymmetry, Order};
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{OpenError, find};
+use playground_core::registry::OpenError;
 use std::collections::{BTreeSet, VecDeque};
 
 fn plainly(network: NetworkKind) -> Bounds {

@@ -1,9 +1,9 @@
 //! Finding a run that reaches a condition.
 
 use crate::support::{backwards, entries, recipe_of};
+use all_systems::{find, open};
 use playground_core::action::Command;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{find, open};
 use playground_core::script::{Aliases, Predicate};
 use playground_core::search::{
     FaultKind, FindOptions, FindQuery, FindVerdict, Finder, Found, NoProof, Widening, suggestions,

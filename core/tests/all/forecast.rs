@@ -1,10 +1,11 @@
 //! Forecasts, shown beside a button before it is pressed: the protocol's own words, tried on a copy of the present.
 
 use crate::support::{first_scenario, open_scenario};
+use all_systems::open;
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{catalogue, open};
+use playground_core::registry::catalogue;
 use playground_core::session::{Forecast, Session};
 use playground_core::view::{Lens, Rank};
 

@@ -1,15 +1,15 @@
 //! Gossip: how it spreads, how it ends, and what a thousand nodes take.
 
 use crate::support::{LoopBound, measure_of, open_scenario, play_to_end, recipe_with};
+use all_systems::{find, open};
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
 use playground_core::measure::Milli;
-use playground_core::protocols::gossip::Gossip;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{find, open};
 use playground_core::session::Session;
 use playground_core::time::{S, Time};
 use playground_core::view::{Curve, Lens, Panel, SeriesView};
+use playground_replication::gossip::Gossip;
 use std::sync::Arc;
 
 /// Of a thousand nodes, how many never hear a rumour, on the mean of a few runs; and what theory says.

@@ -4,14 +4,15 @@
 //! To update the examples' output, run `cargo xtask generate docs`.
 
 use crate::support::{Chance, open_text, play_to_end, random_command, recipe_with};
+use all_systems::{find, tell};
 use expect_test::expect_file;
 use playground_core::action::Command;
 use playground_core::history::{End, Value};
 use playground_core::id::NodeId;
 use playground_core::param::ParamKind;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{catalogue, find};
-use playground_core::script::{LINES_MAX, Script, TEXT_BYTES_MAX, tell, write};
+use playground_core::registry::catalogue;
+use playground_core::script::{LINES_MAX, TEXT_BYTES_MAX, write};
 use playground_core::view::Lens;
 
 const MANUAL_PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/run-language.md");
@@ -28,9 +29,9 @@ fn the_words_of_the_paper_and_of_the_page_are_understood() {
         until p1 -> a2 accept\ndrop p1 -> a2 accept\nuntil a3 -> l1 accepted";
     let raft = "protocol raft\nuntil there is a leader\nisolate leader\nrun 1 s\nheal\nuntil step-down or truncation";
     for text in [paxos, raft] {
-        Script::parse(text).and_then(|script| script.play()).unwrap_or_else(|error| panic!("{error}"));
+        all_systems::parse(text).and_then(|script| script.play()).unwrap_or_else(|error| panic!("{error}"));
     }
-    let session = &*Script::parse("protocol raft").unwrap().play().unwrap().session;
+    let session = &*all_systems::parse("protocol raft").unwrap().play().unwrap().session;
     let reading = |text| playground_core::script::Predicate::parse(session, text).unwrap().reading();
     assert_eq!(reading("a property is violated"), reading("violation"));
 }
@@ -54,7 +55,7 @@ fn the_documentation_plays_as_it_is_written() {
 /// Writes a run as text, plays that, and has the same run.
 pub(crate) fn check_text_of(recipe: &Recipe, opens_at: u64) {
     let text = write(find(&recipe.protocol).unwrap(), recipe, opens_at).unwrap();
-    let again = Script::parse(&text).and_then(|script| script.play());
+    let again = all_systems::parse(&text).and_then(|script| script.play());
     let again = again.unwrap_or_else(|error| panic!("{error}, in\n{text}"));
     assert_eq!(again.session.recipe(), *recipe, "{text}");
     assert_eq!(again.opens_at, opens_at, "{text}");
@@ -136,7 +137,7 @@ fn a_word_is_a_value_wherever_it_is_shown() {
 
 /// The complaint about a text.
 fn complaint(text: &str) -> String {
-    match Script::parse(text).and_then(|script| script.play()) {
+    match all_systems::parse(text).and_then(|script| script.play()) {
         Ok(_) => panic!("this is played:\n{text}"),
         Err(error) => error.to_string(),
     }
@@ -232,7 +233,7 @@ fn nonsense_never_does_harm() {
             text.extend(word.chars().take(length));
             text.push(if chance.below(4) == 0 { '\n' } else { ' ' });
         }
-        if let Err(error) = Script::parse(&text).and_then(|script| script.play()) {
+        if let Err(error) = all_systems::parse(&text).and_then(|script| script.play()) {
             let line = text.lines().nth(error.line as usize - 1).unwrap_or_default();
             assert!(error.column as usize <= line.chars().count() + 1, "{error}, in\n{text}");
         }
@@ -258,13 +259,13 @@ fn a_role_that_the_protocol_has_not_is_refused_before_anything_is_played() {
     for (line, column) in
         [("until a1 is not giraffe", 17), ("until there is a giraffe", 18), ("crash first giraffe", 13)]
     {
-        let error = Script::parse(&format!("protocol paxos\n{line}")).err().unwrap().to_string();
+        let error = all_systems::parse(&format!("protocol paxos\n{line}")).err().unwrap().to_string();
         let wanted = format!(
             "line 2, column {column}: there is no role “giraffe”: use one of proposer, acceptor, learner"
         );
         assert!(error.starts_with(&wanted), "{error}");
     }
-    assert!(Script::parse("protocol lock\ncrash the lock service").unwrap().play().is_ok());
+    assert!(all_systems::parse("protocol lock\ncrash the lock service").unwrap().play().is_ok());
 }
 
 #[test]
@@ -294,7 +295,7 @@ fn messages_are_counted_by_kind_from_open_here_or_a_step() {
 #[test]
 fn a_number_with_a_thousands_separator_is_not_read_as_two() {
     for line in ["with heartbeat-ms 1,000", "with 1,024 servers", "n1 will choose 1,024", "c1 puts x 1,000"] {
-        let error = Script::parse(&format!("protocol raft\n{line}")).err().unwrap();
+        let error = all_systems::parse(&format!("protocol raft\n{line}")).err().unwrap();
         assert!(error.text.contains("” is ambiguous: write a number without commas"), "{line}: {error}");
     }
 }

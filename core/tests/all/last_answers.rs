@@ -39,7 +39,7 @@ fn a_request_that_is_stuck_is_reported_with_the_goal_and_is_no_failure() {
         let text = format!(
             "protocol pbft\nwith status-ms {status_ms}\ncut n2 | n3 | n4\nc1 adds y by 4\nrun 3 s\nheal\nrun {seconds} s\nshow properties"
         );
-        let told = playground_core::script::tell(&text).unwrap();
+        let told = all_systems::tell(&text).unwrap();
         told.split_once("show properties\n").unwrap().1.to_owned()
     };
     expect![[r#"

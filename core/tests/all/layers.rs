@@ -38,13 +38,11 @@ fn files_of(folder: &Path, depth: usize) -> Vec<(PathBuf, usize)> {
 
 /// Returns the first segment of each path in `source` that starts at the crate's root.
 ///
-/// Comments and the test module are left out. So are macro bodies (`$crate::`), which expand in the layer that calls them, and the
-/// lines that re-export deprecated names.
+/// Comments and the test module are left out. So are macro bodies (`$crate::`), which expand in the layer that calls them.
 fn root_imports(source: &str, depth: usize) -> Vec<String> {
     let opens_test_module = |line: &str| line.starts_with("mod ") && line.ends_with("tests {");
     let lines = source.lines().take_while(|line| !opens_test_module(line)).map(str::trim_start);
-    let lines =
-        lines.filter(|line| !line.starts_with("//") && !line.starts_with("pub use crate::deprecated::"));
+    let lines = lines.filter(|line| !line.starts_with("//"));
     let code = lines.collect::<Vec<_>>().join("\n");
     let code =
         code.replace("$crate::", "").replace("super::$", "").replace(&"super::".repeat(depth), "crate::");
@@ -99,7 +97,7 @@ fn no_protocol_imports_another_or_an_internal_item_of_the_engine() {
 fn every_folder_is_a_layer() {
     let entries = fs::read_dir(source_folder()).unwrap().map(|entry| entry.unwrap().file_name());
     let mut found: Vec<_> = entries.map(|name| name.into_string().unwrap()).collect();
-    let mut expected = [&LAYERS[..], &["deprecated.rs", "lib.rs", "mutation.rs"]].concat();
+    let mut expected = [&LAYERS[..], &["lib.rs", "mutation.rs"]].concat();
     found.sort();
     expected.sort_unstable();
     assert_eq!(found, expected);

@@ -1,10 +1,10 @@
 //! Changing the seed at a step, and the likelihood of a run's outcome.
 
 use crate::support::{open_scenario, recipe_of};
+use all_systems::{find, open};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{find, open};
 use playground_core::script::{self, Predicate};
 use playground_core::search::{Curve, Estimator, LaterActions, Outcome, Sampler};
 

@@ -1,10 +1,11 @@
 //! A long run costs no more than a short one: a step near its end, a step back, its memory; and it can be opened in slices.
 
 use crate::support::{LoopBound, open_scenario, recipe_with};
+use all_systems::find;
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::recipe::{LENGTH_MAX, Recipe};
-use playground_core::registry::{OpenError, catalogue, find};
+use playground_core::registry::{OpenError, catalogue};
 use playground_core::session::{Ran, Session};
 use playground_core::time::{MS, Time};
 use playground_core::timeline::{

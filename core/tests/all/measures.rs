@@ -2,13 +2,14 @@
 
 use crate::support::probe::Probe;
 use crate::support::{measure_of, play_to_end, recipe_with, scenario_at_end};
+use all_systems::{find, open};
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
 use playground_core::kernel::LinkProfile;
 use playground_core::measure::Milli;
 use playground_core::protocol::OperationKind;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, catalogue, find, measure, open};
+use playground_core::registry::{Entry, catalogue};
 use playground_core::session::Session;
 use playground_core::time::{MS, S, Time};
 use playground_core::trace::{MarkKind, MarkSet};
@@ -67,7 +68,7 @@ fn what_is_done_to_the_cluster_is_no_command() {
     operate(&mut *session, leader, "transfer", &[to]);
     let after = all(&*session);
     assert_eq!(after[1..], before[1..], "nor do these count, whether they ended well or not");
-    let sent: u64 = measure(&*session).unwrap().sent.iter().sum();
+    let sent: u64 = session.measures().sent.iter().sum();
     assert_eq!(after[0], Some(sent * 1_000 / 2), "two commands were answered");
 }
 
@@ -237,7 +238,7 @@ fn a_proposal_is_decided_after_the_delays_of_the_papers() {
 fn consensus_time_is_measured_where_something_is_proposed() {
     for entry in catalogue() {
         let session = entry.open(&Recipe::new(entry.meta.slug)).unwrap();
-        let values = measure(&*session).unwrap().values;
+        let values = session.measures().values;
         let median = values.iter().find(|value| value.id == "consensus-time-p50");
         let proposes = matches!(entry.meta.slug, "raft" | "paxos" | "multi-paxos" | "pbft");
         assert_eq!(median.is_some(), proposes, "{}", entry.meta.slug);

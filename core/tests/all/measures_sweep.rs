@@ -1,8 +1,8 @@
 //! The commands of a run, repeated under other seeds.
 
 use crate::support::{recipe_of, recipe_with};
+use all_systems::find;
 use playground_core::recipe::Recipe;
-use playground_core::registry::find;
 use playground_core::sweep::Interventions;
 use playground_core::view::{Lens, Rank};
 

@@ -20,11 +20,6 @@ const STATE: &[(&str, &str, &str)] = &[
         "Only Ctrl-C sets it, and interrupted work says that it was stopped.",
     ),
     (
-        "core/engine/src/entry/mod.rs",
-        "RELEASED_FIND_PROGRAM",
-        "It is set once, to a function, and by no input.",
-    ),
-    (
         "core/engine/src/run/program_source.rs",
         "KNOWN",
         "The key is the hash of the source, and there is no limit.",

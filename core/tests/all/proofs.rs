@@ -1,11 +1,12 @@
 //! No false proof: what a run within the bounds can reach is never called impossible.
 
 use crate::support::{Chance, entries, is_small, recipe_of};
+use all_systems::find;
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::explore::{Bounds, Ending, Omissions};
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, find};
+use playground_core::registry::Entry;
 use playground_core::script::Aliases;
 use playground_core::search::{FaultKind, FindOptions, FindQuery, FindVerdict, Finder, NoProof, Outcome};
 use playground_core::session::Session;

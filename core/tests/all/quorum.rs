@@ -1,13 +1,13 @@
 //! Quorum storage, judged by what its clients saw.
 
 use crate::support::{fact, measure_of, open_scenario, open_text, open_with, play_to_end, scenario_at_end};
+use all_systems::{find, open};
 use playground_core::action::Command;
 use playground_core::history::Value;
 use playground_core::id::NodeId;
 use playground_core::kernel::{Latency, Shape};
 use playground_core::linearizability::{Checker, ModelKind, Spec, Verdict};
 use playground_core::recipe::Recipe;
-use playground_core::registry::{find, open};
 use playground_core::session::{Ran, Session};
 use playground_core::time::{S, Time};
 use playground_core::toolkit::pbs::missed_after;

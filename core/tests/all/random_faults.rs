@@ -3,9 +3,10 @@
 //! `CHAOS_OF=lock,crdt` restricts these tests to some protocols, and `CHAOS_SEEDS=1000` sets the number of seeds.
 
 use crate::support::{entries, seeds};
+use all_systems::open;
 use playground_core::chaos::{ExtraFaults, Plan, run_with};
 use playground_core::param::{ParamGroup, ParamKind};
-use playground_core::registry::{Entry, open};
+use playground_core::registry::Entry;
 use playground_core::view::Standing;
 
 /// The defaults, then each other value of each choice and flag that is not a twin.

@@ -1,7 +1,7 @@
 //! The parameters' ranges admit well-known settings.
 
 use crate::support::play_to_end;
-use playground_core::registry::find;
+use all_systems::find;
 
 #[test]
 fn the_ranges_admit_the_settings_of_ethernet_grpc_ntp_and_the_textbooks() {

@@ -2,12 +2,13 @@
 //! gives a reason.
 
 use crate::support::{open_text, recipe_with};
+use all_systems::open;
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::param::{Bound, ParamKind, ParamSpec, Params};
 use playground_core::protocol::OperationSpec;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, catalogue, open};
+use playground_core::registry::{Entry, catalogue};
 use playground_core::session::Session;
 use playground_core::time::{S, Time};
 use playground_core::trace::MarkKind;

@@ -1,10 +1,10 @@
 //! Repeating a run's commands under other parameters.
 
 use crate::support::{first_scenario, recipe_of};
+use all_systems::{find, open};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{find, open};
 use playground_core::replay::{self, ByStep, ByTime, Ties};
 use playground_core::session::Session;
 use playground_core::time::Time;

@@ -2,9 +2,9 @@
 //! it, and each at the step where it happens.
 
 use crate::support::{open_scenario, open_text, scenario_at_end, seeds};
+use all_systems::{find, open};
 use playground_core::chaos::{ExtraFaults, Plan, Report, run_with};
 use playground_core::protocol::AnomalyKind;
-use playground_core::registry::{find, open};
 use playground_core::trace::MarkKind;
 use playground_core::view::{Findings, Standing};
 

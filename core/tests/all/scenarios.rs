@@ -1,8 +1,8 @@
 //! The catalogue's scenarios: their groups, lengths, wording and key steps.
 
 use crate::support::{LoopBound, Play, all_systems, broken, first_scenario, open_scenario, recipe_of};
-use playground_core::registry::find;
-use playground_core::script::{Script, write};
+use all_systems::find;
+use playground_core::script::write;
 use playground_core::view::Lens;
 
 #[test]
@@ -68,7 +68,7 @@ fn a_new_leader_is_stuck_at_its_own_entry_and_not_at_a_committed_one() {
     let text = "protocol raft\nwith n 3\nfire n1 election timeout\nuntil n1 is leader\nlinks take 10 ms\nuntil committed everywhere\n\
                 c1 puts x 2\nuntil commitIndex of n1 is 2\ncrash n1\nfire n2 election timeout\nuntil n2 is leader\n\
                 crash n3\nrun 300 ms";
-    let mut session = Script::parse(text).unwrap().play().unwrap().session;
+    let mut session = all_systems::parse(text).unwrap().play().unwrap().session;
     let whys = session.steps(1..session.length() + 1).into_iter().flat_map(|step| step.whys);
     let told: Vec<_> = whys.filter(|why| why.rule == "stuck").map(|why| why.thought.plain()).collect();
     assert_eq!(told, ["n2 can’t commit a no-op: only 1 of 3 confirmed it"]);

@@ -6,8 +6,8 @@
 //! To update the output, run `cargo xtask generate protocols`, and review the diff.
 
 use crate::support::protocol_folders;
+use all_systems::tell;
 use expect_test::expect_file;
-use playground_core::script::tell;
 use std::fs;
 use std::path::PathBuf;
 

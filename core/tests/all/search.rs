@@ -1,12 +1,12 @@
 //! A search goes further than its model checker, and reports nothing that time does not allow.
 
 use crate::support::{LoopBound, backwards, open_with, recipe_with};
+use all_systems::{explore, find, open};
 use playground_core::action::Command;
 use playground_core::chaos::Search;
-use playground_core::explore::{Bounds, Ending, Order, explore};
+use playground_core::explore::{Bounds, Ending, Order};
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{find, open};
 use playground_core::view::Lens;
 
 /// The page's default bounds, with fewer states.
@@ -119,7 +119,7 @@ fn random_runs_find_the_same_on_any_number_of_workers() {
     let recipe = recipe_with("lock", &[("twin-no-fencing", 1)]);
     let search_on = |workers| {
         let bounds = Bounds { states_max: 1, futures: 500, ..Bounds::default() };
-        let mut search = Search::open(playground_core::registry::entries::lock(), &recipe, bounds).unwrap();
+        let mut search = Search::open(all_systems::find("lock").unwrap(), &recipe, bounds).unwrap();
         assert!((0..100_000).any(|_| !search.run_on(1, workers, &backwards)));
         (search.far(), search.found().expect("a random run breaks the twin").clone())
     };

@@ -1,8 +1,8 @@
 //! Shortening a run.
 
 use crate::support::{entries, is_small, recipe_of};
-use playground_core::registry::{find, open};
-use playground_core::script::{self, Predicate, Script};
+use all_systems::{find, open};
+use playground_core::script::{self, Predicate};
 use playground_core::search::{Outcome, SearchError, Shortener};
 
 fn is_action(line: &str) -> bool {
@@ -11,7 +11,7 @@ fn is_action(line: &str) -> bool {
 
 /// Returns whether a text plays, and reaches a condition at some step.
 fn reaches(text: &str, condition: &str) -> bool {
-    let Ok(mut opened) = Script::parse(text).and_then(|script| script.play()) else { return false };
+    let Ok(mut opened) = all_systems::parse(text).and_then(|script| script.play()) else { return false };
     let session = &mut *opened.session;
     let end = session.length();
     Predicate::parse(session, condition).unwrap().first_step(session, 0, end).is_some()

@@ -1,11 +1,12 @@
 //! Sliders beside a node: each value can be given and is read back, and is a command like any other. And advice on parameters.
 
 use crate::support::{LoopBound, open_scenario, play_to_end};
+use all_systems::open;
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
 use playground_core::protocol::Slider;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{catalogue, open};
+use playground_core::registry::catalogue;
 use playground_core::session::Session;
 use playground_core::time::{MS, S, Time};
 use playground_core::view::{Lens, NodeFrame, Rank};

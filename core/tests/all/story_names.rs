@@ -1,10 +1,11 @@
 //! Story names change how nodes are shown, and nothing else.
 
 use crate::support::{play_to_end, recipe_of};
+use all_systems::{find, open};
 use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, find, open};
+use playground_core::registry::Entry;
 use playground_core::scenario::Scenario;
-use playground_core::script::{Aliases, Predicate, Script, play_on};
+use playground_core::script::{Aliases, Predicate, play_on};
 use playground_core::session::Session;
 use playground_core::view::Lens;
 use playground_engine::script::write;
@@ -142,7 +143,7 @@ fn a_condition_and_its_errors_are_echoed_with_the_story_names() {
 fn a_letter_as_a_name_changes_the_reading_of_no_condition() {
     let lines =
         include_str!("conditions/situations.txt").lines().filter_map(|line| Some(line.rsplit_once(": ")?.0));
-    let lines = lines.chain(include_str!("../released/de95bc7f/conditions.txt").lines());
+    let lines = lines.chain(include_str!("../stored/de95bc7f/conditions.txt").lines());
     let (mut count, mut changes) = (0, vec![]);
     for (slug, condition) in lines.filter_map(|line| line.split_once(": ")) {
         let Ok(plain) = open(&Recipe::new(slug)) else { continue };
@@ -208,7 +209,7 @@ fn a_bad_name_is_refused_in_a_text_and_in_a_link() {
         ("Crash", "run language"),
         ("Others", "run language"),
     ] {
-        let error = Script::parse(&format!("{RAFT}name n3 {name}")).err().unwrap();
+        let error = all_systems::parse(&format!("{RAFT}name n3 {name}")).err().unwrap();
         assert!(error.text.contains(why) && error.line == 5, "{error}");
         let mut recipe = recipe_of(RAFT);
         recipe.params.push((format!("name.n3.{name}"), 0));
@@ -224,7 +225,7 @@ fn a_wrong_name_line_is_explained() {
         ("name n3 Far East", "the end of the line"),
         ("step\nname n3 Far", "right after “protocol”"),
     ] {
-        let error = Script::parse(&format!("{RAFT}{lines}")).err().unwrap();
+        let error = all_systems::parse(&format!("{RAFT}{lines}")).err().unwrap();
         assert!(error.text.contains(why), "{error}");
     }
 }
@@ -249,7 +250,7 @@ fn a_quoted_label_of_the_story_is_replaced_in_pictures_links_and_texts() {
         ("name \"coordinator\" bank", "only a word of the system's story"),
         ("name \"car\" hotel", "in a name already"),
     ] {
-        let error = Script::parse(&format!("{text}{line}")).err().unwrap();
+        let error = all_systems::parse(&format!("{text}{line}")).err().unwrap();
         assert!(error.text.contains(why), "{error}");
     }
 }

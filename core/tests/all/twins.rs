@@ -2,9 +2,10 @@
 //! searches find nothing with the rule in place. `cargo xtask generate` rewrites the tables: a `–` that is new means a weaker search.
 
 use crate::support::{all_systems, misses_goal};
+use all_systems::explore;
 use expect_test::expect_file;
 use playground_core::chaos::{self, Plan};
-use playground_core::explore::{Bounds, Ending, explore};
+use playground_core::explore::{Bounds, Ending};
 use playground_core::protocol::Twin;
 use playground_core::recipe::Recipe;
 use playground_core::registry::{Entry, catalogue};

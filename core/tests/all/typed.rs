@@ -2,9 +2,10 @@
 //! than it seems to say gets a note. In the tables, ` ; ` stands for a line end.
 
 use crate::support::open_text;
+use all_systems::tell;
 use playground_core::recipe::Recipe;
-use playground_core::registry::catalogue;
-use playground_core::script::{Script, first_at_which, protocol_of, tell};
+use playground_core::registry::{Systems as _, catalogue};
+use playground_core::script::first_at_which;
 use playground_core::view::Lens;
 
 fn text(row: &str) -> String {
@@ -12,7 +13,7 @@ fn text(row: &str) -> String {
 }
 
 fn recipe(text: &str) -> Result<Recipe, String> {
-    let played = Script::parse(text).and_then(|script| script.play());
+    let played = all_systems::parse(text).and_then(|script| script.play());
     played.map(|opened| opened.session.recipe()).map_err(|error| error.to_string())
 }
 
@@ -39,7 +40,12 @@ fn a_first_draft_plays_as_its_plain_form_does() {
             .then(|| format!("{draft}\n  found  {found:?}\n  wanted {wanted:?}"))
     }));
     for pair in &pairs {
-        assert_eq!(protocol_of(&text(pair[0])), pair[1].split(' ').nth(1), "{}", pair[0]);
+        assert_eq!(
+            all_systems::catalogue().slug_in(&text(pair[0])),
+            pair[1].split(' ').nth(1),
+            "{}",
+            pair[0]
+        );
     }
     for entry in catalogue() {
         assert!(
@@ -151,7 +157,7 @@ fn a_line_that_does_less_than_it_seems_to_gets_a_note() {
     ];
     assert_none(cases.iter().filter_map(|(row, wanted)| {
         let row = format!("protocol {row}");
-        let (_, notes) = Script::parse(&text(&row)).unwrap().play_with_notes(&mut |_| ()).unwrap();
+        let (_, notes, _) = all_systems::parse(&text(&row)).unwrap().play_with_notes(&mut |_| ()).unwrap();
         let is_right = matches!(&notes[..], [note] if note.text.contains(wanted)
             && note.line as usize == text(&row).lines().count()
             && output(&row).last() == Some(&format!("note: {}", note.text)));
@@ -159,7 +165,7 @@ fn a_line_that_does_less_than_it_seems_to_gets_a_note() {
     }));
     let plain = "protocol raft ; wait 1 ms ; until there is a leader ; cut n1 | others ; c1 puts x 1 ; run 1 s ; heal ; \
                  links take 5 ms ; links take 9 ms, lose 1 % ; links behave as usual ; run at most 1 s ; until n1 is up";
-    assert_eq!(Script::parse(&text(plain)).unwrap().play_with_notes(&mut |_| ()).unwrap().1, []);
+    assert_eq!(all_systems::parse(&text(plain)).unwrap().play_with_notes(&mut |_| ()).unwrap().1, []);
 }
 
 #[test]

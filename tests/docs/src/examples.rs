@@ -1,7 +1,7 @@
 //! Checks the examples in fenced code blocks.
 
+use all_systems::tell;
 use playground_core::registry::catalogue;
-use playground_core::script::tell;
 use playground_course::lesson;
 
 use crate::DOCTEST_PAGES;

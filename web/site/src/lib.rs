@@ -1,78 +1,102 @@
-//! The systems that a build of the site includes: a protocol for each cargo feature that is on, and the built-in programs.
+//! The systems that a build of the site includes: all of them, or those that `cargo xtask build --protocols` names.
 //!
 //! No other crate of the page depends on a protocol, so an edit to a handler recompiles only its own crate and this one.
 
-use playground_engine::internal::is_built_in_program;
 use playground_web::components::page::parts;
 use playground_web::protocols::{self, Listing};
 
-/// Calls the macro `$define` with the parts of the page.
-///
-/// A protocol is `"cargo-feature" => crate_name::module`. Each other part is a function in [`parts`].
+/// Expands to `$call!(package, module, Type);` for each protocol in Rust, in the order of the catalogue.
 #[macro_export]
-macro_rules! with_parts {
-    ($define:ident) => {
-        $define! {
-            protocols {
-                "raft" => playground_consensus::raft,
-                "paxos" => playground_consensus::paxos,
-                "multi-paxos" => playground_consensus::multi_paxos,
-                "two-phase-commit" => playground_consensus::two_phase_commit,
-                "pbft" => playground_byzantine::pbft,
-                "primary-backup" => playground_replication::primary_backup,
-                "quorum" => playground_replication::quorum,
-                "partition" => playground_replication::partition,
-                "anti-entropy" => playground_replication::anti_entropy,
-                "gossip" => playground_replication::gossip,
-                "crdt" => playground_replication::crdt,
-                "clocks" => playground_coordination::clocks,
-                "clock-sync" => playground_coordination::clock_sync,
-                "failure-detector" => playground_coordination::failure_detector,
-                "leader-election" => playground_coordination::leader_election,
-                "lock" => playground_coordination::lock,
-                "retry" => playground_coordination::retry,
-                "circuit-breaker" => playground_coordination::circuit_breaker,
-                "ping-pong" => playground_coordination::ping_pong,
-            }
-            others {
-                catalogue, course, decoder, diagram, editor, exercise, history, inspector, lessons, measures, programs,
-                recording, search, share, slides, teaching,
-            }
+macro_rules! for_each_protocol {
+    ($call:ident) => {
+        playground_consensus::for_each_system!(playground_consensus, $call);
+        playground_byzantine::for_each_system!(playground_byzantine, $call);
+        playground_replication::for_each_system!(playground_replication, $call);
+        playground_coordination::for_each_system!(playground_coordination, $call);
+    };
+}
+
+/// Expands to `$call!(name);` for each part of the page that is not a protocol. Each is a function in [`parts`].
+#[macro_export]
+macro_rules! for_each_tool {
+    ($call:ident) => {
+        $crate::for_each_tool!($call:
+            catalogue course decoder diagram editor exercise history inspector lessons measures programs
+            recording search share slides teaching
+        );
+    };
+    ($call:ident: $($part:ident)*) => { $($call!($part);)* };
+}
+
+/// Expands to the slug and the title of a protocol, without linking the protocol.
+#[macro_export]
+macro_rules! name_of {
+    ($protocol:ty) => {
+        const {
+            let meta = <$protocol as playground_engine::protocol::Protocol>::META;
+            (meta.slug, meta.title)
         }
     };
 }
 
-/// Defines `PROTOCOL_SLUGS`, and the functions that set up a module that is not split.
-macro_rules! unsplit {
-    (protocols { $($slug:literal => $package:ident :: $module:ident,)* } others { $($part:ident,)* }) => {
-        #[cfg(not(any($(feature = $slug),*)))]
-        compile_error!("the page starts with a protocol that is not a program: include one, such as raft");
-
-        const PROTOCOL_SLUGS: &[&str] = &[$(#[cfg(feature = $slug)] $slug),*];
-
-        /// Registers all parts of the page. The protocols have no model checkers, because searches run only in the worker.
-        pub fn install_for_page() {
-            Listing::install(is_included);
-            $(#[cfg(feature = $slug)] protocols::register($package::entries_without_checker::$module());)*
-            $(parts::$part();)*
-        }
-
-        /// Registers the protocols together with their model checkers.
-        pub fn install_for_worker() {
-            Listing::install(is_included);
-            $(#[cfg(feature = $slug)] protocols::register($package::entries::$module());)*
-        }
-    };
-}
-
-with_parts!(unsplit);
-
-/// Returns whether this build includes the system `slug`.
-/// All built-in programs are included unless `cargo xtask build --protocols` selects some through `PLAYGROUND_PROGRAMS`.
-pub fn is_included(slug: &str) -> bool {
-    if is_built_in_program(slug) {
-        option_env!("PLAYGROUND_PROGRAMS").is_none_or(|slugs| slugs.split(',').any(|own| own == slug))
-    } else {
-        PROTOCOL_SLUGS.contains(&slug)
+/// Tells the page or the worker which systems exist, and which of them this build includes.
+pub fn list_systems() {
+    let mut names = Vec::new();
+    macro_rules! list {
+        ($package:ident, $module:ident, $protocol:ident) => {
+            names.extend([name_of!($package::$module::$protocol)])
+        };
     }
+    for_each_protocol!(list);
+    Listing::install(names, is_included);
+}
+
+/// Registers the protocols of this build, from their crates' module `$entries`. The others are not linked.
+macro_rules! register_protocols {
+    ($entries:ident) => {
+        macro_rules! register {
+            ($package:ident, $module:ident, $protocol:ident) => {
+                if const { is_included(name_of!($package::$module::$protocol).0) } {
+                    protocols::register($package::$entries::$module());
+                }
+            };
+        }
+        for_each_protocol!(register);
+    };
+}
+
+/// Registers all parts of a page that is not split. The protocols have no model checkers, because searches run only in the worker.
+pub fn install_for_page() {
+    macro_rules! install {
+        ($part:ident) => {
+            parts::$part()
+        };
+    }
+    list_systems();
+    register_protocols!(entries_without_checker);
+    for_each_tool!(install);
+}
+
+/// Registers the protocols together with their model checkers.
+pub fn install_for_worker() {
+    list_systems();
+    register_protocols!(entries);
+}
+
+/// Returns whether this build includes the system `slug`. `PLAYGROUND_PROTOCOLS` selects some, with commas between their slugs.
+pub const fn is_included(slug: &str) -> bool {
+    match option_env!("PLAYGROUND_PROTOCOLS") {
+        Some(slugs) => is_listed(slug.as_bytes(), slugs.as_bytes()),
+        None => true,
+    }
+}
+
+/// Returns whether `item` is one of the comma-separated items of `list`. It runs while compiling, where `str::split` cannot.
+const fn is_listed(item: &[u8], list: &[u8]) -> bool {
+    let mut length = 0;
+    while length < list.len() && list[length] != b',' {
+        length += 1;
+    }
+    let (first, rest) = list.split_at(length);
+    first.eq_ignore_ascii_case(item) || matches!(rest, [_comma, rest @ ..] if is_listed(item, rest))
 }

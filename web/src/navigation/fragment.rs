@@ -1,6 +1,7 @@
 //! The fragment of the page's address. It never reaches a server.
 
-use playground_engine::script::protocol_slug;
+use crate::protocols;
+use playground_engine::entry::Systems as _;
 use playground_engine::session::Session;
 use playground_service::address::{Address, Target};
 
@@ -38,7 +39,7 @@ pub fn parse(text: &str) -> Result<Address, String> {
 pub fn slug(text: &str) -> Option<String> {
     match parse(text).ok()?.target {
         Target::Link { recipe, .. } => Some(recipe.protocol),
-        Target::Named { protocol, .. } => protocol_slug(&protocol).map(Into::into),
+        Target::Named { protocol, .. } => protocols::catalogue().slug_named(&protocol).map(Into::into),
     }
 }
 

@@ -1,12 +1,14 @@
 //! The names of the systems that this build includes. They are known before a system has been downloaded.
 
-use playground_engine::internal::{PROGRAM_NAMES, PROTOCOL_NAMES};
+use playground_engine::entry::SystemName;
+use playground_program::catalogue::PROGRAM_NAMES;
 use std::sync::OnceLock;
 
 /// The slug of the example for protocol authors.
 const EXAMPLE: &str = "ping-pong";
 
-static INCLUDED: OnceLock<Vec<Listing>> = OnceLock::new();
+/// The names of all protocols in Rust, and the systems of this build.
+static LISTED: OnceLock<(Vec<SystemName>, Vec<Listing>)> = OnceLock::new();
 
 /// A system of this build.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -18,17 +20,31 @@ pub struct Listing {
 }
 
 impl Listing {
-    /// Lists the systems whose slugs `is_included` accepts. Call it first at start-up; later calls do nothing.
-    pub fn install(is_included: fn(&str) -> bool) {
-        let names = PROTOCOL_NAMES.iter().chain(PROGRAM_NAMES).filter(|(slug, _)| is_included(slug));
-        INCLUDED.get_or_init(|| names.map(|&(slug, title)| Self { slug, title }).collect());
+    /// Lists those of `protocols` and of the built-in programs whose slugs `is_included` accepts. Call it first at start-up; later calls
+    /// do nothing.
+    pub fn install(protocols: Vec<SystemName>, is_included: fn(&str) -> bool) {
+        let names = protocols.iter().chain(PROGRAM_NAMES).filter(|(slug, _)| is_included(slug));
+        let included = names.map(|&(slug, title)| Self { slug, title }).collect();
+        _ = LISTED.set((protocols, included));
     }
 
     /// Returns the systems of this build, in the order of the catalogue. The protocols in Rust come first.
     pub fn all() -> &'static [Self] {
+        &Self::listed().1
+    }
+
+    /// Returns the names of all protocols in Rust, whether or not this build includes them.
+    pub(super) fn protocol_names() -> &'static [SystemName] {
+        &Self::listed().0
+    }
+
+    fn listed() -> &'static (Vec<SystemName>, Vec<Self>) {
         #[cfg(test)]
-        Self::install(|_| true);
-        INCLUDED.get().expect("the entry point has listed the systems")
+        Self::install(
+            playground_engine::entry::Systems::names(&playground_core::registry::catalogue()),
+            |_| true,
+        );
+        LISTED.get().expect("the entry point has listed the systems")
     }
 
     /// Returns the protocol of the home page.

@@ -8,10 +8,8 @@ use crate::parts;
 use futures::future::join;
 use js_sys::Reflect;
 use playground_engine::entry::{Entry, OpenError};
-use playground_engine::internal::PROTOCOL_NAMES;
 use playground_engine::session::Session;
 use playground_engine::view::PropertyView;
-use playground_program::catalogue::is_built_in_program;
 use playground_program::interpreter::Interpreter;
 use playground_program::listing::GoalState;
 use playground_program::{Catalogue, PROGRAM_PREFIX, Programs};
@@ -60,7 +58,7 @@ pub fn goal_state(session: &dyn Session, property: &PropertyView) -> Option<Goal
 pub fn catalogue() -> Catalogue {
     #[cfg(test)]
     LOADED.set(playground_core::registry::catalogue());
-    Catalogue::new(LOADED.get(), &PROGRAMS)
+    Catalogue::new(LOADED.get(), &PROGRAMS).listing(Listing::protocol_names())
 }
 
 /// Returns the protocol that opens when the URL names no run: the catalogue's first that has loaded.
@@ -106,15 +104,26 @@ fn from_loader(name: &str) -> Option<JsValue> {
 
 /// Returns the message for an error. For an unknown protocol it lists those of this build, not those of the whole catalogue.
 pub fn describe(error: &OpenError) -> String {
-    let OpenError::UnknownProtocol { slug } = error else { return error.to_string() };
-    let included = Listing::all().iter().map(|listing| listing.slug).collect::<Vec<_>>().join(", ");
-    if is_user_program(slug) {
-        "it does not hold its program. Open the program's file in the editor, and then this link again".into()
-    } else if is_built_in_program(slug) || !parts::is_loaded(slug) {
+    let included = || Listing::all().iter().map(|listing| listing.slug).collect::<Vec<_>>().join(", ");
+    let not_downloaded = |slug| {
         format!("“{slug}” is not part of this copy of the site. Open it on the site, with a connection")
-    } else if PROTOCOL_NAMES.iter().any(|(own, _)| own == slug) {
-        format!("this site was built without the protocol “{slug}”: it has {included}")
-    } else {
-        format!("there is no protocol “{slug}”: wanted one of {included}")
+    };
+    match error {
+        OpenError::MissingSource => {
+            "it does not hold its program. Open the program's file in the editor, and then this link again"
+                .into()
+        }
+        OpenError::MissingInterpreter { slug } if is_user_program(slug) => {
+            "this run is a program's, and the interpreter is not loaded".into()
+        }
+        OpenError::MissingInterpreter { slug } => not_downloaded(slug),
+        OpenError::UnknownProtocol { slug, .. } if !parts::is_loaded(slug) => not_downloaded(slug),
+        OpenError::UnknownProtocol { slug, known } if known.contains(&slug.as_str()) => {
+            format!("this site was built without the protocol “{slug}”: it has {}", included())
+        }
+        OpenError::UnknownProtocol { slug, .. } => {
+            format!("there is no protocol “{slug}”: wanted one of {}", included())
+        }
+        _ => error.to_string(),
     }
 }

@@ -8,7 +8,7 @@ use crate::error::{Result, Status, error};
 use crate::input::run::{RUN_FORMS, Run};
 use crate::output::{Console, Page};
 use crate::protocols::catalogue;
-use playground_core::script::{self, tell_with};
+use playground_core::script::{self, tell};
 use playground_core::session::Session;
 use playground_core::toolkit::vector_clock::Relation;
 use playground_core::view::{Cone, StepKind, StepView};
@@ -69,10 +69,8 @@ impl Replay {
                 Run::Text { text, name } => (text, name),
                 _ => (text_of(&run, console)?, "the run".into()),
             };
-            console.print_user_text(
-                &tell_with(&|slug| catalogue().find(slug), &text)
-                    .map_err(|error| error!("{name}, {error}"))?,
-            )?;
+            console
+                .print_user_text(&tell(&catalogue(), &text).map_err(|error| error!("{name}, {error}"))?)?;
         } else {
             let opened = run.open(console)?;
             console.offer(|| Some(Page::run_at(&opened.session.recipe(), opened.opens_at)));

@@ -4,7 +4,8 @@ use crate::error::{Result, error};
 use crate::input::file::{read_whole, text_of};
 use crate::output::Console;
 use crate::protocols::catalogue;
-use playground_core::script::{ScriptError, TEXT_BYTES_MAX, protocol_of, tell_with};
+use playground_core::registry::Systems as _;
+use playground_core::script::{ScriptError, TEXT_BYTES_MAX, tell};
 use playground_core::timeline::Timeline;
 use playground_service::edit::with_protocol;
 use std::path::{Path, PathBuf};
@@ -59,7 +60,7 @@ impl Recording {
 
     /// Plays every run, and returns the file with fresh `>` lines.
     pub(super) fn play(&self) -> Result<String, ScriptError> {
-        let played = self.map_runs(|run| tell_with(&|slug| catalogue().find(slug), run))?.concat();
+        let played = self.map_runs(|run| tell(&catalogue(), run))?.concat();
         if self.program.is_none() {
             return Ok(played);
         }
@@ -141,7 +142,7 @@ pub(super) fn comparable_lines(text: &str) -> Vec<&str> {
 fn begins_run(line: &str) -> bool {
     let names_program =
         ["protocol program", "protocol js-"].iter().any(|start| line.trim_start().starts_with(start));
-    names_program || line.starts_with("protocol ") || protocol_of(line).is_some()
+    names_program || line.starts_with("protocol ") || catalogue().slug_in(line).is_some()
 }
 
 /// Removes what the parser of runs ignores, so that it can't show up as a difference.

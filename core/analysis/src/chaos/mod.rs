@@ -9,8 +9,6 @@
 mod mix;
 mod shrink;
 
-#[allow(deprecated, reason = "the released paths")]
-pub use crate::deprecated::{BadFuture, Far, Hunt, JUDGE_STEPS_MAX};
 pub use crate::search::explore::{Counterexample, Search, SearchProgress};
 pub use mix::ExtraFaults;
 pub use shrink::{Shrunk, shrink};

@@ -4,7 +4,7 @@ use super::*;
 use crate::catalogue;
 use expect_test::expect;
 use playground_core::registry;
-use playground_core::script::{Script, play_on};
+use playground_core::script::play_on;
 
 const START: &str = "protocol primary-backup\nwith mode async, ship-ms 300\nseed 5\nrun 100 ms\n";
 const SOLUTION: &str = "c1 puts x 7\nuntil c1 is answered\ncrash n1\n";
@@ -39,7 +39,7 @@ fn grader(markdown: &str) -> Grader {
 }
 
 fn run(text: &str) -> Recipe {
-    Script::parse(text).unwrap().play().unwrap().session.recipe()
+    crate::catalogue().parse_script(text).unwrap().play().unwrap().session.recipe()
 }
 
 fn problems(grade: &Grade) -> Vec<String> {

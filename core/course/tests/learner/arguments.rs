@@ -77,7 +77,6 @@ fn every_operation_of_every_system_gets_useful_arguments() {
 
 #[test]
 fn a_task_has_a_button_for_each_of_a_few_choices() {
-    playground_quickjs::install();
     let source =
         "export default { requests: { few: { key: ['x', 'y'] }, many: { key: [...'abcde'] }, none: {} },
         on: { few() {}, many() {}, none() {} } }";
@@ -90,7 +89,6 @@ fn a_task_has_a_button_for_each_of_a_few_choices() {
 
 #[test]
 fn the_operation_of_a_story_replaces_the_statements_while_the_cards_tell_that_story() {
-    playground_quickjs::install();
     for (lines, expected) in [
         ("", None),
         ("with doctors on", Some("sign off")),
@@ -99,7 +97,7 @@ fn the_operation_of_a_story_replaces_the_statements_while_the_cards_tell_that_st
     ] {
         let markdown = format!("# Story\n~~~run\nprotocol transactions\n{lines}\n~~~\nThe end.");
         let run = crate::checked(&markdown).lesson.unwrap().pages.remove(0).run;
-        let mut session = playground_core::registry::open(&run).unwrap();
+        let mut session = all_systems::open(&run).unwrap();
         session.seek(run.length);
         let frame = session.frame(&Lens::BARE);
         let operations = session.timeline().detailed_operations();

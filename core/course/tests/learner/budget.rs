@@ -121,7 +121,6 @@ fn only_a_state_can_last() {
 fn a_memcache_answer_from_before_misses_waited_has_the_settings_of_its_task() {
     const RELEASED: &str =
         "v1.DGNhY2hlLWxlYXNlcwIEbW9kZQEGYW55U2V0AQEGABECAAAFAwXwkwkGEQMBAAwUm_cBDREDAAAQFPrbBxGm0A";
-    playground_quickjs::install();
     let answer = Recipe::from_link(RELEASED).unwrap();
     let passes = |more: &str| {
         let run = format!("protocol cache-leases\nwith mode memcache, anySet on{more}");
@@ -133,7 +132,6 @@ fn a_memcache_answer_from_before_misses_waited_has_the_settings_of_its_task() {
 
 #[test]
 fn a_rule_that_an_answer_has_off_must_change_no_step() {
-    playground_quickjs::install();
     let run = "protocol cache-leases\nwith n 2, mode memcache";
     let (on, off) =
         (task(run, "goal: c2 has read"), task(&format!("{run}, missesWait off"), "goal: c2 has read"));

@@ -7,9 +7,9 @@ use crate::handout::{as_students_see_it, check_default_copy, handout_playing_as}
 use crate::homework::check_homework;
 use crate::offers::check_offers;
 use crate::real_failures::check_real_failure;
-use crate::released::check_released_work;
 use crate::slide_pictures::small_labels;
 use crate::slides::check_slides;
+use crate::stored::check_stored_work;
 use crate::wins::check_wins;
 use crate::{COURSE, PRECHECKED, catalogue};
 use expect_test::expect_file;
@@ -57,7 +57,6 @@ impl Listing {
 
 #[test]
 fn each_lesson_matches_its_listing_handout_and_prechecked_file_and_its_tasks_say_what_is_missing() {
-    playground_quickjs::install();
     let mut missing = String::new();
     let mut too_small = String::new();
     let mut page_lines = String::new();
@@ -83,7 +82,7 @@ fn each_lesson_matches_its_listing_handout_and_prechecked_file_and_its_tasks_say
         }
         check_offers(file, &lesson);
         check_wins(file, &lesson, listing.is_challenge);
-        check_released_work(file, &markdown, &lesson);
+        check_stored_work(file, &markdown, &lesson);
         let handout = handout_playing_as(&markdown, &as_students_see_it(lesson.clone()));
         assert!(!handout.contains("\nanswers:"), "{file}");
         assert!(listing.is_lab() || handout.contains("```task"), "{file}");

@@ -12,7 +12,6 @@ const VARY_KEY: &str = "homework-vary: ";
 
 #[test]
 fn every_homework_variant_is_solvable_distinct_and_unchanged() {
-    playground_quickjs::install();
     let student = StudentId::parse("s1").unwrap();
     let mut pins = vec![];
     for entry in fs::read_dir(COURSE).unwrap() {

@@ -31,7 +31,6 @@ fn invoke_everything(session: &mut dyn Session) {
 
 #[test]
 fn no_system_explains_a_failure_by_a_bare_error_code() {
-    playground_quickjs::install();
     for slug in catalogue().all().map(|entry| entry.meta.slug) {
         let mut session = open(slug);
         invoke_everything(&mut *session);
@@ -46,7 +45,6 @@ fn no_system_explains_a_failure_by_a_bare_error_code() {
 
 #[test]
 fn a_busy_client_keeps_its_reason_after_a_later_answer() {
-    playground_quickjs::install();
     for (slug, lines, reason) in [
         (
             "spanner",

@@ -100,7 +100,6 @@ fn other_mistakes_in_a_goal_are_errors() {
 
 #[test]
 fn a_goal_on_a_field_that_becomes_a_list_is_not_graded() {
-    playground_quickjs::install();
     let source = "export default { nodes: 1, state: { x: null }, start(node) { node.setTimer('tick', 5) },
         timers: { tick(node) { node.state.x = [7] } } }";
     let slug = playground_quickjs::catalogue(&[]).load(source).unwrap().entry.meta.slug;

@@ -3,12 +3,12 @@
 use crate::{catalogue, open};
 use expect_test::expect_file;
 use playground_core::recipe::Recipe;
-use playground_core::script::{Script, play_on};
+use playground_core::registry::Systems as _;
+use playground_core::script::play_on;
 use playground_core::session::Session;
 use playground_core::view::{Lens, MarkKind};
 use playground_course::live::{self, is_broken};
 use playground_engine::fingerprint::Fingerprint;
-use playground_engine::internal::{PROGRAM_NAMES, PROTOCOL_NAMES};
 use playground_engine::protocol::MainEffect;
 use std::fmt::Write;
 
@@ -41,7 +41,7 @@ fn has_mark(session: &dyn Session, kind: MarkKind) -> bool {
 #[test]
 fn each_system_has_three_to_five_main_actions_and_repair_undoes_their_faults() {
     let mut text = String::new();
-    for (slug, _) in PROTOCOL_NAMES.iter().chain(PROGRAM_NAMES) {
+    for (slug, _) in all_systems::catalogue().names().iter() {
         let entry = catalogue().find(slug).unwrap();
         let session = &mut *entry.open(&live::recipe(entry)).unwrap();
         let actions = live::offered_actions(entry, session);
@@ -65,7 +65,7 @@ fn each_system_has_three_to_five_main_actions_and_repair_undoes_their_faults() {
 #[test]
 fn no_main_action_breaks_a_guarantee_unless_its_name_says_so() {
     let mut complaints = vec![];
-    for (slug, _) in PROTOCOL_NAMES.iter().chain(PROGRAM_NAMES) {
+    for (slug, _) in all_systems::catalogue().names().iter() {
         let entry = catalogue().find(slug).unwrap();
         let open = || entry.open(&live::recipe(entry)).unwrap();
         let mut actions = live::offered_actions(entry, &*open());
@@ -107,7 +107,7 @@ fn an_action_that_the_parameters_rule_out_is_not_offered() {
     let entry = catalogue().find("crdt").unwrap();
     let offers_remove = |kind: &str| {
         let session =
-            Script::parse(&format!("protocol crdt\nwith type {kind}")).unwrap().play().unwrap().session;
+            all_systems::parse(&format!("protocol crdt\nwith type {kind}")).unwrap().play().unwrap().session;
         live::offered_actions(entry, &*session).iter().any(|action| action.label == "Remove")
     };
     assert_eq!(["G-set", "2P-set"].map(offers_remove), [false, true]);

@@ -17,33 +17,29 @@ mod missing;
 mod offers;
 mod progress;
 mod real_failures;
-mod released;
 mod slide_pictures;
 mod slides;
 mod stops;
+mod stored;
 mod variants;
 mod votes;
 mod wins;
 
+use all_systems::catalogue;
 use playground_core::recipe::Recipe;
 use playground_core::registry;
 use playground_core::session::Session;
 use playground_course::lesson::{Checked, Grade, Grader, Prechecked, Task, check};
 
-fn catalogue() -> playground_program::Catalogue {
-    playground_quickjs::catalogue(playground_core::registry::catalogue())
-}
-
 const COURSE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/course");
 const PRECHECKED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/prechecked");
 
 fn open(slug: &str) -> Box<dyn Session> {
-    registry::open(&Recipe::new(slug)).unwrap()
+    all_systems::open(&Recipe::new(slug)).unwrap()
 }
 
 /// Returns the tasks of a built-in lesson. Like the page, it prefers the prechecked file, which `built_in.rs` keeps current.
 fn tasks(file: &str) -> Vec<Task> {
-    playground_quickjs::install();
     let markdown = std::fs::read_to_string(format!("{COURSE}/{file}")).unwrap();
     let bytes = std::fs::read(format!("{PRECHECKED}/{}", file.replace(".md", ".bin"))).unwrap_or_default();
     let stored = postcard::from_bytes::<Prechecked>(&bytes).ok().and_then(|own| own.into_lesson(&markdown));
@@ -52,7 +48,7 @@ fn tasks(file: &str) -> Vec<Task> {
 
 /// Opens a task's run at its start, and plays lines on it.
 fn attempt(task: &Task, lines: &str) -> Box<dyn Session> {
-    let mut session = registry::open(&task.start).unwrap();
+    let mut session = all_systems::open(&task.start).unwrap();
     session.seek(task.start.length);
     playground_core::script::play_on(&mut *session, lines).unwrap();
     session

@@ -7,7 +7,7 @@ use playground_course::lesson::{Lesson, Next, check};
 use playground_course::progress::{Progress, Record, SavedRun};
 use std::fs::read_to_string;
 
-const RELEASED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../cli/tests/process/released/inputs");
+const RELEASED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../cli/tests/process/stored/inputs");
 const LESSON: &str = "# Leaders\n~~~run\nprotocol raft\nuntil there is a leader\n~~~\n\
     ~~~predict\nquestion: Who leads?\noption: Somebody => there is a leader\noption: Nobody => otherwise\nrun 1 s\n~~~\n\
     ~~~task\nquestion: Remove the leader.\ngoal: there is no leader\nfaults: 2\nhint: Crash it.\n~~~\nThe end.";
@@ -159,7 +159,6 @@ fn a_parameter_that_is_declared_as_added_keeps_the_answer_and_the_page() {
     let original = "# Doctors\n~~~run\nprotocol transactions\n~~~\n\
         ~~~predict\nquestion: Who stays?\noption: Nobody => nobody is on call\noption: Bob => otherwise\n\
         c1 leaves x\nrun 1 s\n~~~\nThe end.";
-    playground_quickjs::install();
     let before = Progress::new(&checked(original));
     let mut after = before.clone();
     after.page = 1;

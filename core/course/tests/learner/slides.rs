@@ -210,7 +210,7 @@ fn every_tour_reaches_its_last_step() {
 
 #[test]
 fn a_changed_run_does_not_claim_the_outcome_of_its_scenario() {
-    let entry = registry::find("raft").unwrap();
+    let entry = all_systems::find("raft").unwrap();
     let scenario = entry.scenarios.iter().find(|scenario| scenario.id == "figure-8").unwrap();
     let run = entry.scenario(scenario.id).unwrap().session.recipe();
     let deck = Deck::of_run(entry, &run, Some(scenario)).unwrap();

@@ -1,7 +1,8 @@
 //! Where Next event and Previous stop.
 
+use all_systems::find;
 use expect_test::expect_file;
-use playground_core::registry::{catalogue, find};
+use playground_core::registry::catalogue;
 use playground_core::script::play_on;
 use playground_core::session::Session;
 use playground_core::view::Lens;

@@ -9,7 +9,6 @@ pub mod id;
 pub(crate) mod link;
 pub(crate) mod member;
 pub(crate) mod operation;
-pub(crate) mod protocol_names;
 pub(crate) mod quantity;
 pub(crate) mod random;
 pub(crate) mod register;

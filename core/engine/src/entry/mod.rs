@@ -3,6 +3,9 @@
 pub(crate) mod guarantees;
 pub(crate) mod run_header;
 pub(crate) mod run_text;
+mod systems;
+
+pub use systems::{SystemName, Systems};
 
 use crate::checker::{Bounds, Enumerate, Enumeration, Exploration, Question, enumerate_from, explore_from};
 use crate::language::play_on;
@@ -10,7 +13,6 @@ use crate::protocol::{Protocol, RunTimeDefinition};
 use crate::run::measure::Measure;
 use crate::run::meta::Meta;
 pub use crate::run::open::{OpenError, Opened};
-use crate::run::program_source::ProgramSource;
 use crate::run::recipe::Recipe;
 use crate::run::scenario::Scenario;
 use crate::run::session::Session;
@@ -20,15 +22,6 @@ use crate::spec::main_action::MainAction;
 use crate::spec::operation_details::{DetailedOperations, OperationDetails};
 use crate::spec::param::Twin;
 use crate::view::{GaugeView, Measures};
-use std::sync::OnceLock;
-
-/// A function that looks up a protocol's entry by its slug.
-#[doc(hidden)]
-pub type Find<'a> = &'a (dyn Fn(&str) -> Result<&'static Entry, OpenError> + Sync);
-
-/// A global hook that finds a JavaScript program by slug, for released API functions that take no `Catalogue`. No front end sets it.
-#[doc(hidden)]
-pub static RELEASED_FIND_PROGRAM: OnceLock<Find<'static>> = OnceLock::new();
 
 /// One protocol of the catalogue, with its type erased.
 #[derive(Clone, Copy)]
@@ -41,9 +34,6 @@ pub struct Entry {
     pub named: [&'static [&'static str]; 2],
     /// The protocol's guided tour, if it has one.
     pub tour: Option<&'static Tour>,
-    /// The released name of `tour`.
-    #[deprecated(note = "use `tour`")]
-    pub tale: Option<&'static Tour>,
     /// The parts of the picture that the tour hides at first: see [`Protocol::TOUR_NOTATION`].
     pub tour_notation: &'static [(Notation, &'static str)],
     /// The main actions that the protocol declares: see [`Protocol::MAIN_ACTIONS`].
@@ -82,14 +72,12 @@ impl Entry {
 
     /// Creates an entry that links no model checker, for a program that only plays runs. Searches with it are refused.
     #[doc(hidden)]
-    #[allow(deprecated, reason = "it fills the released field too")]
     pub const fn without_checker<P: Protocol>() -> Self {
         Self {
             meta: const { &P::META },
             scenarios: P::SCENARIOS,
             named: P::GROUPS,
             tour: P::TOUR,
-            tale: P::TOUR,
             tour_notation: P::TOUR_NOTATION,
             main_actions: P::MAIN_ACTIONS,
             live_params: P::LIVE_PARAMS,
@@ -215,58 +203,6 @@ impl Entry {
         session.seek(opens_at);
         Ok(Opened { session, opens_at })
     }
-}
-
-/// Returns the entry of a protocol among `entries`. Unlike `registry::find`, this does not link the whole catalogue.
-///
-/// # Errors
-/// There is no such protocol.
-pub fn find_among(entries: &'static [Entry], slug: &str) -> Result<&'static Entry, OpenError> {
-    match (entries.iter().find(|entry| entry.meta.slug == slug), RELEASED_FIND_PROGRAM.get()) {
-        (Some(entry), _) => Ok(entry),
-        (None, Some(find)) => find(slug),
-        (None, None) => Err(unknown_protocol(slug)),
-    }
-}
-
-/// Returns the error to report when no protocol is found for `slug`.
-#[doc(hidden)]
-pub fn unknown_protocol(slug: &str) -> OpenError {
-    if ProgramSource::find(slug).is_some() {
-        OpenError::Unexplorable { why: "this run is a program's, and the interpreter is not loaded".into() }
-    } else {
-        OpenError::UnknownProtocol { slug: shortened(slug) }
-    }
-}
-
-/// Declares the modules `entries` and `entries_without_checker`, with a function for each protocol of a crate that returns its [`Entry`].
-#[doc(hidden)]
-#[macro_export]
-macro_rules! entries {
-    ($($module:ident :: $protocol:ident,)*) => {
-        /// The entry of each protocol.
-        pub mod entries {
-            $(
-                /// Returns the entry of this protocol.
-                // Not inlined, so that the simulator's code for this protocol is compiled here once, and not by each caller.
-                #[inline(never)]
-                pub fn $module() -> &'static $crate::entry::Entry {
-                    const { &$crate::entry::Entry::of::<super::$module::$protocol>() }
-                }
-            )*
-        }
-
-        /// An `Entry` for each protocol, without its model checker. The page's main wasm module uses these, because searches run only in the worker.
-        pub mod entries_without_checker {
-            $(
-                /// Returns the entry of this protocol.
-                #[inline(never)]
-                pub fn $module() -> &'static $crate::entry::Entry {
-                    const { &$crate::entry::Entry::without_checker::<super::$module::$protocol>() }
-                }
-            )*
-        }
-    };
 }
 
 fn no_checker() -> OpenError {

@@ -1,29 +1,17 @@
 //! The lines that begin a run: `protocol`, then `with`, `seed` and `name` in any order.
 
-use super::{Entry, Find};
+use super::{Entry, Systems};
 use crate::base::digits::reject_thousands_separators;
-use crate::base::protocol_names::{names, slugs};
 use crate::base::renamed_labels::is_released_name;
 use crate::base::suggest::{did_you_mean, folded, suggestion};
 use crate::language::{
-    Cast, ParseError, Place, ScriptError, Source, Words, cleaned, is_among, is_named_schedule, lines_of,
-    quoted,
+    Cast, ParseError, Place, ScriptError, Source, Words, is_among, is_named_schedule, quoted,
 };
 use crate::run::recipe::{PARAMS_MAX, Recipe};
 use crate::spec::param::{ParamKind, ParamSpec, Params, node_numbers};
 
 /// Maximum number of words in the name or the value of a parameter.
 const PHRASE_WORDS_MAX: usize = 8;
-/// Common and released names of protocols besides their slug and title, normalized by [`folded`].
-const PROTOCOL_SYNONYMS: [(&str, &str); 7] = [
-    ("2pc", "two-phase-commit"),
-    ("2phasecommit", "two-phase-commit"),
-    ("replicateddatatypes", "crdt"),
-    ("quorumstorage", "quorum"),
-    ("primaryandbackups", "primary-backup"),
-    ("clocksynchronization", "clock-sync"),
-    ("chandylamport", "snapshot"),
-];
 
 /// The protocol, parameters and seed of a run.
 pub(super) struct Header<'a> {
@@ -42,7 +30,7 @@ pub(super) struct Header<'a> {
 
 impl<'a> Header<'a> {
     pub(super) fn read(
-        find: Find<'_>,
+        systems: &dyn Systems,
         lines: &mut impl Iterator<Item = Source<'a>>,
     ) -> Result<Self, ParseError> {
         let nothing = || {
@@ -50,12 +38,9 @@ impl<'a> Header<'a> {
                 .error("there is no run here: it begins with its protocol, such as “protocol raft”")
         };
         let mut words = lines.next().ok_or_else(nothing)??;
-        let (place, name) = protocol_name(&mut words)?;
-        let slug = protocol_slug(&name);
-        let entry = find(slug.unwrap_or(&name)).map_err(|error| {
-            let hint = if slug.is_none() { did_you_mean(&name, slugs()) } else { String::new() };
-            place.error(format!("{error}{hint}"))
-        })?;
+        let (place, name) = protocol_name(&mut words).ok_or_else(|| missing_protocol(systems, &words))?;
+        let entry = (systems.find(systems.slug_named(&name).unwrap_or(&name)))
+            .map_err(|error| place.error(format!("{error}{}", systems.suggestion(&name))))?;
         let params = Params::defaults(entry.meta.params);
         let mut this =
             Self { place, entry, params, params_line: place.line, seed: 1, name_lines: vec![], next: None };
@@ -131,31 +116,21 @@ impl<'a> Header<'a> {
     }
 }
 
-/// Reads `protocol NAME`, and returns the name as it is written.
-fn protocol_name(words: &mut Words<'_>) -> Result<(Place, String), ParseError> {
-    if !words.takes_any(&["protocol", "protocol:"]) {
-        let hint = match protocol_slug(words.peek()) {
-            Some(slug) => suggestion(&format!("protocol {slug}")),
-            None => did_you_mean(words.peek(), ["protocol"]),
-        };
-        return Err(words.wanted("the protocol first, such as “protocol raft”").with_hint(&hint));
-    }
-    words.takes("=");
-    Ok((words.place(), words.take_until(&["with", "seed", ","])))
+/// Reads `protocol NAME`, and returns the name as it is written. Returns `None` if the line begins otherwise.
+pub(super) fn protocol_name(words: &mut Words<'_>) -> Option<(Place, String)> {
+    words.takes_any(&["protocol", "protocol:"]).then(|| {
+        words.takes("=");
+        (words.place(), words.take_until(&["with", "seed", ","]))
+    })
 }
 
-/// Returns the slug of the protocol that a name means: its slug or its title in any spelling, such as `Two Phase Commit`.
-pub fn protocol_slug(name: &str) -> Option<&'static str> {
-    let name = folded(name);
-    let names = names().flat_map(|(slug, title)| [(slug, slug), (title, slug)]);
-    names.chain(PROTOCOL_SYNONYMS).find(|(known, _)| folded(known) == name).map(|(_, slug)| slug)
-}
-
-/// Returns the slug of the protocol that a run's text names. Calling this links no protocol into the program.
-pub fn protocol_of(text: &str) -> Option<&'static str> {
-    let text = cleaned(text).ok()?;
-    let mut words = lines_of(&text).next()?.ok()?;
-    protocol_slug(&protocol_name(&mut words).ok()?.1)
+/// Returns the error for a first line that names no protocol.
+fn missing_protocol(systems: &dyn Systems, words: &Words<'_>) -> ParseError {
+    let hint = match systems.slug_named(words.peek()) {
+        Some(slug) => suggestion(&format!("protocol {slug}")),
+        None => did_you_mean(words.peek(), ["protocol"]),
+    };
+    words.wanted("the protocol first, such as “protocol raft”").with_hint(&hint)
 }
 
 /// Sets parameters from what may follow `with`, such as `n=3, pre-vote on`. Returns the ids of those that were set.

@@ -1,7 +1,7 @@
 //! Whole run texts: a header that names a protocol of the catalogue, followed by lines of the run language.
 
 use super::run_header::Header;
-use super::{Entry, Find};
+use super::{Entry, Systems};
 use crate::language::{
     Aliases, Doubts, Line, Note, Place, Player, ScriptError, Shown, Statement, Watch, cleaned, is_output,
     lines_of, read, write_recipe, write_timed_commands,
@@ -11,7 +11,7 @@ use crate::run::recipe::Recipe;
 use crate::run::session::Session;
 use crate::spec::param::ParamSpec;
 
-/// A run text that has been parsed but not played. `playground_core::script::Script` wraps it, and adds the catalogue.
+/// A run text that has been parsed but not played.
 pub struct RunText {
     entry: &'static Entry,
     begins: Recipe,
@@ -21,15 +21,23 @@ pub struct RunText {
 }
 
 impl RunText {
-    /// Parses a script in the run language, and looks up its protocol with `find`. If given, `begins` overrides the header's seed and parameters.
-    pub fn parse(find: Find<'_>, text: &str, begins: Option<Recipe>) -> Result<Self, ScriptError> {
+    /// Parses a script in the run language, and looks up its protocol in `systems`. If given, `begins` overrides the header's seed and parameters.
+    pub fn parse(systems: &dyn Systems, text: &str, begins: Option<Recipe>) -> Result<Self, ScriptError> {
         let text = cleaned(text)?;
         let mut lines = lines_of(&text);
-        let mut header = Header::read(find, &mut lines)?;
+        let mut header = Header::read(systems, &mut lines)?;
         let recipe = begins.map_or_else(|| header.recipe(), Ok)?;
         let cast = header.cast(&recipe)?;
         let lines = read(header.entry.meta, cast, header.next.take().into_iter().chain(lines))?;
         Ok(Self { entry: header.entry, begins: recipe, params_line: header.params_line, lines })
+    }
+
+    /// Plays the text. The returned session is at the step at which the run opens.
+    ///
+    /// # Errors
+    /// A command is refused, or an awaited condition is not reached. The error gives the line and the actual state.
+    pub fn play(&self) -> Result<Opened, ScriptError> {
+        self.play_watched(&mut |_| ())
     }
 
     /// Plays the text and calls `watch` with the session as it goes. A long run takes seconds, and may be abandoned before its
@@ -118,9 +126,11 @@ impl RunText {
     }
 }
 
-/// Plays a run text, and returns the text annotated with the effects of each line. `find` looks up the protocol.
-pub fn annotate(find: Find<'_>, text: &str) -> Result<String, ScriptError> {
-    let script = RunText::parse(find, text, None)?;
+/// Plays a run text, and returns the text annotated with the effects of each line.
+///
+/// Annotations begin with `>`. Such lines in the input are ignored, so annotating the result again gives the same text.
+pub fn tell(systems: &dyn Systems, text: &str) -> Result<String, ScriptError> {
+    let script = RunText::parse(systems, text, None)?;
     let mut session = script.open()?;
     let taken = bounded(session.meta().params, &session.recipe().params);
     let mut whole: String = taken.iter().flat_map(|line| ["> ", line, "\n"]).collect();

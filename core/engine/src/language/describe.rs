@@ -16,7 +16,7 @@ pub(super) fn last_step(session: &dyn Session) -> String {
     let frame = bare_frame(session);
     let Some(step) = &frame.last else { return String::new() };
     let mut text = String::new();
-    for why in step.shown_whys(session.meta().slug) {
+    for why in step.shown_whys(session.meta().is_built_in_program()) {
         text += &format!("{} — {}\n", why.sentence.plain(), why.section);
         for guard in &why.guards {
             text += &format!("  {} {}\n", if guard.holds { "✓" } else { "✗" }, guard.text);

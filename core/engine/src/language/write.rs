@@ -1,16 +1,15 @@
 //! Formats a recipe as text. The output of [`write_recipe`] plays back to the same recipe, whatever commands it has.
 
-use super::Aliases;
 use super::faults::DISK_COMMANDS;
-use super::links;
 use super::messages::ordinal_text;
 use super::operations::{preposition, verb};
 use super::resolve::{Resolver, bare_frame};
 use super::selector::Cast;
+use super::{Aliases, links};
 use crate::base::action::{CLOCK_SPEED_MAX_PERCENT, Command, CutFate, Ways};
 use crate::base::duration::time_text;
 use crate::base::id::{MessageId, NodeId};
-use crate::base::protocol_names::PROGRAM_PREFIX;
+use crate::run::meta::Origin;
 use crate::run::open::OpenError;
 use crate::run::recipe::Recipe;
 use crate::run::session::Session;
@@ -168,7 +167,7 @@ impl Writer {
             Command::HealAll => "heal".into(),
             // A `wait` would end at the first timer that an edit adds to the program.
             Command::Wait { by_us }
-                if session.meta().slug.starts_with(PROGRAM_PREFIX) && is_idle_for(session, *by_us) =>
+                if session.meta().origin == Origin::UserProgram && is_idle_for(session, *by_us) =>
             {
                 format!("run {}", time_text(*by_us))
             }

@@ -25,9 +25,7 @@ mod situation;
 
 pub use crate::base::member::Member;
 pub use crate::base::operation::{Operation, Outcome};
-#[allow(deprecated, reason = "the released path")]
-pub use crate::deprecated::Dial;
-pub use crate::run::meta::{Activity, Behaviour, Meta, Objects, Source, Term};
+pub use crate::run::meta::{Activity, Behaviour, Meta, Objects, Origin, Source, Term};
 pub use crate::run::slider::Slider;
 pub use crate::run::so_far::SoFar;
 pub use crate::run::vocabulary::{SituationSpec, Vocabulary};
@@ -96,11 +94,7 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     /// or as introductory if the first group is empty. A scenario that enables a twin is always listed with the twins.
     const GROUPS: [&'static [&'static str]; 2] = [&[], &[]];
     /// A guided run for a user who is new to the protocol.
-    #[allow(deprecated, reason = "a protocol written against the release defines only the old name")]
-    const TOUR: Option<&'static Tour> = Self::TALE;
-    /// The released name of [`Protocol::TOUR`].
-    #[deprecated(note = "use `TOUR`")]
-    const TALE: Option<&'static Tour> = None;
+    const TOUR: Option<&'static Tour> = None;
     /// The parts of the picture that the tour hides, each until the tour's text has contained the given term.
     const TOUR_NOTATION: &'static [(Notation, &'static str)] = &[];
     /// The two to four actions that the page always offers. By default they are the first write and read, a crash and a partition.
@@ -132,9 +126,6 @@ pub trait Protocol: Clone + Send + Sync + 'static {
     const HAS_LEADER: bool = true;
     /// The kinds of event (`MarkKind`) that the protocol never reports. Conditions that wait for one are rejected.
     const UNUSED_MARKS: &'static [MarkKind] = &[];
-    /// Has no effect.
-    #[deprecated = "no front end shows totals of marks"]
-    const ENDING_MARKS: &'static [MarkKind] = &[];
     /// Nouns for the nodes whose names have a prefix, whatever their role: `("participant", "r")`. Conditions can use them.
     const NOUNS: &'static [(&'static str, &'static str)] = &[];
     /// Extra information for parsing conditions about what nodes do, such as synonyms for rules and which nodes send which messages.

@@ -9,8 +9,6 @@ pub use crate::base::operation::{Operation, Outcome};
 pub use crate::base::quantity::{Milli, Unit};
 pub use crate::base::time::{LocalTime, MS, S, Time};
 pub use crate::base::value::{Say, Value};
-#[allow(deprecated, reason = "the released names")]
-pub use crate::deprecated::{beats, tale::Seen, tale::Tale};
 pub use crate::protocol::{
     Anomaly, Assumption, Cell, Ctx, Gauge, Goal, Nodes, Observation, Plays, Property, Protocol, Situation,
     Verdict,

@@ -3,7 +3,6 @@
 use super::advice::Advice;
 use super::measure::Measure;
 use super::slider::Slider;
-use crate::base::protocol_names::{PROGRAM_PREFIX, is_built_in_program};
 use crate::base::suggest::identifier_words;
 use crate::history::linearizability::ModelKind;
 use crate::spec::message::MessageKind;
@@ -19,6 +18,8 @@ pub struct Meta {
     pub slug: &'static str,
     /// Display name.
     pub title: &'static str,
+    /// Whether the protocol is written in Rust or is a program.
+    pub origin: Origin,
     /// Its section in the catalogue: `Consensus`.
     pub group: &'static str,
     /// The question that the protocol answers, in a newcomer's words: `Who leads?`
@@ -80,6 +81,7 @@ impl Meta {
         Self {
             slug,
             title,
+            origin: Origin::Rust,
             group: "",
             question: "",
             without: "",
@@ -117,13 +119,13 @@ impl Meta {
     /// and the names that it defines may clash with keywords of the run language.
     #[doc(hidden)]
     pub fn is_program(&self) -> bool {
-        self.slug.starts_with(PROGRAM_PREFIX) || is_built_in_program(self.slug)
+        self.origin != Origin::Rust
     }
 
     /// Returns whether the protocol is a built-in JavaScript program, whose users are not expected to read its source.
     #[doc(hidden)]
     pub fn is_built_in_program(&self) -> bool {
-        is_built_in_program(self.slug)
+        self.origin == Origin::BuiltInProgram
     }
 
     /// Returns the name of a message kind, a timer or a field for display. A built-in program's `commitWait` becomes `commit wait`.
@@ -156,6 +158,17 @@ impl Meta {
     pub fn mark_words(&self, kind: MarkKind) -> MarkWords {
         self.marks.iter().find(|(own, _)| *own == kind).map_or(kind.words(), |(_, words)| *words)
     }
+}
+
+/// Where a protocol's code comes from.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Origin {
+    /// A type that implements `Protocol`.
+    Rust,
+    /// A JavaScript program of the catalogue.
+    BuiltInProgram,
+    /// A JavaScript program that a user has loaded.
+    UserProgram,
 }
 
 /// The objects that a protocol's operations act on.

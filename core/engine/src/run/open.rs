@@ -1,7 +1,6 @@
 //! The result of opening a run.
 
 use super::session::Session;
-use crate::base::protocol_names;
 use std::fmt;
 
 /// A scenario or run text that has been played to its end.
@@ -18,6 +17,15 @@ pub enum OpenError {
     /// No protocol has this slug.
     UnknownProtocol {
         /// The slug asked for.
+        slug: String,
+        /// The slugs that exist.
+        known: Vec<&'static str>,
+    },
+    /// The protocol is a user's program, and its source is not at hand.
+    MissingSource,
+    /// The protocol is a program, and the interpreter or the built-in programs have not been loaded.
+    MissingInterpreter {
+        /// The program's slug.
         slug: String,
     },
     /// A parameter is unknown or out of its bounds.
@@ -53,20 +61,16 @@ pub enum OpenError {
 impl fmt::Display for OpenError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::UnknownProtocol { slug } if slug.starts_with(protocol_names::PROGRAM_PREFIX) => f
-                .write_str(
-                    "this run needs its program: load its file first, or give it to quorum as “FILE.js#RUN”",
-                ),
-            Self::UnknownProtocol { slug } if protocol_names::is_built_in_program(slug) => {
-                write!(
-                    f,
-                    "“{slug}” needs the interpreter of programs, which is not loaded. With the npm package: await initPrograms() first"
-                )
-            }
-            Self::UnknownProtocol { slug } => {
-                let known: Vec<_> = protocol_names::slugs().collect();
+            Self::UnknownProtocol { slug, known } => {
                 write!(f, "there is no protocol “{slug}”: wanted one of {}", known.join(", "))
             }
+            Self::MissingSource => f.write_str(
+                "this run needs its program: load its file first, or give it to quorum as “FILE.js#RUN”",
+            ),
+            Self::MissingInterpreter { slug } => write!(
+                f,
+                "“{slug}” needs the interpreter of programs, which is not loaded. With the npm package: await initPrograms() first"
+            ),
             Self::Param(error) => error.fmt(f),
             Self::Command { position, step, why } => write!(f, "command {position}, at step {step}: {why}"),
             Self::UnknownScenario { id } => write!(f, "there is no scenario “{id}”"),

@@ -4,12 +4,13 @@
 //! source, and `Recipe::to_link` takes no argument. So sources are interned in one table for the process. That is safe because a slug
 //! can only ever mean one text. Sources are never freed.
 
-use crate::base::protocol_names::PROGRAM_PREFIX;
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use sha2::{Digest, Sha256};
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
+/// What the slug of a user's program begins with. A hash of its source follows.
+pub const PROGRAM_PREFIX: &str = "js-";
 /// The largest source.
 pub const SOURCE_BYTES_MAX: usize = 96 << 10;
 

@@ -8,9 +8,8 @@
 //! In the link of a program, its deflated source stands between the recipe and the checksum, if it fits.
 
 use super::link_defaults;
-use super::program_source::ProgramSource;
+use super::program_source::{PROGRAM_PREFIX, ProgramSource};
 use crate::base::action::Command;
-use crate::base::protocol_names::PROGRAM_PREFIX;
 use base64ct::{Base64UrlUnpadded, Encoding};
 use serde::{Deserialize, Serialize};
 use std::fmt;

@@ -108,12 +108,6 @@ pub trait Session {
         self.timeline_mut().space_time_between(from, to, messages_max)
     }
 
-    /// The released name of [`Session::space_time`].
-    #[deprecated(note = "use `space_time`")]
-    fn lanes(&mut self, from: Time, to: Time, strokes_max: usize) -> SpaceTime {
-        self.space_time(from, to, strokes_max)
-    }
-
     /// Returns the details of a message, in flight or not. Returns `None` if it has not been sent by the current step.
     fn message(&mut self, id: MessageId) -> Option<MessageView>;
 

@@ -11,7 +11,7 @@ use crate::base::id::NodeId;
 use crate::base::member::MemberKind;
 use crate::base::value::{Phrase, fill};
 use crate::view::figure::Figure;
-use crate::view::{Annotations, Frame, Lens, NodeFrame, Panel, QuorumView, Rank, Status};
+use crate::view::{Annotations, Frame, Lens, NodeFrame, Panel, Rank, Status};
 
 /// A guided run of a protocol.
 #[derive(Debug)]
@@ -22,8 +22,6 @@ pub struct Tour {
     pub seed: u64,
     /// Playback speed between two tour steps, in simulated milliseconds per second.
     pub tempo: u64,
-    /// Ignored, and kept only because code written for the released API sets it. Tours show all quorum counters, since each has a label.
-    pub shows_ring: fn(&NodeFrame, &QuorumView) -> bool,
     /// The tour steps, in order.
     pub beats: &'static [TourStep],
     /// Titles of the charts shown beside the stage. Each is looked up in the overview, then in each node's panels.
@@ -36,7 +34,7 @@ pub struct Tour {
 impl Tour {
     /// Creates a tour with these steps and default settings: `Tour { seed: 3, ..Tour::of(STEPS) }`.
     pub const fn of(beats: &'static [TourStep]) -> Self {
-        Self { params: &[], seed: 1, tempo: 60, shows_ring: |_, _| true, beats, charts: &[], detours: &[] }
+        Self { params: &[], seed: 1, tempo: 60, beats, charts: &[], detours: &[] }
     }
 
     /// Returns those of the tour's charts that `frame` contains.

@@ -1,6 +1,6 @@
 //! Facts that conditions on actions need, and that the sentences of a protocol's rules do not state.
 
-pub use crate::base::protocol_names::SENTENCE_RULE;
+pub use crate::view::step::SENTENCE_RULE;
 
 /// A declaration that helps to parse conditions about what nodes do, such as a synonym for a rule or the senders of a message kind.
 #[derive(Debug, Clone, Copy)]

@@ -35,5 +35,3 @@ pub mod witness;
 pub mod write_history;
 
 pub use crate::base::shown;
-#[allow(deprecated, reason = "the released paths")]
-pub use crate::deprecated::{dials, sorted};

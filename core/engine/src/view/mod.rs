@@ -21,13 +21,11 @@ mod measure;
 mod message;
 mod panel;
 mod rename;
-mod step;
+pub(crate) mod step;
 mod subject;
 
 pub use crate::base::member::MemberKind;
 pub use crate::base::sentence::{Sentence, Span};
-#[allow(deprecated, reason = "the released paths")]
-pub use crate::deprecated::{LaneDot, LaneSpan, Lanes};
 pub use annotations::*;
 pub use anomaly::*;
 pub use chart::*;

@@ -2,9 +2,11 @@
 
 use super::MarkKind;
 use crate::base::id::{MessageId, NodeId, OperationId};
-use crate::base::protocol_names::{SENTENCE_RULE, is_built_in_program};
 use crate::base::sentence::Sentence;
 use crate::base::time::Time;
+
+/// The id of the rule under which the explanations that a program passes to `node.why` are recorded.
+pub const SENTENCE_RULE: &str = "why";
 
 /// The phases of one protocol instance, and which one is current.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -49,13 +51,13 @@ impl StepView {
         self.whys.iter().rev().max_by_key(|why| why.weight)
     }
 
-    /// Returns the explanations to show to a reader of the system `slug`.
+    /// Returns the explanations to show to a reader.
     ///
     /// If a built-in program explains the step with `node.why`, the generated notes on its handlers are left out. An error that
     /// stops a node is always shown.
     #[doc(hidden)]
-    pub fn shown_whys(&self, slug: &str) -> Vec<&WhyView> {
-        let is_explained = is_built_in_program(slug) && self.whys.iter().any(|why| why.rule == SENTENCE_RULE);
+    pub fn shown_whys(&self, is_built_in_program: bool) -> Vec<&WhyView> {
+        let is_explained = is_built_in_program && self.whys.iter().any(|why| why.rule == SENTENCE_RULE);
         self.whys.iter().filter(|why| !is_explained || [SENTENCE_RULE, "stop"].contains(&why.rule)).collect()
     }
 }

@@ -3,8 +3,7 @@
 mod pictures;
 mod text;
 
-use playground_core::registry::find;
-use playground_core::script::Script;
+use all_systems::find;
 use playground_core::session::Session;
 use playground_export::{Export, Exported, Options, Request};
 use playground_service::Task;
@@ -26,7 +25,7 @@ run 1 step
 restart r1";
 
 fn play(text: &str) -> Box<dyn Session> {
-    Script::parse(text).unwrap().play_with_notes(&mut |_| ()).unwrap().0.session
+    all_systems::parse(text).unwrap().play_with_notes(&mut |_| ()).unwrap().0.session
 }
 
 fn first_scenario(slug: &str) -> Box<dyn Session> {

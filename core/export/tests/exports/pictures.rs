@@ -1,7 +1,8 @@
 //! Single pictures and series.
 
 use crate::{FAULTS, export, first_scenario, play, start, text_of};
-use playground_core::registry::{catalogue, find};
+use all_systems::find;
+use playground_core::registry::catalogue;
 use playground_export::{FontFile, Format, Options, Steps, Subject};
 use playground_service::Task;
 
@@ -226,7 +227,7 @@ fn too_many_pictures_are_refused_at_the_start() {
 }
 
 fn words_at(slug: &str, scenario: &str, step: u64) -> String {
-    let session = playground_core::registry::find(slug).unwrap().scenario(scenario).unwrap().session;
+    let session = all_systems::find(slug).unwrap().scenario(scenario).unwrap().session;
     texts(&text_of(&*session, Options { last: Some(step), ..svg(Subject::Figure) })).join(" ")
 }
 

@@ -17,7 +17,6 @@ const RAFT_LAB: &str = include_str!("../../../../static/course/lab-raft.md");
 const FLOOD: &str = include_str!("../../../../docs/examples/flood.js");
 
 fn main() {
-    playground_quickjs::install();
     divan::main();
 }
 

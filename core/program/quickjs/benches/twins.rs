@@ -17,7 +17,6 @@ fn run_jobs(jobs: Vec<Job<'_>>) {
 
 fn main() {
     let filter = std::env::args().skip(1).find(|word| !word.starts_with('-')).unwrap_or_default();
-    playground_quickjs::install();
     let systems = playground_quickjs::catalogue(catalogue()).all();
     let twins = systems.flat_map(|entry| entry.meta.twins.iter().map(move |twin| (entry, twin)));
     for (entry, twin) in

@@ -1,6 +1,6 @@
 //! The native interpreter. It is a crate of its own because it compiles C, which the page's build must not need.
 
-use playground_engine::entry::{Entry, RELEASED_FIND_PROGRAM};
+use playground_engine::entry::Entry;
 use playground_program::interpreter::{
     CallError, Exception, HostFault, Interpreter, MEMORY_BYTES_MAX, POLLS_MAX, RUNTIME, math,
 };
@@ -50,11 +50,6 @@ pub fn programs(interpreter: Interpreter) -> Programs {
     programs.set_interpreter(interpreter);
     SYSTEMS.iter().for_each(|(slug, text)| programs.add_source(slug, text));
     programs
-}
-
-/// Registers a global lookup, so that the functions of `playground-core` that take no `Catalogue` can also find JavaScript programs.
-pub fn install() {
-    _ = RELEASED_FIND_PROGRAM.set(&|slug| catalogue(&[]).find(slug));
 }
 
 /// Passes `input` to the JavaScript runtime in this thread's QuickJS instance, and returns its output.

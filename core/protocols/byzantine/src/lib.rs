@@ -2,6 +2,6 @@
 
 pub mod pbft;
 
-playground_engine::entries! {
+playground_engine::systems! {
     pbft::Pbft,
 }

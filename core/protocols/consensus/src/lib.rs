@@ -5,7 +5,7 @@ pub mod paxos;
 pub mod raft;
 pub mod two_phase_commit;
 
-playground_engine::entries! {
+playground_engine::systems! {
     raft::Raft,
     paxos::Paxos,
     multi_paxos::MultiPaxos,

@@ -9,7 +9,7 @@ pub mod lock;
 pub mod ping_pong;
 pub mod retry;
 
-playground_engine::entries! {
+playground_engine::systems! {
     clocks::Clocks,
     clock_sync::ClockSync,
     failure_detector::FailureDetector,

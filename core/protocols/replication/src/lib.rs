@@ -8,7 +8,7 @@ pub mod partition;
 pub mod primary_backup;
 pub mod quorum;
 
-playground_engine::entries! {
+playground_engine::systems! {
     primary_backup::PrimaryBackup,
     quorum::Quorum,
     partition::Partition,

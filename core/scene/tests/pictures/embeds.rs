@@ -21,7 +21,6 @@ const FRAMES: [(f64, f64, f64); 3] = [(360.0, 530.0, 0.5), (760.0, 400.0, 0.7), 
 const MARGIN: f64 = 8.0;
 
 fn systems() -> impl Iterator<Item = &'static Entry> {
-    playground_quickjs::install();
     catalogue().iter().chain(playground_quickjs::catalogue(&[]).all())
 }
 

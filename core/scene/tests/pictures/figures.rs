@@ -3,7 +3,8 @@
 use crate::figure_nodes::target_faults;
 use crate::stage::desktop_faults;
 use crate::support::{faults, texts};
-use playground_core::registry::{catalogue, find};
+use all_systems::find;
+use playground_core::registry::catalogue;
 use playground_core::session::Session;
 use playground_core::view::Lens;
 use playground_scene::Picture;

@@ -1,6 +1,6 @@
 //! Which findings are marked as harm, and which are notes.
 
-use playground_core::registry::find;
+use all_systems::find;
 use playground_core::view::{AnomalyKind, Lens};
 use playground_scene::topology::concerned_nodes;
 

@@ -222,7 +222,6 @@ fn tour_screen(entry: &Entry) -> String {
 
 #[test]
 fn the_page_begins_with_the_current_first_screen_of_each_system() {
-    playground_quickjs::install();
     let home = &catalogue()[0];
     let mut screens = vec![("home-tour", tour_screen(home)), ("home", system_screen(home))];
     let entries = catalogue().iter().chain(playground_quickjs::catalogue(&[]).all());

@@ -1,7 +1,7 @@
 //! Figures with intervals on a time axis.
 
 use crate::support::texts;
-use playground_core::registry::find;
+use all_systems::find;
 use playground_core::view::Lens;
 use playground_scene::figures::{Canvas, draw};
 

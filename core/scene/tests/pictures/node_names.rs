@@ -1,7 +1,7 @@
 //! Pictures of runs whose nodes have long names.
 
 use crate::support::{faults, texts};
-use playground_core::registry::{find, open};
+use all_systems::{find, open};
 use playground_core::time::Time;
 use playground_core::view::Lens;
 use playground_scene::Story;

@@ -1,7 +1,8 @@
 //! The space-time diagrams. The tests of figures also cover those that are a system's own figure.
 
 use crate::support::{faults, texts};
-use playground_core::registry::{catalogue, find};
+use all_systems::find;
+use playground_core::registry::catalogue;
 use playground_core::session::Session;
 use playground_core::time::Time;
 use playground_core::view::{Lens, StrokeEnd};

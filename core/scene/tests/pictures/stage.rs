@@ -1,7 +1,7 @@
 //! The division of the stage, and how the figures fill their part.
 
 use crate::support::faults;
-use playground_core::registry::find;
+use all_systems::find;
 use playground_core::session::Session;
 use playground_engine::view::figure::graph::{Graph, Table};
 use playground_engine::view::figure::{Figure, FigureBody};

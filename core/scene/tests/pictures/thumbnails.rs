@@ -102,7 +102,6 @@ fn symbol_line(id: &str, picture: Picture) -> String {
 
 #[test]
 fn the_catalogue_shows_each_system_by_its_current_figure() {
-    playground_quickjs::install();
     let mut file = String::from("<svg xmlns=\"http://www.w3.org/2000/svg\" id=\"thumbnails\">\n");
     for entry in catalogue().iter().chain(playground_quickjs::catalogue(&[]).all()) {
         file += &symbol_line(&format!("thumbnail-{}", entry.meta.slug), system_picture(entry));

@@ -1,9 +1,10 @@
 //! The topology of every system, at the sizes that the page gives it.
 
 use crate::support::{faults, texts};
+use all_systems::{find, open};
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{catalogue, find, open};
+use playground_core::registry::catalogue;
 use playground_core::session::Session;
 use playground_core::view::{Frame, Lens, StepKind, UnsimulatedPart};
 use playground_scene::geometry::Rect;
@@ -134,7 +135,6 @@ fn nothing_touches_the_edge_or_covers_anything_else() {
 
 #[test]
 fn crowded_labels_and_messages_find_room_on_a_phone() {
-    playground_quickjs::install();
     for (slug, id, step, placement) in [
         ("pbft", "twin-2f-plus-1", 85, Placement::Ring),
         ("partition", "three-sides", 150, Placement::Line),
@@ -439,7 +439,6 @@ fn each_running_server_of_raft_shows_its_timer_and_a_heartbeat_refills_it() {
 
 #[test]
 fn no_miner_has_a_countdown_to_its_next_block() {
-    playground_quickjs::install();
     let mut session = scenario_at("nakamoto", Some("fork"), 20);
     let frame = session.frame(&Lens::default());
     let (_, mut annotations) = session.illustrate(&frame);
@@ -453,7 +452,6 @@ fn no_miner_has_a_countdown_to_its_next_block() {
 
 #[test]
 fn the_accessible_name_of_a_built_in_program_has_the_words_of_its_card() {
-    playground_quickjs::install();
     let mut session = scenario_at("cache-leases", None, 0);
     let frame = session.frame(&Lens::default());
     let (_, mut annotations) = session.illustrate(&frame);
@@ -481,7 +479,6 @@ fn a_crowded_stage_labels_only_what_the_step_has_sent() {
 
 #[test]
 fn messages_of_a_node_to_itself_share_a_label() {
-    playground_quickjs::install();
     let picture = draw(&mut *scenario_at("mapreduce", Some("keep-maps"), 251), FULL, Placement::Ring, 0.0);
     assert_eq!(words(&picture, "flight"), ["fetch M1 and 2 more", "fetch M2"]);
 }

@@ -4,7 +4,6 @@ use super::*;
 use crate::address::Address;
 use crate::catalogue;
 use playground_analysis::search;
-use playground_core::script::Script;
 
 const RAFT: &str = "protocol raft\nwith n 3, clients 0";
 const FORGETFUL_RAFT: &str = "protocol raft\nwith n 3, clients 0, twin-forget-vote on";
@@ -15,7 +14,7 @@ fn timers(count: u8) -> Bounds {
 }
 
 fn request(text: &str, bounds: Bounds) -> Request {
-    let start = Script::parse(text).unwrap().play().unwrap().session.recipe();
+    let start = crate::catalogue().parse_script(text).unwrap().play().unwrap().session.recipe();
     Request { start, bounds, is_symmetry_optional: false }
 }
 

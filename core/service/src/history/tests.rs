@@ -2,7 +2,6 @@
 
 use super::*;
 use crate::catalogue;
-use playground_core::script::Script;
 use playground_engine::history::{EventOrder, Format, NilReads};
 use playground_engine::linearizability::ModelKind;
 
@@ -97,7 +96,8 @@ fn a_run_is_checked_against_its_own_model_or_an_inferred_one() {
     for (lines, model) in
         [("protocol raft", ModelKind::Kv), ("protocol lock\nc1 locks x\nrun 1 s", ModelKind::Mutex)]
     {
-        let source = Source::Run(Script::parse(lines).unwrap().play().unwrap().session.recipe());
+        let source =
+            Source::Run(crate::catalogue().parse_script(lines).unwrap().play().unwrap().session.recipe());
         assert_eq!(source.read(catalogue()).unwrap().spec.model, model);
     }
 }

@@ -3,9 +3,8 @@
 use super::report::{Measure, Report};
 use playground_analysis::sweep::{Interventions, Played};
 use playground_engine::entry::Entry;
-use playground_engine::internal::RunText;
 use playground_engine::recipe::Recipe;
-use playground_engine::script::{Note, did_you_mean};
+use playground_engine::script::{Note, RunText, did_you_mean};
 use playground_engine::view::MeasureView;
 use playground_program::Catalogue;
 
@@ -95,7 +94,7 @@ impl Source {
         let own_name = name.clone();
         let play = move |_: &Entry, start: Recipe| {
             let seed = start.seed;
-            let played = RunText::parse(&|slug| catalogue.find(slug), &text, Some(start))
+            let played = RunText::parse(&catalogue, &text, Some(start))
                 .and_then(|own| own.play_with_notes(&mut |_| ()));
             let (opened, notes, _) = played.map_err(|error| format!("{own_name}, seed {seed}, {error}"))?;
             let mut session = opened.session;

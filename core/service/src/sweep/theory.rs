@@ -4,13 +4,12 @@ pub use super::unbounded::formula_params;
 use super::{overridden, unbounded};
 use playground_engine::action::Command;
 use playground_engine::entry::Entry;
-use playground_engine::internal::RunText;
 pub use playground_engine::internal::param_named;
 use playground_engine::measure::Reading;
 use playground_engine::measure::digits::reject_thousands_separators;
 use playground_engine::param::{ParamKind, ParamSpec, Params, story_names};
 use playground_engine::recipe::Recipe;
-use playground_engine::script::set_params;
+use playground_engine::script::{RunText, set_params};
 use playground_program::Catalogue;
 
 /// Says what a prediction is based on.
@@ -47,7 +46,7 @@ pub fn opening(run: &Recipe) -> Recipe {
 /// # Errors
 /// The text has a mistake.
 pub fn opening_of_text(catalogue: Catalogue, text: &str) -> Result<Recipe, String> {
-    let run = RunText::parse(&|slug| catalogue.find(slug), text, None).and_then(|own| own.play_opening());
+    let run = RunText::parse(&catalogue, text, None).and_then(|own| own.play_opening());
     run.map(|run| opening(&run)).map_err(|error| error.to_string())
 }
 

@@ -104,7 +104,11 @@ mod tests {
             ("protocol paxos\nwith n 12", "at most 11 acceptors"),
             ("protocol raft\nwith clients 5, client-load-ms 10\nrun 5000 steps", "the logs are too long"),
         ] {
-            let recipe = playground_core::script::Script::parse(text)?.play()?.session.recipe();
+            let recipe =
+                playground_core::script::RunText::parse(&playground_core::registry::catalogue(), text, None)?
+                    .play()?
+                    .session
+                    .recipe();
             let error = (find(&recipe.protocol)?.traces)(&recipe).err().context(text)?;
             assert!(error.to_string().starts_with(reason), "{error}");
         }

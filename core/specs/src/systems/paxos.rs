@@ -5,10 +5,10 @@ use crate::replay::{params, replay};
 use crate::trace::{Step, Trace};
 use crate::value::{Value, record};
 use anyhow::{Result, ensure};
+use playground_consensus::paxos::message::{Ballot, Msg, Proposal, Word};
+use playground_consensus::paxos::{Agent, Disk, Paxos};
 use playground_core::nodes::{Cell, Nodes};
 use playground_core::param::Choice;
-use playground_core::protocols::paxos::message::{Ballot, Msg, Proposal, Word};
-use playground_core::protocols::paxos::{Agent, Disk, Paxos};
 use playground_core::recipe::Recipe;
 use playground_core::time::MS;
 

@@ -1,13 +1,13 @@
 //! Completion offers only words that can follow.
 
+use all_systems::open;
 use playground_core::recipe::Recipe;
-use playground_core::registry::open;
+use playground_core::registry::Systems as _;
 use playground_core::script::{Aliases, Predicate};
 use playground_core::session::Session;
-use playground_engine::internal::{Completer, PROGRAM_NAMES, PROTOCOL_NAMES};
+use playground_engine::internal::Completer;
 
 fn system(slug: &str) -> (Box<dyn Session>, Completer) {
-    playground_quickjs::install();
     let session = open(&Recipe::new(slug)).unwrap();
     let completer = Completer::new(&*session, &Aliases::default());
     (session, completer)
@@ -82,7 +82,7 @@ fn words_that_only_describe_a_program_are_not_offered_in_its_sentences() {
 
 #[test]
 fn in_every_system_picking_ends_in_a_valid_condition() {
-    for (slug, _) in PROTOCOL_NAMES.iter().chain(PROGRAM_NAMES) {
+    for (slug, _) in all_systems::catalogue().names().iter() {
         let (session, completer) = system(slug);
         let first = completer.complete(&*session, "");
         assert!(first.iter().any(|own| !own.is_whole), "{slug}");

@@ -1,6 +1,6 @@
 //! What conditions mean, on runs whose steps are known.
 
-use playground_core::script::{Predicate, Script};
+use playground_core::script::Predicate;
 use playground_core::session::Session;
 
 /// Steps 1 to 4 crash and restart n3 twice. n1 is a candidate from step 5, and leads from step 7. It crashes at step 8, and restarts
@@ -10,7 +10,7 @@ pub(super) const RAFT: &str = "protocol raft ; with n 3, clients 0, election-tim
                     crash n1 ; restart n1 ; fire n2 election timeout ; by hand ; wait 600 ms ; wait 600 ms";
 
 pub(super) fn played(text: &str) -> Result<Box<dyn Session>, String> {
-    let opened = Script::parse(&text.replace(" ; ", "\n")).and_then(|script| script.play());
+    let opened = all_systems::parse(&text.replace(" ; ", "\n")).and_then(|script| script.play());
     opened.map(|opened| opened.session).map_err(|error| error.text)
 }
 

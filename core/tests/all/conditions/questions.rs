@@ -3,8 +3,8 @@
 //! Each file has 100 questions, and records which are refused. One model wrote both files and the samples that guided the design, and
 //! some of its questions recur. Expect more refusals for a person's questions.
 
+use all_systems::open;
 use playground_core::recipe::Recipe;
-use playground_core::registry::open;
 use playground_core::script::{Aliases, Predicate};
 
 /// Returns the `SYSTEM: QUESTION` lines of `file`, adding a `refused:` line after each question that does not parse.

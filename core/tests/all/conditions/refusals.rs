@@ -1,7 +1,7 @@
 //! Conditions that could be misread are refused. Also tests the corrections that a refusal suggests.
 
 use super::grammar::{played, steps_of};
-use playground_core::script::{Aliases, ConditionError, ConditionErrorKind, Predicate, Script};
+use playground_core::script::{Aliases, ConditionError, ConditionErrorKind, Predicate};
 
 fn read(system: &str, condition: &str) -> Result<Predicate, ConditionError> {
     Predicate::read(&*played(&format!("protocol {system}")).unwrap(), condition, &Aliases::default())
@@ -122,7 +122,7 @@ fn a_wait_plays_on_with_a_note_on_a_part_that_is_never_true() {
     ] {
         let text = format!("protocol {system}\nuntil {wanted}");
         for connective in ["or", "without"] {
-            let script = Script::parse(&format!("{text} {connective} {never}")).unwrap();
+            let script = all_systems::parse(&format!("{text} {connective} {never}")).unwrap();
             let (opened, notes, ..) = script.play_with_notes(&mut |_| ()).unwrap();
             assert_eq!(opened.session.recipe(), played(&text).unwrap().recipe());
             assert_eq!(notes[0].text, read(system, never).unwrap_err().text);

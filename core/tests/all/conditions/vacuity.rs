@@ -1,10 +1,10 @@
 //! How a condition is understood, and that no verdict rests on a part that was never seen true.
 
 use crate::support::recipe_with;
+use all_systems::{find, open};
 use expect_test::expect;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{find, open};
-use playground_core::script::{Aliases, Predicate, Script};
+use playground_core::script::{Aliases, Predicate};
 use playground_core::search::{FindOptions, FindQuery, FindVerdict, Finder, NoProof};
 use playground_core::view::AnomalyKind;
 
@@ -138,7 +138,7 @@ fn witnesses_depend_on_neither_threads_nor_shards() {
 fn a_line_that_negates_an_action_which_its_run_never_shows_gets_a_note() {
     let notes = |action| {
         let script =
-            Script::parse(&format!("protocol raft\nwith n 3\nuntil election before {action}")).unwrap();
+            all_systems::parse(&format!("protocol raft\nwith n 3\nuntil election before {action}")).unwrap();
         script.play_with_notes(&mut |_| ()).unwrap().1.iter().map(ToString::to_string).collect::<String>()
     };
     assert_eq!(notes("the leader commits"), "");

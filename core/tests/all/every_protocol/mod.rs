@@ -8,12 +8,12 @@ mod programs;
 mod random_commands;
 mod scenarios;
 
-use crate::support::LoopBound;
-use crate::support::{all_systems, built_in_programs};
+use crate::support::{LoopBound, all_systems, built_in_programs};
+use all_systems::open;
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, catalogue, open};
+use playground_core::registry::{Entry, catalogue};
 use playground_core::scenario::Director;
 use playground_core::session::Ran;
 use playground_core::time::{MS, Time};
@@ -21,7 +21,6 @@ use playground_core::view::Lens;
 use std::collections::BTreeSet;
 
 fn program(source: &str) -> &'static Entry {
-    playground_quickjs::install();
     &playground_quickjs::catalogue(&[]).load(source).unwrap().entry
 }
 

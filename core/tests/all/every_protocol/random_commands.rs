@@ -4,10 +4,11 @@
 use super::systems;
 use crate::reasons::Reasons;
 use crate::support::{Chance, entries, is_selected, is_small, random_command, seeds};
+use all_systems::open;
 use playground_core::action::Command;
 use playground_core::param::{ParamGroup, ParamKind};
 use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, open};
+use playground_core::registry::Entry;
 use playground_core::session::Session;
 use playground_core::view::Lens;
 use playground_program::catalogue::is_built_in_program;

@@ -6,11 +6,12 @@
 use super::{detours, endings, fault_model, frames, programs, systems};
 use crate::support::{all_systems, is_selected, is_small, misses_goal};
 use crate::{figures, language, story_names};
+use all_systems::find;
 use playground_core::action::Command;
 use playground_core::kernel::KINDS_MAX;
 use playground_core::protocol::Twin;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, Opened, find};
+use playground_core::registry::{Entry, Opened};
 use playground_core::scenario::Scenario;
 use playground_core::session::Session;
 use playground_core::time::Time;

@@ -1,6 +1,6 @@
 //! What holds for the figures of clocks, detectors, elections, locks, retries and breakers.
 
-use playground_core::registry::find;
+use all_systems::find;
 use playground_core::view::Lens;
 
 const SYSTEMS: [&str; 7] =

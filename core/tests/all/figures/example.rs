@@ -110,7 +110,7 @@ fn of_two_diverged_backups_only_the_marked_backup_is_red() {
 #[test]
 fn two_phase_commit_draws_aborts_in_red_exactly_if_another_participant_committed() {
     let mut seen = std::collections::BTreeSet::new();
-    for scenario in playground_core::registry::find("two-phase-commit").unwrap().scenarios {
+    for scenario in all_systems::find("two-phase-commit").unwrap().scenarios {
         let figure = scenario_at_end("two-phase-commit", scenario.id).figures().remove(0);
         let FigureBody::Grid(grid) = &figure.body else { panic!("a grid") };
         let cells = || grid.rows.iter().flat_map(|row| &row.cells).map(|(_, cell)| cell);

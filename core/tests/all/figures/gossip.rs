@@ -1,7 +1,7 @@
 //! Gossip's picture is the topology itself, with the infected nodes filled and the overview's curve beside it.
 
 use crate::support::open_scenario;
-use playground_core::registry::find;
+use all_systems::find;
 use playground_core::view::{Lens, MarkKind, Panel};
 
 /// The page fills a node whose role is the word for one of these marks.

@@ -27,10 +27,11 @@ mod times;
 mod two_phase_commit;
 
 use crate::support::{Chance, all_systems, first_scenario, open_scenario, random_command};
+use all_systems::find;
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, find};
+use playground_core::registry::Entry;
 use playground_core::session::Session;
 use playground_core::view::figure::{Figure, FigureBody};
 use playground_core::view::{Annotations, Lens};

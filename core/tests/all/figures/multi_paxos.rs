@@ -1,8 +1,8 @@
 //! The figure of `multi-paxos`.
 
 use super::figures_at;
+use all_systems::find;
 use expect_test::expect;
-use playground_core::registry::find;
 use playground_core::tour::Tour;
 
 #[test]

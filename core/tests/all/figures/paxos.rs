@@ -41,7 +41,7 @@ fn a_second_chosen_value_is_harm() {
 #[test]
 fn promises_and_refusals_do_not_have_the_tone_of_a_value() {
     let mut tones = std::collections::BTreeMap::new();
-    for scenario in playground_core::registry::find("paxos").unwrap().scenarios {
+    for scenario in all_systems::find("paxos").unwrap().scenarios {
         let FigureBody::Grid(grid) = scenario_at_end("paxos", scenario.id).figures().remove(0).body else {
             panic!("a grid")
         };

@@ -2,9 +2,9 @@
 
 use super::{annotations_at, figures_at};
 use crate::support::{open_with, scenario_at_end};
+use all_systems::open;
 use expect_test::expect;
 use playground_core::recipe::Recipe;
-use playground_core::registry::open;
 use playground_core::view::figure::grid::Look;
 use playground_core::view::figure::sequence::Fate;
 use playground_core::view::figure::strip::StripRow;
@@ -278,7 +278,7 @@ fn each_execution_has_its_own_mark() {
 
 #[test]
 fn a_repaired_replica_is_marked_on_its_card_as_on_its_lane() {
-    let entry = playground_core::registry::find("pbft").unwrap();
+    let entry = all_systems::find("pbft").unwrap();
     let session = &mut *entry.scenario("forged-signatures").unwrap().session;
     session.seek(28);
     playground_core::script::play_on(session, "n1 now honest").unwrap();

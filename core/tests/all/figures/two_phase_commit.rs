@@ -57,7 +57,7 @@ fn a_participant_is_not_blocked_while_the_outcome_is_on_its_way_to_a_peer_that_i
 
 #[test]
 fn a_restarted_coordinator_of_three_phases_is_not_shown_with_an_outcome() {
-    let entry = playground_core::registry::find("two-phase-commit").unwrap();
+    let entry = all_systems::find("two-phase-commit").unwrap();
     let mut session = entry.scenario("termination").unwrap().session;
     session.seek(19);
     playground_core::script::play_on(&mut *session, "restart t1").unwrap();

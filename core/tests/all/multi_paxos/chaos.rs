@@ -3,11 +3,11 @@
 
 use crate::support::seeds;
 use crate::support::storm::Storm;
+use playground_consensus::multi_paxos::MultiPaxos;
+use playground_consensus::multi_paxos::state::{Node, Role, Server};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::protocol::Protocol;
-use playground_core::protocols::multi_paxos::MultiPaxos;
-use playground_core::protocols::multi_paxos::state::{Node, Role, Server};
 use playground_core::time::S;
 use std::collections::BTreeSet;
 

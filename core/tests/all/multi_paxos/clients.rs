@@ -2,10 +2,10 @@
 //! on Raft as well.
 
 use crate::support::{open_with, recipe_with, run_clean, seeds};
+use all_systems::{find, open};
 use playground_core::action::Command;
 use playground_core::chaos::{self, Plan};
 use playground_core::id::NodeId;
-use playground_core::registry::{find, open};
 use playground_core::session::Session;
 use playground_core::time::{MS, S};
 use playground_core::view::Lens;

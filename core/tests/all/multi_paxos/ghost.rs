@@ -1,12 +1,12 @@
 //! Tests the properties on old slots, whose votes the ghost (the checker's own state) has discarded.
 
 use crate::support::{observe, protocol_with};
+use playground_consensus::multi_paxos::machine::Call;
+use playground_consensus::multi_paxos::message::Command;
+use playground_consensus::multi_paxos::state::{Ballot, Disk, ServerDisk, Slot};
+use playground_consensus::multi_paxos::{Ghost, MultiPaxos};
 use playground_core::id::NodeId;
 use playground_core::protocol::{Cell, Nodes};
-use playground_core::protocols::multi_paxos::machine::Call;
-use playground_core::protocols::multi_paxos::message::Command;
-use playground_core::protocols::multi_paxos::state::{Ballot, Disk, ServerDisk, Slot};
-use playground_core::protocols::multi_paxos::{Ghost, MultiPaxos};
 
 const RIVAL: Command =
     Command::Client { client: NodeId(3), sequence: 1, call: Call::Put { key: 0, value: 1 } };

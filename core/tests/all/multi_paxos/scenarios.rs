@@ -2,7 +2,6 @@
 
 use crate::support::{Play, broken, log, measure_of, role};
 use playground_core::id::NodeId;
-use playground_core::registry::measure;
 use playground_core::trace::MarkKind;
 use playground_core::view::{Answer, CellState, Frame, Lens, Panel};
 
@@ -140,7 +139,7 @@ fn a_follower_that_was_down_catches_up_four_commands_at_a_time() {
     let half = play.when("n3 receives the chosen values up to slot 5 from n1");
     assert_eq!(log(&half, 3).last_index, 5);
     assert_eq!(log(&play.end(), 3).last_index, 8);
-    assert_eq!(measure(&*play.session).unwrap().sent[6..8], [2, 2], "two questions, two answers");
+    assert_eq!(play.session.measures().sent[6..8], [2, 2], "two questions, two answers");
 }
 
 #[test]

@@ -5,12 +5,12 @@
 //! To update the results, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all multi_paxos::tables`.
 
 use crate::support::{check_table, number};
-use playground_core::id::NodeId;
-use playground_core::protocols::multi_paxos::machine::Call;
-use playground_core::protocols::multi_paxos::message::{Command, Vote};
-use playground_core::protocols::multi_paxos::state::{
+use playground_consensus::multi_paxos::machine::Call;
+use playground_consensus::multi_paxos::message::{Command, Vote};
+use playground_consensus::multi_paxos::state::{
     Accepted, Ballot, Candidate, ServerDisk, ServerSet, may_open,
 };
+use playground_core::id::NodeId;
 
 macro_rules! tables {
     ($($test:ident: $file:literal, $answer:ident;)*) => {$(

@@ -1,9 +1,9 @@
 //! Each property of anti-entropy can fail.
 
 use playground_core::id::NodeId;
-use playground_core::protocols::anti_entropy::AntiEntropy;
-use playground_core::protocols::anti_entropy::state::{Entry, Key, Replica, Version, Word};
 use playground_engine::mutation::Mutant;
+use playground_replication::anti_entropy::AntiEntropy;
+use playground_replication::anti_entropy::state::{Entry, Key, Replica, Version, Word};
 
 const QUIET: &str = "with compare-ms 0, write-ms 0";
 

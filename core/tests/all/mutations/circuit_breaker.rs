@@ -1,7 +1,7 @@
 //! A corrupted state breaks the clauses of properties that no twin breaks.
 
-use playground_core::protocols::circuit_breaker::breaker::Phase;
-use playground_core::protocols::circuit_breaker::{CircuitBreaker, Part};
+use playground_coordination::circuit_breaker::breaker::Phase;
+use playground_coordination::circuit_breaker::{CircuitBreaker, Part};
 use playground_engine::mutation::Mutant;
 
 /// Plays until a call has failed, and then leaves the breaker of c1 half-open.

@@ -1,7 +1,7 @@
 //! A corrupted state breaks the clauses of properties that no twin breaks.
 
-use playground_core::protocols::clock_sync::ClockSync;
-use playground_core::protocols::clock_sync::state::State;
+use playground_coordination::clock_sync::ClockSync;
+use playground_coordination::clock_sync::state::State;
 use playground_engine::mutation::Mutant;
 
 /// Synchronises n1's clock, which is `by_ms` ahead, then alters n1's state to say that the clock jumped back. Returns the violated properties.

@@ -1,8 +1,8 @@
 //! Each clause of the properties of logical clocks can fail.
 
+use playground_coordination::clocks::Clocks;
+use playground_coordination::clocks::state::{Hybrid, Process};
 use playground_core::id::NodeId;
-use playground_core::protocols::clocks::Clocks;
-use playground_core::protocols::clocks::state::{Hybrid, Process};
 use playground_core::time::LocalTime;
 use playground_core::toolkit::vector_clock::VectorClock;
 use playground_engine::mutation::Mutant;

@@ -4,11 +4,10 @@ use crate::support::world_with;
 use playground_core::action::{Action, Command};
 use playground_core::id::NodeId;
 use playground_core::protocol::Verdict;
-use playground_core::protocols::crdt::check_laws;
-use playground_core::protocols::crdt::data::{Data, Kind, Word};
-use playground_core::protocols::crdt::{Crdt, Replica};
 use playground_core::toolkit::crdt::Join;
 use playground_engine::mutation::Mutant;
+use playground_replication::crdt::data::{Data, Kind, Word};
+use playground_replication::crdt::{Crdt, Replica, check_laws};
 
 fn empty_the_copy(replica: &mut Replica) {
     replica.data = Some(Data::of(Kind::GSet));

@@ -1,6 +1,6 @@
 //! A corrupted state breaks the clauses of properties that no twin breaks.
 
-use playground_core::protocols::failure_detector::FailureDetector;
+use playground_coordination::failure_detector::FailureDetector;
 use playground_engine::mutation::Mutant;
 
 #[test]

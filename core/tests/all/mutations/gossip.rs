@@ -1,7 +1,7 @@
 //! Each property of gossip can fail.
 
-use playground_core::protocols::gossip::Gossip;
 use playground_engine::mutation::Mutant;
+use playground_replication::gossip::Gossip;
 
 #[test]
 fn a_lower_version_breaks_never_older() {

@@ -1,7 +1,7 @@
 //! A corrupted state breaks a property, with the exact witness.
 
-use playground_core::protocols::leader_election::state::Part;
-use playground_core::protocols::leader_election::{LeaderElection, State};
+use playground_coordination::leader_election::state::Part;
+use playground_coordination::leader_election::{LeaderElection, State};
 use playground_engine::mutation::Mutant;
 
 #[test]

@@ -1,6 +1,6 @@
 //! A corrupted state breaks a property, with the exact witness.
 
-use playground_core::protocols::lock::{Lock, Part};
+use playground_coordination::lock::{Lock, Part};
 use playground_engine::mutation::Mutant;
 
 const HELD: &str = "with job-ms 0\nlinks take 10 ms\nc1 locks x\nuntil c1 is holder\n";

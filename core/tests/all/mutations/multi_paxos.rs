@@ -1,9 +1,9 @@
 //! Clauses of properties that no twin breaks: each fails once a node's state is corrupted.
 
 use super::assert_adding_twice_is_caught;
-use playground_core::protocols::multi_paxos::MultiPaxos;
-use playground_core::protocols::multi_paxos::machine::Call;
-use playground_core::protocols::multi_paxos::state::Node;
+use playground_consensus::multi_paxos::MultiPaxos;
+use playground_consensus::multi_paxos::machine::Call;
+use playground_consensus::multi_paxos::state::Node;
 use playground_engine::mutation::Mutant;
 
 #[test]

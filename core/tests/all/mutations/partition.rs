@@ -1,8 +1,8 @@
 //! A corrupted state breaks a property, with the exact witness.
 
-use playground_core::protocols::partition::writes::Writes;
-use playground_core::protocols::partition::{Part, Partition};
 use playground_engine::mutation::Mutant;
+use playground_replication::partition::writes::Writes;
+use playground_replication::partition::{Part, Partition};
 
 #[test]
 fn a_server_that_clears_its_copy_breaks_nothing_vanishes_under_every_policy() {

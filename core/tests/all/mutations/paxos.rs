@@ -1,7 +1,7 @@
 //! Clauses of properties that no twin breaks: each fails once a node's state is corrupted.
 
-use playground_core::protocols::paxos::message::Word;
-use playground_core::protocols::paxos::{Agent, Paxos};
+use playground_consensus::paxos::message::Word;
+use playground_consensus::paxos::{Agent, Paxos};
 use playground_engine::mutation::Mutant;
 
 #[test]

@@ -1,9 +1,9 @@
 //! Clauses of properties that no twin breaks: each fails once a node's state is corrupted.
 
 use super::assert_adding_twice_is_caught;
-use playground_core::protocols::pbft::Pbft;
-use playground_core::protocols::pbft::machine::Call;
-use playground_core::protocols::pbft::state::Node;
+use playground_byzantine::pbft::Pbft;
+use playground_byzantine::pbft::machine::Call;
+use playground_byzantine::pbft::state::Node;
 
 #[test]
 fn a_command_that_takes_effect_twice_is_not_linearizable() {

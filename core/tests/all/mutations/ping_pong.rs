@@ -1,6 +1,6 @@
 //! A corrupted state breaks a property, with the exact witness.
 
-use playground_core::protocols::ping_pong::PingPong;
+use playground_coordination::ping_pong::PingPong;
 use playground_engine::mutation::Mutant;
 
 #[test]

@@ -1,8 +1,8 @@
 //! Each property can fail: a corrupted state breaks it, with the exact witness.
 
-use playground_core::protocols::primary_backup::state::Server;
-use playground_core::protocols::primary_backup::{Node, PrimaryBackup};
 use playground_engine::mutation::Mutant;
+use playground_replication::primary_backup::state::Server;
+use playground_replication::primary_backup::{Node, PrimaryBackup};
 
 /// Corrupts a server after all three servers have logged one write. Returns the broken properties.
 fn corrupted(name: &str, change: fn(&mut Server)) -> Vec<String> {

@@ -1,8 +1,8 @@
 //! Each property can fail: a corrupted state breaks it, with the exact witness.
 
-use playground_core::protocols::quorum::state::Held;
-use playground_core::protocols::quorum::{Part, Quorum};
 use playground_engine::mutation::Mutant;
+use playground_replication::quorum::state::Held;
+use playground_replication::quorum::{Part, Quorum};
 
 fn erase(part: &mut Part) {
     let Part::Replica(replica) = part else { panic!("not a replica") };

@@ -1,9 +1,9 @@
 //! Clauses of properties that no twin breaks: each fails once a node's state is corrupted.
 
 use super::assert_adding_twice_is_caught;
-use playground_core::protocols::raft::Raft;
-use playground_core::protocols::raft::machine::Call;
-use playground_core::protocols::raft::state::Node;
+use playground_consensus::raft::Raft;
+use playground_consensus::raft::machine::Call;
+use playground_consensus::raft::state::Node;
 use playground_core::toolkit::log::Log;
 use playground_engine::mutation::Mutant;
 

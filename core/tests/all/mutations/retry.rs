@@ -1,6 +1,6 @@
 //! A corrupted state breaks the clauses of properties that no twin breaks, and the checks do not depend on a twin's code.
 
-use playground_core::protocols::retry::{Part, Retry};
+use playground_coordination::retry::{Part, Retry};
 use playground_core::toolkit::keys::Keys;
 use playground_engine::mutation::Mutant;
 

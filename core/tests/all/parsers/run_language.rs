@@ -1,10 +1,11 @@
 //! Property tests of the run language.
 
 use super::{arbitrary_text, command, config, mutated, mutations, number};
+use all_systems::{find, open};
 use playground_core::action::{CLOCK_SPEED_MAX_PERCENT, Command};
 use playground_core::recipe::Recipe;
-use playground_core::registry::{catalogue, find, open};
-use playground_core::script::{Script, write};
+use playground_core::registry::catalogue;
+use playground_core::script::write;
 use playground_core::session::Session;
 use playground_core::view::Lens;
 use proptest::collection::vec;
@@ -106,7 +107,7 @@ fn text_of(recipe: &Recipe, opens_at: u64) -> String {
 /// Checks that a text either parses, or gets an error whose position is in the text. It is not played: a changed digit can make a
 /// run take millions of steps.
 fn check_text(text: &str) -> Result<(), TestCaseError> {
-    if let Err(error) = Script::parse(text) {
+    if let Err(error) = all_systems::parse(text) {
         let lines = 1..=text.split(['\n', '\r']).count();
         let columns = 1..=text.split('\n').map(|line| line.chars().count() + 1).max().unwrap_or(1);
         prop_assert!(lines.contains(&(error.line as usize)), "{error}, in\n{text}");
@@ -118,7 +119,7 @@ fn check_text(text: &str) -> Result<(), TestCaseError> {
 
 #[test]
 fn the_handwritten_run_is_valid() {
-    assert_eq!(Script::parse(HANDWRITTEN).and_then(|script| script.play()).err(), None);
+    assert_eq!(all_systems::parse(HANDWRITTEN).and_then(|script| script.play()).err(), None);
 }
 
 proptest! {
@@ -128,7 +129,7 @@ proptest! {
     fn a_run_written_as_text_plays_to_the_same_recipe(recipe in run(), opens_at in any::<Index>()) {
         let opens_at = opens_at.index(recipe.length as usize + 1) as u64;
         let text = text_of(&recipe, opens_at);
-        let played = Script::parse(&text).and_then(|script| script.play());
+        let played = all_systems::parse(&text).and_then(|script| script.play());
         let played = played.map_err(|error| TestCaseError::fail(format!("{error}, in\n{text}")))?;
         prop_assert_eq!(played.session.recipe(), with_speeds_clamped(recipe), "{}", text);
         prop_assert_eq!(played.opens_at, opens_at, "{}", text);

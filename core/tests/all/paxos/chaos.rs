@@ -3,8 +3,8 @@
 //! and once all is healed what was proposed is decided and learned.
 
 use crate::support::{run_clean, seeds};
+use all_systems::find;
 use playground_core::chaos::{Plan, Report, run};
-use playground_core::registry::find;
 use playground_core::time::MS;
 
 /// Everybody may be down at once, and things happen at the pace of the protocol.

@@ -2,11 +2,11 @@
 //! and the number of distinct states is pinned. Each twin is caught by the same search.
 
 use crate::support::{LoopBound, recipe_with, search};
+use all_systems::open;
 use playground_core::action::Command;
 use playground_core::explore::{Bounds, Ending};
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
-use playground_core::registry::open;
 use playground_core::view::Lens;
 
 pub(crate) fn bounds(timers: u8, crashes: u8) -> Bounds {

@@ -1,11 +1,11 @@
 //! The properties fail on states that no run reaches.
 
 use crate::support::{observe, protocol_with};
+use playground_consensus::paxos::message::{Ballot, Proposal, Word};
+use playground_consensus::paxos::state::{AcceptorDisk, Phase, Proposer, Wish};
+use playground_consensus::paxos::{Agent, Paxos};
 use playground_core::id::{NodeId, OperationId};
 use playground_core::protocol::{Cast, Cell, Nodes, Protocol, Role};
-use playground_core::protocols::paxos::message::{Ballot, Proposal, Word};
-use playground_core::protocols::paxos::state::{AcceptorDisk, Phase, Proposer, Wish};
-use playground_core::protocols::paxos::{Agent, Paxos};
 use playground_core::toolkit::role_set::RoleSet;
 
 /// A test cluster of one proposer and three acceptors. Each method that changes a node returns the properties that are then violated.

@@ -1,12 +1,12 @@
 //! The scenarios of Paxos: each plays, and ends as its caption says.
 
 use crate::support::{self, Play, broken, open_with, recipe_with};
+use all_systems::{find, open};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::kernel::LinkProfile;
 use playground_core::linearizability::{Checker, ModelKind, Spec, Verdict};
 use playground_core::measure::Milli;
-use playground_core::registry::{find, open};
 use playground_core::scenario::Director;
 use playground_core::time::MS;
 use playground_core::timeline::Refusal;

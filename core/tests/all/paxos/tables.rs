@@ -4,12 +4,12 @@
 //! To update the results, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all paxos::tables`.
 
 use crate::support::check_table;
+use playground_consensus::paxos::Paxos;
+use playground_consensus::paxos::message::{Ballot, Proposal, Word};
+use playground_consensus::paxos::state::{AcceptorDisk, Choice, choice};
 use playground_core::id::NodeId;
 use playground_core::param::{Choice as _, Params};
 use playground_core::protocol::Protocol;
-use playground_core::protocols::paxos::Paxos;
-use playground_core::protocols::paxos::message::{Ballot, Proposal, Word};
-use playground_core::protocols::paxos::state::{AcceptorDisk, Choice, choice};
 use playground_core::value::Say;
 
 #[test]

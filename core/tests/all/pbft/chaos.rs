@@ -3,8 +3,8 @@
 //! is answered and all correct replicas agree, while the liars go on lying.
 
 use crate::support::{self, run_clean};
+use all_systems::find;
 use playground_core::chaos::{self, Plan, Report};
-use playground_core::registry::find;
 use playground_core::time::MS;
 
 /// Returns the seeds for the test numbered `kind`. The ranges for different numbers do not overlap.

@@ -4,11 +4,11 @@
 // Node's own wasm memory gives out under states by the hundred thousand, so these run natively only.
 
 use crate::support::explored;
+use all_systems::open;
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::explore::{Bounds, Ending};
 use playground_core::id::NodeId;
 use playground_core::recipe::Recipe;
-use playground_core::registry::open;
 use playground_core::scenario::Director;
 use playground_core::session::Session;
 use playground_core::view::Lens;

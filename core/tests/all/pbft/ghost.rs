@@ -1,11 +1,11 @@
 //! Tests PBFT's properties on constructed states that no run reaches.
 
 use crate::support::{observe, protocol_with};
+use playground_byzantine::pbft::machine::{Call, Machine};
+use playground_byzantine::pbft::state::{Disk, ReplicaDisk};
+use playground_byzantine::pbft::{Ghost, Pbft};
 use playground_core::id::NodeId;
 use playground_core::protocol::{Cell, Nodes};
-use playground_core::protocols::pbft::machine::{Call, Machine};
-use playground_core::protocols::pbft::state::{Disk, ReplicaDisk};
-use playground_core::protocols::pbft::{Ghost, Pbft};
 
 /// Returns three crashed replicas. Replica `i` has a snapshot at sequence number 8 in which key 0 holds `values[i]`.
 fn with_states(values: [u32; 3]) -> Nodes<Pbft> {

@@ -2,12 +2,12 @@
 
 use super::frames::{broken, certificates, registers};
 use crate::support::{LoopBound, fact, measure_of, open_with, recipe_with};
+use all_systems::open;
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
 use playground_core::kernel::LinkProfile;
 use playground_core::measure::Milli;
 use playground_core::recipe::Recipe;
-use playground_core::registry::open;
 use playground_core::scenario::Director;
 use playground_core::time::{MS, Time};
 use playground_core::trace::MarkKind;

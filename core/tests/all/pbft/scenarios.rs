@@ -2,9 +2,9 @@
 
 use super::frames::{broken, cells, certificates, log, registers};
 use crate::support::{Play, fact, open_with};
+use all_systems::find;
 use playground_core::id::NodeId;
 use playground_core::measure::Milli;
-use playground_core::registry::{find, measure};
 use playground_core::scenario::Director;
 use playground_core::time::{MS, Time};
 use playground_core::trace::MarkKind;
@@ -21,7 +21,7 @@ fn a_request_without_faults_takes_as_many_messages_as_the_formula_says() {
         let client = NodeId(n as u16);
         Director::new(&mut *session).operate(client, 0, &[0, 5, 0]);
         session.run_until(Time(200 * MS), 1_000_000);
-        let measures = measure(&*session).unwrap();
+        let measures = session.measures();
         assert_eq!(measures.sent.iter().sum::<u64>(), 2 * n * n - n + 1, "{n} replicas");
         let value = measures.values.iter().find(|value| value.id == "messages-per-request").unwrap();
         let formula = Some(Milli::whole(2 * n * n - n + 1));

@@ -1,8 +1,8 @@
 //! Signatures and digests.
 
+use playground_byzantine::pbft::machine::{Call, Machine, digest_of_state};
+use playground_byzantine::pbft::signing::{Digest, Keys, Signed, Wire};
 use playground_core::id::NodeId;
-use playground_core::protocols::pbft::machine::{Call, Machine, digest_of_state};
-use playground_core::protocols::pbft::signing::{Digest, Keys, Signed, Wire};
 
 #[derive(Debug)]
 struct Text(&'static str);

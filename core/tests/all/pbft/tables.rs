@@ -4,15 +4,15 @@
 //! To update the results, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all pbft::tables`.
 
 use crate::support::{check_table, number, protocol_with};
-use playground_core::id::NodeId;
-use playground_core::protocol::Protocol;
-use playground_core::protocols::pbft::Pbft;
-use playground_core::protocols::pbft::machine::Call;
-use playground_core::protocols::pbft::message::{
+use playground_byzantine::pbft::Pbft;
+use playground_byzantine::pbft::machine::Call;
+use playground_byzantine::pbft::message::{
     Checkpoint, NewView, Phase, PrePrepare, PreparedCert, Proposal, Request, ViewChange, Vote, digest_of,
 };
-use playground_core::protocols::pbft::signing::{Digest, Keys, Signed};
-use playground_core::protocols::pbft::state::{ReplicaDisk, Seq, Slot, View};
+use playground_byzantine::pbft::signing::{Digest, Keys, Signed};
+use playground_byzantine::pbft::state::{ReplicaDisk, Seq, Slot, View};
+use playground_core::id::NodeId;
+use playground_core::protocol::Protocol;
 use std::sync::{Arc, LazyLock};
 
 const SEED: u64 = 1;

@@ -1,17 +1,16 @@
 //! Raft under chaos: crashes, cuts, losses, copies, drift and impatient timers, for thousands of seeds. No property of
 //! the correct protocol breaks, and once all is healed the cluster agrees and goes on.
 
-use crate::support::seeds;
 use crate::support::storm::Storm;
-use crate::support::{LoopBound, run_clean};
+use crate::support::{LoopBound, run_clean, seeds};
+use all_systems::open;
+use playground_consensus::raft::Raft;
+use playground_consensus::raft::state::{Node, Role, Server};
 use playground_core::action::Command;
 use playground_core::chaos::Plan;
 use playground_core::id::NodeId;
 use playground_core::protocol::Protocol;
-use playground_core::protocols::raft::Raft;
-use playground_core::protocols::raft::state::{Node, Role, Server};
 use playground_core::recipe::Recipe;
-use playground_core::registry::{measure, open};
 use playground_core::time::{MS, S};
 use playground_core::view::OperationView;
 use std::collections::BTreeSet;
@@ -156,7 +155,7 @@ fn steered(recipe: &Recipe) -> [u64; 3] {
     };
     let changes = session.operations().iter().filter(is_change).count() as u64;
     let kind = |name| session.meta().messages.iter().position(|kind| kind.name == name).unwrap();
-    let sent = measure(&*session).unwrap().sent;
+    let sent = session.measures().sent;
     [changes, sent[kind("TimeoutNow")], sent[kind("InstallSnapshot")]]
 }
 

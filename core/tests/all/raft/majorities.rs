@@ -1,8 +1,8 @@
 //! Which sets of servers are a majority, and which index a majority has.
 
+use playground_consensus::raft::majority_match;
+use playground_consensus::raft::state::{Config, Index, Progress, ServerSet};
 use playground_core::id::NodeId;
-use playground_core::protocols::raft::majority_match;
-use playground_core::protocols::raft::state::{Config, Index, Progress, ServerSet};
 
 fn set(numbers: &[u16]) -> ServerSet {
     numbers.iter().fold(ServerSet::default(), |set, number| set.with(NodeId(number - 1)))

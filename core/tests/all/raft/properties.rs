@@ -1,14 +1,14 @@
 //! The properties of logs fail on states that no run reaches.
 
 use crate::support::protocol_with;
-use playground_core::id::NodeId;
-use playground_core::protocol::{Cell, Nodes, Protocol, Verdict};
-use playground_core::protocols::raft::machine::{Call, Machine};
-use playground_core::protocols::raft::message::{Command, Entry};
-use playground_core::protocols::raft::state::{
+use playground_consensus::raft::machine::{Call, Machine};
+use playground_consensus::raft::message::{Command, Entry};
+use playground_consensus::raft::state::{
     Config, Disk, Leader, Node, ReadState, Role, Server, ServerDisk, ServerSet, Term, Votes,
 };
-use playground_core::protocols::raft::{Ghost, Raft};
+use playground_consensus::raft::{Ghost, Raft};
+use playground_core::id::NodeId;
+use playground_core::protocol::{Cell, Nodes, Protocol, Verdict};
 use playground_core::toolkit::log::Log;
 
 const N1: NodeId = NodeId(0);

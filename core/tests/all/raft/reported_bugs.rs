@@ -1,7 +1,7 @@
 //! The faulty variants that are modelled on bug reports: a search finds each failure, and only with the variant on.
 
 use crate::support::{Play, broken, fact, recipe_of};
-use playground_core::registry::find;
+use all_systems::find;
 use playground_core::search::{FindQuery, FindVerdict, Finder};
 use playground_core::view::Lens;
 

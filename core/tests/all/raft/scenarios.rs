@@ -1,8 +1,8 @@
 //! The scenarios of Raft: each plays, and ends as its caption says. The logs of Figures 7 and 8 are the paper's.
 
 use crate::support::{Play, broken, log, role};
+use all_systems::find;
 use playground_core::id::NodeId;
-use playground_core::registry::find;
 use playground_core::trace::MarkKind;
 use playground_core::view::{Answer, CellState, Frame, Lens, Panel, QuorumView, Threshold};
 

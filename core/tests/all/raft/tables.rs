@@ -4,9 +4,9 @@
 //! To update the results, run `UPDATE_EXPECT=1 cargo test -p playground-core-tests --test all raft::tables`.
 
 use crate::support::{check_table, number};
+use playground_consensus::raft::message::{Command, Entry, RequestVote};
+use playground_consensus::raft::state::{Consistency, ServerDisk, Term, VoteVerdict};
 use playground_core::id::NodeId;
-use playground_core::protocols::raft::message::{Command, Entry, RequestVote};
-use playground_core::protocols::raft::state::{Consistency, ServerDisk, Term, VoteVerdict};
 use playground_core::toolkit::log::Log;
 
 #[test]

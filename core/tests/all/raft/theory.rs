@@ -3,11 +3,11 @@
 //! c = s − ⌊n / 2⌋ + 1.
 
 use crate::support::{LoopBound, measure_of, recipe_with};
+use all_systems::open;
 use playground_core::action::Command;
 use playground_core::kernel::{Latency, LinkProfile, Shape};
 use playground_core::measure::Milli;
 use playground_core::recipe::Recipe;
-use playground_core::registry::open;
 use playground_core::time::{MS, S, Time};
 use playground_core::view::{Lens, Rank};
 

@@ -3,11 +3,11 @@
 use crate::support::storm::Storm;
 use crate::support::{Chance, open_text, seeds};
 use expect_test::expect;
+use playground_consensus::raft::Raft;
+use playground_consensus::raft::message::Msg;
+use playground_consensus::raft::state::{Node, Role, Server, Timer};
 use playground_core::action::Command;
 use playground_core::id::NodeId;
-use playground_core::protocols::raft::Raft;
-use playground_core::protocols::raft::message::Msg;
-use playground_core::protocols::raft::state::{Node, Role, Server, Timer};
 use playground_core::world::World;
 use playground_exercise::given::raft::{Fate, Logs, read};
 use std::collections::{BTreeMap, BTreeSet};

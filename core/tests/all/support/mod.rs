@@ -5,13 +5,11 @@ mod chance;
 mod dice;
 mod folders;
 mod play;
-#[path = "../../released/protocols/probe.rs"]
 pub(crate) mod probe;
 mod properties;
 mod runs;
 pub(crate) mod storm;
 mod table;
-#[path = "../../released/protocols/two_phase.rs"]
 pub(crate) mod two_phase;
 
 pub(crate) use bound::LoopBound;
@@ -44,7 +42,6 @@ pub(crate) fn seeds(few: u64) -> std::ops::Range<u64> {
 
 /// The systems that are programs.
 pub(crate) fn built_in_programs() -> impl Iterator<Item = &'static Entry> {
-    playground_quickjs::install();
     playground_quickjs::catalogue(&[]).all()
 }
 

@@ -1,8 +1,9 @@
 //! Reads the frames and explanations of a consensus protocol's scenario.
 
 use super::measure_of;
+use all_systems::find;
 use playground_core::measure::Milli;
-use playground_core::registry::{Opened, find};
+use playground_core::registry::Opened;
 use playground_core::session::Session;
 use playground_core::trace::MarkKind;
 use playground_core::view::{Frame, Lens, LogView, Panel, StepView, WhyView};

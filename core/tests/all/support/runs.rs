@@ -1,10 +1,10 @@
 //! Opens and explores runs. Each function panics if the run is invalid.
 
+use all_systems::{explore, find, open};
 use playground_core::chaos::{self, Plan, Report};
-use playground_core::explore::{Bounds, Counterexample, Exploration, Job, Progress, explore};
+use playground_core::explore::{Bounds, Counterexample, Exploration, Job, Progress};
 use playground_core::recipe::Recipe;
-use playground_core::registry::{Entry, find, measure, open};
-use playground_core::script::Script;
+use playground_core::registry::Entry;
 use playground_core::session::Session;
 use playground_core::time::Time;
 use playground_core::view::{Lens, MeasureView};
@@ -27,7 +27,7 @@ pub(crate) fn recipe_of(text: &str) -> Recipe {
 
 /// Plays the run-language script `text`, and returns the session positioned at the step that a user would see first.
 pub(crate) fn open_text(text: &str) -> Box<dyn Session> {
-    Script::parse(text).unwrap().play().unwrap().session
+    all_systems::parse(text).unwrap().play().unwrap().session
 }
 
 /// Plays the run-language script `text`, and returns the session positioned at its last step.
@@ -56,7 +56,7 @@ pub(crate) fn scenario_at_end(slug: &str, id: &str) -> Box<dyn Session> {
 
 /// Returns a measure at the session's current step.
 pub(crate) fn measure_of(session: &dyn Session, id: &str) -> MeasureView {
-    let values = measure(session).unwrap().values;
+    let values = session.measures().values;
     values.into_iter().find(|value| value.id == id).unwrap_or_else(|| panic!("there is no measure {id}"))
 }
 

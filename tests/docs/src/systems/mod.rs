@@ -25,7 +25,6 @@ const EXAMPLE: &str = "ping-pong";
 
 #[test]
 fn the_pages_of_the_systems_match_the_catalogue() {
-    playground_quickjs::install();
     let systems = || {
         playground_quickjs::catalogue(registry::catalogue()).all().filter(|entry| entry.meta.slug != EXAMPLE)
     };

@@ -38,7 +38,8 @@ pub(super) fn MessageDetails(MessageDetailsProps { scene, id }: &MessageDetailsP
     let subtitle = if has_type { format!("{kind} {id}") } else { id.to_string() };
     // A rule does not say which message it explains, so all reasons of the sending step are shown.
     let sending_step = scene.session.borrow_mut().steps(message.sent_step..message.sent_step + 1).pop();
-    let reasons = sending_step.as_ref().map_or_else(Vec::new, |step| step.shown_whys(scene.meta.slug));
+    let reasons =
+        sending_step.as_ref().map_or_else(Vec::new, |step| step.shown_whys(scene.meta.is_built_in_program()));
     html! {
         <DetailsCard {title} {subtitle}>
             <p>{ format!("{from} → {to}, sent at {}. {}", message.sent_at, describe_fate(scene, &message)) }</p>

@@ -36,7 +36,7 @@ pub(super) fn StepDetails(props: &StepDetailsProps) -> Html {
                         { cause_button(dispatcher, cause) }
                     }
                 </div>
-                { step.shown_whys(scene.meta.slug).iter().map(|why| reason(why, scene)).collect::<Html>() }
+                { step.shown_whys(scene.meta.is_built_in_program()).iter().map(|why| reason(why, scene)).collect::<Html>() }
             } else {
                 <p>{ "The run has not reached this step." }</p>
             }

@@ -3,9 +3,9 @@
 use super::text::Played;
 use crate::navigation::fragment::with_step;
 use crate::protocols;
-use playground_engine::internal::{RunText, clients_param};
+use playground_engine::internal::clients_param;
 use playground_engine::recipe::{LINK_CHARS_MAX, Recipe};
-use playground_engine::script::ScriptError;
+use playground_engine::script::{RunText, ScriptError};
 
 const KEYWORD: &str = "schedule ";
 
@@ -13,7 +13,7 @@ const KEYWORD: &str = "schedule ";
 pub(super) fn play(mut start: Recipe, schedule: &str) -> Result<Played, String> {
     let entry = protocols::find(&start.protocol).map_err(|error| error.to_string())?;
     let text = format!("protocol {}\n{KEYWORD}{schedule}\nopen here", start.protocol);
-    let mut parsed = RunText::parse(&protocols::find, &text, Some(start.clone()));
+    let mut parsed = RunText::parse(&protocols::catalogue(), &text, Some(start.clone()));
     if let Some(clients) = clients_param(entry.meta) {
         for count in clients.default_value() + 1..=clients.bounds().1 {
             if parsed.is_ok() {
@@ -21,7 +21,7 @@ pub(super) fn play(mut start: Recipe, schedule: &str) -> Result<Played, String> 
             }
             start.params.retain(|(id, _)| id != clients.id);
             start.params.insert(0, (clients.id.into(), count));
-            parsed = RunText::parse(&protocols::find, &text, Some(start.clone()));
+            parsed = RunText::parse(&protocols::catalogue(), &text, Some(start.clone()));
         }
     }
     let (opened, notes, _) = parsed.and_then(|run| run.play_with_notes(&mut |_| ())).map_err(describe)?;

@@ -4,9 +4,8 @@ use super::link::session_of;
 use crate::navigation::TextError;
 use crate::navigation::fragment::{self, with_step};
 use crate::protocols;
-use playground_engine::internal::RunText;
 use playground_engine::recipe::LINK_CHARS_MAX;
-use playground_engine::script::{self, Aliases};
+use playground_engine::script::{self, Aliases, RunText};
 use playground_engine::session::Session;
 use playground_service::address::Target;
 use serde::{Deserialize, Serialize};
@@ -71,7 +70,7 @@ pub(super) fn play(text: &str, on_progress: &mut dyn FnMut((u64, String))) -> Re
             on_progress((step, with_step(&session.recipe().to_link(), step)));
         }
     };
-    let script = RunText::parse(&protocols::find, text, None)?;
+    let script = RunText::parse(&protocols::catalogue(), text, None)?;
     let (opened, notes, aliases) = script.play_with_notes(&mut watch)?;
     let link = opened.session.recipe().to_link();
     if link.len() > LINK_CHARS_MAX {

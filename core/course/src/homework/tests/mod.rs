@@ -11,7 +11,6 @@ mod shapes;
 use super::{Answer, Assignment, Input, Plan, Refusal, Replayer, Results, Verdict};
 use crate::catalogue;
 use crate::lesson::check;
-use playground_core::script::Script;
 
 const EXAMPLE: &str = include_str!("../../../../../docs/examples/lost-write.md");
 /// The start of the example's task.
@@ -28,7 +27,7 @@ fn plan(markdown: &str, selected: Option<&str>, input: &Input) -> Result<Plan, R
 }
 
 fn link_of(text: &str) -> String {
-    Script::parse(text).unwrap().play().unwrap().session.recipe().to_link()
+    crate::catalogue().parse_script(text).unwrap().play().unwrap().session.recipe().to_link()
 }
 
 /// Returns the link of an answer that passes the example's task by losing this value.

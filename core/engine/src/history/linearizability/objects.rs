@@ -112,7 +112,7 @@ fn object_of(history: &History, spec: &Spec, key: Value, parts: &[Part<'_>]) -> 
             let reads_list =
                 |part: &Part<'_>| part.is_read() && matches!(part.answer, Answer::Ok(Value::List(_)));
             let (initial, appends_lists) = (initial.cloned(), parts.iter().any(reads_list));
-            let model = Register { kind: spec.model, initial, is_nil_unknown: false, appends_lists };
+            let model = Register { kind: spec.model, initial, appends_lists };
             builder.build_with(model, Plan::new)
         }
         ModelKind::Mutex | ModelKind::Semaphore => {

@@ -4,7 +4,6 @@ use crate::base::id::{NodeId, OperationId};
 use crate::toolkit::client_history::ClientSeen;
 use crate::toolkit::registers::{Answer, Call};
 use std::collections::VecDeque;
-use std::hash::{Hash, Hasher};
 
 /// A client.
 #[derive(Debug, Clone, Default, Hash)]
@@ -30,7 +29,7 @@ impl Client {
 }
 
 /// A submitted command that has no answer yet.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Pending {
     /// The operation that submitted it.
     pub operation: OperationId,
@@ -38,16 +37,6 @@ pub struct Pending {
     pub call: Call,
     /// The server to try first; `None` for the presumed leader.
     pub at: Option<NodeId>,
-}
-
-impl Hash for Pending {
-    /// Omits `at` if it is `None`, because released fingerprints depend on that.
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        (self.operation, self.call).hash(hasher);
-        if let Some(at) = self.at {
-            at.hash(hasher);
-        }
-    }
 }
 
 /// A command and its answer.

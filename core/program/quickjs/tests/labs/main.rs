@@ -124,7 +124,6 @@ fn test(source: &str, stages: &[Stage]) -> Report {
 }
 
 fn test_with_seed(source: &str, stages: &[Stage], seed: u64) -> Report {
-    playground_quickjs::install();
     let mut task = TestLab::start(
         playground_quickjs::catalogue(&[]),
         Request { source: source.into(), stages: stages.to_vec(), seed },

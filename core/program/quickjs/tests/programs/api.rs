@@ -1,10 +1,10 @@
 //! What handlers can do, and what the engine makes of it.
 
 use super::*;
+use all_systems::{explore, tell};
 use expect_test::expect;
-use playground_core::explore::{Bounds, Ending, explore};
-use playground_core::registry;
-use playground_core::script::{Predicate, tell};
+use playground_core::explore::{Bounds, Ending};
+use playground_core::script::Predicate;
 use playground_core::search::{FindQuery, FindVerdict, Finder, NoProof};
 use playground_core::view::Lens;
 
@@ -72,7 +72,7 @@ fn parameters_and_prefixes_reach_the_handlers() {
     let source = "export default { nodes: { t: 1, p: 3 }, params: { waitMs: 5, fast: false, mode: ['a', 'b'] }, state: { x: 0 },
         start(node) { node.state.x = [node.peers, node.params] } }";
     let recipe = Recipe { params: vec![("n".into(), 2), ("mode".into(), 1)], ..start(source) };
-    let frame = registry::open(&recipe).unwrap().frame(&Lens::default());
+    let frame = all_systems::open(&recipe).unwrap().frame(&Lens::default());
     assert_eq!(frame.nodes[1].headline(), "[[t1, p2], {fast: false, mode: b, n: 2, waitMs: 5}]");
 }
 
@@ -138,7 +138,7 @@ fn a_search_that_meets_an_error_or_reads_a_field_proves_nothing() {
         let property = "nodes: 1, sometimes: { large: ([{ state }]) => state.x.valueOf() > 8 },";
         let start = start(&edited(&with_handler("", body), "nodes: 1,", property));
         let query = FindQuery { faults: 0, timers: 1, runs: 0, ..FindQuery::new(condition) };
-        let mut finder = Finder::new(registry::find(&start.protocol).unwrap(), &start, query).unwrap();
+        let mut finder = Finder::new(all_systems::find(&start.protocol).unwrap(), &start, query).unwrap();
         assert_eq!(finder.finish(), verdict, "{body}");
     }
 }

@@ -1,10 +1,10 @@
 //! Tests and searches of programs whose verdict depends on an assumption or on a bound.
 
 use crate::start;
+use all_systems::find;
 use expect_test::expect;
 use playground_core::action::Command;
 use playground_core::recipe::Recipe;
-use playground_core::registry::find;
 use playground_core::script::Aliases;
 use playground_core::search::{FaultKind, FindOptions, FindQuery, FindVerdict, Finder};
 use playground_service::Task;
@@ -159,7 +159,6 @@ fn only_a_search_for_a_broken_guarantee_keeps_to_an_assumption_outside_the_fault
 
 #[test]
 fn a_default_search_finds_that_one_lost_message_makes_the_generals_disagree() {
-    playground_quickjs::install();
     let report = answer(Recipe::new("two-generals"), "the generals disagree", &Bounds::default());
     let commands = report.found[0].recipe.commands.iter().map(|(_, command)| command);
     let faults = Vec::from_iter(commands.filter(|command| command.injects_fault()));
@@ -169,7 +168,6 @@ fn a_default_search_finds_that_one_lost_message_makes_the_generals_disagree() {
 
 #[test]
 fn a_search_for_a_failure_leaves_a_guarantees_condition_unless_the_property_must_be_broken() {
-    playground_quickjs::install();
     let is_found =
         |condition, bounds| !answer(Recipe::new("two-generals"), condition, &bounds).found.is_empty();
     assert!(is_found("agreement has failed", Bounds::default()));

@@ -1,8 +1,9 @@
 //! Sets and maps in states and messages.
 
 use super::*;
+use all_systems::tell;
 use expect_test::expect;
-use playground_core::script::{Predicate, tell};
+use playground_core::script::Predicate;
 use playground_program::spec;
 
 const SETS: &str = "export default { workload: 'broadcast', state: { seen: new Set() }, durable: ['seen'], faults: [], on: {

@@ -1,7 +1,7 @@
 //! The function `show.inspect`.
 
 use crate::{inspector_text, load, play, start};
-use playground_core::script::tell;
+use all_systems::tell;
 
 const PANELS: &str = "{ role: 'shard', panels: [
     { title: 'Lock', facts: { waiting: node.up, holder: node.state.holder, hidden: undefined, at: `${node.id}, step ${run.step}` } },

@@ -1,15 +1,14 @@
 //! The listed questions of all systems. They are tested here because some systems need the interpreter.
 
 use crate::catalogue;
+use all_systems::find;
 use playground_core::recipe::Recipe;
-use playground_core::registry::find;
 use playground_service::Task;
 use playground_service::find::{Bounds, Find, Report, Request, Verdict};
 use playground_service::questions::{Matches, list, named};
 use std::fmt::Write;
 
 fn slugs() -> impl Iterator<Item = &'static str> {
-    playground_quickjs::install();
     catalogue().all().map(|entry| entry.meta.slug)
 }
 
@@ -141,7 +140,6 @@ fn parts_that_may_be_about_different_transactions_get_no_yes() {
 
 #[test]
 fn every_theorem_answers_a_listed_question_before_the_search() {
-    playground_quickjs::install();
     for line in include_str!("../../../../service/questions/theorems.txt").lines() {
         let mut names = line.split_once(": ").unwrap().0.split(' ');
         let entry = find(names.next().unwrap()).unwrap();

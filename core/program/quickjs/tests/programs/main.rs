@@ -44,17 +44,14 @@ mod unbounded;
 mod witnesses;
 mod workloads;
 
+use all_systems::catalogue;
 use playground_core::recipe::Recipe;
-use playground_core::script::{Script, play_on};
+use playground_core::script::play_on;
 use playground_core::session::Session;
 use playground_core::view::{Kept, Lens, Panel};
 use playground_program::{Program, ProgramError};
 use playground_service::Task;
 use playground_service::check::{Check, RUNS_MIN, Report, Request};
-
-fn catalogue() -> playground_program::Catalogue {
-    playground_quickjs::catalogue(playground_core::registry::catalogue())
-}
 
 const ECHO: &str = include_str!("../../../../../docs/examples/echo.js");
 const BROADCAST: &str = include_str!("../../../../../docs/examples/broadcast.js");
@@ -64,7 +61,6 @@ const FLOOD: &str = include_str!("../../../../../docs/examples/flood.js");
 const RAFT: &str = include_str!("raft.js");
 
 fn load(source: &str) -> Result<&'static Program, ProgramError> {
-    playground_quickjs::install();
     catalogue().load(source)
 }
 
@@ -80,7 +76,7 @@ fn play(source: &str, lines: &str) -> Box<dyn Session> {
 
 /// Opens `recipe` and plays `lines`, which are run-language commands separated by `; `.
 fn play_from(recipe: &Recipe, lines: &str) -> Box<dyn Session> {
-    let mut session = playground_core::registry::open(recipe).unwrap();
+    let mut session = all_systems::open(recipe).unwrap();
     play_on(&mut *session, &lines.replace("; ", "\n")).unwrap_or_else(|error| panic!("{lines}: {error}"));
     session
 }
@@ -128,9 +124,8 @@ fn with_handler(top: &str, body: &str) -> String {
 
 /// Plays `text` to its end. `text` is a system's slug followed by run-language lines, all separated by `; `.
 fn play_system(text: &str) -> Box<dyn Session> {
-    playground_quickjs::install();
     let text = format!("protocol {}", text.replace("; ", "\n"));
-    let mut session = Script::parse(&text).unwrap().play().unwrap().session;
+    let mut session = all_systems::parse(&text).unwrap().play().unwrap().session;
     session.seek(session.length());
     session
 }

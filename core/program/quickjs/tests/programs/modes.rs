@@ -1,8 +1,8 @@
 //! Programs whose properties, variants and node names depend on their parameters.
 
 use crate::{failure, load, play, start};
+use all_systems::open;
 use playground_core::recipe::Recipe;
-use playground_core::registry::open;
 use playground_core::view::Lens;
 use playground_engine::internal::{Guarantee, guarantees};
 use playground_service::Task;
@@ -74,7 +74,6 @@ fn none_matches_both_null_and_the_word() {
 }
 
 fn guarantee(slug: &str, id: &str) -> Guarantee {
-    playground_quickjs::install();
     guarantees(crate::catalogue().find(slug).unwrap(), &[]).into_iter().find(|own| own.id == id).unwrap()
 }
 

@@ -75,7 +75,6 @@ fn broken_without_time(entry: &Entry, start: &Recipe) -> Option<String> {
 
 #[test]
 fn no_correct_system_breaks_a_property_in_any_mode() {
-    playground_quickjs::install();
     let mut broken = vec![];
     for entry in catalogue().all() {
         broken.extend(starts(entry).iter().filter_map(|start| broken_without_time(entry, start)));

@@ -1,8 +1,8 @@
 //! The key `operations`: verbs, words for arguments, and answers.
 
 use crate::{edited, load, play, start};
+use all_systems::tell;
 use playground_core::id::NodeId;
-use playground_core::script::tell;
 
 const STORE: &str = r#"export default {
   nodes: 1,

@@ -1,8 +1,8 @@
 //! Units, the user's own node numbers, refused combinations, and formulas without runs.
 
 use crate::{catalogue, edited, load, start};
+use all_systems::open;
 use playground_core::recipe::Recipe;
-use playground_core::registry::open;
 use playground_core::view::Lens;
 use playground_engine::param::node_numbers;
 use playground_program::form::ignored_params;

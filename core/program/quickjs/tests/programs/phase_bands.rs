@@ -1,7 +1,7 @@
 //! The bands that `show.phases` adds to the space-time diagram.
 
 use crate::{play, play_system};
-use playground_core::registry::find;
+use all_systems::find;
 use playground_core::view::MarkKind;
 
 #[test]

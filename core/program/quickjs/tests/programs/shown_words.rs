@@ -1,12 +1,12 @@
 //! Built-in programs are shown in words, and a run text accepts those words.
 
 use crate::{play, play_system};
-use playground_core::registry::find;
+use all_systems::find;
+use playground_core::registry::Systems as _;
 use playground_core::session::Session;
 use playground_core::view::Lens;
 use playground_course::side_by_side::Aligner;
 use playground_course::stops;
-use playground_engine::internal::{PROGRAM_NAMES, PROTOCOL_NAMES};
 
 fn last_title(session: &dyn Session) -> String {
     session.frame(&Lens::BARE).last.unwrap().title.plain()
@@ -46,7 +46,6 @@ fn a_program_of_the_user_keeps_its_identifiers() {
 
 #[test]
 fn a_described_value_of_a_parameter_can_be_typed() {
-    playground_quickjs::install();
     let params = |slug: &str| find(slug).unwrap().meta.params;
     for (slug, id, text) in
         [("partition", "policy", "every side"), ("crdt", "type", "OR-set"), ("chord", "spare", "none")]
@@ -54,7 +53,7 @@ fn a_described_value_of_a_parameter_can_be_typed() {
         let spec = params(slug).iter().find(|spec| spec.id == id).unwrap();
         assert_eq!(spec.describe(spec.default_value()), text);
     }
-    for spec in PROTOCOL_NAMES.iter().chain(PROGRAM_NAMES).flat_map(|(slug, _)| params(slug)) {
+    for spec in all_systems::catalogue().names().iter().flat_map(|(slug, _)| params(slug)) {
         let (min, max) = spec.bounds();
         for value in (min..max).take(10).chain([max]) {
             assert_eq!(spec.parse(&spec.describe(value)), Ok(value));
@@ -83,7 +82,6 @@ fn a_difference_in_state_names_the_value_of_the_inspector_that_the_event_changed
 
 #[test]
 fn a_stop_names_another_node_only_if_its_sentence_had_the_same_values() {
-    playground_quickjs::install();
     let mut checked = 0;
     for slug in ["pbft", "clocks", "snapshot", "broadcast", "byzantine-generals"] {
         let entry = find(slug).unwrap();

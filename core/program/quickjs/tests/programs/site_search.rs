@@ -28,7 +28,6 @@ fn describe(entry: &Entry) -> Value {
 
 #[test]
 fn the_search_of_the_site_knows_every_system_scenario_and_question() {
-    playground_quickjs::install();
     let systems =
         Value::from_iter(catalogue().all().filter(|entry| entry.meta.group != "Examples").map(describe));
     expect_file![FILE].assert_eq(&format!("{systems:#}\n"));

@@ -160,7 +160,6 @@ fn random_runs_break_nothing_in_any_mode() {
 /// Covers only a sample of the faulty variants. The `twins` benchmark searches for all of them.
 #[test]
 fn a_search_with_the_defaults_finds_these_faulty_variants_at_once() {
-    playground_quickjs::install();
     for (slug, id) in [
         ("transactions", "earlyUnlock"),
         ("spanner", "noCommitWait"),
@@ -184,7 +183,6 @@ fn a_search_with_the_defaults_finds_these_faulty_variants_at_once() {
 
 #[test]
 fn a_declared_name_stands_for_its_condition() {
-    playground_quickjs::install();
     let step = |condition: &str| {
         let mut session =
             crate::catalogue().find("nakamoto").unwrap().scenario("double-spend").unwrap().session;

@@ -21,12 +21,10 @@ fn source(slug: &str) -> String {
 }
 
 fn built_in() -> impl Iterator<Item = &'static Entry> {
-    playground_quickjs::install();
     playground_quickjs::catalogue(&[]).all()
 }
 
 fn recipe(slug: &str, params: &[(&str, u64)]) -> Recipe {
-    playground_quickjs::install();
     Recipe { params: params.iter().map(|(id, value)| ((*id).into(), *value)).collect(), ..Recipe::new(slug) }
 }
 

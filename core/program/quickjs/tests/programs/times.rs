@@ -1,8 +1,9 @@
 //! True time in properties, and faults of clocks in tests.
 
 use super::*;
+use all_systems::explore;
 use expect_test::expect;
-use playground_core::explore::{Bounds, explore};
+use playground_core::explore::Bounds;
 
 /// A single-node program that replies after 30 ms. Its property fails on purpose, to report the request time, reply time and current time.
 const SLOW: &str = "export default { nodes: 1, timed: true, requests: { ask: {} },

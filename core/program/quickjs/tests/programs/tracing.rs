@@ -175,7 +175,6 @@ fn a_long_run_has_its_last_steps_and_a_trace_can_go_beyond_its_recipe() {
 /// Also checks that tracing does not change a handler's result: if it did, that step's trace would contain no source lines.
 #[test]
 fn every_handler_of_the_built_in_systems_can_be_traced() {
-    playground_quickjs::install();
     for entry in playground_quickjs::catalogue(&[]).all() {
         let recipe = entry.scenario(entry.scenarios[0].id).unwrap().session.recipe();
         let steps = Trace::of(crate::catalogue(), &recipe, recipe.length).unwrap().steps;

@@ -80,7 +80,7 @@ fn wrong_programs_fail_at_the_last_step_of_their_run() {
     let sentences = sources.map(|source| {
         let Report { sentence, failure: found, .. } = test(&source);
         let found = found.unwrap_or_else(|| panic!("{sentence}\n{source}"));
-        let replayed = failure(&*playground_core::registry::open(&found.recipe).unwrap());
+        let replayed = failure(&*all_systems::open(&found.recipe).unwrap());
         assert_eq!(replayed, format!("{} at {}: {}", found.property, found.recipe.length, found.witness));
         sentence
     });
@@ -222,7 +222,7 @@ fn a_value_that_is_broadcast_twice_is_read_once() {
 fn shuffled_ids_have_no_order_and_replies_still_find_their_requests() {
     let source = edited(IDS, "{ node.reply", "{ node.log(msg.msg_id); node.reply");
     let run = Recipe { params: vec![("shuffled-ids".into(), 1)], ..start(&source) };
-    let mut session = playground_core::registry::open(&run).unwrap();
+    let mut session = all_systems::open(&run).unwrap();
     play_on(&mut *session, &"n1 generates\n".repeat(1_000)).unwrap();
     assert_eq!(failure(&*session), "");
     assert!(session.operations().iter().all(|own| own.returned.is_some()));

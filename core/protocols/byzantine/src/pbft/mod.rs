@@ -213,7 +213,6 @@ impl Protocol for Pbft {
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
     const GROUPS: [&'static [&'static str]; 2] = [&["normal-request", "checkpoint"], &[]];
     const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
-    const TALE: Option<&'static Tour> = Self::TOUR;
     type State = Node;
     type Msg = Msg;
     type Timer = Timer;

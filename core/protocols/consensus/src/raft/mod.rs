@@ -217,7 +217,6 @@ impl Protocol for Raft {
         ],
     ];
     const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
-    const TALE: Option<&'static Tour> = Self::TOUR;
     type State = Node;
     type Msg = Msg;
     type Timer = Timer;

@@ -178,7 +178,6 @@ impl Protocol for TwoPhaseCommit {
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
     const GROUPS: [&'static [&'static str]; 2] = [&["normal-case", "one-no"], &[]];
     const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
-    const TALE: Option<&'static Tour> = Self::TOUR;
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ASSUMPTIONS: &'static [Assumption<Self>] = assumptions::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;

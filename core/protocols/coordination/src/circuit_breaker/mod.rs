@@ -133,7 +133,6 @@ impl Protocol for CircuitBreaker {
     const EXACT_MEASURES: &'static [Exact] = playground_engine::toolkit::load::EXACT_MEASURES;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
     const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
-    const TALE: Option<&'static Tour> = Self::TOUR;
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;

@@ -61,7 +61,6 @@ impl Protocol for Clocks {
     const META: Meta = meta::META;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
     const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
-    const TALE: Option<&'static Tour> = Self::TOUR;
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;

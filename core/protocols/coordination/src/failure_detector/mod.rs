@@ -105,7 +105,6 @@ impl Protocol for FailureDetector {
     const EXACT_MEASURES: &'static [Exact] = measures::EXACT_MEASURES;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
     const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
-    const TALE: Option<&'static Tour> = Self::TOUR;
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;

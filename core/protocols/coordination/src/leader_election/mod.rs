@@ -167,7 +167,6 @@ impl Protocol for LeaderElection {
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
     const GROUPS: [&'static [&'static str]; 2] = [&["slow-clock", "bully", "ring"], &[]];
     const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
-    const TALE: Option<&'static Tour> = Self::TOUR;
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ASSUMPTIONS: &'static [Assumption<Self>] = assumptions::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;

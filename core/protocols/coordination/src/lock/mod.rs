@@ -104,7 +104,6 @@ impl Protocol for Lock {
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
     const GROUPS: [&'static [&'static str]; 2] = [&["late-writer", "turns", "deadlock"], &[]];
     const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
-    const TALE: Option<&'static Tour> = Self::TOUR;
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;

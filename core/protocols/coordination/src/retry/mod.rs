@@ -173,7 +173,6 @@ impl Protocol for Retry {
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
     const GROUPS: [&'static [&'static str]; 2] = [&["storm", "shedding", "budget"], &[]];
     const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
-    const TALE: Option<&'static Tour> = Self::TOUR;
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
     const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;

@@ -93,7 +93,6 @@ impl Protocol for Crdt {
     const GROUPS: [&'static [&'static str]; 2] =
         [&["shopping-list", "last-writer", "both-stay", "one-text"], &[]];
     const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
-    const TALE: Option<&'static Tour> = Self::TOUR;
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;

@@ -154,7 +154,6 @@ impl Protocol for Quorum {
     const GROUPS: [&'static [&'static str]; 2] =
         [&["one-in-common", "old-read", "how-old", "turned", "abd"], &[]];
     const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
-    const TALE: Option<&'static Tour> = Self::TOUR;
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
     const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
     const ALGORITHM_ASSUMPTIONS: &'static [&'static str] = &["abd-register"];

@@ -11,8 +11,6 @@ pub struct Register {
     pub kind: ModelKind,
     /// The initial value. `None` means nil.
     pub initial: Option<Value>,
-    /// Whether a read that returned nil is ignored.
-    pub is_nil_unknown: bool,
     /// Whether appending a string to nil starts a list, as in Jepsen's list-append, rather than a string.
     pub appends_lists: bool,
 }
@@ -102,7 +100,6 @@ impl Model for Register {
         let may_cas = self.kind != ModelKind::Register;
         Ok(Some(match asked.f {
             "read" | "get" | "r" => match asked.answer {
-                Answer::Ok(Value::Nil) if self.is_nil_unknown => return Ok(None),
                 Answer::Ok(value) => RegisterCall::Read(value.clone()),
                 _ => return Ok(None),
             },

@@ -11,7 +11,6 @@ fn assert_guard(run: &str, step: u64, text: &str, holds: bool) {
 /// Asserts the conditions of the first explanation of `step` in the scenario `run`.
 #[track_caller]
 fn assert_guards(run: &str, step: u64, expected: &[(&str, bool)]) {
-    playground_quickjs::install();
     let (slug, id) = run.split_once('/').unwrap();
     let mut session = catalogue().find(slug).unwrap().scenario(id).unwrap().session;
     session.seek(step);

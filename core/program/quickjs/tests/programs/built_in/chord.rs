@@ -34,7 +34,6 @@ fn a_lookup_takes_the_path_of_the_paper() {
 
 #[test]
 fn a_ring_that_cannot_exist_is_refused_with_advice() {
-    playground_quickjs::install();
     for (settings, advice) in [
         ("bits 3", "set bits to 6 or more, or give identifiers from 0 to 7"),
         (

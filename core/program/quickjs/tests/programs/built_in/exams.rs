@@ -1,7 +1,7 @@
 //! The premises and verdicts on which answers to exam questions depend.
 
 use crate::{play, play_system};
-use playground_core::script::tell;
+use all_systems::tell;
 use playground_core::search::FaultKind;
 use playground_service::Task;
 use playground_service::find::{Bounds, Find, Report, Request, Verdict};
@@ -27,7 +27,6 @@ fn allowing(kind: FaultKind) -> Bounds {
 
 /// Returns the output of the last line of `text`, which has the form that [`play_system`] takes.
 fn last_output(text: &str) -> String {
-    playground_quickjs::install();
     let told = tell(&format!("protocol {}", text.replace("; ", "\n"))).unwrap();
     let mut lines = Vec::from_iter(told.lines().rev().map_while(|line| line.strip_prefix("> ")));
     lines.reverse();

@@ -9,7 +9,6 @@ use playground_core::view::figure::grid::Look;
 
 /// Opens a scenario at its last step.
 fn scenario(id: &str) -> Box<dyn Session> {
-    playground_quickjs::install();
     let mut session = catalogue().find("nakamoto").unwrap().scenario(id).unwrap().session;
     session.seek(session.length());
     session

@@ -2,7 +2,7 @@
 
 use crate::{failure, inspected, play_system};
 use playground_core::id::NodeId;
-use playground_core::script::{Script, play_on};
+use playground_core::script::play_on;
 use playground_core::session::Session;
 use playground_core::view::figure::FigureBody;
 use playground_program::meter::Gauge;
@@ -200,7 +200,7 @@ fn a_named_schedule_may_follow_the_header() {
 #[test]
 fn a_text_with_more_operations_than_the_help_states_is_refused_before_it_is_played() {
     let mut session = play_system("transactions");
-    let parse = |lines: &str| Script::parse(&format!("protocol transactions\n{lines}")).err();
+    let parse = |lines: &str| all_systems::parse(&format!("protocol transactions\n{lines}")).err();
     assert_eq!(parse(&"r1(x) ".repeat(200)), None);
     assert_eq!(parse(&"r1(x)\n".repeat(201)).unwrap().line, 202);
     let error = play_on(&mut *session, &"r1(x) ".repeat(100_000)).unwrap_err();
@@ -273,9 +273,8 @@ fn a_schedule_is_classified_by_how_it_copes_with_aborts() {
 
 #[test]
 fn show_figure_prints_the_cycle_of_a_schedule() {
-    playground_quickjs::install();
     let text = "protocol transactions\nwith mode none\nr1(x) r2(x) w1(x) w2(x)\nshow figure";
-    let told = playground_core::script::tell(text).unwrap();
+    let told = all_systems::tell(text).unwrap();
     assert!(told.contains("> Precedence graph: who must come first\n"), "{told}");
     assert!(
         told.ends_with(">   Not conflict serializable if these all commit: T1a → T2a → T1a is a cycle.\n"),
@@ -330,18 +329,17 @@ fn any_letter_is_a_key_and_keeps_its_name() {
         anomalies(&*play_schedule("mode snapshot", "R1(A) R2(C) W1(C) W2(A) C1 C2")),
         "write-skew: T1a missed that T2a wrote A, and T2a missed that T1a wrote C"
     );
-    let told = playground_core::script::tell("protocol transactions\nW1(X)").unwrap();
+    let told = all_systems::tell("protocol transactions\nW1(X)").unwrap();
     assert!(told.contains("> note: keys ignore case, so X is shown as x\n"), "{told}");
     assert!(told.contains("s1->c1 DONE"), "{told}");
-    let told = playground_core::script::tell("protocol transactions\nr1(x) c1 w1(x)").unwrap();
+    let told = all_systems::tell("protocol transactions\nr1(x) c1 w1(x)").unwrap();
     assert!(told.contains("> note: T1 has already ended, so"), "{told}");
 }
 
 #[test]
 fn the_shards_name_the_doctors_except_in_a_typed_transaction() {
-    playground_quickjs::install();
     let text = "protocol transactions\nwith doctors on\nc1 leaves x\nsettle\nr2(x)";
-    let told = playground_core::script::tell(text).unwrap();
+    let told = all_systems::tell(text).unwrap();
     assert!(told.contains("s1 stores Alice off call for T1, and releases Alice's status"), "{told}");
     assert!(told.contains("s1 lets T2a read x = 0 under a shared lock"), "{told}");
 }

@@ -1,9 +1,0 @@
-//! `quorum sweep`, printing JSON on a terminal too. See `docs/command-line.md`.
-//!
-//! ```sh
-//! cargo run --release -q -p playground-core --example sweep -- --help
-//! ```
-
-fn main() -> std::process::ExitCode {
-    quorum_cli::example("sweep")
-}
