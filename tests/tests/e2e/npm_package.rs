@@ -13,6 +13,8 @@ use std::time::Duration;
 /// A run and its fingerprint. A `console` block of `docs/javascript.md` checks the pair natively.
 const LINK: &str = "v1.BHJhZnQBAW4DBwIEEQMAAgADEwUAGtnh";
 const FINGERPRINT: &str = "6cddd2f090eddfb4";
+/// The results of `api.js`, which `UPDATE_EXPECT=1` rewrites.
+const SNAPSHOT: &str = "api.test.js.snapshot";
 
 fn repository() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).with_file_name("")
@@ -64,16 +66,11 @@ fn run(command: &mut Command) -> Result<()> {
 #[test]
 #[ignore = "needs Node.js and the npm tarball: cargo xtask test"]
 fn node_runs_the_package_and_the_examples_of_its_manual() -> Result<()> {
-    run(node().args([
-        "--test",
-        "engine.test.js",
-        "errors.test.js",
-        "export.test.js",
-        "host-faults.test.js",
-        "manual.test.js",
-        "released.test.js",
-        "systems.test.js",
-    ]))
+    if std::env::var_os("UPDATE_EXPECT").is_some() {
+        run(node().args(["--test", "--test-update-snapshots", "api.test.js"]))?;
+        fs::copy(project().join(SNAPSHOT), repository().join("web/npm/tests").join(SNAPSHOT))?;
+    }
+    run(node().args(["--test", "*.test.js"]))
 }
 
 #[test]

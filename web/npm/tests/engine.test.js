@@ -159,11 +159,8 @@ test("a found run shortens to itself, and its likelihood has a jump with two con
   assert.deepEqual([kind, first.step], ["content", 39]);
 });
 
-test("older names are synonyms", () => {
-  const run = open("primary-backup/ok-and-lost");
-  assert.deepEqual(run.shrink(), run.shorten());
-  const played = (options) => start("raft").find("election-safety is broken", { maxStates: 0, ...options }).progress.runs;
-  assert.deepEqual([played({ randomRuns: 3 }), played({ runs: 3 })], [3, 3]);
+test("randomRuns sets the number of random runs", () => {
+  assert.equal(start("raft").find("election-safety is broken", { maxStates: 0, randomRuns: 3 }).progress.runs, 3);
 });
 
 test("a search can be cancelled, and then proves nothing", () => {

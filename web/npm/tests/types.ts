@@ -1,7 +1,8 @@
 // Only type-checked. Each `@ts-expect-error` fails if the types become looser.
 
 import { EngineError, Run, catalogue, checkHistory, init, open, start } from "quorum-playground";
-import type { Frame, NodeStatus, ShortenResult, ShrinkOptions, ShrinkProgress, ShrinkResult } from "quorum-playground";
+import type { Frame, NodeStatus, ShortenOptions, ShortenProgress, ShortenResult, Verdict } from "quorum-playground";
+import type { Program } from "quorum-playground/program";
 
 await init();
 const run: Run = start("raft", { seed: 1n, params: { n: 3, "pre-vote": true } });
@@ -15,8 +16,10 @@ export const limits: number[] = catalogue()
   .flatMap((protocol) => protocol.params)
   .map(({ values }) => (values.kind === "number" ? values.max : 0));
 export const foundSteps: number[] = run.find("two leaders", { randomRuns: 9 }).found.map((found) => found.step);
-const olderOptions: ShrinkOptions = { onProgress: (progress: ShrinkProgress) => progress.attempts < 9 };
-export const shortened: [ShortenResult, ShrinkResult] = [run.shrink(olderOptions), run.shorten(olderOptions)];
+const options: ShortenOptions = { onProgress: (progress: ShortenProgress) => progress.attempts < 9 };
+export const shortened: ShortenResult = run.shorten(options);
+export const symbols: Record<Verdict["status"], string> = { holds: "✓", "not-guaranteed": "?", broken: "✗" };
+export const echo: Program = { workload: "echo", on: { echo: (node, msg) => node.reply(msg, { echo: msg.echo }) } };
 export const pictures: Uint8Array[] = run.export("png", { picture: "space-time", steps: "key" }).files;
 
 // @ts-expect-error: there is no such format
@@ -43,3 +46,5 @@ run.anomalies().filter((anomaly) => anomaly.id === "split-brain");
 frame.lastStep.text;
 // @ts-expect-error: only a number has a maximum
 catalogue()[0]?.params[0]?.values.max;
+// @ts-expect-error: a node has no such action
+export const shout: Program = { on: { echo: (node, msg) => node.shout(msg) } };

@@ -41,9 +41,6 @@ pub struct FindOptions {
     /// Further random runs, beyond the bounds that are not given. The default is 30,000, or 0 with `randomRuns`.
     #[tsify(optional, type = "number")]
     wider_runs: Option<Whole<0, 1_000_000>>,
-    /// @deprecated Use `randomRuns`.
-    #[tsify(optional, type = "number")]
-    runs: Option<Whole<0, 1_000_000>>,
     /// Steps in one random run. The default is 1,000.
     #[tsify(optional, type = "number")]
     steps: Option<Whole<1, 100_000>>,
@@ -195,7 +192,7 @@ impl FindOptions {
             kinds: self.allow.as_ref().map(|faults| faults.iter().map(|fault| fault.kind()).collect()),
             operations: small(self.operations),
             timers: small(self.timers),
-            runs: self.random_runs.or(self.runs).map(|runs| runs.0 as u32),
+            runs: self.random_runs.map(|runs| runs.0 as u32),
             wider_runs: self.wider_runs.map(|runs| runs.0 as u32),
             steps: self.steps.map(|steps| steps.0),
             states: self.max_states.map(|states| states.0),

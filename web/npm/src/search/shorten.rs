@@ -62,18 +62,6 @@ pub struct ShortenResult {
     progress: ShortenProgress,
 }
 
-#[wasm_bindgen(typescript_custom_section)]
-const OLDER_NAMES: &str = "
-/** @deprecated Use `ShortenOptions`. */
-export interface ShrinkOptions extends ShortenOptions {}
-
-/** @deprecated Use `ShortenProgress`. */
-export interface ShrinkProgress extends ShortenProgress {}
-
-/** @deprecated Use `ShortenResult`. */
-export interface ShrinkResult extends ShortenResult {}
-";
-
 #[wasm_bindgen]
 impl Run {
     /// Removes actions from the whole run for as long as it still reaches its violation, its anomaly, or a condition.
@@ -96,11 +84,6 @@ impl Run {
             minimal: report.verdict == Verdict::Minimal,
             progress: progress(report.progress),
         })
-    }
-
-    /// @deprecated Use `shorten`.
-    pub fn shrink(&self, options: Option<Ts<ShortenOptions>>) -> Result<Ts<ShortenResult>> {
-        self.shorten(options)
     }
 }
 

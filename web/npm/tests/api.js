@@ -1,7 +1,7 @@
-// A program written against the package of commit `2f9cfc85`. It uses every export, method and option, and is never edited.
-// `released.test.js` compares what each part returns with `released-results.json`, and TypeScript checks it too.
+// A program that uses every export and method of the package. TypeScript checks it, and `api.test.js` compares what each part
+// returns with a snapshot.
 
-import { EngineError, Run, catalogue, checkHistory, init, open, start } from "quorum-playground";
+import { EngineError, Run, ask, catalogue, checkHistory, init, initPrograms, loadProgram, open, questions, start } from "quorum-playground";
 
 const LINK = "v1.BHJhZnQBAW4DBwIEEQMAAgADEwUAGtnh";
 const LOST = "an acknowledged write is lost";
@@ -13,6 +13,28 @@ const SKEWED = `{"process":1,"type":"invoke","f":"read","value":null,"time":30}
 {"process":1,"type":"ok","f":"read","value":1,"time":40}
 {"process":0,"type":"invoke","f":"write","value":1,"time":10}
 {"process":0,"type":"ok","f":"write","value":1,"time":20}`;
+/** A run of a program, with its source. */
+const WITH_SOURCE = "v1.E2pzLTFhN2EzNTkyZTc5ODQwM2IAAgQAEQEAAAEFAQIGAQMRAQAABE2OzQ6CMBCE7z7FpvEg4Sd6xeiTeKChCzTCFvsTNKTvbluI8bY7szP74XtW2oLAjrvRwnoAWJR-joqLGpgj-XJYSmFYERxjucUaVmiVI1vDGXySB7VEtZO908FnVk44SkJWwIBcxDGoKcS2iKIY6JFQp8oTKYEFTKbP4HaHuFUa5_FzClIRTmXAaY5rMqTw5T4moio157lvwGc7UovEtVRm49Im0DK6_D6aB_1vicpfv6ua";
+/** It forgets its count in a crash. */
+const UNIQUE_IDS = `export default {
+  workload: "unique-ids",
+  state: { count: 0 },
+  on: { generate: (node, msg) => node.reply(msg, { id: node.id + "-" + node.state.count++ }) },
+}`;
+const ECHO = `export default {
+  workload: "echo",
+  state: { count: 0 },
+  on: {
+    echo(node, msg) {
+      node.state.count++;
+      node.reply(msg, { echo: msg.echo });
+    },
+  },
+  questions: [
+    { id: "twice", question: "Can n1 echo twice?", condition: "count of n1 is 2", bounds: { faults: 0, operations: 2 }, yes: "It can." },
+    { id: "often", question: "Can n1 echo often?", condition: "count of n1 is 99", bounds: { randomRuns: 2, steps: 9, maxStates: 0 }, no: "No." },
+  ],
+}`;
 
 /**
  * Returns a history in which one process does these operations in turn, each as its function, argument and result.
@@ -22,7 +44,7 @@ const SKEWED = `{"process":1,"type":"invoke","f":"read","value":null,"time":30}
 const inTurn = (...operations) => operations.map(([f, given, got]) => `0 :invoke :${f} ${given}\n0 :ok :${f} ${got}\n`).join("");
 
 /** @param {Run} run */
-const position = (run) => [run.protocol, String(run.seed), run.currentStep, run.length, run.timeUs, run.link(), run.fingerprint()];
+const position = (run) => [run.protocol, String(run.seed), run.currentStep, run.length, run.timeUs];
 
 /** @param {string} address */
 function atEnd(address) {
@@ -56,6 +78,16 @@ function cancelled(search) {
   return { progress, result };
 }
 
+/**
+ * Returns an export with only the first bytes of each file, which name its format.
+ *
+ * @param {import("quorum-playground").ExportResult} result
+ */
+const outline = (result) => ({ ...result, files: result.files.map((file) => String.fromCharCode(...file.subarray(0, 4))) });
+
+/** @param {string} wanted */
+const system = (wanted) => initPrograms().then(() => catalogue().find(({ slug }) => slug === wanted));
+
 /** The parts whose results are fixed. */
 export const exact = {
   init: async () => [await init(), await init("unused.wasm"), await init(new Uint8Array())].map(String),
@@ -74,7 +106,8 @@ export const exact = {
     const moves = [run instanceof Run, run.seek(0), run.back(), run.step(), run.seek(30), run.back()];
     run.truncate();
     const played = [run.play("call the leader new\npause new"), run.holds("new is paused"), run.holds("election", { since: 26 })];
-    const results = [moves, played, position(run), run.text()];
+    const reopens = open(run.link()).fingerprint() === run.fingerprint();
+    const results = [moves, played, position(run), run.text(), reopens];
     run.free();
     return results;
   },
@@ -84,8 +117,9 @@ export const exact = {
     thrown(() => start("raft", { params: { n: 99 } })),
     thrown(() => start("raft").play("step\nfly")),
     thrown(() => start("raft").find("n9 is leader")),
-    thrown(() => start("raft").shrink()),
+    thrown(() => start("raft").shorten()),
     thrown(() => start("raft").likelihood()),
+    thrown(() => ask("raft", "no-such-question")),
     thrown(() => start("gossip").checkHistory()),
     thrown(() => checkHistory(STALE_READ, "queue")),
     thrown(() => {
@@ -109,6 +143,7 @@ export const exact = {
     const run = atEnd("primary-backup/ok-and-lost");
     return [run.operations(), run.history(), run.history({ format: "edn" }), run.history({ format: "jsonl" }), run.checkHistory()];
   },
+  unanswered: () => atEnd("two-phase-commit/worst-moment").unanswered(),
   checkHistory: () => [
     checkHistory(STALE_READ, "register", { maxSteps: 1000, onProgress: (steps) => steps < 1000 }),
     checkHistory(Uint8Array.from(STALE_READ, (letter) => letter.charCodeAt(0)), "cas-register"),
@@ -137,33 +172,69 @@ export const exact = {
   ],
   compare: () =>
     ["raft/figure-8-twin", "raft/figure-8", "raft/first-election"].map((other) => open("raft/figure-8").compare(open(other))),
-};
-
-/** The parts whose lists may gain items. */
-export const growing = {
+  initPrograms: async () => [
+    [await initPrograms(), await initPrograms("unused.wasm"), await initPrograms(new Uint8Array())].map(String),
+    ...[WITH_SOURCE, "snapshot/in-transit@5", "two-generals@5"].map((address) => position(open(address))),
+  ],
+  loadProgram: async () => {
+    const run = start(await loadProgram(UNIQUE_IDS), { params: { n: 2 } });
+    run.play("n1 generates\ncrash n1\nrestart n1\nn1 generates");
+    const mistake = await loadProgram("\nexport default { nodes 3 }").catch((error) => [error instanceof EngineError, error.line]);
+    return [position(run), position(open(run.link())), run.holds("valid-replies is broken"), mistake];
+  },
+  export: () => {
+    const run = open("two-phase-commit@5");
+    /** @type {import("quorum-playground").ExportProgress[]} */
+    const reports = [];
+    const results = [
+      run.export("svg"),
+      run.export("png", { picture: "topology", grey: true, width: 400, title: "" }),
+      run.export("pdf", { picture: "figure", steps: "key", from: 1, to: 2 }),
+      run.export("svg", { picture: "space-time", steps: "all", from: 3, to: 5, onProgress: (progress) => void reports.push(progress) }),
+      run.export("mermaid", { to: 2 }),
+      run.export("shiviz", { to: 2 }),
+      run.export("svg", { steps: "all", onProgress: () => false }),
+    ];
+    return [...results.map(outline), typeof reports[0]?.done, reports[0]?.total];
+  },
+  ownQuestions: async () => questions(await loadProgram(ECHO)),
+  storyNames: () => open("protocol raft\nwith n 3\nname n1 East\nfire East election timeout\nuntil East is leader").text(),
+  nodeNumbers: () => initPrograms().then(() => start("chord", { params: { nodes: "3, 19, 35" } }).frame().nodes.map(({ name }) => name)),
+  ownAnomalies: async () => {
+    await initPrograms();
+    const run = open("transactions/write-skew@26");
+    return run.allAnomalies().map(({ id, harmful, first, latest }) => ({ id, harmful, first: first.step, latest: latest.step }));
+  },
   catalogue: () => catalogue().filter(({ slug }) => slug === "primary-backup"),
-  slugs: () => catalogue().map(({ slug }) => slug),
   measures: () => open(LINK).measures(),
+  systems: () => initPrograms().then(() => catalogue().map(({ slug }) => slug)),
+  situations: () => catalogue().flatMap(({ situations }) => situations.filter(({ condition }) => condition === "there is a split vote")),
+  questions: () => questions("raft").map(({ id }) => id),
+  declaredAnomalies: async () => (await system("transactions"))?.allAnomalies.map(({ id, condition }) => ({ id, condition })),
+  noneValues: async () => (await system("chord"))?.params.filter(({ none }) => none !== undefined).map(({ id, none }) => ({ id, none })),
 };
 
-/** The parts that depend on a search's random draws or on its slices. They keep their shape and their verdict. */
+/** The parts that depend on a search's random draws or on its slices. Only their shape and their verdict are fixed. */
 export const searches = {
   randomRuns: () => start("paxos").explore({ order: "mixed", maxStates: 10, randomRuns: 2 }),
   exploreCancelled: () => cancelled((onProgress) => start("raft").explore({ onProgress })),
   found: () =>
     start("primary-backup", { params: { mode: "async" } })
-      .find(LOST, { faults: 1, allow: ["crash"], operations: 1, timers: 1, runs: 500, steps: 500, maxStates: 100, count: 1 }),
+      .find(LOST, { faults: 1, allow: ["crash"], operations: 1, timers: 1, randomRuns: 500, steps: 500, maxStates: 100, count: 1 }),
   notFound: () =>
     start("raft").find("election-safety is broken", {
       allow: ["crash", "cut", "pause", "drop", "delay", "copy", "clock", "byzantine"],
-      runs: 2,
+      randomRuns: 2,
       steps: 50,
       maxStates: 10,
     }),
-  impossible: () => start("two-phase-commit").find("all-or-none is broken", { faults: 0, operations: 0, timers: 1, runs: 2 }),
+  impossible: () => start("two-phase-commit").find("all-or-none is broken", { faults: 0, operations: 0, timers: 1, randomRuns: 2 }),
   findCancelled: () => cancelled((onProgress) => start("raft").find("election-safety is broken", { onProgress })),
-  shrink: () => [open("primary-backup/ok-and-lost").shrink(), open(LINK).shrink({ until: "n1 is crashed", atEnd: true })],
-  shrinkCancelled: () => cancelled((onProgress) => open("raft/figure-8-twin").shrink({ onProgress })),
+  shorten: () => [
+    open("primary-backup/ok-and-lost").shorten(),
+    open(LINK).shorten({ until: "n1 is crashed", atEnd: true, onProgress: () => true }),
+  ],
+  shortenCancelled: () => cancelled((onProgress) => open("raft/figure-8-twin").shorten({ onProgress })),
   likelihood: () => open("primary-backup/ok-and-lost").likelihood({ samples: 500 }),
   likelihoodOptions: () =>
     /** @type {const} */ (["all", "no-faults", "none"]).map((later) => {
@@ -172,4 +243,24 @@ export const searches = {
       return { ...open(LINK).likelihood(options), jump: null };
     }),
   likelihoodCancelled: () => cancelled((onProgress) => open(LINK).likelihood({ until: "n1 is crashed", later: "all", onProgress })),
+  test: async () => {
+    const run = start(await loadProgram(UNIQUE_IDS));
+    return [run.test({ runs: 3 }), run.test({ faults: ["crash"] }), run.test({ onProgress: ({ runs }) => runs < 1 })];
+  },
+  findOptions: () =>
+    ["there is a leader", "there are two leaders in one term"].map((condition) =>
+      start("raft", { params: { n: 3 } })
+        .find(condition, { allow: ["disk"], faults: 0, changeSettings: true, randomRuns: 2, widerRuns: 1, steps: 50, maxStates: 10 })),
+  exactPoint: () => open("primary-backup/ok-and-lost").likelihood({ samples: 100 }).points.at(-1),
+  ask: async () => {
+    const slug = await loadProgram(ECHO);
+    const { verdict } = ask("raft", "committed-entry-lost", { onProgress: () => false });
+    return [ask(slug, "twice"), ask(slug, "Can n1 echo often?"), { verdict }];
+  },
+  clockFaults: async () => start(await loadProgram(ECHO)).test({ runs: 2, faults: ["clock"] }),
+  readings: () => {
+    const run = open("protocol ping-pong\ncrash n1");
+    const until = "n1 is crashed";
+    return [run.shorten({ until }).reading, run.likelihood({ until, samples: 100 }).reading];
+  },
 };
