@@ -44,6 +44,6 @@ export default [
   { files: ["web/npm/package/**/*.js", "web/npm/tests/{page,worker}.js"], languageOptions: { globals: globals.browser } },
   { files: ["web/npm/tests/{*.test,serve}.js", "tests/{download,search}/*.js"], languageOptions: { globals: globals.nodeBuiltin } },
   teachingSources,
-  // These programs are never edited, because their results were recorded from a release.
-  { files: ["cli/tests/process/released/inputs/{calls,pictures}.js"], languageOptions: { globals: { console: "readonly" } }, rules: { "no-shadow": ["error", { allow: ["run"] }] } },
+  // These programs are never edited, because they stand for programs that users have stored.
+  { files: ["cli/tests/process/stored/inputs/{calls,pictures}.js"], languageOptions: { globals: { console: "readonly" } }, rules: { "no-shadow": ["error", { allow: ["run"] }] } },
 ];

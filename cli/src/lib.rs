@@ -1,7 +1,6 @@
 //! The `quorum` command: replays, model-checks and measures the protocols of `playground-core`, and checks client histories.
 //!
-//! `docs/command-line.md` is the manual. This is a library so that the five examples of `playground-core` can share the
-//! implementation.
+//! `docs/command-line.md` is the manual. This is a library so that a benchmark can run a command in its own process.
 //!
 //! | module | job |
 //! |---|---|
@@ -37,26 +36,18 @@ pub fn main() -> ExitCode {
     if words == [confinement::ARGUMENT] {
         return confinement::serve();
     }
-    run_process(words, Environment::detect())
-}
-
-/// Runs one subcommand with the arguments and the standard streams of this process, as an example of `playground-core` does:
-/// it prints JSON on a terminal too, shows no progress bar, and leaves Ctrl-C alone.
-pub fn example(subcommand: &str) -> ExitCode {
-    let words = [subcommand.into()].into_iter().chain(std::env::args_os().skip(1));
-    run_process(words.collect(), Environment::PLAIN)
-}
-
-/// Runs a command line, without the program's name, on the given streams, as [`example`] does. Returns the exit status.
-pub fn run(words: Vec<OsString>, input: &mut dyn Read, out: &mut dyn Write, errors: &mut dyn Write) -> u8 {
-    run_on(words, Console::new(input, out, errors, Environment::PLAIN)).code()
-}
-
-fn run_process(words: Vec<OsString>, environment: Environment) -> ExitCode {
+    let environment = Environment::detect();
     let mut out = BufWriter::new(output::stream(std::io::stdout(), environment.has_color));
     let mut errors = output::stream(std::io::stderr(), environment.has_error_color);
     let status = run_on(words, Console::new(&mut std::io::stdin(), &mut out, &mut errors, environment));
     ExitCode::from(status.code())
+}
+
+/// Runs a command line, without the program's name, on the given streams. Returns the exit status.
+///
+/// The streams are treated as pipes, and Ctrl-C is not handled.
+pub fn run(words: Vec<OsString>, input: &mut dyn Read, out: &mut dyn Write, errors: &mut dyn Write) -> u8 {
+    run_on(words, Console::new(input, out, errors, Environment::PLAIN)).code()
 }
 
 fn run_on(words: Vec<OsString>, mut console: Console<'_>) -> Status {

@@ -1,6 +1,7 @@
 //! The command line. Each subcommand declares its own options; this module parses them.
 
 mod errors;
+mod json_fields;
 #[cfg(test)]
 mod reference;
 mod shared;
@@ -12,10 +13,8 @@ use crate::commands::Command;
 use crate::error::Result;
 use clap::builder::StyledStr;
 use clap::builder::styling::{AnsiColor, Styles};
-use clap::error::ErrorKind;
 use clap::{CommandFactory, FromArgMatches, Parser};
 use std::ffi::{OsStr, OsString};
-use std::path::Path;
 
 const STYLES: Styles = Styles::styled()
     .header(AnsiColor::Green.on_default().bold())
@@ -73,18 +72,14 @@ pub(crate) fn definition() -> clap::Command {
     Cli::command().mut_subcommands(|subcommand| {
         let own =
             subcommand.mut_args(allow_hyphens).mut_subcommands(|nested| nested.mut_args(allow_negative));
-        SharedOptions::add_to(own, "")
+        json_fields::add_to(SharedOptions::add_to(own, ""), "")
     })
 }
 
 /// Parses a command line without the program's name.
 pub(crate) fn parse(words: Vec<OsString>) -> Result<Parsed> {
     let words = help_request(&words).unwrap_or(words);
-    let parsed = try_parse(&words).or_else(|error| match error.kind() {
-        ErrorKind::UnknownArgument => with_file_last(&words).map_or(Err(error), |words| try_parse(&words)),
-        _ => Err(error),
-    });
-    match parsed {
+    match try_parse(&words) {
         Ok((command, shared)) => Ok(Parsed::Command(Box::new(command), shared)),
         Err(error) if !error.use_stderr() => Ok(Parsed::Help(error.render())),
         Err(error) => {
@@ -134,15 +129,4 @@ fn subcommand_words(words: &[OsString]) -> &[OsString] {
     let is_nested =
         definition().find_subcommand(first).is_some_and(|outer| outer.find_subcommand(second).is_some());
     &words[..if is_nested { 2 } else { 1 }]
-}
-
-/// Moves an existing file whose name begins with one hyphen behind `--`. The released commands took such a name as a file.
-fn with_file_last(words: &[OsString]) -> Option<Vec<OsString>> {
-    let is_file = |word: &OsString| {
-        matches!(word.as_encoded_bytes(), [b'-', second, ..] if *second != b'-') && Path::new(word).is_file()
-    };
-    let mut words = words.to_vec();
-    let file = words.remove(words.iter().position(is_file)?);
-    words.extend(["--".into(), file]);
-    Some(words)
 }

@@ -8,7 +8,7 @@ const INTRODUCTION: &str = "\
 
 # Options of quorum
 
-This page lists every subcommand with its options, as its `--help` does. [Command line](command-line.md) explains their output.";
+This page lists every subcommand with its options and JSON fields, as its `--help` does. [Command line](command-line.md) shows how to use them.";
 
 #[test]
 fn the_page_of_options_matches_the_help() {
@@ -24,13 +24,28 @@ fn sections(command: &mut Command) -> Vec<String> {
         return command.get_subcommands_mut().filter(|own| !own.is_hide_set()).flat_map(sections).collect();
     }
     let preformatted = |text: &StyledStr| format!("```text\n{text}\n```");
-    let mut blocks = vec![format!("## {}", command.get_bin_name().unwrap())];
+    let name = command.get_bin_name().unwrap().to_owned();
+    let mut blocks = vec![format!("## {name}")];
     blocks.extend(command.get_long_about().or(command.get_about()).map(escape));
     blocks.push(preformatted(&command.render_usage()));
     let rows: String = command.get_arguments().filter(|own| !own.is_hide_set()).map(row).collect();
     blocks.push(format!("| argument | meaning |\n|---|---|{rows}"));
     blocks.extend(command.get_after_help().map(preformatted));
+    let fields = super::json_fields::of(name.trim_start_matches("quorum "));
+    blocks.extend(fields.iter().flat_map(|fields| fields.split("\n\n")).map(field_table));
     blocks
+}
+
+/// Renders a paragraph of `json_fields.txt` as its heading and a table, in which a nested field is indented.
+fn field_table(paragraph: &str) -> String {
+    let Some((heading, lines)) = paragraph.split_once('\n') else { return paragraph.into() };
+    let rows = lines.lines().map(|line| {
+        let (names, meaning) = line.trim_start().split_once("  ").expect("two spaces before the meaning");
+        let indent = "&emsp;".repeat((line.len() - line.trim_start().len()) / 2 - 1);
+        let names = code_list(names.split(", ").map(String::from));
+        format!("\n| {indent}{names} | {} |", escape(&meaning.trim_start().to_owned().into()))
+    });
+    format!("{heading}\n\n| field | value |\n|---|---|{}", String::from_iter(rows))
 }
 
 fn row(arg: &Arg) -> String {

@@ -14,21 +14,11 @@ Examples:
   quorum diagram exercise.txt
   quorum diagram shiviz.log | jq .events";
 
-const FIELDS: &str = "\
-JSON fields:
-  processes       the names of the processes, in the order of a vector's entries
-  events          each event's name, process, lamport time and vector; with “clocks: sends”, a vector counts only sends
-  relations       for each line “a ? b”: its text, and a chain from the earlier event to the later, which is empty for concurrent events
-  subjects        for each line “a ?”: a text with the events before it, after it and concurrent with it
-  cuts            for each line “cut: …”: its text, whether it is consistent, and the messages in_flight
-  fifo, causal    whether the messages were delivered in that order, with a text; null for a ShiViz log
-  notes           how the text was read";
-
 /// Find the logical clocks, cuts and order of delivery of a typed space-time diagram
 ///
 /// The exit status is 0 for any answer, and 2 for unusable input.
 #[derive(clap::Args)]
-#[command(after_help = EXAMPLES, after_long_help = format!("{FIELDS}\n\n{EXAMPLES}"))]
+#[command(after_help = EXAMPLES)]
 pub(crate) struct Diagram {
     /// Rows such as “P: a b c” and arrows such as “a -> d”, or a ShiViz log; - reads standard input
     file: PathBuf,

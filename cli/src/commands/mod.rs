@@ -33,7 +33,6 @@ pub(crate) enum Command {
     Explore(explore::Explore),
     Ask(search::Ask),
     Find(search::Find),
-    #[command(visible_alias = "shrink")]
     Shorten(search::Shorten),
     Likelihood(search::Likelihood),
     Compare(compare::Compare),

@@ -71,17 +71,15 @@ fn the_last_of_a_repeated_option_counts_in_either_spelling() {
 }
 
 #[test]
-fn older_names_are_synonyms() {
-    let bad_run = "primary-backup/ok-and-lost";
-    assert_eq!(output(&format!("shrink {bad_run}"), ""), output(&format!("shorten {bad_run}"), ""));
-    for option in ["--random-runs", "--futures"] {
-        assert_eq!(json(&format!("explore raft --max-states 1 {option} 3"), "")["futures"], 3, "{option}");
-    }
-    for option in ["--random-runs", "--runs"] {
-        let words = ["raft", "--until", "election-safety is broken", "--max-states", "0", option, "3"];
-        let found: serde_json::Value = serde_json::from_str(&run("find", &words, b"").1).unwrap();
-        assert_eq!(found["runs"], 3, "{option}");
-    }
+fn random_runs_sets_the_number_of_runs_of_each_search() {
+    assert_eq!(json("explore raft --max-states 1 --random-runs 3", "")["futures"], 3);
+    let words = ["raft", "--until", "election-safety is broken", "--max-states", "0", "--random-runs", "3"];
+    let found: serde_json::Value = serde_json::from_str(&run("find", &words, b"").1).unwrap();
+    assert_eq!(found["runs"], 3);
+}
+
+#[test]
+fn operations_and_commands_are_one_option() {
     let states =
         |options| json(&format!("explore primary-backup --timers 0 {options}"), "")["distinct"].clone();
     assert_eq!(states("--operations 1"), states("--commands 1"));
@@ -106,7 +104,7 @@ fn values_and_file_names_may_begin_with_a_hyphen() {
     let folder = Folder::new("hyphens");
     folder.write("-a.edn", "0 :invoke :read nil\n0 :ok :read -1\n");
     for line in [
-        "linearizable -a.edn --model register --init -1",
+        "linearizable ./-a.edn --model register --init -1",
         "linearizable --model register --init=-1 -- -a.edn",
     ] {
         let (status, out, errors) = folder.run(line);
@@ -121,6 +119,26 @@ fn help_is_printed_wherever_it_is_asked_for() {
     assert_eq!(output("help explore", ""), help);
     assert_eq!(output("", ""), output("--help", ""));
     assert_eq!(output("--version", ""), format!("quorum {}\n", env!("CARGO_PKG_VERSION")));
+}
+
+/// `open.rs` and `output_file.rs` test what these options do.
+#[test]
+fn each_command_has_its_options_for_a_browser_and_for_a_file() {
+    for (commands, options) in [
+        ("serve", "--open --site --port"),
+        ("catalogue, replay, explore, ask, find, shorten, likelihood, merge", "--open --site --output"),
+        ("check, grade, lesson check, maelstrom test, maelstrom check", "--open --site --output"),
+        ("compare, sweep, linearizable, transactions, test, lesson handout, completions", "--output"),
+    ] {
+        for command in commands.split(", ") {
+            let help = output(&format!("{command} -h"), "");
+            let words = help.lines().map(str::split_whitespace);
+            let listed = Vec::from_iter(words.flat_map(|line| line.take_while(|word| word.starts_with('-'))));
+            for option in options.split(' ') {
+                assert!(listed.contains(&option), "{command} {option}");
+            }
+        }
+    }
 }
 
 /// Returns the long options that a help text declares.
@@ -151,6 +169,9 @@ fn completions_know_the_subcommands_options_and_models() {
         for word in SUBCOMMANDS.into_iter().chain(["time-limit", "cas-register"]) {
             assert!(script.contains(word), "{shell}: {word}");
         }
+    }
+    for shell in ["elvish", "powershell"] {
+        assert!(output(&format!("completions {shell}"), "").contains("time-limit"), "{shell}");
     }
 }
 

@@ -30,6 +30,20 @@ fn steps_are_chosen_by_options_or_by_the_address() {
 }
 
 #[test]
+fn a_picture_takes_a_title_and_an_animation_a_speed() {
+    assert!(output("export two-phase-commit --to 6 --format svg --title Zq", "").contains(">Zq<"));
+    let folder = Folder::new("export-speed");
+    let [slow, fast] = [1, 3].map(|speed| {
+        let line = format!(
+            "export two-phase-commit --stage --steps all --to 2 --width 400 --speed {speed} -o a.gif"
+        );
+        assert_eq!(folder.run(&line).0, 0);
+        folder.read("a.gif")
+    });
+    assert!(slow != fast);
+}
+
+#[test]
 fn the_figure_of_pbft_has_its_phases() {
     let figure = output("export pbft --figure --at 30 --format svg --width 900", "").to_lowercase();
     for part in ["width=\"900\"", ">pre-prepare<", ">prepare<", ">commit<"] {

@@ -4,7 +4,7 @@ use crate::support::{ENDLESS_SEARCH, ENDLESS_SWEEP, json, output, run_line};
 use serde_json::{Value, json};
 
 /// Returns a history of 60 timed-out additions of even numbers and a read of an odd one. Refuting it takes 2^60 steps.
-fn hard_history() -> String {
+pub(crate) fn hard_history() -> String {
     let add = |at: u64| {
         format!("{at} :invoke :add {0}\n{at} :info :add {0}\n", 2 * (at + 1) * (at + 1_000_003) * (at + 7))
     };
@@ -25,7 +25,8 @@ fn a_search_at_its_time_limit_claims_no_proof() {
 
 #[test]
 fn random_runs_stop_at_the_time_limit() {
-    let result = json("explore raft --max-states 1 --futures 4000000000 --time-limit 1ns --threads 1", "");
+    let result =
+        json("explore raft --max-states 1 --random-runs 4000000000 --time-limit 1ns --threads 1", "");
     assert_eq!(
         [&result["partial"], &result["futures"], &result["complete"]],
         [&json!("time-limit"), &json!(1), &json!(false)]

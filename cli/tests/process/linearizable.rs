@@ -192,7 +192,7 @@ fn the_verdict_counts_skipped_lines_and_reordered_events() {
 }
 
 #[test]
-fn the_help_explains_every_model_option_and_field() {
+fn the_help_explains_every_model_and_option() {
     let (status, help, error) = run(&["--help"], "");
     assert_eq!((status, error.as_str()), (0, ""));
     for option in ["--init", "--nil-reads", "--order", "--format"] {
@@ -200,8 +200,5 @@ fn the_help_explains_every_model_option_and_field() {
     }
     for model in ModelKind::ALL.map(ModelKind::id) {
         assert!(help.contains(&format!(" - {model}: ")), "{model}");
-    }
-    for field in answer("--model register", VANISHED).as_object().expect("an object").keys() {
-        assert!(help.contains(field), "{field}");
     }
 }

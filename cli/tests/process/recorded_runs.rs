@@ -34,7 +34,7 @@ ok       good.txt
 }
 
 #[test]
-fn an_unanswered_request_is_reported_but_fails_no_recording_of_an_earlier_release() {
+fn an_unanswered_request_is_reported_but_fails_no_recording_that_omits_it() {
     let folder = Folder::new("test-unanswered");
     let run = "protocol raft\nwith n 3\nisolate c1\nc1 puts x 1\nrun 100 ms\nshow properties\n";
     folder.write("run.txt", run);

@@ -46,6 +46,7 @@ fn an_unedited_copy_is_replaced_exactly_and_another_folder_is_refused() {
     folder.write("home/index.html", "mine");
     assert!(folder.refusal("site home --site site").contains("it has other files"));
     assert_eq!(folder.read("home/index.html"), b"mine");
+    assert!(folder.refusal("serve none --port 0 --site site").starts_with("there is no folder “none”"));
 }
 
 #[test]

@@ -129,6 +129,11 @@ impl Folder {
         (status, out.replace(std::path::MAIN_SEPARATOR, "/"), errors.replace(std::path::MAIN_SEPARATOR, "/"))
     }
 
+    /// Runs a command in this folder, and leaves its output as it is.
+    pub(crate) fn run_verbatim<'a>(&self, words: impl IntoIterator<Item = &'a str>, input: &[u8]) -> Answer {
+        finish(quorum(words).current_dir(&self.0), input)
+    }
+
     /// Returns the one line with which a command line is refused.
     pub(crate) fn refusal(&self, line: &str) -> String {
         let (status, out, errors) = self.run(line);

@@ -140,7 +140,7 @@ fn an_error_on_a_terminal_has_a_label() {
 fn an_interrupted_search_prints_what_it_has_and_claims_no_proof() {
     let result = interrupt(ENDLESS_SEARCH, "Exploring [");
     assert_eq!([&result["partial"], &result["complete"]], [&json!("interrupted"), &json!(false)]);
-    let result = interrupt("explore raft --max-states 1 --futures 4000000000", "Random runs [");
+    let result = interrupt("explore raft --max-states 1 --random-runs 4000000000", "Random runs [");
     assert_eq!([&result["partial"], &result["complete"]], [&json!("interrupted"), &json!(false)]);
 }
 

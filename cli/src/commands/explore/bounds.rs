@@ -39,7 +39,7 @@ pub(super) struct BoundOptions {
     #[arg(long, help_heading = "Search")]
     symmetry: bool,
     /// If that finds nothing, play this many random runs, with crashes, cut links and skewed clocks
-    #[arg(long, alias = "futures", value_name = "N", default_value = "0", value_parser = within(0, u32::MAX), help_heading = "Search")]
+    #[arg(long, value_name = "N", default_value = "0", value_parser = within(0, u32::MAX), help_heading = "Search")]
     random_runs: u32,
 }
 

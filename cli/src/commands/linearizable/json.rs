@@ -1,6 +1,6 @@
 //! The verdict on a history as JSON.
 //!
-//! The fields keep their released order, and a history's values their spelling, so this does not go through `serde_json::Value`,
+//! The fields keep their order, and a history's values their spelling, so this does not go through `serde_json::Value`,
 //! which would sort the fields and round the values.
 
 use super::check::Check;

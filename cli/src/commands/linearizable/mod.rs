@@ -26,29 +26,11 @@ Examples:
   quorum linearizable jepsen.log --model register --init 0 --nil-reads value
   quorum linearizable ops.jsonl --model kv --time-limit 5m | jq -e .linearizable";
 
-const FIELDS: &str = "\
-JSON fields:
-  linearizable        true, false, or null without a verdict: the search stopped, or --nil-reads is needed
-  operations          the number of operations; ok, failed and open count them by outcome
-  seconds             the time that the search took
-  stuck               null, or the operation that no order can place, with its line and a hint
-  skipped_lines       lines that hold no event
-  reordered_events    events moved into timestamp order
-  ignored_nil_reads   reads of nil that were not checked
-  notes               all that was skipped, reordered or assumed
-  weaker_models       sequential consistency and the session guarantees: id, holds and text
-  order               null, or the operations' numbers in a linearizable or else a sequentially consistent order
-  partial             only if the search was stopped: interrupted or time-limit
-
-A typed history has only linearizable, operations, notes and weaker_models, and these fields:
-  text                the reason for the verdict on linearizability
-  orders, conflict    here and in each weaker model, the operations that show a yes or a no";
-
 /// Check a history of client operations for linearizability
 ///
 /// Sequential consistency and the session guarantees are checked too. The exit status is 0 for any verdict. It is 2 for unusable input, which includes a history in which no answer could be wrong.
 #[derive(clap::Args)]
-#[command(after_help = EXAMPLES, after_long_help = format!("{FIELDS}\n\n{EXAMPLES}"))]
+#[command(after_help = EXAMPLES)]
 pub(crate) struct Linearizable {
     /// Jepsen's history.edn, history.txt or jepsen.log, JSON lines or a JSON array of events, or Porcupine's operations with
     /// call and return times, or an exercise typed as “P1: W(x)1 R(y)0”; - reads standard input

@@ -20,20 +20,6 @@ Examples:
   quorum transactions history.edn --init '{:x 5, :y 7}'
   quorum transactions ops.jsonl --consistency-models read-committed | jq -e .valid";
 
-const FIELDS: &str = "\
-JSON fields:
-  valid          true if no forbidden anomaly was found, false, or null if there is no verdict
-  sentence       the verdict in words
-  workload       list-append or rw-register
-  models         the models that were checked
-  anomalies      the forbidden anomalies, each with an example
-  allowed        the anomalies that only other models forbid
-  ruled_out      all models that an anomaly rules out
-  transactions   the number of transactions; ok, failed and open count them by outcome
-  seconds        the time that the check took, without reading the file
-  notes          all that was skipped, reordered or assumed in reading it
-  partial        only if the check was stopped: interrupted or time-limit";
-
 const BAR: &str = "Checking [{bar:30}] {elapsed}";
 
 /// Check a history of transactions for isolation anomalies
@@ -41,7 +27,7 @@ const BAR: &str = "Checking [{bar:30}] {elapsed}";
 /// The exit status is 0 for any verdict. It is 2 for unusable input, which includes a history without a committed read.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
-#[command(after_long_help = format!("Models:\n  {}\n\n{FIELDS}\n\n{EXAMPLES}", names(&Model::ALL)))]
+#[command(after_long_help = format!("Models:\n  {}\n\n{EXAMPLES}", names(&Model::ALL)))]
 pub(crate) struct Transactions {
     /// Jepsen's history.edn, history.txt or jepsen.log, or events in JSON, of list-append or rw-register transactions; - reads
     /// standard input, and a folder means its history.edn

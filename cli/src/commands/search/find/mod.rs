@@ -88,7 +88,7 @@ struct FindBounds {
     #[arg(long, value_name = "N", value_parser = within(0_u8, 255), help_heading = "Bounds")]
     timers: Option<u8>,
     /// Random runs within the bounds [default: 2000]
-    #[arg(long, alias = "runs", value_name = "N", value_parser = within(0, u32::MAX), help_heading = "Bounds")]
+    #[arg(long, value_name = "N", value_parser = within(0, u32::MAX), help_heading = "Bounds")]
     random_runs: Option<u32>,
     /// Further random runs, beyond the bounds that were not given [default: 30000, or 0 with --random-runs]
     #[arg(long, value_name = "N", value_parser = within(0, u32::MAX), help_heading = "Bounds")]
