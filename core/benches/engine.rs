@@ -64,7 +64,7 @@ fn raft_loaded_5(bencher: Bencher, trace: bool) {
 const LOAD: &[(&str, u64)] = &[("clients", 3), ("client-load-ms", 20)];
 
 /// Opens a loaded Raft run of `length` steps as the page does, with properties checked.
-fn long_run(length: u64) -> Box<dyn Session> {
+fn long_run(length: u64) -> Session {
     let params = LOAD.iter().map(|(id, value)| ((*id).into(), *value)).collect();
     open(&Recipe { params, length, ..Recipe::new("raft") }).expect("a run of the catalogue")
 }

@@ -9,7 +9,6 @@
 //! use playground_core::prelude::*;
 //! use playground_core::recipe::Recipe;
 //! use playground_core::session::Session;
-//! use playground_core::timeline::Timeline;
 //!
 //! // A rule explains a step: a summary, the full explanation, optional guards, and a citation.
 //! rules! { list RULES;
@@ -110,7 +109,7 @@
 //! }
 //!
 //! // Run it with one seed, until nothing is pending.
-//! let mut run = Timeline::open::<Token>(&Recipe { seed: 7, ..Recipe::new("token") }).unwrap();
+//! let mut run = Session::open::<Token>(&Recipe { seed: 7, ..Recipe::new("token") }).unwrap();
 //! while run.step() {}
 //! let frame = run.frame(&Lens::default());
 //! assert!(frame.nodes.iter().any(|node| node.view.role == "holder"));
@@ -124,8 +123,8 @@
 //! let twin = Recipe { params: vec![("twin-no-wait".into(), 1)], ..Recipe::new("token") };
 //! let mut checker = explore_recipe::<Token>(&twin, Bounds::default()).unwrap();
 //! assert_eq!(checker.run(u64::MAX).ended, Some(Ending::Violation));
-//! let mut run = Timeline::open::<Token>(&twin).unwrap();
-//! run.follow(&checker.counterexample().unwrap().moves).unwrap();
+//! let mut run = Session::open::<Token>(&twin).unwrap();
+//! run.follow(checker.counterexample().unwrap()).unwrap();
 //! assert!(!run.frame(&Lens::default()).verdicts[0].holds);
 //! ```
 //!

@@ -14,7 +14,7 @@
 //! use playground_core::{registry, script};
 //!
 //! let mut run = registry::open(&Recipe { seed: 7, ..Recipe::new("raft") })?;
-//! script::play_on(&mut *run, "until election\ncrash leader\nrun 2 s")?;
+//! script::play_on(&mut run, "until election\ncrash leader\nrun 2 s")?;
 //!
 //! let frame = run.frame(&Lens::default());
 //! let leaders = frame.nodes.iter().filter(|node| node.status == Status::Up && node.view.rank == Rank::Leads);
@@ -77,9 +77,8 @@
 //! use playground_core::protocols::ping_pong::PingPong;
 //! use playground_core::recipe::Recipe;
 //! use playground_core::session::Session;
-//! use playground_core::timeline::Timeline;
 //!
-//! let mut run = Timeline::open::<PingPong>(&Recipe::new("ping-pong"))?;
+//! let mut run = Session::open::<PingPong>(&Recipe::new("ping-pong"))?;
 //! assert_eq!(run.seek(10), 10);
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
@@ -92,12 +91,9 @@ pub mod workload;
 
 pub use playground_analysis::{chaos, compare, replay, search, sweep};
 pub use playground_engine::{
-    action, ctx, fingerprint, history, id, kernel, lie, linearizability, measure, nodes, param, prelude,
-    protocol, recipe, rule, scenario, script, session, text, time, timeline, toolkit, tour, trace, value,
-    view, world,
-};
-pub use playground_engine::{
-    measures, messages, params, parts, properties, rules, scenarios, timers, tour_steps, words,
+    action, ctx, fingerprint, history, id, kernel, lie, linearizability, measure, measures, messages, nodes,
+    param, params, parts, prelude, properties, protocol, recipe, rule, rules, scenario, scenarios, script,
+    session, text, time, timers, toolkit, tour, tour_steps, trace, value, view, words, world,
 };
 
 /// The model checker: explores every execution of a run within bounds. [`Explorer`](explore::Explorer) says how.

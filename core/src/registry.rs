@@ -34,6 +34,6 @@ pub fn find(slug: &str) -> Result<&'static Entry, OpenError> {
 ///
 /// # Errors
 /// The protocol is unknown, a parameter is invalid, or a command is refused.
-pub fn open(recipe: &Recipe) -> Result<Box<dyn Session>, OpenError> {
+pub fn open(recipe: &Recipe) -> Result<Session, OpenError> {
     find(&recipe.protocol)?.open(recipe)
 }

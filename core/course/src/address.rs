@@ -194,7 +194,7 @@ fn open_recipe(entry: &Entry, recipe: &Recipe) -> Result<Opened, AddressError> {
 }
 
 fn open_scenario(entry: &Entry, id: Option<&str>) -> Result<Opened, AddressError> {
-    if let (Some(TOUR_NAME), Some(tour)) = (id, entry.tour) {
+    if let (Some(TOUR_NAME), Some(tour)) = (id, entry.meta.tour) {
         let params = tour.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
         return open_recipe(entry, &Recipe { params, seed: tour.seed, ..Recipe::new(entry.meta.slug) });
     }
@@ -272,7 +272,7 @@ mod tests {
     fn a_tour_opens_at_the_start_of_its_run() {
         let address = Address::parse("raft/first-minute").unwrap();
         let recipe = address.open(catalogue()).unwrap().session.recipe();
-        let tour = address.entry(catalogue()).unwrap().tour.unwrap();
+        let tour = address.entry(catalogue()).unwrap().meta.tour.unwrap();
         assert_eq!((recipe.seed, recipe.length), (tour.seed, 0));
     }
 

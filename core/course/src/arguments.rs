@@ -6,7 +6,7 @@
 use crate::values::{self, Labelled};
 use playground_engine::action::Command;
 use playground_engine::id::NodeId;
-use playground_engine::internal::{DetailedOperation, DetailedOperations, schedule_operations};
+use playground_engine::internal::schedule_operations;
 use playground_engine::protocol::{AT, ArgSpec, Member, OperationSpec, TO};
 use playground_engine::session::{Forecast, Session};
 use playground_engine::view::{Lens, MemberKind, NodeCard, NodeFrame, Rank, Status};
@@ -23,8 +23,8 @@ const BUTTONS_MAX: usize = 4;
 const LENS: Lens = Lens { panels: true, ..Lens::BARE };
 
 /// Returns useful arguments for an operation at a node, at the current step. Empty if there is no such operation.
-pub fn default_arguments(session: &dyn Session, node: NodeId, operation: u8) -> Vec<u64> {
-    let Some(spec) = session.timeline().detailed_operations().get(operation) else { return vec![] };
+pub fn default_arguments(session: &Session, node: NodeId, operation: u8) -> Vec<u64> {
+    let Some(spec) = session.meta().operations.get(usize::from(operation)) else { return vec![] };
     let mut draft = Draft { session, node, operation, spec, args: vec![] };
     draft.args =
         spec.args.iter().map(|arg| draft.candidates(arg).first().copied().unwrap_or(arg.default)).collect();
@@ -39,9 +39,9 @@ pub fn default_arguments(session: &dyn Session, node: NodeId, operation: u8) -> 
 /// Returns the arguments of each button that a task shows for an operation at a node.
 ///
 /// An operation whose only argument has a few choices gets a button for each choice. Any other has its [`default_arguments`].
-pub fn task_arguments(session: &dyn Session, node: NodeId, operation: u8) -> Vec<Vec<u64>> {
+pub fn task_arguments(session: &Session, node: NodeId, operation: u8) -> Vec<Vec<u64>> {
     let values = match session.meta().operations.get(usize::from(operation)).map(|spec| spec.args) {
-        Some([only]) if only.id != AT => choices(session.timeline().members(), node, only),
+        Some([only]) if only.id != AT => choices(session.members(), node, only),
         _ => vec![],
     };
     if (2..=BUTTONS_MAX).contains(&values.len()) {
@@ -55,13 +55,14 @@ pub fn task_arguments(session: &dyn Session, node: NodeId, operation: u8) -> Vec
 /// the doctors on call. The result is the first operation whose declared words appear on a card.
 ///
 /// Returns `None` if the system has no statements, or if no card shows such a word.
-pub fn story_operation(operations: DetailedOperations, cards: &[NodeCard]) -> Option<u8> {
+pub fn story_operation(operations: &'static [OperationSpec], cards: &[NodeCard]) -> Option<u8> {
     let statements = schedule_operations(operations)?;
     let is_shown = |word: &str| {
         cards.iter().any(|card| card.nickname == word || values::words(&card.value).any(|own| own == word))
     };
-    let is_in_story = |spec: &DetailedOperation| spec.details.words.concat().into_iter().any(is_shown);
-    let operation = operations.iter().find(is_in_story)?.index;
+    let is_in_story =
+        |spec: &OperationSpec| spec.args.iter().flat_map(|arg| arg.declared_words).copied().any(is_shown);
+    let operation = operations.iter().position(is_in_story)? as u8;
     // Statements that declare the story's words need no replacement.
     (!statements.contains(&operation)).then_some(operation)
 }
@@ -85,17 +86,17 @@ pub fn choices(roster: &[Member], node: NodeId, arg: &ArgSpec) -> Vec<u64> {
 
 /// An operation whose arguments are being chosen, from the first to the last.
 struct Draft<'a> {
-    session: &'a dyn Session,
+    session: &'a Session,
     node: NodeId,
     operation: u8,
-    spec: DetailedOperation,
+    spec: &'static OperationSpec,
     args: Vec<u64>,
 }
 
 impl Draft<'_> {
     /// Returns the best value of an argument; `None` if the declared default is as good as any.
     fn choose(&self, index: usize) -> Option<u64> {
-        let arg = &self.spec.arg(index);
+        let arg = &self.spec.args[index];
         let first = |is_useful: &dyn Fn(u64) -> bool| {
             self.candidates(arg).into_iter().find(|value| is_useful(*value))
         };
@@ -138,7 +139,7 @@ impl Draft<'_> {
         let mut all = if arg.is_written() {
             (0..=arg.max).collect()
         } else {
-            choices(self.session.timeline().members(), self.node, arg)
+            choices(self.session.members(), self.node, arg)
         };
         let first = all.iter().position(|value| *value == arg.default).unwrap_or(0);
         all.rotate_left(first);
@@ -214,12 +215,12 @@ impl Draft<'_> {
 
     /// Returns the operation's first argument as text, taken as the key that argument `index` applies to. Returns `None` if `index` is 0.
     fn key(&self, index: usize) -> Option<String> {
-        (index > 0).then(|| self.spec.arg(0).show(self.args[0]))
+        (index > 0).then(|| self.spec.args[0].show(self.args[0]))
     }
 
     /// Returns the servers among the first [`SERVERS_MAX`] nodes, and the operation's node if it is a server.
     fn servers(&self) -> impl Iterator<Item = NodeFrame> {
-        let members = self.session.timeline().members().iter().enumerate();
+        let members = self.session.members().iter().enumerate();
         members
             .filter(|(at, member)| {
                 member.kind == MemberKind::Server && (*at < SERVERS_MAX || *at == self.node.index())
@@ -228,9 +229,8 @@ impl Draft<'_> {
     }
 
     fn is_running(&self, name: &str) -> bool {
-        let timeline = self.session.timeline();
-        let position = timeline.members().iter().position(|member| member.name == name);
-        position.is_some_and(|at| timeline.summary(NodeId::at(at)).0 == Status::Up)
+        let position = self.session.members().iter().position(|member| member.name == name);
+        position.is_some_and(|at| self.session.summary(NodeId::at(at)).0 == Status::Up)
     }
 
     /// Returns the first value of argument `index` that is not refused, or else the first that fails the fewest guards.
@@ -240,7 +240,7 @@ impl Draft<'_> {
             let mut args = self.args.clone();
             args[index] = value;
             let command = Command::Operate { node: self.node, operation: self.operation, args };
-            let (forecast, failed) = self.session.timeline().forecast_with_failed_guards(&command);
+            let (forecast, failed) = self.session.forecast_with_failed_guards(&command);
             if !matches!(forecast, Forecast::Fails(_)) {
                 return Some(value);
             }

@@ -6,15 +6,15 @@ use playground_engine::view::{OperationView, StepView, WhyView};
 /// Returns why `operation` has failed, without a full stop; `None` if the operation has succeeded or has no answer yet.
 ///
 /// A program words its own answers. For any other system, the reason is the rule that ended the operation.
-pub fn failure_reason(session: &mut dyn Session, operation: &OperationView) -> Option<String> {
+pub fn failure_reason(session: &mut Session, operation: &OperationView) -> Option<String> {
     let (_, step, _) = operation.returned.as_ref().filter(|_| operation.is_refused)?;
-    let reason = session.timeline().worded_answer(operation.id).or_else(|| reason_at(session, *step));
+    let reason = session.worded_answer(operation.id).or_else(|| reason_at(session, *step));
     // A node records no rule if, for example, its role has no such operation.
     Some(reason.unwrap_or_else(|| format!("{} does not accept this operation", session.name(operation.node))))
 }
 
 /// Describes the rule that ended an operation at `step`. If the node only heard of a refusal, the sender's reason comes first.
-fn reason_at(session: &mut dyn Session, step: u64) -> Option<String> {
+fn reason_at(session: &mut Session, step: u64) -> Option<String> {
     let last = session.steps(step..step + 1).pop()?;
     if let Some(why) = refusing_rule(&last) {
         return Some(describe(why));

@@ -48,9 +48,9 @@ impl ActionForm {
 }
 
 /// Returns why a command is not possible at the current step, as a clause; `None` if it is possible.
-pub fn refusal(session: &dyn Session, command: &Command) -> Option<String> {
+pub fn refusal(session: &Session, command: &Command) -> Option<String> {
     match session.check(command) {
-        Ok(()) => session.timeline().misfit(command),
+        Ok(()) => session.misfit(command),
         Err(refusal) => Some(refusal.told(&|id| session.name(id))),
     }
 }

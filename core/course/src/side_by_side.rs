@@ -140,7 +140,7 @@ impl Aligner {
     ///
     /// # Errors
     /// A run is too long.
-    pub fn new(sessions: &mut [Box<dyn Session>; 2]) -> Result<Self, Error> {
+    pub fn new(sessions: &mut [Session; 2]) -> Result<Self, Error> {
         for (side, session) in sessions.iter_mut().enumerate() {
             let steps = session.length();
             if steps > STEPS_MAX {
@@ -148,7 +148,7 @@ impl Aligner {
             }
             session.seek(0);
         }
-        let tracks = sessions.each_ref().map(|session| Track::new(&**session));
+        let tracks = sessions.each_ref().map(|session| Track::new(&*session));
         Ok(Self {
             tracks,
             observer: Some(Observer::new(sessions)),
@@ -158,7 +158,7 @@ impl Aligner {
     }
 
     /// Returns the share of both runs' steps that has been played, from 0 to 1.
-    pub fn progress(sessions: &[Box<dyn Session>; 2]) -> f64 {
+    pub fn progress(sessions: &[Session; 2]) -> f64 {
         let [first, second] = sessions;
         (first.present() + second.present()) as f64 / (first.length() + second.length()).max(1) as f64
     }
@@ -169,14 +169,14 @@ impl Aligner {
     /// A command of a run is not possible.
     pub fn advance(
         &mut self,
-        sessions: &mut [Box<dyn Session>; 2],
+        sessions: &mut [Session; 2],
         events_max: u64,
     ) -> Result<Option<Alignment>, Error> {
         for _ in 0..events_max {
             let mut has_event = [false; 2];
             for (side, (track, session)) in self.tracks.iter_mut().zip(sessions.iter_mut()).enumerate() {
                 has_event[side] =
-                    track.next_event(&mut **session).map_err(|error| Error::Open { side, error })?;
+                    track.next_event(&mut *session).map_err(|error| Error::Open { side, error })?;
             }
             if has_event == [false; 2] {
                 return Ok(Some(self.alignment(sessions)));
@@ -187,10 +187,10 @@ impl Aligner {
     }
 
     /// Compares the events that the runs have just taken, unless the comparison is over.
-    fn compare(&mut self, sessions: &mut [Box<dyn Session>; 2], has_event: [bool; 2]) {
+    fn compare(&mut self, sessions: &mut [Session; 2], has_event: [bool; 2]) {
         let Some(observer) = &mut self.observer else { return };
         let seen =
-            [0, 1].map(|side| has_event[side].then(|| observer.observe(side, &*sessions[side])).flatten());
+            [0, 1].map(|side| has_event[side].then(|| observer.observe(side, &sessions[side])).flatten());
         let kind = match &seen {
             [Some(first), Some(second)] => match Observed::compare(first, second, &self.presets, sessions) {
                 None => return,
@@ -207,7 +207,7 @@ impl Aligner {
         self.observer = None;
     }
 
-    fn alignment(&self, sessions: &[Box<dyn Session>; 2]) -> Alignment {
+    fn alignment(&self, sessions: &[Session; 2]) -> Alignment {
         let mut moment = Moment { steps: [0, 0], at: Time(0) };
         let mut moments = vec![moment];
         let mut events = self.tracks.each_ref().map(|track| track.events.iter().peekable());
@@ -249,7 +249,7 @@ struct Track {
 }
 
 impl Track {
-    fn new(session: &dyn Session) -> Self {
+    fn new(session: &Session) -> Self {
         let is_silent =
             |command: &Command| matches!(command, Command::Wait { .. }) || command.new_seed().is_some();
         let commands = session.recipe().commands.into_iter();
@@ -259,7 +259,7 @@ impl Track {
     }
 
     /// Moves the session to its next event and records it. Returns `false` at the end of the run.
-    fn next_event(&mut self, session: &mut dyn Session) -> Result<bool, OpenError> {
+    fn next_event(&mut self, session: &mut Session) -> Result<bool, OpenError> {
         while session.present() < session.length() {
             let step = session.present() + 1;
             if session.approach(step, 1)? < step {

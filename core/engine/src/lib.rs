@@ -39,7 +39,7 @@ pub mod mutation;
 pub use base::{action, fingerprint, id, text, time, value};
 pub use history::linearizability;
 pub use kernel::trace;
-pub use run::{measure, recipe, session, timeline, tour};
+pub use run::{measure, recipe, session, tour};
 pub use spec::rule;
 
 /// The context that a protocol's handlers act through.
@@ -121,8 +121,6 @@ pub mod internal {
     pub use crate::spec::action::{ProgramWords, SENTENCE_RULE};
     pub use crate::spec::citation::Citation;
     pub use crate::spec::message::is_same;
-    pub use crate::spec::operation_details::{
-        DetailedArg, DetailedOperation, DetailedOperations, OperationDetails, third_person,
-    };
-    pub use crate::world::timeline::run_steps;
+    pub use crate::spec::verb::third_person;
+    pub use crate::world::session::run_steps;
 }

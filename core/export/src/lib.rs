@@ -67,8 +67,8 @@ impl Task for Export {
         let mut session = entry.open(&run).map_err(Error::new)?;
         let title = options.title.clone().unwrap_or_else(|| entry.meta.title.into());
         let text = match options.format {
-            Format::Mermaid => text::mermaid::write(&Trace::read(&mut *session, steps)?, &title),
-            Format::Shiviz => text::shiviz::write(&Trace::read(&mut *session, steps)?)?,
+            Format::Mermaid => text::mermaid::write(&Trace::read(&mut session, steps)?, &title),
+            Format::Shiviz => text::shiviz::write(&Trace::read(&mut session, steps)?)?,
             Format::Svg | Format::Png | Format::Pdf | Format::Gif | Format::Html => {
                 let series = Series::new(session, options, title, steps)?;
                 let report = Err(Error::new("the export is not finished"));

@@ -62,7 +62,7 @@ enum Output {
 
 impl Series {
     pub(crate) fn new(
-        mut session: Box<dyn Session>,
+        mut session: Session,
         options: Options,
         title: String,
         range: RangeInclusive<u64>,
@@ -70,7 +70,7 @@ impl Series {
         let steps = match options.pictured_steps() {
             None => vec![*range.end()],
             Some(Steps::All) => range.clone().collect(),
-            Some(Steps::Key) => key_steps(&mut *session, range.clone())?,
+            Some(Steps::Key) => key_steps(&mut session, range.clone())?,
         };
         Ok(Self {
             glyphs: Glyphs::new(),
@@ -171,7 +171,7 @@ impl Series {
     }
 }
 
-fn key_steps(session: &mut dyn Session, range: RangeInclusive<u64>) -> Result<Vec<u64>, Error> {
+fn key_steps(session: &mut Session, range: RangeInclusive<u64>) -> Result<Vec<u64>, Error> {
     let (first, last) = range.into_inner();
     let mut steps = vec![session.seek(first)];
     while session.present() < last {

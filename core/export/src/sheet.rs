@@ -33,7 +33,7 @@ const REMARK_FONT: Font = Font::new(13.0);
 pub(crate) struct Sheets {
     pub options: Options,
     pub title: String,
-    session: Box<dyn Session>,
+    session: Session,
     /// What the space-time diagram shows; `None` for another subject.
     diagram: Option<(Trace, Annotations)>,
 }
@@ -51,18 +51,18 @@ pub(crate) struct Sheet {
 
 impl Sheets {
     pub(crate) fn new(
-        mut session: Box<dyn Session>,
+        mut session: Session,
         options: Options,
         title: String,
         steps: RangeInclusive<u64>,
     ) -> Result<Self, Error> {
         let trace =
-            (options.subject == Subject::SpaceTime).then(|| Trace::read(&mut *session, steps)).transpose()?;
+            (options.subject == Subject::SpaceTime).then(|| Trace::read(&mut session, steps)).transpose()?;
         let annotations = trace.as_ref().map(|trace| {
             session.seek(trace.excerpt.last_step());
             let frame = session.frame(&Lens::BARE);
             let story = Story::of(&session.illustrate(&frame).1);
-            let (marks, mark_labels) = (session.marks().to_vec(), session.timeline().mark_labels());
+            let (marks, mark_labels) = (session.marks().to_vec(), session.mark_labels());
             Annotations {
                 story,
                 marks,
@@ -154,7 +154,7 @@ impl Sheets {
             return String::new();
         };
         if series == Some(Steps::Key) {
-            stops::append_other_nodes(&mut step, &stops::others(&mut *self.session));
+            stops::append_other_nodes(&mut step, &stops::others(&mut self.session));
         }
         stops::sentence(&step).plain() + "."
     }

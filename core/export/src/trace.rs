@@ -110,7 +110,7 @@ impl Message {
 
 impl Trace {
     /// Reads a range of steps that the run has. It is not empty, and begins after step 0.
-    pub(crate) fn read(session: &mut dyn Session, range: RangeInclusive<u64>) -> Result<Self, Error> {
+    pub(crate) fn read(session: &mut Session, range: RangeInclusive<u64>) -> Result<Self, Error> {
         let (first, last) = range.into_inner();
         let mut excerpt = session.diagram_excerpt(first - 1, last);
         if excerpt.messages.len() > MESSAGES_MAX {
@@ -165,7 +165,7 @@ impl Trace {
     }
 }
 
-fn frame_at(session: &mut dyn Session, step: u64) -> Frame {
+fn frame_at(session: &mut Session, step: u64) -> Frame {
     session.seek(step);
     session.frame(&Lens::BARE)
 }
@@ -255,7 +255,7 @@ fn message(sent: &ExcerptMessage, meta: &Meta, is_forged: bool, end: &Frame) -> 
 }
 
 /// Sets [`Step::is_partitioned`], and returns the messages that Byzantine nodes forged. Builds only the frames that can differ.
-fn read_faults(session: &mut dyn Session, start: &Frame, steps: &mut [Step]) -> BTreeSet<MessageId> {
+fn read_faults(session: &mut Session, start: &Frame, steps: &mut [Step]) -> BTreeSet<MessageId> {
     let mut forged = BTreeSet::new();
     let mut read = |frame: &Frame| {
         forged.extend(frame.flights.iter().filter(|flight| flight.forged).map(|flight| flight.id));
@@ -272,7 +272,7 @@ fn read_faults(session: &mut dyn Session, start: &Frame, steps: &mut [Step]) -> 
 }
 
 /// Copies the stamps from the system's own figure, if it has one with logical clocks, and returns their key.
-fn read_stamps(session: &mut dyn Session, steps: &mut [Step]) -> Option<String> {
+fn read_stamps(session: &mut Session, steps: &mut [Step]) -> Option<String> {
     let mut figure_at = |step: u64| -> Option<Stamped> {
         session.seek(step);
         session.figures().into_iter().find_map(|figure| match figure.body {

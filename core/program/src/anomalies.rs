@@ -30,13 +30,13 @@ fn witness<'a>(step: &Observation<'a, Interpreted>, index: usize) -> Option<&'a 
 
 /// Runs all detectors in one call. The call is cached, so the detectors run only if their input is new.
 fn detect_all(step: &Observation<'_, Interpreted>) -> Arc<[Option<Witness>]> {
-    let Interpreted { program, roster, checks, .. } = step.protocol;
+    let Interpreted { program, roster, tables, .. } = step.protocol;
     let answered = Json::from(step.ghost.clients.answered.0.as_slice());
     let seen = step.ghost.detectors_input(step.protocol, step.nodes);
     let detect = |ids: &[&str]| {
         call_with_seen(program, &format!("detect [{},{answered}]", Json::from(ids)), &seen, read_json)
     };
-    let ids = Vec::from_iter(checks.anomaly_specs.iter().map(|spec| spec.id()));
+    let ids = Vec::from_iter(tables.checks.anomalies.iter().map(|anomaly| anomaly.spec().id()));
     if let Ok(results) = detect(&ids) {
         return (0..ids.len()).map(|index| read(&results[index], roster)).collect();
     }

@@ -11,7 +11,7 @@ use playground_engine::internal::SENTENCE_RULE;
 use playground_engine::param::Params;
 use playground_engine::protocol::{MessageKind, Meta, Origin, Tone};
 use playground_engine::rule::{Weight, Wording};
-use playground_engine::scenario::Scenario;
+use playground_engine::scenario::{Group, Scenario};
 use playground_engine::view::MemberKind;
 
 /// The id of the rule for each detail of a step: its message, a logged line, a long value, or a reply to a client.
@@ -76,6 +76,10 @@ pub(crate) fn meta(slug: &'static str, definition: &'static Definition) -> Meta 
         without,
         summary,
         sources,
+        simplifications: definition.about.simplifications,
+        keywords: definition.about.keywords,
+        main_actions: definition.main_actions,
+        live_params: definition.live_params,
         params: definition.params,
         twins: definition.twins,
         operations: operations::specs(&definition.operations, on),
@@ -89,7 +93,8 @@ pub(crate) fn meta(slug: &'static str, definition: &'static Definition) -> Meta 
 /// Returns the program's scenarios. If it declares none, generates a fault-free scenario that sends each kind of request once.
 pub(crate) fn scenarios(definition: &'static Definition) -> &'static [Scenario] {
     if !definition.scenarios.is_empty() {
-        return &definition.scenarios;
+        let group = |id| definition.about.basics.contains(&id).then_some(Group::Start);
+        return leaked(definition.scenarios.iter().map(|own| Scenario { group: group(own.id), ..*own }));
     }
     let members = members(definition, &Params::defaults(definition.params));
     let node = &members.iter().find(|member| member.kind == MemberKind::Client).unwrap_or(&members[0]).name;
@@ -101,6 +106,7 @@ pub(crate) fn scenarios(definition: &'static Definition) -> &'static [Scenario] 
         title: "No faults",
         caption: "",
         ends: "",
+        group: None,
         params: &[],
         seed: 1,
         text,

@@ -74,18 +74,18 @@ impl GoalState {
 /// Returns the state of a program's liveness at the current step, without affecting the run.
 ///
 /// Returns `None` for any other property, and for liveness that has failed or is not guaranteed.
-pub fn goal_state(session: &dyn Session, property: &PropertyView) -> Option<GoalState> {
-    let world = session.timeline().world::<Interpreted>().filter(|_| is_goal(property))?;
-    Some(match session.timeline().why_undecided(property) {
+pub fn goal_state(session: &Session, property: &PropertyView) -> Option<GoalState> {
+    let world = session.world::<Interpreted>().filter(|_| is_goal(property))?;
+    Some(match session.why_undecided(property) {
         Some(_) => GoalState::Undecided,
         None => goal_state_of(world.protocol(), world.ghost(), world.nodes()),
     })
 }
 
 /// Returns why the [`goal_state`] of `property` is [`GoalState::Undecided`], or `None` if it has another state.
-pub fn why_undecided(session: &dyn Session, property: &PropertyView) -> Option<String> {
-    let world = session.timeline().world::<Interpreted>().filter(|_| is_goal(property))?;
-    let of_request = session.timeline().why_undecided(property);
+pub fn why_undecided(session: &Session, property: &PropertyView) -> Option<String> {
+    let world = session.world::<Interpreted>().filter(|_| is_goal(property))?;
+    let of_request = session.why_undecided(property);
     of_request.or_else(|| undecided_goal(world.protocol(), world.ghost(), world.nodes()))
 }
 
@@ -116,15 +116,15 @@ const fn needs_reads(workload: Workload) -> bool {
 }
 
 /// Returns whether `property` is the liveness of a program, and not an invariant.
-pub fn is_liveness(session: &dyn Session, property: &PropertyView) -> bool {
+pub fn is_liveness(session: &Session, property: &PropertyView) -> bool {
     session.meta().is_program() && property.id == LIVENESS
 }
 
 /// Returns the name of a program's liveness, or `None` for any other property.
 ///
 /// The workload's goal and the `eventually` properties of the run's mode share one verdict, so the name lists all of these goals.
-pub fn goal_name(session: &dyn Session, property: &PropertyView) -> Option<String> {
-    let world = session.timeline().world::<Interpreted>().filter(|_| property.id == LIVENESS)?;
+pub fn goal_name(session: &Session, property: &PropertyView) -> Option<String> {
+    let world = session.world::<Interpreted>().filter(|_| property.id == LIVENESS)?;
     let definition = world.protocol().program.definition;
     let declared = definition.eventually.iter().map(|(name, _)| name.as_str());
     let applicable = declared.filter(|name| property.text.contains(&goal_sentence(name)));

@@ -8,14 +8,15 @@ use crate::setup::{check_params, params_json};
 use playground_engine::action::Command;
 use playground_engine::id::NodeId;
 use playground_engine::kernel::LinkProfile;
-use playground_engine::measure::{Disturbances, Evidence, Milli, Reading, Unit, digits};
+use playground_engine::measure::{Disturbances, Evidence, Unit, digits};
 use playground_engine::param::Params;
+use playground_engine::view::MeasureView;
 use serde_json::{Value as Json, json};
 
 /// Calls the functions of the program's own measures. An error takes the place of the measure's definition.
 pub(crate) fn complete(
     protocol: &Interpreted,
-    readings: &mut [Reading],
+    readings: &mut [MeasureView],
     seen: &str,
     evidence: &Evidence<'_>,
     disturbances: &Disturbances,
@@ -26,10 +27,11 @@ pub(crate) fn complete(
     others.unreliable_links = 0;
     let has_no_other_fault =
         others.is_only_crashes() && others.restarts + others.initial_latency_changes == 0;
-    for Reading { view, value, theory, .. } in readings.iter_mut().take(measures.all.len() - 1) {
+    for view in readings.iter_mut().take(measures.all.len() - 1) {
         let allows_links = disturbances.unreliable_links == 0
             || links.is_some() && measures.allowing_loss.contains(&view.id);
         let has_theory = has_no_other_fault && allows_links;
+        let has_formula = !view.formula.is_empty();
         // A time is given in milliseconds, and kept in microseconds.
         let places = if view.unit == Unit::Micros { 3 } else { 0 };
         let mut evaluate = |key| {
@@ -44,11 +46,9 @@ pub(crate) fn complete(
             view.text = program.interner.label(&error);
             None
         };
-        *value = evaluate("value");
-        *theory = if has_theory && !view.formula.is_empty() { evaluate("theory") } else { None };
-        let thousandths = |number: f64| Milli((number * 1e3).round() as u64);
-        view.value = value.map(thousandths);
-        view.theory = theory.map(thousandths);
+        let value = evaluate("value");
+        let theory = (has_theory && has_formula).then(|| evaluate("theory")).flatten();
+        (view.value, view.theory) = (value, theory);
     }
 }
 

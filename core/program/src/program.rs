@@ -6,7 +6,7 @@ use crate::description::{self, Handler};
 use crate::error::ProgramError;
 use crate::interner::Interner;
 use crate::interpreter::Interpreter;
-use crate::properties::Checks;
+use crate::properties::Tables;
 use crate::protocol::Interpreted;
 use crate::reader::leaked;
 use crate::workload::MessageIds;
@@ -14,11 +14,9 @@ use playground_analysis::search::testing::{BURST_REQUESTS, LAG, OUTAGE_SECONDS, 
 use playground_engine::entry::Entry;
 use playground_engine::internal::{ProgramSource, ProgramWords, RunTimeDefinition};
 use playground_engine::kernel::KINDS_MAX;
-use playground_engine::protocol::ValueSpec;
 use playground_engine::recipe::Recipe;
-use playground_engine::session::Session;
+use playground_engine::session::{Session, params_of};
 use playground_engine::time::MS;
-use playground_engine::timeline::params_of;
 use std::any::Any;
 use std::sync::{Mutex, OnceLock, PoisonError};
 
@@ -33,11 +31,10 @@ pub struct Program {
     pub(crate) on: &'static [Handler],
     /// The handlers that the program declares under `timers`, followed by those under `timeouts`.
     pub(crate) timers: &'static [Handler],
-    pub(crate) values: &'static [ValueSpec],
     pub(crate) words: ProgramWords,
     pub(crate) interner: Interner,
-    /// Cache of `Checks`, keyed by the names of the skipped properties.
-    checks: Mutex<Vec<(Vec<&'static str>, &'static Checks)>>,
+    /// Cache of `Tables`, keyed by the names of the skipped properties.
+    tables: Mutex<Vec<(Vec<&'static str>, &'static Tables)>>,
 }
 
 impl Program {
@@ -56,13 +53,8 @@ impl Program {
         entry.meta = Box::leak(Box::new(description::meta(&source.slug, definition)));
         crate::property_names::register(&source.slug, definition);
         entry.scenarios = description::scenarios(definition);
-        entry.operation_details = leaked(definition.operations.iter().map(|operation| operation.details));
-        (entry.main_actions, entry.live_params) = (definition.main_actions, definition.live_params);
-        entry.named[0] = definition.about.basics;
-        (entry.simplifications, entry.keywords) =
-            (definition.about.simplifications, definition.about.keywords);
-        let checks = &*Box::leak(Box::new(Checks::new(definition, &[])));
-        checks.check_references(definition, &source.text)?;
+        let tables = &*Box::leak(Box::new(Tables::new(entry.meta, definition, &[])));
+        tables.check_references(definition, &source.text)?;
         if entry.meta.messages.len() > KINDS_MAX {
             return Err(ProgramError::new(format!(
                 "a program has at most {KINDS_MAX} types of message, with those of its services"
@@ -84,10 +76,9 @@ impl Program {
             timers: leaked(
                 handlers("timers", &definition.timers).chain(handlers("timeouts", &definition.timeouts)),
             ),
-            values: crate::view::values(definition),
             words: crate::sentences::words_of(&source.text),
             interner: Interner::default(),
-            checks: Mutex::new(vec![(vec![], checks)]),
+            tables: Mutex::new(vec![(vec![], tables)]),
         })
         .with_valid_defaults()
     }
@@ -102,14 +93,14 @@ impl Program {
     }
 
     /// Returns the program's checks, without the properties named in `skipped`.
-    pub(crate) fn checks_without(&self, skipped: Vec<&'static str>) -> &'static Checks {
-        let mut known = self.checks.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some((_, checks)) = known.iter().find(|(own, _)| *own == skipped) {
-            return checks;
+    pub(crate) fn tables_without(&self, skipped: Vec<&'static str>) -> &'static Tables {
+        let mut known = self.tables.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some((_, tables)) = known.iter().find(|(own, _)| *own == skipped) {
+            return tables;
         }
-        let checks = Box::leak(Box::new(Checks::new(self.definition, &skipped)));
-        known.push((skipped, checks));
-        checks
+        let tables = Box::leak(Box::new(Tables::new(self.entry.meta, self.definition, &skipped)));
+        known.push((skipped, tables));
+        tables
     }
 
     /// Returns the program's `questions` declaration as unvalidated JSON; the service crate validates it.
@@ -137,14 +128,14 @@ impl Program {
     }
 
     /// Returns the error that has stopped a node, or that a property throws, at the current step of `session`.
-    pub fn error(&self, session: &dyn Session) -> Option<ProgramError> {
-        let world = session.timeline().world::<Interpreted>()?;
+    pub fn error(&self, session: &Session) -> Option<ProgramError> {
+        let world = session.world::<Interpreted>()?;
         world.ghost().error(world.nodes()).cloned()
     }
 
     /// Like [`Self::error`], but `None` if a node has stopped.
-    pub fn error_of_property(&self, session: &dyn Session) -> Option<ProgramError> {
-        let nodes = session.timeline().world::<Interpreted>()?.nodes();
+    pub fn error_of_property(&self, session: &Session) -> Option<ProgramError> {
+        let nodes = session.world::<Interpreted>()?.nodes();
         self.error(session).filter(|_| nodes.up().all(|(_, state)| state.error.is_none()))
     }
 
@@ -189,9 +180,9 @@ impl Program {
     }
 
     /// Returns whether the “sometimes” property `name` holds at the current step of `session`.
-    pub fn holds(&self, name: &str, session: &dyn Session) -> bool {
+    pub fn holds(&self, name: &str, session: &Session) -> bool {
         let index = self.definition.sometimes.iter().position(|(own, _)| own == name);
-        let world = session.timeline().world::<Interpreted>();
+        let world = session.world::<Interpreted>();
         index.zip(world).is_some_and(|(index, world)| world.ghost().has_reached(index))
     }
 }

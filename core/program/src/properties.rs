@@ -11,10 +11,10 @@ use crate::ghost::Ghost;
 use crate::listing::goal_sentence;
 use crate::protocol::Interpreted;
 use crate::reader::leaked;
+use crate::view;
 use playground_engine::internal::OtherModes;
 use playground_engine::prelude::*;
 use playground_engine::protocol::{Anomaly, Check, Detector, StateTest};
-use playground_engine::view::AnomalySpec;
 
 /// The id of the assumption that no disk loses a write.
 pub(crate) const WORKING_DISKS: &str = "working-disks";
@@ -30,20 +30,17 @@ macro_rules! by_index {
 }
 by_index!(0 1 2 3 4 5 6 7 8 9 10 11);
 
-/// What the engine checks in a program's runs.
-pub(crate) struct Checks {
+/// What the engine checks in a program's runs, and what conditions can name.
+pub(crate) struct Tables {
     pub(crate) properties: &'static [Property<Interpreted>],
-    pub(crate) situations: &'static [Situation<Interpreted>],
-    pub(crate) assumptions: &'static [Assumption<Interpreted>],
-    pub(crate) anomalies: &'static [Anomaly<Interpreted>],
-    /// The description of each item of `anomalies`.
-    pub(crate) anomaly_specs: &'static [AnomalySpec],
+    pub(crate) checks: Checks<Interpreted>,
+    pub(crate) words: Words<Interpreted>,
     pub(crate) other_modes: OtherModes,
 }
 
-impl Checks {
-    /// Creates the checks, without the properties, assumptions and anomalies named in `skipped`.
-    pub(crate) fn new(definition: &'static Definition, skipped: &[&str]) -> Self {
+impl Tables {
+    /// Creates the tables, without the properties, assumptions and anomalies named in `skipped`.
+    pub(crate) fn new(meta: &Meta, definition: &'static Definition, skipped: &[&str]) -> Self {
         let properties = properties(definition, skipped);
         let mut assumptions = Vec::<Assumption<Interpreted>>::new();
         if definition.workload.is_some() {
@@ -52,6 +49,9 @@ impl Checks {
                 text: "the history is small enough to be checked",
                 properties: &[VALID_REPLIES],
                 violated: |step| step.ghost.clients.is_undecided.then(|| "too many requests overlap".into()),
+                // The size of a history limits the checker, not the system. So a search neither lists that limit nor keeps to it.
+                is_of_settings: true,
+                ..Assumption::DEFAULT
             });
         }
         let ids = leaked(properties[1..].iter().map(|own| own.id));
@@ -61,6 +61,7 @@ impl Checks {
             properties: ids,
             // A reply to a client does not wait for a disk that hangs, so even unconfirmed writes count.
             violated: |step| Some(format!("the disk of {} lost writes", step.say(step.nodes.disk_loss()?.0))),
+            ..Assumption::DEFAULT
         });
         assumptions.extend(declared_assumptions(definition, ids, skipped));
         let all_names = |name: &'static str| {
@@ -90,16 +91,29 @@ impl Checks {
                 None => detected.push((spec, anomaly.note)),
             }
         }
+        let anomalies = detected.into_iter().zip(ANOMALIES).map(|((spec, note), detect)| Anomaly {
+            kind: spec.kind(),
+            note,
+            detect,
+            declared: Some(spec),
+            ..Anomaly::DEFAULT
+        });
         Self {
             properties,
-            situations: leaked(situations.chain(named)),
-            assumptions: assumptions.leak(),
-            anomaly_specs: leaked(detected.iter().map(|(spec, _)| *spec)),
-            anomalies: leaked(detected.into_iter().zip(ANOMALIES).map(|((spec, note), detect)| Anomaly {
-                kind: spec.kind(),
-                note,
-                detect,
-            })),
+            checks: Checks {
+                assumptions: assumptions.leak(),
+                anomalies: leaked(anomalies),
+                unprovable: &[LIVENESS, LATENCY],
+                ..Checks::DEFAULT
+            },
+            words: Words {
+                situations: leaked(situations.chain(named)),
+                values: view::values(definition),
+                role_reads: Reads::OwnNode,
+                has_leader: view::has_leader(meta.roles),
+                unused_marks: &[MarkKind::Elected, MarkKind::Decided, MarkKind::NewTerm, MarkKind::Lost],
+                ..Words::DEFAULT
+            },
             other_modes: OtherModes {
                 properties: unpromised(definition, skipped, ids),
                 anomalies: undetected.leak(),
@@ -198,9 +212,22 @@ fn declared_assumptions(
         let named = own.properties.iter().copied().filter(|id| ids.contains(id));
         let properties = if own.properties.is_empty() { ids } else { leaked(named) };
         let is_needed = (own.properties.is_empty() || !properties.is_empty()) && !skipped.contains(&own.text);
-        is_needed.then_some(Assumption { id: own.id, text: own.text, properties, violated })
+        is_needed.then_some(Assumption {
+            id: own.id,
+            text: own.text,
+            properties,
+            violated,
+            is_of_fault_model: own.is_of_fault_model,
+            ..Assumption::DEFAULT
+        })
     });
-    let fifo = Assumption { id: "fifo-links", text: FIFO_LINKS, properties: ids, violated: reordering };
+    let fifo = Assumption {
+        id: "fifo-links",
+        text: FIFO_LINKS,
+        properties: ids,
+        violated: reordering,
+        ..Assumption::DEFAULT
+    };
     own.chain((definition.has_fifo && !skipped.contains(&FIFO_LINKS)).then_some(fifo)).collect()
 }
 

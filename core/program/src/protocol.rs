@@ -2,14 +2,14 @@
 
 use crate::call::{CLIENT, CLOCK};
 use crate::catalogue::is_built_in_program;
-use crate::definition::checks::{LATENCY, LIVENESS, SMALL_HISTORY};
+use crate::definition::checks::LIVENESS;
 use crate::description::wording;
 use crate::error::ProgramError;
 use crate::evaluation::Trigger;
 use crate::ghost::Ghost;
 use crate::listing::{GoalState, goal_state_of, undecided_goal};
 use crate::program::Program;
-use crate::properties::Checks;
+use crate::properties::Tables;
 use crate::recorder::Recorder;
 use crate::services::{self, CONVERGE_US, Service};
 use crate::state::{Msg, State, Timer};
@@ -18,18 +18,15 @@ use crate::{coverage, display, example, figures, inspection, measures, topology,
 use playground_engine::entry::OpenError;
 use playground_engine::history::History;
 use playground_engine::internal::{
-    Declarations, OperationDetails, ProgramCoverage, ProgramHooks, RunTimeDefinition,
+    Declarations, OtherModes, ProgramCoverage, ProgramHooks, ProgramWords, RunTimeDefinition,
 };
-use playground_engine::measure::{Disturbances, Evidence, Reading};
+use playground_engine::measure::{Disturbances, Evidence};
 use playground_engine::prelude::*;
-use playground_engine::protocol::{Past, StateTest};
+use playground_engine::protocol::Past;
 use playground_engine::recipe::Recipe;
 use playground_engine::rule::Wording;
-use playground_engine::timeline::params_of;
-use playground_engine::view::figure::Figure;
-use playground_engine::view::{
-    Annotations, ExampleDetails, ExampleSource, MessageLook, PhaseTrack, StepSubject,
-};
+use playground_engine::session::params_of;
+use playground_engine::view::{MeasureView, PhaseTrack};
 use std::sync::Arc;
 
 static IGNORES: Wording = wording("ignore", "{me} has no handler for ", "the program");
@@ -49,7 +46,7 @@ pub(crate) struct Interpreted {
     /// The program's `settleMs` with the run's parameters.
     pub(crate) settle_ms: u64,
     /// The checks that apply with the run's parameters.
-    pub(crate) checks: &'static Checks,
+    pub(crate) tables: &'static Tables,
     pub(crate) ids: MessageIds,
     /// Records the calls of handlers, while the run is being traced.
     pub(crate) recorder: Recorder,
@@ -91,16 +88,19 @@ impl Interpreted {
 impl Protocol for Interpreted {
     /// A placeholder: each program's entry has its own `Meta`.
     const META: Meta = Meta::new("program", "Program");
-    const SEES_CLOCKS: bool = true;
-    const SEES_RECOVERY: bool = true;
-    const CHECKS_START: bool = true;
-    const HAS_ERROR: Option<StateTest<Self>> = Some(|_, ghost, nodes| ghost.error(nodes).is_some());
-    const ROLE_READS: Reads = Reads::OwnNode;
-    const UNUSED_MARKS: &'static [MarkKind] =
-        &[MarkKind::Elected, MarkKind::Decided, MarkKind::NewTerm, MarkKind::Lost];
-    // The size of a history limits the checker, not the system. So a search neither lists that limit nor keeps to it.
-    const SETTING_ASSUMPTIONS: &'static [&'static str] = &[SMALL_HISTORY];
-    const UNPROVABLE_PROPERTIES: &'static [&'static str] = &[LIVENESS, LATENCY];
+    const CHECKS: Checks<Self> = Checks { sees_clocks: true, ..Checks::DEFAULT };
+    const VIEWS: Views<Self> = Views {
+        figures: figures::draw,
+        figure_steps: Self::figure_steps,
+        subject: topology::subject,
+        annotate: topology::annotate,
+        example: |_, step, source| example::details(step, source),
+        message_label: |protocol, msg, _| Some(topology::label(protocol, msg)),
+        message_look: topology::look,
+        message_summary: Self::message_summary,
+        message_fields: Self::message_fields,
+        ..Views::DEFAULT
+    };
 
     type State = State;
     type Msg = Msg;
@@ -119,39 +119,12 @@ impl Protocol for Interpreted {
         Ok((Self::new(program, &params).map_err(refusal)?, params))
     }
 
-    fn declarations(&self) -> Declarations<Self> {
-        let (Program { entry, values, words, .. }, checks) = (self.program, self.checks);
-        Declarations {
-            meta: entry.meta,
-            values,
-            situations: checks.situations,
-            assumptions: checks.assumptions,
-            anomalies: checks.anomalies,
-            anomaly_specs: checks.anomaly_specs,
-            other_modes: checks.other_modes,
-            has_leader: view::has_leader(entry.meta.roles),
-            program: *words,
-        }
-    }
-
-    fn is_of_fault_model(&self, id: &str) -> bool {
-        self.program.definition.assumes.iter().all(|own| own.id != id || own.is_of_fault_model)
-    }
-
     fn program_hooks(&self) -> Option<&dyn ProgramHooks<Self>> {
         Some(self)
     }
 
-    fn properties(&self) -> &'static [Property<Self>] {
-        self.checks.properties
-    }
-
     fn cast(&self) -> Cast {
-        unreachable!("only the default roster needs a cast")
-    }
-
-    fn roster(&self) -> Vec<Member> {
-        self.roster.to_vec()
+        unreachable!("a program has its own roster")
     }
 
     fn on_start(&self, ctx: &mut Ctx<'_, Self>, disk: Option<State>) -> State {
@@ -233,60 +206,6 @@ impl Protocol for Interpreted {
         view::node(self, nodes, id, lens)
     }
 
-    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
-        topology::subject(self, past)
-    }
-
-    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        topology::annotate(self, past, annotations);
-    }
-
-    fn message_look(&self, msg: &Msg) -> Option<MessageLook> {
-        topology::look(self, msg)
-    }
-
-    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
-        Some(topology::label(self, msg))
-    }
-
-    fn example(&self, step: &Observation<'_, Self>, source: ExampleSource) -> Option<ExampleDetails> {
-        example::details(step, source)
-    }
-
-    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
-        figures::draw(self, past)
-    }
-
-    fn figure_steps(&self) -> u64 {
-        let definition = self.program.definition;
-        if definition.has_figure { definition.show.steps } else { definition.show.figure.steps() }
-    }
-
-    fn summary(&self, msg: &Msg, roster: &[Member]) -> String {
-        if let Ok(Some(facts)) = worded::own_fields(self, msg) {
-            worded::summary(&facts, roster)
-        } else if self.words_messages() {
-            worded::summary(&worded::message(&msg.json, roster, &self.program.interner), roster)
-        } else {
-            display::summary(&msg.json, roster)
-        }
-    }
-
-    fn fields(&self, msg: &Msg) -> Vec<Fact> {
-        match worded::own_fields(self, msg) {
-            Ok(Some(facts)) => facts,
-            Ok(None) if self.words_messages() => {
-                worded::message(&msg.json, &self.roster, &self.program.interner)
-            }
-            Ok(None) => display::message(&msg.json, &self.roster, &self.program.interner),
-            Err(error) => {
-                let mut facts = display::message(&msg.json, &self.roster, &self.program.interner);
-                facts.insert(0, Fact::new("error", error));
-                facts
-            }
-        }
-    }
-
     fn timer_label(&self, timer: Timer) -> &'static str {
         if timer == Timer::CONVERGE {
             "converge"
@@ -300,7 +219,60 @@ impl Protocol for Interpreted {
     }
 }
 
+impl Interpreted {
+    fn figure_steps(&self) -> u64 {
+        let definition = self.program.definition;
+        if definition.has_figure { definition.show.steps } else { definition.show.figure.steps() }
+    }
+
+    fn message_summary(&self, msg: &Msg, roster: &[Member]) -> String {
+        if let Ok(Some(facts)) = worded::own_fields(self, msg) {
+            worded::summary(&facts, roster)
+        } else if self.words_messages() {
+            worded::summary(&worded::message(&msg.json, roster, &self.program.interner), roster)
+        } else {
+            display::summary(&msg.json, roster)
+        }
+    }
+
+    fn message_fields(&self, msg: &Msg) -> Vec<Fact> {
+        match worded::own_fields(self, msg) {
+            Ok(Some(facts)) => facts,
+            Ok(None) if self.words_messages() => {
+                worded::message(&msg.json, &self.roster, &self.program.interner)
+            }
+            Ok(None) => display::message(&msg.json, &self.roster, &self.program.interner),
+            Err(error) => {
+                let mut facts = display::message(&msg.json, &self.roster, &self.program.interner);
+                facts.insert(0, Fact::new("error", error));
+                facts
+            }
+        }
+    }
+}
+
 impl ProgramHooks<Self> for Interpreted {
+    fn declarations(&self) -> Declarations<Self> {
+        let Tables { properties, checks, words, .. } = self.tables;
+        Declarations { meta: self.program.entry.meta, properties, checks, words }
+    }
+
+    fn roster(&self) -> Arc<[Member]> {
+        Arc::clone(&self.roster)
+    }
+
+    fn source_words(&self) -> ProgramWords {
+        self.program.words
+    }
+
+    fn other_modes(&self) -> OtherModes {
+        self.tables.other_modes
+    }
+
+    fn has_error(&self, ghost: &Ghost, nodes: &Nodes<Self>) -> bool {
+        ghost.error(nodes).is_some()
+    }
+
     fn starts_randomly(&self) -> bool {
         let (Some(start), mut draws) = (&self.program.start, false) else { return false };
         for node in (0..self.roster.len()).map(NodeId::at).filter(|node| self.service(*node).is_none()) {
@@ -334,10 +306,6 @@ impl ProgramHooks<Self> for Interpreted {
         self.is_fifo
     }
 
-    fn operation_details(&self) -> &'static [OperationDetails] {
-        self.program.entry.operation_details
-    }
-
     fn interned(&self, text: &str) -> &'static str {
         self.program.interner.text(text)
     }
@@ -348,7 +316,7 @@ impl ProgramHooks<Self> for Interpreted {
 
     fn complete_measures(
         &self,
-        readings: &mut [Reading],
+        readings: &mut [MeasureView],
         ghost: &Ghost,
         nodes: &Nodes<Self>,
         evidence: &Evidence<'_>,

@@ -58,7 +58,7 @@ impl Interpreted {
             correct_setup: (correct != setup).then(|| correct.to_string().into()),
             is_fifo,
             settle_ms: definition.settle_ms.map_or_else(|| call_settle_ms(program, &setup), Ok)?,
-            checks: program.checks_without(skipped),
+            tables: program.tables_without(skipped),
             ids: MessageIds::of(params),
             recorder: Recorder::default(),
         })

@@ -36,7 +36,7 @@ pub struct Replayed {
 /// The scenario cannot be played. The error is a sentence fragment, to be embedded in a message.
 pub fn first_run(edited: &Entry) -> Result<Replayed, String> {
     let mut opened = edited.scenario(edited.scenarios[0].id).map_err(|error| error.to_string())?;
-    Ok(describe(&mut *opened.session, opened.opens_at, ""))
+    Ok(describe(&mut opened.session, opened.opens_at, ""))
 }
 
 /// Replays `run` with the `edited` program; `step` is the step that the user was viewing. If `run` is one of the program's scenarios,
@@ -54,9 +54,9 @@ pub fn replay(catalogue: Catalogue, edited: &Entry, run: &Recipe, step: u64) -> 
             (edited.scenario(id).map_err(|error| error.to_string())?.session, String::new())
         }
         Some(_) => return first_run(edited),
-        None => repeat_commands(edited, &mut *original),
+        None => repeat_commands(edited, &mut original),
     };
-    let has_failed_before = first_failure(&*original).is_some();
+    let has_failed_before = first_failure(&original).is_some();
     original.seek(step.min(run.length));
     session.seek(step.min(session.length()));
     let step = match original.now() {
@@ -64,7 +64,7 @@ pub fn replay(catalogue: Catalogue, edited: &Entry, run: &Recipe, step: u64) -> 
         time if time == session.now() => session.present(),
         time => session.step_at(time),
     };
-    let replayed = describe(&mut *session, step, &remarks);
+    let replayed = describe(&mut session, step, &remarks);
     // A longer timeout may only put the failure off, beyond the run's end.
     if has_failed_before && !replayed.has_failed {
         let until = session.now().after(LOOK_AHEAD_US);
@@ -74,15 +74,15 @@ pub fn replay(catalogue: Catalogue, edited: &Entry, run: &Recipe, step: u64) -> 
         {
             session.command(wait.clone()).ok();
         }
-        if first_failure(&*session).is_some() {
-            return Ok(describe(&mut *session, step, &remarks));
+        if first_failure(&session).is_some() {
+            return Ok(describe(&mut session, step, &remarks));
         }
     }
     Ok(replayed)
 }
 
 /// Replays the commands of `original` with the `edited` program. Returns the new run, and a message about anything that was skipped.
-fn repeat_commands(edited: &Entry, original: &mut dyn Session) -> (Box<dyn Session>, String) {
+fn repeat_commands(edited: &Entry, original: &mut Session) -> (Session, String) {
     let Recipe { params, seed, length, .. } = original.recipe();
     let (mut kept, mut remarks) = (Params::defaults(edited.meta.params), String::new());
     if node_numbers::text_of(&params).is_some_and(|list| kept.set_text(node_numbers::NAME, &list).is_err()) {
@@ -117,7 +117,7 @@ fn repeat_commands(edited: &Entry, original: &mut dyn Session) -> (Box<dyn Sessi
 }
 
 /// Describes a whole run, and leaves the session at its end.
-fn describe(session: &mut dyn Session, step: u64, remarks: &str) -> Replayed {
+fn describe(session: &mut Session, step: u64, remarks: &str) -> Replayed {
     let recipe = session.recipe();
     session.seek(recipe.length);
     let failure = first_failure(session);
@@ -128,7 +128,7 @@ fn describe(session: &mut dyn Session, step: u64, remarks: &str) -> Replayed {
 }
 
 /// Returns the step and the sentence of the first failure up to the current step.
-pub fn first_failure(session: &dyn Session) -> Option<(u64, String)> {
+pub fn first_failure(session: &Session) -> Option<(u64, String)> {
     let (property, step, witness) = first_violation(session)?;
     Some((step, failure_sentence(session.meta().slug, property, step, &witness)))
 }

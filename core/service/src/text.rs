@@ -20,7 +20,7 @@ pub fn property_name(slug: &str, id: &str) -> String {
 /// The sentence does not deny the property, because a stronger mode may imply it.
 ///
 /// `guarantees` covers only parameters that are choices. A program's declarations also cover its flags and numbers.
-pub fn unpromised_properties(session: &dyn Session, guarantees: &[Guarantee]) -> Vec<String> {
+pub fn unpromised_properties(session: &Session, guarantees: &[Guarantee]) -> Vec<String> {
     let findings = session.findings();
     let mut absent: Vec<(&str, &str)> = session.vocabulary().other_modes.properties.to_vec();
     for Guarantee { id, modes, .. } in guarantees {

@@ -8,8 +8,7 @@ use playground_core::param::Params;
 use playground_core::protocol::{Protocol, Twin};
 use playground_core::recipe::Recipe;
 use playground_core::registry;
-use playground_core::session::Session;
-use playground_core::timeline::{Timeline, params_of};
+use playground_core::session::{Session, params_of};
 use playground_core::world::InFlight;
 use std::fmt;
 
@@ -63,7 +62,7 @@ pub(crate) fn replay<P: Protocol>(
     let has_disk_fault = recipe.commands.iter().any(|(_, command)| matches!(command, Command::Disk { .. }));
     ensure!(!has_disk_fault, OutOfScope("disk faults"));
 
-    let mut run = Timeline::begin::<P>(recipe)?;
+    let mut run = Session::begin::<P>(recipe)?;
     let (mut before, mut old) = (None, vec![]);
     for number in 0..=recipe.length {
         ensure!(run.approach(number, u64::MAX)? == number, "the run ends before step {number}");
@@ -113,7 +112,7 @@ mod tests {
             lost += step.lost.len();
             Ok(())
         })?;
-        let run = Timeline::open::<Raft>(&recipe)?;
+        let run = Session::open::<Raft>(&recipe)?;
         assert!(duplicates > 0 && delivered > 0 && lost > 0);
         assert_eq!(sent as u64, run.messages_sent());
         assert_eq!(sent + duplicates, delivered + lost + run.messages_in_flight().len());

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 pub(crate) fn describe_step(recipe: &Recipe, trace: &Trace, number: u64) -> Result<String> {
     let mut run = registry::open(recipe)?;
     run.seek(number);
-    let rules = list(run.timeline().fired_rules().iter().map(|why| why.rule.id));
+    let rules = list(run.fired_rules().iter().map(|why| why.rule.id));
     let title = run.labelled_title(number).or_else(|| Some(run.steps(number..number + 1).pop()?.title));
     let title = title.map_or("the start".into(), |title| title.plain());
     let mut lines = vec![format!("step {number}, {title}")];

@@ -121,7 +121,7 @@ fn cases(system: &System) -> Result<Vec<Case>> {
                 let played = system.random_run(seed, twin.params)?;
                 let kind = Kind::FaultyRandom {
                     variant: twin.id,
-                    violated_at: played.timeline().has_failed().then(|| played.present()),
+                    violated_at: played.has_failed().then(|| played.present()),
                 };
                 add(format!("{}, seed {seed}", twin.id), kind, played.recipe())?;
             }

@@ -1,6 +1,6 @@
 //! Anti-entropy: what a comparison costs, as more and more differs.
 
-use crate::support::{measure_of, open_with};
+use crate::support::{measure_of, open_with, thousandths};
 use playground_core::scenario::Director;
 
 /// One key of each range, by range.
@@ -16,9 +16,9 @@ fn cost(differ: usize) -> [u64; 2] {
     let text = format!(
         "{all}run at most 100 ms\ncut r1 | r2\n{new}run at most 100 ms\nheal\nr1 compares to r2\nrun at most 500 ms"
     );
-    Director::new(&mut *session).play(&text).unwrap();
+    Director::new(&mut session).play(&text).unwrap();
     ["hashes-per-comparison", "keys-per-comparison"]
-        .map(|id| measure_of(&*session, id).value.expect("one comparison has ended").0)
+        .map(|id| measure_of(&session, id).value.map(thousandths).expect("one comparison has ended"))
 }
 
 /// Each place asked for costs one hash, and two more if it differs. Of each range that differs both keys are sent.

@@ -15,7 +15,7 @@ fn load(slug: &str, load: u64, seed: u64, answer_ms: u64) -> (usize, usize, u64)
     let params = [("clients", 1), ("client-load-ms", 100), ("client-load", load)];
     let mut session = open(&Recipe { seed, ..recipe_with(slug, &params) }).unwrap();
     play_on(
-        &mut *session,
+        &mut session,
         &format!("run at most 2 s\nlinks from servers to clients take {answer_ms} ms\nrun at most 10 s"),
     )
     .unwrap();

@@ -6,7 +6,7 @@ use playground_core::session::Session;
 use playground_core::time::LocalTime;
 use playground_core::view::Standing;
 
-fn played(lines: &str) -> Box<dyn Session> {
+fn played(lines: &str) -> Session {
     play_to_end(&format!("protocol clocks\n{lines}"))
 }
 

@@ -11,7 +11,7 @@ use playground_core::view::Standing;
 
 const COOPERATIVE: (&str, u64) = ("cooperative-termination", 1);
 
-fn standing(session: &dyn Session, property: &str) -> Standing {
+fn standing(session: &Session, property: &str) -> Standing {
     session.findings().property(property).unwrap().standing()
 }
 
@@ -25,7 +25,7 @@ fn assert_holds_under_two_crashes(header: &str, nodes: [&str; 4], property: &str
                 "{header}\nrun {before_ms} ms\ncrash {first}\nrun {between_ms} ms\ncrash {second}\nrun 5 s"
             );
             let session = play_to_end(&text);
-            assert_eq!(standing(&*session, property), Standing::Holds, "{text}");
+            assert_eq!(standing(&session, property), Standing::Holds, "{text}");
         }
     }
 }
@@ -66,7 +66,7 @@ fn cooperative_termination_is_atomic_under_any_timing() {
         let entry = find("two-phase-commit").unwrap();
         let report = run_with(entry, &[COOPERATIVE], seed, &Plan::default(), ExtraFaults::Timing).unwrap();
         let (link, session) = (report.recipe.to_link(), open(&report.recipe).unwrap());
-        assert_eq!(standing(&*session, "all-or-none"), Standing::Holds, "#{link}");
+        assert_eq!(standing(&session, "all-or-none"), Standing::Holds, "#{link}");
         assert_eq!(report.missed, [""; 0], "#{link}");
     }
 }
@@ -83,7 +83,7 @@ fn no_order_of_events_splits_a_transaction_under_cooperative_termination() {
 fn a_repeated_grant_does_not_refute_fencing() {
     let link = "v1.BGxvY2sAAQoABAAAAgQAAAQEAAIFAAQGBAEABwQCAAgABgsEAQIMBAIADQAJDkB6";
     let session = open(&Recipe::from_link(link).unwrap()).unwrap();
-    assert_eq!(standing(&*session, "no-late-write"), Standing::Holds);
+    assert_eq!(standing(&session, "no-late-write"), Standing::Holds);
 }
 
 #[test]

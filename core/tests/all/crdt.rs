@@ -3,7 +3,6 @@
 use crate::support::{measure_of, open_scenario, open_with, run_clean, seeds};
 use all_systems::{find, open};
 use playground_core::chaos::{Plan, run};
-use playground_core::measure::Milli;
 use playground_core::scenario::Director;
 
 /// The values of the parameter `sends`, in order.
@@ -38,7 +37,7 @@ fn types_that_keep_every_change_show_no_anomaly_without_disk_faults() {
 #[test]
 fn the_default_run_still_takes_changes_after_more_than_a_minute() {
     let mut session = open_with("crdt", &[]);
-    Director::new(&mut *session).play("run 70 s\nr1 adds tea").unwrap();
+    Director::new(&mut session).play("run 70 s\nr1 adds tea").unwrap();
     let whys = session.frame(&Default::default()).last.unwrap().whys;
     assert_eq!(whys.iter().map(|why| why.rule).collect::<Vec<_>>(), ["changes"]);
 }
@@ -52,16 +51,13 @@ fn a_change_costs_as_much_as_is_sent_for_it() {
         for word in words {
             let lines =
                 format!("r1 adds {word}\nrun at most 60 ms\nfire r1 next exchange\nrun at most 60 ms");
-            Director::new(&mut *session).play(&lines).unwrap();
+            Director::new(&mut session).play(&lines).unwrap();
         }
-        measure_of(&*session, "parts-per-change").value
+        measure_of(&session, "parts-per-change").value
     };
     let words = ["milk", "bread", "tea", "jam", "eggs"];
-    assert_eq!(
-        [0, 1, 2].map(|way| parts(way, &words)),
-        [3_000, 1_000, 1_000].map(|milli| Some(Milli(milli)))
-    );
-    assert_eq!([0, 1, 2].map(|way| parts(way, &words[..1])), [Some(Milli(1_000)); 3], "one is one");
+    assert_eq!([0, 1, 2].map(|way| parts(way, &words)), [3.0, 1.0, 1.0].map(Some));
+    assert_eq!([0, 1, 2].map(|way| parts(way, &words[..1])), [Some(1.0); 3], "one is one");
     assert_eq!(parts(0, &[]), None);
 }
 
@@ -71,7 +67,7 @@ fn whoever_lost_its_disk_hears_everything_again() {
     for (way, name) in (0..).zip(WAYS) {
         let mut session = open_with("crdt", &[("sends", way), ("change-ms", 0)]);
         let lines = "r1 adds milk\nr1 adds tea\nrun at most 1 s\ncrash r2\ndisk of r2 is wiped\nrestart r2\nr1 adds jam\nrun at most 3 s";
-        Director::new(&mut *session).play(lines).unwrap_or_else(|error| panic!("{name}: {error}"));
+        Director::new(&mut session).play(lines).unwrap_or_else(|error| panic!("{name}: {error}"));
         let frame = session.frame(&Default::default());
         let values: Vec<_> = frame.nodes.iter().map(|node| node.headline()).collect();
         assert_eq!(values, ["milk, tea, jam"; 2], "{name}");

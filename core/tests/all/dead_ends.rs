@@ -70,7 +70,7 @@ fn try_tasks(catalogue: Catalogue, markdown: &str) -> (u32, Vec<(String, String)
 }
 
 /// Plays allowed random actions, and goes on after a dead end. Returns the reason of the first dead end, and the run.
-fn attempt(catalogue: Catalogue, grader: &mut Grader, seed: u64) -> (Option<String>, Box<dyn Session>) {
+fn attempt(catalogue: Catalogue, grader: &mut Grader, seed: u64) -> (Option<String>, Session) {
     let task = grader.task().clone();
     let mut session = catalogue.find(&task.start.protocol).unwrap().open(&task.start).unwrap();
     session.seek(task.start.length);
@@ -85,14 +85,14 @@ fn attempt(catalogue: Catalogue, grader: &mut Grader, seed: u64) -> (Option<Stri
         reason = reason.or(grade.dead_end.map(|dead_end| dead_end.reason));
         // Half of the attempts save their faults for the time after the dead end.
         if reason.is_some() || seed.is_multiple_of(2) {
-            act(&mut *session, &task, &mut chance);
+            act(&mut session, &task, &mut chance);
         }
     }
     (reason, session)
 }
 
 /// Gives a random command that the task allows, or one of the sample solution's commands.
-fn act(session: &mut dyn Session, task: &Task, chance: &mut Chance) {
+fn act(session: &mut Session, task: &Task, chance: &mut Chance) {
     let solution = &task.solution.as_ref().unwrap().run.commands[task.start.commands.len()..];
     let frame = session.frame(&Lens::default());
     let draw = |chance: &mut Chance| -> Command {

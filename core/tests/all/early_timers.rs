@@ -76,7 +76,7 @@ const CASES: [Case; 7] = [
     },
 ];
 
-fn begin(case: &Case) -> Box<dyn Session> {
+fn begin(case: &Case) -> Session {
     let mut session = open_with(case.slug, case.params);
     for node in case.crashed {
         session.command(Command::Crash(NodeId(*node))).unwrap();
@@ -89,12 +89,12 @@ fn begin(case: &Case) -> Box<dyn Session> {
 }
 
 /// The reason of a rule in the step just taken.
-fn why(session: &dyn Session, rule: &str) -> Option<WhyView> {
+fn why(session: &Session, rule: &str) -> Option<WhyView> {
     session.frame(&Lens::default()).last?.whys.into_iter().find(|why| why.rule == rule)
 }
 
 /// The node and the position of a timer, once one with that label runs.
-fn timer_of(session: &mut dyn Session, label: &str) -> Command {
+fn timer_of(session: &mut Session, label: &str) -> Command {
     for _ in 0..STEPS_MAX {
         for node in session.frame(&Lens::default()).nodes {
             if let Some(timer) = node.timers.iter().position(|timer| timer.label == label) {
@@ -110,9 +110,9 @@ fn timer_of(session: &mut dyn Session, label: &str) -> Command {
 fn a_reason_never_says_that_a_timer_fired_by_hand_has_run_out() {
     for case in CASES {
         let mut session = begin(&case);
-        let fire = timer_of(&mut *session, case.label);
+        let fire = timer_of(&mut session, case.label);
         session.command(fire).unwrap();
-        let why = why(&*session, case.rule).unwrap_or_else(|| panic!("{} by hand", case.rule));
+        let why = why(&session, case.rule).unwrap_or_else(|| panic!("{} by hand", case.rule));
         let last = why.guards.last().unwrap();
         assert!(!last.holds && last.text.contains(" early"), "{}: {}", case.rule, last.text);
         let said = why.sentence.plain();
@@ -128,7 +128,7 @@ fn a_timer_that_ran_out_is_said_to_have_run_out() {
         let mut session = begin(&case);
         let why = (0..STEPS_MAX).find_map(|_| {
             assert!(session.step(), "{}: nothing happens any more", case.rule);
-            why(&*session, case.rule)
+            why(&session, case.rule)
         });
         let why = why.unwrap_or_else(|| panic!("{} never fires", case.rule));
         let last = why.guards.last().unwrap();
@@ -137,7 +137,7 @@ fn a_timer_that_ran_out_is_said_to_have_run_out() {
 }
 
 /// Returns a Raft cluster with check-quorum, in which every follower has answered the leader n1.
-fn led_by_n1() -> Box<dyn Session> {
+fn led_by_n1() -> Session {
     let mut session = open_with("raft", &[("check-quorum", 1), ("clients", 0)]);
     session.command(Command::Fire { node: NodeId(0), timer: 0 }).unwrap();
     session.run_until(playground_core::time::Time(150_000), STEPS_MAX);
@@ -147,7 +147,7 @@ fn led_by_n1() -> Box<dyn Session> {
 
 /// Steps until `rule` fires, and returns whether its last guard (precondition) holds, and the guard's text.
 /// If `is_early` is set, first forces the timer `label` to fire.
-fn last_guard(session: &mut dyn Session, label: &str, rule: &str, is_early: bool) -> (bool, String) {
+fn last_guard(session: &mut Session, label: &str, rule: &str, is_early: bool) -> (bool, String) {
     if is_early {
         let fire = timer_of(session, label);
         session.command(fire).unwrap();
@@ -162,23 +162,23 @@ fn last_guard(session: &mut dyn Session, label: &str, rule: &str, is_early: bool
 }
 
 /// Commands given before a timer fires.
-type Hands = fn(&mut dyn Session);
+type Hands = fn(&mut Session);
 
 /// Leaders' timers, which do not run before somebody leads.
 #[test]
 fn a_leaders_timer_says_whether_a_hand_fired_it() {
-    let cut_off = |session: &mut dyn Session| {
+    let cut_off = |session: &mut Session| {
         let (from, to) = (vec![NodeId(0)], (1..5).map(NodeId).collect());
         session.command(Command::Cut { from, to, ways: Ways::Both, fate: CutFate::Lose }).unwrap();
     };
     let nothing: Hands = |_| {};
     // Hands over to n5, which is down.
-    let hand_over = |session: &mut dyn Session| {
+    let hand_over = |session: &mut Session| {
         session.command(Command::Crash(NodeId(4))).unwrap();
         session.command(Command::Operate { node: NodeId(0), operation: 5, args: vec![4] }).unwrap();
     };
     // Removes n5, which is down, and is to bring it up to date again.
-    let catch_up = |session: &mut dyn Session| {
+    let catch_up = |session: &mut Session| {
         session.command(Command::Crash(NodeId(4))).unwrap();
         session.command(Command::Operate { node: NodeId(0), operation: 6, args: vec![3, 4] }).unwrap();
         session.run_until(playground_core::time::Time(250_000), STEPS_MAX);
@@ -210,13 +210,13 @@ fn a_leaders_timer_says_whether_a_hand_fired_it() {
             let mut session = led_by_n1();
             // Answers from before the last check do not count.
             if rule == "lost-quorum" {
-                let fire = timer_of(&mut *session, label);
+                let fire = timer_of(&mut session, label);
                 session.command(fire).unwrap();
             }
-            first(&mut *session);
+            first(&mut session);
             let by_hand = "the timer was fired early";
             let told = if is_early { (false, by_hand.to_owned()) } else { (true, by_itself.to_owned()) };
-            assert_eq!(last_guard(&mut *session, label, rule, is_early), told, "{rule}");
+            assert_eq!(last_guard(&mut session, label, rule, is_early), told, "{rule}");
         }
     }
 }

@@ -10,7 +10,7 @@ use playground_core::time::Time;
 use playground_core::toolkit::vector_clock::{Relation, VectorClock};
 use playground_core::view::Cone;
 
-fn run(slug: &str, params: &[(&str, u64)], length: u64) -> Box<dyn Session> {
+fn run(slug: &str, params: &[(&str, u64)], length: u64) -> Session {
     open(&Recipe { length, ..recipe_with(slug, params) }).unwrap()
 }
 
@@ -19,7 +19,7 @@ fn run(slug: &str, params: &[(&str, u64)], length: u64) -> Box<dyn Session> {
 fn causes_are_the_same_in_the_lanes_and_in_the_whole_run() {
     for entry in catalogue() {
         let mut session = run(entry.meta.slug, &[], 400);
-        let events = session.timeline_mut().events();
+        let events = session.events();
         let lanes = session.space_time(Time(0), session.now(), usize::MAX);
         for step in (1..=400).step_by(37) {
             let (one, other) = (Cone::of(&lanes, step), Cone::over(&events, step));
@@ -37,7 +37,7 @@ fn causes_are_the_same_in_the_lanes_and_in_the_whole_run() {
 #[test]
 fn the_past_of_an_event_in_a_long_run_is_what_its_vector_knows() {
     let mut session = run("raft", &[("clients", 2), ("client-load-ms", 50)], 100_000);
-    let events = session.timeline_mut().events();
+    let events = session.events();
     assert!(events.len() > 99_000, "{} events", events.len());
     let mut vectors: Vec<VectorClock> = Vec::with_capacity(events.len());
     let mut last = vec![None; 16];

@@ -47,13 +47,9 @@ fn a_hasty_commit_is_found_in_the_fewest_moves() {
 }
 
 /// Explores a protocol of the catalogue from the beginning.
-fn explore_entry(
-    slug: &str,
-    params: &[(&str, u64)],
-    bounds: Bounds,
-) -> (Box<dyn Session>, Box<dyn Exploration>) {
+fn explore_entry(slug: &str, params: &[(&str, u64)], bounds: Bounds) -> (Session, Box<dyn Exploration>) {
     let session = open_with(slug, params);
-    let exploration = explored(&*session, bounds);
+    let exploration = explored(&session, bounds);
     (session, exploration)
 }
 
@@ -63,7 +59,7 @@ fn a_counterexample_opens_as_an_ordinary_run_that_breaks_the_property() {
     let (mut session, exploration) = explore_entry("ping-pong", &[("twin-count-every-ball", 1)], bounds);
     assert_eq!(exploration.progress().ended, Some(Ending::Violation));
     let found = exploration.counterexample().unwrap();
-    assert_replays(&mut *session, found);
+    assert_replays(&mut session, found);
     let again = open(&Recipe::from_link(&session.recipe().to_link()).unwrap()).unwrap();
     assert_eq!(again.fingerprint(), session.fingerprint());
 }

@@ -14,13 +14,13 @@ struct Quality {
 }
 
 /// Returns a measure in whole units, and its theory figure.
-fn measured(session: &dyn Session, id: &str) -> [Option<u64>; 2] {
+fn measured(session: &Session, id: &str) -> [Option<u64>; 2] {
     let found = measure_of(session, id);
-    [found.value, found.theory].map(|value| value.map(|milli| milli.0 / 1_000))
+    [found.value, found.theory].map(|value| value.map(|us| us as u64))
 }
 
 /// Returns the false suspicions of the timeout and of phi, as the overview counts them.
-fn mistakes(session: &dyn Session) -> [u64; 2] {
+fn mistakes(session: &Session) -> [u64; 2] {
     let overview = session.frame(&Lens::default()).overview;
     let Some(Panel::Facts { facts, .. }) = overview.last() else {
         panic!("the overview ends with the counts")
@@ -28,7 +28,7 @@ fn mistakes(session: &dyn Session) -> [u64; 2] {
     [0, 1].map(|by| facts[by].value.numbers()[0].unsigned_abs())
 }
 
-fn played(params: &str, seed: u64, lines: &str) -> Box<dyn Session> {
+fn played(params: &str, seed: u64, lines: &str) -> Session {
     let text = format!("protocol failure-detector\nwith {params}\nseed {seed}\n{lines}");
     play_to_end(&text)
 }
@@ -39,8 +39,8 @@ fn qualities(params: &str, lines: &str) -> [Quality; 2] {
     for seed in 1..=SEEDS {
         let session =
             played(&format!("n 2, longer-ms 0, {params}"), seed, &format!("{lines}\ncrash n2\nrun 1500 ms"));
-        for ((sum, by), mistakes) in sums.iter_mut().zip(["timeout", "phi"]).zip(mistakes(&*session)) {
-            let [detection_us, _] = measured(&*session, &format!("detection-by-{by}"));
+        for ((sum, by), mistakes) in sums.iter_mut().zip(["timeout", "phi"]).zip(mistakes(&session)) {
+            let [detection_us, _] = measured(&session, &format!("detection-by-{by}"));
             // Without a value the detector already suspected n2 when it crashed.
             sum.detection_ms += detection_us.unwrap_or(0) / 1_000;
             sum.mistakes += mistakes;
@@ -85,7 +85,7 @@ fn only_phi_becomes_faster_when_the_links_calm_down() {
 #[test]
 fn with_a_long_tail_a_higher_threshold_saves_far_less_than_nine_mistakes_in_ten() {
     let lines = "links take at least 10 ms and on average 50 ms more\nrun 120 s";
-    let [at_3, at_4] = ["n 2, phi 3", "n 2, phi 4"].map(|params| mistakes(&*played(params, 1, lines))[1]);
+    let [at_3, at_4] = ["n 2, phi 3", "n 2, phi 4"].map(|params| mistakes(&played(params, 1, lines))[1]);
     assert!(at_4 < at_3 && at_3 < 5 * at_4, "{at_3}, then {at_4}");
 }
 
@@ -98,7 +98,7 @@ fn the_overview_counts_the_false_alarms_that_the_endings_name() {
         ("all-at-once", [9, 3]),
     ] {
         let session = scenario_at_end("failure-detector", id);
-        assert_eq!(mistakes(&*session), expected, "{id}");
+        assert_eq!(mistakes(&session), expected, "{id}");
     }
 }
 
@@ -118,7 +118,7 @@ fn the_fair_comparison_has_equal_detection_times_and_then_a_faster_phi() {
 fn a_node_that_starts_after_a_crash_does_not_count_for_the_detection_time() {
     let lines = "run 1 s\ncrash n2\ncrash n3\nrun 2 s";
     let [before, after] = ["", "\nrestart n3\nrun 1 s"]
-        .map(|more| measured(&*played("n 3", 1, &[lines, more].concat()), "detection-by-timeout"));
+        .map(|more| measured(&played("n 3", 1, &[lines, more].concat()), "detection-by-timeout"));
     assert!(before[0].is_some());
     assert_eq!(before, after);
 }
@@ -126,5 +126,5 @@ fn a_node_that_starts_after_a_crash_does_not_count_for_the_detection_time() {
 #[test]
 fn no_theory_is_shown_where_jitter_causes_mistakes() {
     let session = played("n 2", 1, "links take 10 to 250 ms\nrun 1 s");
-    assert_eq!(["detection-by-timeout", "detection-by-phi"].map(|id| measured(&*session, id)[1]), [None; 2]);
+    assert_eq!(["detection-by-timeout", "detection-by-phi"].map(|id| measured(&session, id)[1]), [None; 2]);
 }

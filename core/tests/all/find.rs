@@ -18,10 +18,10 @@ fn finder(text: &str, query: FindQuery) -> Finder {
 fn found(verdict: FindVerdict, condition: &str, since: u64) -> Found {
     let FindVerdict::Found(found) = verdict else { panic!("{condition}: {verdict:?}") };
     let mut session = open(&Recipe::from_link(&found.recipe.to_link()).unwrap()).unwrap();
-    let predicate = Predicate::parse(&*session, condition).unwrap();
+    let predicate = Predicate::parse(&session, condition).unwrap();
     session.seek(since);
     assert_eq!(
-        predicate.first_step(&mut *session, since, found.recipe.length),
+        predicate.first_step(&mut session, since, found.recipe.length),
         Some(found.recipe.length),
         "{condition}"
     );
@@ -157,7 +157,7 @@ fn a_bad_condition_is_refused() {
 fn every_system_has_suggestions_and_each_can_be_searched_for() {
     for entry in entries() {
         let start = Recipe::new(entry.meta.slug);
-        let suggestions = suggestions(&*open(&start).unwrap());
+        let suggestions = suggestions(&open(&start).unwrap());
         assert!(!suggestions.is_empty(), "{}", entry.meta.slug);
         for condition in suggestions.iter().map(|own| own.condition.as_str()) {
             let query = FindQuery { runs: 4, steps: 60, states: 10, ..FindQuery::new(condition) };

@@ -10,7 +10,7 @@ use playground_core::session::{Forecast, Session};
 use playground_core::view::{Lens, Rank};
 
 /// An operation by its id, with all arguments but the given ones at their defaults.
-fn operation(session: &dyn Session, node: usize, id: &str, first: &[u64]) -> Command {
+fn operation(session: &Session, node: usize, id: &str, first: &[u64]) -> Command {
     let at = session.meta().operations.iter().position(|spec| spec.id == id).expect("the operation is known");
     let spec = &session.meta().operations[at];
     let mut args: Vec<u64> = spec.args.iter().map(|arg| arg.default).collect();
@@ -27,7 +27,7 @@ fn a_follower_is_foretold_to_refuse_and_a_leader_to_act() {
     for node in nodes.iter().filter(|node| node.name.starts_with('n')) {
         let at = node.id.index();
         let to = if at == 1 { 2 } else { 1 };
-        match session.forecast(&operation(&*session, at, "transfer", &[to])) {
+        match session.forecast(&operation(&session, at, "transfer", &[to])) {
             Forecast::Fails(why) => {
                 assert_eq!(
                     why,
@@ -49,13 +49,13 @@ fn a_busy_client_is_foretold_to_wait() {
     let mut session = open_scenario("raft", "partitioned-leader");
     session.seek(174);
     let clients = session.frame(&Lens::default()).nodes.iter().position(|node| node.name == "c1");
-    let put = operation(&*session, clients.expect("there is a client"), "put", &[]);
-    let is_waiting = |session: &dyn Session| match session.forecast(&put) {
+    let put = operation(&session, clients.expect("there is a client"), "put", &[]);
+    let is_waiting = |session: &Session| match session.forecast(&put) {
         Forecast::Waits(why) => why.contains("queues the request"),
         _ => false,
     };
     session.command(put.clone()).expect("a client can be asked");
-    assert!(is_waiting(&*session), "{:?}", session.forecast(&put));
+    assert!(is_waiting(&session), "{:?}", session.forecast(&put));
 }
 
 #[test]
@@ -63,7 +63,7 @@ fn only_proposers_are_foretold_to_take_a_proposal() {
     let mut session = first_scenario("paxos");
     session.seek(0);
     for node in session.frame(&Lens::default()).nodes {
-        let forecast = session.forecast(&operation(&*session, node.id.index(), "propose", &[]));
+        let forecast = session.forecast(&operation(&session, node.id.index(), "propose", &[]));
         assert_eq!(
             matches!(forecast, Forecast::Fails(_)),
             !node.name.starts_with('p'),
@@ -81,7 +81,7 @@ fn to_foretell_changes_nothing() {
         let before = (session.fingerprint(), session.recipe());
         for node in session.frame(&Lens::default()).nodes {
             for spec in entry.meta.operations.iter().filter(|spec| spec.on == node.kind) {
-                session.forecast(&operation(&*session, node.id.index(), spec.id, &[]));
+                session.forecast(&operation(&session, node.id.index(), spec.id, &[]));
             }
         }
         assert_eq!((session.fingerprint(), session.recipe()), before, "{}", entry.meta.slug);
@@ -92,7 +92,7 @@ fn to_foretell_changes_nothing() {
 fn an_operation_that_the_parameters_exclude_is_none_of_the_run() {
     let misfit = |slug, node, operation, args: &[u64]| {
         let command = Command::Operate { node: NodeId(node), operation, args: args.into() };
-        open(&Recipe::new(slug)).unwrap().timeline().misfit(&command)
+        open(&Recipe::new(slug)).unwrap().misfit(&command)
     };
     let meant = |call: &str| Some(["in this run that would be “", call, "”"].concat());
     assert_eq!(misfit("crdt", 0, 2, &[]), meant("adds milk"), "a list does not count");

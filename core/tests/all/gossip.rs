@@ -1,10 +1,9 @@
 //! Gossip: how it spreads, how it ends, and what a thousand nodes take.
 
-use crate::support::{LoopBound, measure_of, open_scenario, play_to_end, recipe_with};
+use crate::support::{LoopBound, measure_of, open_scenario, play_to_end, recipe_with, thousandths};
 use all_systems::{find, open};
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
-use playground_core::measure::Milli;
 use playground_core::recipe::Recipe;
 use playground_core::session::Session;
 use playground_core::time::{S, Time};
@@ -22,9 +21,9 @@ fn residue(rebuffs: u64, interest: u64) -> (u64, Option<u64>) {
         loop {
             bound.count();
             session.run_until(session.now().after(S / 2), u64::MAX);
-            let found = measure_of(&*session, "residue");
-            if let Some(Milli(value)) = found.value {
-                return (value, found.theory.map(|theory| theory.0));
+            let found = measure_of(&session, "residue");
+            if let Some(value) = found.value.map(thousandths) {
+                return (value, found.theory.map(thousandths));
             }
             assert!(session.now() < Time(60 * S), "a rumour ends");
         }
@@ -57,7 +56,7 @@ fn a_curve_of_theory_stands_beside_that_of_the_run() {
     assert_eq!((half(run), half(theory)), (822, 791), "in milliseconds");
 }
 
-fn played(lines: &str) -> Box<dyn Session> {
+fn played(lines: &str) -> Session {
     play_to_end(&format!("protocol gossip\n{lines}"))
 }
 
@@ -71,7 +70,7 @@ fn chart(lines: &str) -> SeriesView {
 fn the_residue_has_the_formula_of_its_setting_or_none() {
     let theory = |setting: &str| {
         let session = played(&format!("with n 200, mode rumour mongering, {setting}"));
-        measure_of(&*session, "residue").theory.map(|theory| theory.0)
+        measure_of(&session, "residue").theory.map(thousandths)
     };
     for interest in ["blind, counter", "blind, coin"] {
         let found = [1, 2, 3].map(|rebuffs| theory(&format!("interest \"{interest}\", rebuffs {rebuffs}")));
@@ -123,13 +122,13 @@ fn the_curve_of_push_agrees_with_the_mean_of_runs() {
 #[test]
 fn a_snapshot_of_a_thousand_nodes_takes_less_than_two_megabytes_and_a_cut_is_listed_once() {
     let mut session = open_scenario("gossip", "thousand");
-    let bytes = |session: &dyn Session| session.timeline().world::<Gossip>().unwrap().bytes();
+    let bytes = |session: &Session| session.world::<Gossip>().unwrap().bytes();
     session.seek(session.length() / 2);
     assert!(!session.frame(&Lens::default()).flights.is_empty());
-    assert!(bytes(&*session) < 2_000_000, "{}", bytes(&*session));
+    assert!(bytes(&session) < 2_000_000, "{}", bytes(&session));
     let [one, other] = [0..500, 500..1_000].map(|half| half.map(NodeId).collect::<Vec<_>>());
     session.command(Command::Cut { from: one, to: other, ways: Ways::Both, fate: CutFate::Lose }).unwrap();
-    assert!(bytes(&*session) < 2_000_000, "cut in halves: {}", bytes(&*session));
+    assert!(bytes(&session) < 2_000_000, "cut in halves: {}", bytes(&session));
     let before = session.frame(&Lens::default()).cuts;
     assert_eq!(before.len(), 2 * 500 * 500);
     session.step();

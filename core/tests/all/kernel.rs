@@ -6,9 +6,8 @@ use playground_core::action::{Action, Command, CutFate, DiskDeed, Ways};
 use playground_core::id::{MessageId, NodeId};
 use playground_core::kernel::{Latency, LinkProfile, Shape};
 use playground_core::recipe::Recipe;
-use playground_core::session::Session;
+use playground_core::session::{Refusal, Session};
 use playground_core::time::{MS, Time};
-use playground_core::timeline::{Refusal, Timeline};
 use playground_core::view::{FlightFate, Idle, Lens, Loss, Status, StrokeEnd};
 use playground_core::world::World;
 
@@ -17,7 +16,7 @@ const N2: NodeId = NodeId(1);
 const N3: NodeId = NodeId(2);
 
 /// A run of probes over links of constant 10 ms.
-struct Run(Timeline);
+struct Run(Session);
 
 impl Run {
     fn new() -> Self {
@@ -25,7 +24,7 @@ impl Run {
     }
 
     fn on(profile: LinkProfile) -> Self {
-        let mut run = Self(Timeline::open::<Probe>(&Recipe::new("probe")).unwrap());
+        let mut run = Self(Session::open::<Probe>(&Recipe::new("probe")).unwrap());
         run.go(Command::Link { from: None, to: None, profile });
         run
     }

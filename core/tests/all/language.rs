@@ -31,7 +31,7 @@ fn the_words_of_the_paper_and_of_the_page_are_understood() {
     for text in [paxos, raft] {
         all_systems::parse(text).and_then(|script| script.play()).unwrap_or_else(|error| panic!("{error}"));
     }
-    let session = &*all_systems::parse("protocol raft").unwrap().play().unwrap().session;
+    let session = &all_systems::parse("protocol raft").unwrap().play().unwrap().session;
     let reading = |text| playground_core::script::Predicate::parse(session, text).unwrap().reading();
     assert_eq!(reading("a property is violated"), reading("violation"));
 }

@@ -7,12 +7,10 @@ use playground_core::session::Session;
 use playground_core::view::{Lens, Panel};
 
 /// Returns the answer that is added to the panels of c1.
-fn added_answer(session: &dyn Session) -> Option<String> {
+fn added_answer(session: &Session) -> Option<String> {
     let frame = session.frame(&Lens::BARE);
     let client = frame.roster().iter().position(|member| member.name == "c1").unwrap();
-    let Panel::Facts { facts, .. } = session.timeline().answer_panel(NodeId::at(client))? else {
-        panic!("facts")
-    };
+    let Panel::Facts { facts, .. } = session.answer_panel(NodeId::at(client))? else { panic!("facts") };
     Some(frame.nodes[client].say(&facts[0].value))
 }
 
@@ -27,9 +25,9 @@ fn a_client_without_a_last_answer_in_its_view_gets_the_recorded_answer() {
         ("pbft\nc1 puts x 1", None),
     ] {
         let mut session = play_to_end(&format!("protocol {text}\nrun 1 s"));
-        assert_eq!(added_answer(&*session).as_deref(), answer, "{text}");
+        assert_eq!(added_answer(&session).as_deref(), answer, "{text}");
         session.seek(0);
-        assert_eq!(added_answer(&*session), None, "{text}");
+        assert_eq!(added_answer(&session), None, "{text}");
     }
 }
 

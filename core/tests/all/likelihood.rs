@@ -36,7 +36,7 @@ fn a_new_seed_changes_only_later_draws_and_survives_a_link_and_a_text() {
     assert_eq!(Recipe::from_link(&recipe.to_link()), Ok(recipe.clone()));
     assert_eq!(recipe_of(&script::write(find("raft").unwrap(), &recipe, 0).unwrap()), recipe);
     let times = |seed| {
-        let mut session = open(&recipe_of(&text(seed))).unwrap();
+        let session = open(&recipe_of(&text(seed))).unwrap();
         [20, 200].map(|step| session.time_of(step))
     };
     assert!(times(1)[0] == times(2)[0] && times(1)[1] != times(2)[1]);
@@ -107,7 +107,7 @@ fn the_jump_is_narrowed_to_one_step_and_its_continuations_end_as_promised() {
             let (step, seed) = own.unwrap();
             let session =
                 open(&Recipe::from_link(&sampler.continuation(step, seed).to_link()).unwrap()).unwrap();
-            Predicate::parse(&*session, &sampler.experiment().outcome.condition).unwrap().holds(&*session, 0)
+            Predicate::parse(&session, &sampler.experiment().outcome.condition).unwrap().holds(&session, 0)
         });
         assert_eq!(ends_badly, [true, false]);
     }

@@ -1,15 +1,14 @@
 //! Measures and histories cover a run that has more operations, marks and milestones than a branch stores.
 
 use playground_core::id::{NodeId, OperationId};
-use playground_core::measure::{Measure, Milli, Unit};
+use playground_core::measure::{Measure, Unit};
 use playground_core::param::Params;
 use playground_core::protocol::{
     Cast, Ctx, Meta, Nodes, Operation, OperationKind, OperationSpec, Outcome, Protocol, Role,
 };
 use playground_core::recipe::Recipe;
-use playground_core::session::Session;
+use playground_core::session::{MARKS_MAX, Session};
 use playground_core::time::MS;
-use playground_core::timeline::{MARKS_MAX, Timeline};
 use playground_core::trace::MarkKind;
 use playground_core::view::{Lens, MemberKind, NodeView};
 
@@ -38,6 +37,7 @@ impl Protocol for Flood {
             on: MemberKind::Server,
             kind: OperationKind::Read,
             args: &[],
+            ..OperationSpec::DEFAULT
         }],
         measures: &[
             Measure {
@@ -45,7 +45,7 @@ impl Protocol for Flood {
                 title: "Decided",
                 unit: Unit::Count,
                 text: "Marks set.",
-                value: |run| Some(Milli::whole(run.marked(MarkKind::Decided))),
+                value: |run| Some(run.marked(MarkKind::Decided) as f64),
                 theory: None,
             },
             Measure {
@@ -53,7 +53,7 @@ impl Protocol for Flood {
                 title: "Carried",
                 unit: Unit::Count,
                 text: "Parts carried.",
-                value: |run| Some(Milli::whole(run.carried())),
+                value: |run| Some(run.carried() as f64),
                 theory: None,
             },
         ],
@@ -108,14 +108,14 @@ impl Protocol for Flood {
     }
 }
 
-fn flooded() -> Box<dyn Session> {
-    let mut session: Box<dyn Session> = Box::new(Timeline::open::<Flood>(&Recipe::new("flood")).unwrap());
+fn flooded() -> Session {
+    let mut session = Session::open::<Flood>(&Recipe::new("flood")).unwrap();
     assert_eq!(session.seek(STEPS), STEPS);
     session
 }
 
 /// Returns the 95th percentile of latency, the marks and the parts carried.
-fn measured(session: &dyn Session) -> [Option<Milli>; 3] {
+fn measured(session: &Session) -> [Option<f64>; 3] {
     let values = session.measures().values;
     ["latency-p95", "decided", "carried"].map(|id| values.iter().find(|own| own.id == id).unwrap().value)
 }
@@ -123,11 +123,11 @@ fn measured(session: &dyn Session) -> [Option<Milli>; 3] {
 #[test]
 fn measures_cover_what_a_branch_does_not_store() {
     let mut session = flooded();
-    let exactly = |values: [u64; 3]| values.map(|value| Some(Milli::whole(value)));
-    assert_eq!(measured(&*session), exactly([5 * MS, STEPS * BATCH, STEPS * BATCH]));
+    let exactly = |values: [u64; 3]| values.map(|value| Some(value as f64));
+    assert_eq!(measured(&session), exactly([5 * MS, STEPS * BATCH, STEPS * BATCH]));
     // Marks are thinned over the whole run, so an early step needs the replay too.
     session.seek(10);
-    assert_eq!(measured(&*session), exactly([MS, 10 * BATCH, 10 * BATCH]));
+    assert_eq!(measured(&session), exactly([MS, 10 * BATCH, 10 * BATCH]));
 }
 
 #[test]
@@ -142,7 +142,7 @@ fn the_stored_unanswered_requests_need_no_replay_and_say_when_they_are_incomplet
     let mut stored_at = |step| {
         session.seek(step);
         let replayed = session.stats().replayed_steps;
-        let (requests, has_later) = session.timeline().stored_unanswered_requests();
+        let (requests, has_later) = session.stored_unanswered_requests();
         (requests.len() as u64, has_later, session.stats().replayed_steps - replayed)
     };
     assert_eq!(
@@ -153,6 +153,6 @@ fn the_stored_unanswered_requests_need_no_replay_and_say_when_they_are_incomplet
 
 #[test]
 fn all_operations_can_be_listed() {
-    let all = flooded().timeline().all_operations();
+    let all = flooded().all_operations();
     assert_eq!((all.len() as u64, all.last().map(|last| last.invoked_step)), (STEPS * BATCH, Some(STEPS)));
 }

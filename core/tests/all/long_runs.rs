@@ -6,11 +6,10 @@ use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::recipe::{LENGTH_MAX, Recipe};
 use playground_core::registry::{OpenError, catalogue};
-use playground_core::session::{Ran, Session};
-use playground_core::time::{MS, Time};
-use playground_core::timeline::{
-    CHECKPOINT_BYTES_MAX, CHECKPOINTS_MAX, MARKS_MAX, Refusal, TRACED_STEPS_MAX,
+use playground_core::session::{
+    CHECKPOINT_BYTES_MAX, CHECKPOINTS_MAX, MARKS_MAX, Ran, Refusal, Session, TRACED_STEPS_MAX,
 };
+use playground_core::time::{MS, Time};
 use playground_core::trace::{Mark, MarkKind, MarkSet};
 use playground_core::view::{Idle, Lens};
 
@@ -19,12 +18,12 @@ fn busy(length: u64) -> Recipe {
     Recipe { length, ..recipe_with("raft", &[("clients", 3), ("client-load-ms", 20)]) }
 }
 
-fn opened(recipe: &Recipe) -> Box<dyn Session> {
+fn opened(recipe: &Recipe) -> Session {
     find(&recipe.protocol).unwrap().open(recipe).unwrap()
 }
 
 /// Steps taken again for something.
-fn replayed(session: &mut dyn Session, what: impl FnOnce(&mut dyn Session)) -> u64 {
+fn replayed(session: &mut Session, what: impl FnOnce(&mut Session)) -> u64 {
     let before = session.stats().replayed_steps;
     what(session);
     session.stats().replayed_steps - before
@@ -39,12 +38,12 @@ fn a_step_near_the_end_costs_the_same_after_ten_steps_and_after_three_hundred_th
         // Whatever was run again for the first look at a place is there for the next.
         session.back();
         for _ in 0..8 {
-            let back = replayed(session.as_mut(), |session| assert!(session.back()));
+            let back = replayed(&mut session, |session| assert!(session.back()));
             assert!(back <= 2_048, "a step back from about {step} ran {back} steps again");
             let now = session.now();
             let window = (Time(now.us().saturating_sub(80 * MS)), now.after(160 * MS));
             session.space_time(window.0, window.1, 1_500);
-            let lanes = replayed(session.as_mut(), |session| {
+            let lanes = replayed(&mut session, |session| {
                 session.space_time(window.0, window.1, 1_500);
             });
             assert_eq!(lanes, 0, "the lanes of {step} are there");
@@ -52,7 +51,7 @@ fn a_step_near_the_end_costs_the_same_after_ten_steps_and_after_three_hundred_th
     }
     session.seek(300_000);
     let now = session.now();
-    let on = replayed(session.as_mut(), |session| {
+    let on = replayed(&mut session, |session| {
         assert!(session.step());
         session.space_time(Time(now.us() - 80 * MS), now.after(160 * MS), 1_500);
     });

@@ -23,9 +23,8 @@ struct Budget {
     operations: u8,
 }
 
-fn node_states(session: &dyn Session) -> Vec<u64> {
-    let timeline = session.timeline();
-    (0..timeline.members().len()).map(|at| timeline.node_fingerprint(NodeId::at(at))).collect()
+fn node_states(session: &Session) -> Vec<u64> {
+    (0..session.members().len()).map(|at| session.node_fingerprint(NodeId::at(at))).collect()
 }
 
 /// Returns the states of the nodes that the model checker reaches, if it claims that they are all, and whether that claim holds
@@ -59,23 +58,23 @@ fn checked_states(entry: &Entry, start: &Recipe, budget: Budget) -> Option<(BTre
         return None;
     }
     let (mut enumeration, mut session) = (enumerate(Wanted::All), entry.open(start).unwrap());
-    let mut states = BTreeSet::from([node_states(&*session)]);
+    let mut states = BTreeSet::from([node_states(&session)]);
     while enumeration.progress().ended.is_none() {
         let Some(transitions) = enumeration.expand_next() else { continue };
-        session.timeline_mut().rewind(start.length);
-        session.timeline_mut().follow_without_time(&transitions.path).ok()?;
+        session.rewind(start.length);
+        session.follow_without_time(&transitions.path).ok()?;
         let parent = session.present();
         for last in transitions.moves {
-            session.timeline_mut().rewind(parent);
-            session.timeline_mut().follow_without_time(&[last]).ok()?;
-            states.insert(node_states(&*session));
+            session.rewind(parent);
+            session.follow_without_time(&[last]).ok()?;
+            states.insert(node_states(&session));
         }
     }
     Some((states, reads_clocks))
 }
 
 /// Takes a random step that a user could take within what is left of a budget. Links may be faulty, and with `has_time` clocks too.
-fn random_step(session: &mut dyn Session, chance: &mut Chance, left: &mut Budget, has_time: bool) {
+fn random_step(session: &mut Session, chance: &mut Chance, left: &mut Budget, has_time: bool) {
     let frame = session.frame(&Lens::BARE);
     let node = &frame.nodes[chance.below(frame.nodes.len() as u64) as usize];
     let flight =
@@ -133,11 +132,11 @@ fn the_model_checker_has_seen_every_state_of_a_random_run_within_its_bounds() {
                 claimed += usize::from(states.len() > 1);
                 let mut run = entry.open(&start).unwrap();
                 for _ in 0..6 {
-                    run.timeline_mut().rewind(step);
+                    run.rewind(step);
                     let mut left = budget;
                     for _ in 0..40 {
-                        random_step(&mut *run, &mut chance, &mut left, !reads_clocks);
-                        if !states.contains(&node_states(&*run)) {
+                        random_step(&mut run, &mut chance, &mut left, !reads_clocks);
+                        if !states.contains(&node_states(&run)) {
                             misses.insert(format!(
                                 "{}/{}@{step} {budget:?}: {}",
                                 entry.meta.slug,

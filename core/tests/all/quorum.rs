@@ -1,6 +1,8 @@
 //! Quorum storage, judged by what its clients saw.
 
-use crate::support::{fact, measure_of, open_scenario, open_text, open_with, play_to_end, scenario_at_end};
+use crate::support::{
+    fact, measure_of, open_scenario, open_text, open_with, play_to_end, scenario_at_end, thousandths,
+};
 use all_systems::{find, open};
 use playground_core::action::Command;
 use playground_core::history::Value;
@@ -14,7 +16,7 @@ use playground_core::toolkit::pbs::missed_after;
 use playground_core::view::Lens;
 
 /// The operation that no order explains, if there is one.
-fn unexplained(session: &dyn Session) -> Option<String> {
+fn unexplained(session: &Session) -> Option<String> {
     let history = session.history();
     let spec = Spec { initial: Some(Value::Int(0)), ..Spec::new(ModelKind::Kv) };
     match Checker::check(&history, &spec, 2_000_000).expect("a history of a store") {
@@ -28,7 +30,7 @@ fn unexplained(session: &dyn Session) -> Option<String> {
 fn an_old_read_is_not_linearizable_and_the_abd_register_is() {
     let of = |scenario: &str| {
         let session = scenario_at_end("quorum", scenario);
-        unexplained(&*session)
+        unexplained(&session)
     };
     assert_eq!(of("one-in-common"), None);
     assert_eq!(of("old-read").as_deref(), Some("get x → 20"), "R + W ≤ N");
@@ -123,7 +125,7 @@ fn busy_clients_of_the_abd_register_see_one_copy() {
         let mut session = open(&Recipe { params: params.to_vec(), seed, ..Recipe::new("quorum") }).unwrap();
         session.run_until(Time(4 * S), u64::MAX);
         assert!(session.history().operations().len() > 100);
-        assert_eq!(unexplained(&*session), None, "seed {seed}");
+        assert_eq!(unexplained(&session), None, "seed {seed}");
     }
 }
 
@@ -141,8 +143,8 @@ fn reads_soon_after_a_write_are_as_old_as_the_wars_model_says() {
         if matches!(session.run_until(Time(400 * S), u64::MAX), Ran::Violated) {
             session.run_until(Time(400 * S), u64::MAX);
         }
-        let old = measure_of(&*session, "old-reads");
-        let [measured, theory] = [old.value, old.theory].map(|share| share.unwrap().0);
+        let old = measure_of(&session, "old-reads");
+        let [measured, theory] = [old.value, old.theory].map(|share| share.map(thousandths).unwrap());
         assert!(measured.abs_diff(theory) < 25, "{after_ms} ms: {measured} and {theory} thousandths");
         theory
     });
@@ -168,10 +170,10 @@ fn the_wars_model_says_what_the_paper_says() {
 #[test]
 fn whether_a_read_meets_each_write_depends_on_all_clients() {
     let mut session = open_with("quorum", &[("load-ms", 0)]);
-    let told = |session: &dyn Session| fact(&session.frame(&Lens::default()), 4, "quorums overlap");
-    assert_eq!(told(&*session), "yes: 2 + 2 > 3");
+    let told = |session: &Session| fact(&session.frame(&Lens::default()), 4, "quorums overlap");
+    assert_eq!(told(&session), "yes: 2 + 2 > 3");
     session.command(Command::Operate { node: NodeId(3), operation: 2, args: vec![3, 1] }).unwrap();
-    assert_eq!(told(&*session), "no: 2 + 1 ≤ 3");
+    assert_eq!(told(&session), "no: 2 + 1 ≤ 3");
 }
 
 #[test]

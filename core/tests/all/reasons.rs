@@ -69,7 +69,7 @@ pub(crate) struct Reasons(Counts);
 
 impl Reasons {
     /// Counts the rules that fired in `session`, and asserts that none describes a refusal although all its guards (preconditions) hold.
-    pub(crate) fn add_run(&mut self, session: &mut dyn Session, name: &str) {
+    pub(crate) fn add_run(&mut self, session: &mut Session, name: &str) {
         let head = session.seek(session.length());
         for step in session.steps(1..head + 1) {
             for why in &step.whys {

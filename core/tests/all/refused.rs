@@ -14,22 +14,22 @@ use playground_core::time::{S, Time};
 use playground_core::trace::MarkKind;
 use playground_core::view::{Frame, Lens, MemberKind, Panel};
 
-fn begin(entry: &Entry) -> Box<dyn Session> {
+fn begin(entry: &Entry) -> Session {
     let mut session = entry.open(&Recipe { seed: 1, ..Recipe::new(entry.meta.slug) }).unwrap();
     (0..20).for_each(|_| assert!(session.step()));
     session
 }
 
-fn frame(session: &dyn Session) -> Frame {
+fn frame(session: &Session) -> Frame {
     session.frame(&Lens::default())
 }
 
-fn first_of(session: &dyn Session, kind: MemberKind) -> Option<NodeId> {
+fn first_of(session: &Session, kind: MemberKind) -> Option<NodeId> {
     frame(session).nodes.iter().find(|node| node.kind == kind).map(|node| node.id)
 }
 
 /// Returns the reason why a command is refused, and asserts that the session is unchanged.
-fn refusal(session: &mut dyn Session, command: Command) -> String {
+fn refusal(session: &mut Session, command: Command) -> String {
     let before = (session.fingerprint(), session.recipe());
     let refusal = session.command(command).expect_err("it can't be done").to_string();
     assert_eq!((session.fingerprint(), session.recipe()), before, "{refusal}");
@@ -41,12 +41,12 @@ fn defaults(spec: &OperationSpec) -> Vec<u64> {
 }
 
 /// Calls `with` for each operation of each protocol, with a new session and a node of the kind that takes the operation.
-fn for_each_operation(mut with: impl FnMut(&mut dyn Session, NodeId, u8, &OperationSpec)) {
+fn for_each_operation(mut with: impl FnMut(&mut Session, NodeId, u8, &OperationSpec)) {
     for entry in catalogue() {
         for (at, spec) in entry.meta.operations.iter().enumerate() {
             let mut session = begin(entry);
-            let node = first_of(&*session, spec.on).unwrap();
-            with(&mut *session, node, at as u8, spec);
+            let node = first_of(&session, spec.on).unwrap();
+            with(&mut session, node, at as u8, spec);
         }
     }
 }
@@ -108,11 +108,11 @@ fn a_client_is_not_made_to_lie() {
     for entry in catalogue().iter().filter(|entry| !entry.meta.behaviours.is_empty()) {
         let mut session = begin(entry);
         let lie = |node| Command::Byzantine { node, behaviour: 1 };
-        if let Some(client) = first_of(&*session, MemberKind::Client) {
-            let said = refusal(&mut *session, lie(client));
+        if let Some(client) = first_of(&session, MemberKind::Client) {
+            let said = refusal(&mut session, lie(client));
             assert!(said.ends_with(" is a client: only servers can be Byzantine"), "{said}");
         }
-        let server = first_of(&*session, MemberKind::Server).unwrap();
+        let server = first_of(&session, MemberKind::Server).unwrap();
         session.command(lie(server)).unwrap();
     }
 }
@@ -163,10 +163,10 @@ fn a_time_below_nothing_is_refused_and_a_time_of_nothing_means_something() {
 }
 
 /// Plays the script `text`, continues to the time `until`, and asserts that every property holds.
-fn played(text: &str, until: Time) -> Box<dyn Session> {
+fn played(text: &str, until: Time) -> Session {
     let mut session = open_text(text);
     session.run_until(until, u64::MAX);
-    assert!(frame(&*session).verdicts.iter().all(|verdict| verdict.holds), "{text}");
+    assert!(frame(&session).verdicts.iter().all(|verdict| verdict.holds), "{text}");
     session
 }
 
@@ -188,7 +188,7 @@ fn a_lease_shorter_than_the_way_to_the_store_and_back_comes_too_late_and_says_so
 fn a_threshold_above_its_window_is_never_reached_and_says_so() {
     let opens_at = |failures: u64| {
         let text = format!("protocol circuit-breaker\nwith n 1, failures {failures}\ns1 fails 10\n");
-        let client = frame(&*played(&text, Time(5 * S))).nodes.remove(1);
+        let client = frame(&played(&text, Time(5 * S))).nodes.remove(1);
         let facts = client.view.panels.iter().find_map(|panel| match panel {
             Panel::Facts { title: "Breaker", facts, .. } => Some(facts),
             _ => None,
@@ -201,7 +201,7 @@ fn a_threshold_above_its_window_is_never_reached_and_says_so() {
 }
 
 /// Returns the sentences that explain the last step.
-fn told(session: &dyn Session) -> Vec<String> {
+fn told(session: &Session) -> Vec<String> {
     let last = frame(session).last.unwrap();
     last.whys.iter().map(|why| why.sentence.plain()).collect()
 }
@@ -213,13 +213,13 @@ fn an_acceptor_and_a_learner_say_that_they_do_not_propose() {
     for (node, name) in [(2, "a1"), (5, "l1")] {
         session.command(Command::Operate { node: NodeId(node), operation: 0, args: vec![1] }).unwrap();
         assert_eq!(
-            told(&*session),
+            told(&session),
             [format!("{name} rejects the request: only proposers can propose a value")]
         );
         let (_, _, answer) = session.operations().last().unwrap().returned.clone().unwrap();
         assert_eq!(answer, "failed");
     }
-    assert!(frame(&*session).nodes[2].view.headline.is_none());
+    assert!(frame(&session).nodes[2].view.headline.is_none());
 }
 
 /// A client has one command outstanding and queues sixteen more, so the eighteenth command is refused.
@@ -230,10 +230,10 @@ fn a_client_whose_queue_is_full_turns_the_next_command_down() {
         let put = || Command::Operate { node: client, operation: 0, args: vec![0, 1, 0] };
         for _ in 0..17 {
             session.command(put()).unwrap();
-            assert!(!told(&*session)[0].contains("is full"), "{slug}");
+            assert!(!told(&session)[0].contains("is full"), "{slug}");
         }
         session.command(put()).unwrap();
-        let said = told(&*session);
+        let said = told(&session);
         assert!(
             said[0].starts_with("c1 refuses the ") && said[0].ends_with("its queue of 16 is full"),
             "{said:?}"
@@ -249,7 +249,7 @@ fn a_server_there_is_not_is_asked_for_nothing() {
         let mut session = open(&small(slug)).unwrap();
         let args = vec![0, 1, 15];
         session.command(Command::Operate { node: NodeId(4), operation: 0, args }).unwrap();
-        let said = &told(&*session)[0];
+        let said = &told(&session)[0];
         assert!(
             ["c1 sends command 1 to n1", "c1 sends its request 1 to n1"].contains(&said.as_str()),
             "{said}"
@@ -263,7 +263,7 @@ fn a_server_there_is_not_is_asked_for_nothing() {
         (7, vec![10, 14], "n1 refuses the new configuration"),
     ] {
         session.command(Command::Operate { node: NodeId(0), operation, args }).unwrap();
-        assert_eq!(told(&*session)[0], said);
+        assert_eq!(told(&session)[0], said);
     }
 }
 

@@ -7,7 +7,7 @@ use playground_core::session::Session;
 use playground_core::view::Lens;
 
 /// Returns a run with several branches, forked from each other at random steps.
-fn grown(entry: &Entry, seed: u64) -> Box<dyn Session> {
+fn grown(entry: &Entry, seed: u64) -> Session {
     let mut session = entry.open(&Recipe { seed, ..Recipe::new(entry.meta.slug) }).unwrap();
     let mut chance = Chance::new(seed);
     session.seek(60);
@@ -15,7 +15,7 @@ fn grown(entry: &Entry, seed: u64) -> Box<dyn Session> {
         session.switch(chance.below(session.branches().len() as u64) as usize);
         session.seek(20 + chance.below(60));
         if chance.below(4) == 0 {
-            session.timeline_mut().leave_alone().unwrap();
+            session.leave_alone().unwrap();
         }
         let command = random_command(&mut chance, session.meta(), &session.frame(&Lens::default()));
         let _ = session.command(command);
@@ -29,15 +29,15 @@ fn branches_grow_again_as_they_were() {
     for entry in catalogue() {
         for seed in 0..20 {
             let before = grown(entry, seed);
-            let mut grafts = before.timeline().grafts().into_iter();
+            let mut grafts = before.grafts().into_iter();
             let mut again = entry.open(&grafts.next().unwrap().recipe).unwrap();
             for graft in grafts {
                 let length = graft.recipe.length;
-                again.timeline_mut().regrow(graft).unwrap();
+                again.regrow(graft).unwrap();
                 assert_eq!(again.approach(length, u64::MAX), Ok(length), "{} {seed}", entry.meta.slug);
             }
             assert_eq!(again.branches(), before.branches(), "{} {seed}", entry.meta.slug);
-            assert_eq!(again.timeline().grafts(), before.timeline().grafts(), "{} {seed}", entry.meta.slug);
+            assert_eq!(again.grafts(), before.grafts(), "{} {seed}", entry.meta.slug);
         }
     }
 }

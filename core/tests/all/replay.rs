@@ -15,7 +15,7 @@ fn params(values: &[(&str, u64)]) -> Vec<(String, u64)> {
 }
 
 fn by_step(run: &Recipe, values: &[(&str, u64)]) -> ByStep {
-    replay::by_step(find(&run.protocol).unwrap(), &*open(run).unwrap(), &params(values)).unwrap()
+    replay::by_step(find(&run.protocol).unwrap(), &open(run).unwrap(), &params(values)).unwrap()
 }
 
 fn by_time(run: &Recipe, params: &[(String, u64)], ties: Ties) -> ByTime {
@@ -52,7 +52,7 @@ fn in_another_cluster_commands_keep_their_node_names() {
 }
 
 /// Returns the first scenario of a protocol at its end, and its replay with a parameter at another value.
-fn switched(slug: &str, param: &str, value: u64) -> [Box<dyn Session>; 2] {
+fn switched(slug: &str, param: &str, value: u64) -> [Session; 2] {
     let original = first_scenario(slug).recipe();
     let mut params = original.params.clone();
     params.retain(|(id, _)| id != param);
@@ -62,7 +62,7 @@ fn switched(slug: &str, param: &str, value: u64) -> [Box<dyn Session>; 2] {
     [original, replayed.session.recipe()].map(|recipe| open(&recipe).unwrap())
 }
 
-fn times(session: &dyn Session, kind: MarkKind) -> Vec<Time> {
+fn times(session: &Session, kind: MarkKind) -> Vec<Time> {
     session.marks().iter().filter(|mark| mark.kind == kind).map(|mark| mark.at).collect()
 }
 
@@ -71,8 +71,8 @@ fn under_each_design_the_same_faults_come_at_the_same_times_and_lose_nothing() {
     for (slug, param, values) in [("partition", "policy", 1..=3), ("primary-backup", "mode", 0..=1)] {
         for value in values {
             let [original, other] = switched(slug, param, value);
-            assert_eq!(times(&*other, MarkKind::Fault), times(&*original, MarkKind::Fault), "{slug} {value}");
-            let loses = [original, other].map(|run| !times(&*run, MarkKind::Lost).is_empty());
+            assert_eq!(times(&other, MarkKind::Fault), times(&original, MarkKind::Fault), "{slug} {value}");
+            let loses = [original, other].map(|run| !times(&run, MarkKind::Lost).is_empty());
             assert_eq!(loses, [true, false], "{slug} {value}");
         }
     }
@@ -81,7 +81,7 @@ fn under_each_design_the_same_faults_come_at_the_same_times_and_lose_nothing() {
 #[test]
 fn without_fencing_the_same_late_write_lands() {
     let runs = switched("lock", "twin-no-fencing", 1);
-    assert_eq!(runs.map(|run| times(&*run, MarkKind::Violation).len()), [0, 1]);
+    assert_eq!(runs.map(|run| times(&run, MarkKind::Violation).len()), [0, 1]);
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use crate::support::{LoopBound, Play, all_systems, broken, first_scenario, open_scenario, recipe_of};
 use all_systems::find;
+use playground_core::scenario::Group;
 use playground_core::script::write;
 use playground_core::view::Lens;
 
@@ -12,20 +13,21 @@ fn the_stories_of_raft_stand_in_four_groups() {
         let own = raft.scenarios.iter().filter(|scenario| raft.group(scenario) == at);
         own.map(|scenario| scenario.id).collect::<Vec<_>>()
     };
-    assert_eq!(group(0), ["first-election", "split-vote", "leader-crash"]);
-    assert_eq!(group(1).len(), 12);
-    assert_eq!(group(2)[..2], ["transfer", "add-server"]);
-    assert!(group(3).contains(&"figure-8-twin") && group(3).len() == 10, "{:?}", group(3));
+    assert_eq!(group(Group::Start), ["first-election", "split-vote", "leader-crash"]);
+    assert_eq!(group(Group::Faults).len(), 12);
+    assert_eq!(group(Group::Membership)[..2], ["transfer", "add-server"]);
+    assert!(
+        group(Group::Variants).contains(&"figure-8-twin") && group(Group::Variants).len() == 10,
+        "{:?}",
+        group(Group::Variants)
+    );
 }
 
 #[test]
 fn whoever_begins_finds_a_short_list() {
     for entry in all_systems() {
         let slug = entry.meta.slug;
-        for name in entry.named.iter().flat_map(|names| names.iter()) {
-            assert!(entry.scenarios.iter().any(|scenario| scenario.id == *name), "{slug} has no {name}");
-        }
-        let basics = entry.scenarios.iter().filter(|scenario| entry.group(scenario) == 0).count();
+        let basics = entry.scenarios.iter().filter(|scenario| entry.group(scenario) == Group::Start).count();
         assert!((1..=6).contains(&basics), "{slug}: {basics}");
     }
 }
@@ -97,7 +99,7 @@ fn readers_never_meet_the_word_twin() {
     for entry in all_systems() {
         let scenarios = entry.scenarios.iter().flat_map(|own| [own.title, own.caption, own.ends]);
         let params = entry.meta.params.iter().flat_map(|own| [own.title, own.help]);
-        for text in scenarios.chain(params).chain(entry.simplifications().iter().copied()) {
+        for text in scenarios.chain(params).chain(entry.meta.simplifications.iter().copied()) {
             assert!(!text.to_lowercase().contains("twin"), "{}: {text}", entry.meta.slug);
         }
     }

@@ -12,7 +12,7 @@ fn is_action(line: &str) -> bool {
 /// Returns whether a text plays, and reaches a condition at some step.
 fn reaches(text: &str, condition: &str) -> bool {
     let Ok(mut opened) = all_systems::parse(text).and_then(|script| script.play()) else { return false };
-    let session = &mut *opened.session;
+    let session = &mut opened.session;
     let end = session.length();
     Predicate::parse(session, condition).unwrap().first_step(session, 0, end).is_some()
 }

@@ -11,15 +11,15 @@ use playground_core::session::Session;
 use playground_core::time::{MS, S, Time};
 use playground_core::view::{Lens, NodeFrame, Rank};
 
-fn node(session: &dyn Session, id: NodeId) -> NodeFrame {
+fn node(session: &Session, id: NodeId) -> NodeFrame {
     session.node(id, &Lens::default()).unwrap()
 }
 
-fn read(session: &dyn Session, dial: &Slider, id: NodeId) -> Option<u64> {
+fn read(session: &Session, dial: &Slider, id: NodeId) -> Option<u64> {
     (dial.value)(session, &node(session, id))
 }
 
-fn turn(session: &mut dyn Session, dial: &Slider, id: NodeId, value: u64) {
+fn turn(session: &mut Session, dial: &Slider, id: NodeId, value: u64) {
     let command = (dial.command)(session, &node(session, id), value);
     session.command(command).unwrap();
 }
@@ -30,14 +30,14 @@ fn every_value_of_a_slider_is_read_back_and_can_be_undone() {
     for entry in catalogue() {
         for dial in entry.meta.dials {
             let mut session = open(&Recipe::new(entry.meta.slug)).unwrap();
-            let before = read(&*session, dial, NodeId(0)).unwrap();
+            let before = read(&session, dial, NodeId(0)).unwrap();
             for value in (dial.range.0..=dial.range.1).step_by(dial.step as usize) {
-                turn(&mut *session, dial, NodeId(0), value);
-                assert_eq!(read(&*session, dial, NodeId(0)), Some(value), "{} {}", entry.meta.slug, dial.id);
+                turn(&mut session, dial, NodeId(0), value);
+                assert_eq!(read(&session, dial, NodeId(0)), Some(value), "{} {}", entry.meta.slug, dial.id);
                 seen += 1;
             }
             session.seek(0);
-            assert_eq!(read(&*session, dial, NodeId(0)), Some(before), "{} {}", entry.meta.slug, dial.id);
+            assert_eq!(read(&session, dial, NodeId(0)), Some(before), "{} {}", entry.meta.slug, dial.id);
         }
     }
     assert!(seen > 60, "{seen}");
@@ -46,13 +46,13 @@ fn every_value_of_a_slider_is_read_back_and_can_be_undone() {
 /// A slider shows no value if the network's latency settings match none of its positions.
 #[test]
 fn a_slider_does_not_speak_of_links_that_it_can_not_make() {
-    let value = |session: &dyn Session| read(session, &session.meta().dials[0], NodeId(0));
+    let value = |session: &Session| read(session, &session.meta().dials[0], NodeId(0));
     let jitter = "protocol failure-detector\nlinks take 10 to 70 ms\n";
-    assert_eq!(value(&*play_to_end(jitter)), Some(60));
-    assert_eq!(value(&*play_to_end(&[jitter, "links from n2 to n1 take 5 ms\n"].concat())), None);
+    assert_eq!(value(&play_to_end(jitter)), Some(60));
+    assert_eq!(value(&play_to_end(&[jitter, "links from n2 to n1 take 5 ms\n"].concat())), None);
     let sync = "protocol clock-sync\nwith n 1, servers 1, falsetickers 0\nlinks from s1 to n1 take 10 ms\n";
-    assert_eq!(value(&*play_to_end(&[sync, "links from n1 to s1 take 60 ms\n"].concat())), Some(50));
-    assert_eq!(value(&*play_to_end(&[sync, "links from n1 to s1 take 10 to 60 ms\n"].concat())), None);
+    assert_eq!(value(&play_to_end(&[sync, "links from n1 to s1 take 60 ms\n"].concat())), Some(50));
+    assert_eq!(value(&play_to_end(&[sync, "links from n1 to s1 take 10 to 60 ms\n"].concat())), None);
 }
 
 /// Returns the maximum number of simultaneous leaders in a five-second run in which the first leader's clock runs at `percent` % speed.
@@ -63,7 +63,7 @@ fn leaders_at_most(percent: u64, is_cut_off: bool, seed: u64) -> usize {
     );
     let mut session = play_to_end(&text);
     let dial = &session.meta().dials[0];
-    turn(&mut *session, dial, NodeId(0), percent);
+    turn(&mut session, dial, NodeId(0), percent);
     if is_cut_off {
         // Between two renewals, so that no message of one is lost at the cut.
         let mut bound = LoopBound::default();
@@ -106,7 +106,7 @@ fn a_clock_goes_wrong_by_half_of_what_one_way_takes_longer() {
     // Before each turn: both ways alike, 40 ms longer, 100 ms longer. Latencies vary by 10 ms.
     for ((step, _), expected_ms) in recipe.commands.iter().zip([0, 20, 50]) {
         session.seek(*step);
-        let error_ms = node(&*session, NodeId(0)).clock_error_us / MS.cast_signed();
+        let error_ms = node(&session, NodeId(0)).clock_error_us / MS.cast_signed();
         assert!(error_ms.abs_diff(expected_ms) <= 6, "{error_ms} ms, not about {expected_ms}");
     }
 }

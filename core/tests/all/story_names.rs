@@ -20,10 +20,10 @@ const STATIC_TEXTS: [(&str, &str); 4] = [
 ];
 
 /// Returns everything that the page shows at the current step, in `Debug` format.
-fn views(session: &mut dyn Session) -> String {
+fn views(session: &mut Session) -> String {
     let mut frame = session.frame(&Lens::default());
     let pictures = session.illustrate(&frame);
-    session.timeline_mut().inspect(&mut frame.nodes[0]);
+    session.inspect(&mut frame.nodes[0]);
     let message = frame.flights.first().and_then(|flight| session.message(flight.id));
     let since = frame.step.saturating_sub(10);
     let steps = (session.steps(since..frame.step), session.diagram_excerpt(since, frame.step));
@@ -32,19 +32,14 @@ fn views(session: &mut dyn Session) -> String {
     format!("{:?}", (frame, pictures, message, steps, anomalies, session.operations()))
 }
 
-fn names(session: &dyn Session) -> Vec<String> {
+fn names(session: &Session) -> Vec<String> {
     session.frame(&Lens::BARE).nodes.into_iter().map(|node| node.name).collect()
 }
 
 /// Plays `scenario` with all nodes named, and asserts that it is the same run as `plain`. Returns the texts that still show an id.
 ///
 /// `every_protocol/scenarios.rs` runs this check.
-pub(crate) fn shown_ids(
-    entry: &Entry,
-    scenario: &Scenario,
-    plain: &mut dyn Session,
-    place: &str,
-) -> Vec<String> {
+pub(crate) fn shown_ids(entry: &Entry, scenario: &Scenario, plain: &mut Session, place: &str) -> Vec<String> {
     let mut leaks = vec![];
     let mut ids = names(plain);
     // A link holds a limited number of names.
@@ -54,14 +49,14 @@ pub(crate) fn shown_ids(
     let name = |at: usize| ["A", "S"].get(at).map_or_else(|| format!("Zed{at}x"), ToString::to_string);
     start.params.extend(ids.iter().enumerate().map(|(at, id)| (format!("name.{id}.{}", name(at)), 0)));
     let mut named = entry.open(&start).unwrap();
-    play_on(&mut *named, scenario.text).unwrap_or_else(|error| panic!("{place}: {error}"));
+    play_on(&mut named, scenario.text).unwrap_or_else(|error| panic!("{place}: {error}"));
     let recipe = named.recipe();
     assert_eq!((&recipe.commands, recipe.length), (&plain.recipe().commands, plain.length()), "{place}");
     assert_eq!(recipe_of(&write(entry, &recipe, 0).unwrap()), recipe, "{place}");
     for step in [recipe.length / 2, recipe.length] {
         assert_eq!(named.seek(step), plain.seek(step), "{place}");
         assert_eq!(named.fingerprint(), plain.fingerprint(), "{place}");
-        let views = views(&mut *named).replace("\\\"", "");
+        let views = views(&mut named).replace("\\\"", "");
         let texts = views.split('"').skip(1).step_by(2).filter(|text| {
             !STATIC_TEXTS.iter().any(|(slug, part)| *slug == entry.meta.slug && text.contains(part))
         });
@@ -80,8 +75,8 @@ fn statements_and_conditions_accept_names_and_ids() {
     let session = play_to_end(&format!("{RAFT}{with_names}"));
     assert_eq!(session.recipe(), recipe_of(&format!("{RAFT}{lines}")));
     for (name, holds) in [("East", true), ("n1", true), ("West", false)] {
-        let condition = Predicate::parse(&*session, &format!("West's voted for is {name}")).unwrap();
-        assert_eq!(condition.holds(&*session, 0), holds, "{name}");
+        let condition = Predicate::parse(&session, &format!("West's voted for is {name}")).unwrap();
+        assert_eq!(condition.holds(&session, 0), holds, "{name}");
     }
 }
 
@@ -116,17 +111,17 @@ fn any_letter_is_a_name_and_the_article_keeps_its_meaning() {
 #[test]
 fn a_letter_in_a_condition_is_never_skipped() {
     let session = play_to_end("protocol raft\nname n1 A, n2 S\nfire n3 election timeout\nsettle");
-    let holds = |condition: &str| Predicate::parse(&*session, condition).unwrap().holds(&*session, 0);
+    let holds = |condition: &str| Predicate::parse(&session, condition).unwrap().holds(&session, 0);
     let conditions = ["n4 votes for A", "n4 votes for S", "A votes for n3", "A leader is elected"];
     assert_eq!(conditions.map(holds), [false, false, true, true]);
-    let error = Predicate::parse(&*session, "A is leader and A is lead").err().unwrap();
+    let error = Predicate::parse(&session, "A is leader and A is lead").err().unwrap();
     assert_eq!(error.column, 22, "{error}");
 }
 
 #[test]
 fn a_condition_and_its_errors_are_echoed_with_the_story_names() {
     let session = play_to_end("protocol raft\nname n1 A, n2 East");
-    let read = |text| Predicate::read(&*session, text, &Aliases::default());
+    let read = |text| Predicate::read(&session, text, &Aliases::default());
     for (text, reading) in
         [("East has voted for A", "votedFor of East is A"), ("n1 has voted for n2", "votedFor of A is East")]
     {
@@ -147,11 +142,11 @@ fn a_letter_as_a_name_changes_the_reading_of_no_condition() {
     let (mut count, mut changes) = (0, vec![]);
     for (slug, condition) in lines.filter_map(|line| line.split_once(": ")) {
         let Ok(plain) = open(&Recipe::new(slug)) else { continue };
-        let ids = names(&*plain);
+        let ids = names(&plain);
         let reading = |names: [&str; 2], text: &str| {
             let params = ids.iter().zip(names).map(|(id, name)| (format!("name.{id}.{name}"), 0)).collect();
             let session = open(&Recipe { params, ..Recipe::new(slug) }).unwrap();
-            let reading = Predicate::parse(&*session, text).ok()?.reading();
+            let reading = Predicate::parse(&session, text).ok()?.reading();
             Some(renamed(&renamed(&reading, ["Zed", "Yves"], ["A", "S"]), [&ids[0], &ids[1]], ["A", "S"]))
         };
         let Some(expected) = reading(["Zed", "Yves"], condition) else { continue };
@@ -183,7 +178,7 @@ fn renamed(text: &str, old: [&str; 2], new: [&str; 2]) -> String {
 fn names_survive_a_link_and_a_text() {
     let recipe = recipe_of(&format!("{RAFT}crash n2"));
     let session = open(&Recipe::from_link(&recipe.to_link()).unwrap()).unwrap();
-    assert_eq!(names(&*session)[..4], ["East", "West", "n3", "Alice"]);
+    assert_eq!(names(&session)[..4], ["East", "West", "n3", "Alice"]);
     let text = write(find("raft").unwrap(), &recipe, 0).unwrap();
     assert_eq!(text, "protocol raft\nwith n 3\nname n1 East, n2 West, c1 Alice\ncrash West\n");
 }
@@ -192,7 +187,7 @@ fn names_survive_a_link_and_a_text() {
 fn a_name_stays_with_its_node_when_the_cluster_shrinks() {
     let mut recipe = recipe_of("protocol raft\nname n5 Far, c1 Alice");
     recipe.params.push(("n".into(), 3));
-    assert_eq!(names(&*open(&recipe).unwrap())[..4], ["n1", "n2", "n3", "Alice"]);
+    assert_eq!(names(&open(&recipe).unwrap())[..4], ["n1", "n2", "n3", "Alice"]);
 }
 
 #[test]

@@ -18,10 +18,10 @@ use std::fmt::Write;
 const STEPS_MAX: usize = 3_000;
 
 fn tours() -> impl Iterator<Item = (&'static Entry, &'static Tour)> {
-    catalogue().iter().filter_map(|entry| Some((entry, entry.tour?)))
+    catalogue().iter().filter_map(|entry| Some((entry, entry.meta.tour?)))
 }
 
-fn open(entry: &Entry, tour: &Tour, seed: u64) -> Box<dyn Session> {
+fn open(entry: &Entry, tour: &Tour, seed: u64) -> Session {
     entry.open(&Recipe { seed, ..recipe_with(entry.meta.slug, tour.params) }).unwrap()
 }
 
@@ -30,15 +30,15 @@ pub(crate) fn tell(
     entry: &Entry,
     tour: &'static Tour,
     seed: u64,
-    meddle: &mut dyn FnMut(&mut dyn Session),
-) -> (String, Box<dyn Session>) {
+    meddle: &mut dyn FnMut(&mut Session),
+) -> (String, Session) {
     let mut session = open(entry, tour, seed);
     let (mut progress, mut told) = (TourProgress::new(tour), String::new());
     while progress.place().0 < progress.place().1 {
         let mut steps = 0;
         loop {
             let frame = session.frame(&Lens::default());
-            if let Some(commands) = progress.advance(&*session, &frame) {
+            if let Some(commands) = progress.advance(&session, &frame) {
                 commands.into_iter().for_each(|command| session.command(command).unwrap());
                 break;
             }
@@ -55,9 +55,9 @@ pub(crate) fn tell(
             let then = progress.words(turn.then, &frame);
             writeln!(told, "{}", format!("  [{}] {then}", progress.words(turn.verb, &frame)).trim_end())
                 .unwrap();
-            meddle(&mut *session);
+            meddle(&mut session);
             let frame = session.frame(&Lens::default());
-            for command in progress.take_turn(&*session, &frame) {
+            for command in progress.take_turn(&session, &frame) {
                 // The command is refused if `meddle` has already had the same effect.
                 let _ = session.command(command);
             }
@@ -73,7 +73,7 @@ fn rafts_tour_goes_on_after_a_cut_that_leaves_the_leader_no_client() {
     let (mut session, mut progress, mut cuts) = (open(entry, tour, tour.seed), TourProgress::new(tour), 0);
     while progress.place().0 < progress.place().1 {
         let frame = session.frame(&Lens::default());
-        let Some(commands) = progress.advance(&*session, &frame) else {
+        let Some(commands) = progress.advance(&session, &frame) else {
             assert!(session.present() < 20_000 && session.step(), "hangs at {:?}", progress.place());
             continue;
         };
@@ -84,7 +84,7 @@ fn rafts_tour_goes_on_after_a_cut_that_leaves_the_leader_no_client() {
             cuts += 1;
             cut_off(&frame, &[progress.who(), NodeId::at((progress.who().index() + 1) % 5)])
         } else {
-            progress.take_turn(&*session, &frame)
+            progress.take_turn(&session, &frame)
         };
         for command in commands {
             let _ = session.command(command);
@@ -96,7 +96,7 @@ fn rafts_tour_goes_on_after_a_cut_that_leaves_the_leader_no_client() {
 #[test]
 fn every_system_has_a_tour() {
     let without: Vec<_> =
-        catalogue().iter().filter(|entry| entry.tour.is_none()).map(|entry| entry.meta.slug).collect();
+        catalogue().iter().filter(|entry| entry.meta.tour.is_none()).map(|entry| entry.meta.slug).collect();
     assert_eq!(without, ["ping-pong"]);
 }
 
@@ -128,7 +128,7 @@ fn a_tour_keeps_nobody_waiting() {
         while progress.place().0 < progress.place().1 {
             bound.count();
             let frame = session.frame(&Lens::default());
-            let Some(mut commands) = progress.advance(&*session, &frame) else {
+            let Some(mut commands) = progress.advance(&session, &frame) else {
                 assert!(session.step());
                 continue;
             };
@@ -137,7 +137,7 @@ fn a_tour_keeps_nobody_waiting() {
             let told = format!("{}: {silence_ms} ms before “{}”", entry.meta.slug, beat.says);
             assert!(silence_ms <= SILENCE_S * 1_000, "{told}");
             told_at = frame.now.us();
-            commands.extend(progress.take_turn(&*session, &frame));
+            commands.extend(progress.take_turn(&session, &frame));
             commands.into_iter().for_each(|command| session.command(command).unwrap());
         }
     }
@@ -158,7 +158,7 @@ fn who_moves_messages_about_first_does_not_lose_the_tour() {
     for (entry, tour) in tours() {
         for seed in 0..50 {
             let mut chance = Chance::new(seed);
-            let mut meddle = |session: &mut dyn Session| {
+            let mut meddle = |session: &mut Session| {
                 let command = random_command(&mut chance, session.meta(), &session.frame(&Lens::default()));
                 use playground_core::action::Command::{Delay, Deliver, Drop, Duplicate, Fire};
                 if matches!(command, Delay { .. } | Deliver(_) | Drop(_) | Duplicate(_) | Fire { .. }) {
@@ -180,27 +180,27 @@ fn a_tour_is_resumed_where_its_run_stands() {
         while progress.place().0 < progress.place().1 {
             bound.count();
             let frame = session.frame(&Lens::default());
-            let Some(commands) = progress.advance(&*session, &frame) else {
+            let Some(commands) = progress.advance(&session, &frame) else {
                 assert!(session.step(), "{} goes on", entry.meta.slug);
                 continue;
             };
             commands.into_iter().for_each(|command| session.command(command).unwrap());
             let frame = session.frame(&Lens::default());
-            for command in progress.take_turn(&*session, &frame) {
+            for command in progress.take_turn(&session, &frame) {
                 let _ = session.command(command);
             }
             // Beats that are told as soon as somebody looks are told by then.
             let mut ahead = progress.clone();
             let frame = session.frame(&Lens::default());
             let mut inner_bound = LoopBound::default();
-            while ahead.advance(&*session, &frame).is_some_and(|commands| commands.is_empty()) {
+            while ahead.advance(&session, &frame).is_some_and(|commands| commands.is_empty()) {
                 inner_bound.count();
             }
             let (present, end) = (session.present(), session.fingerprint());
             if present == 0 {
                 ahead = TourProgress::new(tour);
             }
-            let resumed = TourProgress::resumed(tour, &mut *session);
+            let resumed = TourProgress::resumed(tour, &mut session);
             assert_eq!((session.present(), session.fingerprint()), (present, end));
             let places = [&resumed, &ahead].map(|progress| (progress.place(), progress.who()));
             assert_eq!(places[0], places[1], "{} at step {present}", entry.meta.slug);
@@ -220,9 +220,9 @@ fn rafts_tour_answers_a_harmless_cut_an_early_heal_and_another_crash() {
     let (mut session, mut progress, mut detours) =
         (open(entry, tour, tour.seed), TourProgress::new(tour), vec![]);
     while progress.place().0 < progress.place().1 {
-        let Some(commands) = progress.advance(&*session, &session.frame(&Lens::default())) else {
+        let Some(commands) = progress.advance(&session, &session.frame(&Lens::default())) else {
             // Back from a detour, the turn is still to be taken.
-            let turn = progress.take_turn(&*session, &session.frame(&Lens::default()));
+            let turn = progress.take_turn(&session, &session.frame(&Lens::default()));
             turn.into_iter().for_each(|command| _ = session.command(command));
             assert!(session.present() < 2_000 && session.step(), "hangs at {:?}", progress.place());
             continue;
@@ -231,7 +231,7 @@ fn rafts_tour_answers_a_harmless_cut_an_early_heal_and_another_crash() {
         let says = progress.step().unwrap().says;
         detours.extend(progress.is_recovering().then_some(says));
         if let Some((_, line)) = instead.pop_if(|(words, _)| says.contains(*words)) {
-            playground_core::script::play_on(&mut *session, line).unwrap();
+            playground_core::script::play_on(&mut session, line).unwrap();
         }
     }
     assert_eq!(detours, tour.detours.iter().map(|beat| beat.says).collect::<Vec<_>>());
@@ -268,7 +268,7 @@ fn a_tour_shows_notation_only_after_its_text_has_named_it() {
         let (mut is_named, mut was_shown, mut bound) = (false, false, LoopBound::default());
         while progress.place().0 < progress.place().1 {
             bound.count();
-            let Some(commands) = progress.advance(&*session, &session.frame(&Lens::default())) else {
+            let Some(commands) = progress.advance(&session, &session.frame(&Lens::default())) else {
                 assert!(session.step());
                 continue;
             };
@@ -276,14 +276,14 @@ fn a_tour_shows_notation_only_after_its_text_has_named_it() {
             is_named |= progress.step().unwrap().says.contains(term);
             let frame = session.frame(&Lens::default());
             let (mut figures, mut annotations) = session.illustrate(&frame);
-            progress.simplify(entry.tour_notation, &mut figures, &mut annotations);
+            progress.simplify(&mut figures, &mut annotations);
             let mut texts = annotations.message_labels;
             texts.extend(annotations.cards.into_iter().filter_map(|card| Some(card.epoch?.text)));
             texts.extend(figures.iter().flat_map(|figure| figure.describe()));
             texts.extend(figures.into_iter().flat_map(|figure| [figure.title, figure.conclusion]));
             was_shown |= texts.iter().any(|text| text.contains(word));
             assert!(is_named || !was_shown, "{slug} shows “{word}” at {:?}", progress.place());
-            progress.take_turn(&*session, &frame).into_iter().for_each(|own| session.command(own).unwrap());
+            progress.take_turn(&session, &frame).into_iter().for_each(|own| session.command(own).unwrap());
         }
     }
 }

@@ -71,7 +71,7 @@ fn every_twin_has_a_scenario_that_breaks_nothing_with_the_rule_in_place() {
         if is_built_in_program(entry.meta.slug) && entry.open(&recipe).is_err() {
             // The commands of `settle` name messages that the correct program does not send.
             let mut session = entry.open(&Recipe { commands: vec![], length: 0, ..recipe }).unwrap();
-            play_on(&mut *session, text).unwrap_or_else(|error| panic!("{id}: {error}"));
+            play_on(&mut session, text).unwrap_or_else(|error| panic!("{id}: {error}"));
             recipe = session.recipe();
         }
         if (entry.meta.slug, twin.id) == ("snapshot", "unordered") {

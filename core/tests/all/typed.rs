@@ -224,15 +224,15 @@ fn three_sides_are_cut_from_each_other() {
 fn a_goal_counts_however_long_ago_it_was_reached() {
     let text = "protocol raft\ncrash n1\nrestart n1\nuntil step 30000\nopen here";
     let mut session = open_text(text);
-    assert_eq!(first_at_which(&mut *session, "n1 is crashed", 2), Ok(None));
-    assert_eq!(first_at_which(&mut *session, "n1 is crashed", 0), Ok(Some(1)));
+    assert_eq!(first_at_which(&mut session, "n1 is crashed", 2), Ok(None));
+    assert_eq!(first_at_which(&mut session, "n1 is crashed", 0), Ok(Some(1)));
 }
 
 #[test]
 fn a_goal_is_read_as_a_line_is() {
     let first = |goal: &str| {
         let mut session = open_text("protocol raft\nrun 1 s\nopen here");
-        first_at_which(&mut *session, goal, 0).map_err(|error| error.text)
+        first_at_which(&mut session, goal, 0).map_err(|error| error.text)
     };
     let wanted = first("there is a leader");
     assert!(matches!(wanted, Ok(Some(1..))));

@@ -33,7 +33,7 @@ pub(crate) fn declared(meta: &Meta) -> Labels {
 }
 
 /// Returns the labels of the values, timers and flags that a run shows.
-pub(crate) fn shown(session: &mut dyn Session) -> Labels {
+pub(crate) fn shown(session: &mut Session) -> Labels {
     let mut labels = Labels::new();
     let length = session.length();
     for tenth in 0..=10 {

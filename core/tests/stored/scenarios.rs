@@ -17,7 +17,7 @@ use playground_core::recipe::Recipe;
 use playground_core::registry::Entry;
 use playground_core::session::Session;
 use playground_core::view::Lens;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
@@ -58,8 +58,8 @@ impl<'a> Pinned<'a> {
         assert!(entry.scenarios.iter().any(|own| own.id == self.id), "{name} is no scenario");
         let runs_of_texts = Vec::from_iter(BTreeSet::from(self.texts).into_iter().map(play));
         let aspects = [
-            ("failures", failures(&*session) == self.field("failures")),
-            ("events", format!("{:016x}", events(&mut *session)) == self.field("events")),
+            ("failures", failures(&session) == self.field("failures")),
+            ("events", format!("{:016x}", events(&mut session)) == self.field("events")),
             ("text", runs_of_texts.into_iter().all(is_same)),
         ];
         aspects.into_iter().filter(|(_, is_same)| !is_same).map(|(aspect, _)| aspect).collect()
@@ -67,14 +67,14 @@ impl<'a> Pinned<'a> {
 }
 
 /// Hash of the time, node and messages of every step.
-fn events(session: &mut dyn Session) -> u64 {
+fn events(session: &mut Session) -> u64 {
     let firsts = (1..=session.length()).step_by(1_000);
     firsts.flat_map(|first| session.steps(first..first + 1_000)).fold(0, |hash: u64, step| {
         Fingerprint::of(&(hash, step.at.us(), step.node, step.message, step.sent.len() as u64))
     })
 }
 
-fn failures(session: &dyn Session) -> String {
+fn failures(session: &Session) -> String {
     let verdicts = session.frame(&Lens::BARE).verdicts;
     let failed: Vec<String> = verdicts
         .iter()
@@ -125,7 +125,7 @@ fn stored_links_and_texts_give_the_same_runs_and_labels() {
         let mut current_labels = labels::declared(entry.meta);
         for id in entry.scenarios.iter().map(|scenario| scenario.id) {
             let mut opened = entry.scenario(id).unwrap_or_else(|error| panic!("{slug}/{id}: {error}"));
-            current_labels.extend(labels::shown(&mut *opened.session));
+            current_labels.extend(labels::shown(&mut opened.session));
         }
         problems.extend(labels::lost(slug, &current_labels));
         for (release, count) in &mut counts {

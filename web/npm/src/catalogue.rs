@@ -249,7 +249,7 @@ impl ProtocolInfo {
             all_anomalies: session.anomaly_specs().into_iter().map(Into::into).collect(),
             situations: session.vocabulary().situations.iter().map(situation).collect(),
             twins: meta.twins.iter().map(twin).collect(),
-            simplifications: entry.simplifications().into(),
+            simplifications: entry.meta.simplifications.into(),
         })
     }
 }

@@ -219,7 +219,7 @@ impl Run {
                 meta.slug
             )));
         }
-        let input = Input::of_session(&**self.session.borrow());
+        let input = Input::of_session(&self.session.borrow());
         finish(Check::new(input, STEPS).map_err(|misfit| Error::new(misfit.wanted))?, None)
     }
 }

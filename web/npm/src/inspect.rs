@@ -47,7 +47,7 @@ impl Run {
     pub fn frame(&self, options: Option<Ts<FrameOptions>>) -> Result<Ts<Frame>> {
         let log_entries_max =
             arguments::options(options)?.log_entries.map_or(LOG_ENTRIES, |count| count.0 as usize);
-        to_js(&Frame::new(&**self.session.borrow(), &Lens { log_entries_max, ..Lens::default() }))
+        to_js(&Frame::new(&self.session.borrow(), &Lens { log_entries_max, ..Lens::default() }))
     }
 
     /// Returns steps with their explanations: by default, all up to the current one. The run stays where it is.
@@ -61,7 +61,7 @@ impl Run {
                 "wanted at most {LISTED_STEPS_MAX} steps at a time, found {first} to {last}"
             )));
         }
-        all_to_js(steps(&mut **session, first..=last))
+        all_to_js(steps(&mut *session, first..=last))
     }
 
     /// Returns the verdict on each safety property, up to the current step.
@@ -88,27 +88,27 @@ impl Run {
 
     /// Returns the measures up to the current step.
     pub fn measures(&self) -> Result<Vec<Ts<Measure>>> {
-        all_to_js(self.session.borrow().readings().into_iter().map(Measure::from))
+        all_to_js(self.session.borrow().measures().values.into_iter().map(Measure::from))
     }
 
     /// Returns the client operations invoked up to the current step.
     pub fn operations(&self) -> Result<Vec<Ts<Operation>>> {
         let session = self.session.borrow();
-        let operations = session.timeline().all_operations();
-        all_to_js(operations.into_iter().map(|operation| Operation::new(&**session, operation)))
+        let operations = session.all_operations();
+        all_to_js(operations.into_iter().map(|operation| Operation::new(&*session, operation)))
     }
 
     /// Returns the operations that have neither an answer nor a refusal at the current step. Every property can hold while a request
     /// waits for ever.
     pub fn unanswered(&self) -> Result<Vec<Ts<Operation>>> {
         let session = self.session.borrow();
-        let requests = session.timeline().unanswered_requests();
-        all_to_js(requests.into_iter().map(|request| Operation::new(&**session, request)))
+        let requests = session.unanswered_requests();
+        all_to_js(requests.into_iter().map(|request| Operation::new(&*session, request)))
     }
 }
 
 /// Returns all recorded steps in a range, which the session hands out in batches.
-fn steps(session: &mut dyn Session, range: RangeInclusive<u64>) -> Vec<Step> {
+fn steps(session: &mut Session, range: RangeInclusive<u64>) -> Vec<Step> {
     let (mut next, last) = range.into_inner();
     let mut all = vec![];
     while next <= last {

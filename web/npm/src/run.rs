@@ -8,8 +8,7 @@ use crate::protocols::catalogue;
 use playground_core::recipe::Recipe;
 use playground_core::registry::Entry;
 use playground_core::script::{self, Aliases, Predicate, STEPS_MAX};
-use playground_core::session::Session;
-use playground_core::timeline::BRANCHES_MAX;
+use playground_core::session::{BRANCHES_MAX, Session};
 use serde::Deserialize;
 use std::cell::RefCell;
 use tsify::{Ts, Tsify};
@@ -22,7 +21,7 @@ use wasm_bindgen::prelude::*;
 pub struct Run {
     pub(crate) entry: &'static Entry,
     // Every method takes `&self` and holds no borrow while JavaScript runs, so that a callback may use the run.
-    pub(crate) session: RefCell<Box<dyn Session>>,
+    pub(crate) session: RefCell<Session>,
     pub(crate) aliases: RefCell<Aliases>,
 }
 
@@ -36,7 +35,7 @@ pub struct HoldsOptions {
 }
 
 impl Run {
-    pub(crate) fn new(session: Box<dyn Session>, aliases: Aliases) -> Result<Self> {
+    pub(crate) fn new(session: Session, aliases: Aliases) -> Result<Self> {
         let entry = catalogue().find(session.meta().slug)?;
         Ok(Self { entry, session: session.into(), aliases: aliases.into() })
     }
@@ -113,7 +112,7 @@ impl Run {
             self.reopen(&recipe, step)?;
         }
         let mut aliases = self.aliases.borrow().clone();
-        let played = aliases.play(&mut **self.session.borrow_mut(), &lines, STEPS_MAX);
+        let played = aliases.play(&mut self.session.borrow_mut(), &lines, STEPS_MAX);
         if let Err(error) = played {
             if self.session.borrow().present() != step {
                 self.reopen(&recipe, step)?;
@@ -139,7 +138,7 @@ impl Run {
         let condition = arguments::text("condition", condition)?;
         let since = arguments::options(options)?.since.map_or(0, |since| since.0);
         let session = self.session.borrow();
-        Ok(Predicate::parse_with(&**session, &condition, &self.aliases.borrow())?.holds(&**session, since))
+        Ok(Predicate::parse_with(&*session, &condition, &self.aliases.borrow())?.holds(&*session, since))
     }
 
     /// Returns a link to the whole run that opens at the current step. Put it after `#` in the page's address, or pass it to `open`.

@@ -6,7 +6,7 @@ use playground_course::arguments::{default_arguments, story_operation, task_argu
 use playground_course::offers::{CLOCK_JUMPS_MS, DELAYS_MS, TIMERS_MAX};
 use playground_engine::action::{Command, CutFate, Ways};
 use playground_engine::id::{MessageId, NodeId};
-use playground_engine::internal::{DetailedOperation, DetailedOperations, schedule_operations};
+use playground_engine::internal::schedule_operations;
 use playground_engine::protocol::{AT, OperationSpec, TO};
 use playground_engine::session::Forecast;
 use playground_engine::time::MS;
@@ -87,8 +87,7 @@ fn node_commands(scene: &Scene, node: &NodeFrame) -> Vec<OfferedCommand> {
     // If the node serves requests, its own operations are seldom wanted, and outside a task have only their forms.
     if is_task || (is_up && offers.is_empty()) {
         let story = story_operation(operations(scene), &scene.annotations.cards).filter(|_| !is_task);
-        for spec in operations(scene).iter().filter(|spec| spec.on == node.kind) {
-            let operation = spec.index;
+        for (operation, spec) in (0..).zip(operations(scene)).filter(|(_, spec)| spec.on == node.kind) {
             if story.is_some_and(|story| story != operation) {
                 continue;
             }
@@ -163,7 +162,7 @@ pub fn statement_operations(scene: &Scene) -> Option<[u8; 4]> {
 
 /// Returns a transaction's statements. They read and write the keys that the run has used, and a write has a new value.
 fn statements(scene: &Scene, node: &NodeFrame, [read, write, commit, abort]: [u8; 4]) -> Vec<OfferedCommand> {
-    let spec = |operation: u8| operations(scene).at(operation);
+    let spec = |operation: u8| &operations(scene)[usize::from(operation)];
     let mut keys = vec![];
     let mut largest_value = 0;
     for (_, command) in scene.session.borrow().recipe_here().commands {
@@ -252,15 +251,15 @@ fn clock_speeds(node: &NodeFrame) -> [OfferedCommand; 2] {
 }
 
 /// Returns the protocol's operations.
-pub fn operations(scene: &Scene) -> DetailedOperations {
-    scene.session.borrow().timeline().detailed_operations()
+pub fn operations(scene: &Scene) -> &'static [OperationSpec] {
+    scene.session.borrow().meta().operations
 }
 
 /// Returns a label such as `Put x 1`: the operation's title and its arguments, omitting the destination node.
 /// If the key is numeric, the label includes the argument names: `Write key 0, value 1`.
 /// A recipient follows the other arguments: `Pay 1 to p2`.
-pub fn operation_label(operation: DetailedOperation, args: &[u64]) -> String {
-    if let Some(phrase) = operation.details.verb.and_then(|_| operation.declared_phrase(args)) {
+pub fn operation_label(operation: &'static OperationSpec, args: &[u64]) -> String {
+    if let Some(phrase) = operation.verb.and_then(|_| operation.declared_phrase(args)) {
         return capitalised(&phrase);
     }
     if let ([to, what], [recipient, value]) = (operation.args, args)
@@ -270,12 +269,12 @@ pub fn operation_label(operation: DetailedOperation, args: &[u64]) -> String {
         return format!(
             "{} {} to {}",
             operation.title,
-            operation.arg(1).show(*value),
-            operation.arg(0).show(*recipient)
+            operation.args[1].show(*value),
+            operation.args[0].show(*recipient)
         );
     }
     let are_named = operation.args.iter().any(|arg| arg.id == "key" && arg.words.is_empty());
-    let shown = operation.detailed_args().zip(args).filter(|(arg, _)| arg.id != AT);
+    let shown = operation.args.iter().zip(args).filter(|(arg, _)| arg.id != AT);
     let label = shown.fold(operation.title.to_owned(), |label, (arg, value)| {
         let value = arg.show(*value);
         if are_named { format!("{label} {} {value},", arg.id) } else { format!("{label} {value}") }
@@ -310,8 +309,7 @@ fn offer_operation(
         Forecast::Acts => (label, description),
         Forecast::Waits(reason) => (format!("{label} (queued)"), format!("{label} (queued): {reason}")),
         Forecast::Fails(_)
-            if scene.permissions.is_task()
-                && scene.session.borrow().timeline().misfit(&command).is_none() =>
+            if scene.permissions.is_task() && scene.session.borrow().misfit(&command).is_none() =>
         {
             (label, description)
         }
@@ -347,8 +345,8 @@ pub fn requester<'a>(
 
 /// Returns the first two operations that another member can send to this node, or all such operations in a task.
 fn requests(scene: &Scene, node: &NodeFrame) -> Vec<OfferedCommand> {
-    let offers = operations(scene).iter().filter_map(|spec| {
-        let (member, command) = requester(scene, node, spec.index, &spec)?;
+    let offers = (0..).zip(operations(scene)).filter_map(|(operation, spec)| {
+        let (member, command) = requester(scene, node, operation, spec)?;
         let Command::Operate { args, .. } = &command else { return None };
         let label = format!("{} asks: {}", member.name, operation_label(spec, args));
         offer_operation(scene, label, &node.name, command)

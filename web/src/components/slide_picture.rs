@@ -90,7 +90,7 @@ fn survey_of(slide: &Slide, run: &RunState) -> Option<Survey> {
         }
     }
     let mut session = protocols::find(&slide.run.protocol).ok()?.open(&slide.run).ok()?;
-    Some(Survey::of(&mut *session, slide.plays_from))
+    Some(Survey::of(&mut session, slide.plays_from))
 }
 
 /// Renders the layout's figure with its text for screen readers; `None` if the topology should take the whole room.

@@ -49,7 +49,7 @@ pub fn with_step(link: &str, step: u64) -> String {
 }
 
 /// Returns the fragment of a session's current branch at a step, which may lie beyond the branch's end.
-pub fn of_session(session: &dyn Session, step: u64) -> String {
+pub fn of_session(session: &Session, step: u64) -> String {
     let mut recipe = session.recipe();
     recipe.length = recipe.length.max(step);
     with_step(&recipe.to_link(), step)

@@ -5,8 +5,7 @@
 
 use crate::ui::storage::Storage;
 use playground_engine::recipe::Recipe;
-use playground_engine::session::Session;
-use playground_engine::timeline::Graft;
+use playground_engine::session::{Graft, Session};
 
 const KEY: &str = "branches";
 /// The most runs whose branches are saved.
@@ -15,8 +14,8 @@ const RUNS_MAX: usize = 8;
 const CHARS_MAX: usize = 1 << 20;
 
 /// Saves the branches of a run, if it has more than one.
-pub(super) fn save(session: &dyn Session) {
-    let branches = session.timeline().grafts();
+pub(super) fn save(session: &Session) {
+    let branches = session.grafts();
     if branches.len() < 2 {
         return;
     }

@@ -13,7 +13,7 @@ const LOOK_AHEAD_STEPS_MAX: u64 = 1_000;
 /// Returns the first step and the title of each harmful anomaly of the current branch. In a long run, anomalies after the current
 /// step are left out. They are also left out until `head`, the last computed step, is the run's end: only the opening seek may compute
 /// new steps, because it works in slices.
-pub fn first_harms(session: &mut dyn Session, head: u64) -> Vec<(u64, &'static str)> {
+pub fn first_harms(session: &mut Session, head: u64) -> Vec<(u64, &'static str)> {
     let present = session.present();
     let length = session.length();
     let looks_ahead = present < length
@@ -87,10 +87,10 @@ mod tests {
         let recipe = entry.scenario("ok-and-lost").unwrap().session.recipe();
         let mut session = entry.begin(&recipe).unwrap();
         session.approach(recipe.length, 1).unwrap();
-        assert_eq!((first_harms(&mut *session, 1), session.frame(&Lens::BARE).head), (vec![], 1));
+        assert_eq!((first_harms(&mut session, 1), session.frame(&Lens::BARE).head), (vec![], 1));
         session.seek(recipe.length);
         session.seek(1);
-        let harms = first_harms(&mut *session, recipe.length);
+        let harms = first_harms(&mut session, recipe.length);
         assert_eq!(harms, [(62, "lost acknowledged write"), (70, "stale read")]);
     }
 

@@ -59,14 +59,14 @@ impl Seek {
     ///
     /// # Errors
     /// A command of the recipe is not possible. The run then ends before it.
-    pub fn advance(&mut self, session: &mut dyn Session, budget_ms: f64) -> Result<bool, OpenError> {
+    pub fn advance(&mut self, session: &mut Session, budget_ms: f64) -> Result<bool, OpenError> {
         self.advance_by_clock(session, budget_ms, &dom::wall_ms)
     }
 
     /// Like [`Seek::advance`], but reads the time from `clock_ms`.
     pub(super) fn advance_by_clock(
         &mut self,
-        session: &mut dyn Session,
+        session: &mut Session,
         budget_ms: f64,
         clock_ms: &dyn Fn() -> f64,
     ) -> Result<bool, OpenError> {

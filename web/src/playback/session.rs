@@ -1,8 +1,7 @@
 //! The session of the open run, shared between the player and the components.
 
 use playground_engine::action::Command;
-use playground_engine::session::{Forecast, Session};
-use playground_engine::timeline::Refusal;
+use playground_engine::session::{Forecast, Refusal, Session};
 use std::cell::{Ref, RefCell, RefMut};
 use std::rc::Rc;
 
@@ -10,22 +9,22 @@ use std::rc::Rc;
 ///
 /// Components use it for queries only; they change the run through actions.
 #[derive(Clone)]
-pub struct SharedSession(Rc<RefCell<Box<dyn Session>>>);
+pub struct SharedSession(Rc<RefCell<Session>>);
 
 impl SharedSession {
     /// Wraps a session.
-    pub fn new(session: Box<dyn Session>) -> Self {
+    pub fn new(session: Session) -> Self {
         Self(Rc::new(RefCell::new(session)))
     }
 
     /// Borrows the session.
-    pub fn borrow(&self) -> Ref<'_, dyn Session> {
-        Ref::map(self.0.borrow(), |session| &**session)
+    pub fn borrow(&self) -> Ref<'_, Session> {
+        Ref::map(self.0.borrow(), |session| &*session)
     }
 
     /// Borrows the session mutably. Some queries need that too, because they replay steps.
-    pub fn borrow_mut(&self) -> RefMut<'_, dyn Session> {
-        RefMut::map(self.0.borrow_mut(), |session| &mut **session)
+    pub fn borrow_mut(&self) -> RefMut<'_, Session> {
+        RefMut::map(self.0.borrow_mut(), |session| &mut *session)
     }
 
     /// Returns why a command is not possible now; `None` if it is.

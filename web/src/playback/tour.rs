@@ -86,7 +86,7 @@ pub(super) enum Progress {
 impl Tour {
     /// Returns the tour of a run, at the point that the run has reached; `None` if it has none.
     pub(super) fn resume(run: &Run) -> Option<Self> {
-        let tour = run.entry.tour.filter(|_| run.has_tour)?;
+        let tour = run.entry.meta.tour.filter(|_| run.has_tour)?;
         let mut shown = Vec::new();
         let progress =
             TourProgress::resumed_with(tour, &mut *run.session.borrow_mut(), |progress, run_step| {
@@ -257,7 +257,7 @@ fn review_view(progress: &TourProgress, frame: &Frame) -> TourView {
 /// # Errors
 /// The tour's parameters are invalid.
 pub fn open(entry: &'static Entry) -> Result<Run, OpenError> {
-    let Some(tour) = entry.tour else { return Run::first(entry) };
+    let Some(tour) = entry.meta.tour else { return Run::first(entry) };
     let params = tour.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
     let mut run = Run::open(&Recipe { params, seed: tour.seed, ..Recipe::new(entry.meta.slug) }, None)?;
     run.has_tour = true;

@@ -25,7 +25,7 @@ static PROGRAM_CODE: OnceLock<ProgramCode> = OnceLock::new();
 /// The page's entry points into the code that runs programs.
 struct ProgramCode {
     set_interpreter: fn(&Programs, Interpreter),
-    goal_state: fn(&dyn Session, &PropertyView) -> Option<GoalState>,
+    goal_state: fn(&Session, &PropertyView) -> Option<GoalState>,
 }
 
 thread_local! {
@@ -50,7 +50,7 @@ pub fn register_programs() {
 }
 
 /// Returns the state of a program's liveness; `None` for any other property.
-pub fn goal_state(session: &dyn Session, property: &PropertyView) -> Option<GoalState> {
+pub fn goal_state(session: &Session, property: &PropertyView) -> Option<GoalState> {
     (PROGRAM_CODE.get()?.goal_state)(session, property)
 }
 

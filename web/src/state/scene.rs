@@ -40,12 +40,12 @@ impl Scene {
     /// Returns a node's original name, such as `n1`, even if the node has a story name. The arguments of operations use original names.
     pub fn original_name(&self, id: NodeId) -> String {
         let session = self.session.borrow();
-        session.timeline().members().get(id.index()).map(|member| member.name.clone()).unwrap_or_default()
+        session.members().get(id.index()).map(|member| member.name.clone()).unwrap_or_default()
     }
 
     /// Returns `text` with story names in place of original names.
     pub fn with_story_names(&self, text: String) -> String {
-        self.session.borrow().timeline().with_story_names(text)
+        self.session.borrow().with_story_names(text)
     }
 
     /// Returns the name of a node.

@@ -32,18 +32,18 @@ pub(super) fn entry(entry: &Entry) -> Result<Value> {
         "sources": sources.collect::<Value>(),
         "params": meta.params.iter().map(param).collect::<Value>(),
         "operations": meta.operations.iter().map(operation).collect::<Value>(),
-        "properties": properties(&*session),
+        "properties": properties(&session),
         "anomalies": anomalies.collect::<Value>(),
         "situations": situations.collect::<Value>(),
         "values": values.collect::<Value>(),
-        "simplifications": entry.simplifications(),
+        "simplifications": entry.meta.simplifications,
         "twins": meta.twins.iter().map(twin).collect::<Value>(),
         "scenarios": entry.scenarios.iter().map(|own| scenario(entry, own)).collect::<Result<Value>>()?,
-        "measures": entry.measure(&*session).values.iter().map(measure).collect::<Value>(),
+        "measures": session.measures().values.iter().map(measure).collect::<Value>(),
     }))
 }
 
-fn properties(session: &dyn Session) -> Value {
+fn properties(session: &Session) -> Value {
     let checked = session.findings().properties.into_iter().map(|property| {
         let assumptions: Value =
             property.assumptions.iter().map(|own| json!({"id": own.id, "text": own.text})).collect();

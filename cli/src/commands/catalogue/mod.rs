@@ -41,7 +41,7 @@ impl Catalogue {
             console.print_json(format_args!("{entries:#}"))?;
         } else if let Some(entry) = chosen {
             let session = entry.open(&Recipe::new(entry.meta.slug))?;
-            console.report(|report| summary::details(report, entry, &*session))?;
+            console.report(|report| summary::details(report, entry, &session))?;
         } else {
             console.report(summary::overview)?;
         }

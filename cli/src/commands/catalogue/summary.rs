@@ -27,7 +27,7 @@ pub(super) fn overview(report: &mut Report) {
 }
 
 /// Describes one protocol. `session` is a run of it with the default parameters.
-pub(super) fn details(report: &mut Report, entry: &Entry, session: &dyn Session) {
+pub(super) fn details(report: &mut Report, entry: &Entry, session: &Session) {
     let meta = entry.meta;
     report.paragraph(STRONG, meta.title);
     report.paragraph(PLAIN, meta.summary);
@@ -56,9 +56,9 @@ pub(super) fn details(report: &mut Report, entry: &Entry, session: &dyn Session)
         session.vocabulary().situations.iter().map(|own| row(own.names[0], own.meaning)),
     );
     section(report, "Operations", meta.operations.iter().map(|spec| row(spec.id, spec.title)));
-    let measures = entry.measure(session).values;
+    let measures = session.measures().values;
     section(report, "Measures (--measure)", measures.iter().map(|measure| row(measure.id, measure.title)));
-    section(report, "Simplifications", entry.simplifications().iter().map(|text| item(text)));
+    section(report, "Simplifications", entry.meta.simplifications.iter().map(|text| item(text)));
     section(
         report,
         "Sources",

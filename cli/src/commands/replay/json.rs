@@ -12,10 +12,10 @@ pub(super) fn print(console: &mut Console<'_>, played: &mut Played) -> Result<()
     played.visit_steps(|session, steps| {
         steps.iter().try_for_each(|step| console.print_json(step_json(session, step)))
     })?;
-    console.print_json(end_json(&*played.session))
+    console.print_json(end_json(&played.session))
 }
 
-fn step_json(session: &dyn Session, step: &StepView) -> Value {
+fn step_json(session: &Session, step: &StepView) -> Value {
     let kind = match step.kind {
         StepKind::Delivered => "delivered",
         StepKind::Dropped => "dropped",
@@ -48,9 +48,9 @@ fn step_json(session: &dyn Session, step: &StepView) -> Value {
     })
 }
 
-fn end_json(session: &dyn Session) -> Value {
+fn end_json(session: &Session) -> Value {
     let Findings { properties, anomalies, .. } = session.findings();
-    let unanswered = session.timeline().unanswered_requests().into_iter().map(|request| {
+    let unanswered = session.unanswered_requests().into_iter().map(|request| {
         json!({
             "node": session.name(request.node),
             "call": request.call,

@@ -95,16 +95,16 @@ fn text_of(run: &Run, console: &mut Console<'_>) -> Result<String> {
 
 /// A run at its last step.
 struct Played {
-    session: Box<dyn Session>,
+    session: Session,
     /// The step of `--past`, and its causal past.
     past: Option<(u64, Cone)>,
 }
 
 impl Played {
-    fn new(mut session: Box<dyn Session>, past_of: Option<u64>) -> Result<Self> {
+    fn new(mut session: Session, past_of: Option<u64>) -> Result<Self> {
         session.seek(session.recipe().length);
         let cone = |step| {
-            let cone = Cone::over(&session.timeline_mut().events(), step);
+            let cone = Cone::over(&session.events(), step);
             cone.map(|cone| (step, cone)).ok_or_else(|| error!("nothing happened at a node in step {step}"))
         };
         let past = past_of.map(cone).transpose()?;
@@ -112,10 +112,7 @@ impl Played {
     }
 
     /// Calls `visit` with the selected steps, a batch at a time, so that a long run is never in memory at once.
-    fn visit_steps(
-        &mut self,
-        mut visit: impl FnMut(&dyn Session, Vec<StepView>) -> Result<()>,
-    ) -> Result<()> {
+    fn visit_steps(&mut self, mut visit: impl FnMut(&Session, Vec<StepView>) -> Result<()>) -> Result<()> {
         let end = self.session.present() + 1;
         for first in (1..end).step_by(BATCH_STEPS as usize) {
             let mut steps = self.session.steps(first..end.min(first + BATCH_STEPS));
@@ -126,7 +123,7 @@ impl Played {
                         && step.kind != StepKind::Dropped
                 });
             }
-            visit(&*self.session, steps)?;
+            visit(&self.session, steps)?;
         }
         Ok(())
     }

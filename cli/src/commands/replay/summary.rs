@@ -9,7 +9,6 @@ use crate::output::report::{BAD, Cell, FAINT, GOOD, PLAIN, Report, STRONG, WARNI
 use crate::output::text::{counted, grouped};
 use crate::protocols::catalogue;
 use playground_core::session::Session;
-use playground_core::timeline::Timeline;
 use playground_core::view::{Findings, PropertyView, Standing, StepKind, StepView};
 use playground_program::listing::{GoalState, goal_state, listed_findings, why_undecided};
 
@@ -17,12 +16,12 @@ use playground_program::listing::{GoalState, goal_state, listed_findings, why_un
 const LISTED_STEPS_MAX: usize = 40;
 
 pub(super) fn print(console: &mut Console<'_>, played: &mut Played, lists_all: bool) -> Result<()> {
-    let session = &*played.session;
+    let session = &played.session;
     let recipe = session.recipe();
     let findings = listed_findings(&recipe.protocol, &session.findings());
     let mut rows = Vec::from_iter(findings.properties.iter().flat_map(|own| verdict(session, own)));
-    let unanswered = session.timeline().describe_unanswered();
-    rows.extend(unanswered.map(|text| [cell(WARNING, Timeline::UNANSWERED), cell(PLAIN, text)]));
+    let unanswered = session.describe_unanswered();
+    rows.extend(unanswered.map(|text| [cell(WARNING, Session::UNANSWERED), cell(PLAIN, text)]));
     let title = title(catalogue().find(&recipe.protocol)?, &recipe.params);
     let (steps, time, fingerprint) =
         (counted(session.present(), "step"), session.now(), session.fingerprint());
@@ -115,7 +114,7 @@ fn verdicts(report: &mut Report, property_rows: Vec<[Cell; 2]>, findings: &Findi
 }
 
 /// Returns the table rows for `property`: its status, followed by its violated assumption and its failure, if any.
-fn verdict(session: &dyn Session, property: &PropertyView) -> Vec<[Cell; 2]> {
+fn verdict(session: &Session, property: &PropertyView) -> Vec<[Cell; 2]> {
     let undecided = why_undecided(session, property);
     let standing = match property.standing() {
         Standing::Holds => match goal_state(session, property) {

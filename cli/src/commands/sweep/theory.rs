@@ -41,10 +41,10 @@ pub(super) fn print(
         if readings.is_empty() {
             return Err(error!("no measure of “{}” has a formula", run.protocol));
         }
-        let known = Vec::from_iter(readings.iter().map(|reading| reading.view.id));
+        let known = Vec::from_iter(readings.iter().map(|reading| reading.id));
         rows.push((variant, readings.swap_remove(position("formula for", measure, &known)?)));
     }
-    let view = &rows[0].1.view;
+    let view = &rows[0].1;
     run.params.retain(|(id, _)| rows[0].0.overrides.iter().all(|(varied, _)| varied != id));
     let is_too_large = |variant: &Variant| theory::is_too_large(setup.entry, &run, &variant.overrides);
     if !format.wants_summary(console) {

@@ -6,7 +6,7 @@ use crate::output::Console;
 use crate::protocols::catalogue;
 use playground_core::registry::Systems as _;
 use playground_core::script::{ScriptError, TEXT_BYTES_MAX, tell};
-use playground_core::timeline::Timeline;
+use playground_core::session::Session;
 use playground_service::edit::with_protocol;
 use std::path::{Path, PathBuf};
 
@@ -82,7 +82,7 @@ impl Recording {
     /// Returns whether the file records no unanswered request, and differs from `played` only by that omission.
     /// Earlier releases recorded such files.
     pub(super) fn omits_only_unanswered(&self, played: &str) -> bool {
-        let prefix = format!("> {}: ", Timeline::UNANSWERED);
+        let prefix = format!("> {}: ", Session::UNANSWERED);
         let mut lines = comparable_lines(played);
         lines.retain(|line| !line.starts_with(&prefix));
         // Which of these two lines ends `show properties` follows from the lines before it.

@@ -23,14 +23,9 @@ pub enum ExtraFaults {
 }
 
 /// Returns the commands of one random fault, repair or operation.
-pub(super) fn draw(
-    session: &dyn Session,
-    plan: &Plan,
-    extra: ExtraFaults,
-    random: &mut Stream,
-) -> Vec<Command> {
-    let frame = session.timeline().search_frame();
-    let mut generator = Generator::new(session.timeline(), &frame, random);
+pub(super) fn draw(session: &Session, plan: &Plan, extra: ExtraFaults, random: &mut Stream) -> Vec<Command> {
+    let frame = session.search_frame();
+    let mut generator = Generator::new(session, &frame, random);
     let commands = if extra != ExtraFaults::None && generator.one_in(3) {
         draw_extra(&mut generator, &frame, extra)
     } else {

@@ -118,7 +118,7 @@ pub fn run_with(
         ..Recipe::new(entry.meta.slug)
     };
     let mut session = entry.open(&recipe)?;
-    let session = &mut *session;
+    let session = &mut session;
     let mut random = Stream::new(seed, 0xc4a0_5000);
     if let Some(broken) = inject_faults(session, plan, extra, &mut random) {
         return Ok(Report {
@@ -141,7 +141,7 @@ pub fn run_with(
 
 /// Applies random faults and operations until the plan ends or a property newly fails. Returns that property's id and the step.
 fn inject_faults(
-    session: &mut dyn Session,
+    session: &mut Session,
     plan: &Plan,
     extra: ExtraFaults,
     random: &mut Stream,
@@ -177,7 +177,7 @@ enum HistoryCheck {
 }
 
 /// Checks the client history for linearizability, if the protocol declares a model.
-fn check_history(session: &dyn Session) -> HistoryCheck {
+fn check_history(session: &Session) -> HistoryCheck {
     let Some(objects) = session.meta().objects else { return HistoryCheck::Passed };
     let spec = Spec { initial: Some(Value::Int(objects.initial)), ..Spec::new(objects.model) };
     let history = session.history();
@@ -191,7 +191,7 @@ fn check_history(session: &dyn Session) -> HistoryCheck {
     }
 }
 
-fn run_for(session: &mut dyn Session, us: u64, steps_max: u64) -> Option<(&'static str, u64)> {
+fn run_for(session: &mut Session, us: u64, steps_max: u64) -> Option<(&'static str, u64)> {
     let until = session.now().after(us);
     match session.run_until(until, steps_max) {
         Ran::Violated => first_broken(session, 0),
@@ -200,7 +200,7 @@ fn run_for(session: &mut dyn Session, us: u64, steps_max: u64) -> Option<(&'stat
 }
 
 /// Gives all links a long latency tail and random rates of loss and duplication, if the plan allows link faults.
-fn degrade_links(session: &mut dyn Session, plan: &Plan, random: &mut Stream) {
+fn degrade_links(session: &mut Session, plan: &Plan, random: &mut Stream) {
     if !plan.links {
         return;
     }
@@ -220,10 +220,7 @@ fn degrade_links(session: &mut dyn Session, plan: &Plan, random: &mut Stream) {
 
 /// Runs until all goals hold at once or the longest goal deadline has passed. Returns the first failed property, if any, and the
 /// goals that were missed.
-fn await_goals(
-    session: &mut dyn Session,
-    steps_max: u64,
-) -> (Option<(&'static str, u64)>, Vec<&'static str>) {
+fn await_goals(session: &mut Session, steps_max: u64) -> (Option<(&'static str, u64)>, Vec<&'static str>) {
     let start = session.now();
     let within_us = session.goals().iter().map(|goal| goal.within_us).max().unwrap_or(0);
     let mut steps_left = steps_max;

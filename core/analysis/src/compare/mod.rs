@@ -81,14 +81,14 @@ pub fn compare(
             let begins = Recipe { seed: seed.wrapping_add(command), ..recipe.clone() };
             let play = |requests: &[Request]| play(entry, script, system, &begins, requests);
             let (session, answered_us) = client.ask(command, wanted_us(command), script.ends_us, &play)?;
-            sum.add(&*session, &*play(&[])?, &[(wanted_us(command), answered_us)]);
+            sum.add(&session, &play(&[])?, &[(wanted_us(command), answered_us)]);
         }
     } else {
         let requests =
             (0..script.commands).map(|command| Request { at_us: wanted_us(command), receiver: 0, command });
         let session = play(entry, script, system, &recipe, &requests.collect::<Vec<_>>())?;
         let answers = session.operations().iter().map(asked_and_answered).collect::<Vec<_>>();
-        sum.add(&*session, &*play(entry, script, system, &recipe, &[])?, &answers);
+        sum.add(&session, &play(entry, script, system, &recipe, &[])?, &answers);
     }
     Ok(sum.row(system.title, servers, script))
 }
@@ -106,7 +106,7 @@ struct StandInClient {
 }
 
 /// A function that plays the script with the given requests.
-type Play<'a> = dyn Fn(&[Request]) -> Result<Box<dyn Session>, OpenError> + 'a;
+type Play<'a> = dyn Fn(&[Request]) -> Result<Session, OpenError> + 'a;
 
 impl StandInClient {
     /// Submits a command once it is due and the previous one is answered. Returns its run and the time of its answer.
@@ -116,7 +116,7 @@ impl StandInClient {
         wanted_us: u64,
         ends_us: u64,
         play: &Play<'_>,
-    ) -> Result<(Box<dyn Session>, Option<u64>), OpenError> {
+    ) -> Result<(Session, Option<u64>), OpenError> {
         let mut at_us = wanted_us.max(self.free_at_us);
         let (mut requests, mut session, mut answer) = (vec![], play(&[])?, None);
         // Each server is asked only once, because it keeps retrying by itself.
@@ -164,9 +164,9 @@ struct Totals {
 }
 
 impl Totals {
-    fn add(&mut self, session: &dyn Session, idle: &dyn Session, answers: &[AskedAndAnswered]) {
-        self.sent += session.timeline().measured(&[]).sent.iter().sum::<u64>();
-        self.sent_idle += idle.timeline().measured(&[]).sent.iter().sum::<u64>();
+    fn add(&mut self, session: &Session, idle: &Session, answers: &[AskedAndAnswered]) {
+        self.sent += session.messages_sent();
+        self.sent_idle += idle.messages_sent();
         let mut slowest_us = 0;
         for (asked_us, answered_us) in answers {
             let Some(answered_us) = answered_us else {

@@ -1,10 +1,8 @@
 //! Plays a comparison script on one protocol by translating it to the run language.
 
 use super::script::{Contestant, Script};
-use playground_engine::entry::Entry;
-use playground_engine::entry::OpenError;
-use playground_engine::internal::time_text;
-use playground_engine::internal::{DetailedOperations, operation_text};
+use playground_engine::entry::{Entry, OpenError};
+use playground_engine::internal::{operation_text, time_text};
 use playground_engine::protocol::Meta;
 use playground_engine::recipe::Recipe;
 use playground_engine::script::play_what_fits;
@@ -27,11 +25,11 @@ pub(super) fn play(
     system: &Contestant,
     begins: &Recipe,
     requests: &[Request],
-) -> Result<Box<dyn Session>, OpenError> {
+) -> Result<Session, OpenError> {
     let mut session = entry.open(begins)?;
     let text = text(session.meta(), script, system, requests);
     // If the run exceeds the step limit, the part that was played is compared.
-    let _ = play_what_fits(&mut *session, &text);
+    let _ = play_what_fits(&mut session, &text);
     Ok(session)
 }
 
@@ -57,7 +55,7 @@ fn text(meta: &Meta, script: &Script, system: &Contestant, requests: &[Request])
 /// Returns the text of command `number`. Each command writes a new value, and the keys rotate.
 fn command_text(meta: &Meta, number: u64) -> String {
     // Only protocols in Rust are compared, and their operations have no details.
-    let operations = DetailedOperations::new(meta.operations, &[]);
+    let operations = meta.operations;
     let Some(spec) = operations.iter().find(|spec| matches!(spec.id, "put" | "propose")) else {
         return String::new();
     };

@@ -4,12 +4,11 @@ mod operations;
 
 use playground_engine::action::{Command, CutFate, DiskDeed, Ways};
 use playground_engine::id::{MessageId, NodeId};
-use playground_engine::internal::{DetailedOperations, Stream};
+use playground_engine::internal::Stream;
 use playground_engine::kernel::{Latency, LinkProfile, Shape};
-use playground_engine::protocol::Meta;
+use playground_engine::protocol::{Meta, OperationSpec};
 use playground_engine::session::Session;
 use playground_engine::time::{MS, Time};
-use playground_engine::timeline::Timeline;
 use playground_engine::view::{DiskState, Frame, MemberKind, NodeFrame, Rank, Status};
 
 /// What to draw. A variant without a description is the command of that name, aimed at the generator's node or message.
@@ -69,7 +68,7 @@ pub(super) enum Draw<'a> {
 /// Draws commands for one step of a run.
 pub(super) struct Generator<'a> {
     pub(super) meta: &'static Meta,
-    operations: DetailedOperations,
+    operations: &'static [OperationSpec],
     frame: &'a Frame,
     random: &'a mut Stream,
     /// The targets of the next draw.
@@ -80,8 +79,8 @@ pub(super) struct Generator<'a> {
 }
 
 impl<'a> Generator<'a> {
-    pub(super) fn new(timeline: &Timeline, frame: &'a Frame, random: &'a mut Stream) -> Self {
-        let (meta, operations) = (timeline.meta(), timeline.detailed_operations());
+    pub(super) fn new(session: &Session, frame: &'a Frame, random: &'a mut Stream) -> Self {
+        let (meta, operations) = (session.meta(), session.meta().operations);
         Self { meta, operations, frame, random, node: None, message: None, small_value_period: 2 }
     }
 
@@ -254,8 +253,8 @@ pub(super) fn is_leading(node: &NodeFrame) -> bool {
 }
 
 /// Repairs links, disks and clock rates, and restarts or resumes every node. Byzantine nodes become correct if `heals_byzantine`.
-pub(super) fn heal(session: &mut dyn Session, heals_byzantine: bool) {
-    let frame = session.timeline().search_frame();
+pub(super) fn heal(session: &mut Session, heals_byzantine: bool) {
+    let frame = session.search_frame();
     let mut commands = vec![
         Command::Manual(false),
         Command::HealAll,
@@ -281,11 +280,11 @@ pub(super) fn heal(session: &mut dyn Session, heals_byzantine: bool) {
 }
 
 /// Returns the indices of the operations that random tests may invoke.
-pub(super) fn random_operations(operations: DetailedOperations) -> Vec<u8> {
-    operations.iter().filter(|spec| !spec.details.is_manual).map(|spec| spec.index).collect()
+pub(super) fn random_operations(operations: &'static [OperationSpec]) -> Vec<u8> {
+    (0..).zip(operations).filter(|(_, spec)| !spec.is_manual).map(|(index, _)| index).collect()
 }
 
 /// Returns whether `operations` are the custom request types of a program.
-pub(super) fn has_custom_requests(operations: DetailedOperations) -> bool {
-    operations.get(0).is_some_and(|spec| spec.details.is_custom)
+pub(super) fn has_custom_requests(operations: &'static [OperationSpec]) -> bool {
+    operations.first().is_some_and(|spec| spec.is_custom)
 }

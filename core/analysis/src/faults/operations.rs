@@ -47,7 +47,7 @@ impl Generator<'_> {
         if earlier == 0 && specs[usize::from(operation)].kind == OperationKind::Read {
             operation = self.pick(operations)?;
         }
-        let spec = self.operations.at(operation);
+        let spec = &self.operations[usize::from(operation)];
         let able = nodes_where(self.frame, &|node| node.kind == spec.on && node.status == Status::Up);
         let node = match favourite.filter(|node| able.contains(node)) {
             Some(node) => node,
@@ -56,7 +56,7 @@ impl Generator<'_> {
         let via =
             favourite.and_then(|node| spec.at(&self.frame.nodes[node.index()].name)).map(|(_, value)| value);
         // Reads should meet writes at one key. A program's own requests may need different keys to conflict.
-        let args = spec.detailed_args().map(|arg| {
+        let args = spec.args.iter().map(|arg| {
             let named: Vec<u64> =
                 named.iter().filter_map(|text| arg.read(text)).filter(|value| arg.takes(*value)).collect();
             match self.members_for(&arg, node) {

@@ -41,7 +41,7 @@ pub(super) enum Target {
 type MessageSort = (NodeId, NodeId, u8);
 
 /// Returns the commands, other than `Command::Wait`, that were given between step `from` and the session's current step, with their times.
-pub(crate) fn actions_of(session: &mut dyn Session, from: u64) -> Vec<TimedAction> {
+pub(crate) fn actions_of(session: &mut Session, from: u64) -> Vec<TimedAction> {
     let (end, commands) = (session.present(), session.recipe_here().commands);
     session.seek(from);
     let (mut actions, mut events_before) = (vec![], 0);
@@ -75,11 +75,11 @@ pub(crate) fn message_of(command: &Command) -> Option<MessageId> {
     }
 }
 
-fn timer_labels(session: &dyn Session, node: NodeId) -> Vec<&'static str> {
+fn timer_labels(session: &Session, node: NodeId) -> Vec<&'static str> {
     session.node(node, &Lens::BARE).iter().flat_map(|node| &node.timers).map(|timer| timer.label).collect()
 }
 
-fn target_of(session: &dyn Session, command: &Command) -> Target {
+fn target_of(session: &Session, command: &Command) -> Target {
     let target = if let Command::Fire { node, timer } = command {
         let labels = timer_labels(session, *node);
         labels.get(usize::from(*timer)).map(|label| Target::Timer {
@@ -88,7 +88,7 @@ fn target_of(session: &dyn Session, command: &Command) -> Target {
         })
     } else {
         message_of(command).and_then(|id| {
-            let flights = session.timeline().messages_in_flight();
+            let flights = session.messages_in_flight();
             let index = flights.iter().position(|(own, _)| *own == id)?;
             let sort = flights[index].1;
             Some(Target::Message {
@@ -102,7 +102,7 @@ fn target_of(session: &dyn Session, command: &Command) -> Target {
 
 impl TimedAction {
     /// Returns the command for a session's current step; `None` if its message or timer does not exist there.
-    pub(super) fn command_in(&self, session: &dyn Session) -> Option<Command> {
+    pub(super) fn command_in(&self, session: &Session) -> Option<Command> {
         let mut command = self.command.clone();
         match (self.target, &mut command) {
             (
@@ -111,15 +111,7 @@ impl TimedAction {
                 | Command::Drop(id)
                 | Command::Duplicate(id)
                 | Command::Delay { message: id, .. },
-            ) => {
-                *id = session
-                    .timeline()
-                    .messages_in_flight()
-                    .into_iter()
-                    .filter(|(_, own)| *own == sort)
-                    .nth(nth)?
-                    .0
-            }
+            ) => *id = session.messages_in_flight().into_iter().filter(|(_, own)| *own == sort).nth(nth)?.0,
             (Target::Timer { label, nth }, Command::Fire { node, timer }) => {
                 let positions = (0..=u8::MAX).zip(timer_labels(session, *node));
                 *timer = positions.filter(|(_, own)| *own == label).nth(nth)?.0;

@@ -34,7 +34,7 @@ pub struct ByStep {
 #[non_exhaustive]
 pub struct ByTime {
     /// The new run, at its last step.
-    pub session: Box<dyn Session>,
+    pub session: Session,
     /// The number of commands that were left out because they have no equivalent or are not possible.
     pub left_out: u64,
 }
@@ -54,11 +54,11 @@ pub enum Ties {
 ///
 /// # Errors
 /// The parameters are invalid.
-pub fn by_step(entry: &Entry, original: &dyn Session, params: &[(String, u64)]) -> Result<ByStep, OpenError> {
+pub fn by_step(entry: &Entry, original: &Session, params: &[(String, u64)]) -> Result<ByStep, OpenError> {
     let run = original.recipe();
     let mut recipe = without_commands(&run, params);
     let other = entry.open(&recipe)?;
-    let translation = Translation { original, other: &*other };
+    let translation = Translation { original, other: &other };
     let (mut end, mut left_out, mut missing_node) = (run.length, 0, None);
     for (step, command) in run.commands {
         match translation.command(command) {
@@ -90,23 +90,18 @@ pub fn by_time(
     if session.recipe().params == run.params {
         return Some(ByTime { session: original, left_out: 0 });
     }
-    Some(by_time_on(&mut *original, session, ties, steps_max)).filter(|own| own.session.present() < steps_max)
+    Some(by_time_on(&mut original, session, ties, steps_max)).filter(|own| own.session.present() < steps_max)
 }
 
 /// Like [`by_time`], but replays onto the fresh `session`, which may run a different version of the program. Stops at step `steps_max`.
 #[doc(hidden)]
-pub fn by_time_on(
-    original: &mut dyn Session,
-    mut session: Box<dyn Session>,
-    ties: Ties,
-    steps_max: u64,
-) -> ByTime {
+pub fn by_time_on(original: &mut Session, mut session: Session, ties: Ties, steps_max: u64) -> ByTime {
     let mut actions = actions_of(original, 0);
     let wanted = actions.len();
-    let translation = Translation { original: &*original, other: &*session };
+    let translation = Translation { original: &*original, other: &session };
     actions = actions.into_iter().filter_map(|action| translation.action(action).ok()).collect();
     let trial = Trial { ties, ..Trial::new(original.now(), steps_max) };
-    trial.play(&mut *session, None, &actions);
+    trial.play(&mut session, None, &actions);
     let commands = session.recipe().commands;
     let given = commands.iter().filter(|(_, command)| !matches!(command, Command::Wait { .. })).count();
     ByTime { session, left_out: (wanted - given) as u64 }

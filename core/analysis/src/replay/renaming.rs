@@ -8,7 +8,6 @@ use playground_engine::action::Command;
 use playground_engine::id::{MessageId, NodeId};
 use playground_engine::session::Session;
 use playground_engine::time::MS;
-use playground_engine::timeline::Timeline;
 use std::collections::BTreeMap;
 
 /// A message that would arrive earlier than its original by more than this is delayed. Others are only overtaken.
@@ -16,7 +15,7 @@ const EARLY_US_MAX: u64 = 20 * MS;
 
 /// Continues `copy` with the events and commands that follow the current step of `original`, up to step `last`. Node `i` is
 /// renamed to `names[i]`. Steps that are not possible in `copy` are left out.
-pub(crate) fn repeat_renamed(original: &mut Timeline, last: u64, copy: &mut Timeline, names: &[NodeId]) {
+pub(crate) fn repeat_renamed(original: &mut Session, last: u64, copy: &mut Session, names: &[NodeId]) {
     let commands = original.recipe().commands;
     let mut mirror = Mirror { copy, names, messages: BTreeMap::new() };
     while original.present() < last {
@@ -34,7 +33,7 @@ pub(crate) fn repeat_renamed(original: &mut Timeline, last: u64, copy: &mut Time
 }
 
 struct Mirror<'a> {
-    copy: &'a mut Timeline,
+    copy: &'a mut Session,
     names: &'a [NodeId],
     /// For each message in flight in the original, its counterpart in the copy.
     messages: BTreeMap<MessageId, MessageId>,
@@ -42,7 +41,7 @@ struct Mirror<'a> {
 
 impl Mirror<'_> {
     /// Loses, duplicates and delays messages as the original's last step has.
-    fn match_messages(&mut self, original: &Timeline) {
+    fn match_messages(&mut self, original: &Session) {
         let flights = original.search_frame().flights;
         for (id, counterpart) in std::mem::take(&mut self.messages) {
             if flights.iter().any(|own| own.id == id) {

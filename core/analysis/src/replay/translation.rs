@@ -8,8 +8,8 @@ use playground_engine::session::Session;
 
 /// Two runs of one protocol, or of two versions of a program.
 pub(super) struct Translation<'a> {
-    pub(super) original: &'a dyn Session,
-    pub(super) other: &'a dyn Session,
+    pub(super) original: &'a Session,
+    pub(super) other: &'a Session,
 }
 
 /// The part of a command that the other run does not have.
@@ -58,10 +58,8 @@ impl Translation<'_> {
     }
 
     fn node(&self, id: NodeId) -> Result<NodeId, Missing> {
-        let (name, roster) = (
-            self.original.timeline().members().get(id.index()).map(|own| &own.name),
-            self.other.timeline().members(),
-        );
+        let (name, roster) =
+            (self.original.members().get(id.index()).map(|own| &own.name), self.other.members());
         roster.iter().position(|member| Some(&member.name) == name).map(NodeId::at).ok_or(Missing::Node(id))
     }
 }

@@ -42,7 +42,7 @@ impl Trial {
     /// action that its run already has.
     pub(crate) fn play<'a>(
         &self,
-        session: &mut dyn Session,
+        session: &mut Session,
         mut previous: Option<&'a TimedAction>,
         actions: impl IntoIterator<Item = &'a TimedAction>,
     ) -> TrialEnd {
@@ -69,7 +69,7 @@ impl Trial {
 /// A trial that is being played.
 struct Attempt<'a> {
     trial: &'a Trial,
-    session: &'a mut dyn Session,
+    session: &'a mut Session,
     evaluator: Option<Evaluator>,
 }
 

@@ -6,7 +6,7 @@ use playground_engine::session::Session;
 ///
 /// Omits failures that are not counterexamples because the search had violated an assumption of the property. Violations up to
 /// `from` are the user's choice and are ignored, unless the assumption is one of the protocol's `algorithm_assumptions`.
-pub(super) fn broken_after(session: &dyn Session, from: u64) -> impl Iterator<Item = (&'static str, u64)> {
+pub(super) fn broken_after(session: &Session, from: u64) -> impl Iterator<Item = (&'static str, u64)> {
     session.findings().properties.into_iter().filter_map(move |property| {
         let step = property.failure.as_ref()?.step;
         let mut violations = property.assumptions.iter().filter_map(|own| own.violation.as_ref());
@@ -20,6 +20,6 @@ pub(super) fn broken_after(session: &dyn Session, from: u64) -> impl Iterator<It
 }
 
 /// Returns the id and step of the earliest property failure that [`broken_after`] yields.
-pub(crate) fn first_broken(session: &dyn Session, from: u64) -> Option<(&'static str, u64)> {
+pub(crate) fn first_broken(session: &Session, from: u64) -> Option<(&'static str, u64)> {
     broken_after(session, from).min_by_key(|(_, step)| *step)
 }

@@ -26,7 +26,7 @@ const FIRST_BUDGET: u8 = 12;
 pub struct Search {
     exploration: Box<dyn Exploration>,
     /// The run that is searched. It is rewound to step `from` before each attempt.
-    session: Box<dyn Session>,
+    session: Session,
     entry: Entry,
     /// Plans and plays the random runs. Created lazily, when the first random run is needed.
     sampling: Option<Sampling>,
@@ -129,7 +129,7 @@ impl Search {
     /// Replays the model checker's counterexample as a timed run. If that fails, the model checker skips it and continues.
     fn follow(&mut self) {
         let Some(found) = self.exploration.counterexample() else { return };
-        self.session.timeline_mut().rewind(self.from);
+        self.session.rewind(self.from);
         if self.session.follow(found).is_ok() && !self.is_excused(found.property) {
             self.found = self.counterexample_here(found.property);
             return;
@@ -143,7 +143,7 @@ impl Search {
     /// Returns whether the replayed path made a property fail only by violating one of its assumptions, as an early timer may.
     fn is_excused(&self, property: &str) -> bool {
         self.session.present() > self.from
-            && broken_after(&*self.session, self.from).all(|(broken, _)| broken != property)
+            && broken_after(&self.session, self.from).all(|(broken, _)| broken != property)
             && self.caveat_of(property).is_some()
     }
 
@@ -162,8 +162,8 @@ impl Search {
         let options =
             FindOptions { settings: true, widening: Some(Widening::default()), ..FindOptions::default() };
         let sampling = self.sampling.get_or_insert_with(|| {
-            self.session.timeline_mut().rewind(self.from);
-            Sampling::new(&*self.session, Goal::Counterexample { since: self.from }, &query, &options)
+            self.session.rewind(self.from);
+            Sampling::new(&self.session, Goal::Counterexample { since: self.from }, &query, &options)
         });
         let played = self.counts.futures;
         if !sampling.is_busy() {
@@ -175,14 +175,14 @@ impl Search {
         self.counts.futures += runs;
         let Some(failing) = failing else { return };
         self.session = self.reopen(&failing);
-        let (property, _) = first_broken(&*self.session, self.from).expect("the run has reached its goal");
+        let (property, _) = first_broken(&self.session, self.from).expect("the run has reached its goal");
         match Shortener::for_failure(self.reopen(&failing), self.from, property) {
             Some(shortener) => self.shrinking = Some((shortener, property)),
             None => self.found = self.counterexample_here(property),
         }
     }
 
-    fn reopen(&self, recipe: &Recipe) -> Box<dyn Session> {
+    fn reopen(&self, recipe: &Recipe) -> Session {
         self.entry.open(recipe).expect("the search has played this run")
     }
 

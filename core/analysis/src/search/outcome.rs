@@ -49,7 +49,7 @@ impl Outcome {
 /// A run that has been checked to have an outcome.
 pub(super) struct BadRun {
     /// The whole run, at the step that has the outcome.
-    pub(super) session: Box<dyn Session>,
+    pub(super) session: Session,
     pub(super) outcome: Outcome,
     pub(super) predicate: Predicate,
 }
@@ -66,16 +66,16 @@ impl BadRun {
         let mut session = entry.open(recipe)?;
         let outcome =
             outcome.or_else(|| Outcome::worst_of(&session.findings())).ok_or(SearchError::NothingBad)?;
-        let predicate = Predicate::parse_with(&*session, &outcome.condition, aliases)?;
+        let predicate = Predicate::parse_with(&session, &outcome.condition, aliases)?;
         let is_reached = if outcome.at_end {
-            predicate.holds(&*session, 0)
+            predicate.holds(&session, 0)
         } else {
             let end = session.present();
             session.seek(0);
-            predicate.first_step(&mut *session, 0, end).is_some()
+            predicate.first_step(&mut session, 0, end).is_some()
         };
         match (is_reached, session.present()) {
-            (false, _) => Err(match predicate.unknown_label(&*session) {
+            (false, _) => Err(match predicate.unknown_label(&session) {
                 Some(label) => SearchError::UnknownLabel(label.into()),
                 None => SearchError::NotReached { at_end: outcome.at_end },
             }),

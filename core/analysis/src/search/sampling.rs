@@ -11,7 +11,6 @@ use playground_engine::internal::Stream;
 use playground_engine::recipe::Recipe;
 use playground_engine::script::Predicate;
 use playground_engine::session::Session;
-use playground_engine::timeline::Timeline;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -34,8 +33,8 @@ pub(super) struct Sampling {
     /// The goal of the search, in its state at the starting step. Each run gets a clone.
     goal: Goal,
     corpus: Corpus,
-    /// One timeline for each thread.
-    timelines: Vec<Timeline>,
+    /// One session for each thread.
+    sessions: Vec<Session>,
     /// The kinds of fault that the system has, of those in the query.
     kinds: Arc<[FaultKind]>,
     /// The fault kinds for runs beyond the query's bounds: `kinds`, plus disk faults if those are enabled.
@@ -52,17 +51,17 @@ pub(super) struct Sampling {
 
 impl Sampling {
     /// Sets up a search for `goal` with random runs that start at the current step of `session`.
-    pub(super) fn new(session: &dyn Session, goal: Goal, query: &FindQuery, options: &FindOptions) -> Self {
+    pub(super) fn new(session: &Session, goal: Goal, query: &FindQuery, options: &FindOptions) -> Self {
         let since = session.present();
         let is_possible =
             |kind: &FaultKind| *kind != FaultKind::Byzantine || !session.meta().behaviours.is_empty();
         let kinds: Arc<[FaultKind]> = query.kinds.iter().copied().filter(is_possible).collect();
-        let operations = session.timeline().search_operations(options.settings);
+        let operations = session.search_operations(options.settings);
         Self {
             start: Start { since, last: since + query.steps, operations, values: vec![] },
             goal,
             corpus: Corpus::default(),
-            timelines: vec![opened(session.timeline())],
+            sessions: vec![opened(session)],
             wider_kinds: Arc::clone(&kinds),
             kinds,
             settings: BTreeSet::new(),
@@ -74,7 +73,7 @@ impl Sampling {
 
     /// Sets up a search for a random run that satisfies `predicate`. Operation arguments favour the values that `predicate` mentions.
     pub(super) fn for_condition(
-        session: &dyn Session,
+        session: &Session,
         predicate: &Predicate,
         query: &FindQuery,
         options: &FindOptions,
@@ -85,11 +84,9 @@ impl Sampling {
         if options.widening.is_some_and(|own| own.disks) && predicate.is_broken_property() {
             this.wider_kinds = this.kinds.iter().copied().chain([FaultKind::Disk]).collect();
         }
-        if predicate.is_failure() && !session.timeline().search_frame().twins.is_empty() {
-            let (specs, ids) = (session.meta().operations, session.vocabulary().settings);
-            let is_setting = |own: &u8| ids.contains(&specs[usize::from(*own)].id);
-            this.settings =
-                session.timeline().search_operations(true).into_iter().filter(is_setting).collect();
+        if predicate.is_failure() && !session.search_frame().twins.is_empty() {
+            let is_setting = |own: &u8| session.meta().operations[usize::from(*own)].is_setting;
+            this.settings = session.search_operations(true).into_iter().filter(is_setting).collect();
         }
         this
     }
@@ -190,7 +187,7 @@ impl Sampling {
 
     /// Plays a run, which another worker may have planned.
     pub(super) fn play(&mut self, plan: &Plan) -> Played {
-        play(&mut self.timelines[0], &self.start, &self.goal, &self.corpus, plan)
+        play(&mut self.sessions[0], &self.start, &self.goal, &self.corpus, plan)
     }
 
     /// Returns the round's next runs for other workers to play; none while their earlier results have not been taken.
@@ -213,14 +210,14 @@ impl Sampling {
             return self.play_one();
         }
         let threads = threads.min(self.planned.len());
-        while self.timelines.len() < threads {
-            self.timelines[0].rewind(self.start.since);
-            self.timelines.push(opened(&self.timelines[0]));
+        while self.sessions.len() < threads {
+            self.sessions[0].rewind(self.start.since);
+            self.sessions.push(opened(&self.sessions[0]));
         }
         let (next, end) = (&AtomicUsize::new(0), &AtomicUsize::new(self.planned.len()));
         let (start, corpus, planned) = (&self.start, &self.corpus, &self.planned);
         let mut results: Vec<Vec<(usize, Played)>> = (0..threads).map(|_| vec![]).collect();
-        let jobs = self.timelines.iter_mut().zip(&mut results).map(|(timeline, results)| -> Job<'_> {
+        let jobs = self.sessions.iter_mut().zip(&mut results).map(|(session, results)| -> Job<'_> {
             let goal = self.goal.clone();
             Box::new(move || {
                 let claim = || {
@@ -228,7 +225,7 @@ impl Sampling {
                         .filter(|index| *index < end.load(Ordering::Relaxed))
                 };
                 while let Some(index) = claim() {
-                    let played = play(timeline, start, &goal, corpus, &planned[index]);
+                    let played = play(session, start, &goal, corpus, &planned[index]);
                     if matches!(played, Played::Reached(_)) {
                         end.fetch_min(index, Ordering::Relaxed);
                     }
@@ -258,18 +255,18 @@ impl Sampling {
     }
 }
 
-/// Rewinds `timeline` to the search's starting step and plays `plan`. `goal` must be in its state at that step.
-fn play(timeline: &mut Timeline, start: &Start, goal: &Goal, corpus: &Corpus, plan: &Plan) -> Played {
-    timeline.rewind(start.since);
+/// Rewinds `session` to the search's starting step and plays `plan`. `goal` must be in its state at that step.
+fn play(session: &mut Session, start: &Start, goal: &Goal, corpus: &Corpus, plan: &Plan) -> Played {
+    session.rewind(start.since);
     if !matches!(goal, Goal::Condition(evaluator) if evaluator.reads_anomalies()) {
-        timeline.ignore_anomalies();
+        session.ignore_anomalies();
     }
-    random::play(timeline, start, goal.clone(), corpus, plan)
+    random::play(session, start, goal.clone(), corpus, plan)
 }
 
-/// Returns a separate timeline with the same run, at the same step.
-fn opened(timeline: &Timeline) -> Timeline {
-    let mut copy = timeline.replay();
-    copy.seek(timeline.present());
+/// Returns a separate session with the same run, at the same step.
+fn opened(session: &Session) -> Session {
+    let mut copy = session.replay();
+    copy.seek(session.present());
     copy
 }

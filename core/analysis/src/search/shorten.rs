@@ -51,7 +51,7 @@ pub struct ShortenProgress {
 /// The shortener removes halves, quarters and so on of the actions, and then single actions until no action can be removed. The
 /// remaining actions keep their simulated times.
 pub struct Shortener {
-    session: Box<dyn Session>,
+    session: Session,
     outcome: Outcome,
     trial: Trial,
     best: Recipe,
@@ -96,7 +96,7 @@ impl Shortener {
         let BadRun { mut session, outcome, predicate } = BadRun::open(entry, recipe, outcome, aliases)?;
         let present = session.present();
         session.seek(recipe.length);
-        let actions_before = actions_of(&mut *session, 0).len();
+        let actions_before = actions_of(&mut session, 0).len();
         session.seek(present);
         let mut shortener = Self::resume(session, 0, outcome, predicate);
         shortener.progress.actions_before = actions_before;
@@ -106,26 +106,21 @@ impl Shortener {
     /// Starts to shorten a session's run, so that a property fails at the same step or sooner. Actions may also move
     /// earlier. Commands before step `from` stay. Returns `None` if the property has not failed.
     #[doc(hidden)]
-    pub fn for_failure(mut session: Box<dyn Session>, from: u64, property: &str) -> Option<Self> {
+    pub fn for_failure(mut session: Session, from: u64, property: &str) -> Option<Self> {
         let findings = session.findings();
         let verdict = findings.property(property)?;
         let step = session.seek(verdict.failure.as_ref()?.step);
         // A shorter run may violate an assumption only if the original run does.
         let ending = if verdict.violated_assumption().is_some() { "has failed" } else { "is broken" };
         let outcome = Outcome::ever(&format!("{property} {ending}"));
-        let predicate = Predicate::parse(&*session, &outcome.condition).ok()?;
+        let predicate = Predicate::parse(&session, &outcome.condition).ok()?;
         let mut shortener = Self::resume(session, from, outcome, predicate);
         (shortener.trial.step_max, shortener.may_move) = (step, true);
         Some(shortener)
     }
 
     /// Starts from a session at the step that has the outcome. Commands before step `from` stay.
-    pub(super) fn resume(
-        mut session: Box<dyn Session>,
-        from: u64,
-        outcome: Outcome,
-        predicate: Predicate,
-    ) -> Self {
+    pub(super) fn resume(mut session: Session, from: u64, outcome: Outcome, predicate: Predicate) -> Self {
         let (now, present) = (session.now(), session.present());
         let extra_us =
             if outcome.at_end { 0 } else { EXTRA_TIME_MIN_US.max(now.since(session.time_of(from)) / 4) };
@@ -136,7 +131,7 @@ impl Shortener {
             at_end: outcome.at_end,
             ..Trial::new(now.after(extra_us), step_max)
         };
-        let actions = actions_of(&mut *session, from);
+        let actions = actions_of(&mut session, from);
         let count = actions.len();
         let progress =
             ShortenProgress { actions_before: count, actions: count, attempts: 0, is_minimal: count == 0 };
@@ -205,7 +200,7 @@ impl Shortener {
     /// Accepts the candidate that was just played as the best run so far.
     fn keep_attempt(&mut self) {
         self.best = self.session.recipe_here();
-        self.actions = actions_of(&mut *self.session, self.trial.since);
+        self.actions = actions_of(&mut self.session, self.trial.since);
         self.shared = self.actions.len();
         self.progress.actions = self.actions.len();
         if self.may_move {
@@ -218,8 +213,8 @@ impl Shortener {
     fn attempt(&mut self, candidate: &[TimedAction], unchanged: usize) -> bool {
         self.progress.attempts += 1;
         let (kept, rest) = candidate.split_at(self.shared.min(unchanged));
-        self.session.timeline_mut().rewind(kept.last().map_or(self.trial.since, |last| last.step + 1));
-        let is_reached = self.trial.play(&mut *self.session, kept.last(), rest) == TrialEnd::Reached;
+        self.session.rewind(kept.last().map_or(self.trial.since, |last| last.step + 1));
+        let is_reached = self.trial.play(&mut self.session, kept.last(), rest) == TrialEnd::Reached;
         // The replay leaves out waits that the original did not need, which moves later steps.
         let replayed = self.session.recipe_here().commands;
         let equal = replayed.iter().zip(&self.best.commands).take_while(|(one, other)| one == other);
@@ -230,8 +225,8 @@ impl Shortener {
 
     /// Returns the session of the most recently tried candidate run, positioned at its last step.
     #[doc(hidden)]
-    pub fn last_attempt(&self) -> &dyn Session {
-        &*self.session
+    pub fn last_attempt(&self) -> &Session {
+        &self.session
     }
 
     /// Returns the progress.

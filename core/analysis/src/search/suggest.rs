@@ -15,7 +15,7 @@ pub struct Suggestion {
 }
 
 /// Returns conditions for a session's system that are not yet true: its anomalies, its situations, and each property's failure.
-pub fn suggestions(session: &dyn Session) -> Vec<Suggestion> {
+pub fn suggestions(session: &Session) -> Vec<Suggestion> {
     let anomalies = session.anomaly_specs().into_iter().map(|spec| (spec.condition().to_owned(), ""));
     let situations =
         session.vocabulary().situations.into_iter().map(|own| (own.names[0].to_owned(), own.meaning));

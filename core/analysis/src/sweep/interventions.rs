@@ -29,7 +29,7 @@ pub struct Interventions {
 /// The result of playing the commands under one seed.
 pub struct Played {
     /// The run, at its last step.
-    pub session: Box<dyn Session>,
+    pub session: Session,
     /// Number of commands that were skipped because they were impossible.
     pub left_out: u64,
 }
@@ -61,12 +61,12 @@ impl Interventions {
     pub fn play(&self, entry: &Entry, begins: &Recipe) -> Result<Played, SweepError> {
         if let Some((text, wait_steps_max)) = self.scenario {
             let mut session = entry.open(begins)?;
-            if play_within(&mut *session, text, wait_steps_max).is_ok() {
+            if play_within(&mut session, text, wait_steps_max).is_ok() {
                 return Ok(Played { session, left_out: 0 });
             }
         }
         let mut session = entry.open(begins)?;
-        let left_out = play_what_fits(&mut *session, &self.lines)
+        let left_out = play_what_fits(&mut session, &self.lines)
             .map_err(|_| SweepError::TooLong { seed: begins.seed })?;
         Ok(Played { session, left_out })
     }

@@ -123,9 +123,9 @@ impl ActionKind {
 
     /// Returns the kinds of action that could bypass a task's fault limit: they are not counted as faults, but can act like one or
     /// reconfigure the system.
-    pub(super) fn outside_budget(session: &dyn Session) -> Vec<Self> {
-        let ids = [session.vocabulary().settings, &[busy_server::SLOW.id, busy_server::BREAK.id, "transfer"]]
-            .concat();
+    pub(super) fn outside_budget(session: &Session) -> Vec<Self> {
+        let settings = session.meta().operations.iter().filter(|spec| spec.is_setting).map(|spec| spec.id);
+        let ids = Vec::from_iter(settings.chain([busy_server::SLOW.id, busy_server::BREAK.id, "transfer"]));
         let operations = Self::words(session.meta()).filter(|(word, _)| ids.contains(word));
         // A run that starts by hand cannot go on without deliveries.
         let deliver = (!session.frame(&Lens::BARE).manual).then_some(Self::Deliver);

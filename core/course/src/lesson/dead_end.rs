@@ -34,7 +34,7 @@ pub(super) fn broken_rule(grade: &Grade) -> Option<String> {
 
 /// Returns why a replay that has not reached the goal never will. `may_act` is the result of [`may_act`].
 pub(super) fn reason(task: &Task, replay: &mut Replay, may_act: bool) -> Option<String> {
-    let session = &*replay.session;
+    let session = &replay.session;
     if let Some(index) = replay.loss {
         return Some(task.losses[index].reason.clone());
     }
@@ -49,7 +49,7 @@ pub(super) fn reason(task: &Task, replay: &mut Replay, may_act: bool) -> Option<
 }
 
 /// Returns whether a student who has used `faults` has an action left, now or after further events.
-pub(super) fn may_act(task: &Task, session: &dyn Session, faults: u32) -> bool {
+pub(super) fn may_act(task: &Task, session: &Session, faults: u32) -> bool {
     let frame = session.frame(&Lens::BARE);
     let has_budget = task.faults_max.is_none_or(|allowed| faults < allowed);
     let may_have_messages = !frame.flights.is_empty() || frame.next_at.is_some();
@@ -77,11 +77,11 @@ pub(super) fn may_act(task: &Task, session: &dyn Session, faults: u32) -> bool {
 
 /// Returns whether the goal may come true while only time passes.
 fn may_hold_later(replay: &mut Replay) -> bool {
-    let (mut goal, session) = (replay.goal.clone(), &mut *replay.session);
+    let (mut goal, session) = (replay.goal.clone(), &mut replay.session);
     let here = session.present();
     let may_hold = WAITS_US.into_iter().any(|by_us| {
         goal.is_timing(session) || session.command(Command::Wait { by_us }).is_err() || goal.observe(session)
     });
-    session.timeline_mut().rewind(here);
+    session.rewind(here);
     may_hold
 }

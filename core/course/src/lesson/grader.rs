@@ -171,7 +171,7 @@ impl Grader {
         let Ok(mut session) = self.entry.open(start) else { return false };
         session.seek(start.length);
         // Equal commands give equal steps, so the solution reaches the goal at `end` too.
-        aliases.clone().play(&mut *session, script, RUN_STEPS_MAX).is_ok()
+        aliases.clone().play(&mut session, script, RUN_STEPS_MAX).is_ok()
             && truncated(&session.recipe(), end).commands == truncated(run, end).commands
     }
 
@@ -233,7 +233,7 @@ impl Grader {
         let mut grade = self.grade(run);
         let mut reason = dead_end::broken_rule(&grade);
         if let Some(replay) = self.last.as_mut().filter(|_| grade.goal == GoalStatus::NotReached) {
-            let may_act = dead_end::may_act(&self.task, &*replay.session, grade.faults);
+            let may_act = dead_end::may_act(&self.task, &replay.session, grade.faults);
             reason = reason.or_else(|| dead_end::reason(&self.task, replay, may_act));
             grade.missing = Some(match &self.task.lasts {
                 Some(time) if replay.holds => {
@@ -255,7 +255,7 @@ impl Grader {
     /// Validates the goal again in the final state of the last replay, and returns the problems if it is now rejected.
     /// This can happen because a field that was initially `null` may hold a list by then.
     pub(super) fn late_refusal(&self) -> Option<Doubts> {
-        let session = &*self.last.as_ref()?.session;
+        let session = &self.last.as_ref()?.session;
         let (goal, doubts) =
             Predicate::parse_stored(session, &self.task.goal, &self.task.aliases, true).ok()?;
         goal.is_none().then_some(doubts)

@@ -43,7 +43,7 @@ const CONNECTIVES: [&str; 18] = [
 /// `may_act` says whether the student has an action left.
 pub(super) fn explain(task: &Task, replay: &mut Replay, may_act: bool) -> String {
     let (goal, goal_since) = awaited_stage(task, replay).unwrap_or((task.goal.as_str(), replay.since));
-    let (session, since) = (&mut *replay.session, replay.since);
+    let (session, since) = (&mut replay.session, replay.since);
     let commands = session.recipe_here().commands;
     let is_own =
         |step: u64| step > since && commands.binary_search_by_key(&(step - 1), |(at, _)| *at).is_ok();
@@ -74,8 +74,8 @@ fn awaited_stage<'a>(task: &'a Task, replay: &Replay) -> Option<(&'a str, u64)> 
     let (stage, since) = (stages[index].trim_end_matches(" and").trim_end_matches(','), starts[index]?);
     let inner = stage.strip_prefix('(').and_then(|rest| rest.strip_suffix(')'));
     let stage = inner.filter(|inner| !inner.contains('(')).unwrap_or(stage);
-    let condition = Predicate::parse_with(&*replay.session, stage, &task.aliases).ok()?;
-    (!condition.holds(&*replay.session, since)).then_some((stage, since))
+    let condition = Predicate::parse_with(&replay.session, stage, &task.aliases).ok()?;
+    (!condition.holds(&replay.session, since)).then_some((stage, since))
 }
 
 fn quote(condition: &str) -> String {
@@ -85,7 +85,7 @@ fn quote(condition: &str) -> String {
 /// A student's run at its last step. The sentences of its methods have no full stop.
 struct Attempt<'a> {
     task: &'a Task,
-    session: &'a dyn Session,
+    session: &'a Session,
     since: u64,
     frame: Frame,
     operations: Vec<OperationView>,
@@ -266,7 +266,7 @@ impl Attempt<'_> {
             Some([id]) => nodes.get(id.index()),
             Some(_) => None,
             None => {
-                let shown = self.session.timeline().with_story_names(name.into());
+                let shown = self.session.with_story_names(name.into());
                 nodes.iter().find(|node| node.name.eq_ignore_ascii_case(&shown))
             }
         };
@@ -303,13 +303,13 @@ impl Attempt<'_> {
             return needs_time.then(|| advice.into());
         };
         let name = self.session.name(last.node);
-        let call = self.session.timeline().operation_phrase(last);
+        let call = self.session.operation_phrase(last);
         let is_recent = self.frame.now.since(last.invoked_at) < PATIENCE_US;
         let cut_links = self.frame.cuts.iter().filter(|cut| cut.from == last.node).count();
         let status = self.frame.nodes[last.node.index()].status;
         Some(if let Some(reason) = failure {
             format!("“{call}” at {name} has failed: {reason}")
-        } else if let Some(answer) = self.session.timeline().worded_answer(last.id) {
+        } else if let Some(answer) = self.session.worded_answer(last.id) {
             format!("“{call}” at {name} has no definite result: {answer}")
         } else if status == Status::Crashed {
             format!("{name} crashed before “{call}” was answered")

@@ -18,7 +18,7 @@ const EXCESS_MESSAGES_MAX: usize = 100;
 
 /// A run that has been replayed up to the goal, or to where it ended.
 pub(super) struct Replay {
-    pub(super) session: Box<dyn Session>,
+    pub(super) session: Session,
     /// The step from which the goal counts.
     pub(super) since: u64,
     /// Whether the goal's condition holds at the current step, even if it will not last.
@@ -49,12 +49,12 @@ struct Lasting {
 
 impl Replay {
     /// Starts a replay at the session's current step, which must be `since`. Returns `None` if the task's goal is not a valid condition there.
-    pub(super) fn new(session: Box<dyn Session>, since: u64, task: &Task) -> Option<Self> {
+    pub(super) fn new(session: Session, since: u64, task: &Task) -> Option<Self> {
         let evaluator = |text: &str| {
-            Predicate::parse_stored(&*session, text, &task.aliases, true)
+            Predicate::parse_stored(&session, text, &task.aliases, true)
                 .ok()?
                 .0
-                .map(|own| own.evaluator(&*session, since))
+                .map(|own| own.evaluator(&session, since))
         };
         let lasting = if task.lasts.is_some() { Some(evaluator(&task.whole_goal())?) } else { None };
         Some(Self {
@@ -94,9 +94,9 @@ impl Replay {
             if self.session.now() > before {
                 self.note_held_messages();
             }
-            self.holds = self.goal.observe(&*self.session);
+            self.holds = self.goal.observe(&self.session);
             let has_held =
-                |own: &mut Option<Evaluator>| own.as_mut().is_some_and(|own| own.observe(&*self.session));
+                |own: &mut Option<Evaluator>| own.as_mut().is_some_and(|own| own.observe(&self.session));
             self.loss = self.loss.or_else(|| self.losses.iter_mut().position(has_held));
             self.is_reached = self.lasts()?;
         }
@@ -130,7 +130,7 @@ impl Replay {
     /// Returns whether the goal holds, and goes on holding for as long as the task asks if the student does nothing more.
     fn lasts(&mut self) -> Result<bool, Problem> {
         let Some(lasting) = &mut self.lasting else { return Ok(self.holds) };
-        let (here, session) = (self.session.present(), &mut *self.session);
+        let (here, session) = (self.session.present(), &mut self.session);
         let has_lasted = lasting.condition.observe(session);
         if has_lasted || !self.holds || here < lasting.ends_at {
             return Ok(has_lasted);
@@ -152,7 +152,7 @@ impl Replay {
             }
         };
         lasting.ends_at = session.present();
-        session.timeline_mut().rewind(here);
+        session.rewind(here);
         Ok(has_lasted)
     }
 }

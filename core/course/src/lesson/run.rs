@@ -29,7 +29,7 @@ const STOPPED: &str = "the run stops here, and its later tasks are not graded";
 /// A run, at the step that the lesson has reached. If it came from a scenario or a link, its later commands are still ahead.
 pub(super) struct LessonRun {
     catalogue: Catalogue,
-    session: Box<dyn Session>,
+    session: Session,
     aliases: Aliases,
     /// If the run was halted at an `until` condition that cannot be evaluated, the warning about that condition.
     pub(super) stopped: Option<Diagnostic>,
@@ -201,7 +201,7 @@ impl LessonRun {
         if self.stopped.is_some() {
             return Ok(());
         }
-        let played = self.aliases.play_stored(&mut *self.session, &fields.script, RUN_STEPS_MAX);
+        let played = self.aliases.play_stored(&mut self.session, &fields.script, RUN_STEPS_MAX);
         let (opens_at, doubts) = played.map_err(|error| block.text_start().script_error(error))?;
         self.stopped = block.text_start().warn_of(doubts, consequence, warnings);
         match opens_at {
@@ -231,7 +231,7 @@ impl LessonRun {
         // Limited to the steps that fit, the same lines fail at the line that takes the next step.
         let error = match start {
             Some(start) => (start.open(self.catalogue).ok())
-                .and_then(|mut own| own.aliases.play_stored(&mut *own.session, &fields.script, steps).err()),
+                .and_then(|mut own| own.aliases.play_stored(&mut own.session, &fields.script, steps).err()),
             None => self.catalogue.parse_script(&fields.script).and_then(|own| own.play_stored(steps)).err(),
         };
         Err(match error {
@@ -269,10 +269,10 @@ impl LessonRun {
         since: u64,
         warnings: &mut Vec<Diagnostic>,
     ) -> Result<Option<bool>, Diagnostic> {
-        let (predicate, doubts) = Predicate::parse_stored(&*self.session, condition, &self.aliases, false)
+        let (predicate, doubts) = Predicate::parse_stored(&self.session, condition, &self.aliases, false)
             .map_err(|error| position.script_error(error))?;
         position.warn_of(doubts, "this is not tested", warnings);
-        Ok(predicate.map(|own| own.holds(&*self.session, since)))
+        Ok(predicate.map(|own| own.holds(&self.session, since)))
     }
 }
 
@@ -299,7 +299,7 @@ impl<'a> TextAndCondition<'a> {
 }
 
 /// Opens an address. Its step must be within its run.
-fn open_address(catalogue: Catalogue, text: &str) -> Result<Box<dyn Session>, String> {
+fn open_address(catalogue: Catalogue, text: &str) -> Result<Session, String> {
     // A URL's `?step=` does not count. Lessons have never read it, and a task that began elsewhere would reject links handed in.
     let fragment = text.rsplit('#').next().unwrap_or(text);
     let address = Address::parse(fragment).map_err(|error| error.to_string())?;

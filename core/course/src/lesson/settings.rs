@@ -46,10 +46,10 @@ pub(super) fn with_newer_rule(entry: &Entry, start: &Recipe, run: &Recipe) -> Op
 /// Returns whether two runs have the same events at the same times, and send the same messages, up to step `end`.
 pub(super) fn have_same_steps(entry: &Entry, runs: [&Recipe; 2], end: u64) -> bool {
     let [Ok(mut one), Ok(mut other)] = runs.map(|run| entry.open(&truncated(run, end))) else { return false };
-    let event = |session: &mut dyn Session, step: u64| {
+    let event = |session: &mut Session, step: u64| {
         let view = session.steps(step..step + 1).pop()?;
         let sent = view.sent.iter().map(|id| session.message(*id).map(|own| (own.to, own.kind, own.fields)));
         Some((Vec::from_iter(sent), view.at, view.node, view.kind, view.message, view.title))
     };
-    (1..=end).all(|step| event(&mut *one, step) == event(&mut *other, step))
+    (1..=end).all(|step| event(&mut one, step) == event(&mut other, step))
 }

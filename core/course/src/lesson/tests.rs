@@ -338,7 +338,7 @@ fn grading_step_by_step_and_after_going_back_equals_grading_anew() {
     let mut incremental = Grader::new(catalogue(), &task).unwrap();
     for lines in [format!("{SOLUTION}run 500 ms"), "c1 puts x 7\nrun 500 ms\ncrash n1".into()] {
         let mut session = registry::open(&task.start).unwrap();
-        play_on(&mut *session, &lines).unwrap();
+        play_on(&mut session, &lines).unwrap();
         let steps = task.start.length..=session.present();
         for step in steps.clone().chain(steps.rev().step_by(7)) {
             session.seek(step);

@@ -84,7 +84,7 @@ impl Win {
         let entry = catalogue.find(&run.protocol).ok()?;
         let since = task.start.length;
         Some(Self {
-            damage: Damage::find(&*entry.open(&run).ok()?, task),
+            damage: Damage::find(&entry.open(&run).ok()?, task),
             actions: count_actions(&run, since),
             sample_actions: task.solution.as_ref().map(|sample| count_actions(&sample.run, since)),
             fix: Fix::of(entry.meta, task),
@@ -99,7 +99,7 @@ impl Win {
         let repeat = |run: &Recipe| by_time(entry, run, params, Ties::Kept, RUN_STEPS_MAX + TASK_STEPS_MAX);
         let before = repeat(&task.start)?;
         let mut whole = repeat(&self.run)?;
-        run_on(&mut *whole.session);
+        run_on(&mut whole.session);
         let run = whole.session.recipe();
         let start = shared_steps(&before.session.recipe(), &run);
         let replay = Replay::new(entry.open(&truncated(&run, start)).ok()?, start, task);
@@ -123,7 +123,7 @@ impl Lesson {
 
 impl Damage {
     /// Returns the latest finding among those that the goal names, or else the latest failure, or else the latest harmful anomaly.
-    fn find(session: &dyn Session, task: &Task) -> Option<Self> {
+    fn find(session: &Session, task: &Task) -> Option<Self> {
         let since = task.start.length;
         let findings = session.findings();
         let goal =
@@ -177,7 +177,7 @@ impl Fix {
     }
 }
 
-fn run_on(session: &mut dyn Session) {
+fn run_on(session: &mut Session) {
     let until = session.now().after(RUN_ON_US);
     for _ in 0..RUN_ON_STEPS_MAX {
         if session.next_at().is_none_or(|at| at > until) || !session.step() {

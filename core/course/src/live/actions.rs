@@ -12,7 +12,7 @@ use playground_engine::view::{Frame, Lens, MemberKind, NodeFrame, Status};
 
 /// Returns the main actions of a system. A system that declares none gets its first write and read, a crash and a partition.
 pub fn main_actions(entry: &Entry) -> Vec<MainAction> {
-    let mut actions = entry.main_actions.to_vec();
+    let mut actions = entry.meta.main_actions.to_vec();
     if actions.is_empty() {
         let first = |kind| entry.meta.operations.iter().find(|spec| spec.kind == kind);
         let specs = [OperationKind::Write, OperationKind::Read].into_iter().filter_map(first);
@@ -26,7 +26,7 @@ pub fn main_actions(entry: &Entry) -> Vec<MainAction> {
 /// Returns the [`main_actions`] that apply under the session's parameters.
 ///
 /// An action that would violate an assumption even in a fresh cluster is marked as exceeding the fault model.
-pub fn offered_actions(entry: &Entry, session: &dyn Session) -> Vec<MainAction> {
+pub fn offered_actions(entry: &Entry, session: &Session) -> Vec<MainAction> {
     let applies = |(index, spec): (u8, &OperationSpec)| {
         let defaults = Vec::from_iter(spec.args.iter().map(|arg| arg.default));
         session.translate(index, &defaults).is_some_and(|(meant, _)| meant == index)
@@ -40,8 +40,8 @@ pub fn offered_actions(entry: &Entry, session: &dyn Session) -> Vec<MainAction> 
     });
     if let Ok(fresh) = entry.open(&Recipe { commands: vec![], length: 0, ..session.recipe() }) {
         for action in &mut actions {
-            let commands = unchecked_commands(entry, *action, &*fresh).unwrap_or_default();
-            action.exceeds_model |= fresh.timeline().assumption_violated_by(&commands).is_some();
+            let commands = unchecked_commands(entry, *action, &fresh).unwrap_or_default();
+            action.exceeds_model |= fresh.assumption_violated_by(&commands).is_some();
         }
     }
     actions
@@ -56,7 +56,7 @@ pub fn is_broken(frame: &Frame) -> bool {
 ///
 /// A role that sends requests, such as a lock's holder, is filled only by another request.
 pub fn awaited_role(entry: &Entry, frame: &Frame) -> Option<&'static str> {
-    let action = entry.main_actions.iter().find(|action| entry.meta.roles.contains(&action.nodes))?;
+    let action = entry.meta.main_actions.iter().find(|action| entry.meta.roles.contains(&action.nodes))?;
     let is_vacant = frame.nodes.iter().all(|node| node.view.role != action.nodes);
     let sends_requests = matches!(action.effect, MainEffect::Request(_));
     (frame.next_at.is_some() && is_vacant && !sends_requests).then_some(action.nodes)
@@ -67,9 +67,9 @@ pub fn awaited_role(entry: &Entry, frame: &Frame) -> Option<&'static str> {
 ///
 /// # Errors
 /// The action is not possible now, or would exceed the fault model although its name does not say so. The error is the reason, as a clause.
-pub fn commands(entry: &Entry, action: MainAction, session: &dyn Session) -> Result<Vec<Command>, String> {
+pub fn commands(entry: &Entry, action: MainAction, session: &Session) -> Result<Vec<Command>, String> {
     let commands = unchecked_commands(entry, action, session)?;
-    match session.timeline().assumption_violated_by(&commands).filter(|_| !action.exceeds_model) {
+    match session.assumption_violated_by(&commands).filter(|_| !action.exceeds_model) {
         Some(assumption) => {
             Err(format!("the system assumes that {assumption}. To go beyond that, select a node"))
         }
@@ -77,11 +77,7 @@ pub fn commands(entry: &Entry, action: MainAction, session: &dyn Session) -> Res
     }
 }
 
-fn unchecked_commands(
-    entry: &Entry,
-    action: MainAction,
-    session: &dyn Session,
-) -> Result<Vec<Command>, String> {
+fn unchecked_commands(entry: &Entry, action: MainAction, session: &Session) -> Result<Vec<Command>, String> {
     let frame = &session.frame(&Lens::BARE);
     let group = Group::new(session, frame, action.nodes);
     let fault = match action.effect {

@@ -20,12 +20,12 @@ const ASSUMED_LATENCY_US: u64 = 15_000;
 
 /// Returns the run with which a system's live cluster begins.
 pub fn recipe(entry: &Entry) -> Recipe {
-    let params = entry.live_params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
+    let params = entry.meta.live_params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
     Recipe { params, ..Recipe::new(entry.meta.slug) }
 }
 
 /// Returns the simulated seconds per second at which one can follow a message.
-pub fn speed(session: &dyn Session) -> f64 {
+pub fn speed(session: &Session) -> f64 {
     let latency_us = session.latency().and_then(|latency| latency.mean_us()).filter(|us| *us > 0);
     latency_us.unwrap_or(ASSUMED_LATENCY_US) as f64 / FLIGHT_US
 }

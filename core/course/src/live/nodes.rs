@@ -5,14 +5,14 @@ use playground_engine::view::{Frame, MarkKind, MemberKind, NodeFrame, Status};
 
 /// The nodes that a main action names by a role, a prefix or a name.
 pub(super) struct Group<'a> {
-    pub(super) session: &'a dyn Session,
+    pub(super) session: &'a Session,
     pub(super) frame: &'a Frame,
     /// Empty for any node.
     name: &'static str,
 }
 
 impl<'a> Group<'a> {
-    pub(super) fn new(session: &'a dyn Session, frame: &'a Frame, name: &'static str) -> Self {
+    pub(super) fn new(session: &'a Session, frame: &'a Frame, name: &'static str) -> Self {
         let named = Self { session, frame, name };
         let exists = named.is_role() || frame.nodes.iter().any(|node| named.contains(node));
         Self { name: if exists { name } else { "" }, ..named }
@@ -58,7 +58,7 @@ impl<'a> Group<'a> {
 }
 
 /// Returns the largest group of servers whose names have one prefix, such as the acceptors of Paxos.
-pub(super) fn replicas<'a>(session: &dyn Session, frame: &'a Frame) -> Vec<&'a NodeFrame> {
+pub(super) fn replicas<'a>(session: &Session, frame: &'a Frame) -> Vec<&'a NodeFrame> {
     let servers = Vec::from_iter(frame.nodes.iter().filter(|node| node.kind == MemberKind::Server));
     let prefix_of = |node| prefix(original_name(session, node));
     let groups = servers.chunk_by(|one, other| prefix_of(one) == prefix_of(other));
@@ -66,8 +66,8 @@ pub(super) fn replicas<'a>(session: &dyn Session, frame: &'a Frame) -> Vec<&'a N
 }
 
 /// Returns a name such as `n1`, even if the node has a story name.
-pub(super) fn original_name<'a>(session: &'a dyn Session, node: &NodeFrame) -> &'a str {
-    &session.timeline().members()[node.id.index()].name
+pub(super) fn original_name<'a>(session: &'a Session, node: &NodeFrame) -> &'a str {
+    &session.members()[node.id.index()].name
 }
 
 fn prefix(name: &str) -> &str {

@@ -36,7 +36,7 @@ pub(super) struct Presets(BTreeMap<(String, Label), [Option<String>; 2]>);
 
 impl Presets {
     /// Collects the node state fields whose values differ between the two `sessions`, which must both be at step 0.
-    pub(super) fn new(sessions: &[Box<dyn Session>; 2]) -> Self {
+    pub(super) fn new(sessions: &[Session; 2]) -> Self {
         let frames = sessions.each_ref().map(|session| session.frame(&Lens::default()));
         let mut presets = BTreeMap::new();
         for node in &frames[0].nodes {
@@ -81,12 +81,12 @@ pub(super) struct Observer {
 
 impl Observer {
     /// Starts with two sessions at step 0.
-    pub(super) fn new(sessions: &[Box<dyn Session>; 2]) -> Self {
+    pub(super) fn new(sessions: &[Session; 2]) -> Self {
         Self { flights: sessions.each_ref().map(|session| session.frame(&Lens::BARE).flights) }
     }
 
     /// Reads the step that a run has just taken.
-    pub(super) fn observe(&mut self, side: usize, session: &dyn Session) -> Option<Observed> {
+    pub(super) fn observe(&mut self, side: usize, session: &Session) -> Option<Observed> {
         let frame = session.frame(&Lens::BARE);
         let step = frame.last?;
         let before = std::mem::replace(&mut self.flights[side], frame.flights);
@@ -116,7 +116,7 @@ impl Observed {
         first: &Self,
         second: &Self,
         presets: &Presets,
-        sessions: &mut [Box<dyn Session>; 2],
+        sessions: &mut [Session; 2],
     ) -> Option<DifferenceKind> {
         if first.title != second.title {
             return Some(DifferenceKind::Event);
@@ -153,21 +153,18 @@ impl Observed {
 }
 
 /// Returns the first label in a built-in program's inspector that differs after `events` but not before, with both inspectors' values.
-fn inspected_change(
-    sessions: &mut [Box<dyn Session>; 2],
-    events: [&Observed; 2],
-) -> Option<(Label, [State; 2])> {
+fn inspected_change(sessions: &mut [Session; 2], events: [&Observed; 2]) -> Option<(Label, [State; 2])> {
     if !sessions.iter().all(|session| session.meta().is_built_in_program()) {
         return None;
     }
     let mut inspect = |side: usize, steps_back: u64| {
-        let session = &mut *sessions[side];
+        let session = &mut sessions[side];
         let step = &events[side].step;
         session.seek(step.step - steps_back);
         let Some(mut node) = step.node.and_then(|node| session.node(node, &Lens::default())) else {
             return State::new();
         };
-        session.timeline_mut().inspect(&mut node);
+        session.inspect(&mut node);
         state_of(&node)
     };
     let earlier = differing_labels(&inspect(0, 1), &inspect(1, 1));

@@ -12,7 +12,7 @@ fn raft(length: u64, commands: &[(u64, Command)]) -> Recipe {
     Recipe { length, commands: commands.into(), ..Recipe::new("raft") }
 }
 
-fn begin(recipes: [&Recipe; 2]) -> [Box<dyn Session>; 2] {
+fn begin(recipes: [&Recipe; 2]) -> [Session; 2] {
     recipes.map(|recipe| find(&recipe.protocol).unwrap().begin(recipe).unwrap())
 }
 

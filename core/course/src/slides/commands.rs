@@ -9,7 +9,7 @@ use playground_engine::view::{Frame, Lens, NodeFrame, Span, StepKind, StepView};
 const SENTENCES_MAX: usize = 8;
 
 /// Returns the actions between two steps as a caption. A wait between two actions is told too, because their timing can be the point.
-pub(crate) fn describe_actions(session: &mut dyn Session, after: u64, last: u64) -> String {
+pub(crate) fn describe_actions(session: &mut Session, after: u64, last: u64) -> String {
     let mut commands = session.recipe().commands;
     commands.retain(|(before, command)| {
         (after..last).contains(before) && !matches!(command, Command::Wait { .. })
@@ -42,7 +42,7 @@ pub(super) fn caption(sentences: &[String]) -> String {
 }
 
 /// Returns a sentence for each of the commands at `steps`. Several changes of the network are told by their result, in one sentence.
-pub(super) fn describe_series(session: &mut dyn Session, steps: &[u64]) -> Vec<String> {
+pub(super) fn describe_series(session: &mut Session, steps: &[u64]) -> Vec<String> {
     let commands = session.recipe().commands;
     let command = |step: u64| commands.iter().find(|(before, _)| before + 1 == step).map(|(_, own)| own);
     let changes_network = |step: &u64| {

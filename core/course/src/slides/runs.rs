@@ -23,7 +23,7 @@ impl Deck {
     /// The run cannot be opened.
     pub fn of_tour(entry: &'static Entry) -> Result<Self, OpenError> {
         let empty = Recipe::new(entry.meta.slug);
-        let Some(tour) = entry.tour else {
+        let Some(tour) = entry.meta.tour else {
             let Some(scenario) = entry.scenarios.first() else { return Self::of_run(entry, &empty, None) };
             return Self::of_run(entry, &entry.scenario(scenario.id)?.session.recipe(), Some(scenario));
         };
@@ -32,9 +32,9 @@ impl Deck {
         let mut progress = TourProgress::new(tour);
         let mut deck = Self::new(entry.meta.title);
         for _ in 0..tour.beats.len() + tour.detours.len() {
-            let Some(commands) = play_to_tour_step(&mut progress, &mut *session) else { break };
-            apply(&mut *session, commands);
-            deck.push_tour_step(&progress, &mut *session);
+            let Some(commands) = play_to_tour_step(&mut progress, &mut session) else { break };
+            apply(&mut session, commands);
+            deck.push_tour_step(&progress, &mut session);
         }
         if deck.slides.is_empty() {
             deck.push_page(&session.recipe_here(), entry.meta.title, &[entry.meta.summary]);
@@ -57,16 +57,16 @@ impl Deck {
         if let Some(scenario) = scenario {
             let mut session = entry.scenario(scenario.id)?.session;
             if session.recipe() == (Recipe { length: session.length(), ..run.clone() }) {
-                return Ok(Self::of_session(&mut *session, scenario.title, scenario.caption, scenario.ends));
+                return Ok(Self::of_session(&mut session, scenario.title, scenario.caption, scenario.ends));
             }
         }
         let mut session = entry.open(run)?;
         session.seek(0);
-        Ok(Self::of_session(&mut *session, entry.meta.title, entry.meta.summary, ""))
+        Ok(Self::of_session(&mut session, entry.meta.title, entry.meta.summary, ""))
     }
 
     /// Returns the slides from a session's current step to its end. `outcome` may be empty.
-    fn of_session(session: &mut dyn Session, title: &str, description: &str, outcome: &str) -> Self {
+    fn of_session(session: &mut Session, title: &str, description: &str, outcome: &str) -> Self {
         let run = session.recipe();
         let start = session.present();
         let notes = [description, outcome];
@@ -88,7 +88,7 @@ impl Deck {
     }
 
     /// Appends the current tour step. If the step asks for an action, takes the action and appends the text that follows it.
-    fn push_tour_step(&mut self, progress: &TourProgress, session: &mut dyn Session) {
+    fn push_tour_step(&mut self, progress: &TourProgress, session: &mut Session) {
         let Some(step) = progress.step() else { return };
         let frame = session.frame(&Lens::default());
         let summary = session.meta().summary;
@@ -123,7 +123,7 @@ impl Deck {
 }
 
 /// Plays until the next tour step begins, and returns its commands; `None` if the tour is over or the step does not come.
-fn play_to_tour_step(progress: &mut TourProgress, session: &mut dyn Session) -> Option<Vec<Command>> {
+fn play_to_tour_step(progress: &mut TourProgress, session: &mut Session) -> Option<Vec<Command>> {
     let (shown, count) = progress.place();
     if shown == count {
         return None;
@@ -139,7 +139,7 @@ fn play_to_tour_step(progress: &mut TourProgress, session: &mut dyn Session) -> 
 }
 
 /// Gives a tour's commands. A refused command changes nothing, and the next tour step still waits for its own condition.
-fn apply(session: &mut dyn Session, commands: Vec<Command>) {
+fn apply(session: &mut Session, commands: Vec<Command>) {
     for command in commands {
         _ = session.command(command);
     }

@@ -46,7 +46,7 @@ pub struct TurningPoint {
 }
 
 /// Returns at most five turning points strictly between two steps, in order and with different sentences. The session is left at its current step.
-pub(crate) fn turning_points(session: &mut dyn Session, after: u64, before: u64) -> Vec<TurningPoint> {
+pub(crate) fn turning_points(session: &mut Session, after: u64, before: u64) -> Vec<TurningPoint> {
     most_important(session, after, before, BETWEEN_SLIDES_MAX)
 }
 
@@ -54,7 +54,7 @@ pub(crate) fn turning_points(session: &mut dyn Session, after: u64, before: u64)
 ///
 /// The first occurrence of any event ranks above all repetitions. Faults after the first `count / 2` rank as repetitions.
 pub(super) fn most_important(
-    session: &mut dyn Session,
+    session: &mut Session,
     after: u64,
     before: u64,
     count: usize,
@@ -93,7 +93,7 @@ pub(super) fn most_important(
 }
 
 /// Goes to a step and returns what happens in it; `None` for step 0. Earlier faults are named back to the step `after`.
-pub(super) fn sentence_at(session: &mut dyn Session, after: u64, step: u64) -> Option<String> {
+pub(super) fn sentence_at(session: &mut Session, after: u64, step: u64) -> Option<String> {
     session.seek(step);
     let view = session.steps(step..step + 1).pop()?;
     let sentence = stops::sentence(&view).plain();
@@ -110,7 +110,7 @@ pub(super) fn sentence_at(session: &mut dyn Session, after: u64, step: u64) -> O
 }
 
 /// Returns the faults in a row that end at `step`, latest first. Only lost messages may lie between the faults.
-fn fault_series(session: &mut dyn Session, after: u64, step: u64) -> Vec<StepView> {
+fn fault_series(session: &mut Session, after: u64, step: u64) -> Vec<StepView> {
     let first = (after + 1).clamp(step.saturating_sub(SEARCH_STEPS_MAX), step);
     let steps = session.steps(first..step + 1).into_iter().rev();
     steps
@@ -123,7 +123,7 @@ fn fault_series(session: &mut dyn Session, after: u64, step: u64) -> Vec<StepVie
 ///
 /// Of a series of faults only the last is kept, whose picture shows them all. An action that several nodes take is kept once, and
 /// not at all if the step `before` shows the action too.
-fn candidates(session: &mut dyn Session, after: u64, before: u64) -> Vec<StepView> {
+fn candidates(session: &mut Session, after: u64, before: u64) -> Vec<StepView> {
     let mut steps = stop_steps(session, after, before);
     for step in unmarked_events(session, after, before) {
         if let Err(index) = steps.binary_search(&step) {
@@ -149,7 +149,7 @@ fn candidates(session: &mut dyn Session, after: u64, before: u64) -> Vec<StepVie
 }
 
 /// Returns the steps of the stops after `after`, in order. Some may lie beyond `before`.
-fn stop_steps(session: &mut dyn Session, after: u64, before: u64) -> Vec<u64> {
+fn stop_steps(session: &mut Session, after: u64, before: u64) -> Vec<u64> {
     let mut steps = vec![];
     session.seek(after.min(before));
     while steps.len() < STOPS_MAX && session.present() < before && stops::next(session, Some(before)) {
@@ -168,7 +168,7 @@ fn stop_steps(session: &mut dyn Session, after: u64, before: u64) -> Vec<u64> {
 /// Returns the unmarked steps that fire a key rule, or refuse a message of a marked step since `after`, such as a request for votes.
 ///
 /// A key rule leaves no mark if its step was first played without recording.
-fn unmarked_events(session: &mut dyn Session, after: u64, before: u64) -> Vec<u64> {
+fn unmarked_events(session: &mut Session, after: u64, before: u64) -> Vec<u64> {
     let first = after + 1;
     let steps = session.steps(first..before.clamp(first, first + SEARCH_STEPS_MAX));
     let is_marked = |step: u64| step >= after && session.marks().iter().any(|mark| mark.step == step);

@@ -27,7 +27,7 @@ const NAMED_PHASE_STEPS_MAX: u64 = 1_000;
 const GROUP_SIZE_MAX: usize = 16;
 
 /// Goes to the next stop, which may be `end`. Returns `false`, without moving, if none is near.
-pub fn next(session: &mut dyn Session, end: Option<u64>) -> bool {
+pub fn next(session: &mut Session, end: Option<u64>) -> bool {
     let (here, length) = (session.present(), session.length());
     let mark = next_marked(session, end).then(|| session.present());
     let mut steps = phase_stops(session, here).into_iter();
@@ -36,14 +36,14 @@ pub fn next(session: &mut dyn Session, end: Option<u64>) -> bool {
     };
     // Steps that only the search has taken must not stay in the run: a task would be graded on them.
     if session.length() > length {
-        session.timeline_mut().rewind(step.max(length));
+        session.rewind(step.max(length));
     }
     session.seek(step);
     true
 }
 
 /// Goes to the previous stop. Returns `false` if there is none.
-pub fn previous(session: &mut dyn Session) -> bool {
+pub fn previous(session: &mut Session) -> bool {
     for passed in 0..GROUP_SIZE_MAX {
         let here = session.present();
         let mark = session.previous_mark(MarkSet::ALL);
@@ -63,12 +63,12 @@ pub fn previous(session: &mut dyn Session) -> bool {
 }
 
 /// Returns whether a marked step or a phase lies strictly between two steps.
-pub fn has_event_between(session: &mut dyn Session, after: u64, before: u64) -> bool {
+pub fn has_event_between(session: &mut Session, after: u64, before: u64) -> bool {
     !marked(session, after + 1..before).is_empty() || last_phase_between(session, after, before).is_some()
 }
 
 /// Goes to the last step of the next group of marked steps, or to `end` if that comes first.
-fn next_marked(session: &mut dyn Session, end: Option<u64>) -> bool {
+fn next_marked(session: &mut Session, end: Option<u64>) -> bool {
     for passed in 0..GROUP_SIZE_MAX {
         let here = session.present();
         if let Some(end) = end.filter(|end| marked(session, here + 1..*end).is_empty()) {
@@ -85,12 +85,12 @@ fn next_marked(session: &mut dyn Session, end: Option<u64>) -> bool {
 }
 
 /// Returns the last phase strictly between two steps that have no mark between them.
-fn last_phase_between(session: &mut dyn Session, after: u64, before: u64) -> Option<u64> {
+fn last_phase_between(session: &mut Session, after: u64, before: u64) -> Option<u64> {
     phase_stops(session, after).into_iter().rfind(|step| (after + 1..before).contains(step))
 }
 
 /// Returns the last marked step up to `step` and the first one after it, or else the ends of the run.
-fn marks_around(session: &dyn Session, step: u64) -> (u64, u64) {
+fn marks_around(session: &Session, step: u64) -> (u64, u64) {
     let (earlier, later) =
         session.marks().split_at(session.marks().partition_point(|mark| mark.step <= step));
     (
@@ -100,7 +100,7 @@ fn marks_around(session: &dyn Session, step: u64) -> (u64, u64) {
 }
 
 /// Returns the stops between the marks around `step`: each round of messages, and each named phase that no other stop shows.
-fn phase_stops(session: &mut dyn Session, step: u64) -> BTreeSet<u64> {
+fn phase_stops(session: &mut Session, step: u64) -> BTreeSet<u64> {
     let (first, last) = marks_around(session, step);
     let mut stops: BTreeSet<u64> = phases_around(session, step).iter().map(|phase| phase.step).collect();
     if last - first > NAMED_PHASE_STEPS_MAX || is_repeated(session, first) {
@@ -122,7 +122,7 @@ fn phase_stops(session: &mut dyn Session, step: u64) -> BTreeSet<u64> {
 }
 
 /// Returns the rounds of messages between the marks around `step`. There are none inside a group of marks.
-fn phases_around(session: &mut dyn Session, step: u64) -> Vec<Phase> {
+fn phases_around(session: &mut Session, step: u64) -> Vec<Phase> {
     let (first, last) = marks_around(session, step);
     if is_repeated(session, first) {
         return vec![];
@@ -131,12 +131,12 @@ fn phases_around(session: &mut dyn Session, step: u64) -> Vec<Phase> {
 }
 
 /// Returns the marked steps in a range.
-fn marked(session: &dyn Session, steps: Range<u64>) -> Vec<u64> {
+fn marked(session: &Session, steps: Range<u64>) -> Vec<u64> {
     session.marks().iter().map(|mark| mark.step).filter(|step| steps.contains(step)).collect()
 }
 
 /// Returns whether another node does the same soon after a step, before a turning point of another kind.
-fn is_repeated(session: &mut dyn Session, step: u64) -> bool {
+fn is_repeated(session: &mut Session, step: u64) -> bool {
     let Some(current) = summary(session, step) else { return false };
     let later = marked(session, step + 1..step + 1 + GROUP_STEPS_MAX).into_iter();
     later
@@ -145,7 +145,7 @@ fn is_repeated(session: &mut dyn Session, step: u64) -> bool {
 }
 
 /// Returns the nodes that did the same just before the current step.
-pub fn others(session: &mut dyn Session) -> Vec<String> {
+pub fn others(session: &mut Session) -> Vec<String> {
     let (here, mut names) = (session.present(), vec![]);
     if let Some(phase) = phases_around(session, here).into_iter().find(|phase| phase.step == here) {
         return phase.others();
@@ -168,6 +168,6 @@ pub fn others(session: &mut dyn Session) -> Vec<String> {
     names
 }
 
-fn summary(session: &mut dyn Session, step: u64) -> Option<StepSummary> {
+fn summary(session: &mut Session, step: u64) -> Option<StepSummary> {
     session.steps(step..step + 1).first().map(|step| StepSummary::of(step, None))
 }

@@ -148,12 +148,12 @@ fn late_solution(task: &Task, delay: u64) -> Recipe {
             // A wait that fails would take many thousands of steps.
             Some(condition) => {
                 _ = task.aliases.clone().play(
-                    &mut *session,
+                    &mut session,
                     &format!("until {condition}"),
                     task.start.length + delay + RUN_ON_STEPS,
                 )
             }
-            None => _ = play_what_fits(&mut *session, line).unwrap(),
+            None => _ = play_what_fits(&mut session, line).unwrap(),
         }
     }
     Recipe { length: session.present() + RUN_ON_STEPS, ..session.recipe() }

@@ -8,14 +8,14 @@ use playground_core::view::Lens;
 use playground_course::arguments::default_arguments;
 use playground_course::failure::failure_reason;
 
-fn reasons(session: &mut dyn Session) -> Vec<String> {
+fn reasons(session: &mut Session) -> Vec<String> {
     let failed = session.operations().into_iter().filter(|own| own.is_refused);
     failed.map(|own| failure_reason(session, &own).unwrap()).collect()
 }
 
 /// Invokes every operation twice at the first and the last node of the matching kind, so that some calls reach a busy
 /// client or a server that is not the leader.
-fn invoke_everything(session: &mut dyn Session) {
+fn invoke_everything(session: &mut Session) {
     let nodes = session.frame(&Lens::BARE).nodes;
     for (operation, spec) in (0u8..).zip(session.meta().operations) {
         let mut fitting = nodes.iter().filter(|node| node.kind == spec.on).map(|node| node.id);
@@ -33,11 +33,11 @@ fn invoke_everything(session: &mut dyn Session) {
 fn no_system_explains_a_failure_by_a_bare_error_code() {
     for slug in catalogue().all().map(|entry| entry.meta.slug) {
         let mut session = open(slug);
-        invoke_everything(&mut *session);
+        invoke_everything(&mut session);
         for _ in 0..60 {
             session.step();
         }
-        for reason in reasons(&mut *session) {
+        for reason in reasons(&mut session) {
             assert!(reason.split(' ').count() > 2, "{slug}: {reason}");
         }
     }
@@ -58,8 +58,8 @@ fn a_busy_client_keeps_its_reason_after_a_later_answer() {
         ),
     ] {
         let mut session = open(slug);
-        play_on(&mut *session, lines).unwrap();
-        assert_eq!(reasons(&mut *session).last().unwrap(), reason);
+        play_on(&mut session, lines).unwrap();
+        assert_eq!(reasons(&mut session).last().unwrap(), reason);
     }
 }
 

@@ -13,7 +13,7 @@ use playground_engine::protocol::MainEffect;
 use std::fmt::Write;
 
 /// Presses the button with this label, and returns the titles of its steps.
-fn press(session: &mut dyn Session, label: &str) -> Result<String, String> {
+fn press(session: &mut Session, label: &str) -> Result<String, String> {
     let meta = session.meta();
     let entry = catalogue().find(meta.slug).unwrap();
     let offered = live::offered_actions(entry, session);
@@ -27,14 +27,14 @@ fn press(session: &mut dyn Session, label: &str) -> Result<String, String> {
 }
 
 /// Presses each button, and plays the line after it.
-fn play(session: &mut dyn Session, story: &[(&str, &str)]) {
+fn play(session: &mut Session, story: &[(&str, &str)]) {
     for (label, line) in story {
         press(session, label).unwrap();
         play_on(session, line).unwrap();
     }
 }
 
-fn has_mark(session: &dyn Session, kind: MarkKind) -> bool {
+fn has_mark(session: &Session, kind: MarkKind) -> bool {
     session.marks().iter().any(|mark| mark.kind == kind)
 }
 
@@ -43,9 +43,9 @@ fn each_system_has_three_to_five_main_actions_and_repair_undoes_their_faults() {
     let mut text = String::new();
     for (slug, _) in all_systems::catalogue().names().iter() {
         let entry = catalogue().find(slug).unwrap();
-        let session = &mut *entry.open(&live::recipe(entry)).unwrap();
+        let session = &mut entry.open(&live::recipe(entry)).unwrap();
         let actions = live::offered_actions(entry, session);
-        assert_eq!(entry.main_actions.is_empty(), *slug == "ping-pong", "{slug} declares its actions");
+        assert_eq!(entry.meta.main_actions.is_empty(), *slug == "ping-pong", "{slug} declares its actions");
         assert!((3..=5).contains(&actions.len()), "{slug}");
         let awaited = live::awaited_role(entry, &session.frame(&Lens::BARE));
         writeln!(text, "{slug}{}", awaited.map(|role| format!(", with no {role} yet")).unwrap_or_default())
@@ -68,10 +68,10 @@ fn no_main_action_breaks_a_guarantee_unless_its_name_says_so() {
     for (slug, _) in all_systems::catalogue().names().iter() {
         let entry = catalogue().find(slug).unwrap();
         let open = || entry.open(&live::recipe(entry)).unwrap();
-        let mut actions = live::offered_actions(entry, &*open());
+        let mut actions = live::offered_actions(entry, &open());
         actions.retain(|action| !action.exceeds_model && action.effect != MainEffect::StartAgain);
         for seed in 0..12 {
-            let (session, mut story) = (&mut *open(), vec![]);
+            let (session, mut story) = (&mut open(), vec![]);
             for turn in 0..6 {
                 let random = Fingerprint::of(&(*slug, seed, turn)) as usize;
                 let action = actions[random % actions.len()];
@@ -94,7 +94,7 @@ fn no_main_action_breaks_a_guarantee_unless_its_name_says_so() {
 
 #[test]
 fn a_second_liar_of_pbft_is_refused_with_the_assumption() {
-    let session = &mut *open("pbft");
+    let session = &mut open("pbft");
     play(session, &[("Make the primary lie", "run 2 s")]);
     assert_eq!(
         press(session, "Make the primary lie").unwrap_err(),
@@ -108,14 +108,14 @@ fn an_action_that_the_parameters_rule_out_is_not_offered() {
     let offers_remove = |kind: &str| {
         let session =
             all_systems::parse(&format!("protocol crdt\nwith type {kind}")).unwrap().play().unwrap().session;
-        live::offered_actions(entry, &*session).iter().any(|action| action.label == "Remove")
+        live::offered_actions(entry, &session).iter().any(|action| action.label == "Remove")
     };
     assert_eq!(["G-set", "2P-set"].map(offers_remove), [false, true]);
 }
 
 #[test]
 fn three_clicks_lose_a_write_of_raft_in_a_partition() {
-    let session = &mut *open("raft");
+    let session = &mut open("raft");
     assert_eq!(press(session, "Crash the leader"), Err("there was no leader at that moment".into()));
     play_on(session, "until n2 is leader\nrun 100 ms").unwrap();
     play(session, &[("Partition", "run 20 ms"), ("Write", "")]);
@@ -132,7 +132,7 @@ fn three_clicks_lose_a_write_of_raft_in_a_partition() {
 #[test]
 fn one_click_causes_a_view_change_in_an_idle_pbft() {
     for label in ["Make the primary lie", "Crash the primary"] {
-        let session = &mut *open("pbft");
+        let session = &mut open("pbft");
         play(session, &[(label, "run 2 s")]);
         assert!(has_mark(session, MarkKind::Elected), "{label}");
     }
@@ -143,14 +143,14 @@ fn three_clicks_give_a_stale_read_of_quorums_that_do_not_intersect() {
     let entry = catalogue().find("quorum").unwrap();
     let mut recipe = live::recipe(entry);
     recipe.params.push(("r".into(), 1));
-    let session = &mut *entry.open(&recipe).unwrap();
+    let session = &mut entry.open(&recipe).unwrap();
     play(session, &[("Partition", ""), ("Write", "until c2 is answered"), ("Read", "until stale read")]);
 }
 
 #[test]
 fn two_clicks_make_the_proposers_of_paxos_compete() {
     let entry = catalogue().find("paxos").unwrap();
-    let session = &mut *entry.open(&live::recipe(entry)).unwrap();
+    let session = &mut entry.open(&live::recipe(entry)).unwrap();
     play_on(session, "run 500 ms").unwrap();
     assert!(session.marks().is_empty(), "nothing is proposed without the user");
     let titles = ["Propose"; 2].map(|label| press(session, label).unwrap());
@@ -159,7 +159,7 @@ fn two_clicks_make_the_proposers_of_paxos_compete() {
 
 #[test]
 fn an_hour_of_live_raft_at_the_highest_speed_has_a_short_link_that_opens_again() {
-    let session = &mut *open("raft");
+    let session = &mut open("raft");
     let seconds = (3_600.0 * 10.0 * live::speed(session)) as u64;
     play_on(session, "until there is a leader").unwrap();
     play(session, &[("Write", &format!("run {seconds} s")), ("Crash the leader", "run 1 s")]);
@@ -171,7 +171,7 @@ fn an_hour_of_live_raft_at_the_highest_speed_has_a_short_link_that_opens_again()
 
 #[test]
 fn a_partition_after_a_crash_leaves_a_majority_that_can_elect() {
-    let session = &mut *open("raft");
+    let session = &mut open("raft");
     play_on(session, "until there is a leader").unwrap();
     play(session, &[("Crash the leader", "run 1 s")]);
     let before = session.present();

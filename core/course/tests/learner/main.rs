@@ -27,14 +27,13 @@ mod wins;
 
 use all_systems::catalogue;
 use playground_core::recipe::Recipe;
-use playground_core::registry;
 use playground_core::session::Session;
 use playground_course::lesson::{Checked, Grade, Grader, Prechecked, Task, check};
 
 const COURSE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/course");
 const PRECHECKED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/prechecked");
 
-fn open(slug: &str) -> Box<dyn Session> {
+fn open(slug: &str) -> Session {
     all_systems::open(&Recipe::new(slug)).unwrap()
 }
 
@@ -47,10 +46,10 @@ fn tasks(file: &str) -> Vec<Task> {
 }
 
 /// Opens a task's run at its start, and plays lines on it.
-fn attempt(task: &Task, lines: &str) -> Box<dyn Session> {
+fn attempt(task: &Task, lines: &str) -> Session {
     let mut session = all_systems::open(&task.start).unwrap();
     session.seek(task.start.length);
-    playground_core::script::play_on(&mut *session, lines).unwrap();
+    playground_core::script::play_on(&mut session, lines).unwrap();
     session
 }
 

@@ -33,7 +33,7 @@ pub(crate) fn small_labels(file: &str, lesson: &Lesson) -> Vec<String> {
             Room { needs_topology, needed_figure, shows_more, is_question: slide.precedes_vote, ..room };
         let name = format!("{file} slide {}", index + 1);
         let mut session = catalogue().find(&slide.run.protocol).unwrap().open(&slide.run).unwrap();
-        let Magnified { picture, zoom } = Survey::of(&mut *session, slide.plays_from).still(&room);
+        let Magnified { picture, zoom } = Survey::of(&mut session, slide.plays_from).still(&room);
         if let Ok(folder) = std::env::var("PICTURES") {
             let path = format!("{folder}/{}.svg", name.replace(' ', "_"));
             std::fs::write(path, svg::document(&picture, Palette::Color)).unwrap();

@@ -25,13 +25,13 @@ const SCENARIOS: [(&str, &str); 11] = [
 ];
 
 /// Returns the stops of a scenario up to its end.
-fn stops(session: &mut dyn Session) -> Vec<u64> {
+fn stops(session: &mut Session) -> Vec<u64> {
     let end = session.length();
     std::iter::from_fn(|| (session.present() < end && next(session, Some(end))).then(|| session.present()))
         .collect()
 }
 
-fn summary(session: &mut dyn Session, step: u64) -> Option<StepSummary> {
+fn summary(session: &mut Session, step: u64) -> Option<StepSummary> {
     session.steps(step..step + 1).first().map(|step| StepSummary::of(step, None))
 }
 
@@ -39,7 +39,7 @@ fn summary(session: &mut dyn Session, step: u64) -> Option<StepSummary> {
 fn each_phase_has_a_stop_with_its_sentence() {
     let mut text = String::new();
     for (slug, id) in SCENARIOS {
-        let session = &mut *find(slug).unwrap().scenario(id).unwrap().session;
+        let session = &mut find(slug).unwrap().scenario(id).unwrap().session;
         writeln!(text, "# {slug}/{id}").unwrap();
         for stop in stops(session) {
             session.seek(stop);
@@ -56,7 +56,7 @@ fn each_phase_has_a_stop_with_its_sentence() {
 }
 
 /// Returns the current phase of each instance at these steps.
-fn phases_at(session: &mut dyn Session, steps: impl Iterator<Item = u64>) -> BTreeSet<&'static str> {
+fn phases_at(session: &mut Session, steps: impl Iterator<Item = u64>) -> BTreeSet<&'static str> {
     let tracks = steps.flat_map(|step| {
         session.seek(step);
         session.frame(&Lens::BARE).phases
@@ -69,9 +69,9 @@ fn no_scenario_has_a_phase_without_a_stop() {
     let mut skipped = vec![];
     for entry in catalogue() {
         for scenario in entry.scenarios {
-            let session = &mut *entry.scenario(scenario.id).unwrap().session;
+            let session = &mut entry.scenario(scenario.id).unwrap().session;
             let (start, end) = (session.present(), session.length());
-            if session.timeline().members().len() > 100 {
+            if session.members().len() > 100 {
                 continue;
             }
             let stops = stops(session);
@@ -85,14 +85,14 @@ fn no_scenario_has_a_phase_without_a_stop() {
 
 #[test]
 fn a_clicker_finds_the_phases_between_two_marks() {
-    let session = &mut *find("pbft").unwrap().scenario("normal-request").unwrap().session;
+    let session = &mut find("pbft").unwrap().scenario("normal-request").unwrap().session;
     assert_eq!(stops(session), [2, 5, 10, 23, 28, 30]);
     assert_eq!([2, 5].map(|step| has_event_between(session, 1, step)), [false, true]);
 }
 
 #[test]
 fn a_live_run_ends_at_the_phase_that_is_shown() {
-    let session = &mut *crate::open("pbft");
+    let session = &mut crate::open("pbft");
     play_on(session, "c1 puts x 5").unwrap();
     for phase in ["pre-prepare", "prepare", "commit", "reply"] {
         assert!(next(session, None));
@@ -105,7 +105,7 @@ fn a_live_run_ends_at_the_phase_that_is_shown() {
 #[test]
 fn four_replicas_that_settle_two_requests_at_once_are_two_stops() {
     let entry = find("pbft").unwrap();
-    let session = &mut *entry.scenario("equivocating-primary").unwrap().session;
+    let session = &mut entry.scenario("equivocating-primary").unwrap().session;
     let mut settled = vec![];
     for stop in stops(session) {
         session.seek(stop);
@@ -119,7 +119,7 @@ fn four_replicas_that_settle_two_requests_at_once_are_two_stops() {
 #[test]
 fn nobody_passes_on_news_before_it_is_told_to_have_heard_it() {
     let entry = find("gossip").unwrap();
-    let session = &mut *entry.scenario(entry.scenarios[0].id).unwrap().session;
+    let session = &mut entry.scenario(entry.scenarios[0].id).unwrap().session;
     let mut knowing = vec!["g1".to_owned()];
     for stop in stops(session) {
         session.seek(stop);
@@ -136,7 +136,7 @@ fn nobody_passes_on_news_before_it_is_told_to_have_heard_it() {
 fn previous_stops_where_next_did() {
     let firsts = catalogue().iter().map(|entry| (entry.meta.slug, entry.scenarios[0].id));
     for (slug, id) in firsts.chain(SCENARIOS).chain([("paxos", "duel")]) {
-        let session = &mut *find(slug).unwrap().scenario(id).unwrap().session;
+        let session = &mut find(slug).unwrap().scenario(id).unwrap().session;
         for stop in stops(session).into_iter().rev().skip(1) {
             assert!(previous(session));
             assert_eq!(session.present(), stop, "{slug}/{id}");
@@ -146,14 +146,14 @@ fn previous_stops_where_next_did() {
 
 #[test]
 fn a_backup_that_accepted_another_digest_is_not_named_with_the_others() {
-    let session = &mut *find("pbft").unwrap().scenario("equivocating-primary").unwrap().session;
+    let session = &mut find("pbft").unwrap().scenario("equivocating-primary").unwrap().session;
     session.seek(10);
     assert_eq!(others(session), ["n2"]);
 }
 
 #[test]
 fn a_transaction_is_not_done_while_a_participant_is_in_doubt() {
-    let session = &mut *find("two-phase-commit").unwrap().scenario("worst-moment").unwrap().session;
+    let session = &mut find("two-phase-commit").unwrap().scenario("worst-moment").unwrap().session;
     assert_eq!(phases_at(session, 22..=27), ["decision"].into());
     assert_eq!(phases_at(session, 28..=28), ["done"].into());
 }

@@ -216,7 +216,7 @@ impl Command {
         }
     }
 
-    /// Returns whether this command injects or repairs a fault. A timeline marks such commands.
+    /// Returns whether this command injects or repairs a fault. A session marks such commands.
     pub const fn is_fault(&self) -> bool {
         !matches!(
             self,

@@ -2,7 +2,7 @@
 //!
 //! `n1` is the node's *original name*. The node's *id* is its [`NodeId`].
 //!
-//! Architecture invariant: a world never sees a story name, so names cannot change a run. The timeline puts story names into
+//! Architecture invariant: a world never sees a story name, so names cannot change a run. The session puts story names into
 //! the views that it returns.
 //!
 //! A name is stored as the parameter `name.n1.East`, whose value is unused. The parameter holds the original name, because the node's

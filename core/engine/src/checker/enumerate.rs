@@ -9,7 +9,7 @@ use super::trail::{Move, Step};
 use crate::language::Evaluator;
 use crate::protocol::Protocol;
 use crate::run::any_world::AnyWorld;
-use crate::run::timeline::Timeline;
+use crate::run::session::Session;
 use crate::world::World;
 
 /// What an [`Enumeration`] searches, beyond its [`Bounds`].
@@ -51,27 +51,29 @@ pub trait Enumeration {
 }
 
 /// A protocol-specific function that starts enumerating the state transitions reachable from a run's current step.
-pub(crate) type Enumerate = fn(&Timeline, Bounds, Question) -> Box<dyn Enumeration>;
+pub(crate) type Enumerate = fn(&Session, Bounds, Question) -> Box<dyn Enumeration>;
 
 /// Starts an enumeration. It uses no symmetry, because a condition may name nodes.
 pub(crate) fn enumerate_from<P: Protocol>(
-    timeline: &Timeline,
+    session: &Session,
     bounds: Bounds,
     question: Question,
 ) -> Box<dyn Enumeration> {
-    let world = timeline.world::<P>().expect("a timeline holds the world it was opened with");
+    let world = session.world::<P>().expect("a session holds the world it was opened with");
     let explorer =
         Explorer::with_operations(world, Bounds { symmetry: false, ..bounds }, &question.operations);
     Enumerator::start(
         explorer.expect("only symmetry is refused").search,
         question,
-        P::HAS_ERROR.and(Some(has_error::<P>)),
+        world.protocol().program_hooks().and(Some(has_error::<P>)),
     )
 }
 
 fn has_error<P: Protocol>(world: &dyn AnyWorld) -> bool {
     let world = world.as_any().downcast_ref::<World<P>>();
-    P::HAS_ERROR.zip(world).is_some_and(|(test, world)| test(world.protocol(), world.ghost(), world.nodes()))
+    world.is_some_and(|world| {
+        world.protocol().program_hooks().is_some_and(|hooks| hooks.has_error(world.ghost(), world.nodes()))
+    })
 }
 
 type WorldTest = fn(&dyn AnyWorld) -> bool;

@@ -8,7 +8,8 @@ use super::search::{Job, Search, Start};
 use super::symmetry::{NoSymmetry, Renamed};
 use super::table::Table;
 use super::typed::Typed;
-use crate::protocol::{Property, Protocol};
+use crate::protocol::Protocol;
+use crate::protocol::declarations::{Declarations, declared};
 use crate::run::any_world::AnyWorld;
 use crate::world::World;
 use std::marker::PhantomData;
@@ -37,9 +38,9 @@ impl<P: Protocol> Explorer<P> {
     /// The bounds ask for symmetry, and the protocol names no interchangeable nodes, or too many.
     pub fn open(world: &World<P>, bounds: Bounds) -> Result<Self, NoSymmetry> {
         let mut explorer = Self::with_operations(world, bounds, &ExtraOperations::default())?;
-        let is_unprovable = |property: &Property<P>| P::UNPROVABLE_PROPERTIES.contains(&property.id);
+        let Declarations { properties, checks, .. } = declared(world.protocol());
         explorer.search.known.table.omissions.properties =
-            world.protocol().properties().iter().any(is_unprovable);
+            properties.iter().any(|property| checks.unprovable.contains(&property.id));
         Ok(explorer)
     }
 
@@ -50,7 +51,12 @@ impl<P: Protocol> Explorer<P> {
     ) -> Result<Self, NoSymmetry> {
         let meta = AnyWorld::meta(world);
         let renamed = if bounds.symmetry {
-            Renamed::of(meta.slug, world.protocol().symmetric(), world.kernel(), &world.nodes().byzantine)?
+            Renamed::of(
+                meta.slug,
+                (P::CHECKS.symmetric)(world.protocol()),
+                world.kernel(),
+                &world.nodes().byzantine,
+            )?
         } else {
             Renamed::default()
         };

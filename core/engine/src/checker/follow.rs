@@ -13,7 +13,6 @@ use crate::run::open::OpenError;
 use crate::run::recipe::Recipe;
 use crate::run::refusal::Refusal;
 use crate::run::session::Session;
-use crate::run::timeline::Timeline;
 use crate::view::Lens;
 
 /// A model-checking search with its protocol's type erased.
@@ -58,14 +57,14 @@ pub fn explore_recipe<P: Protocol>(
     recipe: &Recipe,
     bounds: Bounds,
 ) -> Result<Box<dyn Exploration>, OpenError> {
-    explore_from::<P>(&Timeline::open::<P>(recipe)?, bounds)
+    explore_from::<P>(&Session::open::<P>(recipe)?, bounds)
 }
 
 pub(crate) fn explore_from<P: Protocol>(
-    timeline: &Timeline,
+    session: &Session,
     bounds: Bounds,
 ) -> Result<Box<dyn Exploration>, OpenError> {
-    let world = timeline.world::<P>().expect("a timeline holds the world it was opened with");
+    let world = session.world::<P>().expect("a session holds the world it was opened with");
     let explorer = Explorer::open(world, bounds);
     let explorer = explorer.map_err(|error| OpenError::Unexplorable { why: error.to_string() })?;
     Ok(Box::new(explorer.search))
@@ -139,38 +138,38 @@ impl<P: Protocol> Exploration for Explorer<P> {
     }
 }
 
-impl Timeline {
+impl Session {
     /// Applies the moves in order from the current step and returns the step reached. A move that is the next event anyway is
     /// taken as an ordinary step; any other becomes a command.
     ///
     /// # Errors
     /// A move is not possible, because the moves were found from another state.
-    pub fn follow(&mut self, moves: &[Move]) -> Result<u64, Refusal> {
+    pub fn follow_moves(&mut self, moves: &[Move]) -> Result<u64, Refusal> {
         for Move { kind, answers } in moves {
             self.make_move(kind, answers, true)?;
         }
         Ok(self.any_world().step())
     }
 
-    /// Like [`Timeline::follow`], but every move becomes a command. So no time passes, as in the model checker.
+    /// Like [`Session::follow`], but every move becomes a command. So no time passes, as in the model checker.
     #[doc(hidden)]
     pub fn follow_without_time(&mut self, moves: &[Move]) -> Result<(), Refusal> {
         moves.iter().try_for_each(|Move { kind, answers }| self.make_move(kind, answers, false))
     }
 
     fn make_move(&mut self, kind: &MoveKind, answers: &[u32], time_passes: bool) -> Result<(), Refusal> {
-        let answer = |timeline: &mut Self, node: NodeId| {
+        let answer = |session: &mut Self, node: NodeId| {
             if answers.is_empty() {
                 return Ok(());
             }
-            timeline.do_command(Command::Answer { node, answers: answers.to_vec() })
+            session.command(Command::Answer { node, answers: answers.to_vec() })
         };
         match *kind {
             MoveKind::Deliver { from, to, message, kept } => {
                 let gone = Refusal::NoMessage(MessageId(0));
                 let id = self.any_world().message_like(from, to, message).ok_or(gone)?;
                 if kept {
-                    self.do_command(Command::Duplicate(id))?;
+                    self.command(Command::Duplicate(id))?;
                 }
                 answer(self, to)?;
                 self.event_or(time_passes.then_some(Next::Message(id)), Command::Deliver(id))
@@ -178,7 +177,7 @@ impl Timeline {
             MoveKind::Drop { from, to, message } => {
                 let gone = Refusal::NoMessage(MessageId(0));
                 let id = self.any_world().message_like(from, to, message).ok_or(gone)?;
-                self.do_command(Command::Drop(id))
+                self.command(Command::Drop(id))
             }
             MoveKind::Fire { node, timer } => {
                 let position = self.any_world().timer_like(node, timer).ok_or(Refusal::NoTimer(node))?;
@@ -188,14 +187,14 @@ impl Timeline {
                     Command::Fire { node, timer: position },
                 )
             }
-            MoveKind::Crash(node) => self.do_command(Command::Crash(node)),
+            MoveKind::Crash(node) => self.command(Command::Crash(node)),
             MoveKind::Restart(node) => {
                 answer(self, node)?;
-                self.do_command(Command::Restart(node))
+                self.command(Command::Restart(node))
             }
             MoveKind::Ask { node, operation, ref args } => {
                 answer(self, node)?;
-                self.do_command(Command::Operate { node, operation, args: args.clone() })
+                self.command(Command::Operate { node, operation, args: args.clone() })
             }
         }
     }
@@ -203,20 +202,18 @@ impl Timeline {
     /// Takes an ordinary step if `wanted` is the next event and no later steps are recorded. Otherwise applies `command`.
     fn event_or(&mut self, wanted: Option<Next>, command: Command) -> Result<(), Refusal> {
         let is_new = self.any_world().step() >= self.head();
-        if is_new && wanted.is_some() && self.any_world().next() == wanted && self.step_once() {
+        if is_new && wanted.is_some() && self.any_world().next() == wanted && self.step() {
             return Ok(());
         }
-        self.do_command(command)
+        self.command(command)
     }
-}
 
-impl dyn Session + '_ {
     /// Replays a counterexample as one branch, from the step at which its search started. Returns the step reached.
     ///
     /// # Errors
     /// The counterexample was found from another state, or the property is not violated once time passes as in a real run.
     pub fn follow(&mut self, found: &Counterexample) -> Result<u64, Refusal> {
-        let end = self.timeline_mut().follow(&found.moves)?;
+        let end = self.follow_moves(&found.moves)?;
         let verdicts = self.frame(&Lens::default()).verdicts;
         let is_broken = verdicts.iter().any(|verdict| verdict.id == found.property && !verdict.holds);
         if is_broken { Ok(end) } else { Err(Refusal::Elsewhere) }

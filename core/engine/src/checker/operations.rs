@@ -8,7 +8,6 @@ use crate::base::member::MemberKind;
 use crate::base::operation::Operation;
 use crate::run::any_world::AnyWorld;
 use crate::spec::operation::{ArgSpec, OperationKind, OperationSpec, TO};
-use crate::spec::operation_details::{DetailedArg, DetailedOperation};
 
 /// Maximum number of combinations of arguments that are tried for one operation.
 const COMBINATIONS_MAX: usize = 32;
@@ -48,16 +47,15 @@ impl Invocations {
     pub(super) fn new(world: &dyn AnyWorld, extra: &ExtraOperations) -> Self {
         let (specs, usable) = (world.meta().operations, world.search_operations(extra.settings));
         let names: Vec<&str> = world.roster().iter().map(|member| member.name.as_str()).collect();
-        let operations = world.detailed_operations();
-        let is_tried = |spec: &DetailedOperation| {
-            usable.contains(&spec.index) && world.roster().iter().any(|member| member.kind == spec.on)
+        let is_tried = |(index, spec): &(u8, &OperationSpec)| {
+            usable.contains(index) && world.roster().iter().any(|member| member.kind == spec.on)
         };
-        let mut tried: Vec<DetailedOperation> = operations.iter().filter(is_tried).collect();
+        let mut tried = Vec::from_iter((0..).zip(specs).filter(is_tried));
         let has_at_most = |most: usize| {
             let count = |spec: &OperationSpec| {
                 spec.args.iter().map(|arg| every_value(arg).len()).fold(1, usize::saturating_mul)
             };
-            tried.iter().all(|spec| count(spec) <= most)
+            tried.iter().all(|(_, spec)| count(spec) <= most)
         };
         let (is_small, is_complete) = (
             has_at_most(COMBINATIONS_MAX),
@@ -65,17 +63,17 @@ impl Invocations {
         );
         if !is_small && !extra.is_thorough {
             let first =
-                |member, kind| tried.iter().copied().find(|spec| spec.on == member && spec.kind == kind);
+                |member, kind| tried.iter().copied().find(|(_, spec)| spec.on == member && spec.kind == kind);
             let of = |member| [first(member, OperationKind::Write), first(member, OperationKind::Read)];
             tried = [MemberKind::Server, MemberKind::Client].into_iter().flat_map(of).flatten().collect();
         }
-        let values = |arg: DetailedArg| {
+        let values = |arg: &'static ArgSpec| {
             if is_complete { every_value(&arg) } else { some_values(arg, &names, &extra.values) }
         };
-        let all = tried.iter().flat_map(|spec| {
-            combinations(spec.detailed_args().map(values)).into_iter().map(|args| (spec.index, args))
+        let all = tried.iter().flat_map(|(index, spec)| {
+            combinations(spec.args.iter().map(values)).into_iter().map(|args| (*index, args))
         });
-        let skips_manual = !extra.settings && operations.iter().any(|spec| spec.details.is_manual);
+        let skips_manual = !extra.settings && specs.iter().any(|spec| spec.is_manual);
         Self { specs, all: all.collect(), is_complete: is_complete && !skips_manual }
     }
 
@@ -106,7 +104,7 @@ fn every_value(arg: &ArgSpec) -> Vec<Argument> {
 }
 
 /// Returns an argument's default and the values among `named`. One that names another node gets each node.
-fn some_values(arg: DetailedArg, names: &[&str], named: &[String]) -> Vec<Argument> {
+fn some_values(arg: &'static ArgSpec, names: &[&str], named: &[String]) -> Vec<Argument> {
     if let Some(members) = arg.naming(names).filter(|_| arg.id == TO) {
         return members.into_iter().map(Argument::Fixed).collect();
     }

@@ -38,8 +38,8 @@ pub struct GuaranteeCase {
 type Mode = Vec<(&'static ParamSpec, u64)>;
 
 /// Returns the ids of the assumptions that apply with the parameter values of `session`.
-pub fn needed_assumptions(session: &dyn Session) -> Vec<&'static str> {
-    let all = session.timeline().any_world().assumptions();
+pub fn needed_assumptions(session: &Session) -> Vec<&'static str> {
+    let all = session.any_world().assumptions();
     all.into_iter().filter(|own| own.is_needed).map(|own| own.id).collect()
 }
 
@@ -72,7 +72,7 @@ impl Start {
         Some(Self {
             mode,
             properties: session.findings().properties,
-            needed_assumptions: needed_assumptions(&*session),
+            needed_assumptions: needed_assumptions(&session),
         })
     }
 }

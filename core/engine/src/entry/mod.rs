@@ -10,18 +10,13 @@ pub use systems::{SystemName, Systems};
 use crate::checker::{Bounds, Enumerate, Enumeration, Exploration, Question, enumerate_from, explore_from};
 use crate::language::play_on;
 use crate::protocol::{Protocol, RunTimeDefinition};
-use crate::run::measure::Measure;
 use crate::run::meta::Meta;
 pub use crate::run::open::{OpenError, Opened};
 use crate::run::recipe::Recipe;
-use crate::run::scenario::Scenario;
+use crate::run::scenario::{Group, Scenario};
 use crate::run::session::Session;
-use crate::run::timeline::Timeline;
-use crate::run::tour::{Notation, Tour};
-use crate::spec::main_action::MainAction;
-use crate::spec::operation_details::{DetailedOperations, OperationDetails};
 use crate::spec::param::Twin;
-use crate::view::{GaugeView, Measures};
+use crate::view::GaugeView;
 
 /// One protocol of the catalogue, with its type erased.
 #[derive(Clone, Copy)]
@@ -30,35 +25,17 @@ pub struct Entry {
     pub meta: &'static Meta,
     /// The protocol's scenarios. The first is the default.
     pub scenarios: &'static [Scenario],
-    /// The ids of the introductory scenarios and of those about membership: see [`Protocol::GROUPS`].
-    pub named: [&'static [&'static str]; 2],
-    /// The protocol's guided tour, if it has one.
-    pub tour: Option<&'static Tour>,
-    /// The parts of the picture that the tour hides at first: see [`Protocol::TOUR_NOTATION`].
-    pub tour_notation: &'static [(Notation, &'static str)],
-    /// The main actions that the protocol declares: see [`Protocol::MAIN_ACTIONS`].
-    pub main_actions: &'static [MainAction],
-    /// See [`Protocol::LIVE_PARAMS`].
-    pub live_params: &'static [(&'static str, u64)],
-    /// See [`Protocol::LIVE_SUGGESTION`].
-    pub live_suggestion: &'static str,
-    #[doc(hidden)]
-    pub simplifications: &'static [&'static str],
-    #[doc(hidden)]
-    pub keywords: &'static [&'static str],
     #[doc(hidden)]
     pub definition: RunTimeDefinition,
-    #[doc(hidden)]
-    pub operation_details: &'static [OperationDetails],
     begin: Begin,
     explore: Option<Explore>,
     enumerate: Option<Enumerate>,
 }
 
 /// Opens a recipe at step 0.
-type Begin = fn(&Recipe, RunTimeDefinition) -> Result<Timeline, OpenError>;
+type Begin = fn(&Recipe, RunTimeDefinition) -> Result<Session, OpenError>;
 /// A function that starts the model checker from a run's current step.
-type Explore = fn(&Timeline, Bounds) -> Result<Box<dyn Exploration>, OpenError>;
+type Explore = fn(&Session, Bounds) -> Result<Box<dyn Exploration>, OpenError>;
 
 impl Entry {
     /// Creates the entry of a protocol. Other crates can use this to build their own catalogue.
@@ -76,17 +53,8 @@ impl Entry {
         Self {
             meta: const { &P::META },
             scenarios: P::SCENARIOS,
-            named: P::GROUPS,
-            tour: P::TOUR,
-            tour_notation: P::TOUR_NOTATION,
-            main_actions: P::MAIN_ACTIONS,
-            live_params: P::LIVE_PARAMS,
-            live_suggestion: P::LIVE_SUGGESTION,
-            simplifications: P::SIMPLIFICATIONS,
-            keywords: P::KEYWORDS,
             definition: &(),
-            operation_details: &[],
-            begin: Timeline::begin_defined::<P>,
+            begin: Session::begin_defined::<P>,
             explore: None,
             enumerate: None,
         }
@@ -96,7 +64,7 @@ impl Entry {
     ///
     /// # Errors
     /// A parameter is invalid, or a command is refused.
-    pub fn open(&self, recipe: &Recipe) -> Result<Box<dyn Session>, OpenError> {
+    pub fn open(&self, recipe: &Recipe) -> Result<Session, OpenError> {
         let mut session = self.begin(recipe)?;
         session.approach(recipe.length, u64::MAX)?;
         Ok(session)
@@ -106,8 +74,8 @@ impl Entry {
     ///
     /// # Errors
     /// A parameter is invalid.
-    pub fn begin(&self, recipe: &Recipe) -> Result<Box<dyn Session>, OpenError> {
-        Ok(Box::new((self.begin)(recipe, self.definition)?))
+    pub fn begin(&self, recipe: &Recipe) -> Result<Session, OpenError> {
+        (self.begin)(recipe, self.definition)
     }
 
     /// Creates a model checker that starts from a recipe's last step.
@@ -115,7 +83,7 @@ impl Entry {
     /// # Errors
     /// The recipe can't be opened, or the bounds ask for a symmetry the protocol does not have.
     pub fn explore(&self, recipe: &Recipe, bounds: Bounds) -> Result<Box<dyn Exploration>, OpenError> {
-        self.explore.ok_or_else(no_checker)?(self.open(recipe)?.timeline(), bounds)
+        self.explore.ok_or_else(no_checker)?(&self.open(recipe)?, bounds)
     }
 
     /// Starts listing the model checker's transitions from a recipe's last step.
@@ -126,7 +94,7 @@ impl Entry {
         bounds: Bounds,
         question: Question,
     ) -> Result<Box<dyn Enumeration>, OpenError> {
-        Ok(self.enumerate.ok_or_else(no_checker)?(self.open(recipe)?.timeline(), bounds, question))
+        Ok(self.enumerate.ok_or_else(no_checker)?(&self.open(recipe)?, bounds, question))
     }
 
     /// Returns whether [`Bounds::symmetry`] can be used under a recipe's parameters. That requires the protocol to declare
@@ -136,38 +104,12 @@ impl Entry {
         self.explore(&beginning, Bounds { symmetry: true, ..Bounds::default() }).is_ok()
     }
 
-    /// Returns the ways in which the simulation differs from its sources or from real systems.
-    pub fn simplifications(&self) -> &'static [&'static str] {
-        self.simplifications
-    }
-
-    /// Returns the operations with what a program declares about them.
-    #[doc(hidden)]
-    pub const fn detailed_operations(&self) -> DetailedOperations {
-        DetailedOperations::new(self.meta.operations, self.operation_details)
-    }
-
-    /// Returns the terms under which a search should find the system.
-    pub fn keywords(&self) -> &'static [&'static str] {
-        self.keywords
-    }
-
-    /// Returns the protocol's own measures, without [`crate::measure::common()`].
-    pub fn measures(&self) -> &'static [Measure] {
-        self.meta.measures
-    }
-
-    /// Computes the measures of a run of this protocol, up to its current step.
-    pub fn measure(&self, session: &dyn Session) -> Measures {
-        session.timeline().measured(self.measures())
-    }
-
     /// Returns the gauges of a run over simulated time; empty if the protocol has none.
     ///
     /// # Errors
     /// The recipe can't be opened.
     pub fn gauges(&self, recipe: &Recipe) -> Result<Vec<GaugeView>, OpenError> {
-        Ok(self.open(recipe)?.timeline_mut().gauge_views())
+        Ok(self.open(recipe)?.gauge_views())
     }
 
     /// Returns the scenario that demonstrates a twin. Among those that enable the twin, it is the one with the twin's id, or else
@@ -178,15 +120,15 @@ impl Entry {
         all().find(|own| own.id == twin.id).or_else(|| all().next_back())
     }
 
-    /// Returns the index of a scenario's group in [`GROUPS`](crate::scenario::GROUPS).
-    pub fn group(&self, scenario: &Scenario) -> usize {
+    /// Returns the heading under which a scenario is listed. A scenario that enables a twin is always with the faulty variants.
+    /// One without a group of its own is under faults, or at the start if the author has put no scenario there.
+    pub fn group(&self, scenario: &Scenario) -> Group {
         let enables_twin = |twin: &Twin| twin.params.iter().all(|param| scenario.params.contains(param));
-        let [basics, members] = self.named.map(|names| names.contains(&scenario.id));
-        match () {
-            () if self.meta.twins.iter().any(enables_twin) => 3,
-            () if members => 2,
-            () => usize::from(!basics && !self.named[0].is_empty()),
+        if self.meta.twins.iter().any(enables_twin) {
+            return Group::Variants;
         }
+        let has_start = self.scenarios.iter().any(|own| own.group == Some(Group::Start));
+        scenario.group.unwrap_or(if has_start { Group::Faults } else { Group::Start })
     }
 
     /// Plays a scenario to its end, then seeks to the step at which it opens.
@@ -197,7 +139,7 @@ impl Entry {
         let scenario = self.scenarios.iter().find(|scenario| scenario.id == id);
         let scenario = scenario.ok_or_else(|| OpenError::UnknownScenario { id: shortened(id) })?;
         let mut session = self.open(&scenario.begins(self.meta.slug))?;
-        let opens_at = play_on(&mut *session, scenario.text)
+        let opens_at = play_on(&mut session, scenario.text)
             .map_err(|error| OpenError::Unplayable { id: id.into(), why: error.to_string() })?
             .unwrap_or(0);
         session.seek(opens_at);

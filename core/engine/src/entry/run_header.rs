@@ -65,8 +65,7 @@ impl<'a> Header<'a> {
 
     /// Reads a line that sets the seed or parameters, and returns whether it is one.
     fn settings(&mut self, words: &mut Words<'_>) -> Result<bool, ParseError> {
-        let is_assignment = words.peek_at(1) == "="
-            && !is_named_schedule(self.entry.detailed_operations(), words)
+        let is_assignment = words.peek_at(1) == "=" && !is_named_schedule(self.entry.meta.operations, words)
             || words.is_at(0, &["seed", "seed:"]);
         if !is_assignment && !words.takes_any(&["with", "with:", "set"]) {
             return Ok(false);
@@ -112,7 +111,7 @@ impl<'a> Header<'a> {
             line => Place { line, column: 1 },
         };
         let session = self.entry.open(recipe).map_err(|error| place.error(error.to_string()))?;
-        Ok(Cast::new(&*session))
+        Ok(Cast::new(&session))
     }
 }
 

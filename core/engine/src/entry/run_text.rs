@@ -65,7 +65,7 @@ impl RunText {
         after_line: fn(&mut Player<'_>, &Line, u64),
     ) -> Result<(Opened, Vec<Note>, Aliases), ScriptError> {
         let mut session = self.open()?;
-        let mut player = Player::new(&mut *session);
+        let mut player = Player::new(&mut session);
         player.notes = notes;
         player.watch = Some(watch);
         for line in &self.lines {
@@ -94,7 +94,7 @@ impl RunText {
     pub fn play_stored(&self, steps_max: u64) -> Result<(Opened, Aliases, Doubts), ScriptError> {
         let mut session = self.open()?;
         let mut aliases = Aliases::default();
-        let (opens_at, doubts) = aliases.play_lines(&mut *session, &self.lines, steps_max)?;
+        let (opens_at, doubts) = aliases.play_lines(&mut session, &self.lines, steps_max)?;
         let opens_at = session.seek(opens_at.unwrap_or(session.present()));
         Ok((Opened { session, opens_at }, aliases, doubts))
     }
@@ -108,7 +108,7 @@ impl RunText {
     /// Plays the lines before the first line that lets time pass, and returns the run so far.
     pub fn play_opening(&self) -> Result<Recipe, ScriptError> {
         let mut session = self.open()?;
-        let mut player = Player::new(&mut *session);
+        let mut player = Player::new(&mut session);
         for line in self.lines.iter().take_while(|line| line.is_immediate()) {
             player.play(line)?;
         }
@@ -120,7 +120,7 @@ impl RunText {
         &self.begins
     }
 
-    fn open(&self) -> Result<Box<dyn Session>, ScriptError> {
+    fn open(&self) -> Result<Session, ScriptError> {
         let failed = |error: OpenError| Place { line: 1, column: 1 }.error(error.to_string());
         Ok(self.entry.open(&self.begins).map_err(failed)?)
     }
@@ -134,7 +134,7 @@ pub fn tell(systems: &dyn Systems, text: &str) -> Result<String, ScriptError> {
     let mut session = script.open()?;
     let taken = bounded(session.meta().params, &session.recipe().params);
     let mut whole: String = taken.iter().flat_map(|line| ["> ", line, "\n"]).collect();
-    let mut player = Player::new(&mut *session);
+    let mut player = Player::new(&mut session);
     let mut lines = script.lines.iter().peekable();
     for (number, source) in (1..).zip(cleaned(text)?.lines()) {
         if is_output(source) {
@@ -191,6 +191,6 @@ pub fn write_for_any_seed(entry: &Entry, recipe: &Recipe) -> Result<String, Open
 }
 
 /// Opens a recipe without its commands, at step 0.
-fn initial_session(entry: &Entry, recipe: &Recipe) -> Result<Box<dyn Session>, OpenError> {
+fn initial_session(entry: &Entry, recipe: &Recipe) -> Result<Session, OpenError> {
     entry.open(&Recipe { commands: vec![], length: 0, ..recipe.clone() })
 }

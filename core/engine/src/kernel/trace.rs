@@ -148,7 +148,7 @@ pub(crate) struct WhyText {
     pub(crate) citation: Option<Arc<Citation>>,
 }
 
-/// The record of one step. Its effects are stored in the step log or in the timeline.
+/// The record of one step. Its effects are stored in the step log or in the session.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct StepRecord {
     /// The simulated time of the step.
@@ -173,7 +173,7 @@ pub enum MilestoneKind {
 }
 
 /// An event that is recorded for measurements, such as the time from proposal to decision. Unlike a [`Mark`], it is not shown on
-/// the timeline and playback does not stop at it.
+/// the session and playback does not stop at it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Milestone {
     /// The step in which it happened.

@@ -14,9 +14,9 @@ use std::collections::BTreeSet;
 ///
 /// let mut run = registry::open(&Recipe::new("raft"))?;
 /// let mut aliases = Aliases::default();
-/// aliases.play(&mut *run, "until there is a leader\ncall the leader old", STEPS_MAX)?;
-/// aliases.play(&mut *run, "crash old", STEPS_MAX)?;
-/// assert!(Predicate::parse_with(&*run, "old is crashed", &aliases)?.holds(&*run, 0));
+/// aliases.play(&mut run, "until there is a leader\ncall the leader old", STEPS_MAX)?;
+/// aliases.play(&mut run, "crash old", STEPS_MAX)?;
+/// assert!(Predicate::parse_with(&run, "old is crashed", &aliases)?.holds(&run, 0));
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -35,7 +35,7 @@ impl Aliases {
     /// See [`play_on`](super::play_on).
     pub fn play(
         &mut self,
-        session: &mut dyn Session,
+        session: &mut Session,
         text: &str,
         steps_max: u64,
     ) -> Result<Option<u64>, ScriptError> {
@@ -47,7 +47,7 @@ impl Aliases {
     #[doc(hidden)]
     pub fn play_stored(
         &mut self,
-        session: &mut dyn Session,
+        session: &mut Session,
         text: &str,
         steps_max: u64,
     ) -> Result<(Option<u64>, Doubts), ScriptError> {
@@ -73,7 +73,7 @@ impl Aliases {
 
     pub(crate) fn play_lines(
         &mut self,
-        session: &mut dyn Session,
+        session: &mut Session,
         lines: &[Line],
         steps_max: u64,
     ) -> Result<(Option<u64>, Doubts), ScriptError> {
@@ -89,7 +89,7 @@ impl Aliases {
     }
 
     /// Returns the names that a text about this session can use.
-    pub(super) fn cast(&self, session: &dyn Session) -> Cast {
+    pub(super) fn cast(&self, session: &Session) -> Cast {
         Cast { called: self.called.iter().map(|(name, _)| name.clone()).collect(), ..Cast::new(session) }
     }
 }

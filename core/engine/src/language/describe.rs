@@ -6,13 +6,11 @@ use super::statement::Shown;
 use crate::base::id::{NodeId, OperationId};
 use crate::base::member::MemberKind;
 use crate::base::value::Phrase;
-use crate::run::session::Session;
-use crate::run::timeline::Answers;
-use crate::run::timeline::Timeline;
+use crate::run::session::{Answers, Session};
 use crate::view::{CellState, DiskState, Fact, FlightFrame, Frame, Lens, NodeFrame, Panel, Status};
 
 /// Describes the last step: the rules that fired, their guards, and the messages sent.
-pub(super) fn last_step(session: &dyn Session) -> String {
+pub(super) fn last_step(session: &Session) -> String {
     let frame = bare_frame(session);
     let Some(step) = &frame.last else { return String::new() };
     let mut text = String::new();
@@ -28,20 +26,20 @@ pub(super) fn last_step(session: &dyn Session) -> String {
 
 /// Describes a message that was just delivered and the rules that it fired, without guards. `before` is the frame before
 /// delivery.
-pub(super) fn delivery(session: &dyn Session, before: &Frame, flight: &FlightFrame) -> String {
+pub(super) fn delivery(session: &Session, before: &Frame, flight: &FlightFrame) -> String {
     let whys = last_step(session);
     let whys = whys.lines().filter(|line| !line.starts_with(' ')).map(|line| format!("  {line}\n"));
     line(session, before, flight) + "\n" + &whys.collect::<String>()
 }
 
 /// Describes the last answer at each node of a program. Each line comes with the id of its request.
-pub(super) fn answers(session: &dyn Session) -> Vec<(OperationId, String)> {
-    let timeline = session.timeline();
-    let answers = Answers::of(timeline);
-    let members = timeline.names.roster.iter().enumerate();
+pub(super) fn answers(session: &Session) -> Vec<(OperationId, String)> {
+    let session = session;
+    let answers = Answers::of(session);
+    let members = session.names.roster.iter().enumerate();
     members
         .filter_map(|(index, member)| {
-            let (id, text) = timeline.last_answer(NodeId::at(index))?;
+            let (id, text) = session.last_answer(NodeId::at(index))?;
             // An indefinite error leaves its request open, and a later request may be open too.
             let state = if answers.is_answered(NodeId::at(index)) {
                 "is answered"
@@ -54,14 +52,14 @@ pub(super) fn answers(session: &dyn Session) -> Vec<(OperationId, String)> {
 }
 
 /// Formats a message: `n1->n2 RV: term 1, last entry (0,0)`.
-fn line(session: &dyn Session, frame: &Frame, flight: &FlightFrame) -> String {
+fn line(session: &Session, frame: &Frame, flight: &FlightFrame) -> String {
     let name = |node: NodeId| &frame.nodes[node.index()].name;
     let code = session.meta().messages[usize::from(flight.kind)].code;
     format!("{}->{} {code}: {}", name(flight.from), name(flight.to), flight.summary)
 }
 
 /// Lists up to 12 of the messages in flight, in one line.
-pub(super) fn in_flight(session: &dyn Session) -> String {
+pub(super) fn in_flight(session: &Session) -> String {
     let frame = bare_frame(session);
     let named = |flight| line(session, &frame, flight).split(':').next().unwrap_or_default().to_owned();
     let text: Vec<_> = frame.flights.iter().take(12).map(named).collect();
@@ -77,13 +75,13 @@ pub(super) fn in_flight(session: &dyn Session) -> String {
 /// Returns the output of a `show` line.
 ///
 /// `nodes` are those that the line names.
-pub(super) fn show(session: &mut dyn Session, shown: &Shown, nodes: &[NodeId]) -> String {
+pub(super) fn show(session: &mut Session, shown: &Shown, nodes: &[NodeId]) -> String {
     let mut frame = session.frame(&Lens { log_entries_max: 64, log_from: Some(1), panels: true });
     for node in nodes {
         if matches!(shown, Shown::Nodes(_)) {
-            session.timeline_mut().inspect(&mut frame.nodes[node.index()]);
+            session.inspect(&mut frame.nodes[node.index()]);
         }
-        frame.nodes[node.index()].view.panels.extend(session.timeline().answer_panel(*node));
+        frame.nodes[node.index()].view.panels.extend(session.answer_panel(*node));
     }
     let nodes = nodes.iter().map(|node| &frame.nodes[node.index()]);
     let is_program = session.meta().is_program();
@@ -103,8 +101,8 @@ pub(super) fn show(session: &mut dyn Session, shown: &Shown, nodes: &[NodeId]) -
 }
 
 /// Formats the number of messages that were sent after step `since`, and below it the number of each kind.
-fn sent(session: &dyn Session, since: u64) -> String {
-    let (meta, counts) = (session.meta(), session.timeline().sent_since(since));
+fn sent(session: &Session, since: u64) -> String {
+    let (meta, counts) = (session.meta(), session.sent_since(since));
     let mut text = format!("messages sent since step {since}: {}\n", counts.iter().sum::<u64>());
     for (kind, count) in meta.messages.iter().zip(counts).filter(|(_, count)| *count > 0) {
         text += &format!("  {}: {count}\n", meta.shown_name(kind.name));
@@ -113,9 +111,9 @@ fn sent(session: &dyn Session, since: u64) -> String {
 }
 
 /// Formats each figure's title, with its description and its conclusion indented below.
-fn figures(session: &mut dyn Session) -> String {
+fn figures(session: &mut Session) -> String {
     let mut text = String::new();
-    for figure in session.timeline_mut().figures() {
+    for figure in session.figures() {
         text += &format!("{}\n", figure.title);
         for line in figure.describe().iter().chain([&figure.conclusion]).filter(|line| !line.is_empty()) {
             text += &format!("  {line}\n");
@@ -147,11 +145,11 @@ pub(super) fn role_text(role: &str, status: Status) -> String {
 
 /// Replaces each node's name in a text by the name that `call` has given it. `name_owners` holds, for each name, the node that
 /// has it.
-pub(super) fn renamed(session: &dyn Session, name_owners: &[NodeId], text: &str) -> String {
+pub(super) fn renamed(session: &Session, name_owners: &[NodeId], text: &str) -> String {
     if name_owners.is_empty() {
         return text.into();
     }
-    let roster = &session.timeline().names.roster;
+    let roster = &session.names.roster;
     let pieces = text.split_inclusive(|letter: char| !letter.is_ascii_alphanumeric());
     pieces
         .flat_map(|piece| {
@@ -216,17 +214,15 @@ fn lines(title: &str, text: Vec<String>) -> String {
 }
 
 /// Formats a line for each property that is violated, not guaranteed or undecided, for each anomaly, and for unanswered requests.
-fn findings(session: &dyn Session) -> String {
+fn findings(session: &Session) -> String {
     let findings = session.findings();
     let mut lines = vec![];
     for property in &findings.properties {
         let id = property.id;
         lines.extend(match (property.caveat(), &property.failure) {
-            (None, None) => match session.timeline().why_undecided(property) {
+            (None, None) => match session.why_undecided(property) {
                 Some(why) => Some(format!("{id} is undecided: {why}")),
-                None => {
-                    session.timeline().any_world().pending_goal(id).map(|state| format!("{id} goal: {state}"))
-                }
+                None => session.any_world().pending_goal(id).map(|state| format!("{id} goal: {state}")),
             },
             (None, Some(failure)) => Some(format!("{id} is broken: {}", failure.text)),
             (Some(caveat), None) => Some(format!("{id} is not guaranteed here: {caveat}")),
@@ -238,8 +234,8 @@ fn findings(session: &dyn Session) -> String {
     for anomaly in &findings.anomalies {
         lines.push(format!("anomaly, {}: {}. {}", anomaly.spec.title(), anomaly.first, anomaly.note));
     }
-    let unanswered = session.timeline().describe_unanswered();
-    lines.extend(unanswered.map(|text| format!("{}: {text}", Timeline::UNANSWERED)));
+    let unanswered = session.describe_unanswered();
+    lines.extend(unanswered.map(|text| format!("{}: {text}", Session::UNANSWERED)));
     if findings.properties.iter().all(|property| property.failure.is_none()) {
         lines.push(if lines.is_empty() { "all properties hold" } else { "no property has failed" }.into());
     }

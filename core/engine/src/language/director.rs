@@ -9,7 +9,7 @@ use crate::view::{FlightFrame, Frame, Lens};
 /// Drives a session from Rust, for a run that needs loops. Except for [`Director::play`], its methods panic with an explanation
 /// if the run cannot do what they ask.
 pub struct Director<'a> {
-    session: &'a mut dyn Session,
+    session: &'a mut Session,
 }
 
 /// Maximum number of steps in one wait.
@@ -17,7 +17,7 @@ const WAIT_STEPS_MAX: u64 = 200_000;
 
 impl<'a> Director<'a> {
     /// Wraps a session at its current step.
-    pub fn new(session: &'a mut dyn Session) -> Self {
+    pub fn new(session: &'a mut Session) -> Self {
         Self { session }
     }
 
@@ -35,7 +35,7 @@ impl<'a> Director<'a> {
     }
 
     /// Returns the session.
-    pub fn session(&mut self) -> &mut dyn Session {
+    pub fn session(&mut self) -> &mut Session {
         self.session
     }
 

@@ -107,7 +107,7 @@ impl Messages {
             Which::On { from, to, kinds, saying } => {
                 let [from, to] = resolver.all([from, to])?;
                 let with_original_names = resolver
-                    .timeline
+                    .session
                     .map(|own| own.names.with_original_names(saying))
                     .filter(|own| own != saying);
                 let fits = |(slot, flight): &(u32, &Flight)| {

@@ -97,13 +97,13 @@ impl std::error::Error for ScriptError {}
 ///
 /// # Errors
 /// A line is invalid, a command is refused, or a condition does not come true within [`WAIT_STEPS_MAX`] steps.
-pub fn play_on(session: &mut dyn Session, text: &str) -> Result<Option<u64>, ScriptError> {
+pub fn play_on(session: &mut Session, text: &str) -> Result<Option<u64>, ScriptError> {
     play_within(session, text, WAIT_STEPS_MAX)
 }
 
 /// Like [`play_on`], but a wait fails after `wait_steps_max` steps.
 pub fn play_within(
-    session: &mut dyn Session,
+    session: &mut Session,
     text: &str,
     wait_steps_max: u64,
 ) -> Result<Option<u64>, ScriptError> {
@@ -117,7 +117,7 @@ pub fn play_within(
 /// Like [`play_on`], but substitutes nodes and values: the name of node `i` refers to `name_owners[i]`, and operation arguments are
 /// mapped through `value_of`. Error messages use the names as written in `text`.
 pub fn play_renamed(
-    session: &mut dyn Session,
+    session: &mut Session,
     text: &str,
     name_owners: &[NodeId],
     value_of: &dyn Fn(&ArgSpec, u64) -> u64,
@@ -142,7 +142,7 @@ pub fn play_renamed(
 ///
 /// # Errors
 /// The text is too large or looks binary, or the run takes more than [`STEPS_MAX`] steps.
-pub fn play_what_fits(session: &mut dyn Session, text: &str) -> Result<u64, ScriptError> {
+pub fn play_what_fits(session: &mut Session, text: &str) -> Result<u64, ScriptError> {
     let mut parser = Parser::new(session.meta(), Cast::new(session));
     let mut player = Player::new(session);
     let mut left_out = 0;
@@ -168,7 +168,7 @@ pub fn play_what_fits(session: &mut dyn Session, text: &str) -> Result<u64, Scri
 /// # Errors
 /// The condition is invalid, or it names an anomaly that the protocol does not have.
 pub fn first_at_which(
-    session: &mut dyn Session,
+    session: &mut Session,
     condition: &str,
     since: u64,
 ) -> Result<Option<u64>, ScriptError> {

@@ -7,7 +7,7 @@ use crate::base::id::NodeId;
 use crate::base::story_names;
 use crate::run::open::OpenError;
 use crate::run::recipe::Recipe;
-use crate::run::timeline::Timeline;
+use crate::run::session::Session;
 use crate::spec::value::{Fit, fit};
 
 /// Maximum length of a story name.
@@ -18,17 +18,17 @@ const KEYWORDS: &str = "protocol with set seed name reseed then quietly an any a
                         there it its or to from via in on off for between before after while within without saying has have";
 
 /// Gives a run the names in its recipe. The name of a node that does not exist under the recipe's parameters is dropped.
-pub(crate) fn named(mut timeline: Timeline, recipe: &Recipe) -> Result<Timeline, OpenError> {
+pub(crate) fn named(mut session: Session, recipe: &Recipe) -> Result<Session, OpenError> {
     for (original, name) in recipe.params.iter().filter_map(|(param, _)| story_names::parse(param)) {
-        let mut cast = Cast::new(&timeline);
+        let mut cast = Cast::new(&session);
         if let Some(node) = cast.node_with_original_name(original) {
             cast.add_name(node, name).map_err(|why| OpenError::Unexplorable { why })?;
         } else if is_label(original) {
             cast.add_label(original, name).map_err(|why| OpenError::Unexplorable { why })?;
         }
-        timeline.names = cast.story;
+        session.names = cast.story;
     }
-    Ok(timeline)
+    Ok(session)
 }
 
 /// Returns whether a word can be a label of a system's story, such as `flight`. The digit in a node's name tells the two apart.

@@ -8,8 +8,7 @@ use crate::base::id::NodeId;
 use crate::base::link::LATENCY_MAX_US;
 use crate::base::time::Time;
 use crate::run::session::{Forecast, Session};
-use crate::spec::operation::AT;
-use crate::spec::operation_details::DetailedOperation;
+use crate::spec::operation::{AT, OperationSpec};
 use std::fmt;
 
 /// Maximum clock drift that the kernel applies, in parts per million.
@@ -32,7 +31,7 @@ impl fmt::Display for Note {
 }
 
 /// Returns a note if a command, applied now, will do less than it says.
-pub(super) fn before_command(session: &dyn Session, command: &Command) -> Option<String> {
+pub(super) fn before_command(session: &Session, command: &Command) -> Option<String> {
     match command {
         Command::Wait { by_us } => {
             let passes_us = session.next_at()?.since(session.now());
@@ -68,7 +67,7 @@ Some(answer) => format!("the request is answered with an error: {answer}"),
 None => format!("the operation was refused: {why}"),
 }),
             Forecast::Acts | Forecast::Waits(_) => {
-                session.timeline().misfit(command).map(|why| format!("the operation does not fit the parameters: {why}"))
+                session.misfit(command).map(|why| format!("the operation does not fit the parameters: {why}"))
             }
         },
         _ => None,
@@ -76,17 +75,17 @@ None => format!("the operation was refused: {why}"),
 }
 
 /// Returns a note if an operation lacks an argument that matters, or names a node that the run does not have.
-pub(super) fn on_arguments(session: &dyn Session, spec: DetailedOperation, args: &[Arg]) -> Option<String> {
-    let roster = session.timeline().any_world().roster();
+pub(super) fn on_arguments(session: &Session, spec: &'static OperationSpec, args: &[Arg]) -> Option<String> {
+    let roster = session.any_world().roster();
     let names: Vec<&str> = roster.iter().map(|member| member.name.as_str()).collect();
-    for (arg, given) in spec.detailed_args().zip(args) {
+    for (arg, given) in spec.args.iter().zip(args) {
         if let Arg::Value(value) = given
             && arg.naming(&names).is_some_and(|members| !members.contains(value))
         {
             return Some(format!("this run has no {}", arg.show(*value)));
         }
     }
-    let missing = spec.detailed_args().skip(args.len()).find(|arg| arg.id != AT && arg.max > 0)?;
+    let missing = spec.args.iter().skip(args.len()).find(|arg| arg.id != AT && arg.max > 0)?;
     Some(format!("“{}” is not given, so it is {}", missing.id, missing.show(missing.default)))
 }
 
@@ -106,7 +105,7 @@ pub(super) fn after_running(began: Time, until: Time, now: Time, stop: Stop) -> 
 }
 
 /// Returns a note that names the node used where a line selects several and one is needed.
-pub(super) fn on_first_of(session: &dyn Session, group: &[NodeId]) -> Option<String> {
+pub(super) fn on_first_of(session: &Session, group: &[NodeId]) -> Option<String> {
     let [first, _, ..] = group else { return None };
     Some(format!("one node is needed here, so {} stands for these {}", session.name(*first), group.len()))
 }

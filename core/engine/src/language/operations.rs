@@ -9,7 +9,7 @@ use crate::base::renamed_labels::released_names;
 use crate::base::suggest::did_you_mean;
 use crate::base::time::S;
 use crate::spec::operation::{AT, ArgSpec, OperationSpec, PRESUMED_LEADER};
-use crate::spec::operation_details::{DetailedArg, DetailedOperation, DetailedOperations, third_person};
+use crate::spec::verb::third_person;
 
 /// Synonyms for operations, each with the operation's id without a final `s`. The protocol's own names take precedence.
 const SYNONYMS: [(&str, &str); 12] = [
@@ -35,8 +35,8 @@ pub(super) fn preposition(arg: &ArgSpec) -> &'static str {
 }
 
 /// Returns the verb of an operation, such as `puts`.
-pub(super) fn verb(spec: DetailedOperation) -> String {
-    match spec.details.verb {
+pub(super) fn verb(spec: &'static OperationSpec) -> String {
+    match spec.verb {
         Some(verb) => third_person(verb),
         // The id is in the third person already, or is an abbreviation such as `cas`.
         None if spec.id.ends_with('s') && !spec.id.ends_with("ss") => spec.id.into(),
@@ -53,10 +53,10 @@ pub fn is_reserved_verb(phrase: &str) -> bool {
 }
 
 /// Parses the longest verb that a program has declared, and returns the index of its operation.
-fn declared_verb(specs: DetailedOperations, words: &mut Words<'_>) -> Option<usize> {
+fn declared_verb(specs: &'static [OperationSpec], words: &mut Words<'_>) -> Option<usize> {
     let mut forms = vec![];
     for (index, spec) in specs.iter().enumerate() {
-        if let Some(verb) = spec.details.verb {
+        if let Some(verb) = spec.verb {
             forms.extend([(index, verb.to_owned()), (index, third_person(verb))]);
         }
     }
@@ -115,7 +115,7 @@ fn takes_verb(words: &mut Words<'_>, phrase: &str) -> bool {
 /// Parses the arguments in order. Naming an argument leaves the skipped ones at their defaults.
 pub(super) fn args(
     cast: &Cast,
-    spec: DetailedOperation,
+    spec: &'static OperationSpec,
     words: &mut Words<'_>,
 ) -> Result<Vec<Arg>, ParseError> {
     let mut args = vec![];
@@ -132,7 +132,7 @@ pub(super) fn args(
         let named = left.iter().position(|arg| words.takes(preposition(arg)) || words.takes(arg.id));
         let skipped = left.iter().take(named.unwrap_or(0));
         args.extend(skipped.map(|arg| Arg::Value(arg.default)));
-        let Some(next) = spec.detailed_args().nth(args.len()) else {
+        let Some(next) = spec.args.iter().nth(args.len()) else {
             let names: Vec<_> = spec.args.iter().map(preposition).collect();
             let takes = if names.is_empty() { "no arguments".into() } else { names.join(", ") };
             let hint = format!(": “{}” takes {takes}", verb(spec));
@@ -153,7 +153,7 @@ pub(super) fn args(
     Ok(args)
 }
 
-fn arg(cast: &Cast, arg: DetailedArg, words: &mut Words<'_>) -> Result<Arg, ParseError> {
+fn arg(cast: &Cast, arg: &'static ArgSpec, words: &mut Words<'_>) -> Result<Arg, ParseError> {
     if let Some(value) = arg.read(PRESUMED_LEADER).filter(|_| words.takes(PRESUMED_LEADER)) {
         return Ok(Arg::Value(value));
     }

@@ -370,7 +370,7 @@ impl Parser {
             return Ok(Statement::Invoke {
                 selector,
                 operation: at as u8,
-                args: args(&self.cast, self.cast.operations.at(at as u8), words)?,
+                args: args(&self.cast, &self.cast.operations[at], words)?,
             });
         }
         if let Some((_, verb)) = NODE_EVENTS.iter().find(|(phrases, _)| words.takes_any(phrases)) {

@@ -19,11 +19,11 @@ use crate::view::Status;
 const SETTLE_MAX: usize = 1_000;
 
 /// A callback that observes the session while a script plays.
-pub type Watch<'a> = dyn FnMut(&dyn Session) + 'a;
+pub type Watch<'a> = dyn FnMut(&Session) + 'a;
 
 /// A session and the state of the script that is playing on it.
 pub(crate) struct Player<'a> {
-    pub(crate) session: &'a mut dyn Session,
+    pub(crate) session: &'a mut Session,
     pub(crate) aliases: Aliases,
     pub(crate) opens_at: Option<u64>,
     /// Number of steps after which a wait fails.
@@ -44,7 +44,7 @@ pub(crate) struct Player<'a> {
 pub(super) type Done = Result<(), ParseError>;
 
 impl<'a> Player<'a> {
-    pub(crate) fn new(session: &'a mut dyn Session) -> Self {
+    pub(crate) fn new(session: &'a mut Session) -> Self {
         Self {
             session,
             aliases: Aliases::default(),
@@ -208,7 +208,7 @@ impl<'a> Player<'a> {
     }
 
     /// Adds a note to a line, unless it repeats the last one. `text` is called only if notes are collected.
-    pub(super) fn note(&mut self, place: Place, text: impl FnOnce(&dyn Session) -> Option<String>) {
+    pub(super) fn note(&mut self, place: Place, text: impl FnOnce(&Session) -> Option<String>) {
         let Some(notes) = &mut self.notes else { return };
         let Some(text) = text(self.session) else { return };
         let note = Note {
@@ -281,7 +281,7 @@ impl<'a> Player<'a> {
     }
 
     fn invoke(&mut self, place: Place, selector: &Selector, operation: u8, args: &[Arg]) -> Done {
-        let spec = self.session.timeline().detailed_operations().at(operation);
+        let spec = &self.session.meta().operations[usize::from(operation)];
         self.note(place, |session| notes::on_arguments(session, spec, args));
         let resolver = self.resolver();
         let value = |arg: &Arg| match arg {
@@ -355,7 +355,7 @@ impl<'a> Player<'a> {
         };
         let (from, to): (Vec<_>, Vec<_>) = (ends(from)?, ends(to)?);
         self.note(place, |session| {
-            let every = || (0..session.timeline().any_world().roster().len()).map(NodeId::at);
+            let every = || (0..session.any_world().roster().len()).map(NodeId::at);
             let sender = from.first()?.or_else(|| every().find(|node| !to.contains(&Some(*node))))?;
             let receiver = to.first()?.or_else(|| every().find(|node| *node != sender))?;
             let reset = setting.resets(session.link(sender, receiver)).join(", ");
@@ -393,7 +393,7 @@ impl<'a> Player<'a> {
 
     /// Returns the oldest message in flight, and the status of its receiver.
     fn oldest_message(&self) -> Option<(MessageId, Status)> {
-        let kernel = self.session.timeline().any_world().kernel();
+        let kernel = self.session.any_world().kernel();
         let (_, flight) = kernel.flights().min_by_key(|(_, flight)| flight.id)?;
         Some((flight.id, kernel.status(flight.to)))
     }

@@ -7,15 +7,14 @@ use super::{Aliases, ParseError};
 use crate::base::id::NodeId;
 use crate::base::member::{Member, MemberKind};
 use crate::run::any_world::AnyWorld;
-use crate::run::session::Session;
-use crate::run::timeline::{Answers, Timeline};
+use crate::run::session::{Answers, Session};
 use crate::view::{Frame, Lens, MarkKind, NodeView, Rank, Status};
 
 /// The state of a run that selectors are resolved against, and that conditions read.
 pub(super) struct Resolver<'a> {
     pub(super) world: &'a dyn AnyWorld,
     /// The run that has led to `world`; `None` for a state of the model checker.
-    pub(super) timeline: Option<&'a Timeline>,
+    pub(super) session: Option<&'a Session>,
     pub(super) aliases: &'a Aliases,
     pub(super) views: Views,
 }
@@ -29,10 +28,9 @@ struct Shortage<'s> {
 
 impl<'a> Resolver<'a> {
     /// Returns the resolver of a session's current step.
-    pub(super) fn of(session: &'a dyn Session, aliases: &'a Aliases) -> Self {
-        let timeline = session.timeline();
-        let world = timeline.any_world();
-        Self { world, timeline: Some(timeline), aliases, views: Views::new(world) }
+    pub(super) fn of(session: &'a Session, aliases: &'a Aliases) -> Self {
+        let world = session.any_world();
+        Self { world, session: Some(session), aliases, views: Views::new(world) }
     }
 
     pub(super) fn roster(&self) -> &'a [Member] {
@@ -44,13 +42,13 @@ impl<'a> Resolver<'a> {
     }
 
     pub(super) fn name(&self, node: NodeId) -> &'a str {
-        &self.timeline.map_or(self.roster(), |timeline| &timeline.names.roster)[node.index()].name
+        &self.session.map_or(self.roster(), |session| &session.names.roster)[node.index()].name
     }
 
     /// Returns `text` with story names in place of original names.
     pub(super) fn with_story_names(&self, text: String) -> String {
-        match self.timeline {
-            Some(timeline) => timeline.with_story_names(text),
+        match self.session {
+            Some(session) => session.with_story_names(text),
             None => text,
         }
     }
@@ -65,7 +63,7 @@ impl<'a> Resolver<'a> {
     }
 
     pub(super) fn answers(&self) -> Option<&Answers> {
-        self.timeline.map(|timeline| self.views.answers(timeline))
+        self.session.map(|session| self.views.answers(session))
     }
 
     /// Returns whether a node has a role now. `leader` matches any leading node, whatever the protocol calls the role.
@@ -89,7 +87,7 @@ impl<'a> Resolver<'a> {
             self.roster()[node.index()].kind == MemberKind::Server && self.plays(*node, "leader")
         };
         let leading: Vec<NodeId> = self.nodes().filter(leads).collect();
-        let marks = self.timeline.filter(|_| leading.len() > 1).map_or(&[][..], Session::marks);
+        let marks = self.session.filter(|_| leading.len() > 1).map_or(&[][..], Session::marks);
         let elected = marks
             .iter()
             .rev()
@@ -241,6 +239,6 @@ pub(super) fn singular(word: &str) -> Option<String> {
 }
 
 /// Returns the current frame with [`Lens::BARE`], which is enough for roles and statuses.
-pub(super) fn bare_frame(session: &dyn Session) -> Frame {
+pub(super) fn bare_frame(session: &Session) -> Frame {
     session.frame(&Lens::BARE)
 }

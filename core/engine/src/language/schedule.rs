@@ -5,7 +5,7 @@ use super::parse::{Parser, Read};
 use super::statement::{Arg, Statement};
 use super::words::{Place, Words, is_among, quoted};
 use crate::run::meta::Meta;
-use crate::spec::operation_details::{DetailedOperation, DetailedOperations};
+use crate::spec::operation::OperationSpec;
 use crate::spec::param::ParamSpec;
 
 /// The verbs that a system must declare, each with its number of arguments.
@@ -18,11 +18,10 @@ const CLOSING: [char; 2] = [')', ']'];
 const SEPARATORS: &str = ",;->→<{}⟨⟩";
 
 /// Returns the indices of a system's operations read, write, commit and abort, or `None` if the system accepts no schedules.
-pub fn schedule_operations(all: DetailedOperations) -> Option<[u8; 4]> {
+pub fn schedule_operations(all: &'static [OperationSpec]) -> Option<[u8; 4]> {
     let mut operations = [0; 4];
     for (operation, (verb, count)) in operations.iter_mut().zip(VERBS) {
-        *operation =
-            all.iter().find(|spec| spec.details.verb == Some(verb) && spec.args.len() == count)?.index;
+        *operation = all.iter().position(|spec| spec.verb == Some(verb) && spec.args.len() == count)? as u8;
     }
     Some(operations)
 }
@@ -33,7 +32,7 @@ pub fn clients_param(meta: &Meta) -> Option<&ParamSpec> {
 }
 
 /// Returns whether a line is a schedule with a name, such as `S = r1(x) c1`, which begins like the setting of a parameter.
-pub(crate) fn is_named_schedule(operations: DetailedOperations, words: &mut Words<'_>) -> bool {
+pub(crate) fn is_named_schedule(operations: &'static [OperationSpec], words: &mut Words<'_>) -> bool {
     let text = words.look_ahead(|words| {
         words.takes_any(&["schedule", "schedule:"]);
         words.take_until(&[])
@@ -171,7 +170,7 @@ impl Parser {
             let client = self.client_of(transaction).map_err(|text| place.error(text))?;
             let selector = self.actor(&mut Words::new(&client, place.line)?)?;
             let operation = operations[verb];
-            let spec = self.cast.operations.at(operation);
+            let spec = &self.cast.operations[usize::from(operation)];
             let mut args = self.bracketed_args(spec, place, &mut cursor, &mut note)?;
             if ended.contains(&transaction) {
                 note = Some(format!(
@@ -207,7 +206,7 @@ impl Parser {
     /// Parses the arguments of the operation that begins at `start`. Sets `note` if the system spells the key in another case.
     fn bracketed_args(
         &self,
-        spec: DetailedOperation,
+        spec: &'static OperationSpec,
         start: Place,
         cursor: &mut Cursor<'_>,
         note: &mut Option<String>,

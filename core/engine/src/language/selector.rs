@@ -10,14 +10,14 @@ use crate::base::suggest::{folded, nearest};
 use crate::run::meta::Meta;
 use crate::run::session::Session;
 use crate::run::vocabulary::Vocabulary;
-use crate::spec::operation_details::{DetailedOperation, DetailedOperations};
+use crate::spec::operation::OperationSpec;
 use crate::view::AnomalySpec;
 use std::sync::Arc;
 
 /// The members of a run, and the names that its script has given so far.
 pub(crate) struct Cast {
     pub(super) meta: &'static Meta,
-    pub(super) operations: DetailedOperations,
+    pub(super) operations: &'static [OperationSpec],
     pub(super) members: Arc<[Member]>,
     pub(crate) story: StoryNames,
     pub(super) called: Vec<String>,
@@ -134,17 +134,17 @@ const SIMILAR_ROLES: [&[&str]; 2] = [
 ];
 
 impl Cast {
-    pub(crate) fn new(session: &dyn Session) -> Self {
+    pub(crate) fn new(session: &Session) -> Self {
         Self {
             meta: session.meta(),
-            operations: session.timeline().detailed_operations(),
-            members: session.timeline().any_world().shared_roster(),
-            story: session.timeline().names.clone(),
+            operations: session.meta().operations,
+            members: session.any_world().shared_roster(),
+            story: session.names.clone(),
             anomalies: session.anomaly_specs(),
             vocabulary: session.vocabulary(),
             called: vec![],
             goals: session.goals().iter().map(|goal| goal.id).collect(),
-            properties: session.timeline().any_world().properties().into_iter().map(|(id, _)| id).collect(),
+            properties: session.any_world().properties().into_iter().map(|(id, _)| id).collect(),
         }
     }
 
@@ -204,7 +204,7 @@ impl Cast {
 
     /// Returns whether a word is a node's name, a whole number, or a word that an operation takes.
     pub(super) fn is_value(&self, word: &str) -> bool {
-        let mut args = self.operations.iter().flat_map(DetailedOperation::detailed_args);
+        let mut args = self.operations.iter().flat_map(|spec| spec.args);
         self.node(word).is_some() || word.parse::<u64>().is_ok() || args.any(|arg| arg.read(word).is_some())
     }
 

@@ -2,7 +2,7 @@
 
 use crate::base::id::NodeId;
 use crate::run::any_world::AnyWorld;
-use crate::run::timeline::{Answers, Timeline};
+use crate::run::session::{Answers, Session};
 use crate::view::{Lens, NodeView, Rank};
 use std::cell::OnceCell;
 
@@ -38,8 +38,8 @@ impl Views {
         &self.details[node.index()].get_or_init(build).1
     }
 
-    pub(super) fn answers(&self, timeline: &Timeline) -> &Answers {
-        self.answers.get_or_init(|| Answers::of(timeline))
+    pub(super) fn answers(&self, session: &Session) -> &Answers {
+        self.answers.get_or_init(|| Answers::of(session))
     }
 
     /// Drops what the step that a world has just taken can have changed. The flags say what changes only at the node that acts.

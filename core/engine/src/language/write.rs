@@ -13,18 +13,19 @@ use crate::run::meta::Origin;
 use crate::run::open::OpenError;
 use crate::run::recipe::Recipe;
 use crate::run::session::Session;
-use crate::spec::operation_details::{DetailedOperation, third_person};
+use crate::spec::operation::OperationSpec;
 use crate::spec::param::node_numbers;
+use crate::spec::verb::third_person;
 use crate::view::Lens;
 
 /// Writes a recipe as a whole run text. `session` is the same run at step 0, without commands.
 pub(crate) fn write_recipe(
-    mut session: Box<dyn Session>,
+    mut session: Session,
     recipe: &Recipe,
     opens_at: u64,
 ) -> Result<String, OpenError> {
     let begins = session.recipe();
-    let mut writer = Writer::new(&*session);
+    let mut writer = Writer::new(&session);
     writer.line(&format!("protocol {}", begins.protocol));
     let params = session.meta().params.iter().filter_map(|spec| {
         let (id, value) = begins.params.iter().find(|(id, _)| id == spec.id)?;
@@ -50,38 +51,35 @@ pub(crate) fn write_recipe(
     let mut opens_at = Some(opens_at).filter(|step| *step > 0 && *step <= recipe.length);
     for (at, (step, command)) in recipe.commands.iter().enumerate() {
         if let Some(opens_at) = opens_at.take_if(|opens_at| *opens_at <= *step) {
-            writer.run_to(&mut *session, opens_at);
+            writer.run_to(&mut session, opens_at);
             writer.line("open here");
         }
-        writer.run_to(&mut *session, *step);
-        let line = writer.command(&*session, command);
+        writer.run_to(&mut session, *step);
+        let line = writer.command(&session, command);
         writer.line(&line);
-        repeat(&mut *session, at, command)?;
+        repeat(&mut session, at, command)?;
     }
     if let Some(opens_at) = opens_at {
-        writer.run_to(&mut *session, opens_at);
+        writer.run_to(&mut session, opens_at);
         writer.line("open here");
     }
-    writer.run_to(&mut *session, recipe.length);
+    writer.run_to(&mut session, recipe.length);
     Ok(writer.text)
 }
 
 /// Writes each command of a recipe with its time, which makes waits redundant. `session` is the same run at step 0, without commands.
-pub(crate) fn write_timed_commands(
-    mut session: Box<dyn Session>,
-    recipe: &Recipe,
-) -> Result<String, OpenError> {
-    let mut writer = Writer::new(&*session);
+pub(crate) fn write_timed_commands(mut session: Session, recipe: &Recipe) -> Result<String, OpenError> {
+    let mut writer = Writer::new(&session);
     for (at, (step, command)) in recipe.commands.iter().enumerate() {
         while session.present() < *step && session.step() {}
         if !matches!(command, Command::Wait { .. }) {
             let now = time_text(session.now().us());
-            if let Some(leader) = Resolver::of(&*session, &Aliases::default()).leader() {
+            if let Some(leader) = Resolver::of(&session, &Aliases::default()).leader() {
                 writer.line(&format!("at {now} call the leader {}", writer.cast.name(leader)));
             }
-            writer.line(&format!("at {now} {}", writer.command(&*session, command)));
+            writer.line(&format!("at {now} {}", writer.command(&session, command)));
         }
-        repeat(&mut *session, at, command)?;
+        repeat(&mut session, at, command)?;
     }
     while session.present() < recipe.length && session.step() {}
     writer.line(&format!("until at most {}", time_text(session.now().us())));
@@ -89,14 +87,14 @@ pub(crate) fn write_timed_commands(
 }
 
 /// Applies the command at index `at` of a recipe.
-fn repeat(session: &mut dyn Session, at: usize, command: &Command) -> Result<(), OpenError> {
+fn repeat(session: &mut Session, at: usize, command: &Command) -> Result<(), OpenError> {
     let step = session.present();
     let done = session.command(command.clone());
     done.map_err(|refusal| OpenError::Command { position: at + 1, step, why: refusal.to_string() })
 }
 
 /// Returns whether `run` with a duration would do nothing but wait.
-fn is_idle_for(session: &dyn Session, duration_us: u64) -> bool {
+fn is_idle_for(session: &Session, duration_us: u64) -> bool {
     let is_idle = session.next_at().is_none_or(|next| next.since(session.now()) > duration_us);
     is_idle && duration_us > 0 && !session.frame(&Lens::BARE).manual
 }
@@ -107,7 +105,7 @@ struct Writer {
 }
 
 impl Writer {
-    fn new(session: &dyn Session) -> Self {
+    fn new(session: &Session) -> Self {
         Self { cast: Cast::new(session), text: String::new() }
     }
 
@@ -117,7 +115,7 @@ impl Writer {
     }
 
     /// Runs to a step and writes an `until` line. It gives the time, which is easier to read, unless that is ambiguous.
-    fn run_to(&mut self, session: &mut dyn Session, step: u64) {
+    fn run_to(&mut self, session: &mut Session, step: u64) {
         if session.present() >= step {
             return;
         }
@@ -136,7 +134,7 @@ impl Writer {
         if names.is_empty() { "nobody".into() } else { names.join(", ") }
     }
 
-    fn command(&self, session: &dyn Session, command: &Command) -> String {
+    fn command(&self, session: &Session, command: &Command) -> String {
         let name = |node: &NodeId| self.cast.name(*node);
         match command {
             Command::Deliver(id) => format!("deliver {}", self.message(session, *id)),
@@ -203,7 +201,7 @@ impl Writer {
             Command::Manual(true) => "by hand".into(),
             Command::Manual(false) => "by itself".into(),
             Command::Operate { node, operation, args } => {
-                let spec = self.cast.operations.get(*operation);
+                let spec = self.cast.operations.get(usize::from(*operation));
                 spec.map(|spec| format!("{} {}", name(node), operation_text(spec, args))).unwrap_or_default()
             }
             Command::Answer { node, answers } => {
@@ -222,7 +220,7 @@ impl Writer {
     }
 
     /// Formats a message in flight by its link and kind, with an ordinal if it is not the oldest such message.
-    fn message(&self, session: &dyn Session, id: MessageId) -> String {
+    fn message(&self, session: &Session, id: MessageId) -> String {
         let frame = bare_frame(session);
         let Some(flight) = frame.flights.iter().find(|flight| flight.id == id) else {
             return format!("message {}", id.0);
@@ -239,11 +237,11 @@ impl Writer {
 }
 
 /// Formats an operation with its arguments: `puts x 3 via n2`.
-pub fn operation_text(spec: DetailedOperation, args: &[u64]) -> String {
-    if let Some(phrase) = spec.declared_phrase(args).filter(|_| spec.details.verb.is_some()) {
+pub fn operation_text(spec: &'static OperationSpec, args: &[u64]) -> String {
+    if let Some(phrase) = spec.declared_phrase(args).filter(|_| spec.verb.is_some()) {
         return third_person(&phrase);
     }
-    let args = spec.detailed_args().zip(args).map(|(arg, value)| {
+    let args = spec.args.iter().zip(args).map(|(arg, value)| {
         let name = preposition(&arg);
         // Other argument names would not read as a sentence.
         let name = if ["via", "to", "by"].contains(&name) { format!("{name} ") } else { String::new() };

@@ -16,9 +16,35 @@ pub struct Assumption<P: Protocol> {
     /// Describes how a step violates it. Called at step 0, to check the parameters, and after each step until it returns
     /// `Some`.
     pub violated: Detector<P>,
+    /// Returns whether the assumption applies with the run's parameters. If not, the displayed guarantees omit it, and `violated` must
+    /// never report anything.
+    pub applies: fn(&P) -> bool,
+    /// Whether the assumption is part of the system's fault model, to which every search keeps by default.
+    ///
+    /// Set it to `false` if the system is meant to run under faults that violate the assumption, and only some guarantees depend on it.
+    /// Then only a search for a run in which such a guarantee `is broken` keeps to the assumption.
+    pub is_of_fault_model: bool,
+    /// Whether only the user's settings or operations can violate the assumption, such as R + W > N, even if that is detected at a later
+    /// step. Searches do not exclude runs that violate it.
+    pub is_of_settings: bool,
+    /// Whether the assumption names the algorithm that its properties are about. With another algorithm their failure is expected, so the
+    /// search for counterexamples does not report it.
+    pub is_of_algorithm: bool,
 }
 
 impl<P: Protocol> Assumption<P> {
+    /// The defaults of the optional fields: an assumption about faults that always applies. Set the first four fields.
+    pub const DEFAULT: Self = Self {
+        id: "",
+        text: "",
+        properties: &[],
+        violated: |_| None,
+        applies: |_| true,
+        is_of_fault_model: true,
+        is_of_settings: false,
+        is_of_algorithm: false,
+    };
+
     /// No disk loses a write that it has confirmed. A wiped or restored disk violates this, and so does the crash of a node whose
     /// disk forgets. A disk that hangs confirms nothing, so it does not.
     pub const fn durable_disks(properties: &'static [&'static str]) -> Self {
@@ -36,6 +62,7 @@ impl<P: Protocol> Assumption<P> {
                 };
                 Some(format!("the disk of {} {what}", step.say(node)))
             },
+            ..Self::DEFAULT
         }
     }
 
@@ -46,6 +73,7 @@ impl<P: Protocol> Assumption<P> {
             text: "no timer fires early",
             properties,
             violated: |step| Some(format!("a timer of {} was fired early", step.say(step.early_timer()?))),
+            ..Self::DEFAULT
         }
     }
 }

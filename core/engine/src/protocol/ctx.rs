@@ -8,6 +8,7 @@ use crate::base::time::LocalTime;
 use crate::kernel::Kernel;
 use crate::kernel::trace::{MilestoneKind, Why};
 use crate::spec::citation::Citation;
+use crate::spec::message::Message as _;
 use crate::spec::rule::{Rule, Values, Wording};
 use crate::view::{GuardView, MarkKind, Weight};
 use std::hash::Hash;
@@ -71,7 +72,7 @@ impl<P: Protocol> Ctx<'_, P> {
     }
 
     fn transmit(&mut self, to: NodeId, msg: P::Msg, late_us: u64, is_forged: bool) {
-        let kind = self.protocol.kind(&msg);
+        let kind = msg.kind();
         let flight = self.kernel.send(self.me, to, kind, late_us);
         if is_forged {
             self.kernel.mark_forged(&flight);
@@ -164,7 +165,7 @@ impl<P: Protocol> Ctx<'_, P> {
         self.kernel.scheduled_count()
     }
 
-    /// Marks this step as notable, so that the timeline shows it.
+    /// Marks this step as notable, so that the session shows it.
     pub fn mark(&mut self, kind: MarkKind) {
         self.mark_of(kind, 0);
     }

@@ -92,7 +92,7 @@ impl<P: Protocol> Nodes<P> {
     }
 
     /// Returns the period without faults in which the last step lies. It is `None` during a fault, in the model checker, and
-    /// unless the protocol sets [`Protocol::SEES_RECOVERY`].
+    /// unless the protocol is a program.
     #[doc(hidden)]
     pub fn recovery(&self) -> Option<Recovery> {
         self.recovery
@@ -129,14 +129,14 @@ impl<P: Protocol> Nodes<P> {
         self.clocks.extend(clocks);
     }
 
-    /// Returns a node's clock minus true time, in microseconds; 0 unless the protocol sets [`Protocol::SEES_CLOCKS`]. This
+    /// Returns a node's clock minus true time, in microseconds; 0 unless the protocol sets [`Checks::sees_clocks`](crate::protocol::Checks::sees_clocks). This
     /// is for properties and views: no node knows its own error.
     pub fn clock_error_us(&self, id: NodeId) -> i64 {
         self.clocks.get(id.index()).map_or(0, |(error_us, _)| *error_us)
     }
 
     /// Returns the microseconds that a node's clock still has to gain by slewing, or to lose if negative; 0 unless the
-    /// protocol sets [`Protocol::SEES_CLOCKS`].
+    /// protocol sets [`Checks::sees_clocks`](crate::protocol::Checks::sees_clocks).
     pub fn slew_left_us(&self, id: NodeId) -> i64 {
         self.clocks.get(id.index()).map_or(0, |(_, left_us)| *left_us)
     }

@@ -118,9 +118,9 @@ pub trait Playing<S> {
 ///         }
 ///     }
 /// }
-/// # use playground_core::{recipe::Recipe, session::Session, timeline::Timeline};
+/// # use playground_core::{recipe::Recipe, session::Session, timeline::Session};
 /// # fn main() {
-/// #     let mut run = Timeline::open::<Weather>(&Recipe::new("weather")).unwrap();
+/// #     let mut run = Session::open::<Weather>(&Recipe::new("weather")).unwrap();
 /// #     while run.step() {}
 /// #     let roles: Vec<_> = run.frame(&Lens::default()).nodes.iter().map(|node| node.view.role).collect();
 /// #     assert_eq!(roles, ["sensor", "reader that knows", "reader that knows"]);

@@ -11,7 +11,7 @@ use std::sync::Arc;
 /// The state of a node: running, or crashed with its disk.
 type NodeState<P> = Cell<<P as Protocol>::State, <P as Protocol>::Durable>;
 
-/// A run at its current step, with the last [`Protocol::figure_steps`] steps before it.
+/// A run at its current step, with the last `Views::figure_steps` steps before it.
 ///
 /// It depends only on the recipe and the step, not on how the step was reached.
 #[non_exhaustive]
@@ -34,7 +34,7 @@ pub struct Past<'a, P: Protocol> {
     pub messages: Vec<PastMessage<P::Msg>>,
     /// The fired rule that the narration gives as the main reason for the current step, with its values.
     pub reason: Option<Why>,
-    /// The request, round or operation that the current step concerns, as returned by [`Protocol::subject`].
+    /// The request, round or operation that the current step concerns, as returned by `Views::subject`.
     pub subject: StepSubject,
     /// The verdicts and anomalies up to the current step.
     pub findings: &'a Findings,
@@ -107,7 +107,7 @@ pub struct PastStep<P: Protocol> {
     pub reasons: Vec<Why>,
     /// The kinds of notable event, such as an election or a fault, that the step is tagged with.
     pub marks: Vec<MarkKind>,
-    /// How far each node's clock is ahead of true time after the step, in microseconds. Empty unless [`Protocol::SEES_CLOCKS`].
+    /// How far each node's clock is ahead of true time after the step, in microseconds. Empty unless [`Checks::sees_clocks`](crate::protocol::Checks::sees_clocks).
     pub clock_errors_us: Vec<i64>,
 }
 

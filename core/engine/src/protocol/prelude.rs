@@ -10,8 +10,8 @@ pub use crate::base::quantity::{Milli, Unit};
 pub use crate::base::time::{LocalTime, MS, S, Time};
 pub use crate::base::value::{Say, Value};
 pub use crate::protocol::{
-    Anomaly, Assumption, Cell, Ctx, Gauge, Goal, Nodes, Observation, Plays, Property, Protocol, Situation,
-    Verdict,
+    Anomaly, Assumption, Cell, Checks, Ctx, Gauge, Goal, Nodes, Observation, Plays, Property, Protocol,
+    Situation, Verdict, Views, Words,
 };
 pub use crate::run::measure::{Disturbances, Evidence, Measure, Theory};
 pub use crate::run::meta::{Meta, Source};

@@ -1,25 +1,41 @@
 //! What the engine asks only of a JavaScript program.
 
+use super::declarations::Declarations;
 use super::{Nodes, Past, Protocol};
 use crate::base::id::{NodeId, OperationId};
+use crate::base::member::Member;
 use crate::base::operation::Operation;
 use crate::history::History;
 use crate::run::coverage::ProgramCoverage;
-use crate::run::measure::{Disturbances, Evidence, Reading};
-use crate::spec::operation_details::OperationDetails;
-use crate::view::{NodeView, PhaseTrack};
+use crate::run::measure::{Disturbances, Evidence};
+use crate::run::vocabulary::OtherModes;
+use crate::spec::action::ProgramWords;
+use crate::view::{MeasureView, NodeView, PhaseTrack};
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 /// The methods that the protocol which runs programs has in addition to those of [`Protocol`].
 pub trait ProgramHooks<P: Protocol> {
+    /// Returns what the program declares for the run's parameters.
+    fn declarations(&self) -> Declarations<P>;
+
+    /// Returns the members with their names, in place of those of [`Protocol::cast`].
+    fn roster(&self) -> Arc<[Member]>;
+
+    /// Returns the strings and identifiers in the program's source.
+    fn source_words(&self) -> ProgramWords;
+
+    /// Returns the checks that the program has only with other parameters.
+    fn other_modes(&self) -> OtherModes;
+
+    /// Returns whether the program has had an error. A search that meets one proves nothing about what its author has meant.
+    fn has_error(&self, ghost: &P::Ghost, nodes: &Nodes<P>) -> bool;
+
     /// Returns whether the initial state depends on the seed. If so, the model checker gives no proof, because it tries only one seed.
     fn starts_randomly(&self) -> bool;
 
     /// Returns whether all links keep order, whatever their profiles. A command can still reorder messages.
     fn has_fifo_links(&self) -> bool;
-
-    /// Returns the details of each operation, in the order of `Meta::operations`.
-    fn operation_details(&self) -> &'static [OperationDetails];
 
     /// Returns a copy of `text` that lasts as long as the program, for a field of a view that borrows for `'static`.
     fn interned(&self, text: &str) -> &'static str;
@@ -30,7 +46,7 @@ pub trait ProgramHooks<P: Protocol> {
     /// Fills in the readings of the measures that the program declares.
     fn complete_measures(
         &self,
-        readings: &mut [Reading],
+        readings: &mut [MeasureView],
         ghost: &P::Ghost,
         nodes: &Nodes<P>,
         evidence: &Evidence<'_>,
@@ -57,7 +73,7 @@ pub trait ProgramHooks<P: Protocol> {
     /// Returns the state of the property `id`, such as “not yet”, if the property is a goal that is not known to be reached.
     fn pending_goal(&self, id: &str, ghost: &P::Ghost, nodes: &Nodes<P>) -> Option<&'static str>;
 
-    /// Returns the tracks of `show.phases`. Unlike [`Protocol::phases`], they are not part of a frame.
+    /// Returns the tracks of `show.phases`. Unlike `Views::phases`, they are not part of a frame.
     fn diagram_phases(&self, nodes: &Nodes<P>) -> Vec<PhaseTrack>;
 
     /// Replaces the raw fields in `view` with the program's own panels for `node`. Returns whether the fields were replaced.

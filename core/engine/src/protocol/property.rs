@@ -70,7 +70,7 @@ pub type Verdict = Result<(), String>;
 ///         nodes.up().any(|(_, node)| node.completed > 0)
 ///     }
 /// }
-/// assert_eq!((properties::PROPERTIES[0].id, properties::GOALS[0].within_us), ("counted-once", 2_000_000));
+/// assert_eq!((properties::PROPERTIES[0].id, properties::CHECKS.goals[0].within_us), ("counted-once", 2_000_000));
 /// ```
 ///
 /// | syntax | meaning |
@@ -79,6 +79,7 @@ pub type Verdict = Result<(), String>;
 /// | `"counted-once"` | a stable name, which twins and tests use |
 /// | `= "No rally …"` | the property in prose, with its source |
 /// | `counted_once;` | its [`Check`](crate::protocol::Check), called after each step with the protocol, the ghost, all nodes and the node that acted |
+/// | `#[unprovable]` before the id | the check reads time, or a past that the model checker does not keep, so the checker proves nothing about it |
 /// | `goal … within 2 * S` | a [`Goal`](crate::protocol::Goal) instead, and how long it may take after everything has healed |
 ///
 /// The declaration can instead supply a template for the violation's description:
@@ -91,12 +92,12 @@ pub type Verdict = Result<(), String>;
 /// The function then returns `None` if the property holds, and otherwise `Some` with one value per name: `()`, a single
 /// value or a tuple. `{me}` is the node that just acted.
 ///
-/// The macro defines the constants `PROPERTIES` and `GOALS`, for use in the [`Protocol`] implementation.
+/// The macro defines the constants `PROPERTIES` and `CHECKS`, for use in the [`Protocol`] implementation.
 #[macro_export]
 macro_rules! properties {
     (
         $protocol:ty;
-        $($id:literal = $text:literal, $check:expr $(, $broken:literal ($($value:ident),*))?;)*
+        $($(#[$flag:ident])? $id:literal = $text:literal, $check:expr $(, $broken:literal ($($value:ident),*))?;)*
         $(goal $goal:literal = $wanted:literal, within $within_us:expr, $is_reached:expr;)*
     ) => {
         /// The properties, checked after every step.
@@ -106,15 +107,19 @@ macro_rules! properties {
             check: $crate::properties!(@check $check $(, $broken $($value)*)?),
         }),*];
 
-        /// The goals: each must be reached once faults have ended.
-        #[allow(dead_code, reason = "not every protocol has a goal")]
-        pub(super) const GOALS: &[$crate::protocol::Goal<$protocol>] = &[$($crate::protocol::Goal {
-            id: $goal,
-            text: $wanted,
-            within_us: $within_us,
-            is_reached: $is_reached,
-        }),*];
+        /// The goals and the unprovable properties, as the base of the protocol's `Checks`.
+        pub(super) const CHECKS: $crate::protocol::Checks<$protocol> = $crate::protocol::Checks {
+            goals: &[$($crate::protocol::Goal {
+                id: $goal,
+                text: $wanted,
+                within_us: $within_us,
+                is_reached: $is_reached,
+            }),*],
+            unprovable: &[$($($crate::properties!(@$flag $id),)?)*],
+            ..$crate::protocol::Checks::DEFAULT
+        };
     };
+    (@unprovable $id:literal) => { $id };
     (@check $check:expr) => { $check };
     (@check $find:expr, $broken:literal $($value:ident)*) => {
         |protocol, ghost, nodes, actor| {

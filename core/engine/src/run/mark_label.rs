@@ -1,7 +1,7 @@
 //! The shapes and names that programs give to their key events.
 //!
 //! A label is only drawn. The mark keeps its [`Mark::kind`], which conditions, stops and searches read, and refers to the label
-//! by its [`Mark::number`], which is the label's fingerprint. Each timeline keeps the labels of its own marks.
+//! by its [`Mark::number`], which is the label's fingerprint. Each session keeps the labels of its own marks.
 
 use super::meta::Meta;
 use crate::view::{Mark, MarkKind};

@@ -3,8 +3,10 @@
 use super::advice::Advice;
 use super::measure::Measure;
 use super::slider::Slider;
+use super::tour::Tour;
 use crate::base::suggest::identifier_words;
 use crate::history::linearizability::ModelKind;
+use crate::spec::main_action::MainAction;
 use crate::spec::message::MessageKind;
 use crate::spec::operation::OperationSpec;
 use crate::spec::param::{ParamSpec, Twin};
@@ -68,6 +70,18 @@ pub struct Meta {
     pub shared_marks: &'static [MarkKind],
     /// Whether the space-time diagram is the main view. If so, it is drawn large and the stage gets the remaining space.
     pub has_large_lanes: bool,
+    /// A guided run for a user who is new to the protocol.
+    pub tour: Option<&'static Tour>,
+    /// The two to four actions that the page always offers. By default they are the first write and read, a crash and a partition.
+    pub main_actions: &'static [MainAction],
+    /// The parameters of a live cluster that differ from the defaults, for example to leave all requests to the user.
+    pub live_params: &'static [(&'static str, u64)],
+    /// A sentence that suggests what to try with the main actions of a live cluster. May be empty.
+    pub live_suggestion: &'static str,
+    /// Where the simulation differs from its sources or from real systems: one or two sentences each, shown on the page.
+    pub simplifications: &'static [&'static str],
+    /// Terms under which the catalogue's search finds the system: textbook terms, abbreviations, and products that use it.
+    pub keywords: &'static [&'static str],
 }
 
 /// The forms of a technical term, and its definition: `("entry|entries", "An entry is one command in the log.")`.
@@ -105,6 +119,12 @@ impl Meta {
             marks: &[],
             shared_marks: &[],
             has_large_lanes: false,
+            tour: None,
+            main_actions: &[],
+            live_params: &[],
+            live_suggestion: "",
+            simplifications: &[],
+            keywords: &[],
         }
     }
 

@@ -1,4 +1,4 @@
-//! A run of any protocol: its recipe, the timeline that replays it, and the session that a front end drives.
+//! A run of any protocol: its recipe, the session that replays it, and the session that a front end drives.
 //!
 //! This layer lies below the `Protocol` trait, because a protocol's tour and sliders are functions of a
 //! [`Session`](crate::session::Session). It sees a protocol only through [`Meta`](crate::protocol::Meta) and the type-erased
@@ -20,6 +20,5 @@ pub(crate) mod scenario;
 pub mod session;
 pub(crate) mod slider;
 pub(crate) mod so_far;
-pub mod timeline;
 pub mod tour;
 pub(crate) mod vocabulary;

@@ -4,7 +4,7 @@ use crate::view::Annotations;
 use crate::view::figure::sets::{MarkedSets, SizeRule};
 use crate::view::figure::{Figure, FigureBody};
 
-/// A part of the picture that means nothing to a newcomer. See `Protocol::TOUR_NOTATION`.
+/// A part of the picture that means nothing to a newcomer. See `Tour::notation`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Notation {

@@ -6,7 +6,7 @@ use std::fmt;
 /// A scenario or run text that has been played to its end.
 pub struct Opened {
     /// The run, with `opens_at` as its current step.
-    pub session: Box<dyn Session>,
+    pub session: Session,
     /// The step to show first.
     pub opens_at: u64,
 }

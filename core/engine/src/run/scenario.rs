@@ -16,12 +16,27 @@ pub struct Scenario {
     pub caption: &'static str,
     /// The outcome, in one sentence shown at the end. Empty if the most important mark says enough.
     pub ends: &'static str,
+    /// The heading under which the author lists the scenario: see [`Entry::group`](crate::entry::Entry::group).
+    pub group: Option<Group>,
     /// Parameters that override the defaults.
     pub params: &'static [(&'static str, u64)],
     /// The seed.
     pub seed: u64,
     /// The run text, without its header.
     pub text: &'static str,
+}
+
+/// A heading under which scenarios are listed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Group {
+    /// The scenarios for a newcomer.
+    Start,
+    /// The scenarios about crashes and partitions.
+    Faults,
+    /// The scenarios that change the members.
+    Membership,
+    /// The scenarios that enable a twin.
+    Variants,
 }
 
 impl Scenario {
@@ -58,12 +73,10 @@ impl Scenario {
 /// | `"g1 hears …"` | the caption: one or two sentences on what to watch for |
 /// | `ends "Nobody is tired."` | optional, after the caption: the outcome, shown at the last step |
 /// | `"open here …"` | the run, in the [run language](crate::script), without its header |
-///
-/// `Protocol::GROUPS` assigns scenarios, by id, to the groups "Start here" and "Membership". A scenario that enables a twin is
-/// listed under "Faulty variants".
+/// | `#[Start]` before the id | optional: the [`Group`](crate::scenario::Group) under which it is listed |
 #[macro_export]
 macro_rules! scenarios {
-    (list $list:ident; $($id:literal = $title:literal, $params:tt $(seed $seed:literal)?, $caption:literal $(ends $ends:literal)?, $text:expr;)*) => {
+    (list $list:ident; $($(#[$group:ident])? $id:literal = $title:literal, $params:tt $(seed $seed:literal)?, $caption:literal $(ends $ends:literal)?, $text:expr;)*) => {
         /// The protocol's scenarios. The first is the default.
         #[allow(unreachable_pub, reason = "scenarios may be a module's own")]
         pub const $list: &[$crate::scenario::Scenario] = &[$($crate::scenario::Scenario {
@@ -71,6 +84,7 @@ macro_rules! scenarios {
             title: $title,
             caption: $caption,
             ends: concat!($($ends)?),
+            group: [$(Some($crate::scenario::Group::$group),)? None][0],
             params: &$params,
             seed: [$($seed,)? 1][0],
             text: $text,
@@ -78,5 +92,5 @@ macro_rules! scenarios {
     };
 }
 
-/// The headings of the scenario groups, in display order.
+/// The heading of each [`Group`], in display order.
 pub const GROUPS: [&str; 4] = ["Start here", "Faults", "Membership", "Faulty variants"];

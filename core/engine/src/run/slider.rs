@@ -23,7 +23,7 @@ pub struct Slider {
     /// The increment between two values.
     pub step: u64,
     /// Returns the current value for a node, or `None` if the run's state matches no value of the slider.
-    pub value: fn(&dyn Session, &NodeFrame) -> Option<u64>,
+    pub value: fn(&Session, &NodeFrame) -> Option<u64>,
     /// Returns the command that sets a value.
-    pub command: fn(&dyn Session, &NodeFrame, u64) -> Command,
+    pub command: fn(&Session, &NodeFrame, u64) -> Command,
 }

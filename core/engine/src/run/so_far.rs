@@ -26,7 +26,7 @@ pub struct SoFar<'a> {
     pub(super) levels: &'a [Level],
 }
 
-/// A change of [`Protocol::level`](crate::protocol::Protocol::level).
+/// A change of `Views::level`.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct Level {
     pub(super) step: u64,
@@ -35,7 +35,7 @@ pub(super) struct Level {
 }
 
 impl SoFar<'_> {
-    /// Returns the latest changes of [`Protocol::level`](crate::protocol::Protocol::level) as a step curve over time that ends
+    /// Returns the latest changes of `Views::level` as a step curve over time that ends
     /// now. Early in a very long run the curve is empty, because the oldest changes are discarded.
     pub fn curve(&self, label: &str) -> Curve {
         let shown = &self.levels[self.levels.len().saturating_sub(CURVE_CHANGES_MAX)..];
@@ -47,7 +47,7 @@ impl SoFar<'_> {
         Curve { label: label.into(), is_theory: false, points }
     }
 
-    /// Returns the latest changes of [`Protocol::level`](crate::protocol::Protocol::level) as time spans, one row per label.
+    /// Returns the latest changes of `Views::level` as time spans, one row per label.
     /// `meaning` maps a row index and a level to the text and tint of a span, or to `None` for a gap in that row.
     pub fn spans(
         &self,

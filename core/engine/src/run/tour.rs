@@ -24,6 +24,8 @@ pub struct Tour {
     pub tempo: u64,
     /// The tour steps, in order.
     pub beats: &'static [TourStep],
+    /// The parts of the picture that the tour hides, each until the tour's text has contained the given term.
+    pub notation: &'static [(Notation, &'static str)],
     /// Titles of the charts shown beside the stage. Each is looked up in the overview, then in each node's panels.
     pub charts: &'static [&'static str],
     /// Recovery steps, for a run that the user has taken off course. While the condition of one holds, it is shown and the tour
@@ -34,7 +36,7 @@ pub struct Tour {
 impl Tour {
     /// Creates a tour with these steps and default settings: `Tour { seed: 3, ..Tour::of(STEPS) }`.
     pub const fn of(beats: &'static [TourStep]) -> Self {
-        Self { params: &[], seed: 1, tempo: 60, beats, charts: &[], detours: &[] }
+        Self { params: &[], seed: 1, tempo: 60, beats, notation: &[], charts: &[], detours: &[] }
     }
 
     /// Returns those of the tour's charts that `frame` contains.
@@ -138,7 +140,7 @@ macro_rules! tour_steps {
 /// The state of the run that a tour step's functions can read.
 pub struct TourContext<'a> {
     /// The run.
-    pub session: &'a dyn Session,
+    pub session: &'a Session,
     /// The current frame.
     pub frame: &'a Frame,
     /// The node of each tour step shown so far.
@@ -240,7 +242,7 @@ impl TourProgress {
 
     /// Reconstructs a tour's progress by replaying the run up to its current step, where the session is left. At step 0 the tour
     /// has not begun.
-    pub fn resumed(tour: &'static Tour, session: &mut dyn Session) -> Self {
+    pub fn resumed(tour: &'static Tour, session: &mut Session) -> Self {
         Self::resumed_with(tour, session, |_, _| {})
     }
 
@@ -248,7 +250,7 @@ impl TourProgress {
     /// run after the tour step's commands.
     pub fn resumed_with(
         tour: &'static Tour,
-        session: &mut dyn Session,
+        session: &mut Session,
         mut on_step: impl FnMut(&Self, u64),
     ) -> Self {
         let mut progress = Self::new(tour);
@@ -267,14 +269,14 @@ impl TourProgress {
         progress
     }
 
-    fn context<'a>(&'a self, session: &'a dyn Session, frame: &'a Frame) -> TourContext<'a> {
+    fn context<'a>(&'a self, session: &'a Session, frame: &'a Frame) -> TourContext<'a> {
         TourContext { session, frame, told: &self.told }
     }
 
     /// Moves to the next tour step if it is due, and returns the commands that the step issues.
     ///
     /// A recovery step whose condition holds takes precedence, and issues no commands. Returns `None` if no step begins.
-    pub fn advance(&mut self, session: &dyn Session, frame: &Frame) -> Option<Vec<Command>> {
+    pub fn advance(&mut self, session: &Session, frame: &Frame) -> Option<Vec<Command>> {
         let next = self.tour.beats.get(self.told.len())?;
         let context = self.context(session, frame);
         let recovery =
@@ -318,17 +320,12 @@ impl TourProgress {
         fill(text, &["who", "old"], &names.map(Option::unwrap_or_default))
     }
 
-    /// Removes from the pictures each of `notation` whose term no tour step so far has contained.
+    /// Removes from the pictures each part of the tour's notation whose term no tour step so far has contained.
     ///
     /// The figures also lose their conclusions, unless those report harm, because a tour has its own sentence.
-    pub fn simplify(
-        &self,
-        notation: &[(Notation, &str)],
-        figures: &mut Vec<Figure>,
-        annotations: &mut Annotations,
-    ) {
+    pub fn simplify(&self, figures: &mut Vec<Figure>, annotations: &mut Annotations) {
         figures.iter_mut().filter(|figure| !figure.is_harmful).for_each(|figure| figure.conclusion.clear());
-        for (part, term) in notation {
+        for (part, term) in self.tour.notation {
             if !self.tour.beats[..self.told.len()].iter().any(|step| step.says.contains(term)) {
                 part.hide(term, figures, annotations);
             }
@@ -336,7 +333,7 @@ impl TourProgress {
     }
 
     /// Returns the commands of the current step's button; none if the step asks nothing of the user.
-    pub fn take_turn(&self, session: &dyn Session, frame: &Frame) -> Vec<Command> {
+    pub fn take_turn(&self, session: &Session, frame: &Frame) -> Vec<Command> {
         let turn = self.step().and_then(|step| step.turn.as_ref());
         turn.map_or(vec![], |turn| (turn.does)(&self.context(session, frame)))
     }

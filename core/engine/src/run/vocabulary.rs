@@ -5,19 +5,17 @@ use crate::spec::action::{ActionSpec, ProgramWords};
 use crate::spec::value::{Reads, ValueSpec};
 use crate::view::{AnomalyKind, AnomalySpec, MarkKind};
 
-/// A protocol's declarations for conditions and searches. Each field is the constant of that name in `Protocol`.
+/// A protocol's declarations for conditions and searches. They come from its `Words` and its `Checks`.
 #[derive(Debug, Clone)]
 pub struct Vocabulary {
     /// The labelled values; empty if the protocol declares none.
     pub values: &'static [ValueSpec],
     /// The named situations.
     pub situations: Vec<SituationSpec>,
-    /// The ids of the operations that change a setting.
-    pub settings: &'static [&'static str],
     /// What roles depend on.
     pub role_reads: Reads,
     /// The ids of the assumptions that name an algorithm.
-    pub algorithm_assumptions: &'static [&'static str],
+    pub algorithm_assumptions: Vec<&'static str>,
     pub(crate) has_leader: bool,
     pub(crate) unused_marks: &'static [MarkKind],
     #[doc(hidden)]
@@ -25,7 +23,7 @@ pub struct Vocabulary {
     pub(crate) program: ProgramWords,
     pub(crate) nouns: &'static [(&'static str, &'static str)],
     pub(crate) condition_caveat: Option<&'static str>,
-    pub(crate) state_anomalies: &'static [AnomalyKind],
+    pub(crate) state_anomalies: Vec<AnomalyKind>,
     pub(crate) unprovable_properties: &'static [&'static str],
     #[doc(hidden)]
     pub other_modes: OtherModes,

@@ -96,8 +96,8 @@ pub const fn spaced<const LENGTH: usize>(name: &str) -> [u8; LENGTH] {
 
 /// Message content with a type of its own, because handlers pass it on whole or several messages carry it.
 ///
-/// Override these methods to display it, or override [`Protocol::summary`](crate::protocol::Protocol::summary) and
-/// [`Protocol::fields`](crate::protocol::Protocol::fields).
+/// Override these methods to display it, or override `Views::message_summary` and
+/// `Views::message_fields`.
 pub trait Payload {
     /// Returns a one-line summary. `roster` supplies the names of nodes.
     fn summary(&self, roster: &[Member]) -> String {

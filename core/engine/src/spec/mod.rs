@@ -7,7 +7,7 @@ pub(crate) mod load;
 pub(crate) mod main_action;
 pub(crate) mod message;
 pub(crate) mod operation;
-pub(crate) mod operation_details;
 pub(crate) mod param;
 pub mod rule;
 pub(crate) mod value;
+pub(crate) mod verb;

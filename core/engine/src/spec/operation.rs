@@ -4,7 +4,7 @@ use crate::base::choice::Choice;
 use crate::base::member::MemberKind;
 
 /// The declaration of an operation that the user can invoke on a node.
-#[derive(Debug)]
+#[derive(Debug, Clone, Copy)]
 pub struct OperationSpec {
     /// Stable name: `put`.
     pub id: &'static str,
@@ -16,6 +16,14 @@ pub struct OperationSpec {
     pub kind: OperationKind,
     /// The operation's arguments. Add new ones only at the end: arguments missing from a link take their defaults.
     pub args: &'static [ArgSpec],
+    /// The verb in its base form, such as `look up`; `None` if the id is the verb.
+    pub verb: Option<&'static str>,
+    /// Whether the operation changes a setting of the system. A search uses it only on request.
+    pub is_setting: bool,
+    /// Whether random tests leave the operation out. A search uses it only on request.
+    pub is_manual: bool,
+    /// Whether a program has declared the operation, rather than its workload.
+    pub is_custom: bool,
 }
 
 /// Whether an operation writes, reads or controls the system.
@@ -60,7 +68,7 @@ pub const fn operation_named(operations: &[OperationSpec], id: &str) -> u8 {
 /// node; the others are member names. A front end can therefore offer the operation on the named member.
 pub const AT: &str = "at";
 
-/// The released word with which [`AT`] leaves the choice to a client. Catalogues list it, and run texts may use it.
+/// The word with which [`AT`] leaves the choice to a client. Catalogues list it, and run texts may use it.
 pub(crate) const WHO_LEADS: &str = "who leads";
 /// How [`WHO_LEADS`] is shown and written.
 pub(crate) const PRESUMED_LEADER: &str = "the presumed leader";
@@ -69,10 +77,43 @@ pub(crate) const PRESUMED_LEADER: &str = "the presumed leader";
 pub const TO: &str = "to";
 
 impl OperationSpec {
+    /// The defaults of the optional fields. Set the first five fields.
+    pub const DEFAULT: Self = Self {
+        id: "",
+        title: "",
+        on: MemberKind::Client,
+        kind: OperationKind::Write,
+        args: &[],
+        verb: None,
+        is_setting: false,
+        is_manual: false,
+        is_custom: false,
+    };
+
+    /// Formats an invocation in the program's words, such as `look up key 54`. Returns `None` if the program declares none.
+    pub fn declared_phrase(&self, args: &[u64]) -> Option<String> {
+        let has_words = self.args.iter().any(|arg| !arg.declared_words.is_empty());
+        let mut phrase = self.verb.or(has_words.then_some(self.id))?.to_owned();
+        for (arg, value) in self.args.iter().zip(args) {
+            let is_numeric_key = arg.id == "key" && arg.words.is_empty();
+            if is_numeric_key || ["to", "by", "from"].contains(&arg.id) {
+                phrase.extend([" ", arg.id]);
+            }
+            phrase.extend([" ", arg.show(*value).as_str()]);
+        }
+        Some(phrase)
+    }
+
     /// Sets the kind.
     #[must_use]
     pub const fn of_kind(self, kind: OperationKind) -> Self {
         Self { kind, ..self }
+    }
+
+    /// Marks the operation as one that changes a setting.
+    #[must_use]
+    pub const fn setting(self) -> Self {
+        Self { is_setting: true, ..self }
     }
 
     /// Returns whether this is a read or a write: a request for the service that the system provides.
@@ -99,7 +140,7 @@ impl OperationSpec {
 }
 
 /// An argument of an operation: a whole number, perhaps shown as a word.
-#[derive(Debug)]
+#[derive(Debug, Clone, Copy)]
 pub struct ArgSpec {
     /// Stable name: `key`.
     pub id: &'static str,
@@ -112,6 +153,8 @@ pub struct ArgSpec {
     pub words: &'static [&'static str],
     /// The value of the first word: 0, or greater than `max` if the argument accepts both numbers and words.
     pub words_from: u64,
+    /// The words that a program shows in place of `words`. Run texts accept both. Empty if there are none.
+    pub declared_words: &'static [&'static str],
 }
 
 impl ArgSpec {
@@ -127,7 +170,7 @@ impl ArgSpec {
 
     /// Creates an argument whose values have names, starting with the name of 0.
     pub const fn named(id: &'static str, max: u64, default: u64, words: &'static [&'static str]) -> Self {
-        Self { id, max, default, words, words_from: 0 }
+        Self { id, max, default, words, words_from: 0, declared_words: &[] }
     }
 
     /// Returns whether a form shows a text field, because the argument accepts numbers and not only words.
@@ -146,7 +189,8 @@ impl ArgSpec {
         let text = if text.eq_ignore_ascii_case(PRESUMED_LEADER) { WHO_LEADS } else { text };
         let mut words = (self.words_from..).zip(self.words);
         let named = words.find(|(_, word)| word.eq_ignore_ascii_case(text));
-        named.map_or_else(|| text.parse().ok(), |(value, _)| Some(value))
+        let declared = || self.declared_words.iter().position(|word| word.eq_ignore_ascii_case(text));
+        named.map(|(value, _)| value).or_else(|| text.parse().ok()).or_else(|| Some(declared()? as u64))
     }
 
     /// Returns whether `value` is allowed.
@@ -166,7 +210,7 @@ impl ArgSpec {
 
     /// Describes the allowed values: `value from 0 to 999`, `key x`.
     fn wanted(&self) -> String {
-        let (least, most) = (self.show(0), self.show(self.max));
+        let (least, most) = (self.show_plain(0), self.show_plain(self.max));
         if self.max == 0 {
             format!("{} {least}", self.id)
         } else {
@@ -174,8 +218,14 @@ impl ArgSpec {
         }
     }
 
-    /// Formats a value as its name, or as a number if it has none.
+    /// Formats a value as the word that a program has declared for it, or else like [`ArgSpec::show_plain`].
     pub fn show(&self, value: u64) -> String {
+        let declared = usize::try_from(value).ok().and_then(|at| self.declared_words.get(at));
+        declared.map_or_else(|| self.show_plain(value), |word| (*word).into())
+    }
+
+    /// Formats a value as its name, or as a number if it has none.
+    pub fn show_plain(&self, value: u64) -> String {
         match self.word_for(value) {
             Some(WHO_LEADS) => PRESUMED_LEADER.into(),
             Some(word) => word.into(),

@@ -146,14 +146,11 @@ pub const SLOW: OperationSpec = at_servers("slow", "Slow down, seconds:", &[SECO
 /// The operation that makes the server answer with errors. See [`SLOW`] for its order.
 pub const BREAK: OperationSpec = at_servers("fail", "Return errors, seconds:", &[SECONDS]);
 /// The operation that toggles load shedding. See [`SLOW`] for its order.
-pub const SHED: OperationSpec = at_servers("shed", "Toggle load shedding", &[]);
+pub const SHED: OperationSpec = at_servers("shed", "Toggle load shedding", &[]).setting();
 /// Returns the operation that tells clients to use a [`Defence`]. See [`SLOW`] for its order.
 pub const fn advise(defence: &'static [ArgSpec]) -> OperationSpec {
-    at_servers("advise", "Clients use", defence)
+    at_servers("advise", "Clients use", defence).setting()
 }
-
-/// The ids of the operations that change a setting. Slowing the server or making it fail is a fault.
-pub const SETTINGS: &[&str] = &[SHED.id, advise(&[]).id];
 
 /// Warns that the clients' timeout is no longer than the service time plus the shortest round trip.
 pub const TOO_IMPATIENT: Advice = Advice {
@@ -396,7 +393,7 @@ impl BusyServer {
     }
 }
 
-/// Returns a chart of recent load and capacity, for [`Protocol::overview`]. Both are zero for a crashed server.
+/// Returns a chart of recent load and capacity, for `Views::overview`. Both are zero for a crashed server.
 pub fn load_chart<P: Busy>(state: Option<&P::State>, can: &Capacity) -> Panel {
     match state.and_then(P::server) {
         Some(server) => server.chart(can),
@@ -404,7 +401,7 @@ pub fn load_chart<P: Busy>(state: Option<&P::State>, can: &Capacity) -> Panel {
     }
 }
 
-/// Returns the gauges of the server's load, for [`Protocol::GAUGES`].
+/// Returns the gauges of the server's load, for `Views::gauges`.
 pub const fn gauges<P: Busy>() -> [Gauge<P>; 3] {
     [
         Gauge {

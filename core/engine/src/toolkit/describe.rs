@@ -7,7 +7,14 @@ use crate::spec::operation::{AT, ArgSpec, OperationKind, OperationSpec, WHO_LEAD
 
 /// Declares a client operation that may change state.
 pub const fn operation(id: &'static str, title: &'static str, args: &'static [ArgSpec]) -> OperationSpec {
-    OperationSpec { id, title, on: MemberKind::Client, kind: OperationKind::Write, args }
+    OperationSpec {
+        id,
+        title,
+        on: MemberKind::Client,
+        kind: OperationKind::Write,
+        args,
+        ..OperationSpec::DEFAULT
+    }
 }
 
 /// Declares a read-only client operation.
@@ -17,7 +24,14 @@ pub const fn question(id: &'static str, title: &'static str, args: &'static [Arg
 
 /// Declares an administrative operation on a server.
 pub const fn at_servers(id: &'static str, title: &'static str, args: &'static [ArgSpec]) -> OperationSpec {
-    OperationSpec { id, title, on: MemberKind::Server, kind: OperationKind::Steer, args }
+    OperationSpec {
+        id,
+        title,
+        on: MemberKind::Server,
+        kind: OperationKind::Steer,
+        args,
+        ..OperationSpec::DEFAULT
+    }
 }
 
 /// Declares an argument that selects a register.

@@ -5,7 +5,7 @@ use crate::base::id::NodeId;
 use crate::base::quantity::{Milli, Unit};
 use crate::base::time::{LocalTime, MS};
 use crate::kernel::trace::MilestoneKind;
-use crate::run::measure::{Evidence, Exact, Measure};
+use crate::run::measure::{Evidence, Measure, ratio};
 use crate::spec::message::kind_named;
 use crate::view::{Axis, Curve, Kept, Panel, SeriesView};
 use std::hash::{Hash, Hasher};
@@ -195,12 +195,8 @@ fn passed(run: &Evidence<'_>, kind: MilestoneKind) -> u64 {
 }
 
 fn success_share(run: &Evidence<'_>) -> Option<f64> {
-    Exact::ratio(passed(run, MilestoneKind::Decided), passed(run, MilestoneKind::Proposed))
+    ratio(passed(run, MilestoneKind::Decided), passed(run, MilestoneKind::Proposed))
 }
-
-/// Full-precision functions for those [`MEASURES`] that need more than three decimal places.
-#[doc(hidden)]
-pub const EXACT_MEASURES: &[Exact] = &[Exact::Value("success-share", success_share)];
 
 /// The measures of load. Clients must record each request as a proposed milestone, and its answer as a decided one.
 pub const MEASURES: &[Measure] = &[
@@ -210,10 +206,7 @@ pub const MEASURES: &[Measure] = &[
         unit: Unit::Count,
         text: "Request messages sent per original request. It is 1 if nothing was retried.",
         value: |run| {
-            Milli::ratio(
-                run.sent_of(&[kind_named(MESSAGES, "request")]),
-                passed(run, MilestoneKind::Proposed),
-            )
+            ratio(run.sent_of(&[kind_named(MESSAGES, "request")]), passed(run, MilestoneKind::Proposed))
         },
         theory: None,
     },
@@ -222,14 +215,14 @@ pub const MEASURES: &[Measure] = &[
         title: "Success rate",
         unit: Unit::Share,
         text: "The share of requests that were answered before their client gave up. A pending request counts as unanswered.",
-        value: |run| success_share(run).map(Milli::floor),
+        value: success_share,
         theory: None,
     },
     time("request-latency-p50", "Latency, median", |run| run.request_latency(50)),
     time("request-latency-p95", "Latency, 95th percentile", |run| run.request_latency(95)),
 ];
 
-const fn time(id: &'static str, title: &'static str, value: fn(&Evidence<'_>) -> Option<Milli>) -> Measure {
+const fn time(id: &'static str, title: &'static str, value: fn(&Evidence<'_>) -> Option<f64>) -> Measure {
     const TEXT: &str = "The time from a client's first attempt to the answer. A request that is unanswered after 500 ms counts until its client's next success.";
     Measure { id, title, unit: Unit::Micros, text: TEXT, value, theory: None }
 }

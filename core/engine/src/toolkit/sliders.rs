@@ -78,8 +78,8 @@ const fn us(ms: u64) -> u32 {
 }
 
 /// Returns the nodes of another kind than `id`. They are its peers if servers talk only to clients.
-fn others(session: &dyn Session, id: NodeId) -> impl Iterator<Item = NodeId> {
-    let roster = session.timeline().any_world().roster();
+fn others(session: &Session, id: NodeId) -> impl Iterator<Item = NodeId> {
+    let roster = session.any_world().roster();
     let kind = roster[id.index()].kind;
     (0..roster.len()).map(NodeId::at).filter(move |other| roster[other.index()].kind != kind)
 }

@@ -14,7 +14,7 @@ pub struct NodeAt<'a, P: Protocol> {
     pub cell: &'a Cell<P::State, P::Durable>,
     /// Whether the node is running, paused or crashed.
     pub status: Status,
-    /// The reading of the node's local clock if the protocol sets [`Protocol::SEES_CLOCKS`]; otherwise the global simulated time.
+    /// The reading of the node's local clock if the protocol sets [`Checks::sees_clocks`](crate::protocol::Checks::sees_clocks); otherwise the global simulated time.
     pub clock: LocalTime,
     /// A bit for each node whose link to this one is cut.
     cut_senders: u64,

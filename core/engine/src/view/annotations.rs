@@ -1,4 +1,4 @@
-//! What the topology and the phase strip say about one step. See `Protocol::annotate`.
+//! What the topology and the phase strip say about one step. See `Views::annotate`.
 
 use super::{Answer, Frame, NodeFrame, PhaseTrack, QuorumView, Rank, StepSubject, Threshold, Tone};
 use crate::base::id::{MessageId, NodeId};
@@ -30,7 +30,7 @@ pub struct Annotations {
     pub cards: Vec<NodeCard>,
     /// A label for each of the frame's messages, in the same order. Empty if `cards` is empty.
     pub message_labels: Vec<String>,
-    /// The result of `Protocol::message_look` for each message in `message_labels`.
+    /// The result of `Views::message_look` for each message in `message_labels`.
     pub message_looks: Vec<Option<MessageLook>>,
     /// The message that the step delivered or lost.
     pub step_message: Option<StepMessage>,
@@ -57,7 +57,7 @@ impl Annotations {
     /// Returns a mutable reference to the labels of `node`.
     ///
     /// # Panics
-    /// If `cards` has no element for `node`. In `Protocol::annotate`, it has one for every node.
+    /// If `cards` has no element for `node`. In `Views::annotate`, it has one for every node.
     pub fn card(&mut self, node: NodeId) -> &mut NodeCard {
         &mut self.cards[node.index()]
     }
@@ -276,7 +276,7 @@ pub struct StepMessage {
     pub kind: u8,
     /// The message's name, and its value if that is short: `write 25`.
     pub label: String,
-    /// The result of `Protocol::message_look`.
+    /// The result of `Views::message_look`.
     pub look: Option<MessageLook>,
     /// Whether a Byzantine sender sent this message in place of the correct one.
     pub is_forged: bool,

@@ -149,7 +149,7 @@ pub enum GraphForm {
     Tree,
     /// A circle, with the vertices in order.
     Ring,
-    /// A request and its reply between two timelines: the first and last vertices on the upper line, the other two on the
+    /// A request and its reply between two sessions: the first and last vertices on the upper line, the other two on the
     /// lower. Each vertex has its detail beside it.
     Exchange,
 }

@@ -25,7 +25,7 @@ pub struct Example {
     pub data: Option<String>,
 }
 
-/// What a system declares about a violation or an anomaly, in addition to the text. Returned by `Protocol::example`.
+/// What a system declares about a violation or an anomaly, in addition to the text. Returned by `Views::example`.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 #[non_exhaustive]
 pub struct ExampleDetails {

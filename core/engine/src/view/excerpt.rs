@@ -54,7 +54,7 @@ pub struct ExcerptMessage {
     pub summary: String,
     /// The message's name, and its value if that is short: `write 25`.
     pub label: String,
-    /// The result of `Protocol::message_look`.
+    /// The result of `Views::message_look`.
     pub look: Option<MessageLook>,
     /// The step that sent it; for a duplicate the step that sent the original, if that is in the excerpt. 0 for the start.
     pub sent_step: u64,

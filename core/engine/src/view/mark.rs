@@ -18,7 +18,7 @@ pub struct Mark {
     pub number: u64,
 }
 
-/// Why a step is notable. The timeline shows marked steps, and `next mark` stops at them.
+/// Why a step is notable. The session shows marked steps, and `next mark` stops at them.
 ///
 /// A handler sets a mark with `ctx.mark(MarkKind::Decided)`. A protocol can give a kind its own [names](MarkWords):
 /// `marks: &[(MarkKind::Decided, ["chosen", "slot chosen", "slots chosen"])]`. The run language then accepts that name too:
@@ -39,7 +39,7 @@ pub enum MarkKind {
     Fault,
     /// A property was broken.
     Violation,
-    /// A turning-point rule fired in a step that has no other mark. Set by the timeline.
+    /// A turning-point rule fired in a step that has no other mark. Set by the session.
     Turn,
 }
 

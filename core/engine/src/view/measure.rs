@@ -1,10 +1,10 @@
 //! Measures of a run.
 
 use super::Curve;
-use crate::base::quantity::{Milli, Unit};
+use crate::base::quantity::Unit;
 
 /// The measures of a run up to its current step.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
+#[derive(Debug, Clone, PartialEq, Default)]
 pub struct Measures {
     /// The protocol's own measures, followed by those common to all protocols.
     pub values: Vec<MeasureView>,
@@ -12,8 +12,8 @@ pub struct Measures {
     pub sent: Vec<u64>,
 }
 
-/// A measure with its value.
-#[derive(Debug, Clone, PartialEq, Eq)]
+/// A measure with its value. Numbers have three decimals, or four significant digits if they are below 0.1.
+#[derive(Debug, Clone, PartialEq)]
 pub struct MeasureView {
     /// Stable name.
     pub id: &'static str,
@@ -24,11 +24,25 @@ pub struct MeasureView {
     /// One sentence that defines what is measured.
     pub text: &'static str,
     /// The measured value; `None` while there is nothing to measure.
-    pub value: Option<Milli>,
+    pub value: Option<f64>,
     /// The theoretical formula as the source writes it; empty if the source has none.
     pub formula: &'static str,
     /// The value of the formula for the run's parameters.
-    pub theory: Option<Milli>,
+    pub theory: Option<f64>,
+    /// The names of the disturbances in the run.
+    pub(crate) disturbances: Vec<&'static str>,
+}
+
+impl MeasureView {
+    /// Returns a sentence that says what the formula does not cover; `None` if there is a prediction, or no formula.
+    pub fn why_no_theory(&self) -> Option<String> {
+        (self.theory.is_none() && !self.formula.is_empty()).then(|| match &self.disturbances[..] {
+            [] => "The formula does not cover these parameters, or the state of the run.".into(),
+            names => {
+                format!("The formula does not cover a run with these parameters and {}.", names.join(" and "))
+            }
+        })
+    }
 }
 
 /// A gauge over simulated time.

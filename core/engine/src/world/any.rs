@@ -8,18 +8,18 @@ use crate::base::id::{MessageId, NodeId};
 use crate::base::member::Member;
 use crate::base::quantity::Milli;
 use crate::kernel::{Flight, Kernel};
+use crate::protocol::declarations::{Declarations, declared};
 use crate::protocol::{Observation, Protocol};
 use crate::run::any_world::{AnyWorld, AssumptionSpec, FigureRecorder, GaugeSpec, Next};
 use crate::run::coverage::ProgramCoverage;
-use crate::run::measure::{Disturbances, Evidence, Exact, Reading};
+use crate::run::measure::{Disturbances, Evidence};
 use crate::run::meta::Meta;
 use crate::run::refusal::Refusal;
 use crate::run::so_far::SoFar;
 use crate::run::vocabulary::Vocabulary;
-use crate::spec::operation_details::OperationDetails;
 use crate::view::{
-    Annotations, AnomalySpec, DiskState, ExampleDetails, ExampleSource, Fact, GoalView, Lens, MessageLook,
-    NodeView, Panel, PhaseTrack,
+    Annotations, AnomalySpec, DiskState, ExampleDetails, ExampleSource, Fact, GoalView, Lens, MeasureView,
+    MessageLook, NodeView, Panel, PhaseTrack,
 };
 use std::any::Any;
 use std::sync::Arc;
@@ -33,7 +33,7 @@ impl<P: Protocol> World<P> {
 
 impl<P: Protocol> AnyWorld for World<P> {
     fn meta(&self) -> &'static Meta {
-        self.protocol.declarations().meta
+        declared(&*self.protocol).meta
     }
 
     fn roster(&self) -> &[Member] {
@@ -86,47 +86,54 @@ impl<P: Protocol> AnyWorld for World<P> {
     }
 
     fn properties(&self) -> Vec<(&'static str, &'static str)> {
-        self.protocol.properties().iter().map(|property| (property.id, property.text)).collect()
+        declared(&*self.protocol).properties.iter().map(|property| (property.id, property.text)).collect()
     }
 
     fn check_property(&self, property: usize, actor: NodeId) -> Result<(), String> {
-        (self.protocol.properties()[property].check)(&self.protocol, &self.ghost, &self.nodes, actor)
+        (declared(&*self.protocol).properties[property].check)(
+            &self.protocol,
+            &self.ghost,
+            &self.nodes,
+            actor,
+        )
     }
 
     fn assumptions(&self) -> Vec<AssumptionSpec> {
-        let all = self.protocol.declarations().assumptions.iter();
+        let all = declared(&*self.protocol).checks.assumptions.iter();
         all.map(|own| AssumptionSpec {
             id: own.id,
             text: own.text,
             properties: own.properties,
-            is_needed: self.protocol.needs_assumption(own.id),
-            is_of_settings: P::SETTING_ASSUMPTIONS.contains(&own.id),
-            is_of_fault_model: self.protocol.is_of_fault_model(own.id),
+            is_needed: (own.applies)(&self.protocol),
+            is_of_settings: own.is_of_settings,
+            is_of_fault_model: own.is_of_fault_model,
         })
         .collect()
     }
 
     fn check_assumption(&self, assumption: usize, command: Option<&Command>) -> Option<String> {
-        (self.protocol.declarations().assumptions[assumption].violated)(&self.observation(command))
+        (declared(&*self.protocol).checks.assumptions[assumption].violated)(&self.observation(command))
     }
 
     fn anomalies(&self) -> Vec<(AnomalySpec, &'static str)> {
-        let declarations = self.protocol.declarations();
-        let mut declared = declarations.anomaly_specs.iter().copied();
-        let all = declarations.anomalies.iter();
-        all.map(|anomaly| (declared.next().unwrap_or(anomaly.kind.into()), anomaly.note)).collect()
+        declared(&*self.protocol)
+            .checks
+            .anomalies
+            .iter()
+            .map(|anomaly| (anomaly.spec(), anomaly.note))
+            .collect()
     }
 
     fn detect_anomaly(&self, anomaly: usize, command: Option<&Command>) -> Option<String> {
-        (self.protocol.declarations().anomalies[anomaly].detect)(&self.observation(command))
+        (declared(&*self.protocol).checks.anomalies[anomaly].detect)(&self.observation(command))
     }
 
     fn example(&self, source: ExampleSource, command: Option<&Command>) -> Option<ExampleDetails> {
-        self.protocol.example(&self.observation(command), source)
+        (P::VIEWS.example)(&self.protocol, &self.observation(command), source)
     }
 
     fn goals(&self) -> Vec<GoalView> {
-        let goals = self.protocol.goals().iter();
+        let goals = P::CHECKS.goals.iter();
         goals
             .map(|goal| GoalView {
                 id: goal.id,
@@ -138,34 +145,44 @@ impl<P: Protocol> AnyWorld for World<P> {
     }
 
     fn vocabulary(&self) -> Vocabulary {
-        let declarations = self.protocol.declarations();
+        let Declarations { checks, words, .. } = declared(&*self.protocol);
+        let hooks = self.protocol.program_hooks();
         Vocabulary {
-            values: declarations.values,
-            situations: declarations.situations.iter().map(|situation| situation.spec).collect(),
-            has_leader: declarations.has_leader,
-            unused_marks: P::UNUSED_MARKS,
-            nouns: P::NOUNS,
-            actions: P::ACTIONS,
-            program: declarations.program,
-            condition_caveat: P::CONDITION_CAVEAT,
-            settings: P::SETTINGS,
-            role_reads: P::ROLE_READS,
-            algorithm_assumptions: P::ALGORITHM_ASSUMPTIONS,
-            state_anomalies: P::STATE_ANOMALIES,
-            other_modes: declarations.other_modes,
-            unprovable_properties: P::UNPROVABLE_PROPERTIES,
+            values: words.values,
+            situations: words.situations.iter().map(|situation| situation.spec).collect(),
+            has_leader: words.has_leader,
+            unused_marks: words.unused_marks,
+            nouns: words.nouns,
+            actions: words.actions,
+            condition_caveat: words.condition_caveat,
+            role_reads: words.role_reads,
+            algorithm_assumptions: checks
+                .assumptions
+                .iter()
+                .filter(|own| own.is_of_algorithm)
+                .map(|own| own.id)
+                .collect(),
+            state_anomalies: checks
+                .anomalies
+                .iter()
+                .filter(|own| own.is_of_state)
+                .map(|own| own.kind)
+                .collect(),
+            unprovable_properties: checks.unprovable,
+            program: hooks.map(|hooks| hooks.source_words()).unwrap_or_default(),
+            other_modes: hooks.map(|hooks| hooks.other_modes()).unwrap_or_default(),
         }
     }
 
     fn is_in_situation(&self, situation: usize) -> bool {
-        self.protocol.declarations().situations[situation]
+        declared(&*self.protocol).words.situations[situation]
             .test
             .is_some_and(|test| test(&self.protocol, &self.ghost, &self.nodes))
     }
 
     fn node_view(&self, node: NodeId, lens: &Lens) -> NodeView {
         let mut view = self.protocol.view(&self.nodes, node, lens);
-        self.protocol.witness(&self.ghost, &mut view);
+        (P::VIEWS.ghost_view)(&self.protocol, &self.ghost, &mut view);
         view
     }
 
@@ -192,11 +209,14 @@ impl<P: Protocol> AnyWorld for World<P> {
     }
 
     fn message_summary(&self, slot: u32) -> String {
-        self.payloads.message(slot).map(|msg| self.protocol.summary(msg, &self.roster)).unwrap_or_default()
+        self.payloads
+            .message(slot)
+            .map(|msg| (P::VIEWS.message_summary)(&self.protocol, msg, &self.roster))
+            .unwrap_or_default()
     }
 
     fn message_look(&self, slot: u32) -> Option<MessageLook> {
-        self.protocol.message_look(self.payloads.message(slot)?)
+        (P::VIEWS.message_look)(&self.protocol, self.payloads.message(slot)?)
     }
 
     fn message_label(&self, slot: u32) -> String {
@@ -208,17 +228,18 @@ impl<P: Protocol> AnyWorld for World<P> {
     }
 
     fn diagram_phases(&self) -> Vec<PhaseTrack> {
-        self.protocol
-            .program_hooks()
-            .map_or_else(|| self.protocol.phases(&self.nodes), |hooks| hooks.diagram_phases(&self.nodes))
+        self.protocol.program_hooks().map_or_else(
+            || (P::VIEWS.phases)(&self.protocol, &self.nodes),
+            |hooks| hooks.diagram_phases(&self.nodes),
+        )
     }
 
     fn phases(&self) -> Vec<PhaseTrack> {
-        self.protocol.phases(&self.nodes)
+        (P::VIEWS.phases)(&self.protocol, &self.nodes)
     }
 
     fn figure_steps(&self) -> u64 {
-        self.protocol.figure_steps().max((self.roster.len() <= Annotations::NODES_MAX).into())
+        (P::VIEWS.figure_steps)(&self.protocol).max((self.roster.len() <= Annotations::NODES_MAX).into())
     }
 
     fn figure_recorder(&self) -> Box<dyn FigureRecorder> {
@@ -226,37 +247,34 @@ impl<P: Protocol> AnyWorld for World<P> {
     }
 
     fn overview(&self, so_far: SoFar<'_>) -> Vec<Panel> {
-        let mut panels = self.protocol.overview(&self.nodes, so_far);
-        panels.extend(self.protocol.witness_run(&self.ghost));
+        let mut panels = (P::VIEWS.overview)(&self.protocol, &self.nodes, so_far);
+        panels.extend((P::VIEWS.ghost_panel)(&self.protocol, &self.ghost));
         panels
     }
 
     fn gauge_specs(&self) -> Vec<GaugeSpec> {
-        P::GAUGES
+        P::VIEWS
+            .gauges
             .iter()
             .map(|gauge| GaugeSpec { id: gauge.id, title: gauge.title, unit: gauge.unit })
             .collect()
     }
 
     fn gauge(&self, gauge: usize, node: NodeId) -> Option<Milli> {
-        (P::GAUGES[gauge].value)(&self.protocol, &self.nodes, node)
+        (P::VIEWS.gauges[gauge].value)(&self.protocol, &self.nodes, node)
     }
 
     fn expected(&self, gauge: &str, after_us: u64) -> Option<Milli> {
-        self.protocol.expected(gauge, after_us)
+        (P::VIEWS.expected_gauge)(&self.protocol, gauge, after_us)
     }
 
     fn theory_applies(&self, id: &str, disturbances: &Disturbances) -> bool {
-        self.protocol.theory_applies(id, disturbances)
-    }
-
-    fn exact_measures(&self) -> &'static [Exact] {
-        P::EXACT_MEASURES
+        (P::VIEWS.theory_applies)(&self.protocol, id, disturbances)
     }
 
     fn complete_measures(
         &self,
-        readings: &mut [Reading],
+        readings: &mut [MeasureView],
         evidence: &Evidence<'_>,
         disturbances: &Disturbances,
     ) {
@@ -266,11 +284,7 @@ impl<P: Protocol> AnyWorld for World<P> {
     }
 
     fn level(&self) -> u64 {
-        self.protocol.level(&self.nodes)
-    }
-
-    fn operation_details(&self) -> &'static [OperationDetails] {
-        self.protocol.program_hooks().map_or(&[], |hooks| hooks.operation_details())
+        (P::VIEWS.level)(&self.protocol, &self.nodes)
     }
 
     fn interned(&self, text: &str) -> &'static str {
@@ -303,7 +317,7 @@ impl<P: Protocol> AnyWorld for World<P> {
 
     fn flight(&self, id: MessageId) -> Option<(&Flight, Vec<Fact>)> {
         let (slot, flight) = self.kernel.find_flight(id)?;
-        Some((flight, self.protocol.fields(self.payloads.message(slot)?)))
+        Some((flight, (P::VIEWS.message_fields)(&self.protocol, self.payloads.message(slot)?)))
     }
 
     fn next(&self) -> Option<Next> {
@@ -311,7 +325,7 @@ impl<P: Protocol> AnyWorld for World<P> {
     }
 
     fn symmetric(&self) -> Vec<Vec<NodeId>> {
-        self.protocol.symmetric()
+        (P::CHECKS.symmetric)(&self.protocol)
     }
 
     fn fingerprint(&self) -> u64 {

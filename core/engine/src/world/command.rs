@@ -5,6 +5,7 @@ use crate::base::action::Command;
 use crate::base::id::NodeId;
 use crate::kernel::trace::Trigger;
 use crate::kernel::{Flight, Kernel};
+use crate::protocol::declarations::declared;
 use crate::protocol::{Cell, Protocol};
 use crate::view::{Loss, MarkKind, Status};
 
@@ -49,7 +50,7 @@ impl<P: Protocol> World<P> {
             }
             Command::Operate { node, operation, args } => {
                 self.kernel.begin_step(now, 0, trigger, Some(*node));
-                let operations = self.protocol.declarations().meta.operations;
+                let operations = declared(&*self.protocol).meta.operations;
                 let specs = operations.get(usize::from(*operation)).map_or(&[][..], |spec| spec.args);
                 let missing = specs.iter().skip(args.len()).map(|arg| arg.default);
                 let args = args.iter().copied().chain(missing).collect();

@@ -6,7 +6,7 @@ mod disk;
 mod in_flight;
 mod recorder;
 mod sandbox;
-pub(crate) mod timeline;
+pub(crate) mod session;
 
 pub(crate) use crate::base::action::{Action, Command};
 use crate::base::fingerprint::Fingerprint;
@@ -63,7 +63,10 @@ impl<P: Protocol> World<P> {
     /// Creates a world at step 0, in which every node has started with an empty disk.
     pub fn new(protocol: P, seed: u64) -> Self {
         let protocol = protocol.seeded(seed);
-        let roster: Arc<[Member]> = protocol.roster().into();
+        let hooks = protocol.program_hooks();
+        let roster = hooks.map_or_else(|| protocol.cast().roster().into(), |hooks| hooks.roster());
+        // A program's properties are checked at step 0 too.
+        let actor = hooks.map(|_| NodeId(0));
         let mut world = Self {
             protocol: Arc::new(protocol),
             kernel: Kernel::new(roster.len(), seed, LinkProfile::default()),
@@ -72,7 +75,7 @@ impl<P: Protocol> World<P> {
             roster,
             ghost: P::Ghost::default(),
             disks: Disks::default(),
-            actor: P::CHECKS_START.then_some(NodeId(0)),
+            actor,
         };
         if world.protocol.program_hooks().is_some_and(|hooks| hooks.has_fifo_links()) {
             world.kernel.keep_order();
@@ -81,7 +84,7 @@ impl<P: Protocol> World<P> {
             let state = world.start(NodeId::at(at), P::Durable::default());
             world.nodes.cells.push(Cell::Up(state));
         }
-        if P::SEES_CLOCKS {
+        if P::CHECKS.sees_clocks {
             world.nodes.set_clocks(world.kernel.clocks());
         }
         let protocol = Arc::clone(&world.protocol);
@@ -89,7 +92,7 @@ impl<P: Protocol> World<P> {
             protocol.observe(&mut world.ghost, &world.nodes, NodeId::at(at));
         }
         world.kernel.settle();
-        if P::SEES_RECOVERY {
+        if world.is_program() {
             world.nodes.recovery = Recovery::beginning(&world.kernel);
         }
         world
@@ -174,10 +177,10 @@ impl<P: Protocol> World<P> {
             }
         };
         self.nodes.now = Some(self.kernel.now());
-        if P::SEES_CLOCKS {
+        if P::CHECKS.sees_clocks {
             self.nodes.set_clocks(self.kernel.clocks());
         }
-        if P::SEES_RECOVERY {
+        if self.is_program() {
             self.kernel.settle();
             self.nodes.recovery = self.recovery_after(action);
         }
@@ -188,9 +191,14 @@ impl<P: Protocol> World<P> {
         Ok(())
     }
 
+    /// Returns whether the protocol is a program. Its properties can read [`Nodes::recovery`], which any step may change.
+    fn is_program(&self) -> bool {
+        self.protocol.program_hooks().is_some()
+    }
+
     /// Returns the node for which the ghost and the properties see the step. A deadline can also pass while no node acts.
     fn checked_node(&self) -> Option<NodeId> {
-        self.actor.or(P::SEES_RECOVERY.then_some(NodeId(0)))
+        self.actor.or(self.is_program().then_some(NodeId(0)))
     }
 
     fn recovery_after(&self, action: &Action) -> Option<Recovery> {

@@ -7,6 +7,7 @@ use crate::kernel::trace::Trigger;
 use crate::kernel::{Flight, Kernel};
 use crate::protocol::{Cell, MessageEnd, Past, PastMessage, PastStep, Protocol, StateChange};
 use crate::run::any_world::{AnyWorld, FigureRecorder};
+use crate::spec::message::Message as _;
 use crate::view::figure::Figure;
 use crate::view::{Annotations, Findings, MarkKind, NodeFrame, Status, StepMessage, StepSubject};
 use std::collections::BTreeSet;
@@ -112,9 +113,8 @@ impl<P: Protocol> Recorder<P> {
 impl<P: Protocol> World<P> {
     /// Returns the display label of `msg`: the protocol's custom label if there is one, or else the name of the message's kind.
     pub(super) fn label(&self, msg: &P::Msg) -> String {
-        let kind = AnyWorld::meta(self).messages.get(usize::from(self.protocol.kind(msg)));
-        self.protocol
-            .message_label(msg, &self.roster)
+        let kind = AnyWorld::meta(self).messages.get(usize::from(msg.kind()));
+        (P::VIEWS.message_label)(&self.protocol, msg, &self.roster)
             .unwrap_or_else(|| kind.map_or("message", |kind| kind.name).to_owned())
     }
 }
@@ -154,7 +154,7 @@ impl<P: Protocol> FigureRecorder for Recorder<P> {
             rules,
             reasons: log.whys.clone(),
             marks,
-            clock_errors_us: if P::SEES_CLOCKS { clock_errors_us(kernel) } else { vec![] },
+            clock_errors_us: if P::CHECKS.sees_clocks { clock_errors_us(kernel) } else { vec![] },
         });
     }
 
@@ -176,25 +176,25 @@ impl<P: Protocol> FigureRecorder for Recorder<P> {
         let mut past = self.past(world, since, findings);
         let step = past.step;
         past.reason = reason.and_then(|index| past.steps.last()?.reasons.get(index).copied());
-        past.subject = world.protocol.subject(&past);
+        past.subject = (P::VIEWS.subject)(&world.protocol, &past);
         if let Some(annotations) = annotations {
             annotations.subject = past.subject.clone();
             annotations.step_message = self.message_of(step).map(|message| StepMessage {
                 id: message.id,
                 from: message.from,
                 to: message.to,
-                kind: world.protocol.kind(&message.msg),
+                kind: message.msg.kind(),
                 label: world.label(&message.msg),
-                look: world.protocol.message_look(&message.msg),
+                look: (P::VIEWS.message_look)(&world.protocol, &message.msg),
                 is_forged: message.is_forged,
                 is_lost: message.is_lost(),
             });
             if let Some(Trigger::Fired { label }) = self.trigger_of(step) {
                 annotations.step_cause = Some(format!("timer: {}", AnyWorld::meta(world).shown_name(label)));
             }
-            world.protocol.annotate(&past, annotations);
+            (P::VIEWS.annotate)(&world.protocol, &past, annotations);
         }
-        world.protocol.figures(&past)
+        (P::VIEWS.figures)(&world.protocol, &past)
     }
 
     fn inspect(&self, world: &dyn AnyWorld, since: u64, findings: &Findings, node: &mut NodeFrame) -> bool {

@@ -113,7 +113,7 @@ impl<P: Protocol> World<P> {
             self.nodes.cells[at] = local.cell.clone();
         }
         self.ghost = ghost.clone();
-        self.protocol.refresh(&mut self.ghost, &self.nodes);
+        (P::CHECKS.refresh)(&self.protocol, &mut self.ghost, &self.nodes);
     }
 
     /// Returns the id that the next operation will get.

@@ -97,10 +97,10 @@ fn paint(catalogue: Catalogue, deck: &Deck, slide: &Slide, glyphs: &mut Glyphs) 
     let entry = catalogue.find(&slide.run.protocol).map_err(Error::new)?;
     let mut session = entry.open(&slide.run).map_err(Error::new)?;
     session.seek(slide.run.length);
-    let layout = text::lay_out(deck, slide, &warnings(&mut *session, shows_more))?;
+    let layout = text::lay_out(deck, slide, &warnings(&mut session, shows_more))?;
     let mut page = Page::new(&layout.words, Palette::Color, glyphs);
     let room = layout.room;
-    let still = Survey::of(&mut *session, slide.plays_from).still(&Room {
+    let still = Survey::of(&mut session, slide.plays_from).still(&Room {
         needs_topology,
         needed_figure,
         shows_more,
@@ -114,7 +114,7 @@ fn paint(catalogue: Catalogue, deck: &Deck, slide: &Slide, glyphs: &mut Glyphs) 
 
 /// Returns a sentence for each faulty variant, and with `has_finding` for the failed property that the picture shows,
 /// or else for the latest harmful anomaly.
-fn warnings(session: &mut dyn Session, has_finding: bool) -> Vec<String> {
+fn warnings(session: &mut Session, has_finding: bool) -> Vec<String> {
     let frame = session.frame(&Lens { panels: false, ..Lens::default() });
     if !has_finding {
         return words::twins(&frame).collect();

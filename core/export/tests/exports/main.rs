@@ -24,25 +24,25 @@ cut t1 | r2
 run 1 step
 restart r1";
 
-fn play(text: &str) -> Box<dyn Session> {
+fn play(text: &str) -> Session {
     all_systems::parse(text).unwrap().play_with_notes(&mut |_| ()).unwrap().0.session
 }
 
-fn first_scenario(slug: &str) -> Box<dyn Session> {
+fn first_scenario(slug: &str) -> Session {
     let entry = find(slug).unwrap();
     entry.scenario(entry.scenarios[0].id).unwrap().session
 }
 
-fn start(session: &dyn Session, options: Options) -> Result<Export, String> {
+fn start(session: &Session, options: Options) -> Result<Export, String> {
     Export::start(catalogue(), Request { run: session.recipe(), options }).map_err(|error| error.to_string())
 }
 
-fn export(session: &dyn Session, options: Options) -> Result<Exported, String> {
+fn export(session: &Session, options: Options) -> Result<Exported, String> {
     let mut task = start(session, options)?;
     task.advance_until(|_| false);
     task.report().map_err(|error| error.to_string())
 }
 
-fn text_of(session: &dyn Session, options: Options) -> String {
+fn text_of(session: &Session, options: Options) -> String {
     String::from_utf8_lossy(&export(session, options).unwrap().files[0]).into()
 }

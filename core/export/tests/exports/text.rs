@@ -46,7 +46,7 @@ fn mermaid_marks_a_send_whose_arrow_would_misplace_it() {
             Note over r1: 9. r1 restarts from the state on its disk
             Note over r1: 9. r1 is in doubt, and asks for the outcome
             Note over r1: 9. sends ask (transaction 1) to t1, in<br>flight at the end
-    "#]].assert_eq(&text_of(&*play(FAULTS), diagram(Format::Mermaid)));
+    "#]].assert_eq(&text_of(&play(FAULTS), diagram(Format::Mermaid)));
 }
 
 #[test]
@@ -66,16 +66,16 @@ fn shiviz_clocks_count_duplicates_and_survive_a_crash() {
         t1 {"t1":2,"r1":1}
         step 9 at 28.246 ms: r1 restarts from the state on its disk; r1 is in doubt, and asks for the outcome; sends ask (transaction 1) to t1
         r1 {"t1":1,"r1":4}
-    "#]].assert_eq(&text_of(&*play(FAULTS), diagram(Format::Shiviz)));
+    "#]].assert_eq(&text_of(&play(FAULTS), diagram(Format::Shiviz)));
 }
 
 #[test]
 fn a_shiviz_clock_counts_the_causal_past_of_its_event() {
     for entry in catalogue() {
         let mut session = first_scenario(entry.meta.slug);
-        let log = text_of(&*session, diagram(Format::Shiviz));
+        let log = text_of(&session, diagram(Format::Shiviz));
         let events = events(&log);
-        let engine_events = session.timeline_mut().events();
+        let engine_events = session.events();
         for (step, _, clock) in events.iter().filter(|(step, ..)| *step > 0).step_by(7) {
             let cone = Cone::over(&engine_events, *step).unwrap();
             let is_past = |other: u64| {
@@ -104,7 +104,7 @@ fn every_first_scenario_is_exported_whole_and_in_part() {
         for (first, last) in [(1, length), (length / 2, length - 1)] {
             for format in [Format::Svg, Format::Mermaid, Format::Shiviz] {
                 let text =
-                    text_of(&*session, Options { first: Some(first), last: Some(last), ..diagram(format) });
+                    text_of(&session, Options { first: Some(first), last: Some(last), ..diagram(format) });
                 assert!(!text.contains("NaN"), "{} {format:?}", entry.meta.slug);
                 if format == Format::Svg {
                     let numbers: BTreeSet<u64> =
@@ -125,7 +125,7 @@ fn every_first_scenario_is_exported_whole_and_in_part() {
 fn limits_are_reported() {
     let mut session = first_scenario("raft");
     session.seek(2_500);
-    let mermaid = |first, last| export(&*session, Options { first, last, ..diagram(Format::Mermaid) });
+    let mermaid = |first, last| export(&session, Options { first, last, ..diagram(Format::Mermaid) });
     let errors = [(None, None), (Some(9), Some(8)), (None, Some(2_501))];
     let errors = errors.map(|(first, last)| mermaid(first, last).unwrap_err());
     expect![[r#"

@@ -59,7 +59,7 @@ fn raft_run_with_ten_entries(bencher: Bencher) {
     let text = format!("until there is a leader\n{}", "leader writes 0 1\nrun 100 ms\n".repeat(10));
     bencher.counter(STEPS).with_inputs(|| edited(RAFT).entry).bench_local_values(|entry| {
         let mut session = entry.open(&Recipe::new(entry.meta.slug)).unwrap();
-        playground_core::script::play_on(&mut *session, &text).unwrap();
+        playground_core::script::play_on(&mut session, &text).unwrap();
         (session.present()..STEPS).for_each(|_| assert!(session.step()));
     });
 }

@@ -139,6 +139,7 @@ pub(crate) fn scenario(
         own.string()?
     };
     Ok(Scenario {
+        group: None,
         id,
         title: own.field("title").prose_or(id)?,
         caption: own.field("caption").prose_or("")?,

@@ -1,7 +1,7 @@
 //! Reads the `measures` that a program declares.
 
 use crate::reader::Reader;
-use playground_engine::measure::{Measure, Milli, Theory, Unit};
+use playground_engine::measure::{Measure, Theory, Unit, ratio};
 use playground_engine::param::{ParamKind, ParamSpec};
 
 /// The built-in measure that counts sent messages. It is added to every program's measures.
@@ -10,7 +10,7 @@ const MESSAGES: Measure = Measure {
     title: "Messages",
     unit: Unit::Count,
     text: "All messages that were sent to other nodes.",
-    value: |run| Milli::ratio(run.sent_all(), 1),
+    value: |run| ratio(run.sent_all(), 1),
     theory: None,
 };
 

@@ -3,15 +3,14 @@
 use super::NAME_CHARS_MAX;
 use crate::reader::{Reader, leaked};
 use crate::workload::{Workload, capitalised};
-use playground_engine::internal::{OperationDetails, is_reserved_verb, third_person};
+use playground_engine::internal::{is_reserved_verb, third_person};
 use playground_engine::protocol::{ArgSpec, OperationSpec};
 use playground_engine::script::did_you_mean;
 use playground_engine::view::MemberKind;
 
 /// An operation of the program's workload, with what `operations` says about it.
 pub(crate) struct DeclaredOperation {
-    pub(super) spec: &'static OperationSpec,
-    pub(crate) details: OperationDetails,
+    pub(crate) spec: OperationSpec,
     /// Whether the program has an `answer` function for the operation.
     pub(crate) has_answer: bool,
 }
@@ -22,12 +21,12 @@ pub(super) fn read(
     workload: Option<Workload>,
 ) -> Result<Vec<DeclaredOperation>, String> {
     let specs = workload.map(Workload::operations).unwrap_or_default();
-    let details = OperationDetails {
-        is_custom: matches!(workload, Some(Workload::Own(_))),
-        ..OperationDetails::default()
+    let is_custom = matches!(workload, Some(Workload::Own(_)));
+    let declared = |spec: &OperationSpec| DeclaredOperation {
+        spec: OperationSpec { is_custom, ..*spec },
+        has_answer: false,
     };
-    let mut operations =
-        Vec::from_iter(specs.iter().map(|spec| DeclaredOperation { spec, details, has_answer: false }));
+    let mut operations = Vec::from_iter(specs.iter().map(declared));
     let ids = Vec::from_iter(specs.iter().map(|spec| spec.id));
     for (id, entry) in all.entries() {
         all.require(workload.is_some(), "a workload or requests")?;
@@ -36,10 +35,10 @@ pub(super) fn read(
             return Err(all.needs(&format!("one of {}, not “{id}”{hint}", ids.join(", "))));
         };
         entry.allow(&["verb", "words", "random", "answer"])?;
-        operations[index].details.verb = verb(&entry.field("verb"), id, &operations)?;
+        operations[index].spec.verb = verb(&entry.field("verb"), id, &operations)?;
         operations[index].read(&entry)?;
     }
-    let has_random = operations.iter().any(|operation| !operation.details.is_manual);
+    let has_random = operations.iter().any(|operation| !operation.spec.is_manual);
     all.require(has_random || operations.is_empty(), "a request without “random: false”, for tests to send")?;
     Ok(operations)
 }
@@ -48,8 +47,8 @@ pub(super) fn read(
 pub(crate) fn specs(operations: &[DeclaredOperation], on: MemberKind) -> &'static [OperationSpec] {
     leaked(operations.iter().map(|operation| OperationSpec {
         on,
-        title: operation.details.verb.map_or(operation.spec.title, capitalised),
-        ..*operation.spec
+        title: operation.spec.verb.map_or(operation.spec.title, capitalised),
+        ..operation.spec
     }))
 }
 
@@ -61,21 +60,24 @@ impl DeclaredOperation {
         let words = entry.field("words");
         for key in [&random, &words] {
             key.require(
-                self.details.is_custom || !key.is_given(),
+                self.spec.is_custom || !key.is_given(),
                 "a type under “requests”: a workload's type takes only “verb” and “answer”",
             )?;
         }
-        self.details.is_manual = random.is_given() && !random.flag()?;
+        self.spec.is_manual = random.is_given() && !random.flag()?;
         let fields = Vec::from_iter(self.spec.args.iter().map(|arg| arg.id));
         words.allow(&fields)?;
-        let shown = self.spec.args.iter().map(|arg| shown_words(&words.field(arg.id), arg, &fields));
-        self.details.words = leaked(shown.collect::<Result<Vec<_>, _>>()?);
+        let args = self.spec.args.iter().map(|arg| {
+            shown_words(&words.field(arg.id), arg, &fields)
+                .map(|declared_words| ArgSpec { declared_words, ..*arg })
+        });
+        self.spec.args = leaked(args.collect::<Result<Vec<_>, _>>()?);
         Ok(())
     }
 
     /// Returns whether the run language reads `phrase` as this operation.
     fn is_called(&self, phrase: &str) -> bool {
-        let names = [self.spec.id, self.spec.title].into_iter().chain(self.details.verb);
+        let names = [self.spec.id, self.spec.title].into_iter().chain(self.spec.verb);
         let mut forms = names.flat_map(|name| [name.to_owned(), format!("{name}s"), third_person(name)]);
         forms.any(|form| form.eq_ignore_ascii_case(phrase))
     }

@@ -46,7 +46,7 @@ pub(crate) fn annotate(protocol: &Interpreted, past: &Past<'_, Interpreted>, ann
 }
 
 pub(crate) fn label(protocol: &Interpreted, msg: &Msg) -> String {
-    let kind = protocol.program.entry.meta.messages[usize::from(protocol.kind(msg))].name;
+    let kind = protocol.program.entry.meta.messages[usize::from(msg.kind)].name;
     own::label(protocol, msg).unwrap_or_default().text.unwrap_or_else(|| defaults::label(kind, &msg.json))
 }
 

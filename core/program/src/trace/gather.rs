@@ -41,7 +41,7 @@ pub(super) fn evidence(
     };
     let workload = played.protocol.program.definition.workload;
     let has_too_many =
-        messages_max.and_then(|limit| exceeded_message_limit(&*played.session, limit)).is_some();
+        messages_max.and_then(|limit| exceeded_message_limit(&played.session, limit)).is_some();
     match (failure.property, reads, workload.zip(clients.blamed.0)) {
         (None, ..) if has_too_many => gatherer.add_message_counts(),
         (None, ..) => gatherer.add_final_state(),
@@ -67,7 +67,7 @@ struct Gatherer<'a> {
 
 impl Gatherer<'_> {
     fn add_error(&mut self) {
-        let error = self.played.protocol.program.error(&*self.played.session);
+        let error = self.played.protocol.program.error(&self.played.session);
         self.evidence.title = "An error".into();
         self.evidence.explanation = error.map(|error| format!("At {error}.")).unwrap_or_default();
         self.add_last_steps();
@@ -76,7 +76,7 @@ impl Gatherer<'_> {
     /// Adds the number of messages of each type, for a run that has sent too many.
     fn add_message_counts(&mut self) {
         let session = &self.played.session;
-        let counts = session.meta().messages.iter().zip(session.timeline().sent_by_kind());
+        let counts = session.meta().messages.iter().zip(session.sent_by_kind());
         let counts =
             counts.filter(|(_, count)| *count > 0).map(|(kind, count)| format!("{count} “{}”", kind.name));
         self.evidence.title = "The step that exceeds the limit".into();

@@ -58,9 +58,9 @@ impl TestFailure {
 }
 
 /// Returns the number of messages that `messages_max` for each request allows up to the current step, if the nodes have sent more.
-pub fn exceeded_message_limit(session: &dyn Session, messages_max: u32) -> Option<u64> {
+pub fn exceeded_message_limit(session: &Session, messages_max: u32) -> Option<u64> {
     let allowed = u64::from(messages_max) * session.operations().len() as u64;
-    (session.timeline().messages_sent() > allowed).then_some(allowed)
+    (session.messages_sent() > allowed).then_some(allowed)
 }
 
 /// What one node did in one step of a traced run.

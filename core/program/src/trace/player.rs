@@ -29,7 +29,7 @@ const UNTRACED_CALLS_MAX: usize = 3;
 /// A replayed run, with the per-step records from which a `Trace` is built.
 pub(super) struct Played {
     pub(super) protocol: Interpreted,
-    pub(super) session: Box<dyn Session>,
+    pub(super) session: Session,
     /// The step at which `records` begins.
     pub(super) since: u64,
     /// A record for each node at the step `since`, and then a record for each later step.
@@ -62,7 +62,7 @@ impl Played {
         let until = session.seek(until);
         let since = until.saturating_sub(STEPS_MAX);
         session.seek(since);
-        let protocol = world_of(&*session).protocol().clone();
+        let protocol = world_of(&session).protocol().clone();
         let mut played = Self { protocol, session, since, records: vec![], views: vec![], messages: vec![] };
         played.record(recipe.seed, until);
         played.views = played.session.steps(since + 1..until + 1);
@@ -88,13 +88,13 @@ impl Played {
         }
         for step in self.since + 1..=until {
             let call = protocol.recorder.during(|| _ = self.session.step()).pop().map(&mut traced);
-            let node = self.session.timeline().actor().and_then(|node| self.state_of(node));
+            let node = self.session.actor().and_then(|node| self.state_of(node));
             self.records.push(Record { step, node, call });
         }
     }
 
     pub(super) fn world(&self) -> &World<Interpreted> {
-        world_of(&*self.session)
+        world_of(&self.session)
     }
 
     /// Returns the program's nodes, without the services.
@@ -320,8 +320,8 @@ impl Played {
     }
 }
 
-fn world_of(session: &dyn Session) -> &World<Interpreted> {
-    session.timeline().world().expect("the session is that of a program")
+fn world_of(session: &Session) -> &World<Interpreted> {
+    session.world().expect("the session is that of a program")
 }
 
 fn known(line: Option<&u32>) -> Option<u32> {

@@ -25,7 +25,14 @@ use serde_json::{Value, json};
 use std::sync::Arc;
 
 const fn update(id: &'static str, title: &'static str, args: &'static [ArgSpec]) -> OperationSpec {
-    OperationSpec { id, title, on: MemberKind::Server, kind: OperationKind::Write, args }
+    OperationSpec {
+        id,
+        title,
+        on: MemberKind::Server,
+        kind: OperationKind::Write,
+        args,
+        ..OperationSpec::DEFAULT
+    }
 }
 
 const fn query(id: &'static str, title: &'static str, args: &'static [ArgSpec]) -> OperationSpec {

@@ -41,7 +41,7 @@ pub(super) struct Sample {
 }
 
 impl Sample {
-    fn at(session: &mut dyn Session, step: u64) -> Self {
+    fn at(session: &mut Session, step: u64) -> Self {
         if session.present() != step {
             session.seek(step);
         }
@@ -64,7 +64,7 @@ pub struct Survey {
 
 impl Survey {
     /// Samples the slide that plays from the step `plays_from`, if any, to the session's current step. Leaves the session there.
-    pub fn of(session: &mut dyn Session, plays_from: Option<u64>) -> Self {
+    pub fn of(session: &mut Session, plays_from: Option<u64>) -> Self {
         let end = session.present();
         let mut earlier = vec![];
         if let Some(start) = plays_from.filter(|start| *start < end) {

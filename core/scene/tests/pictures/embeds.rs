@@ -27,7 +27,7 @@ fn systems() -> impl Iterator<Item = &'static Entry> {
 /// Returns what is cut off, covered or too small in a frame, at the session's current step.
 fn frame_faults(
     name: &str,
-    session: &mut dyn Session,
+    session: &mut Session,
     (frame_width, height, zoom_min): (f64, f64, f64),
 ) -> Vec<String> {
     let (frame, meta, width) = (&session.frame(&Lens::default()), session.meta(), frame_width - 2.0 * MARGIN);
@@ -64,7 +64,7 @@ fn frame_faults(
 }
 
 /// Returns an SVG file with a title, the picture of the session's current step, and a text.
-fn poster(session: &mut dyn Session, title: &str, text: &str) -> String {
+fn poster(session: &mut Session, title: &str, text: &str) -> String {
     let (frame_width, height, _) = FRAMES[1];
     let (frame, width) = (&session.frame(&Lens::default()), frame_width - 2.0 * MARGIN);
     let (figures, annotations) = session.illustrate(frame);
@@ -100,7 +100,7 @@ fn each_scenario_has_a_current_poster_and_is_whole_in_a_frame_of_any_width() {
     for entry in systems() {
         let (slug, system) = (entry.meta.slug, entry.meta.title);
         for (index, scenario) in entry.scenarios.iter().enumerate() {
-            let session = &mut *entry.scenario(scenario.id).unwrap().session;
+            let session = &mut entry.scenario(scenario.id).unwrap().session;
             let title = format!("{system} · {}", scenario.title);
             let story = compact::story(scenario.caption);
             check_poster(format!("{slug}.{}.svg", scenario.id), poster(session, &title, &story));

@@ -14,7 +14,7 @@ use playground_scene::figures::{Canvas, with_captions};
 const ROOMS: [(f64, f64); 3] = [(680.0, 620.0), (660.0, 300.0), (350.0, 380.0)];
 
 /// Returns the figures of the current step in each room, with its width.
-fn pictures(session: &mut (dyn Session + 'static)) -> Vec<(f64, Picture)> {
+fn pictures(session: &mut Session) -> Vec<(f64, Picture)> {
     let (figures, frame, meta) = (session.figures(), &session.frame(&Lens::default()), session.meta());
     let in_room = |(width, height)| {
         let canvas = Canvas { width, height, meta, frame };
@@ -33,7 +33,7 @@ fn every_figure_of_every_scenario_fits_its_room_can_be_read_and_has_selectable_n
             for third in 0..=3 {
                 let step = session.seek(session.length() * third / 3);
                 let frame = session.frame(&Lens::BARE);
-                for (index, (width, picture)) in pictures(&mut *session).into_iter().enumerate() {
+                for (index, (width, picture)) in pictures(&mut session).into_iter().enumerate() {
                     let name = format!("figure {}/{}@{step} {width} {index}", entry.meta.slug, scenario.id);
                     let cut = texts(&picture).into_iter().filter(|(text, _)| text.content.ends_with('…'));
                     found.extend(cut.map(|(text, _)| format!("{name}: “{}” is cut", text.content)));
@@ -41,7 +41,7 @@ fn every_figure_of_every_scenario_fits_its_room_can_be_read_and_has_selectable_n
                     found.extend(faults(&name, &Picture { width, ..picture }));
                 }
             }
-            found.extend(desktop_faults(&format!("{}/{}", entry.meta.slug, scenario.id), &mut *session));
+            found.extend(desktop_faults(&format!("{}/{}", entry.meta.slug, scenario.id), &mut session));
         }
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
@@ -51,7 +51,7 @@ fn every_figure_of_every_scenario_fits_its_room_can_be_read_and_has_selectable_n
 fn the_quorum_sets_keep_their_labels_in_every_room() {
     let mut session = find("quorum").unwrap().scenario("one-in-common").unwrap().session;
     session.seek(23);
-    let pictures = pictures(&mut *session);
+    let pictures = pictures(&mut session);
     assert_eq!(pictures.len(), ROOMS.len());
     for (width, picture) in pictures {
         for label in ["R + W > N", "Write quorum", "Read quorum", "out of date"] {

@@ -43,7 +43,7 @@ const MARGIN: f64 = 8.0;
 
 /// A run at the step at which the page opens it.
 struct Opening {
-    session: Box<dyn Session>,
+    session: Session,
     frame: Frame,
     figures: Vec<Figure>,
     annotations: Annotations,
@@ -52,7 +52,7 @@ struct Opening {
 }
 
 impl Opening {
-    fn new(mut session: Box<dyn Session>) -> Self {
+    fn new(mut session: Session) -> Self {
         let step = session.present();
         session.seek(session.length());
         let typical = session.figures();
@@ -207,14 +207,14 @@ fn system_screen(entry: &Entry) -> String {
 
 /// Returns the first screen of a system's tour.
 fn tour_screen(entry: &Entry) -> String {
-    let tour = entry.tour.unwrap();
+    let tour = entry.meta.tour.unwrap();
     let params = tour.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
     let mut opening = Opening::new(
         entry.open(&Recipe { params, seed: tour.seed, ..Recipe::new(entry.meta.slug) }).unwrap(),
     );
     let mut progress = TourProgress::new(tour);
-    assert_eq!(progress.advance(&*opening.session, &opening.frame), Some(vec![]), "the tour begins at once");
-    progress.simplify(entry.tour_notation, &mut opening.figures, &mut opening.annotations);
+    assert_eq!(progress.advance(&opening.session, &opening.frame), Some(vec![]), "the tour begins at once");
+    progress.simplify(&mut opening.figures, &mut opening.annotations);
     let sentence = svg::escape(&progress.words(progress.step().unwrap().says, &opening.frame));
     let (title, pictures) = (svg::escape(entry.meta.title), opening.pictures(DESKTOP_TOUR, 0.0));
     format!("<h1>{title}</h1>\n{pictures}<p class=\"first-words first-tour\">{sentence}</p>\n")

@@ -13,9 +13,9 @@ const COMMITTED: &str = "until there is a leader\nuntil entry 1 committed everyw
 /// Returns whether the slide that plays `lines` on Raft shows the topology, and the title of its figure.
 fn shown(lines: &str, room: Room) -> (bool, Option<String>) {
     let mut session = all_systems::open(&Recipe::new("raft")).unwrap();
-    script::play_on(&mut *session, lines).unwrap();
+    script::play_on(&mut session, lines).unwrap();
     let end = session.present();
-    let layout = Survey::of(&mut *session, Some(0)).layout(&room);
+    let layout = Survey::of(&mut session, Some(0)).layout(&room);
     assert_eq!(session.present(), end);
     let frame = session.frame(&Lens::default());
     (layout.has_topology(), layout.shown(&frame, &session.figures()).map(|figure| figure.title))
@@ -63,8 +63,8 @@ fn a_figure_alone_lists_the_standing_faults() {
 #[test]
 fn the_last_message_is_highlighted_only_for_a_text_about_its_step() {
     let mut session = all_systems::open(&Recipe::new("raft")).unwrap();
-    script::play_on(&mut *session, ELECTED).unwrap();
-    let survey = Survey::of(&mut *session, None);
+    script::play_on(&mut session, ELECTED).unwrap();
+    let survey = Survey::of(&mut session, None);
     let [plain, told] = [false, true].map(|tells_step| survey.still(&Room { tells_step, ..SMALL }).picture);
     assert_ne!(plain, told);
 }

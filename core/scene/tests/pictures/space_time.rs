@@ -12,14 +12,14 @@ use playground_scene::space_time::{
 };
 use playground_scene::{Color, Form, Picture, Shape, Story};
 
-fn played(slug: &str, scenario: &str) -> Box<dyn Session> {
+fn played(slug: &str, scenario: &str) -> Session {
     let mut session = find(slug).unwrap().scenario(scenario).unwrap().session;
     session.seek(session.length());
     session
 }
 
 fn handout(
-    session: &mut Box<dyn Session>,
+    session: &mut Session,
     (since, until): (u64, u64),
     annotations: &Annotations,
     up_to: u64,
@@ -75,7 +75,7 @@ fn the_diagrams_of_every_system_can_be_read_at_every_size() {
             }
             let strip = Strip::new(&frame, (Time(0), frame.now), size.0, 80.0 / frame.nodes.len() as f64);
             let content = session.space_time(Time(0), frame.now, 100);
-            let looks = session.timeline_mut().stroke_looks(&content.strokes);
+            let looks = session.stroke_looks(&content.strokes);
             let diagram = strip.diagram(meta, &frame, &story, &content, &looks, false);
             let names = words(&diagram.picture(size.0));
             assert!(frame.nodes.len() > 7 || frame.nodes.iter().all(|node| names.contains(&node.name)));
@@ -188,7 +188,7 @@ fn a_message_has_the_colour_of_its_value_in_the_page_and_in_the_strip() {
         let columns = Columns::around(&ordered, step, 900.0);
         let page = RunPage::new(meta, &frame, &story, &ordered, columns, (900.0, 500.0), false);
         let content = session.space_time(Time(0), frame.now, 100);
-        let looks = session.timeline_mut().stroke_looks(&content.strokes);
+        let looks = session.stroke_looks(&content.strokes);
         let strip = Strip::new(&frame, (Time(0), Time(1_000_000)), 900.0, 12.0)
             .diagram(meta, &frame, &story, &content, &looks, false);
         for (flight, look) in frame

@@ -85,7 +85,7 @@ fn a_laptop_has_room_for_a_ring_beside_its_table_but_not_for_two_long_tables() {
 /// Returns what keeps the figures of the current step from filling a desktop without scrolling.
 ///
 /// `figures.rs` runs this check at the end of every scenario.
-pub(crate) fn desktop_faults(scenario: &str, session: &mut dyn Session) -> Vec<String> {
+pub(crate) fn desktop_faults(scenario: &str, session: &mut Session) -> Vec<String> {
     let mut found = vec![];
     let frame = &session.frame(&Lens::default());
     let (figures, annotations) = session.illustrate(frame);

@@ -69,7 +69,7 @@ fn course_file(name: &str) -> String {
 }
 
 /// Draws a step of a run: its main figure if it has one, else its first chart, else its space-time diagram.
-fn picture(mut session: Box<dyn Session>, step: u64) -> Picture {
+fn picture(mut session: Session, step: u64) -> Picture {
     let step = session.seek(step);
     let (meta, frame) = (session.meta(), &session.frame(&Lens::default()));
     if let Some(figure) = session.figures().first_mut() {

@@ -21,7 +21,7 @@ fn options(frame: &Frame, (width, height): (f64, f64)) -> Still<'static> {
 }
 
 /// Draws the present step, a fraction of the way to the next.
-fn draw(session: &mut dyn Session, size: (f64, f64), placement: Placement, fraction: f64) -> Picture {
+fn draw(session: &mut Session, size: (f64, f64), placement: Placement, fraction: f64) -> Picture {
     let frame = session.frame(&Lens::default());
     let [now, next] = [frame.now, frame.next_at.unwrap_or(frame.now)].map(|time| time.us() as f64);
     let marked = &concerned_nodes(&session.findings(), &frame);
@@ -33,7 +33,7 @@ fn draw(session: &mut dyn Session, size: (f64, f64), placement: Placement, fract
     )
 }
 
-fn scenario_at(slug: &str, id: Option<&str>, step: u64) -> Box<dyn Session> {
+fn scenario_at(slug: &str, id: Option<&str>, step: u64) -> Session {
     let entry = find(slug).unwrap();
     let mut session = entry.scenario(id.unwrap_or(entry.scenarios[0].id)).unwrap().session;
     session.seek(step);
@@ -116,7 +116,7 @@ fn nothing_touches_the_edge_or_covers_anything_else() {
                 for size in SIZES {
                     let name =
                         format!("topology {} {placement:?} {}/{scenario}@{step}", size.0, entry.meta.slug);
-                    let picture = draw(&mut *session, size, placement, fraction);
+                    let picture = draw(&mut session, size, placement, fraction);
                     found.extend(faults(&name, &picture));
                     found.extend(shape_faults(&name, &picture, size));
                     let frame = session.frame(&Lens::BARE);
@@ -141,7 +141,7 @@ fn crowded_labels_and_messages_find_room_on_a_phone() {
         ("circuit-breaker", "errors", 115, Placement::Line),
         ("mapreduce", "both-attempts", 61, Placement::Ring),
     ] {
-        let picture = draw(&mut *scenario_at(slug, Some(id), step), SIZES[2], placement, 0.0);
+        let picture = draw(&mut scenario_at(slug, Some(id), step), SIZES[2], placement, 0.0);
         assert_eq!([faults(id, &picture), shape_faults(id, &picture, SIZES[2])].concat(), [""; 0]);
     }
 }
@@ -155,7 +155,7 @@ fn a_narrow_stage_labels_few_of_the_older_messages() {
         let frame = session.frame(&Lens::BARE);
         if frame.flights.iter().all(|flight| flight.sent_step < step) {
             for (most, size) in most.iter_mut().zip([SIZES[2], FULL]) {
-                let flights = with_class(&draw(&mut *session, size, Placement::Ring, 0.0).shapes, "flight");
+                let flights = with_class(&draw(&mut session, size, Placement::Ring, 0.0).shapes, "flight");
                 *most = with_class(&flights, "label-plate").len().max(*most);
             }
         }
@@ -171,7 +171,7 @@ fn beside_a_figure_every_card_keeps_its_rows() {
         ("paxos", None, 26),
         ("pbft", Some("equivocating-primary"), 124),
     ] {
-        let picture = draw(&mut *scenario_at(slug, id, step), BESIDE_FIGURE, Placement::Ring, 0.0);
+        let picture = draw(&mut scenario_at(slug, id, step), BESIDE_FIGURE, Placement::Ring, 0.0);
         assert_eq!(
             [faults(&format!("beside {slug}"), &picture), shape_faults(slug, &picture, BESIDE_FIGURE)]
                 .concat(),
@@ -185,7 +185,7 @@ fn beside_a_figure_every_card_keeps_its_rows() {
 
 #[test]
 fn counts_are_named_and_a_broadcast_is_labelled_once() {
-    let picture = draw(&mut *scenario_at("pbft", Some("normal-request"), 17), FULL, Placement::Ring, 0.0);
+    let picture = draw(&mut scenario_at("pbft", Some("normal-request"), 17), FULL, Placement::Ring, 0.0);
     assert_eq!(
         words(&picture, "node-counter")[..4],
         ["commits 2 of 3", "commits 1 of 3", "commits 2 of 3", "commits 2 of 3"]
@@ -195,7 +195,7 @@ fn counts_are_named_and_a_broadcast_is_labelled_once() {
 
 #[test]
 fn only_the_leader_of_the_latest_term_is_dark() {
-    let picture = draw(&mut *scenario_at("raft", Some("twin-local-read"), 83), FULL, Placement::Ring, 0.0);
+    let picture = draw(&mut scenario_at("raft", Some("twin-local-read"), 83), FULL, Placement::Ring, 0.0);
     let is_dark: Vec<bool> = with_class(&picture.shapes, "node-card")
         .iter()
         .map(|card| card.style.fill == Some((Color::Ink, 1.0)))
@@ -214,7 +214,7 @@ fn nodes_have_the_same_colour_only_if_they_hold_the_same_value() {
     for scenario in entry.scenarios {
         let mut session = entry.scenario(scenario.id).unwrap().session;
         session.seek(session.frame(&Lens::BARE).head);
-        let cards = with_class(&draw(&mut *session, FULL, Placement::Ring, 0.0).shapes, "node-card");
+        let cards = with_class(&draw(&mut session, FULL, Placement::Ring, 0.0).shapes, "node-card");
         let frame = session.frame(&Lens::BARE);
         for ((node, content), card) in frame.nodes.iter().zip(session.illustrate(&frame).1.cards).zip(cards) {
             let value = ["apple", "banana"].iter().position(|value| content.value.contains(value));
@@ -232,7 +232,7 @@ fn nodes_have_the_same_colour_only_if_they_hold_the_same_value() {
 fn a_finding_marks_its_node_from_its_step_on() {
     for (step, expected) in [(61, &[][..]), (62, &["n1", "n2", "c1"]), (69, &["n1", "n2", "c1"])] {
         let mut session = scenario_at("primary-backup", None, step);
-        let nodes = with_class(&draw(&mut *session, FULL, Placement::Ring, 0.0).shapes, "node");
+        let nodes = with_class(&draw(&mut session, FULL, Placement::Ring, 0.0).shapes, "node");
         let frame = session.frame(&Lens::default());
         let marked = frame
             .nodes
@@ -251,14 +251,14 @@ fn a_message_moves_between_steps_and_leaves_a_cross_where_it_is_lost() {
     }
     let before = session.frame(&Lens::default());
     let distances = [0.0, 0.5, 1.0].map(|fraction| {
-        let shapes = draw(&mut *session, FULL, Placement::Ring, fraction).shapes;
+        let shapes = draw(&mut session, FULL, Placement::Ring, fraction).shapes;
         with_class(&shapes, "flight")[0]
             .offset
             .distance(with_class(&shapes, "node-card")[before.flights[0].to.index()].offset)
     });
     assert!(distances[0] > distances[1] && distances[1] > distances[2], "{distances:?}");
     session.command(playground_core::action::Command::Drop(before.flights[0].id)).unwrap();
-    let picture = draw(&mut *session, FULL, Placement::Ring, 0.0);
+    let picture = draw(&mut session, FULL, Placement::Ring, 0.0);
     assert_eq!(with_class(&picture.shapes, "lost").len(), 1);
 }
 
@@ -271,7 +271,7 @@ fn clusters_of_any_size_can_be_read() {
         }
         for size in SIZES {
             let name = format!("large {} {slug} {count}", size.0);
-            assert_eq!(faults(&name, &draw(&mut *session, size, Placement::Ring, 0.5)), [""; 0]);
+            assert_eq!(faults(&name, &draw(&mut session, size, Placement::Ring, 0.5)), [""; 0]);
         }
     }
 }
@@ -295,7 +295,7 @@ fn a_step_without_a_message_names_its_cause() {
     for (id, step, cause) in
         [("partitioned-leader", 174, "timer: heartbeat"), ("twin-early-change", 83, "restarted")]
     {
-        let picture = draw(&mut *scenario_at("raft", Some(id), step), BESIDE_FIGURE, Placement::Ring, 0.0);
+        let picture = draw(&mut scenario_at("raft", Some(id), step), BESIDE_FIGURE, Placement::Ring, 0.0);
         assert_eq!(words(&picture, "step-label"), [cause]);
     }
 }
@@ -303,7 +303,7 @@ fn a_step_without_a_message_names_its_cause() {
 #[test]
 fn both_counters_of_a_joint_majority_fit_a_card() {
     let picture =
-        draw(&mut *scenario_at("raft", Some("joint-consensus"), 29), BESIDE_FIGURE, Placement::Ring, 0.0);
+        draw(&mut scenario_at("raft", Some("joint-consensus"), 29), BESIDE_FIGURE, Placement::Ring, 0.0);
     assert_eq!(words(&picture, "node-counter"), ["old acks 2 of 2", "new acks 2 of 2"]);
 }
 
@@ -318,12 +318,9 @@ fn an_earlier_duplicate_marks_no_node() {
 fn the_cause_of_a_step_is_not_labelled_behind_another_node() {
     // On a slide, the nearest free place for the label of p1 is under a1.
     let mut session = scenario_at("paxos", Some("normal-case"), 1);
-    assert_eq!(
-        words(&draw(&mut *session, FULL, Placement::Ring, 0.0), "step-label"),
-        ["user: propose apple"]
-    );
+    assert_eq!(words(&draw(&mut session, FULL, Placement::Ring, 0.0), "step-label"), ["user: propose apple"]);
     for width in [300.0, 340.0, 374.0, 416.0] {
-        let picture = draw(&mut *session, (width, 400.0), Placement::Ring, 0.0);
+        let picture = draw(&mut session, (width, 400.0), Placement::Ring, 0.0);
         let top = |start: &str| {
             texts(&picture).iter().find(|(text, _)| text.content.starts_with(start)).map(|(_, area)| area.y)
         };
@@ -336,21 +333,21 @@ fn an_operation_is_named_in_a_cluster_of_any_size() {
     for (slug, id, step, label) in
         [("pbft", "normal-request", 1, "user: write x 5"), ("retry", "crowd", 146, "s1, user: slow 1")]
     {
-        let picture = draw(&mut *scenario_at(slug, Some(id), step), FULL, Placement::Ring, 0.0);
+        let picture = draw(&mut scenario_at(slug, Some(id), step), FULL, Placement::Ring, 0.0);
         assert_eq!(words(&picture, "step-label"), [label]);
     }
 }
 
 #[test]
 fn roles_with_one_marker_share_an_entry_of_the_legend() {
-    let picture = draw(&mut *scenario_at("retry", Some("crowd"), 146), FULL, Placement::Ring, 0.0);
+    let picture = draw(&mut scenario_at("retry", Some("crowd"), 146), FULL, Placement::Ring, 0.0);
     assert!(texts(&picture).iter().any(|(text, _)| text.content == "161 idle and 32 served"));
 }
 
 #[test]
 fn a_label_stays_on_its_side_of_a_partition() {
     let mut session = scenario_at("partition", Some("every-side"), 86);
-    let picture = draw(&mut *session, BESIDE_FIGURE, Placement::Ring, 0.0);
+    let picture = draw(&mut session, BESIDE_FIGURE, Placement::Ring, 0.0);
     let cards = with_class(&picture.shapes, "node-card");
     let labels = with_class(&with_class(&picture.shapes, "flights"), "label-plate");
     let distance = |index: &usize| cards[*index].offset.distance(labels[0].offset) as u32;
@@ -361,7 +358,7 @@ fn a_label_stays_on_its_side_of_a_partition() {
 #[test]
 fn only_nodes_with_the_latest_update_are_filled() {
     let mut session = scenario_at("gossip", Some("twin-take-older"), 14);
-    let shapes = with_class(&draw(&mut *session, FULL, Placement::Ring, 0.0).shapes, "node-card");
+    let shapes = with_class(&draw(&mut session, FULL, Placement::Ring, 0.0).shapes, "node-card");
     let frame = session.frame(&Lens::BARE);
     let cards = session.illustrate(&frame).1.cards;
     assert!(cards.iter().any(|card| card.role == "out of date"));
@@ -373,7 +370,7 @@ fn only_nodes_with_the_latest_update_are_filled() {
 #[test]
 fn the_narrowest_card_has_room_for_a_vote() {
     let picture =
-        draw(&mut *scenario_at("raft", Some("split-vote"), 17), (300.0, 215.0), Placement::Ring, 0.0);
+        draw(&mut scenario_at("raft", Some("split-vote"), 17), (300.0, 215.0), Placement::Ring, 0.0);
     assert!(matches!(with_class(&picture.shapes, "node-card")[0].form, Form::Rect(Rect { w: 78.0, .. }, _)));
     assert_eq!(words(&picture, "node-value"), ["voted for n1", "voted for n2"]);
 }
@@ -384,7 +381,7 @@ fn a_message_has_the_colour_of_its_value_or_a_neutral_colour() {
     let mut seen = [false; 3];
     for step in 1..=34 {
         session.seek(step);
-        for label in with_class(&draw(&mut *session, FULL, Placement::Ring, 0.5).shapes, "message-label") {
+        for label in with_class(&draw(&mut session, FULL, Placement::Ring, 0.5).shapes, "message-label") {
             let picture = Picture::new(0.0, 0.0, [label]);
             let text = words(&picture, "message-label").concat();
             if !text.starts_with("user") {
@@ -422,7 +419,7 @@ fn a_nickname_a_stack_and_an_unsimulated_part_are_drawn_and_byzantine_displaces_
 fn each_running_server_of_raft_shows_its_timer_and_a_heartbeat_refills_it() {
     let mut session = scenario_at("raft", Some("first-election"), 0);
     let mut bars = |line: &str| {
-        playground_engine::script::play_on(&mut *session, line).unwrap();
+        playground_engine::script::play_on(&mut session, line).unwrap();
         let frame = session.frame(&Lens::default());
         let (_, annotations) = session.illustrate(&frame);
         let picture = still(session.meta(), &frame, &annotations, &options(&frame, FULL));
@@ -465,7 +462,7 @@ fn the_accessible_name_of_a_built_in_program_has_the_words_of_its_card() {
 #[test]
 fn a_pile_of_messages_on_one_link_has_one_label() {
     let picture =
-        draw(&mut *scenario_at("anti-entropy", Some("more-and-more"), 13), FULL, Placement::Ring, 0.0);
+        draw(&mut scenario_at("anti-entropy", Some("more-and-more"), 13), FULL, Placement::Ring, 0.0);
     let labels = words(&picture, "flight");
     assert!(labels.len() == 1 && labels[0].ends_with(" and 12 more"), "{labels:?}");
 }
@@ -473,12 +470,12 @@ fn a_pile_of_messages_on_one_link_has_one_label() {
 #[test]
 fn a_crowded_stage_labels_only_what_the_step_has_sent() {
     let picture =
-        draw(&mut *scenario_at("pbft", Some("too-many-traitors"), 27), BESIDE_FIGURE, Placement::Ring, 0.0);
+        draw(&mut scenario_at("pbft", Some("too-many-traitors"), 27), BESIDE_FIGURE, Placement::Ring, 0.0);
     assert_eq!(words(&picture, "flight"), ["commit #2"]);
 }
 
 #[test]
 fn messages_of_a_node_to_itself_share_a_label() {
-    let picture = draw(&mut *scenario_at("mapreduce", Some("keep-maps"), 251), FULL, Placement::Ring, 0.0);
+    let picture = draw(&mut scenario_at("mapreduce", Some("keep-maps"), 251), FULL, Placement::Ring, 0.0);
     assert_eq!(words(&picture, "flight"), ["fetch M1 and 2 more", "fetch M2"]);
 }

@@ -28,7 +28,7 @@ impl Failure {
 }
 
 /// Returns the earliest property violation up to the session's current step, as `(property id, step, description)`.
-pub(crate) fn first_violation(session: &dyn Session) -> Option<(&'static str, u64, String)> {
+pub(crate) fn first_violation(session: &Session) -> Option<(&'static str, u64, String)> {
     let properties = session.findings().properties;
     let failures =
         properties.iter().filter_map(|own| Some((own.id, own.failure.as_ref()?.step, witness_of(own)?)));

@@ -203,9 +203,10 @@ impl Check {
             progress: Progress::default(),
             unanswered: program
                 .entry
-                .detailed_operations()
+                .meta
+                .operations
                 .iter()
-                .filter(|own| !own.details.is_manual)
+                .filter(|own| !own.is_manual)
                 .map(|own| own.id.into())
                 .collect(),
             endless: Unjudged::default(),

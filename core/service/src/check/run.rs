@@ -55,12 +55,10 @@ impl Run {
             .stage
             .iter()
             .filter(has_script)
-            .try_for_each(|stage| play_script(&mut *session, stage, index));
-        session.timeline_mut().ignore_anomalies();
+            .try_for_each(|stage| play_script(&mut session, stage, index));
+        session.ignore_anomalies();
         let played = match scripted {
-            Ok(()) if !session.timeline().has_failed() => {
-                self.test.play(&mut *session, check.planner.settings())
-            }
+            Ok(()) if !session.has_failed() => self.test.play(&mut session, check.planner.settings()),
             _ => PlayedTest::default(),
         };
         let (steps, requests) = (session.present(), session.operations().len() as u64);
@@ -69,11 +67,11 @@ impl Run {
         // The program is not at fault if a stress run has too many requests to check.
         let is_excused = |id| id == SMALL_HISTORY && self.test.is_stress();
         let mut violated = properties.iter().filter_map(|own| own.violated_assumption());
-        let outcome = if let Some((property, step, witness)) = first_violation(&*session) {
+        let outcome = if let Some((property, step, witness)) = first_violation(&session) {
             session.seek(step);
             Outcome::Violation(Failure { property: property.into(), witness, recipe: session.recipe_here() })
         } else if let Some((kind, witness)) =
-            scripted.err().or_else(|| Some(("messages", excess_of_messages(check, &mut *session)?)))
+            scripted.err().or_else(|| Some(("messages", excess_of_messages(check, &mut session)?)))
         {
             Outcome::Failure(Failure { property: kind.into(), witness, recipe: session.recipe_here() })
         } else if played.is_endless {
@@ -84,19 +82,19 @@ impl Run {
                 assumption.text, violation.text
             ))
         } else {
-            coverage(check, self.unreached, &mut *session, played.discoveries)
+            coverage(check, self.unreached, &mut session, played.discoveries)
         };
         Played { index, progress: Progress { runs: 1, steps, requests, faults }, outcome }
     }
 }
 
 /// If the run exceeds the lab stage's limit on messages per request, seeks to the first step over the limit and returns a failure message.
-fn excess_of_messages(check: &Check, session: &mut dyn Session) -> Option<String> {
+fn excess_of_messages(check: &Check, session: &mut Session) -> Option<String> {
     let limit = check.stage.as_ref()?.messages_max?;
     let allowed = exceeded_message_limit(session, limit)?;
-    let (sent, requests) = (session.timeline().messages_sent(), session.operations().len() as u64);
+    let (sent, requests) = (session.messages_sent(), session.operations().len() as u64);
     session.seek(0);
-    while session.timeline().messages_sent() <= allowed && session.step() {}
+    while session.messages_sent() <= allowed && session.step() {}
     let tenths = (sent * 10).div_ceil(requests.max(1));
     let (sent, requests) = (counted(sent, "message"), counted(requests, "request"));
     Some(format!(
@@ -112,7 +110,7 @@ fn excess_of_messages(check: &Check, session: &mut dyn Session) -> Option<String
 fn coverage(
     check: &Check,
     mut unreached: Vec<String>,
-    session: &mut dyn Session,
+    session: &mut Session,
     discoveries: Discoveries,
 ) -> Outcome {
     let succeeded = session.operations().into_iter().filter(|own| own.returned.is_some() && !own.is_refused);
@@ -129,7 +127,7 @@ fn coverage(
 }
 
 /// Executes the script with which a lab stage's runs begin. If a line fails, returns the kind of failure and a message for the user.
-fn play_script(session: &mut dyn Session, stage: &Stage, index: u64) -> Result<(), (&'static str, String)> {
+fn play_script(session: &mut Session, stage: &Stage, index: u64) -> Result<(), (&'static str, String)> {
     let renaming = Renaming::new(session, &stage.renamable, index);
     let Err(error) = renaming.play(session, &stage.script) else { return Ok(()) };
     let line = stage.script.lines().nth(error.line as usize - 1).unwrap_or_default().trim();
@@ -138,7 +136,7 @@ fn play_script(session: &mut dyn Session, stage: &Stage, index: u64) -> Result<(
         None => (UNPLAYABLE, format!("the test's line “{line}” cannot be played: {}", error.text)),
     };
     let mut witness = renaming.apply(session, &text);
-    if !session.timeline().has_failed() && cut_repetitions(session) {
+    if !session.has_failed() && cut_repetitions(session) {
         witness += &format!(
             ". The run is shown up to step {}: after that, the nodes only repeat themselves",
             session.present()
@@ -151,17 +149,15 @@ fn play_script(session: &mut dyn Session, stage: &Stage, index: u64) -> Result<(
 /// the last command, and trims only if that removes more than half of them. Returns whether the run was trimmed.
 ///
 /// Ordinary shortening cannot be used here: if a line of the lab stage's script were removed, a correct program could fail too.
-fn cut_repetitions(session: &mut dyn Session) -> bool {
+fn cut_repetitions(session: &mut Session) -> bool {
     let (end, commands) = (session.present(), session.recipe_here().commands);
     let last_command = commands.iter().rfind(|(_, command)| !matches!(command, Command::Wait { .. }));
     let first = session.seek(last_command.map_or(0, |(step, _)| step + 1));
     let (mut seen, mut last_new) = (BTreeSet::new(), first);
     while session.present() < end && session.step() {
-        let timeline = session.timeline();
-        let rules = Vec::from_iter(timeline.fired_rules().iter().map(|why| why.rule.id));
-        let effects =
-            timeline.actor().and_then(|node| timeline.program_coverage(node)).map(|own| own.effects);
-        if seen.insert((timeline.actor(), rules, effects)) {
+        let rules = Vec::from_iter(session.fired_rules().iter().map(|why| why.rule.id));
+        let effects = session.actor().and_then(|node| session.program_coverage(node)).map(|own| own.effects);
+        if seen.insert((session.actor(), rules, effects)) {
             last_new = session.present();
         }
     }

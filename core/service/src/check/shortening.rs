@@ -85,10 +85,8 @@ impl FailedRun {
 }
 
 /// Returns a run's cost: its steps, weighted by the size of its state and requests. Unlike time, the cost is machine-independent.
-fn work_of(program: &Program, session: &dyn Session) -> u64 {
-    let timeline = session.timeline();
-    let nodes =
-        (0..timeline.members().len()).filter_map(|index| timeline.program_coverage(NodeId::at(index)));
+fn work_of(program: &Program, session: &Session) -> u64 {
+    let nodes = (0..session.members().len()).filter_map(|index| session.program_coverage(NodeId::at(index)));
     let requests = if program.properties_see_calls() { session.operations().len() } else { 0 };
     let bytes = nodes.map(|node| node.state_bytes).sum::<usize>() + REQUEST_BYTES * requests;
     let new_steps =

@@ -20,7 +20,7 @@ pub struct Request {
 
 /// The search for the first difference. Its progress is the share of both runs' steps that has been played, from 0 to 1.
 pub struct FirstDifference {
-    sessions: [Box<dyn Session>; 2],
+    sessions: [Session; 2],
     aligner: Aligner,
     /// `None` until the task is finished.
     result: Option<Result<Alignment, side_by_side::Error>>,
@@ -29,7 +29,7 @@ pub struct FirstDifference {
 impl FirstDifference {
     /// Returns the played runs and their alignment, for a front end that shows their steps. Returns `None` if the task is
     /// unfinished or has failed.
-    pub fn into_aligned_runs(self) -> Option<([Box<dyn Session>; 2], Alignment)> {
+    pub fn into_aligned_runs(self) -> Option<([Session; 2], Alignment)> {
         Some((self.sessions, self.result?.ok()?))
     }
 }

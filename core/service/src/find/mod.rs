@@ -21,7 +21,6 @@ use playground_engine::internal::needed_assumptions;
 use playground_engine::recipe::Recipe;
 use playground_engine::script::{self, Aliases, Predicate};
 use playground_engine::session::Session;
-use playground_engine::timeline::Timeline;
 use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
 
@@ -114,18 +113,18 @@ impl Find {
         let mut session = self.entry.open(&recipe).expect("the search has played this run");
         let first = self.entry.open(&Recipe { params: recipe.params.clone(), ..start.clone() });
         let predicate =
-            first.ok().and_then(|first| Predicate::parse_with(&*first, &query.condition, aliases).ok());
-        let violated = predicate.as_ref().and_then(|own| own.violated_assumption(&*session));
-        let link_order = session.timeline().first_reordering(start.length).map(|_| Timeline::LINK_ORDER);
+            first.ok().and_then(|first| Predicate::parse_with(&first, &query.condition, aliases).ok());
+        let violated = predicate.as_ref().and_then(|own| own.violated_assumption(&session));
+        let link_order = session.first_reordering(start.length).map(|_| Session::LINK_ORDER);
         let assumption = link_order.or_else(|| violated.as_ref().map(|own| own.text));
         FoundRun {
             text: script::write(self.entry, &recipe, start.length).expect("the search has played this run"),
             sentence: format!("Found at step {}{counts}.{}", recipe.length, origin.unwrap_or_default()),
-            answer: self.answer(&mut *session, predicate.as_ref(), assumption, &changed),
+            answer: self.answer(&mut session, predicate.as_ref(), assumption, &changed),
             caveat: reordering
-                .or_else(|| outcome::violated_assumption(&*session, predicate.as_ref()?))
+                .or_else(|| outcome::violated_assumption(&session, predicate.as_ref()?))
                 .or_else(|| outcome::violation(violated.as_ref()?)),
-            actions: outcome::actions(&mut *session),
+            actions: outcome::actions(&mut session),
             recipe,
             faults,
             early_timers,
@@ -140,7 +139,7 @@ impl Find {
     /// `changed` has the parameters that the search has set.
     fn answer(
         &self,
-        session: &mut dyn Session,
+        session: &mut Session,
         predicate: Option<&Predicate>,
         violated: Option<&str>,
         changed: &[(String, u64)],
@@ -218,7 +217,7 @@ impl Find {
 
     /// Returns a message that a search without a result speaks only of the simulation; `None` if the system lists no simplifications.
     fn simplifications_note(&self) -> Option<String> {
-        (!self.entry.simplifications().is_empty()).then(|| {
+        (!self.entry.meta.simplifications.is_empty()).then(|| {
             format!(
                 "This result is about the simulation of {}. The real algorithm may have runs that the system's listed simplifications rule out.",
                 self.entry.meta.title
@@ -271,7 +270,7 @@ impl Task for Find {
         if options.widening.is_some() && request.question.is_none() {
             finder.include_scenarios();
         }
-        let has_assumptions = !needed_assumptions(&*entry.open(start)?).is_empty();
+        let has_assumptions = !needed_assumptions(&entry.open(start)?).is_empty();
         Ok(Self {
             entry,
             finder,

@@ -7,7 +7,7 @@ use playground_engine::session::Session;
 use playground_engine::view::{AssumptionView, PropertyView, StepKind, main_reason};
 
 /// Returns the description of an anomaly or property violation at the session's current step, if `predicate` refers to it.
-pub(super) fn named_finding(session: &dyn Session, predicate: &Predicate) -> Option<String> {
+pub(super) fn named_finding(session: &Session, predicate: &Predicate) -> Option<String> {
     let (step, (kinds, _)) = (session.present(), predicate.named_findings());
     let anomalies = session.findings().anomalies.into_iter();
     let anomalies = anomalies.filter(|own| is_named(&kinds, &own.spec)).map(|own| own.latest);
@@ -16,14 +16,14 @@ pub(super) fn named_finding(session: &dyn Session, predicate: &Predicate) -> Opt
 }
 
 /// Returns a one-sentence description of the session's current step; `None` for a [`StepKind::Hand`] step, such as a wait.
-pub(super) fn last_step(session: &mut dyn Session) -> Option<String> {
+pub(super) fn last_step(session: &mut Session) -> Option<String> {
     let step = session.present();
     let last = session.steps(step..step + 1).pop().filter(|last| last.kind != StepKind::Hand)?;
     Some(main_reason(&last).map_or(&last.title, |why| &why.sentence).plain())
 }
 
 /// Returns a warning if a property named in `predicate` failed in a run that violates that property's assumptions.
-pub(super) fn violated_assumption(session: &dyn Session, predicate: &Predicate) -> Option<String> {
+pub(super) fn violated_assumption(session: &Session, predicate: &Predicate) -> Option<String> {
     let mut failed = named_properties(session, predicate).filter(|own| own.failure.is_some());
     failed.find_map(|own| {
         Some(format!(
@@ -43,10 +43,7 @@ pub(super) fn violation(assumption: &AssumptionView) -> Option<String> {
     ))
 }
 
-fn named_properties(
-    session: &dyn Session,
-    predicate: &Predicate,
-) -> impl Iterator<Item = PropertyView> + use<> {
+fn named_properties(session: &Session, predicate: &Predicate) -> impl Iterator<Item = PropertyView> + use<> {
     let (_, ids) = predicate.named_findings();
     session.findings().properties.into_iter().filter(move |own| is_named(&ids, &own.id))
 }
@@ -57,7 +54,7 @@ fn is_named<T: PartialEq>(names: &[Option<T>], own: &T) -> bool {
 }
 
 /// Returns `(step, description)` for each client operation, fault and repair in the session's run.
-pub(super) fn actions(session: &mut dyn Session) -> Vec<(u64, String)> {
+pub(super) fn actions(session: &mut Session) -> Vec<(u64, String)> {
     let is_listed = |command: &Command| {
         command.injects_fault()
             || matches!(

@@ -29,7 +29,7 @@ impl Source {
         match self {
             Self::Run(recipe) => {
                 let session = catalogue.find(&recipe.protocol).and_then(|entry| entry.open(recipe));
-                Ok(Input::of_session(&*session.map_err(Error::Run)?))
+                Ok(Input::of_session(&session.map_err(Error::Run)?))
             }
             Self::Text { bytes, options } => Input::of_text(bytes, options),
         }
@@ -83,7 +83,7 @@ impl Input {
     }
 
     /// Takes the history of a run up to its current step. The model is the protocol's, or else the one that its operations suggest.
-    pub fn of_session(session: &dyn Session) -> Self {
+    pub fn of_session(session: &Session) -> Self {
         let history = session.history();
         let spec = Self::own_spec(session.meta()).unwrap_or_else(|| inferred_spec(&history));
         Self { history, spec, notes: vec![] }

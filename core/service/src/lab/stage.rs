@@ -110,7 +110,7 @@ impl StageTest {
         bounds: Bounds,
     ) -> Result<Self, Box<dyn Error>> {
         let mut session = catalogue.find(&start.protocol)?.open(start)?;
-        play_on(&mut *session, &stage.script)?;
+        play_on(&mut session, &stage.script)?;
         let request = explore::Request { start: session.recipe_here(), bounds, is_symmetry_optional: true };
         Ok(Self::Exploring { explore: Explore::start(catalogue, request)?.into(), runs: stage.runs.into() })
     }

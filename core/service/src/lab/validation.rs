@@ -33,12 +33,12 @@ fn check_declarations(catalogue: Catalogue, lab: &Lab, stage: &Stage) -> Result<
     }
     let start = Recipe::new(starter.entry.meta.slug);
     let mut session = starter.entry.open(&start).map_err(|why| error(stage.line, why.to_string()))?;
-    let is_unknown = |name: &&String| session.timeline().members().iter().all(|own| own.name != **name);
+    let is_unknown = |name: &&String| session.members().iter().all(|own| own.name != **name);
     if let Some(name) = stage.renamable.nodes.iter().find(is_unknown) {
         return Err(error(stage.line, format!("“rename:” names {name}, which is no node of this stage")));
     }
     // All lines are parsed before any is played, so appending an invalid line checks the syntax without playing the script.
-    if let Err(own) = play_on(&mut *session, &format!("{}until", stage.script))
+    if let Err(own) = play_on(&mut session, &format!("{}until", stage.script))
         && own.line as usize <= stage.script.lines().count()
     {
         return Err(Diagnostic { column: own.column, ..error(stage.line + own.line, own.text) });

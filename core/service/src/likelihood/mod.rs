@@ -77,7 +77,7 @@ impl Likelihood {
         few.map_or(vec![], |steps| self.open().steps(steps))
     }
 
-    fn open(&self) -> Box<dyn Session> {
+    fn open(&self) -> Session {
         self.entry.open(&self.request.run).expect("the sampler has opened this run")
     }
 }
@@ -109,7 +109,7 @@ impl Task for Likelihood {
     }
 
     fn report(&self) -> Report {
-        let (curve, mut session) = (self.progress(), self.open());
+        let (curve, session) = (self.progress(), self.open());
         let times = curve.points.iter().map(|point| session.time_of(point.step)).collect();
         let [bad, good] = [Jump::bad, Jump::good].map(|pick| {
             let (step, seed) = pick(curve.jump.as_ref()?)?;

@@ -78,8 +78,8 @@ impl Question {
         let mut session =
             entry.open(&Recipe { params, ..Recipe::new(entry.meta.slug) }).map_err(QuestionError::Open)?;
         let mut aliases = Aliases::default();
-        aliases.play(&mut *session, &self.start.join("\n"), START_STEPS_MAX).map_err(invalid("start"))?;
-        Predicate::parse_with(&*session, &self.condition, &aliases).map_err(invalid("condition"))?;
+        aliases.play(&mut session, &self.start.join("\n"), START_STEPS_MAX).map_err(invalid("start"))?;
+        Predicate::parse_with(&session, &self.condition, &aliases).map_err(invalid("condition"))?;
 
         let mut question = self.clone();
         if *bounds != self.bounds.clone().into() {

@@ -19,7 +19,7 @@ impl Understanding {
     /// Panics if `run` cannot be opened or the condition is invalid.
     pub(crate) fn of(entry: &Entry, run: &Recipe, outcome: &Outcome, aliases: &Aliases) -> Self {
         let session = entry.open(run).expect("the task has opened this run");
-        let predicate = Predicate::parse_with(&*session, &outcome.condition, aliases)
+        let predicate = Predicate::parse_with(&session, &outcome.condition, aliases)
             .expect("the task has parsed this condition");
         let unseen = unseen_negations(entry, run, 0, &predicate).expect("the task has opened this run");
         let caveat = (!unseen.is_empty()).then(|| {

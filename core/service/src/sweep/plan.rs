@@ -29,7 +29,7 @@ impl Plan {
     ) -> Result<Self, String> {
         let slug = entry.meta.slug;
         let session = entry.open(&Recipe { params: params.clone(), ..Recipe::new(slug) });
-        let mut measures = entry.measure(&*session.map_err(|error| error.to_string())?).values;
+        let mut measures = session.map_err(|error| error.to_string())?.measures().values;
         if let Some(id) = measure {
             let known: Vec<_> = measures.iter().map(|measure| measure.id).collect();
             if known.is_empty() {
@@ -54,7 +54,7 @@ impl Plan {
         let start = Recipe { params: self.params.clone(), seed, ..Recipe::new(self.entry.meta.slug) };
         match (self.source.play)(self.entry, start) {
             Ok((Played { session, left_out }, notes)) => {
-                report.add_run(seed, &session.readings(), left_out);
+                report.add_run(seed, &session.measures().values, left_out);
                 for note in notes {
                     report.add_note(note.line, seed, format!("{}, seed {seed}, {note}", self.source.name));
                 }

@@ -2,7 +2,7 @@
 
 use super::tally::Tally;
 use crate::text::{counted, grouped};
-use playground_engine::measure::{Reading, Unit};
+use playground_engine::measure::Unit;
 use playground_engine::view::MeasureView;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -68,10 +68,10 @@ impl Report {
         }
     }
 
-    pub(super) fn add_run(&mut self, seed: u64, measured: &[Reading], left_out: u64) {
+    pub(super) fn add_run(&mut self, seed: u64, measured: &[MeasureView], left_out: u64) {
         self.runs += 1;
         for measure in &mut self.measures {
-            let reading = measured.iter().find(|reading| reading.view.id == measure.id);
+            let reading = measured.iter().find(|reading| reading.id == measure.id);
             measure.tally.record(seed, reading, left_out);
             measure.seeds.extend(reading.and_then(|reading| reading.value).map(|_| seed));
         }

@@ -2,8 +2,8 @@
 
 use super::statistics::{Statistics, in_units};
 use crate::text::counted;
-use playground_engine::measure::Reading;
 use playground_engine::measure::digits::shift;
+use playground_engine::view::MeasureView;
 use serde::{Deserialize, Serialize};
 
 /// The values of one measure in some runs. `quorum sweep --shard` prints it as JSON, so its fields keep their names.
@@ -26,7 +26,7 @@ impl Eq for Tally {}
 
 impl Tally {
     /// Adds one run.
-    pub(super) fn record(&mut self, seed: u64, measured: Option<&Reading>, left_out: u64) {
+    pub(super) fn record(&mut self, seed: u64, measured: Option<&MeasureView>, left_out: u64) {
         let (value, theory) = measured.map_or((None, None), |measured| (measured.value, measured.theory));
         self.add(Self {
             runs: 1,

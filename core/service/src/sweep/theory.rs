@@ -5,11 +5,11 @@ use super::{overridden, unbounded};
 use playground_engine::action::Command;
 use playground_engine::entry::Entry;
 pub use playground_engine::internal::param_named;
-use playground_engine::measure::Reading;
 use playground_engine::measure::digits::reject_thousands_separators;
 use playground_engine::param::{ParamKind, ParamSpec, Params, story_names};
 use playground_engine::recipe::Recipe;
 use playground_engine::script::{RunText, set_params};
+use playground_engine::view::MeasureView;
 use playground_program::Catalogue;
 
 /// Says what a prediction is based on.
@@ -54,15 +54,15 @@ pub fn opening_of_text(catalogue: Catalogue, text: &str) -> Result<Recipe, Strin
 ///
 /// # Errors
 /// The parameters are invalid, or make a command impossible. The error is a clause.
-pub fn predict(entry: &Entry, run: &Recipe, overrides: &[(String, u64)]) -> Result<Vec<Reading>, String> {
+pub fn predict(entry: &Entry, run: &Recipe, overrides: &[(String, u64)]) -> Result<Vec<MeasureView>, String> {
     let start = Recipe { params: overridden(&run.params, overrides), ..opening(run) };
     let limits = unbounded::exceeded(entry, &start.params);
     let mut readings = if limits.is_empty() {
-        entry.open(&start).map_err(|error| error.to_string())?.readings()
+        entry.open(&start).map_err(|error| error.to_string())?.measures().values
     } else {
         unbounded::predict(entry, &start, &limits)?
     };
-    readings.retain(|reading| !reading.view.formula.is_empty());
+    readings.retain(|reading| !reading.formula.is_empty());
     Ok(readings)
 }
 

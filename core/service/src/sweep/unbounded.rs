@@ -3,9 +3,10 @@
 use playground_engine::action::Command;
 use playground_engine::entry::Entry;
 use playground_engine::kernel::LinkProfile;
-use playground_engine::measure::{Reading, Setting, digits};
+use playground_engine::measure::{Setting, digits};
 use playground_engine::param::{ParamKind, ParamSpec, Params};
 use playground_engine::recipe::Recipe;
+use playground_engine::view::MeasureView;
 use playground_program::Program;
 use std::sync::{Mutex, PoisonError};
 
@@ -60,7 +61,7 @@ pub(super) fn predict(
     entry: &Entry,
     start: &Recipe,
     limits: &[(String, u64)],
-) -> Result<Vec<Reading>, String> {
+) -> Result<Vec<MeasureView>, String> {
     let mut params = Params::defaults(formula_params(entry));
     for (id, value) in &start.params {
         params.set(id, *value).map_err(|error| error.to_string())?;
@@ -79,23 +80,21 @@ pub(super) fn predict(
     let affected = affected_measures(entry, start, limits)?;
     let latency = LinkProfile::default().latency;
     let setting = Setting { params: &params, latency: Some(&latency), is_steered: false };
-    let mut readings = entry.open(&template).map_err(|error| error.to_string())?.readings();
+    let mut readings = entry.open(&template).map_err(|error| error.to_string())?.measures().values;
     for reading in &mut readings {
-        let id = reading.view.id;
+        let id = reading.id;
         let theory =
             if affected.contains(&id) || !limits.iter().all(|(param, _)| is_unbounded(entry, id, param)) {
                 None
             } else if let Some(program) = program {
-                program.unbounded_theory(id, reading.view.unit, &params)?
+                program.unbounded_theory(id, reading.unit, &params)?
             } else {
                 let measure = entry.meta.measures.iter().find(|own| own.id == id && reading.theory.is_some());
                 let value = measure.and_then(|own| (own.theory?.value)(&setting));
-                value.map(|milli| milli.0 as f64 / 1e3).filter(|value| *value <= 1e12)
+                value.filter(|value| *value <= 1e12)
             };
         reading.theory = theory.map(|value| digits::round(value, digits::DECIMALS));
         reading.value = None;
-        reading.view.theory = None;
-        reading.view.value = None;
     }
     Ok(readings)
 }
@@ -118,9 +117,9 @@ fn affected_measures(
             .into());
     }
     let largest = Recipe { params: super::overridden(&start.params, limits), ..start.clone() };
-    let after = entry.open(&largest).map_err(|error| error.to_string())?.readings();
+    let after = entry.open(&largest).map_err(|error| error.to_string())?.measures().values;
     let plain = Recipe { commands: vec![], length: 0, ..largest };
-    let before = entry.open(&plain).map_err(|error| error.to_string())?.readings();
+    let before = entry.open(&plain).map_err(|error| error.to_string())?.measures().values;
     let changed = before.iter().zip(&after).filter(|(old, new)| old.theory != new.theory);
-    Ok(changed.map(|(old, _)| old.view.id).collect())
+    Ok(changed.map(|(old, _)| old.id).collect())
 }

@@ -45,7 +45,7 @@ impl System {
     /// Plays a run with crashes, pauses, partitions, and lost, late and duplicated messages. `variant` has further parameters.
     ///
     /// The run repeats the commands of a chaos run, without the operations that are out of scope. It ends when a property fails.
-    pub(crate) fn random_run(&self, seed: u64, variant: &[Setting]) -> Result<Box<dyn Session>> {
+    pub(crate) fn random_run(&self, seed: u64, variant: &[Setting]) -> Result<Session> {
         let params = [&(self.random_params)(seed), variant].concat();
         let down_max = seed.is_multiple_of(2).then_some(usize::MAX);
         let plan = Plan { deeds: self.commands, gap_max_us: self.gap_max_us, down_max, ..Plan::default() };
@@ -64,7 +64,7 @@ impl System {
             if commands.remove(&step).is_none_or(|command| run.command(command).is_err()) {
                 run.step();
             }
-            if run.timeline().has_failed() {
+            if run.has_failed() {
                 break;
             }
         }

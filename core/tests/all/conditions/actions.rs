@@ -59,7 +59,7 @@ fn what_a_node_cannot_do_is_refused_and_two_readings_are_both_offered() {
         ("two-phase-commit", "r1 decides"),
     ]
     .map(|(slug, text)| {
-        Predicate::parse(&*played(&format!("protocol {slug}")).unwrap(), text).unwrap_err().text
+        Predicate::parse(&played(&format!("protocol {slug}")).unwrap(), text).unwrap_err().text
     });
     expect_test::expect![[r#"
         c1 never receives a message of the kind “lock”, but l1 can

@@ -7,15 +7,15 @@ use playground_core::script::{Aliases, Predicate};
 use playground_core::session::Session;
 use playground_engine::internal::Completer;
 
-fn system(slug: &str) -> (Box<dyn Session>, Completer) {
+fn system(slug: &str) -> (Session, Completer) {
     let session = open(&Recipe::new(slug)).unwrap();
-    let completer = Completer::new(&*session, &Aliases::default());
+    let completer = Completer::new(&session, &Aliases::default());
     (session, completer)
 }
 
 fn next_words(slug: &str, typed: &str) -> Vec<String> {
     let (session, completer) = system(slug);
-    completer.complete(&*session, typed).into_iter().map(|own| own.words).collect()
+    completer.complete(&session, typed).into_iter().map(|own| own.words).collect()
 }
 
 #[test]
@@ -64,11 +64,11 @@ fn conditions_can_be_built_by_picking_alone() {
     ] {
         let ((session, completer), mut text) = (system(slug), String::new());
         for pick in picks {
-            let offered = completer.complete(&*session, &text).into_iter().find(|own| own.words == *pick);
+            let offered = completer.complete(&session, &text).into_iter().find(|own| own.words == *pick);
             text = offered.unwrap_or_else(|| panic!("{slug}: “{pick}” is not offered after “{text}”")).text;
         }
         assert_eq!(text.trim_end(), picks.join(" "));
-        Predicate::parse(&*session, &text).unwrap();
+        Predicate::parse(&session, &text).unwrap();
     }
 }
 
@@ -76,7 +76,7 @@ fn conditions_can_be_built_by_picking_alone() {
 fn words_that_only_describe_a_program_are_not_offered_in_its_sentences() {
     let (session, completer) = system("swim");
     let offered =
-        Vec::from_iter(completer.complete(&*session, "n1 confirms ").into_iter().map(|own| own.words));
+        Vec::from_iter(completer.complete(&session, "n1 confirms ").into_iter().map(|own| own.words));
     assert!(offered.contains(&"n2".into()) && !offered.contains(&"Consul".into()), "{offered:?}");
 }
 
@@ -84,15 +84,15 @@ fn words_that_only_describe_a_program_are_not_offered_in_its_sentences() {
 fn in_every_system_picking_ends_in_a_valid_condition() {
     for (slug, _) in all_systems::catalogue().names().iter() {
         let (session, completer) = system(slug);
-        let first = completer.complete(&*session, "");
+        let first = completer.complete(&session, "");
         assert!(first.iter().any(|own| !own.is_whole), "{slug}");
         for (index, mut picked) in first.into_iter().enumerate().step_by(11) {
-            while !picked.is_whole && Predicate::parse(&*session, &picked.text).is_err() {
-                let mut offered = completer.complete(&*session, &picked.text);
+            while !picked.is_whole && Predicate::parse(&session, &picked.text).is_err() {
+                let mut offered = completer.complete(&session, &picked.text);
                 assert!(!offered.is_empty(), "{slug}: nothing follows “{}”", picked.text);
                 picked = offered.swap_remove((index * 7 + picked.text.len()) % offered.len());
             }
-            assert_eq!(Predicate::parse(&*session, &picked.text).err(), None, "{slug}: {}", picked.text);
+            assert_eq!(Predicate::parse(&session, &picked.text).err(), None, "{slug}: {}", picked.text);
         }
     }
 }

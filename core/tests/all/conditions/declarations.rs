@@ -50,13 +50,12 @@ struct Check {
 }
 
 impl Check {
-    fn step(&mut self, session: &dyn Session, vocabulary: &Vocabulary) {
-        let (timeline, slug) = (session.timeline(), session.meta().slug);
-        let nodes = || (0..timeline.members().len()).map(NodeId::at);
-        let of_all = nodes().fold(0, |hash: u64, id| hash.rotate_left(7) ^ timeline.node_fingerprint(id));
+    fn step(&mut self, session: &Session, vocabulary: &Vocabulary) {
+        let slug = session.meta().slug;
+        let nodes = || (0..session.members().len()).map(NodeId::at);
+        let of_all = nodes().fold(0, |hash: u64, id| hash.rotate_left(7) ^ session.node_fingerprint(id));
         // The node that acted, and one other.
-        for id in
-            timeline.actor().into_iter().chain(nodes().nth(session.present() as usize % nodes().count()))
+        for id in session.actor().into_iter().chain(nodes().nth(session.present() as usize % nodes().count()))
         {
             let node = session.node(id, &Lens { panels: true, ..Lens::BARE }).unwrap();
             self.seen.extend((node.view.rank == Rank::Leads).then_some("somebody is leader"));
@@ -77,8 +76,7 @@ impl Check {
                     specs().filter(|spec| spec.rows.is_some() == row.is_some()).map(|spec| spec.reads).max();
                 by_reads.entry(reads.unwrap_or(Reads::History)).or_default().push((label, row, value));
             }
-            for (reads, hash) in [(Reads::OwnNode, timeline.node_fingerprint(id)), (Reads::AllNodes, of_all)]
-            {
+            for (reads, hash) in [(Reads::OwnNode, session.node_fingerprint(id)), (Reads::AllNodes, of_all)] {
                 let now = &by_reads[&reads];
                 let before = self.displayed.entry((reads, id, hash)).or_insert_with(|| now.clone());
                 for (label, ..) in now
@@ -104,21 +102,21 @@ fn every_value_is_declared_with_its_forms_and_with_what_it_depends_on() {
             // The end of the scenario, and then random commands.
             session.seek(end.saturating_sub(150));
             while session.present() < end && session.step() {
-                check.step(&*session, &vocabulary);
+                check.step(&session, &vocabulary);
             }
             for _ in 0..20 {
                 let command = random_command(&mut chance, entry.meta, &session.frame(&Lens::BARE));
                 if session.command(command).is_ok() {
-                    check.step(&*session, &vocabulary);
+                    check.step(&session, &vocabulary);
                 }
                 for _ in 0..chance.below(8) {
                     session.step();
-                    check.step(&*session, &vocabulary);
+                    check.step(&session, &vocabulary);
                 }
             }
             check.seen.extend(session.marks().iter().map(|mark| mark.kind).map(MarkKind::title));
             for condition in std::mem::take(&mut check.seen) {
-                let error = Predicate::parse(&*session, condition).err();
+                let error = Predicate::parse(&session, condition).err();
                 check.faults.extend(error.map(|error| format!("{}: {error}", entry.meta.slug)));
             }
         }
@@ -135,11 +133,11 @@ const OTHER_RUNS: [&str; 4] = [
 ];
 
 /// Returns where a condition first comes true: in a run, or else in a search from the start of one that is no scenario.
-fn witness(entry: &Entry, runs: &mut [(&str, Box<dyn Session>)], condition: &str) -> Option<String> {
+fn witness(entry: &Entry, runs: &mut [(&str, Session)], condition: &str) -> Option<String> {
     let in_run = runs.iter_mut().find_map(|(id, session)| {
         let end = session.length().min(1_500);
         session.seek(0);
-        let step = Predicate::parse(&**session, condition).ok()?.first_step(&mut **session, 0, end)?;
+        let step = Predicate::parse(&*session, condition).ok()?.first_step(&mut *session, 0, end)?;
         Some(format!("{id}, step {step}"))
     });
     in_run.or_else(|| {
@@ -176,7 +174,7 @@ fn every_situation_has_names_that_agree_and_comes_true_somewhere() {
             let parsed = |name: &str| {
                 format!(
                     "{:?}",
-                    Predicate::parse(&*start, name).unwrap_or_else(|error| panic!("{name}: {error}"))
+                    Predicate::parse(&start, name).unwrap_or_else(|error| panic!("{name}: {error}"))
                 )
             };
             let without_places = |text: String| {

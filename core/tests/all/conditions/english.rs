@@ -233,7 +233,7 @@ fn partitions_have_words() {
 #[test]
 fn a_condition_says_what_it_tests() {
     let meanings = |protocol: &str, condition: &str| {
-        Predicate::parse(&*played(&format!("protocol {protocol}")).unwrap(), condition)
+        Predicate::parse(&played(&format!("protocol {protocol}")).unwrap(), condition)
             .unwrap()
             .meanings()
             .join("\n")

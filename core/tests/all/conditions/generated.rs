@@ -85,7 +85,7 @@ impl Claim {
     }
 }
 
-fn shown_at(session: &mut dyn Session, step: u64) -> Shown {
+fn shown_at(session: &mut Session, step: u64) -> Shown {
     session.seek(step);
     let (mut shown, declared) = (Shown::new(), session.vocabulary().values);
     for node in &session.frame(&Lens { panels: true, ..Lens::BARE }).nodes {
@@ -138,12 +138,12 @@ fn shown_at(session: &mut dyn Session, step: u64) -> Shown {
     shown
 }
 
-fn shown_from(session: &mut dyn Session, since: u64) -> Vec<Shown> {
+fn shown_from(session: &mut Session, since: u64) -> Vec<Shown> {
     (since..=session.length()).map(|step| shown_at(session, step)).collect()
 }
 
 /// Plays a run with random operations. Unless `seed` is 0, the run also has crashes and lost messages.
-fn random_run(entry: &Entry, seed: u64) -> Box<dyn Session> {
+fn random_run(entry: &Entry, seed: u64) -> Session {
     let (mut session, mut chance) = (entry.open(&Recipe::new(entry.meta.slug)).unwrap(), Chance::new(seed));
     // A run that is idle, or has had no operation in its first quarter, waits until a node accepts an operation.
     for _ in 0..10 * RUN_STEPS {
@@ -175,7 +175,7 @@ fn random_run(entry: &Entry, seed: u64) -> Box<dyn Session> {
 }
 
 /// Samples the `Claim`s that become true during a run and are valid conditions. Returns `(first true step, claim)` pairs.
-fn claims(session: &dyn Session, steps: &[Shown]) -> Vec<(usize, Claim)> {
+fn claims(session: &Session, steps: &[Shown]) -> Vec<(usize, Claim)> {
     let dated = |claim: Claim| Some((claim.first_step(steps).filter(|step| *step > 0)?, claim));
     let (mut known, mut by_kind) = (steps[0].clone(), BTreeMap::<_, Vec<_>>::new());
     for claim in steps.iter().flatten().filter(|own| known.insert((*own).clone())) {
@@ -209,7 +209,7 @@ fn claims(session: &dyn Session, steps: &[Shown]) -> Vec<(usize, Claim)> {
 }
 
 /// Returns a query for `condition` that allows exactly as many faults, operations and timers as `session` has used since step `since`.
-fn covering(session: &mut dyn Session, since: u64, condition: &str) -> FindQuery {
+fn covering(session: &mut Session, since: u64, condition: &str) -> FindQuery {
     let run = session.recipe_here();
     let count = |counts: fn(&Command) -> bool| {
         run.commands.iter().filter(|(step, own)| *step >= since && counts(own)).count() as u8
@@ -243,7 +243,7 @@ fn search(entry: &Entry, start: &Recipe, query: &FindQuery) -> FindVerdict {
 
 /// Searches for `claim`, which is true at the current step, starting a few steps earlier. Returns whether a run was found.
 /// Returns an error if the search declares `claim` impossible, or finds a run in which it does not hold.
-fn confirm(entry: &Entry, session: &mut dyn Session, claim: &Claim) -> Result<bool, String> {
+fn confirm(entry: &Entry, session: &mut Session, claim: &Claim) -> Result<bool, String> {
     let since = session.present().saturating_sub(LEAD_STEPS);
     let query = covering(session, since, &claim.condition());
     session.seek(since);
@@ -253,7 +253,7 @@ fn confirm(entry: &Entry, session: &mut dyn Session, claim: &Claim) -> Result<bo
             Err(format!("is called impossible from {}", session.recipe_here().to_link()))
         }
         FindVerdict::Found(found) => {
-            let steps = shown_from(&mut *entry.open(&found.recipe).unwrap(), since);
+            let steps = shown_from(&mut entry.open(&found.recipe).unwrap(), since);
             if claim.is_shown(&steps) {
                 Ok(true)
             } else {
@@ -266,16 +266,16 @@ fn confirm(entry: &Entry, session: &mut dyn Session, claim: &Claim) -> Result<bo
 /// Checks the `Claim`s of one random run, and adds error messages to `faults`. Returns the kind of each claim that a search confirmed.
 fn check_run(entry: &Entry, seed: u64, faults: &mut BTreeSet<String>) -> Vec<&'static str> {
     let mut session = random_run(entry, seed);
-    let (steps, mut confirmed) = (shown_from(&mut *session, 0), vec![]);
+    let (steps, mut confirmed) = (shown_from(&mut session, 0), vec![]);
     session.seek(0);
-    for (step, claim) in claims(&*session, &steps) {
+    for (step, claim) in claims(&session, &steps) {
         session.seek(0);
-        let predicate = Predicate::parse(&*session, &claim.condition()).unwrap();
-        let result = match predicate.first_step(&mut *session, 0, step as u64) {
+        let predicate = Predicate::parse(&session, &claim.condition()).unwrap();
+        let result = match predicate.first_step(&mut session, 0, step as u64) {
             None => Err(format!("is shown at step {step}, but is false as “{}”", predicate.reading())),
             Some(0) => Err("is true at step 0, which does not show it".into()),
             Some(_) if confirmed.iter().filter(|own| **own == claim.kind()).count() == SEARCHES => Ok(false),
-            Some(_) => confirm(entry, &mut *session, &claim),
+            Some(_) => confirm(entry, &mut session, &claim),
         };
         confirmed.extend((result == Ok(true)).then(|| claim.kind()));
         faults.extend(

@@ -9,7 +9,7 @@ pub(super) const RAFT: &str = "protocol raft ; with n 3, clients 0, election-tim
                     crash n3 ; restart n3 ; crash n3 ; restart n3 ; fire n1 election timeout ; deliver n1 -> n2 ; deliver n2 -> n1 ; \
                     crash n1 ; restart n1 ; fire n2 election timeout ; by hand ; wait 600 ms ; wait 600 ms";
 
-pub(super) fn played(text: &str) -> Result<Box<dyn Session>, String> {
+pub(super) fn played(text: &str) -> Result<Session, String> {
     let opened = all_systems::parse(&text.replace(" ; ", "\n")).and_then(|script| script.play());
     opened.map(|opened| opened.session).map_err(|error| error.text)
 }
@@ -20,12 +20,12 @@ pub(super) fn steps_of(run: &str, condition: &str) -> Vec<u64> {
     let (end, mut steps) = (session.length(), vec![]);
     session.seek(0);
     let predicate =
-        Predicate::parse(&*session, condition).unwrap_or_else(|error| panic!("{condition}: {error}"));
-    let mut evaluator = predicate.evaluator(&*session, 0);
+        Predicate::parse(&session, condition).unwrap_or_else(|error| panic!("{condition}: {error}"));
+    let mut evaluator = predicate.evaluator(&session, 0);
     loop {
         assert_eq!(
             evaluator.holds(),
-            predicate.holds(&*session, 0),
+            predicate.holds(&session, 0),
             "{condition} at step {}",
             session.present()
         );
@@ -34,7 +34,7 @@ pub(super) fn steps_of(run: &str, condition: &str) -> Vec<u64> {
             return steps;
         }
         session.step();
-        evaluator.observe(&*session);
+        evaluator.observe(&session);
     }
 }
 
@@ -194,7 +194,7 @@ fn again_after_a_role_keeps_its_released_meaning_in_a_run_text() {
 fn a_label_or_value_that_cannot_exist_is_refused_at_once() {
     let error = |protocol: &str, condition: &str| {
         let session = played(&format!("protocol {protocol}")).unwrap();
-        format!("{condition}\n  {}\n", Predicate::parse(&*session, condition).expect_err(condition))
+        format!("{condition}\n  {}\n", Predicate::parse(&session, condition).expect_err(condition))
     };
     let errors = [
         error("raft", "comitIndex of n1 is 1"),
@@ -239,10 +239,10 @@ fn a_label_or_value_that_cannot_exist_is_refused_at_once() {
 fn a_huge_condition_is_refused_or_read_without_deep_recursion() {
     let session = played("protocol raft").unwrap();
     for part in ["(", "not ", "n1 is leader or ", "n1 is leader then "] {
-        assert!(Predicate::parse(&*session, &(part.repeat(20_000) + "n1 is leader")).is_err(), "{part}");
+        assert!(Predicate::parse(&session, &(part.repeat(20_000) + "n1 is leader")).is_err(), "{part}");
     }
     assert!(
-        Predicate::parse(&*session, &("n1 is up and ".repeat(500) + "n2 is up")).unwrap().holds(&*session, 0)
+        Predicate::parse(&session, &("n1 is up and ".repeat(500) + "n2 is up")).unwrap().holds(&session, 0)
     );
 }
 

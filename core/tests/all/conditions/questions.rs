@@ -15,7 +15,7 @@ fn annotated(file: &str) -> String {
         let (slug, question) = line.split_once(": ").unwrap();
         let session = open(&Recipe::new(slug)).unwrap();
         found += &format!("{line}\n");
-        if let Err(error) = Predicate::read(&*session, question, &Aliases::default()) {
+        if let Err(error) = Predicate::read(&session, question, &Aliases::default()) {
             let first = error
                 .suggestions
                 .first()

@@ -4,7 +4,7 @@ use super::grammar::{played, steps_of};
 use playground_core::script::{Aliases, ConditionError, ConditionErrorKind, Predicate};
 
 fn read(system: &str, condition: &str) -> Result<Predicate, ConditionError> {
-    Predicate::read(&*played(&format!("protocol {system}")).unwrap(), condition, &Aliases::default())
+    Predicate::read(&played(&format!("protocol {system}")).unwrap(), condition, &Aliases::default())
 }
 
 fn assert_refused(kind: ConditionErrorKind, system: &str, condition: &str) {

@@ -13,7 +13,7 @@ fn raft() -> Recipe {
 }
 
 fn parse(condition: &str) -> Predicate {
-    Predicate::parse(&*open(&raft()).unwrap(), condition)
+    Predicate::parse(&open(&raft()).unwrap(), condition)
         .unwrap_or_else(|error| panic!("{condition}: {error}"))
 }
 
@@ -147,7 +147,7 @@ fn a_line_that_negates_an_action_which_its_run_never_shows_gets_a_note() {
 
 #[test]
 fn one_step_can_give_a_node_a_role_and_be_its_action() {
-    let first_step = |condition| parse(condition).first_step(&mut *open(&raft()).unwrap(), 0, 5);
+    let first_step = |condition| parse(condition).first_step(&mut open(&raft()).unwrap(), 0, 5);
     assert_eq!(first_step("a server becomes candidate and asks for votes"), Some(1));
     assert_eq!(first_step("a server becomes candidate and then asks for votes"), None);
 }
@@ -155,7 +155,7 @@ fn one_step_can_give_a_node_a_role_and_be_its_action() {
 #[test]
 fn a_comment_does_not_silently_cut_a_value_short() {
     let column =
-        |condition| Predicate::parse(&*open(&raft()).unwrap(), condition).err().map(|error| error.column);
+        |condition| Predicate::parse(&open(&raft()).unwrap(), condition).err().map(|error| error.column);
     assert_eq!(
         ["term of n1 is 1#2", "term of n1 is 1 #2", "term of n1 is 1# two"].map(column),
         [Some(16), None, None]
@@ -166,7 +166,7 @@ fn a_comment_does_not_silently_cut_a_value_short() {
 fn what_only_other_nodes_do_is_no_witness() {
     let (entry, start) = (find("two-phase-commit").unwrap(), Recipe::new("two-phase-commit"));
     let predicate =
-        Predicate::parse(&*open(&start).unwrap(), "the coordinator commits without preparing").unwrap();
+        Predicate::parse(&open(&start).unwrap(), "the coordinator commits without preparing").unwrap();
     let unseen = playground_core::search::unseen_negations(entry, &start, 0, &predicate).unwrap();
     assert!(matches!(&unseen[..], [only] if only.starts_with("t1 prepares")), "{unseen:?}");
 }

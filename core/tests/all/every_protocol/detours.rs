@@ -22,7 +22,7 @@ pub(super) fn check(entry: &Entry, recipe: &Recipe, name: &str) -> Vec<String> {
     // Some combinations of parameters are refused.
     let changed = entry.open(&with_other_parameter(entry, recipe, &mut chance)).ok();
     let found = [Some(forked), changed].into_iter().flatten().filter_map(|mut session| {
-        let found = first_contradiction(&mut *session, &mut chance)?;
+        let found = first_contradiction(&mut session, &mut chance)?;
         Some(format!("{name}, #{}@{}: {found}", session.recipe().to_link(), session.present()))
     });
     found.collect()
@@ -49,7 +49,7 @@ fn with_other_parameter(entry: &Entry, recipe: &Recipe, chance: &mut Chance) -> 
 }
 
 /// Gives random commands, and stops at the first step whose screen contradicts itself.
-fn first_contradiction(session: &mut dyn Session, chance: &mut Chance) -> Option<String> {
+fn first_contradiction(session: &mut Session, chance: &mut Chance) -> Option<String> {
     let mut screens = ScreenCheck::default();
     for _ in 0..COMMANDS {
         let command = random_command(chance, session.meta(), &session.frame(&Lens::BARE));

@@ -26,7 +26,7 @@ const RED_ENDINGS: &[(&str, &str)] = &[
 ];
 
 /// Returns a complaint unless [`RED_ENDINGS`] lists the finding at the end of the scenario `name`, if there is one.
-pub(super) fn check(scenario: &Scenario, session: &mut dyn Session, name: &str) -> Option<String> {
+pub(super) fn check(scenario: &Scenario, session: &mut Session, name: &str) -> Option<String> {
     session.seek(session.length());
     // The ending of a faulty variant is always about its failure.
     let is_faulty =

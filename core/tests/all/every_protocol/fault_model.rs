@@ -18,7 +18,7 @@ const LEAVING_THE_MODEL: &[&str] = &[
 ];
 
 /// Returns a complaint unless a default search excludes the scenario `name` exactly if [`LEAVING_THE_MODEL`] lists that scenario.
-pub(super) fn check(session: &mut dyn Session, name: &str) -> Option<String> {
+pub(super) fn check(session: &mut Session, name: &str) -> Option<String> {
     session.seek(0);
     // Every condition that names neither a failure nor a fault keeps to the same assumptions.
     let predicate =
@@ -28,7 +28,7 @@ pub(super) fn check(session: &mut dyn Session, name: &str) -> Option<String> {
     // Disk faults are the only kind that a default search leaves out.
     let is_disk_fault =
         |command: &Command| matches!(command, Command::Disk { .. }) && command.injects_fault();
-    let is_excluded = evaluator.is_out_of_reach(session.timeline())
+    let is_excluded = evaluator.is_out_of_reach(session)
         || session.recipe().commands.iter().any(|(_, command)| is_disk_fault(command));
     match (is_excluded, LEAVING_THE_MODEL.contains(&name)) {
         (true, false) => Some(format!(

@@ -50,12 +50,12 @@ fn left_alone_a_run_goes_on_without_later_hands() {
         let reached = untouched.seek(40);
         let mut session = open(&Recipe::new(slug)).unwrap();
         let at = session.seek(reached / 2);
-        session.timeline_mut().leave_alone().unwrap();
+        session.leave_alone().unwrap();
         assert_eq!(session.branches().len(), 1, "{slug}: no hand came later");
         session.command(Command::Crash(session.frame(&Lens::default()).nodes[0].id)).unwrap();
         let handled = (session.seek(at + 1), session.fingerprint());
         session.seek(at);
-        session.timeline_mut().leave_alone().unwrap();
+        session.leave_alone().unwrap();
         assert_eq!((session.branch(), session.branches()[1].title.as_str()), (1, "later commands discarded"));
         session.seek(reached);
         assert_eq!(session.fingerprint(), untouched.fingerprint(), "{slug}");
@@ -70,7 +70,7 @@ fn a_bounded_run_stops_for_a_reason() {
         let mut session = open(&Recipe::new(entry.meta.slug)).unwrap();
         assert_ne!(session.run_until(Time(50 * MS), 1_000_000), Ran::OutOfSteps);
         assert_eq!(session.run_until(Time(u64::MAX), 10), Ran::OutOfSteps, "{} goes on", entry.meta.slug);
-        let mut director = Director::new(&mut *session);
+        let mut director = Director::new(&mut session);
         director.step();
     }
 }
@@ -113,7 +113,7 @@ fn what_is_done_to_a_message_says_to_which() {
 fn every_system_has_simplifications_sources_and_one_detector_for_each_kind_of_anomaly() {
     for entry in all_systems().filter(|entry| entry.meta.group != "Examples") {
         let slug = entry.meta.slug;
-        assert!(entry.simplifications().len() >= 3 && !entry.meta.sources.is_empty(), "{slug}");
+        assert!(entry.meta.simplifications.len() >= 3 && !entry.meta.sources.is_empty(), "{slug}");
         let kinds = open(&Recipe::new(slug)).unwrap().anomaly_specs();
         let ids: BTreeSet<&str> = kinds.iter().map(|kind| kind.id()).collect();
         assert_eq!(ids.len(), kinds.len(), "{slug} has two detectors of one kind");

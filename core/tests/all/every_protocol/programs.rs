@@ -9,7 +9,7 @@ use playground_core::view::{Lens, MarkKind, Panel, Status};
 use std::collections::BTreeSet;
 
 /// Asserts that red goes with an example at the current step, whose figures are `figures`. Checks the inspector at three steps of a run.
-pub(super) fn check_step(session: &mut dyn Session, figures: &[Figure], name: &str) {
+pub(super) fn check_step(session: &mut Session, figures: &[Figure], name: &str) {
     let (step, figure) = (session.present(), &figures[0]);
     let has_example = session.findings().example.is_some();
     let place = format!("{name}@{step}: {}", figure.conclusion);
@@ -31,11 +31,11 @@ pub(super) struct Endings {
 
 impl Endings {
     /// Checks the end of the run of `scenario`, and then the same run with all nodes crashed.
-    pub(super) fn add(&mut self, entry: &Entry, scenario: &dyn Session, name: &str) {
+    pub(super) fn add(&mut self, entry: &Entry, scenario: &Session, name: &str) {
         let mut session = entry.open(&scenario.recipe()).unwrap();
-        let measures = entry.measure(&*session).values;
+        let measures = session.measures().values;
         self.formulas.extend(measures.iter().filter(|own| own.theory.is_some()).map(|own| own.id.to_owned()));
-        let labels = session.timeline().mark_labels();
+        let labels = session.mark_labels();
         for mark in session.marks() {
             let is_named = labels.of(mark).is_some();
             assert!(is_named || mark.kind != MarkKind::Turn, "{name}@{}: a key event has no name", mark.step);
@@ -46,7 +46,7 @@ impl Endings {
                 session.command(Command::Crash(node.id)).unwrap();
             }
         }
-        assert_inspector_is_worded(&mut *session, &format!("{name}, crashed"));
+        assert_inspector_is_worded(&mut session, &format!("{name}, crashed"));
     }
 
     /// Asserts that the scenarios have shown a named event, and each formula of the program.
@@ -86,12 +86,12 @@ fn has_red_part(body: &FigureBody) -> bool {
 }
 
 /// Asserts that `show.inspect` succeeds for every node, and that no node or message in flight shows JavaScript's notation.
-fn assert_inspector_is_worded(session: &mut dyn Session, place: &str) {
+fn assert_inspector_is_worded(session: &mut Session, place: &str) {
     const RAW: [&str; 9] = ["{", "\"", "[]", "[object", "undefined", "null", "NaN", "Infinity", "msg_id"];
     let frame = session.frame(&Lens::default());
     let mut texts = Vec::from_iter(frame.flights.iter().map(|flight| flight.summary.clone()));
     for mut node in frame.nodes {
-        let is_worded = session.timeline_mut().inspect(&mut node);
+        let is_worded = session.inspect(&mut node);
         assert!(is_worded && node.view.role != "running", "{place}\n{}: {:?}", node.name, node.view);
         texts.push(node.view.role.into());
         for panel in &node.view.panels {

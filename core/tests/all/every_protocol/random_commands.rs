@@ -19,14 +19,14 @@ fn no_command_makes_a_protocol_in_rust_panic_and_no_reason_contradicts_itself() 
         let (slug, mut reasons) = (entry.meta.slug, Reasons::default());
         for scenario in entry.scenarios.iter().filter(|scenario| is_small(scenario)) {
             reasons.add_run(
-                &mut *entry.scenario(scenario.id).unwrap().session,
+                &mut entry.scenario(scenario.id).unwrap().session,
                 &format!("{slug}/{}", scenario.id),
             );
         }
         for seed in seeds(48) {
             let name = &format!("{slug}, seed {seed}");
             let start = Recipe { seed, params: design(entry, seed), ..Recipe::new(slug) };
-            reasons.add_run(&mut *play_randomly(&start, 100, name), name);
+            reasons.add_run(&mut play_randomly(&start, 100, name), name);
         }
         reasons.assert_that_guards_decide(slug);
     }
@@ -59,7 +59,7 @@ fn design(entry: &Entry, seed: u64) -> Vec<(String, u64)> {
 }
 
 /// Applies `commands` random commands, a few steps apart. Then reopens the run from its link, checks its state, and returns the new session.
-fn play_randomly(start: &Recipe, commands: u32, name: &str) -> Box<dyn Session> {
+fn play_randomly(start: &Recipe, commands: u32, name: &str) -> Session {
     // Names the run if the engine panics.
     println!("{name}");
     let (mut session, mut chance) = (open(start).unwrap(), Chance::new(start.seed));
@@ -68,14 +68,14 @@ fn play_randomly(start: &Recipe, commands: u32, name: &str) -> Box<dyn Session> 
             session.step();
         }
         let command = random_command(&mut chance, session.meta(), &session.frame(&Lens::default()));
-        a_refusal_is_predicted_and_changes_nothing(&mut *session, &command, name);
+        a_refusal_is_predicted_and_changes_nothing(&mut session, &command, name);
     }
     let reopened = open(&Recipe::from_link(&session.recipe().to_link()).unwrap()).unwrap();
     assert_eq!(reopened.fingerprint(), session.fingerprint(), "{name}: the link opens another run");
     reopened
 }
 
-fn a_refusal_is_predicted_and_changes_nothing(session: &mut dyn Session, command: &Command, name: &str) {
+fn a_refusal_is_predicted_and_changes_nothing(session: &mut Session, command: &Command, name: &str) {
     let (step, prediction) = (session.present(), session.check(command));
     let before = prediction.is_err().then(|| session.fingerprint());
     assert_eq!(session.command(command.clone()), prediction, "{name}@{step}: {command:?}");

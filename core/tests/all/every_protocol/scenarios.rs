@@ -46,7 +46,7 @@ fn check_system(entry: &Entry, offenders: &mut Vec<String>) {
         // Names the scenario if the engine panics.
         println!("{name}");
         let Opened { mut session, opens_at } = entry.scenario(scenario.id).unwrap();
-        let session = &mut *session;
+        let session = &mut session;
         if is_small(scenario) {
             a_node_has_the_same_summary_with_and_without_panels(session, name);
             let fingerprints = fingerprints_from_the_link(session, name);
@@ -90,7 +90,7 @@ fn check_system(entry: &Entry, offenders: &mut Vec<String>) {
     assert_eq!(shown_twins, twins, "{slug}: the twins that break their property in a scenario");
 }
 
-fn a_node_has_the_same_summary_with_and_without_panels(session: &dyn Session, name: &str) {
+fn a_node_has_the_same_summary_with_and_without_panels(session: &Session, name: &str) {
     let whole = session.frame(&Lens::default());
     let summaries = session.frame(&Lens { panels: false, ..Lens::default() });
     for (mut node, summary) in whole.nodes.into_iter().zip(summaries.nodes) {
@@ -103,7 +103,7 @@ fn a_node_has_the_same_summary_with_and_without_panels(session: &dyn Session, na
 const DENSE_STEPS: u64 = 400;
 
 /// Replays a run from its link. Returns `(step, fingerprint)` for each step up to `DENSE_STEPS`, every 17th step, and the last step.
-fn fingerprints_from_the_link(session: &dyn Session, name: &str) -> Vec<(u64, u64)> {
+fn fingerprints_from_the_link(session: &Session, name: &str) -> Vec<(u64, u64)> {
     let (link, length) = (session.recipe().to_link(), session.length());
     assert!(link.len() < 2_000, "{name}: the link has {} characters", link.len());
     let recipe = Recipe::from_link(&link).unwrap();
@@ -120,7 +120,7 @@ fn fingerprints_from_the_link(session: &dyn Session, name: &str) -> Vec<(u64, u6
 }
 
 fn seeking_arrives_where_a_straight_run_arrives(
-    session: &mut dyn Session,
+    session: &mut Session,
     fingerprints: &[(u64, u64)],
     name: &str,
 ) {
@@ -137,7 +137,7 @@ fn seeking_arrives_where_a_straight_run_arrives(
     assert!(!session.back(), "{name} has a step before the first");
 }
 
-fn frames_are_bounded_and_consistent(session: &mut dyn Session, name: &str) {
+fn frames_are_bounded_and_consistent(session: &mut Session, name: &str) {
     let length = session.length();
     for step in (0..=length).step_by(7) {
         session.seek(step);
@@ -147,22 +147,18 @@ fn frames_are_bounded_and_consistent(session: &mut dyn Session, name: &str) {
     }
 }
 
-fn a_cause_lies_before_its_effect(session: &mut dyn Session, name: &str) {
+fn a_cause_lies_before_its_effect(session: &mut Session, name: &str) {
     for step in session.steps(1..session.length() + 1) {
         assert!(step.cause.is_none_or(|cause| cause < step.step), "{name}: {step:?}");
     }
 }
 
-fn measures_are_of_the_present_step_however_it_was_reached(
-    entry: &Entry,
-    session: &mut dyn Session,
-    name: &str,
-) {
+fn measures_are_of_the_present_step_however_it_was_reached(entry: &Entry, session: &mut Session, name: &str) {
     assert!(entry.meta.messages.len() <= KINDS_MAX, "{name}: each kind is counted apart");
     let head = session.length();
     let [end, half, _, half_again, end_again] = [head, head / 2, head / 3, head / 2, head].map(|step| {
         session.seek(step);
-        entry.measure(session)
+        session.measures()
     });
     assert_eq!(end.sent.len(), entry.meta.messages.len(), "{name}");
     assert!(half.sent.iter().sum::<u64>() <= end.sent.iter().sum(), "{name}");
@@ -174,7 +170,7 @@ fn measures_are_of_the_present_step_however_it_was_reached(
 fn only_twins_break_properties(
     entry: &Entry,
     scenario: &Scenario,
-    session: &mut dyn Session,
+    session: &mut Session,
     name: &str,
 ) -> Vec<&'static str> {
     session.seek(session.length());
@@ -201,7 +197,7 @@ fn only_twins_break_properties(
 }
 
 /// Asserts that forking the run halfway leaves the original branch unchanged. Leaves `session` on the new branch.
-fn a_fork_keeps_the_branch_it_came_from(session: &mut dyn Session, name: &str) {
+fn a_fork_keeps_the_branch_it_came_from(session: &mut Session, name: &str) {
     let head = session.seek(session.length());
     let end = session.fingerprint();
     session.seek(head / 2);

@@ -11,7 +11,7 @@ use playground_core::view::figure::{Figure, FigureBody};
 use playground_core::view::{Frame, Lens};
 
 /// Describes how `figures` depart from the run's example: a warning blames unmarked nodes, or a new violation has no warning.
-pub(super) fn misplaced_blame(session: &dyn Session, frame: &Frame, figures: &[Figure]) -> Option<String> {
+pub(super) fn misplaced_blame(session: &Session, frame: &Frame, figures: &[Figure]) -> Option<String> {
     let example = session.findings().example?;
     let mut warnings = figures.iter().filter(|figure| figure.is_harmful).peekable();
     if warnings.peek().is_none() && !figures.is_empty() && !example.is_anomaly && example.step == frame.step {
@@ -66,7 +66,7 @@ fn a_second_harm_is_the_example_in_its_step_and_then_follows_the_first() {
          Now: Stale read: c3 returns the initial value 0 after the write of 5 completed. The quorums do not overlap."
     );
     let frame = session.frame(&Lens::BARE);
-    assert!(misplaced_blame(&*session, &frame, &figures).is_some());
+    assert!(misplaced_blame(&session, &frame, &figures).is_some());
 }
 
 #[test]

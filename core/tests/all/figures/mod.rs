@@ -60,7 +60,7 @@ fn sample_steps(length: u64) -> Vec<u64> {
 }
 
 /// Asserts that a step's figures are the same however the step is reached, and that drawing them does not change the simulation's state.
-pub(crate) fn are_the_same_however_a_step_is_reached(entry: &Entry, session: &mut dyn Session, name: &str) {
+pub(crate) fn are_the_same_however_a_step_is_reached(entry: &Entry, session: &mut Session, name: &str) {
     let (steps, recipe) = (sample_steps(session.length()), session.recipe());
     let mut draw = |step: &u64| {
         session.seek(*step);

@@ -35,7 +35,7 @@ pub(super) fn running_quorum_left_out(
 
 /// In the step that completes a read, the figure's write is one that overlapped the read, if any did.
 pub(super) fn overlapping_write_left_out(
-    session: &dyn Session,
+    session: &Session,
     frame: &Frame,
     figure: &Figure,
 ) -> Option<String> {

@@ -235,7 +235,7 @@ fn a_rejected_forgery_is_named() {
 #[test]
 fn the_figure_follows_a_request_that_the_primary_renumbered() {
     let mut session = open_with("pbft", &[]);
-    playground_core::script::play_on(&mut *session, "n1 now equivocates\nc1 puts x 5\nuntil n2 -> n3 Commit")
+    playground_core::script::play_on(&mut session, "n1 now equivocates\nc1 puts x 5\nuntil n2 -> n3 Commit")
         .unwrap();
     let frame = session.frame(&Lens::BARE);
     let (figures, annotations) = session.illustrate(&frame);
@@ -262,7 +262,7 @@ fn a_certificate_of_an_earlier_view_is_shown_with_that_view() {
 #[test]
 fn prepares_are_not_called_matching_if_digests_are_not_compared() {
     let mut session = open_with("pbft", &[("twin-unmatched-digests", 1)]);
-    playground_core::script::play_on(&mut *session, "c1 puts x 5\nuntil n1 -> n2 Pre-prepare").unwrap();
+    playground_core::script::play_on(&mut session, "c1 puts x 5\nuntil n1 -> n2 Pre-prepare").unwrap();
     assert_eq!(
         session.figures()[0].conclusion,
         "The pre-prepare is logged at 1 of 4 replicas. Preparing also takes 2 prepares for any digest."
@@ -279,7 +279,7 @@ fn each_execution_has_its_own_mark() {
 #[test]
 fn a_repaired_replica_is_marked_on_its_card_as_on_its_lane() {
     let entry = all_systems::find("pbft").unwrap();
-    let session = &mut *entry.scenario("forged-signatures").unwrap().session;
+    let session = &mut entry.scenario("forged-signatures").unwrap().session;
     session.seek(28);
     playground_core::script::play_on(session, "n1 now honest").unwrap();
     let frame = session.frame(&playground_core::view::Lens::BARE);

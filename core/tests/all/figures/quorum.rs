@@ -103,7 +103,7 @@ fn an_abd_read_writes_back_and_without_that_is_not_linearizable() {
 fn the_formula_follows_a_client_that_changes_r() {
     let mut session = open_scenario("quorum", "one-in-common");
     session.seek(24);
-    play_on(&mut *session, "c2 turns r 1 w 2").unwrap();
+    play_on(&mut session, "c2 turns r 1 w 2").unwrap();
     let lines = session.figures()[0].body.describe();
     assert_eq!(
         lines[..2],
@@ -141,7 +141,7 @@ fn an_abd_read_returns_only_after_its_write_back() {
 fn figure_after(versions: u64, script: &str) -> Figure {
     let params = [("load-ms", 0), ("clients", 3), ("read-repair", 0), ("versions", versions)];
     let mut session = open_with("quorum", &params);
-    play_on(&mut *session, script).unwrap();
+    play_on(&mut session, script).unwrap();
     session.figures().remove(0)
 }
 
@@ -231,7 +231,7 @@ fn a_harmful_repair_is_shown_with_the_write_that_the_repair_undoes() {
 fn a_write_that_has_spread_to_enough_replicas_is_not_said_to_be_missable() {
     let conclusion = |script| {
         let mut session = open_with("quorum", &[("load-ms", 0), ("r", 1), ("w", 1)]);
-        play_on(&mut *session, script).unwrap();
+        play_on(&mut session, script).unwrap();
         session.figures().remove(0).conclusion
     };
     assert_eq!(
@@ -311,7 +311,7 @@ fn a_write_that_every_read_meets_does_not_hide_a_newer_write_that_a_read_can_mis
         c2 puts x 25
         until c1 is answered";
     let mut session = open_with("quorum", &[("load-ms", 0), ("r", 1), ("w", 1)]);
-    play_on(&mut *session, script).unwrap();
+    play_on(&mut session, script).unwrap();
     assert_eq!(
         session.figures()[0].conclusion,
         "c1 has completed the write of 20, but the write of 25 is newer and also complete. \

@@ -130,7 +130,7 @@ fn the_load_agrees_with_a_slowdown() {
 #[test]
 fn the_tour_ends_with_goodput_in_its_chart() {
     let entry = all_systems::find("retry").unwrap();
-    let tour = entry.tour.unwrap();
+    let tour = entry.meta.tour.unwrap();
     let (_, mut session) = crate::tours::tell(entry, tour, tour.seed, &mut |_| ());
     expect_test::expect!["At the last measurement, the load was 10 and the goodput 1."]
         .assert_eq(&session.figures()[1].conclusion);

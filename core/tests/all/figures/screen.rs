@@ -21,7 +21,7 @@ impl ScreenCheck {
     /// Describes each contradiction on the screen of the session's current step.
     pub(crate) fn contradictions(
         &mut self,
-        session: &mut dyn Session,
+        session: &mut Session,
         frame: &Frame,
         figures: &[Figure],
         annotations: &Annotations,
@@ -60,11 +60,7 @@ impl ScreenCheck {
 }
 
 /// If the sentence blames a partition or a crash for a loss, the picture shows that partition or crash.
-fn loss_without_its_cause(
-    session: &mut dyn Session,
-    frame: &Frame,
-    annotations: &Annotations,
-) -> Option<String> {
+fn loss_without_its_cause(session: &mut Session, frame: &Frame, annotations: &Annotations) -> Option<String> {
     let message = annotations.step_message.as_ref().filter(|message| message.is_lost)?;
     let StrokeEnd::Lost { how, .. } = session.message(message.id)?.end else {
         return Some(format!("“{}” is drawn as lost, but was not", message.label));
@@ -110,7 +106,7 @@ fn step_told_as_code(frame: &Frame) -> Option<String> {
 }
 
 /// A figure is red only if the line of findings is red too.
-fn warning_without_a_finding(session: &dyn Session, figures: &[Figure]) -> Option<String> {
+fn warning_without_a_finding(session: &Session, figures: &[Figure]) -> Option<String> {
     let warning = figures.iter().find(|figure| figure.is_harmful)?;
     let findings = session.findings();
     let has_finding =
@@ -119,7 +115,7 @@ fn warning_without_a_finding(session: &dyn Session, figures: &[Figure]) -> Optio
 }
 
 /// If the sentence tells a harm of this step, the marked nodes are those of that harm, and not of an earlier one.
-fn outcome_about_unmarked_nodes(session: &dyn Session, frame: &Frame) -> Option<String> {
+fn outcome_about_unmarked_nodes(session: &Session, frame: &Frame) -> Option<String> {
     let findings = session.findings();
     let (_, harm) = findings.harm_at(frame.step)?;
     let example = findings.example.as_ref()?;
@@ -129,14 +125,13 @@ fn outcome_about_unmarked_nodes(session: &dyn Session, frame: &Frame) -> Option<
 
 /// The sentence, the list of events and the inspector call the step's message what its arrow calls it.
 fn title_with_another_name(
-    session: &mut dyn Session,
+    session: &mut Session,
     frame: &Frame,
     annotations: &Annotations,
 ) -> Option<String> {
     let message = annotations.step_message.as_ref().filter(|message| !message.label.is_empty())?;
-    let timeline = session.timeline_mut();
-    let listed = timeline.labelled_steps(frame.step..frame.step + 1).pop()?.title;
-    let inspected = timeline.message_label(message.id)?;
+    let listed = session.labelled_steps(frame.step..frame.step + 1).pop()?.title;
+    let inspected = session.message_label(message.id)?;
     let is_listed_alike =
         Some(&listed) == annotations.step_title.as_ref() && listed.plain().contains(&message.label);
     (!is_listed_alike || inspected != message.label).then(|| {

@@ -93,12 +93,12 @@ pub(super) fn disagreements(frame: &Frame, figures: &[Figure], annotations: &Ann
 ///
 /// So that no step is drawn twice, it also passes each step's figures to `check`.
 pub(crate) fn every_step_has_one_subject(
-    session: &mut dyn Session,
+    session: &mut Session,
     name: &str,
-    check: impl Fn(&mut dyn Session, &[Figure]),
+    check: impl Fn(&mut Session, &[Figure]),
 ) -> Vec<String> {
     // A large cluster has no subject, cards or labels.
-    if session.timeline().members().len() > Annotations::NODES_MAX {
+    if session.members().len() > Annotations::NODES_MAX {
         return vec![];
     }
     let mut offenders: Vec<String> = vec![];

@@ -60,7 +60,7 @@ fn a_restarted_coordinator_of_three_phases_is_not_shown_with_an_outcome() {
     let entry = all_systems::find("two-phase-commit").unwrap();
     let mut session = entry.scenario("termination").unwrap().session;
     session.seek(19);
-    playground_core::script::play_on(&mut *session, "restart t1").unwrap();
+    playground_core::script::play_on(&mut session, "restart t1").unwrap();
     let rows = session.figures()[0].body.describe();
     assert!(rows[1].contains("outcome unknown"), "{rows:?}");
 }

@@ -16,18 +16,18 @@ const ADD: u8 = 2;
 const CAS: u8 = 3;
 
 /// Three servers and two clients, a second after they started.
-fn raft() -> Box<dyn Session> {
+fn raft() -> Session {
     let mut session = open_with("raft", &[("n", 3), ("clients", 2)]);
     session.run_until(Time(S), 100_000);
     session
 }
 
-fn ask(session: &mut dyn Session, client: u16, operation: u8, args: &[u64]) {
+fn ask(session: &mut Session, client: u16, operation: u8, args: &[u64]) {
     let node = NodeId(2 + client);
     session.command(Command::Operate { node, operation, args: args.to_vec() }).expect("a client takes it");
 }
 
-fn wait(session: &mut dyn Session) {
+fn wait(session: &mut Session) {
     let now = session.frame(&Default::default()).now;
     session.run_until(now.after(2 * S), 100_000);
 }
@@ -39,14 +39,14 @@ fn spec() -> Spec {
 #[test]
 fn what_raft_answers_is_linearizable() {
     let mut session = raft();
-    ask(&mut *session, 1, PUT, &[0, 3]);
-    ask(&mut *session, 2, ADD, &[0, 4]);
-    wait(&mut *session);
-    ask(&mut *session, 1, CAS, &[1, 5, 6]);
-    wait(&mut *session);
-    ask(&mut *session, 2, CAS, &[1, 0, 6]);
-    ask(&mut *session, 1, GET, &[0]);
-    wait(&mut *session);
+    ask(&mut session, 1, PUT, &[0, 3]);
+    ask(&mut session, 2, ADD, &[0, 4]);
+    wait(&mut session);
+    ask(&mut session, 1, CAS, &[1, 5, 6]);
+    wait(&mut session);
+    ask(&mut session, 2, CAS, &[1, 0, 6]);
+    ask(&mut session, 1, GET, &[0]);
+    wait(&mut session);
     let history = session.history();
     let all: Vec<String> = history.operations().iter().map(ToString::to_string).collect();
     assert_eq!(all, ["put x 3", "add x 4 → [4 4]", "cas y 5 6, failed", "cas y 0 6", "get x → 3"]);
@@ -71,12 +71,12 @@ fn what_raft_answers_is_linearizable() {
 #[test]
 fn an_unanswered_command_is_of_unknown_outcome_and_going_back_forgets() {
     let mut session = raft();
-    ask(&mut *session, 1, PUT, &[0, 3]);
+    ask(&mut session, 1, PUT, &[0, 3]);
     let asked = session.frame(&Default::default()).step;
     let mut live = Live::new(spec());
     assert_eq!(session.history().operations()[0].to_string(), "put x 3, unknown");
     assert_eq!(live.follow(&session.history()), Ok(&Verdict::Explained(vec![])));
-    wait(&mut *session);
+    wait(&mut session);
     assert_eq!(session.history().operations()[0].to_string(), "put x 3");
     assert!(matches!(live.follow(&session.history()), Ok(Verdict::Explained(order)) if order.len() == 1));
     session.seek(asked);

@@ -27,7 +27,7 @@ fn leaders(run: &Run) -> Vec<u16> {
 /// One leader, and all have applied the same, as the goal says.
 fn agrees(run: &Run) -> bool {
     let (world, first) = (&run.world, server(run, 0));
-    MultiPaxos::GOALS.iter().all(|goal| (goal.is_reached)(world.protocol(), world.nodes()))
+    MultiPaxos::CHECKS.goals.iter().all(|goal| (goal.is_reached)(world.protocol(), world.nodes()))
         && (0..run.servers).all(|at| server(run, at).machine == first.machine)
 }
 

@@ -29,7 +29,7 @@ fn random_faults_expose_a_leader_that_applies_over_gaps() {
     assert!(broken.is_some(), "nobody finds the twin");
 }
 
-fn fresh(params: &[(&str, u64)]) -> Result<Box<dyn Session>, String> {
+fn fresh(params: &[(&str, u64)]) -> Result<Session, String> {
     open(&recipe_with("multi-paxos", params)).map_err(|error| error.to_string())
 }
 
@@ -79,12 +79,12 @@ fn a_client_that_is_asked_too_much_refuses() {
 /// The same script on a protocol of the same family: what a client asks, a crash, and what it asks then.
 fn script(slug: &str) -> Vec<String> {
     let mut session = open_with(slug, &[("n", 3), ("clients", 2)]);
-    let session = &mut *session;
-    let run_for = |session: &mut dyn Session, us| {
+    let session = &mut session;
+    let run_for = |session: &mut Session, us| {
         let until = session.now().after(us);
         session.run_until(until, 100_000);
     };
-    let ask = |session: &mut dyn Session, client, operation, args: &[u64]| {
+    let ask = |session: &mut Session, client, operation, args: &[u64]| {
         session.command(Command::Operate { node: NodeId(client), operation, args: args.to_vec() }).unwrap();
         run_for(session, S);
     };

@@ -12,9 +12,9 @@ use playground_core::session::Session;
 
 /// Returns a session in which the leader n1 has proposed c1's command in slot 1.
 /// If `second_at` is `Some(i)`, a command from c2 is also in flight to server number `i`.
-fn proposed(params: &[(&str, u64)], second_at: Option<u64>) -> Box<dyn Session> {
+fn proposed(params: &[(&str, u64)], second_at: Option<u64>) -> Session {
     let mut session = opened(params);
-    let mut director = Director::new(&mut *session);
+    let mut director = Director::new(&mut session);
     director.fire(NodeId(0), "leader timeout");
     let mut bound = LoopBound::default();
     while director.deliver(|_| true) > 0 {
@@ -31,7 +31,7 @@ fn proposed(params: &[(&str, u64)], second_at: Option<u64>) -> Box<dyn Session> 
 const PUT: u8 = 0;
 
 /// Opens a run in manual mode, where messages wait until the test delivers them.
-fn opened(params: &[(&str, u64)]) -> Box<dyn Session> {
+fn opened(params: &[(&str, u64)]) -> Session {
     let mut session = open_with("multi-paxos", params);
     session.command(Command::Manual(true)).unwrap();
     session
@@ -43,7 +43,7 @@ fn bounds(timers: u8, crashes: u8) -> Bounds {
 }
 
 /// Asserts that the model checker explores all states within `bounds` and finds no violation. Returns the number of distinct states.
-fn complete(session: &dyn Session, bounds: Bounds) -> u64 {
+fn complete(session: &Session, bounds: Bounds) -> u64 {
     let exploration = explored(session, bounds);
     let progress = exploration.progress();
     assert_eq!(exploration.counterexample(), None);
@@ -53,20 +53,20 @@ fn complete(session: &dyn Session, bounds: Bounds) -> u64 {
 
 #[test]
 fn two_candidates_and_a_crash_leave_at_most_one_leader_to_trust() {
-    assert_eq!(complete(&*opened(&[("clients", 0)]), bounds(2, 0)), 7_138);
-    assert_eq!(complete(&*opened(&[("clients", 0)]), bounds(2, 1)), 52_421);
+    assert_eq!(complete(&opened(&[("clients", 0)]), bounds(2, 0)), 7_138);
+    assert_eq!(complete(&opened(&[("clients", 0)]), bounds(2, 1)), 52_421);
 }
 
 #[test]
 fn two_commands_of_one_leader_are_applied_in_order() {
-    assert_eq!(complete(&*proposed(&[], Some(1)), bounds(0, 0)), 268);
-    assert_eq!(complete(&*proposed(&[], Some(1)), bounds(0, 1)), 3_082);
+    assert_eq!(complete(&proposed(&[], Some(1)), bounds(0, 0)), 268);
+    assert_eq!(complete(&proposed(&[], Some(1)), bounds(0, 1)), 3_082);
 }
 
 #[test]
 fn a_takeover_in_the_midst_of_a_proposal_changes_nothing_that_is_chosen() {
-    assert_eq!(complete(&*proposed(&[], None), bounds(1, 0)), 9_268);
-    assert_eq!(complete(&*proposed(&[], None), bounds(1, 1)), 113_073);
+    assert_eq!(complete(&proposed(&[], None), bounds(1, 0)), 9_268);
+    assert_eq!(complete(&proposed(&[], None), bounds(1, 1)), 113_073);
 }
 
 #[test]
@@ -82,6 +82,6 @@ fn each_twin_is_caught_in_the_fewest_moves_and_the_rule_in_place_is_not() {
 
         // The correct protocol has no counterexample within the same number of moves.
         let near = Bounds { depth_max: moves as u32, ..bounds };
-        assert_eq!(explored(&*proposed(&[], Some(second_at)), near).counterexample(), None, "{twin}");
+        assert_eq!(explored(&proposed(&[], Some(second_at)), near).counterexample(), None, "{twin}");
     }
 }

@@ -1,6 +1,6 @@
 //! The scenarios of Multi-Paxos: each plays, and shows what its caption says.
 
-use crate::support::{Play, broken, log, measure_of, role};
+use crate::support::{Play, broken, log, measure_of, role, thousandths};
 use playground_core::id::NodeId;
 use playground_core::trace::MarkKind;
 use playground_core::view::{Answer, CellState, Frame, Lens, Panel};
@@ -69,23 +69,26 @@ fn a_new_leader_adopts_half_finished_slots_and_fills_the_gap() {
 fn a_stable_leader_needs_one_round_trip_a_command() {
     let mut play = play("normal-case");
     play.end();
-    let of = |id: &str| measure_of(&*play.session, id);
+    let of = |id: &str| measure_of(&play.session, id);
     // Phase 1 takes 4 messages once, phase 2 another 4 for each of 3 commands.
     let per_slot = of("messages-per-slot");
     assert_eq!(
-        (per_slot.value.unwrap().0, per_slot.theory),
+        (per_slot.value.map(thousandths).unwrap(), per_slot.theory),
         (16_000 / 3, None),
         "the formula is for long runs"
     );
     let per_command = of("messages-per-command");
-    assert_eq!((per_command.value.unwrap().0, per_command.theory.unwrap().0), (4_000, 4_000));
+    assert_eq!(
+        (per_command.value.map(thousandths).unwrap(), per_command.theory.map(thousandths).unwrap()),
+        (4_000, 4_000)
+    );
     let takeover = of("messages-per-takeover");
     assert_eq!(
-        (takeover.value.unwrap().0, takeover.theory),
+        (takeover.value.map(thousandths).unwrap(), takeover.theory),
         (4_000, None),
         "with these timeouts two servers often try at once"
     );
-    assert_eq!(of("ballots-per-leader").value.unwrap().0, 1_000);
+    assert_eq!(of("ballots-per-leader").value.map(thousandths).unwrap(), 1_000);
 }
 
 #[test]

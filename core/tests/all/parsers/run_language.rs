@@ -48,7 +48,7 @@ fn start() -> impl Strategy<Value = Recipe> {
 }
 
 /// Adapts a command to a run, so that it names a message in flight or an operation of the protocol.
-fn adapted(mut command: Command, session: &dyn Session) -> Command {
+fn adapted(mut command: Command, session: &Session) -> Command {
     let operations = session.meta().operations;
     match &mut command {
         Command::Deliver(id)
@@ -80,7 +80,7 @@ fn run() -> impl Strategy<Value = Recipe> {
     with_commands.prop_map(|(start, commands)| {
         let mut session = open(&start).unwrap();
         for (command, steps) in commands {
-            let command = adapted(command, &*session);
+            let command = adapted(command, &session);
             let _ = session.command(command);
             for _ in 0..steps {
                 session.step();

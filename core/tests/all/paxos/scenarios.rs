@@ -6,10 +6,9 @@ use playground_core::action::Command;
 use playground_core::id::NodeId;
 use playground_core::kernel::LinkProfile;
 use playground_core::linearizability::{Checker, ModelKind, Spec, Verdict};
-use playground_core::measure::Milli;
 use playground_core::scenario::Director;
+use playground_core::session::Refusal;
 use playground_core::time::MS;
-use playground_core::timeline::Refusal;
 use playground_core::trace::{Mark, MarkKind};
 use playground_core::view::{Frame, Lens, Status};
 
@@ -69,12 +68,12 @@ fn a_value_is_chosen_before_anybody_knows() {
     }
     assert_eq!(seen, ["prepare", "promise", "accept", "chosen", "learned"]);
     // The formulas are for a single proposer, and this cluster has two.
-    assert_eq!(play.measure("messages-per-value"), (Some(Milli(15_000)), None));
-    assert_eq!(play.measure("ballots"), (Some(Milli(1_000)), None));
-    assert_eq!(play.measure("availability").0, Some(Milli(1_000)));
+    assert_eq!(play.measure("messages-per-value"), (Some(15.0), None));
+    assert_eq!(play.measure("ballots"), (Some(1.0), None));
+    assert_eq!(play.measure("availability").0, Some(1.0));
     let latency = play.measure("time-until-known").0.unwrap();
     assert_eq!(Some(latency), play.measure("latency-p50").0);
-    assert!((40_000_000..=80_000_000).contains(&latency.0), "four messages of 10 to 20 ms: {latency:?}");
+    assert!((40_000.0..=80_000.0).contains(&latency), "four messages of 10 to 20 ms: {latency:?}");
 }
 
 /// a1 and a2 have accepted apple in 1.p1, and a1 accepts it again in 1.p2: for a moment no ballot has a majority.
@@ -82,7 +81,7 @@ fn a_value_is_chosen_before_anybody_knows() {
 fn what_is_chosen_stays_chosen_in_the_picture() {
     for p1_crashes in [false, true] {
         let mut session = open_with("paxos", &[("propose-within-ms", 0)]);
-        let mut d = Director::new(&mut *session);
+        let mut d = Director::new(&mut session);
         let [p1, p2, a1, a2, a3] = [0, 1, 2, 3, 4].map(NodeId);
         d.command(Command::Manual(true));
         d.operate(p1, 0, &[0]);
@@ -123,7 +122,7 @@ fn what_is_chosen_stays_chosen_in_the_picture() {
 fn a_value_that_another_may_still_displace_is_not_shown_as_chosen() {
     let params = [("propose-within-ms", 0), ("back-off-ms", 1)];
     let mut session = open_with("paxos", &params);
-    let mut d = Director::new(&mut *session);
+    let mut d = Director::new(&mut session);
     let [p1, p2, a1, a2, a3] = [0, 1, 2, 3, 4].map(NodeId);
     d.command(Command::Manual(true));
     let ballot = |d: &mut Director<'_>, proposer: NodeId, promise: [NodeId; 2], accept: NodeId| {
@@ -180,7 +179,7 @@ fn told_mark(mark: &Mark) -> String {
 #[test]
 fn refusals_alone_make_a_duel_that_does_not_end() {
     let mut session = open_with("paxos", &[("propose-within-ms", 0), ("back-off", 0)]);
-    let mut d = Director::new(&mut *session);
+    let mut d = Director::new(&mut session);
     let a1 = Some(NodeId(2));
     for (from, to, us) in [(None, None, 10_000), (a1, None, 2_000), (None, a1, 2_000)] {
         d.command(Command::Link { from, to, profile: LinkProfile::constant(us) });

@@ -18,11 +18,11 @@ const EQUIVOCATES: u8 = 2;
 const FORGES: u8 = 6;
 
 /// Opens a session with four replicas, in which replica `lonely` is partitioned off and `requests` clients each have a request in flight.
-fn opened(params: &[(&str, u64)], lonely: u16, requests: u16) -> Box<dyn Session> {
+fn opened(params: &[(&str, u64)], lonely: u16, requests: u16) -> Session {
     let mut all = vec![("clients".into(), u64::from(requests)), ("status-ms".into(), 0)];
     all.extend(params.iter().map(|(id, value)| ((*id).into(), *value)));
     let mut session = open(&Recipe { params: all, ..Recipe::new("pbft") }).unwrap();
-    let mut director = Director::new(&mut *session);
+    let mut director = Director::new(&mut session);
     director.command(Command::Manual(true));
     let others = (0..4 + requests).filter(|id| *id != lonely).map(NodeId).collect();
     let cut = Command::Cut { from: vec![NodeId(lonely)], to: others, ways: Ways::Both, fate: CutFate::Lose };
@@ -40,14 +40,14 @@ fn bounds() -> Bounds {
 #[test]
 fn every_order_of_one_request_is_safe() {
     let session = opened(&[], 3, 1);
-    let progress = explored(&*session, bounds()).progress();
+    let progress = explored(&session, bounds()).progress();
     assert_eq!((progress.distinct, progress.ended), (257, Some(Ending::Complete)));
 }
 
 #[test]
 fn every_order_of_one_request_with_a_crash_is_safe() {
     let session = opened(&[], 3, 1);
-    let progress = explored(&*session, Bounds { crashes: 1, ..bounds() }).progress();
+    let progress = explored(&session, Bounds { crashes: 1, ..bounds() }).progress();
     assert_eq!((progress.distinct, progress.ended), (2_230, Some(Ending::Complete)));
 }
 
@@ -55,7 +55,7 @@ fn every_order_of_one_request_with_a_crash_is_safe() {
 fn every_order_of_what_an_equivocating_primary_says_is_safe() {
     let mut session = opened(&[], 3, 2);
     session.command(Command::Byzantine { node: NodeId(0), behaviour: EQUIVOCATES }).unwrap();
-    let progress = explored(&*session, bounds()).progress();
+    let progress = explored(&session, bounds()).progress();
     assert_eq!((progress.distinct, progress.ended), (1_301, Some(Ending::Complete)));
 }
 
@@ -63,10 +63,10 @@ fn every_order_of_what_an_equivocating_primary_says_is_safe() {
 #[test]
 fn every_order_of_two_timers_after_the_pre_prepares_is_safe() {
     let mut session = opened(&[], 3, 1);
-    let mut director = Director::new(&mut *session);
+    let mut director = Director::new(&mut session);
     director.deliver(|flight| flight.to != NodeId(3));
     director.deliver(|flight| flight.to != NodeId(3));
-    let progress = explored(&*session, Bounds { timers: Some(2), ..bounds() }).progress();
+    let progress = explored(&session, Bounds { timers: Some(2), ..bounds() }).progress();
     assert_eq!((progress.distinct, progress.ended), (252_471, Some(Ending::Complete)));
 }
 
@@ -74,13 +74,13 @@ fn every_order_of_two_timers_after_the_pre_prepares_is_safe() {
 #[test]
 fn every_order_of_a_view_change_is_safe() {
     let mut session = opened(&[], 3, 1);
-    let mut director = Director::new(&mut *session);
+    let mut director = Director::new(&mut session);
     director.deliver(|flight| flight.to != NodeId(3));
     director.deliver(|flight| flight.to != NodeId(3));
     director.deliver(|flight| (flight.from, flight.to) == (NodeId(2), NodeId(1)));
     director.fire(NodeId(1), "view change");
     director.fire(NodeId(2), "view change");
-    let progress = explored(&*session, bounds()).progress();
+    let progress = explored(&session, bounds()).progress();
     assert_eq!((progress.distinct, progress.ended), (8_384, Some(Ending::Complete)));
 }
 
@@ -95,7 +95,7 @@ fn what_twins_break_is_found_and_nothing_with_the_rule_in_place() {
         let with = |flag: u64| {
             let mut session = opened(&[(twin, flag)], lonely, 2);
             session.command(Command::Byzantine { node: NodeId(0), behaviour }).unwrap();
-            let exploration = explored(&*session, Bounds { states_max: 150_000, ..bounds() });
+            let exploration = explored(&session, Bounds { states_max: 150_000, ..bounds() });
             (session, exploration)
         };
         let (mut session, exploration) = with(1);

@@ -6,7 +6,6 @@ use all_systems::open;
 use playground_core::action::{Command, CutFate, Ways};
 use playground_core::id::NodeId;
 use playground_core::kernel::LinkProfile;
-use playground_core::measure::Milli;
 use playground_core::recipe::Recipe;
 use playground_core::scenario::Director;
 use playground_core::time::{MS, Time};
@@ -17,7 +16,7 @@ use playground_core::view::{FlightFrame, Frame, Kept, Panel};
 #[test]
 fn a_primary_that_starves_one_client_and_serves_another_is_deposed() {
     let mut session = open_with("pbft", &[("clients", 2)]);
-    let mut d = Director::new(&mut *session);
+    let mut d = Director::new(&mut session);
     let (n1, c1, c2) = (NodeId(0), NodeId(4), NodeId(5));
     d.operate(c1, 0, &[0, 7, 0]);
     let (mut answered_at, mut gaps_us) = (Time(0), vec![]);
@@ -45,7 +44,7 @@ fn a_primary_that_starves_one_client_and_serves_another_is_deposed() {
 #[test]
 fn certificates_are_shown_when_they_matter() {
     let mut session = open_with("pbft", &[("status-ms", 0)]);
-    let mut d = Director::new(&mut *session);
+    let mut d = Director::new(&mut session);
     d.command(Command::Manual(true));
     d.operate(NodeId(4), 0, &[0, 5, 0]);
     let to =
@@ -81,7 +80,7 @@ fn certificates_are_shown_when_they_matter() {
 #[test]
 fn a_request_prepared_in_a_view_that_is_over_is_to_be_prepared_again() {
     let mut session = open_with("pbft", &[("status-ms", 0)]);
-    let mut d = Director::new(&mut *session);
+    let mut d = Director::new(&mut session);
     d.command(Command::Manual(true));
     d.operate(NodeId(4), 0, &[0, 5, 0]);
     let phase =
@@ -115,7 +114,7 @@ fn a_full_window_empties_once_checkpoints_come_again() {
     const CHECKPOINT: u8 = 5;
     let small = [("checkpoint-interval", 2), ("window", 2)];
     let mut session = open_with("pbft", &small);
-    let mut d = Director::new(&mut *session);
+    let mut d = Director::new(&mut session);
     (1..=3).for_each(|value| d.operate(NodeId(4), 0, &[0, value, 0]));
     // The client sends its third request after the second answer, when n1's window has no sequence number left.
     let mut bound = LoopBound::default();
@@ -138,7 +137,7 @@ fn a_full_window_empties_once_checkpoints_come_again() {
 #[test]
 fn recovery_is_from_the_crash_of_the_first_primary_to_the_first_view_of_an_honest_one() {
     let mut session = open_with("pbft", &[("n", 7)]);
-    let mut d = Director::new(&mut *session);
+    let mut d = Director::new(&mut session);
     d.command(Command::Byzantine { node: NodeId(1), behaviour: 1 });
     d.command(Command::Crash(NodeId(0)));
     d.operate(NodeId(7), 0, &[0, 5, 0]);
@@ -148,20 +147,20 @@ fn recovery_is_from_the_crash_of_the_first_primary_to_the_first_view_of_an_hones
     assert_eq!(begun, [(NodeId(2), 2)]);
     let at = marks(MarkKind::Elected).next_back().unwrap().at;
     let moved = marks(MarkKind::NewTerm).find(|mark| mark.number == 2).unwrap().at;
-    assert_eq!(measure_of(&*session, "recovery").value, Some(Milli::whole(at.us())));
-    assert_eq!(measure_of(&*session, "view-change-time").value, Some(Milli::whole(at.since(moved))));
+    assert_eq!(measure_of(&session, "recovery").value, Some(at.us() as f64));
+    assert_eq!(measure_of(&session, "view-change-time").value, Some(at.since(moved) as f64));
     assert!(marks(MarkKind::NewTerm).any(|mark| mark.number == 1 && mark.at < moved));
 }
 
 #[test]
 fn a_request_takes_five_message_delays() {
     let mut session = open(&Recipe::new("pbft")).unwrap();
-    let mut d = Director::new(&mut *session);
+    let mut d = Director::new(&mut session);
     d.command(Command::Link { from: None, to: None, profile: LinkProfile::constant(10_000) });
     d.operate(NodeId(4), 0, &[0, 5, 0]);
     d.run_for(200 * MS);
-    let five = Some(Milli::whole(50_000));
-    let time = measure_of(&*session, "answer-time");
+    let five = Some(50_000.0);
+    let time = measure_of(&session, "answer-time");
     assert_eq!((time.value, time.theory), (five, five));
 }
 
@@ -170,7 +169,7 @@ fn a_request_takes_five_message_delays() {
 fn a_state_reached_out_of_order_differs_at_the_checkpoint() {
     let params = [("clients", 2), ("twin-out-of-order", 1), ("checkpoint-interval", 2), ("status-ms", 0)];
     let mut session = open_with("pbft", &params);
-    let mut d = Director::new(&mut *session);
+    let mut d = Director::new(&mut session);
     d.operate(NodeId(4), 2, &[0, 1, 0]);
     d.until("the pre-prepares", |frame| frame.flights.iter().any(|flight| flight.kind == 1));
     for message in d.flights(|flight| flight.kind == 1 && flight.to == NodeId(3)) {
@@ -192,7 +191,7 @@ fn a_request_whose_relay_is_lost_is_relayed_again() {
         [(200, ["0, active"; 4]), (800, ["0, active", "0, active", "1, waits for its new-view", "0, active"])]
     {
         let mut session = open_with("pbft", &[("status-ms", status_ms)]);
-        let mut d = Director::new(&mut *session);
+        let mut d = Director::new(&mut session);
         let (n1, n3, c1) = (NodeId(0), NodeId(2), NodeId(4));
         d.operate(c1, 0, &[0, 7, 3]);
         d.until("the request at n3", |frame| fact(frame, 2, "requests waiting") == "c1’s x ← 7");
@@ -212,7 +211,7 @@ fn nobody_is_compared_with_a_replica_that_is_no_longer_correct() {
     let disagreement = |liars: u16| {
         let params = [("n", 6), ("clients", 2), ("twin-2f-plus-1", 1), ("status-ms", 0)];
         let mut session = open(&Recipe { seed: 2, ..recipe_with("pbft", &params) }).unwrap();
-        let mut d = Director::new(&mut *session);
+        let mut d = Director::new(&mut session);
         let side = |nodes: [u16; 4]| nodes.map(NodeId).to_vec();
         let (this, that) = (side([0, 1, 2, 6]), side([3, 4, 5, 7]));
         d.command(Command::Cut { from: this, to: that, ways: Ways::Both, fate: CutFate::Lose });

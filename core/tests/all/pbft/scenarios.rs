@@ -4,7 +4,6 @@ use super::frames::{broken, cells, certificates, log, registers};
 use crate::support::{Play, fact, open_with};
 use all_systems::find;
 use playground_core::id::NodeId;
-use playground_core::measure::Milli;
 use playground_core::scenario::Director;
 use playground_core::time::{MS, Time};
 use playground_core::trace::MarkKind;
@@ -19,12 +18,12 @@ fn a_request_without_faults_takes_as_many_messages_as_the_formula_says() {
     for n in [4_u64, 5, 6, 7, 10, 31] {
         let mut session = open_with("pbft", &[("n", n)]);
         let client = NodeId(n as u16);
-        Director::new(&mut *session).operate(client, 0, &[0, 5, 0]);
+        Director::new(&mut session).operate(client, 0, &[0, 5, 0]);
         session.run_until(Time(200 * MS), 1_000_000);
         let measures = session.measures();
         assert_eq!(measures.sent.iter().sum::<u64>(), 2 * n * n - n + 1, "{n} replicas");
         let value = measures.values.iter().find(|value| value.id == "messages-per-request").unwrap();
-        let formula = Some(Milli::whole(2 * n * n - n + 1));
+        let formula = Some((2 * n * n - n + 1) as f64);
         assert_eq!((value.value, value.theory), (formula, formula), "{n} replicas");
     }
 }

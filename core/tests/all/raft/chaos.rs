@@ -36,7 +36,7 @@ fn agrees(run: &Run) -> bool {
     let first = server(run, leader);
     let is_equal =
         |server: &Server| server.commit_index != first.commit_index || server.machine == first.machine;
-    Raft::GOALS.iter().all(|goal| (goal.is_reached)(protocol, nodes))
+    Raft::CHECKS.goals.iter().all(|goal| (goal.is_reached)(protocol, nodes))
         && (0..run.servers).all(|at| is_equal(server(run, at)))
 }
 

@@ -26,7 +26,7 @@ const REMOVE: u64 = 3;
 const CATCH_UP: u64 = 4;
 
 /// A cluster in manual mode: messages wait until the test delivers them.
-struct Hand(Box<dyn Session>);
+struct Hand(Session);
 
 impl Hand {
     fn open(params: &[(&str, u64)]) -> Self {
@@ -84,7 +84,7 @@ impl Hand {
     }
 
     fn explore(&self, bounds: Bounds) -> Box<dyn Exploration> {
-        explored(&*self.0, bounds)
+        explored(&self.0, bounds)
     }
 
     /// Asserts that the search within `bounds` is complete, visits `distinct` states, and finds no violation.

@@ -1,13 +1,13 @@
 //! Raft's measures, beside what theory says.
 
-use crate::support::{measure_of, open_with, scenario_at_end};
+use crate::support::{measure_of, open_with, scenario_at_end, thousandths};
 use playground_core::time::{S, Time};
 
 /// A measure at the end of a scenario, and what theory says, both in thousandths.
 fn measured(scenario: &str, measure: &str) -> (Option<u64>, Option<u64>) {
     let session = scenario_at_end("raft", scenario);
-    let found = measure_of(&*session, measure);
-    (found.value.map(|value| value.0), found.theory.map(|value| value.0))
+    let found = measure_of(&session, measure);
+    (found.value.map(thousandths), found.theory.map(thousandths))
 }
 
 #[test]
@@ -39,8 +39,8 @@ fn a_command_takes_a_message_to_each_follower_and_back() {
     let mut session = open_with("raft", &params);
     session.run_until(Time(120 * S), 100_000);
     let of = |id: &str| {
-        let found = measure_of(&*session, id);
-        (found.value.unwrap().0, found.theory.map(|value| value.0))
+        let found = measure_of(&session, id);
+        (found.value.map(thousandths).unwrap(), found.theory.map(thousandths))
     };
     assert_eq!(of("messages-per-command"), (8_008, Some(8_024)), "and those of the no-op");
     assert_eq!(of("command-latency"), (58_966_000, Some(60_000_000)));

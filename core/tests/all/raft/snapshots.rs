@@ -11,7 +11,7 @@ use playground_core::view::{Frame, Lens, Panel};
 const STEPS_MAX: u64 = 100_000;
 
 /// A snapshot after each entry, sent a piece at a time, while three clients write every 20 ms.
-fn busy() -> Box<dyn Session> {
+fn busy() -> Session {
     let params = [
         ("n", 3),
         ("pre-vote", 1),
@@ -25,7 +25,7 @@ fn busy() -> Box<dyn Session> {
     session
 }
 
-fn frame(session: &dyn Session) -> Frame {
+fn frame(session: &Session) -> Frame {
     session.frame(&Lens { log_entries_max: 4, ..Lens::default() })
 }
 
@@ -52,13 +52,13 @@ fn snapshot(frame: &Frame, at: usize) -> u64 {
 }
 
 /// How often a rule fired from a step on.
-fn told(session: &mut dyn Session, from: u64, rule: &str) -> usize {
+fn told(session: &mut Session, from: u64, rule: &str) -> usize {
     let steps = session.steps(from..session.present() + 1);
     steps.iter().flat_map(|step| &step.whys).filter(|why| why.rule == rule).count()
 }
 
 /// The follower with the highest number is cut off for half a second.
-fn cut_off(session: &mut dyn Session) -> usize {
+fn cut_off(session: &mut Session) -> usize {
     let now = frame(session);
     let late = (0..3).rev().find(|at| *at != leader(&now)).unwrap();
     let others = (0..3).filter(|at| *at != late).map(NodeId::at).collect();
@@ -69,7 +69,7 @@ fn cut_off(session: &mut dyn Session) -> usize {
 }
 
 /// The last index of the leader's snapshot and the late follower's applied index, every 250 ms.
-fn every_250_ms<const N: usize>(session: &mut dyn Session, late: usize) -> [(u64, u64); N] {
+fn every_250_ms<const N: usize>(session: &mut Session, late: usize) -> [(u64, u64); N] {
     [(); N].map(|()| {
         let now = frame(session).now;
         session.run_until(now.after(250 * MS), STEPS_MAX);
@@ -81,22 +81,22 @@ fn every_250_ms<const N: usize>(session: &mut dyn Session, late: usize) -> [(u64
 #[test]
 fn a_follower_gets_a_whole_snapshot_although_new_ones_are_due() {
     let mut session = busy();
-    let late = cut_off(&mut *session);
-    let first = frame(&*session);
+    let late = cut_off(&mut session);
+    let first = frame(&session);
     assert_eq!((snapshot(&first, leader(&first)), applied(&first, late)), (37, 22));
     session.command(Command::HealAll).unwrap();
     let healed = session.present();
     // Past the snapshot that it was sent first, and from then on with the others.
-    let seen = every_250_ms(&mut *session, late);
+    let seen = every_250_ms(&mut session, late);
     assert_eq!(seen, [(37, 37), (64, 64), (76, 76), (88, 87), (100, 97), (110, 109)]);
-    assert_eq!(told(&mut *session, healed, "put-off-snapshot"), 13);
-    assert_eq!(told(&mut *session, healed, "install-discard"), 1);
+    assert_eq!(told(&mut session, healed, "put-off-snapshot"), 13);
+    assert_eq!(told(&mut session, healed, "install-discard"), 1);
 }
 
 #[test]
 fn a_follower_that_does_not_answer_holds_up_no_snapshot() {
     let mut session = busy();
-    let late = cut_off(&mut *session);
-    let seen = every_250_ms(&mut *session, late);
+    let late = cut_off(&mut session);
+    let seen = every_250_ms(&mut session, late);
     assert_eq!(seen, [(52, 22), (52, 22), (65, 22), (80, 22), (93, 22), (93, 22)]);
 }

@@ -6,7 +6,6 @@ use crate::support::{LoopBound, measure_of, recipe_with};
 use all_systems::open;
 use playground_core::action::Command;
 use playground_core::kernel::{Latency, LinkProfile, Shape};
-use playground_core::measure::Milli;
 use playground_core::recipe::Recipe;
 use playground_core::time::{MS, S, Time};
 use playground_core::view::{Lens, Rank};
@@ -31,16 +30,16 @@ fn splits(n: u64, delay_ms: u32, seed: u64) -> (bool, u64) {
     let delay = Shape::Constant { us: delay_ms * MS as u32 };
     let profile = LinkProfile { latency: Latency(vec![(1, delay)]), ..LinkProfile::default() };
     session.command(Command::Link { from: None, to: None, profile }).unwrap();
-    let leads = |session: &dyn playground_core::session::Session| {
+    let leads = |session: &playground_core::session::Session| {
         session.frame(&Lens::default()).nodes.iter().any(|node| node.view.rank == Rank::Leads)
     };
     let mut bound = LoopBound::default();
-    while !leads(&*session) {
+    while !leads(&session) {
         bound.count();
         assert!(session.step() && session.present() < 5_000);
     }
-    let measure = measure_of(&*session, "split-votes");
-    (measure.value.unwrap().0 > 0, measure.theory.unwrap().0)
+    let measure = measure_of(&session, "split-votes");
+    (measure.value.unwrap() > 0.0, crate::support::thousandths(measure.theory.unwrap()))
 }
 
 #[test]
@@ -92,14 +91,14 @@ fn time_to_elect(timeout_max_ms: u64, seed: u64) -> (u64, Option<u64>) {
     loop {
         bound.count();
         session.run_until(session.now().after(S), u64::MAX);
-        let measure = measure_of(&*session, "takeover");
+        let measure = measure_of(&session, "takeover");
         let has_leader = session
             .frame(&Lens::BARE)
             .nodes
             .iter()
             .any(|node| node.id != old && node.view.rank == Rank::Leads);
-        if let Some(Milli(took)) = measure.value.filter(|_| has_leader) {
-            return (took / 1_000, measure.theory.map(|Milli(theory)| theory / 1_000));
+        if let Some(took) = measure.value.filter(|_| has_leader) {
+            return (took as u64, measure.theory.map(|theory| theory as u64));
         }
     }
 }

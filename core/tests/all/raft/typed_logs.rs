@@ -108,11 +108,11 @@ const DELAYED_VOTES: &str = "
 fn a_pending_election_can_remove_an_entry_that_is_otherwise_safe() {
     let mut session = open_text(DELAYED_VOTES);
     let logs = |world: Option<&World<Raft>>| logs_of(&servers(world.unwrap(), 5).unwrap(), &template(5));
-    let before = logs(session.timeline().world());
+    let before = logs(session.world());
     assert_eq!(before.terms, [vec![1, 2, 4], vec![1, 2], vec![1, 2], vec![1], vec![1]]);
     assert_eq!((before.fate(0, 1), before.can_win(4)), (Fate::Survives, false));
     session.seek(session.length());
-    assert_eq!(logs(session.timeline().world()).terms[4], [1, 3, 5]);
+    assert_eq!(logs(session.world()).terms[4], [1, 3, 5]);
 
     let state = before.state();
     assert_eq!(state.rows[0].title, "Safe if no election or message is pending");

@@ -27,7 +27,7 @@ use playground_core::view::Frame;
 pub(crate) use properties::{observe, protocol_with, world_with};
 pub(crate) use runs::{
     assert_replays, backwards, explored, first_scenario, measure_of, misses_goal, open_scenario, open_text,
-    open_with, play_to_end, recipe_of, recipe_with, run_clean, scenario_at_end, search,
+    open_with, play_to_end, recipe_of, recipe_with, run_clean, scenario_at_end, search, thousandths,
 };
 pub(crate) use table::{check_table, number};
 

@@ -2,7 +2,6 @@
 
 use super::measure_of;
 use all_systems::find;
-use playground_core::measure::Milli;
 use playground_core::registry::Opened;
 use playground_core::session::Session;
 use playground_core::trace::MarkKind;
@@ -11,7 +10,7 @@ use std::collections::BTreeSet;
 
 /// A scenario's session under test, with the `Lens` that selects which details its frames include.
 pub(crate) struct Play {
-    pub session: Box<dyn Session>,
+    pub session: Session,
     pub opens_at: u64,
     pub length: u64,
     lens: Lens,
@@ -92,8 +91,8 @@ impl Play {
     }
 
     /// Returns the measured and the theoretically predicted value of the measure `id` at the current step.
-    pub(crate) fn measure(&self, id: &str) -> (Option<Milli>, Option<Milli>) {
-        let found = measure_of(&*self.session, id);
+    pub(crate) fn measure(&self, id: &str) -> (Option<f64>, Option<f64>) {
+        let found = measure_of(&self.session, id);
         (found.value, found.theory)
     }
 }

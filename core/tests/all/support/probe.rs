@@ -2,7 +2,7 @@
 //! clock. It shows what the kernel does, and that a protocol can live outside the crate.
 
 use playground_core::id::NodeId;
-use playground_core::measure::{Measure, Milli, Unit};
+use playground_core::measure::{Measure, Unit};
 use playground_core::param::Params;
 use playground_core::protocol::{
     ArgSpec, Behaviour, Cast, Ctx, Lie, MessageKind, Meta, Nodes, Operation, OperationKind, OperationSpec,
@@ -48,6 +48,7 @@ impl Protocol for Probe {
                 on: MemberKind::Server,
                 kind: OperationKind::Steer,
                 args: &[arg("first", 1_000), arg("count", 100), arg("to", 2)],
+                ..OperationSpec::DEFAULT
             },
             OperationSpec {
                 id: "alarm",
@@ -55,6 +56,7 @@ impl Protocol for Probe {
                 on: MemberKind::Server,
                 kind: OperationKind::Steer,
                 args: &[arg("ms", 100_000)],
+                ..OperationSpec::DEFAULT
             },
             OperationSpec {
                 id: "correct",
@@ -62,6 +64,7 @@ impl Protocol for Probe {
                 on: MemberKind::Server,
                 kind: OperationKind::Steer,
                 args: &[arg("ms", 100_000), arg("slews", 1)],
+                ..OperationSpec::DEFAULT
             },
         ],
         messages: &[MessageKind { name: "Note", code: "NO", tone: Tone::A, reply: false }],
@@ -75,7 +78,7 @@ impl Protocol for Probe {
             title: "Notes",
             unit: Unit::Count,
             text: "Messages sent.",
-            value: |run| Some(Milli::whole(run.sent_of(&[0]))),
+            value: |run| Some(run.sent_of(&[0]) as f64),
             theory: None,
         }],
         ..Meta::new("probe", "Probe")

@@ -16,7 +16,7 @@ pub(crate) fn recipe_with(slug: &str, params: &[(&str, u64)]) -> Recipe {
 }
 
 /// Opens a new run of the protocol `slug` with `params` and seed 1.
-pub(crate) fn open_with(slug: &str, params: &[(&str, u64)]) -> Box<dyn Session> {
+pub(crate) fn open_with(slug: &str, params: &[(&str, u64)]) -> Session {
     open(&recipe_with(slug, params)).unwrap()
 }
 
@@ -26,36 +26,36 @@ pub(crate) fn recipe_of(text: &str) -> Recipe {
 }
 
 /// Plays the run-language script `text`, and returns the session positioned at the step that a user would see first.
-pub(crate) fn open_text(text: &str) -> Box<dyn Session> {
+pub(crate) fn open_text(text: &str) -> Session {
     all_systems::parse(text).unwrap().play().unwrap().session
 }
 
 /// Plays the run-language script `text`, and returns the session positioned at its last step.
-pub(crate) fn play_to_end(text: &str) -> Box<dyn Session> {
+pub(crate) fn play_to_end(text: &str) -> Session {
     let mut session = open_text(text);
     session.seek(session.length());
     session
 }
 
 /// Returns a scenario's session, positioned at the step that a user sees first.
-pub(crate) fn open_scenario(slug: &str, id: &str) -> Box<dyn Session> {
+pub(crate) fn open_scenario(slug: &str, id: &str) -> Session {
     find(slug).unwrap().scenario(id).unwrap().session
 }
 
 /// Opens the first scenario of the protocol `slug`, as [`open_scenario`] does.
-pub(crate) fn first_scenario(slug: &str) -> Box<dyn Session> {
+pub(crate) fn first_scenario(slug: &str) -> Session {
     open_scenario(slug, find(slug).unwrap().scenarios[0].id)
 }
 
 /// Returns a scenario's session at its last step.
-pub(crate) fn scenario_at_end(slug: &str, id: &str) -> Box<dyn Session> {
+pub(crate) fn scenario_at_end(slug: &str, id: &str) -> Session {
     let mut session = open_scenario(slug, id);
     session.seek(session.length());
     session
 }
 
 /// Returns a measure at the session's current step.
-pub(crate) fn measure_of(session: &dyn Session, id: &str) -> MeasureView {
+pub(crate) fn measure_of(session: &Session, id: &str) -> MeasureView {
     let values = session.measures().values;
     values.into_iter().find(|value| value.id == id).unwrap_or_else(|| panic!("there is no measure {id}"))
 }
@@ -76,7 +76,7 @@ pub(crate) fn run_clean(slug: &str, params: &[(&str, u64)], seed: u64, plan: &Pl
 }
 
 /// Runs the model checker from the end of a session's run, until the search ends.
-pub(crate) fn explored(session: &dyn Session, bounds: Bounds) -> Box<dyn Exploration> {
+pub(crate) fn explored(session: &Session, bounds: Bounds) -> Box<dyn Exploration> {
     let mut exploration = explore(&session.recipe(), bounds).unwrap();
     exploration.run(u64::MAX);
     exploration
@@ -93,13 +93,13 @@ pub(crate) fn search(recipe: &Recipe, bounds: Bounds) -> (Progress, Option<(&'st
     if let Some(found) = found {
         let mut session = open(recipe).unwrap();
         session.seek(recipe.length);
-        assert_replays(&mut *session, found);
+        assert_replays(&mut session, found);
     }
     (progress, found.map(|found| (found.property, found.moves.len())))
 }
 
 /// Plays a counterexample in a session. Asserts that the last move breaks the property, also when the run is reopened.
-pub(crate) fn assert_replays(session: &mut dyn Session, found: &Counterexample) {
+pub(crate) fn assert_replays(session: &mut Session, found: &Counterexample) {
     let step = session.follow(found).unwrap();
     let reopened = open(&session.recipe()).unwrap();
     for frame in [session.frame(&Lens::default()), reopened.frame(&Lens::default())] {
@@ -123,4 +123,9 @@ pub(crate) fn misses_goal(entry: &Entry, recipe: &Recipe, id: &str) -> Option<bo
     session.seek(session.length());
     session.run_until(Time(session.now().0 + goal.within_us), 100_000);
     Some(session.goals().iter().any(|goal| goal.id == id && !goal.reached))
+}
+
+/// Returns the value of a measure in whole thousandths, for exact comparisons.
+pub(crate) fn thousandths(value: f64) -> u64 {
+    (value * 1e3).round() as u64
 }

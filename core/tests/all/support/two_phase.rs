@@ -5,8 +5,8 @@
 use playground_core::id::NodeId;
 use playground_core::param::{ParamGroup, ParamKind, ParamSpec, Params};
 use playground_core::protocol::{
-    Cast, Check, Ctx, Message, MessageKind, Meta, Nodes, Operation, Part, Property, Protocol, Renaming, Role,
-    Tone,
+    Cast, Check, Checks, Ctx, Message, MessageKind, Meta, Nodes, Operation, Part, Property, Protocol,
+    Renaming, Role, Tone,
 };
 use playground_core::view::{Lens, NodeView, Rank};
 
@@ -133,6 +133,16 @@ impl Protocol for TwoPhase {
         ],
         ..Meta::new("two-phase-commit-spec", "Two-phase commit, as specified")
     };
+    const PROPERTIES: &'static [Property<Self>] = &[Property {
+        id: "consistent",
+        text: "No resource manager commits while another aborts (TCConsistent).",
+        check: CONSISTENT,
+    }];
+    const CHECKS: Checks<Self> = Checks {
+        symmetric: |protocol| vec![protocol.everybody().collect()],
+        rename: Self::rename,
+        ..Checks::DEFAULT
+    };
 
     type State = State;
     type Msg = Msg;
@@ -205,22 +215,6 @@ impl Protocol for TwoPhase {
 
     fn on_operation(&self, _: &mut Ctx<'_, Self>, _: &mut State, _: &Operation) {}
 
-    const PROPERTIES: &'static [Property<Self>] = &[Property {
-        id: "consistent",
-        text: "No resource manager commits while another aborts (TCConsistent).",
-        check: CONSISTENT,
-    }];
-
-    fn symmetric(&self) -> Vec<Vec<NodeId>> {
-        vec![self.everybody().collect()]
-    }
-
-    fn rename(&self, part: Part<'_, Self>, names: &Renaming) {
-        if let (Part::State(State::Transaction { prepared, .. }), false) = (part, self.misnames) {
-            names.reorder(1, prepared);
-        }
-    }
-
     fn view(&self, _: &Nodes<Self>, _: NodeId, _: &Lens) -> NodeView {
         NodeView {
             role: "manager",
@@ -238,6 +232,14 @@ impl Protocol for TwoPhase {
             Timer::Abort => "abort",
             Timer::Prepare => "prepare",
             Timer::ChooseToAbort => "choose to abort",
+        }
+    }
+}
+
+impl TwoPhase {
+    fn rename(&self, part: Part<'_, Self>, names: &Renaming) {
+        if let (Part::State(State::Transaction { prepared, .. }), false) = (part, self.misnames) {
+            names.reorder(1, prepared);
         }
     }
 }

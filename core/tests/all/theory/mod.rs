@@ -14,8 +14,7 @@ mod quorum;
 mod raft;
 mod two_phase_commit;
 
-use crate::support::entries;
-use playground_core::measure::Milli;
+use crate::support::{entries, thousandths};
 use playground_core::param::ParamKind;
 use playground_core::recipe::Recipe;
 use playground_core::registry::Entry;
@@ -92,11 +91,11 @@ fn means(entry: &Entry, case: &Case, params: &Values, fault: &str) -> Option<(u6
     for seed in 1..=case.seeds {
         let recipe = Recipe { params: params.clone(), seed, ..Recipe::new(entry.meta.slug) };
         let mut session = entry.open(&recipe).expect("the parameters are within their bounds");
-        let is_played = play_on(&mut *session, &format!("{fault}\n{}", case.run)).is_ok();
-        let measured = entry.measure(&*session).values.into_iter().find(|own| own.id == case.measure);
+        let is_played = play_on(&mut session, &format!("{fault}\n{}", case.run)).is_ok();
+        let measured = session.measures().values.into_iter().find(|own| own.id == case.measure);
         let measured = measured.expect("the protocol has this measure");
         match (measured.value, measured.theory) {
-            (Some(Milli(value)), Some(Milli(theory))) if is_played => pairs.push((value, theory)),
+            (Some(value), Some(theory)) if is_played => pairs.push((thousandths(value), thousandths(theory))),
             (_, theory) if seed == 1 && (theory.is_none() || !is_played) => return None,
             _ => {}
         }
@@ -129,7 +128,7 @@ fn cases_of(entry: &Entry) -> &'static [Case] {
 #[test]
 fn every_formula_has_a_case() {
     for entry in entries() {
-        for measure in entry.measures().iter().filter(|measure| measure.theory.is_some()) {
+        for measure in entry.meta.measures.iter().filter(|measure| measure.theory.is_some()) {
             let has_case = cases_of(entry).iter().any(|case| case.measure == measure.id);
             assert!(has_case, "{} {}", entry.meta.slug, measure.id);
         }

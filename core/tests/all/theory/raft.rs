@@ -58,5 +58,5 @@ fn a_command_that_had_to_find_the_leader_has_no_theory_beside_it() {
         session.measures().values.into_iter().find(|own| own.id == "command-latency").unwrap().theory
     };
     assert_eq!(theory("c1 puts x 1 via first follower"), None);
-    assert_eq!(theory("c1 puts x 1 via leader"), Some(playground_core::measure::Milli::whole(60_000)));
+    assert_eq!(theory("c1 puts x 1 via leader"), Some(60_000.0));
 }

@@ -2,7 +2,6 @@
 
 use crate::b4664921::by_system;
 use playground_core::recipe::Recipe;
-use playground_core::registry;
 use playground_core::script::{Aliases, Predicate};
 use std::fs;
 use std::path::Path;
@@ -14,7 +13,7 @@ fn the_released_situations_and_the_conditions_of_questions_are_still_understood(
     for group in conditions.chunk_by(|one, next| one.0 == next.0) {
         let session = all_systems::open(&Recipe::new(group[0].0)).unwrap();
         for (slug, condition) in group {
-            if let Err(error) = Predicate::read(&*session, condition, &Aliases::default()) {
+            if let Err(error) = Predicate::read(&session, condition, &Aliases::default()) {
                 panic!("{slug}: {condition}: {error}");
             }
         }

@@ -18,7 +18,7 @@ pub fn find(slug: &str) -> Result<&'static Entry, OpenError> {
 }
 
 /// Opens a recipe and runs it to its length.
-pub fn open(recipe: &Recipe) -> Result<Box<dyn Session>, OpenError> {
+pub fn open(recipe: &Recipe) -> Result<Session, OpenError> {
     find(&recipe.protocol)?.open(recipe)
 }
 

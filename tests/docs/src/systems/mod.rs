@@ -77,7 +77,7 @@ fn write_system(out: &mut Markdown, entry: &Entry) {
     write_scenarios(out, entry);
     let modelled = failures::all().into_iter().filter(|own| own.systems.iter().any(|slug| slug == meta.slug));
     out.list("## Real failures", modelled.map(|failure| failure.link("../")));
-    out.list("## Simplifications", entry.simplifications().iter().map(|text| escape(text)));
+    out.list("## Simplifications", entry.meta.simplifications.iter().map(|text| escape(text)));
     let sources = meta.sources.iter().map(|source| format!("[{}](<{}>)", escape(source.title), source.url));
     out.list("## Sources", sources);
     let anomalies = session.anomaly_specs().into_iter();
@@ -100,9 +100,9 @@ fn write_scenarios(out: &mut Markdown, entry: &Entry) {
     out.raw("## Scenarios");
     out.paragraph("Open a scenario to play it on this page.");
     let mut scenarios: Vec<_> = entry.scenarios.iter().collect();
-    scenarios.sort_by_key(|scenario| entry.group(scenario));
+    scenarios.sort_by_key(|scenario| entry.group(scenario) as usize);
     for group in scenarios.chunk_by(|one, next| entry.group(one) == entry.group(next)) {
-        out.raw(&format!("### {}", escape(GROUPS[entry.group(group[0])])));
+        out.raw(&format!("### {}", escape(GROUPS[entry.group(group[0]) as usize])));
         for scenario in group {
             out.raw(&html::scenario(
                 &format!("{}/{}", entry.meta.slug, scenario.id),

@@ -1,8 +1,8 @@
 //! Verdicts, goals, anomalies and measures.
 
 use super::string_union;
-use playground_core::measure::{Reading, Unit};
-use playground_core::view::{self, AnomalyKind};
+use playground_core::measure::Unit;
+use playground_core::view::{self, AnomalyKind, MeasureView};
 use serde::Serialize;
 use tsify::Tsify;
 
@@ -180,17 +180,16 @@ impl From<view::AnomalyView> for AnyAnomaly {
     }
 }
 
-impl From<Reading> for Measure {
-    fn from(reading: Reading) -> Self {
-        let measure = reading.view;
+impl From<MeasureView> for Measure {
+    fn from(measure: MeasureView) -> Self {
         Self {
             id: measure.id,
             title: measure.title,
             text: measure.text,
             unit: measure.unit.into(),
-            value: reading.value,
+            value: measure.value,
             formula: Some(measure.formula).filter(|formula| !formula.is_empty()),
-            theory: reading.theory,
+            theory: measure.theory,
         }
     }
 }

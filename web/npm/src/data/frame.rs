@@ -168,7 +168,7 @@ struct Cut {
 }
 
 impl Frame {
-    pub(crate) fn new(session: &dyn Session, lens: &Lens) -> Self {
+    pub(crate) fn new(session: &Session, lens: &Lens) -> Self {
         let frame = session.frame(lens);
         let cut = |cut: &view::CutLink| Cut {
             from: session.name(cut.from),
@@ -192,7 +192,7 @@ impl Frame {
 }
 
 impl NodeState {
-    fn new(session: &dyn Session, node: &view::NodeFrame) -> Self {
+    fn new(session: &Session, node: &view::NodeFrame) -> Self {
         let timer = |timer: &view::TimerFrame| Timer {
             label: timer.label,
             set_us: micros(timer.set_at),
@@ -219,7 +219,7 @@ impl NodeState {
 }
 
 impl Message {
-    fn new(session: &dyn Session, flight: &view::FlightFrame) -> Self {
+    fn new(session: &Session, flight: &view::FlightFrame) -> Self {
         Self {
             id: flight.id.0,
             from: session.name(flight.from),

@@ -177,7 +177,7 @@ pub(super) fn logs(panels: &[Panel]) -> Vec<Log> {
 }
 
 impl Quorum {
-    pub(super) fn new(session: &dyn Session, quorum: &view::QuorumView) -> Self {
+    pub(super) fn new(session: &Session, quorum: &view::QuorumView) -> Self {
         let vote = |notch: &view::Notch| Vote { node: session.name(notch.node), answer: notch.answer.into() };
         Self {
             purpose: quorum.purpose.clone(),

@@ -104,7 +104,7 @@ struct OperationResponse {
 }
 
 impl Step {
-    pub(crate) fn new(session: &dyn Session, step: &view::StepView) -> Self {
+    pub(crate) fn new(session: &Session, step: &view::StepView) -> Self {
         let explanation = |why: &view::WhyView| Explanation {
             rule: why.rule,
             summary: why.thought.plain(),
@@ -131,7 +131,7 @@ impl Step {
 }
 
 impl Operation {
-    pub(crate) fn new(session: &dyn Session, operation: view::OperationView) -> Self {
+    pub(crate) fn new(session: &Session, operation: view::OperationView) -> Self {
         let refused = operation.is_refused;
         let response = |(at, step, text)| OperationResponse { text, refused, step, time_us: micros(at) };
         Self {

@@ -6,7 +6,7 @@ use crate::ui::{Button, Select, SelectOption};
 use playground_course::arguments::{choices, default_arguments};
 use playground_engine::action::Command;
 use playground_engine::id::NodeId;
-use playground_engine::internal::{DetailedArg, DetailedOperation};
+use playground_engine::protocol::{ArgSpec, OperationSpec};
 use playground_engine::session::Forecast;
 use playground_engine::view::{MemberKind, NodeFrame, Status};
 use std::collections::BTreeMap;
@@ -45,9 +45,7 @@ pub(super) fn Operations(OperationsProps { scene, node }: &OperationsProps) -> H
                 args: default_arguments(&*scene.session.borrow(), node.id, operation),
             };
             // The run's parameters may exclude the operation.
-            if scene.permissions.allows(&command)
-                && scene.session.borrow().timeline().misfit(&command).is_none()
-            {
+            if scene.permissions.allows(&command) && scene.session.borrow().misfit(&command).is_none() {
                 own.push(form(command, None));
             }
         } else if node.status != Status::Crashed
@@ -101,10 +99,10 @@ fn OperationForm(OperationFormProps { scene, command, fixed_argument }: &Operati
     let entered = use_state(BTreeMap::<usize, String>::new);
     let Command::Operate { node, operation, args } = command else { return Html::default() };
     let Some(performer) = scene.frame.nodes.get(node.index()) else { return Html::default() };
-    let Some(spec) = operations(scene).get(*operation) else { return Html::default() };
+    let Some(spec) = operations(scene).get(usize::from(*operation)) else { return Html::default() };
 
     let (mut args, mut fields) = (args.clone(), Vec::new());
-    for (index, (arg, value)) in spec.detailed_args().zip(&mut args).enumerate() {
+    for (index, (arg, value)) in spec.args.iter().zip(&mut args).enumerate() {
         if Some(index) == *fixed_argument {
             continue;
         }
@@ -171,12 +169,12 @@ fn OperationForm(OperationFormProps { scene, command, fixed_argument }: &Operati
 fn argument_field(
     scene: &Scene,
     performer: &NodeFrame,
-    spec: DetailedOperation,
-    arg: DetailedArg,
+    spec: &'static OperationSpec,
+    arg: &'static ArgSpec,
     text: String,
     on_change: Callback<String>,
 ) -> Html {
-    let label = AttrValue::from(format!("{}: {}", spec.details.verb.unwrap_or(spec.id), arg.id));
+    let label = AttrValue::from(format!("{}: {}", spec.verb.unwrap_or(spec.id), arg.id));
     let field = if arg.is_written() {
         let oninput =
             on_change.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
@@ -193,7 +191,7 @@ fn argument_field(
             />
         }
     } else {
-        let choices = choices(scene.session.borrow().timeline().members(), performer.id, &arg).into_iter();
+        let choices = choices(scene.session.borrow().members(), performer.id, &arg).into_iter();
         let options: Vec<_> = choices
             .map(|value| SelectOption::new(value.to_string(), scene.with_story_names(arg.show(value))))
             .collect();

@@ -22,7 +22,7 @@ const HELP: &str = "r1(x) means that transaction 1 reads x. w writes, c commits,
 /// Renders the form, if the system accepts schedules.
 pub fn schedule_form(entry: &Entry) -> Html {
     html! {
-        if schedule_operations(entry.detailed_operations()).is_some() {
+        if schedule_operations(entry.meta.operations).is_some() {
             <ScheduleForm key={entry.meta.slug} />
         }
     }

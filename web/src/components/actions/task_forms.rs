@@ -73,9 +73,7 @@ fn operations_label(scene: &Scene, node: &NodeFrame, buttons: &[OfferedCommand])
             [] => false,
             _ if count == 0 => true,
             // A request's only argument is the selected node.
-            [only] => {
-                is_own && choices(scene.session.borrow().timeline().members(), node.id, only).len() != count
-            }
+            [only] => is_own && choices(scene.session.borrow().members(), node.id, only).len() != count,
             _ => true,
         };
         if is_needed {

@@ -14,7 +14,7 @@ pub fn ScenarioList() -> Html {
     let entry = run.entry;
     let groups = GROUPS.into_iter().enumerate().filter_map(|(group, title)| {
         let scenarios: Vec<_> =
-            entry.scenarios.iter().filter(|scenario| entry.group(scenario) == group).collect();
+            entry.scenarios.iter().filter(|scenario| entry.group(scenario) as usize == group).collect();
         (!scenarios.is_empty()).then_some((title, scenarios))
     });
     html! {
@@ -23,7 +23,7 @@ pub fn ScenarioList() -> Html {
                 { menu_item("Other systems", "", dispatcher.callback(LayoutAction::OpenDialog(DialogKind::Catalogue))) }
                 { menu_item(LIVE_TITLE, "", dispatcher.callback(RunAction::OpenLive)) }
             }
-            if entry.tour.is_some() && !query.embed {
+            if entry.meta.tour.is_some() && !query.embed {
                 { menu_item("Guided tour", "", dispatcher.callback(TourAction::Start)) }
             }
             for (title, scenarios) in groups {

@@ -23,7 +23,7 @@ pub fn EventList() -> Html {
         (scene.session.borrow_mut().steps(rows), Vec::new())
     } else {
         let mut session = scene.session.borrow_mut();
-        (session.timeline_mut().labelled_steps(rows), session.operations())
+        (session.labelled_steps(rows), session.operations())
     };
     html! {
         <section class="events" aria-label="Events">
@@ -56,7 +56,7 @@ fn event_row(scene: &Scene, step: &StepView, operations: &[OperationView]) -> Ev
     let invoked = operations.iter().find(|operation| operation.invoked_step == step.step);
     let answer = invoked.and_then(|operation| {
         let mut session = scene.session.borrow_mut();
-        match session.timeline().worded_answer(operation.id) {
+        match session.worded_answer(operation.id) {
             Some(answer) => Some(format!("answer: {answer}")),
             None => failure_reason(&mut *session, operation).map(|reason| format!("failed: {reason}")),
         }

@@ -32,7 +32,7 @@ pub(super) fn MessageDetails(MessageDetailsProps { scene, id }: &MessageDetailsP
     };
     let kind = scene.meta.message_name(message.kind);
     let (from, to) = (scene.node_name(message.from), scene.node_name(message.to));
-    let title = scene.session.borrow_mut().timeline_mut().message_label(*id).unwrap_or_else(|| kind.clone());
+    let title = scene.session.borrow_mut().message_label(*id).unwrap_or_else(|| kind.clone());
     // The author of a program needs the message's type, but a reader knows only the pictures.
     let has_type = is_user_program(scene.meta.slug) && title != kind;
     let subtitle = if has_type { format!("{kind} {id}") } else { id.to_string() };

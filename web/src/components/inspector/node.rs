@@ -71,7 +71,7 @@ fn word_previous(scene: &Scene, previous: &NodeFrame) -> Option<NodeFrame> {
     }
     let mut node = previous.clone();
     session.seek(step.checked_sub(1)?);
-    let is_worded = session.timeline_mut().inspect(&mut node);
+    let is_worded = session.inspect(&mut node);
     session.seek(step);
     is_worded.then_some(node)
 }

@@ -8,8 +8,7 @@ use crate::state::{LayoutAction, Scene, SidePanel, use_dispatcher, use_run, use_
 use crate::ui::side;
 use playground_engine::entry::Entry;
 use playground_engine::internal::{Guarantee, guarantees, needed_assumptions};
-use playground_engine::session::Session;
-use playground_engine::timeline::MARKS_MAX;
+use playground_engine::session::{MARKS_MAX, Session};
 use playground_engine::view::{AnomalyView, PropertyView, Standing};
 use playground_program::listing::{
     GoalState, cited_text, counted_findings, goal_name, listed_findings, lists_assumption, repeats_goal_name,
@@ -28,7 +27,7 @@ pub fn PropertyList() -> Html {
         crate::protocols::find(slug).map(|entry| guarantees(entry, params)).unwrap_or_default()
     });
     let findings = &listed_findings(scene.meta.slug, &run.findings);
-    let (requests, has_later_requests) = scene.session.borrow().timeline().stored_unanswered_requests();
+    let (requests, has_later_requests) = scene.session.borrow().stored_unanswered_requests();
     let unanswered = requests.len();
     if findings.properties.is_empty() && findings.anomalies.is_empty() && unanswered == 0 {
         return html! { <p class="fine">{ "This system has no properties to check." }</p> };
@@ -44,7 +43,7 @@ pub fn PropertyList() -> Html {
     let has_undecided_goal = findings.properties.iter().any(is_undecided);
     let summary = summarise(&counted_findings(scene.meta.slug, &run.findings), unanswered)
         + if has_undecided_goal { ", goal undecided" } else { "" };
-    let oldest_request = scene.session.borrow().timeline().describe_unanswered_requests(&requests);
+    let oldest_request = scene.session.borrow().describe_unanswered_requests(&requests);
     let shared = shared_assumptions(&scene, run.entry, &findings.properties);
     let row = |property: &&PropertyView| {
         property_row(&scene, run.entry, property, all.iter().find(|own| own.id == property.id), &shared)
@@ -110,7 +109,7 @@ fn property_row(
     let modes = guarantee.and_then(|own| own.modes.as_ref());
     let mut assumed = listed_assumptions(&*scene.session.borrow(), entry, property);
     assumed.retain(|text| !shared.contains(text));
-    let undecided = scene.session.borrow().timeline().why_undecided(property);
+    let undecided = scene.session.borrow().why_undecided(property);
     let goal = goal_state(&*scene.session.borrow(), property);
     let name = goal_name(&*scene.session.borrow(), property);
     let is_repeated = name.as_ref().is_some_and(|name| repeats_goal_name(property.text, name));
@@ -176,11 +175,7 @@ fn property_row(
 }
 
 /// Returns the listed assumptions of `property` that apply with the run's parameters.
-pub fn listed_assumptions(
-    session: &dyn Session,
-    entry: &Entry,
-    property: &PropertyView,
-) -> Vec<&'static str> {
+pub fn listed_assumptions(session: &Session, entry: &Entry, property: &PropertyView) -> Vec<&'static str> {
     let needed = needed_assumptions(session);
     let all = property.assumptions.iter();
     all.filter(|own| needed.contains(&own.id) && lists_assumption(entry, own)).map(|own| own.text).collect()

@@ -39,8 +39,8 @@ fn node_details(scene: Scene, id: NodeId) -> Html {
     let is_summary = node.view.panels.iter().all(|panel| matches!(panel, Panel::Log(_)));
     let complete = if is_summary { scene.session.borrow().node(id, &Lens::default()) } else { None };
     let mut node = complete.unwrap_or_else(|| node.clone());
-    let is_worded = scene.session.borrow_mut().timeline_mut().inspect(&mut node);
-    if let Some(answer) = scene.session.borrow().timeline().answer_panel(id) {
+    let is_worded = scene.session.borrow_mut().inspect(&mut node);
+    if let Some(answer) = scene.session.borrow().answer_panel(id) {
         node.view.panels.insert(0, answer);
     }
     html! { <NodeDetails {scene} node={Rc::new(node)} {is_worded} /> }

@@ -8,7 +8,7 @@ use yew::prelude::*;
 #[component]
 pub fn About() -> Html {
     let (entry, hides_links) = (use_run().entry, use_query().hides_links);
-    let simplifications = entry.simplifications();
+    let simplifications = entry.meta.simplifications;
     html! {
         <div class="about">
             if !simplifications.is_empty() {

@@ -132,7 +132,7 @@ fn overview(run: &RunState) -> Option<Html> {
         return has_overview(run).then(|| html! { <OverviewPanels /> });
     }
     // The room for a tour's charts is there from the start, so that the stage does not move when they appear.
-    let tour = run.entry.tour.filter(|tour| !tour.charts.is_empty())?;
+    let tour = run.entry.meta.tour.filter(|tour| !tour.charts.is_empty())?;
     Some(tour.charts_in(&run.frame).map(|panel| html! { <Chart panel={panel.clone()} /> }).collect())
 }
 
@@ -206,7 +206,7 @@ fn OverviewLine() -> Html {
     // A narrow page has the phases in its side panel.
     let has_phases = !layout.is_narrow && !query.embed && !is_editor_open;
     let offers_schedule =
-        is_folded(&run, &layout) && schedule_operations(run.entry.detailed_operations()).is_some();
+        is_folded(&run, &layout) && schedule_operations(run.entry.meta.operations).is_some();
     html! {
         <div class="overview-line">
             if let Some(label) = variant_label(&run.frame.twins) {

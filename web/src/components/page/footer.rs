@@ -27,8 +27,8 @@ pub(super) fn Footer() -> Html {
                     if is_plain {
                         <StoryLine>
                             <div>
-                                if run.is_live() && !run.entry.live_suggestion.is_empty() {
-                                    <p><b>{ "Try this: " }</b>{ run.entry.live_suggestion }</p>
+                                if run.is_live() && !run.entry.meta.live_suggestion.is_empty() {
+                                    <p><b>{ "Try this: " }</b>{ run.entry.meta.live_suggestion }</p>
                                 }
                                 { nothing_selected() }
                             </div>

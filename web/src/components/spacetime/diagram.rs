@@ -55,7 +55,7 @@ pub(super) struct DiagramProps {
 pub(super) fn Diagram(DiagramProps { scene, excerpt, width, figure_ref }: &DiagramProps) -> Html {
     let (strip, is_large) = (grid::strip(scene, excerpt.window, *width), scene.meta.has_large_lanes);
     let story = Story::of(&scene.annotations);
-    let looks = scene.session.borrow_mut().timeline_mut().stroke_looks(&excerpt.spacetime.strokes);
+    let looks = scene.session.borrow_mut().stroke_looks(&excerpt.spacetime.strokes);
     let mut diagram =
         strip.diagram(scene.meta, &scene.frame, &story, &excerpt.spacetime, &looks, scene.playing);
     for lane in &mut diagram.lanes {

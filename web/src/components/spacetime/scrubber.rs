@@ -40,7 +40,7 @@ pub fn Scrubber() -> Html {
             commands: session.recipe().commands,
             harms,
             marks: Rc::new(marks),
-            labels: Rc::new(session.timeline().mark_labels()),
+            labels: Rc::new(session.mark_labels()),
             _run_marks: run.marks.clone(),
         }
     });

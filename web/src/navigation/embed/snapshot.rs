@@ -19,7 +19,7 @@ pub struct Snapshot(Value);
 
 impl Snapshot {
     /// Describes a session at its current step. `url` is the address of the full page at that step.
-    pub fn new(session: &dyn Session, playing: bool, url: &str) -> Self {
+    pub fn new(session: &Session, playing: bool, url: &str) -> Self {
         let frame = session.frame(&Lens { log_entries_max: LOG_ENTRIES_MAX, log_from: None, panels: false });
         let findings = session.findings();
         let name = |id: NodeId| session.name(id);

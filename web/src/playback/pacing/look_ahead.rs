@@ -11,20 +11,20 @@ const CHUNK: u64 = 64;
 
 /// A second session of the same run that plays ahead of the displayed one, to summarise upcoming steps.
 pub(crate) struct LookAhead {
-    session: Box<dyn Session>,
+    session: Session,
     first: u64,
     seen: Vec<StepSummary>,
 }
 
 impl LookAhead {
     /// Wraps a session of the run's recipe.
-    pub(crate) fn new(session: Box<dyn Session>) -> Self {
+    pub(crate) fn new(session: Session) -> Self {
         Self { session, first: 0, seen: Vec::new() }
     }
 
     /// Returns the session, so that it can be moved to the run's step.
-    pub(crate) fn session(&mut self) -> &mut dyn Session {
-        &mut *self.session
+    pub(crate) fn session(&mut self) -> &mut Session {
+        &mut self.session
     }
 
     /// Returns whether a step is one of the last turning points of a story, which say how it ends.
@@ -45,7 +45,7 @@ impl LookAhead {
             let steps = self.session.steps(step..step + CHUNK);
             let is_sent = |step: &&StepView| matches!(step.kind, StepKind::Delivered | StepKind::Dropped);
             let sent = |step: &StepView| Some(step).filter(is_sent).and_then(|step| step.cause);
-            let was_routine = |session: &mut dyn Session, cause: u64| {
+            let was_routine = |session: &mut Session, cause: u64| {
                 session.steps(cause..cause + 1).first().is_some_and(is_routine)
             };
             self.first = step;
@@ -56,7 +56,7 @@ impl LookAhead {
                     let mut summary = StepSummary::of(step, sent_us);
                     // The loss of a routine message is routine.
                     summary.is_background |= step.kind == StepKind::Dropped
-                        && sent(step).is_some_and(|cause| was_routine(&mut *self.session, cause));
+                        && sent(step).is_some_and(|cause| was_routine(&mut self.session, cause));
                     summary
                 })
                 .collect();

@@ -40,7 +40,7 @@ enum Playback {
 }
 
 /// Simulates playback of `session` as `Driver` performs it, until the last recorded step or for at most `most_ms` of wall-clock time.
-fn play(entry: &Entry, session: &mut dyn Session, most_ms: f64, playback: Playback) -> Seen {
+fn play(entry: &Entry, session: &mut Session, most_ms: f64, playback: Playback) -> Seen {
     let head = session.frame(&Lens::default()).head;
     let end = Some(head).filter(|head| *head > session.present());
     let mut look_ahead = LookAhead::new(entry.open(&session.recipe()).expect("it was opened before"));
@@ -90,7 +90,7 @@ fn with_reduced_motion_an_idle_cluster_goes_on_in_bounded_jumps() {
     let raft = find("raft").unwrap();
     let mut session = raft.scenario("first-election").unwrap().session;
     let start = session.seek(session.length() + AHEAD_STEPS_MAX);
-    let seen = play(raft, &mut *session, 2.5 * STILL_MS, Playback::ReducedMotion);
+    let seen = play(raft, &mut session, 2.5 * STILL_MS, Playback::ReducedMotion);
     assert_eq!((seen.narrated.len(), session.present() - start), (0, 3 * AHEAD_STEPS_MAX));
 }
 
@@ -105,7 +105,7 @@ fn every_scenario_can_be_read_as_a_story() {
                 // Time runs by the clock there.
                 continue;
             }
-            let seen = play(entry, &mut *session, STORY_MS_MAX, Playback::Moving);
+            let seen = play(entry, &mut session, STORY_MS_MAX, Playback::Moving);
             let mut known: Vec<String> = Vec::new();
             let mut shortest = (f64::MAX, "none before the last".to_owned());
             let last = seen.narrated.last().map_or(0, |narrated| narrated.step);
@@ -162,7 +162,7 @@ fn what_several_nodes_do_one_after_another_is_narrated_once() {
     for (slug, action, others) in [("raft", " drops x ← 7", 1), ("pbft", "commits sequence", 3)] {
         let entry = find(slug).expect("a protocol");
         let mut session = entry.scenario(entry.scenarios[0].id).expect("a scenario").session;
-        let seen = play(entry, &mut *session, STORY_MS_MAX, Playback::Moving);
+        let seen = play(entry, &mut session, STORY_MS_MAX, Playback::Moving);
         let does_it = |narrated: &&Narration| {
             let steps = session.steps(narrated.step..narrated.step + 1);
             steps.iter().any(|step| StepSummary::of(step, None).action.contains(action))
@@ -179,7 +179,7 @@ fn less_motion_and_pauses_leave_the_sentences_as_they_are() {
     let open = || entry.scenario(entry.scenarios[0].id).expect("a scenario").session;
     let playbacks = [Playback::Moving, Playback::ReducedMotion, Playback::Interrupted];
     let [moving, jumping, interrupted] =
-        playbacks.map(|playback| play(entry, &mut *open(), STORY_MS_MAX, playback));
+        playbacks.map(|playback| play(entry, &mut open(), STORY_MS_MAX, playback));
     let steps = |seen: &Seen| seen.narrated.iter().map(|narrated| narrated.step).collect::<Vec<_>>();
     assert_eq!(steps(&moving), steps(&jumping));
     assert_eq!(steps(&moving), steps(&interrupted));
@@ -191,7 +191,7 @@ fn less_motion_and_pauses_leave_the_sentences_as_they_are() {
 fn a_run_that_nobody_has_seen_yet_is_narrated_too() {
     for entry in catalogue() {
         let mut session = entry.open(&Recipe::new(entry.meta.slug)).expect("the defaults are usable");
-        let seen = play(entry, &mut *session, 20_000.0, Playback::Moving);
+        let seen = play(entry, &mut session, 20_000.0, Playback::Moving);
         if session.next_at().is_some() {
             assert!(seen.lasted_ms >= 20_000.0, "{}", entry.meta.slug);
         }
@@ -203,7 +203,7 @@ fn a_run_that_comes_to_rest_is_played_to_its_last_step() {
     let entry = find("paxos").expect("it is in the catalogue");
     for playback in [Playback::Moving, Playback::ReducedMotion] {
         let mut session = entry.open(&Recipe::new("paxos")).expect("the default opens");
-        play(entry, &mut *session, STORY_MS_MAX, playback);
+        play(entry, &mut session, STORY_MS_MAX, playback);
         assert_eq!(session.next_at(), None, "at step {}", session.present());
     }
 }

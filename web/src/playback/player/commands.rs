@@ -75,7 +75,7 @@ impl Player {
             self.events.push(PlayerEvent::LaterCommands { text: LATER_COMMANDS_KEPT.into(), step });
             return;
         }
-        let dropped = self.run.session.borrow_mut().timeline_mut().leave_alone();
+        let dropped = self.run.session.borrow_mut().leave_alone();
         self.run.refresh();
         self.after_jump();
         match dropped {
@@ -107,12 +107,12 @@ impl Player {
 }
 
 /// Plays `recipe` from `step` of branch `parent` on, returns to `step`, and returns whether all of it could be played.
-fn add_branch(session: &mut dyn Session, parent: usize, step: u64, recipe: Recipe) -> bool {
+fn add_branch(session: &mut Session, parent: usize, step: u64, recipe: Recipe) -> bool {
     if session.branch() != parent {
         session.switch(parent);
     }
     // The parent's later commands are no part of the new branch.
-    let mut is_complete = session.seek(step) == step && session.timeline_mut().leave_alone().is_ok();
+    let mut is_complete = session.seek(step) == step && session.leave_alone().is_ok();
     for (at, command) in recipe.commands.into_iter().filter(|(at, _)| *at >= step) {
         is_complete &= session.seek(at) == at && session.command(command).is_ok();
     }

@@ -101,7 +101,7 @@ impl Run {
     fn illustrate(&mut self) {
         let (mut figures, mut annotations) = self.session.borrow_mut().illustrate(&self.frame);
         if let Some(progress) = &self.tour_progress {
-            progress.simplify(self.entry.tour_notation, &mut figures, &mut annotations);
+            progress.simplify(&mut figures, &mut annotations);
         }
         // The sentence calls a message what its arrow calls it.
         if let Some(title) = annotations.step_title.take().filter(|_| self.is_told_by_title())
@@ -142,14 +142,13 @@ impl Run {
         let marks_version = (frame.head, session.marks().len());
         if std::mem::replace(&mut self.marks_version, marks_version) != marks_version {
             let pitch = (frame.head / MARK_INTERVALS).max(1) as f64;
-            let shown =
-                thinned(session.marks(), &session.timeline().mark_labels(), |mark| mark.step as f64, pitch);
+            let shown = thinned(session.marks(), &session.mark_labels(), |mark| mark.step as f64, pitch);
             self.marks = Rc::new(shown.into_iter().map(|(_, mark)| mark).collect());
         }
         std::mem::replace(&mut self.frame, frame)
     }
 
-    fn build_frame(&self, session: &dyn Session, with_panels: bool) -> Frame {
+    fn build_frame(&self, session: &Session, with_panels: bool) -> Frame {
         // A tour's conditions read the panels.
         let lens = Lens { panels: with_panels || self.has_tour, ..Lens::default() };
         session.frame(&if self.is_large_cluster() { Lens::BARE } else { lens })

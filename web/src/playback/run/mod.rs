@@ -17,8 +17,7 @@ use playground_engine::entry::{Entry, OpenError};
 use playground_engine::recipe::{LENGTH_MAX, LINK_CHARS_MAX, Recipe};
 use playground_engine::scenario::Scenario;
 use playground_engine::script::Aliases;
-use playground_engine::session::Session;
-use playground_engine::timeline::{Graft, Refusal};
+use playground_engine::session::{Graft, Refusal, Session};
 use playground_engine::tour::TourProgress;
 use playground_engine::trace::Mark;
 use playground_engine::view::figure::Figure;
@@ -109,7 +108,7 @@ impl Run {
         let entry = protocols::find(&recipe.protocol)?;
         let mut session = entry.begin(recipe)?;
         let mut seek = Seek::opening(recipe.length, step);
-        let is_done = seek.advance(&mut *session, BLOCKING_SEEK_MS)?;
+        let is_done = seek.advance(&mut session, BLOCKING_SEEK_MS)?;
         let pending = (!is_done).then_some(seek);
         Ok(Self::new(entry, find_scenario(entry, recipe), session, pending, recipe.commands.len()))
     }
@@ -153,7 +152,7 @@ impl Run {
     fn new(
         entry: &'static Entry,
         scenario: Option<(&'static Scenario, StepRange)>,
-        session: Box<dyn Session>,
+        session: Session,
         pending_seek: Option<Seek>,
         initial_commands: usize,
     ) -> Self {

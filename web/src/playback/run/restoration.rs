@@ -3,8 +3,7 @@
 use crate::playback::Seek;
 use playground_engine::entry::Entry;
 use playground_engine::recipe::Recipe;
-use playground_engine::session::Session;
-use playground_engine::timeline::Graft;
+use playground_engine::session::{Graft, Session};
 
 /// The most steps that are replayed to restore the branches of a run.
 const STEPS_MAX: u64 = 100_000;
@@ -12,7 +11,7 @@ const STEPS_MAX: u64 = 100_000;
 /// The branches of a run, while they are being replayed.
 pub(super) struct Restoration {
     /// The session that gets the branches.
-    pub(super) session: Box<dyn Session>,
+    pub(super) session: Session,
     /// The recipe of the first branch.
     pub(super) first: Recipe,
     /// The seek to the end of the branch that is being replayed.
@@ -38,12 +37,12 @@ impl Restoration {
     /// `None` if the branches are not those of one run.
     pub(super) fn advance(&mut self, budget_ms: f64, clock_ms: &dyn Fn() -> f64) -> Option<bool> {
         let end_ms = clock_ms() + budget_ms;
-        while self.seek.advance_by_clock(&mut *self.session, end_ms - clock_ms(), clock_ms).ok()? {
+        while self.seek.advance_by_clock(&mut self.session, end_ms - clock_ms(), clock_ms).ok()? {
             let Some(branch) = self.later.next() else {
                 return self.session.switch(self.current).then_some(true);
             };
             self.seek = Seek::to(branch.recipe.length);
-            self.session.timeline_mut().regrow(branch).ok()?;
+            self.session.regrow(branch).ok()?;
         }
         Some(false)
     }
@@ -64,11 +63,11 @@ mod tests {
             session.command(Command::Crash(NodeId(node))).unwrap();
             session.seek(60);
         }
-        session.timeline().grafts()
+        session.grafts()
     }
 
     /// Restores `branches` with a clock on which every batch of steps is slow. Returns the number of slices, and the session.
-    fn restore(branches: Vec<Graft>) -> Option<(u32, Box<dyn Session>)> {
+    fn restore(branches: Vec<Graft>) -> Option<(u32, Session)> {
         let now_ms = Cell::new(0.0);
         let clock_ms = || now_ms.replace(now_ms.get() + 10.0);
         let mut restoration = Restoration::begin(find("raft").unwrap(), branches, 1)?;
@@ -82,7 +81,7 @@ mod tests {
     #[test]
     fn slow_branches_are_restored_whole_and_one_step_at_a_time() {
         let (slices, session) = restore(saved_branches()).unwrap();
-        assert_eq!((session.timeline().grafts(), session.branch()), (saved_branches(), 1));
+        assert_eq!((session.grafts(), session.branch()), (saved_branches(), 1));
         // A fork's own command is applied in the slice that has finished the branch before it.
         assert_eq!(slices, 60 + 49 + 29);
     }

@@ -35,7 +35,7 @@ pub struct TimeWindow {
 
 impl TimeWindow {
     /// Returns the window for a run that has just been opened.
-    pub(super) fn initial(session: &mut dyn Session) -> Self {
+    pub(super) fn initial(session: &mut Session) -> Self {
         let (step, length) = (session.present(), session.length());
         let end_us = session.time_of(length).us();
         let fitting = SPANS_MS.iter().position(|span_ms| span_ms * MS / 100 * NOW_PERCENT_MAX >= end_us);

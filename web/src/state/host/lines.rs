@@ -34,7 +34,7 @@ pub(super) fn plan(
     }
     let mut copy = entry.open(recipe).map_err(|error| error.to_string())?;
     copy.seek(step);
-    aliases.clone().play(&mut *copy, text, step + WAIT_STEPS_MAX)?;
+    aliases.clone().play(&mut copy, text, step + WAIT_STEPS_MAX)?;
     let result = copy.recipe_here();
     if !fits_link(&result) {
         return Err(format!("Not possible: {LINK_FULL}.").into());

@@ -7,9 +7,8 @@ use crate::worker::viewport::{
     DiagramDrawing, HighlightedEvent, LEFT, Position, RIGHT, SPAN_MIN_US, Viewport,
 };
 use playground_engine::id::NodeId;
-use playground_engine::session::Session;
+use playground_engine::session::{Event, Session};
 use playground_engine::time::Time;
-use playground_engine::timeline::Event;
 use playground_engine::toolkit::vector_clock::Relation;
 use playground_engine::view::{Cone, Lens};
 use playground_scene::space_time::Lane;
@@ -31,7 +30,7 @@ pub(super) fn draw(last: &mut Option<Diagram>, link: &str, look: Viewport) -> Re
 /// A run with all its events.
 pub struct Diagram {
     link: String,
-    session: Box<dyn Session>,
+    session: Session,
     events: Vec<Event>,
     names: Vec<String>,
     /// Whether the events' times have been replaced by their order, because some message takes no time and would be invisible.
@@ -45,7 +44,7 @@ impl Diagram {
     /// The link cannot be opened.
     pub fn of(link: &str) -> Result<Self, String> {
         let mut session = session_of(link)?;
-        let events = session.timeline_mut().events();
+        let events = session.events();
         let nodes = session.frame(&Lens::BARE).nodes;
         let names = nodes.into_iter().map(|node| node.name).collect();
         let mut diagram = Self { link: link.to_owned(), session, events, names, is_by_order: false };
@@ -131,7 +130,7 @@ impl Diagram {
         later: usize,
     ) -> Option<HighlightedEvent> {
         let (step, compared) = (look.about, self.compare(look, cone).unwrap_or_default());
-        let view = self.session.timeline_mut().labelled_steps(step..step + 1).pop()?;
+        let view = self.session.labelled_steps(step..step + 1).pop()?;
         Some(HighlightedEvent {
             text: format!("Step {step}: {}.", view.title.plain()),
             at_us: self.event(step)?.at.us(),
@@ -294,7 +293,7 @@ mod tests {
         })
         .unwrap();
         let text = "p1 tells to p2\nsettle\np3 works\np2 tells to p3\nsettle\np1 works";
-        playground_engine::script::play_on(&mut *session, text).unwrap();
+        playground_engine::script::play_on(&mut session, text).unwrap();
         let mut diagram = Diagram::of(&session.recipe_here().to_link()).unwrap();
         let drawn = diagram.draw(Viewport { width: 600, ..Viewport::default() });
         let columns = std::collections::BTreeSet::from_iter(drawn.events.concat().iter().map(|at| at.0));

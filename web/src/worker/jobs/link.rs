@@ -13,7 +13,7 @@ pub(super) fn recipe_of(link: &str) -> Result<(&'static Entry, Recipe), String> 
 }
 
 /// Opens the run that `link` encodes, and returns its session, positioned at the last step.
-pub(super) fn session_of(link: &str) -> Result<Box<dyn Session>, String> {
+pub(super) fn session_of(link: &str) -> Result<Session, String> {
     let (entry, recipe) = recipe_of(link)?;
     entry.open(&recipe).map_err(|error| error.to_string())
 }

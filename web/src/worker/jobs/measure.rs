@@ -1,9 +1,9 @@
 //! Computes and formats a run's measures.
 
 use super::link::recipe_of;
-use playground_engine::measure::{Reading, Unit, digits};
-use playground_engine::timeline::GaugeView;
-use playground_engine::view::Curve;
+use playground_engine::measure::{Unit, digits};
+use playground_engine::session::GaugeView;
+use playground_engine::view::{Curve, MeasureView};
 use playground_scene::words::grouped;
 use serde::{Deserialize, Serialize};
 
@@ -63,10 +63,10 @@ pub struct Gauge {
 pub(super) fn run(link: &str, since: u64) -> Result<RunMeasures, String> {
     let (entry, recipe) = recipe_of(link)?;
     let session = entry.open(&recipe).map_err(|error| error.to_string())?;
-    let [counts, counts_since] = [0, since].map(|step| session.timeline().sent_since(step));
-    let rows = session.readings().into_iter().map(|reading| {
-        let why_no_theory = reading.why_no_theory();
-        let Reading { view: measure, value, theory, .. } = reading;
+    let [counts, counts_since] = [0, since].map(|step| session.sent_since(step));
+    let rows = session.measures().values.into_iter().map(|measure| {
+        let why_no_theory = measure.why_no_theory();
+        let MeasureView { value, theory, .. } = measure;
         MeasureRow {
             title: measure.title.into(),
             text: measure.text.into(),
@@ -140,7 +140,7 @@ mod tests {
         session.seek(200);
         let measured = run(&session.recipe_here().to_link(), 200).unwrap();
         assert_eq!(measured.step, 200);
-        let sent = entry.measure(&*session).sent.into_iter().filter(|count| *count > 0);
+        let sent = session.measures().sent.into_iter().filter(|count| *count > 0);
         let sent: Vec<String> = sent.map(grouped).collect();
         assert_eq!(measured.sent.iter().map(|row| row.count.clone()).collect::<Vec<_>>(), sent);
         assert!(measured.sent.iter().all(|row| row.count_since == "0"));

@@ -128,7 +128,7 @@ jobs! {
         /// Returns completions for a partly typed condition. The request is the run's link, its node aliases and the text typed so far.
         CompleteCondition((String, Aliases, String)) -> Vec<Completion>, () = |(link, aliases, text), _| {
             let session = session_of(&link)?;
-            Ok(Completer::new(&*session, &aliases).complete(&*session, &text))
+            Ok(Completer::new(&session, &aliases).complete(&session, &text))
         };
         /// Draws a time span of a run as a space-time diagram.
         DrawDiagram((String, Viewport)) -> DiagramDrawing, () =

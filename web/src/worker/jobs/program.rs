@@ -36,7 +36,7 @@ pub(super) fn play(Edit { source, run }: Edit) -> Result<Result<Replayed, Progra
 pub(super) fn scenario(slug: &str, id: &str) -> Result<String, String> {
     let opened =
         protocols::find(slug).and_then(|entry| entry.scenario(id)).map_err(|error| error.to_string())?;
-    Ok(fragment::of_session(&*opened.session, opened.opens_at))
+    Ok(fragment::of_session(&opened.session, opened.opens_at))
 }
 
 /// Returns the recipe with its trace, so that the page can tell which run a trace belongs to.

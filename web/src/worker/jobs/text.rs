@@ -53,7 +53,7 @@ pub(super) fn write(address: &str) -> Result<String, String> {
 
 /// Finds the first step at which a goal holds.
 pub(super) fn reach(Goal { link, condition, since }: &Goal) -> Result<Option<u64>, String> {
-    script::first_at_which(&mut *session_of(link)?, condition, *since).map_err(|error| error.text)
+    script::first_at_which(&mut session_of(link)?, condition, *since).map_err(|error| error.text)
 }
 
 /// Plays a text or an address. For a long run it calls `on_progress` with the step and the run so far.
@@ -63,7 +63,7 @@ pub(super) fn play(text: &str, on_progress: &mut dyn FnMut((u64, String))) -> Re
         return Ok(Played::of_address(word));
     }
     let mut reported = 0;
-    let mut watch = |session: &dyn Session| {
+    let mut watch = |session: &Session| {
         let step = session.present();
         if step >= reported + PROGRESS_STEPS {
             reported = step;

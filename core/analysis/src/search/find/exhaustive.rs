@@ -27,7 +27,7 @@ pub(super) enum Step {
 pub(super) struct Exhaustive {
     enumeration: Box<dyn Enumeration>,
     /// The run up to the checker's first state, and that state's step.
-    session: Box<dyn Session>,
+    session: Session,
     from: u64,
     /// Evaluator of the search condition, positioned at the step from which model checking starts.
     evaluator: Evaluator,
@@ -58,7 +58,7 @@ impl Exhaustive {
         let mut repairs = paused.chain((!frame.cuts.is_empty()).then_some(Command::HealAll));
         // The model checker reports a fault that is left.
         let _ = repairs.try_for_each(|repair| session.command(repair));
-        let (dependence, evaluator) = (predicate.dependence(), predicate.evaluator(&*session, start.length));
+        let (dependence, evaluator) = (predicate.dependence(), predicate.evaluator(&session, start.length));
         let wanted = match dependence {
             _ if predicate.is_failure() => Wanted::ToViolations,
             Dependence::Nodes | Dependence::FreeText => Wanted::ToStatesWhere(Box::new(evaluator.clone())),
@@ -77,7 +77,7 @@ impl Exhaustive {
                 }
                 _ => matches!(own, Command::Operate { .. } | Command::Wait { .. }),
             })
-            && session.timeline().keeps_order(frame.nodes[0].id, frame.nodes[0].id);
+            && session.keeps_order(frame.nodes[0].id, frame.nodes[0].id);
         let bounds = Bounds {
             network: if keeps_order { NetworkKind::Fifo } else { NetworkKind::Multiset },
             states_max: query.states,
@@ -138,7 +138,7 @@ impl Exhaustive {
 
     /// Plays each transition after its path, and returns the first run that reaches the condition.
     fn replay(&mut self, Transitions { path, moves }: &Transitions) -> Option<Recipe> {
-        self.session.timeline_mut().rewind(self.from);
+        self.session.rewind(self.from);
         let mut evaluator = self.evaluator.clone();
         for own in path {
             if self.follow(own, &mut evaluator)? {
@@ -148,7 +148,7 @@ impl Exhaustive {
         let parent = self.session.present();
         for last in moves {
             if self.session.present() > parent {
-                self.session.timeline_mut().rewind(parent);
+                self.session.rewind(parent);
             }
             if self.follow(last, &mut evaluator.clone()) == Some(true) {
                 return Some(self.session.recipe_here());
@@ -161,9 +161,9 @@ impl Exhaustive {
 
     /// Makes a move, and returns whether the condition then holds; `None` if a run cannot make the move.
     fn follow(&mut self, own: &Move, evaluator: &mut Evaluator) -> Option<bool> {
-        let is_possible = self.session.timeline_mut().follow_without_time(std::slice::from_ref(own)).is_ok();
+        let is_possible = self.session.follow_without_time(std::slice::from_ref(own)).is_ok();
         self.has_skipped_paths |= !is_possible;
-        let holds = is_possible.then(|| evaluator.observe(&*self.session));
+        let holds = is_possible.then(|| evaluator.observe(&self.session));
         // The model checker keeps one path to each state, and another path may satisfy the assumptions.
         self.has_skipped_paths |= evaluator.is_excluded();
         holds

@@ -177,7 +177,7 @@ impl Finder {
         at_most(query.states, STATES_MAX, "states")?;
         at_most(query.steps, STEPS_MAX, "steps in a random run")?;
         let options = FindOptions { shards: options.shards.max(1), ..options };
-        let cluster = |session: &dyn Session| {
+        let cluster = |session: &Session| {
             let predicate = Predicate::parse_with(session, &query.condition, aliases)?;
             if predicate.holds(session, session.present()) {
                 return Err(SearchError::AlreadyTrue(session.present()));
@@ -195,11 +195,11 @@ impl Finder {
             Ok(Cluster { params: session.recipe_here().params, predicate, renamed, sampling, negated })
         };
         let session = entry.open(start)?;
-        let (start, own) = (session.recipe_here(), cluster(&*session)?);
+        let (start, own) = (session.recipe_here(), cluster(&session)?);
         let may_shrink = options.widening.is_some_and(|own| own.cluster) && *aliases == Aliases::default();
         // The condition may name a node that a smaller cluster lacks.
         let small = if may_shrink { smaller_starts(entry, &start) } else { vec![] };
-        let small = Vec::from_iter(small.iter().filter_map(|start| cluster(&*entry.open(start).ok()?).ok()));
+        let small = Vec::from_iter(small.iter().filter_map(|start| cluster(&entry.open(start).ok()?).ok()));
         let is_checked = query.states > 0 && options.shard == 0;
         let exhaustive = is_checked
             .then(|| Exhaustive::new(entry, &start, (&query, &options), &own.predicate))
@@ -207,12 +207,12 @@ impl Finder {
         let may_grow = !small.is_empty() || options.widening.is_some_and(|own| own.faults || own.operations);
         Ok(Self {
             entry: *entry,
-            begins_with_scenarios: own.predicate.may_void_guarantee(&*session),
-            assumptions: own.predicate.kept_assumptions(&*session),
+            begins_with_scenarios: own.predicate.may_void_guarantee(&session),
+            assumptions: own.predicate.kept_assumptions(&session),
             options: FindOptions { widening: options.widening.filter(|_| may_grow), ..options },
             skips_settings: query.operations > 0
                 && !options.settings
-                && !session.vocabulary().settings.is_empty(),
+                && session.meta().operations.iter().any(|spec| spec.is_setting),
             query,
             start,
             clusters: [own].into_iter().chain(small).collect(),
@@ -297,7 +297,7 @@ impl Finder {
         })
     }
 
-    fn open(&self, recipe: &Recipe) -> Box<dyn Session> {
+    fn open(&self, recipe: &Recipe) -> Session {
         self.entry.open(recipe).expect("the search has played this run")
     }
 
@@ -309,10 +309,10 @@ impl Finder {
 
     /// Sets the verdict to `Found` with the run `recipe`, unless an equivalent run (one with the same `signature`) was already reported.
     fn answer(&mut self, recipe: &Recipe) {
-        let signature = signature(&mut *self.open(recipe), self.start.length);
+        let signature = signature(&mut self.open(recipe), self.start.length);
         if !self.answers.contains(&signature) {
             self.answers.push(signature);
-            self.verdict = Some(FindVerdict::Found(Found::of(&*self.open(recipe), self.start.length)));
+            self.verdict = Some(FindVerdict::Found(Found::of(&self.open(recipe), self.start.length)));
         }
     }
 

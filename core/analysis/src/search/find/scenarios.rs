@@ -73,26 +73,26 @@ impl Finder {
         let last = original.recipe().length.min(self.query.steps);
         original.seek(last);
         let mut candidate =
-            by_time_on(&mut *original, self.open(&self.start), Ties::Kept, self.query.steps).session;
-        if self.seek_condition(&mut *candidate, &self.clusters[0].predicate)
-            && self.is_within_bounds(&*candidate)
+            by_time_on(&mut original, self.open(&self.start), Ties::Kept, self.query.steps).session;
+        if self.seek_condition(&mut candidate, &self.clusters[0].predicate)
+            && self.is_within_bounds(&candidate)
         {
             self.claim_run(candidate.recipe_here(), 0, Some(id));
-        } else if let Some(hint) = self.hint(id, &mut *original) {
+        } else if let Some(hint) = self.hint(id, &mut original) {
             self.hints.push(hint);
         }
     }
 
     /// Seeks to the first step at which `predicate` holds. Returns whether there is such a step, other than step 0.
-    fn seek_condition(&self, session: &mut dyn Session, predicate: &Predicate) -> bool {
+    fn seek_condition(&self, session: &mut Session, predicate: &Predicate) -> bool {
         let last = session.recipe().length.min(self.query.steps);
         session.seek(0);
         predicate.first_step(session, 0, last).is_some_and(|step| step > 0)
     }
 
-    fn is_within_bounds(&self, session: &dyn Session) -> bool {
+    fn is_within_bounds(&self, session: &Session) -> bool {
         let run = session.recipe_here();
-        let allowed = session.timeline().search_operations(self.options.settings);
+        let allowed = session.search_operations(self.options.settings);
         let faults = run.commands.iter().filter(|(_, command)| command.injects_fault()).count();
         let operations = Vec::from_iter(run.commands.iter().filter_map(|(_, command)| match command {
             Command::Operate { operation, .. } => Some(*operation),
@@ -107,7 +107,7 @@ impl Finder {
     }
 
     /// Describes how `scenario` differs from the search; `None` if the scenario does not differ, or does not reach the condition.
-    fn hint(&self, id: &'static str, scenario: &mut dyn Session) -> Option<ScenarioHint> {
+    fn hint(&self, id: &'static str, scenario: &mut Session) -> Option<ScenarioHint> {
         scenario.seek(0);
         let predicate = Predicate::parse(&*scenario, &self.query.condition).ok()?;
         if !self.seek_condition(scenario, &predicate) {

@@ -10,7 +10,7 @@ use std::mem::discriminant;
 
 /// Returns a hash that identifies equivalent runs, computed from step `from` to the current step.
 /// It covers the kinds of action, the roles of their nodes and the number of elections, but ignores order and node names.
-pub(super) fn signature(session: &mut dyn Session, from: u64) -> u64 {
+pub(super) fn signature(session: &mut Session, from: u64) -> u64 {
     let end = session.present();
     let elections = session
         .marks()
@@ -29,7 +29,7 @@ pub(super) fn signature(session: &mut dyn Session, from: u64) -> u64 {
     Fingerprint::of(&(actions, elections))
 }
 
-fn describe(session: &dyn Session, command: &Command) -> u64 {
+fn describe(session: &Session, command: &Command) -> u64 {
     let role = |node: &NodeId| session.node(*node, &Lens::BARE).map_or("", |node| node.view.role);
     let (detail, role) = match command {
         Command::Operate { node, operation, .. } => (*operation, role(node)),
@@ -40,9 +40,8 @@ fn describe(session: &dyn Session, command: &Command) -> u64 {
         | Command::ClockJump { node, .. }
         | Command::ClockSpeed { node, .. } => (0, role(node)),
         _ => {
-            let message = message_of(command).and_then(|id| {
-                session.timeline().messages_in_flight().into_iter().find(|(own, _)| *own == id)
-            });
+            let message = message_of(command)
+                .and_then(|id| session.messages_in_flight().into_iter().find(|(own, _)| *own == id));
             (message.map_or(0, |(_, (_, _, kind))| kind), "")
         }
     };

@@ -36,7 +36,7 @@ impl Finder {
         let simpler = smaller.find_map(|cluster| {
             let simpler = Recipe { params: cluster.params.clone(), ..run.clone() };
             let session = self.entry.open(&simpler).ok()?;
-            cluster.predicate.holds(&*session, 0).then_some(simpler)
+            cluster.predicate.holds(&session, 0).then_some(simpler)
         });
         simpler.unwrap_or(run)
     }

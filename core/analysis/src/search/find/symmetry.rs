@@ -29,20 +29,20 @@ pub(super) struct RenamedConditions(Vec<RenamedCondition>);
 impl RenamedConditions {
     /// Returns the renamed copies of a query's condition. There are none after step 0, where the nodes may differ already, and none if a
     /// renamed run could exceed the bounds on faults.
-    pub(super) fn of(session: &dyn Session, query: &FindQuery, options: &FindOptions) -> Self {
+    pub(super) fn of(session: &Session, query: &FindQuery, options: &FindOptions) -> Self {
         let may_add_faults = options.widening.is_some_and(|own| own.faults)
             && ADDED_KINDS.iter().all(|kind| query.kinds.contains(kind));
         if session.present() > 0 || !may_add_faults {
             return Self::default();
         }
-        let (condition, members) = (&query.condition, session.timeline().members());
+        let (condition, members) = (&query.condition, session.members());
         let is_gap = |letter: char| !letter.is_alphanumeric();
         let node_of = |word: &str| members.iter().position(|own| own.name.eq_ignore_ascii_case(word));
         let is_named =
             |node: &&NodeId| condition.split(is_gap).any(|word| node_of(word) == Some(node.index()));
         // `places[i]` is the node that takes the place of node `i`.
         let mut all = vec![Vec::from_iter((0..members.len()).map(NodeId::at))];
-        for mut group in session.timeline().symmetric_nodes() {
+        for mut group in session.symmetric_nodes() {
             for named in Vec::from_iter(group.iter().filter(is_named).copied()) {
                 group.retain(|node| *node != named);
                 let swapped = group.iter().flat_map(|other| {
@@ -81,10 +81,10 @@ impl RenamedConditions {
             return Some(run);
         }
         let original = entry.open(&run).ok()?;
-        if condition.holds(&*original, 0) {
+        if condition.holds(&original, 0) {
             return Some(run);
         }
-        let reached = self.0.iter().find(|own| own.predicate.holds(&*original, 0))?;
+        let reached = self.0.iter().find(|own| own.predicate.holds(&original, 0))?;
         // Every event of a needless action would cost commands in the renamed run.
         let mut shortener = Shortener::resume(original, 0, Outcome::ever(""), reached.predicate.clone());
         while shortener.advance() {}
@@ -92,9 +92,9 @@ impl RenamedConditions {
         let mut original = entry.open(&run).ok()?;
         let mut copy = entry.open(&Recipe { commands: vec![], length: 0, ..run.clone() }).ok()?;
         original.seek(0);
-        repeat_renamed(original.timeline_mut(), run.length, copy.timeline_mut(), &reached.names);
+        repeat_renamed(&mut original, run.length, &mut copy, &reached.names);
         let last = copy.present();
         copy.seek(0);
-        condition.first_step(&mut *copy, 0, last).map(|_| copy.recipe_here())
+        condition.first_step(&mut copy, 0, last).map(|_| copy.recipe_here())
     }
 }

@@ -25,7 +25,7 @@ impl Finder {
         self.clusters[cluster].negated.observe_run(&run);
         let Cluster { predicate, negated, .. } = &self.clusters[cluster];
         let predicate = predicate.assuming(negated.unseen());
-        if negated.unseen().is_empty() || predicate.holds(&*self.open(&run), self.start.length) {
+        if negated.unseen().is_empty() || predicate.holds(&self.open(&run), self.start.length) {
             self.shorten(&run, predicate);
         } else {
             self.claim = Some(Claim::Run(run, cluster));

@@ -135,7 +135,7 @@ pub struct Found {
 }
 
 impl Found {
-    pub(super) fn of(session: &dyn Session, from: u64) -> Self {
+    pub(super) fn of(session: &Session, from: u64) -> Self {
         let recipe = session.recipe_here();
         let count = |counts: fn(&Command) -> bool| {
             recipe.commands.iter().filter(|(step, command)| *step >= from && counts(command)).count() as u32
@@ -154,9 +154,9 @@ impl Found {
 }
 
 /// Describes the first step after `since` that violates the order of a FIFO link.
-fn reordering(session: &dyn Session, since: u64) -> Option<String> {
-    let (step, from, to) = session.timeline().first_reordering(since).or_else(|| {
-        let mut replay = session.timeline().replay();
+fn reordering(session: &Session, since: u64) -> Option<String> {
+    let (step, from, to) = session.first_reordering(since).or_else(|| {
+        let mut replay = session.replay();
         replay.seek(since);
         while replay.present() < session.present() && replay.step() {
             if let Some((from, to)) = replay.reordered_link() {

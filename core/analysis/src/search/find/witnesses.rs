@@ -76,7 +76,7 @@ impl Witnesses {
             return;
         }
         let session = self.open(run);
-        let holds = |part: &Predicate, since| part.holds_between(&*session, since, run.length);
+        let holds = |part: &Predicate, since| part.holds_between(&session, since, run.length);
         self.unseen.retain(|part| !(holds(part, since) || since > 0 && holds(part, 0)));
         if self.unseen.len() < count {
             (self.sampling, self.runs) = (None, 0);
@@ -90,7 +90,7 @@ impl Witnesses {
         };
         let options = FindOptions { settings: true, ..FindOptions::default() };
         let begin =
-            |this: &Self| Sampling::for_condition(&*this.open(&this.start), &any, &this.query, &options);
+            |this: &Self| Sampling::for_condition(&this.open(&this.start), &any, &this.query, &options);
         let mut sampling = self.sampling.take().unwrap_or_else(|| begin(self));
         if !sampling.is_busy() {
             // The rounds after the first also have early timeouts and bad links.
@@ -104,7 +104,7 @@ impl Witnesses {
         true
     }
 
-    fn open(&self, run: &Recipe) -> Box<dyn Session> {
+    fn open(&self, run: &Recipe) -> Session {
         self.entry.open(run).expect("the search has played this run")
     }
 }

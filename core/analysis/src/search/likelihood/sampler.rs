@@ -90,7 +90,7 @@ pub struct Sampler {
     trial: Trial,
     recipe: Recipe,
     actions: Vec<TimedAction>,
-    session: Box<dyn Session>,
+    session: Session,
     /// The step up to which the session's run is the original.
     shared: u64,
 }
@@ -139,7 +139,7 @@ impl Sampler {
             ..Trial::new(until, 4 * shared + EXTRA_STEPS)
         };
         let experiment = Experiment { outcome, step, later: later.unwrap_or(LaterActions::All), until };
-        let actions = actions_of(&mut *session, 0);
+        let actions = actions_of(&mut session, 0);
         let mut sampler = Self { experiment, trial, recipe: recipe.clone(), actions, session, shared };
         if later.is_none() {
             sampler.choose_later_actions();
@@ -200,9 +200,9 @@ impl Sampler {
         if self.has_outcome_at(step) {
             return TrialEnd::Reached;
         }
-        let (session, later) = (&mut *self.session, self.experiment.later);
+        let (session, later) = (&mut self.session, self.experiment.later);
         // Without the later deliveries, held messages would wait for ever.
-        let releases = later != LaterActions::All && session.timeline().holds_messages();
+        let releases = later != LaterActions::All && session.holds_messages();
         for command in [Command::reseed(seed)].into_iter().chain(releases.then_some(Command::Manual(false))) {
             if session.command(command).is_err() {
                 return TrialEnd::OutOfSteps;
@@ -216,7 +216,7 @@ impl Sampler {
     /// Makes the session's run the original one up to `step`.
     fn rewind(&mut self, step: u64) {
         let shared = self.shared.min(step);
-        self.session.timeline_mut().rewind(shared);
+        self.session.rewind(shared);
         for (at, command) in self.recipe.commands.iter().filter(|(at, _)| (shared..step).contains(at)) {
             self.session.seek(*at);
             self.session.command(command.clone()).expect("the original run has this command");

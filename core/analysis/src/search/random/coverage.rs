@@ -9,7 +9,7 @@
 
 use playground_engine::fingerprint::Fingerprint;
 use playground_engine::id::NodeId;
-use playground_engine::timeline::Timeline;
+use playground_engine::session::Session;
 use playground_engine::view::{MemberKind, Panel, Status, Weight};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -41,21 +41,21 @@ pub(super) struct Coverage {
 }
 
 impl Coverage {
-    pub(super) fn new(timeline: &Timeline) -> Self {
-        let ids = (0..).map(NodeId).zip(timeline.members());
+    pub(super) fn new(session: &Session) -> Self {
+        let ids = (0..).map(NodeId).zip(session.members());
         let servers: Vec<NodeId> =
             ids.filter(|(_, own)| own.kind == MemberKind::Server).map(|(id, _)| id).collect();
         let described = servers.iter().filter(|_| servers.len() <= SERVERS_MAX);
-        Self { servers: described.map(|id| (*id, summary(timeline, *id))).collect(), traced: BTreeSet::new() }
+        Self { servers: described.map(|id| (*id, summary(session, *id))).collect(), traced: BTreeSet::new() }
     }
 
     /// Returns the coverage hashes of the current step. Empty if no node acted, or if the step is background activity such as a heartbeat.
-    pub(super) fn features(&mut self, timeline: &Timeline, is_command: bool) -> Vec<Feature> {
-        let Some(actor) = timeline.actor().filter(|_| is_command || !is_routine(timeline)) else {
+    pub(super) fn features(&mut self, session: &Session, is_command: bool) -> Vec<Feature> {
+        let Some(actor) = session.actor().filter(|_| is_command || !is_routine(session)) else {
             return vec![];
         };
-        let feature = self.feature(timeline, actor);
-        let Some(program) = timeline.program_coverage(actor) else { return vec![feature] };
+        let feature = self.feature(session, actor);
+        let Some(program) = session.program_coverage(actor) else { return vec![feature] };
         let state = Fingerprint::of(&(feature.state, program.agreement));
         let mut features = vec![Feature { rules: feature.rules.wrapping_add(program.effects), state }];
         // Tracing every step would take as long as the run itself.
@@ -65,8 +65,8 @@ impl Coverage {
         features
     }
 
-    fn feature(&mut self, timeline: &Timeline, actor: NodeId) -> Feature {
-        let own = summary(timeline, actor);
+    fn feature(&mut self, session: &Session, actor: NodeId) -> Feature {
+        let own = summary(session, actor);
         self.servers.iter_mut().filter(|(id, _)| *id == actor).for_each(|(_, known)| *known = own);
         let describe = |summary: &Summary| {
             let rank = |at: usize| {
@@ -77,23 +77,23 @@ impl Coverage {
         };
         // Sums do not depend on the order of the nodes.
         let state = self.servers.iter().fold(0, |sum: u64, (_, summary)| sum.wrapping_add(describe(summary)));
-        let rules = timeline
+        let rules = session
             .fired_rules()
             .iter()
             .fold(0, |sum: u64, why| sum.wrapping_add(Fingerprint::of(&(why.rule.id, why.holds))));
-        let flights = if self.servers.is_empty() { vec![] } else { timeline.messages_in_flight() };
+        let flights = if self.servers.is_empty() { vec![] } else { session.messages_in_flight() };
         let kinds = flights.iter().fold(0_u64, |kinds, (_, (_, _, kind))| kinds | 1 << (kind % 64));
         Feature { rules, state: Fingerprint::of(&(describe(&own), state, kinds)) }
     }
 }
 
 /// Returns whether all rules that fired in the current step have `Weight::Background`, as for most heartbeats.
-pub(super) fn is_routine(timeline: &Timeline) -> bool {
-    timeline.fired_rules().iter().all(|why| why.rule.weight == Weight::Background)
+pub(super) fn is_routine(session: &Session) -> bool {
+    session.fired_rules().iter().all(|why| why.rule.weight == Weight::Background)
 }
 
-fn summary(timeline: &Timeline, node: NodeId) -> Summary {
-    let (status, view) = timeline.summary(node);
+fn summary(session: &Session, node: NodeId) -> Summary {
+    let (status, view) = session.summary(node);
     let headline = view.headline.and_then(|fact| fact.value.numbers().first().copied());
     let log = view.panels.iter().find_map(|panel| if let Panel::Log(log) = panel { Some(log) } else { None });
     let (length, flag) =

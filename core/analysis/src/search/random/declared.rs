@@ -4,7 +4,6 @@ use crate::search::FaultKind;
 use playground_engine::action::{Command, CutFate};
 use playground_engine::id::{MessageId, NodeId};
 use playground_engine::session::Session;
-use playground_engine::timeline::Timeline;
 use playground_engine::view::MemberKind;
 
 /// Adjusts `command` so that it injects only the faults in `kinds`. Returns `None` if that is not possible.
@@ -12,13 +11,13 @@ use playground_engine::view::MemberKind;
 /// Only servers crash, pause or have clock faults, and a node can always reach itself.
 /// As in Maelstrom, both sides of a partition can still reach the services.
 pub(super) fn confined(
-    timeline: &Timeline,
+    session: &Session,
     kinds: &[FaultKind],
     copies: &[(MessageId, MessageId)],
     mut command: Command,
 ) -> Option<Command> {
-    let is_server = |node: &NodeId| timeline.members()[node.index()].kind == MemberKind::Server;
-    let has_clients = timeline.meta().operations.iter().any(|own| own.on == MemberKind::Client);
+    let is_server = |node: &NodeId| session.members()[node.index()].kind == MemberKind::Server;
+    let has_clients = session.meta().operations.iter().any(|own| own.on == MemberKind::Client);
     let is_allowed = match &mut command {
         Command::Crash(node)
         | Command::Pause(node)
@@ -43,7 +42,7 @@ pub(super) fn confined(
             true
         }
         Command::Drop(message) | Command::Duplicate(message) => {
-            timeline.messages_in_flight().iter().any(|(id, (from, to, _))| id == message && from != to)
+            session.messages_in_flight().iter().any(|(id, (from, to, _))| id == message && from != to)
         }
         _ => true,
     };

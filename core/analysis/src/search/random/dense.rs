@@ -11,7 +11,6 @@ use crate::search::FaultKind;
 use playground_engine::action::Command;
 use playground_engine::id::{MessageId, NodeId};
 use playground_engine::protocol::OperationKind;
-use playground_engine::session::Session;
 use playground_engine::time::MS;
 use playground_engine::view::MarkKind;
 
@@ -98,16 +97,16 @@ impl RandomRun<'_> {
         }
         let doublings = self.random.below(if self.plan.mix == Mix::Test { 3 } else { 4 });
         let notable_max = self.notable_steps + (NOTABLE_STEPS_MIN << doublings);
-        let last = self.timeline.present() + STEPS_MAX;
+        let last = self.session.present() + STEPS_MAX;
         let (mut quiet_steps, patience) = (0, self.swarm.patience);
         while self.notable_steps < notable_max
             && quiet_steps < patience
-            && self.timeline.present() < last.min(self.start.last)
+            && self.session.present() < last.min(self.start.last)
         {
-            let (now, next) = (self.timeline.now(), self.timeline.next_at());
+            let (now, next) = (self.session.now(), self.session.next_at());
             let is_quiet = next.is_none_or(|next| next > now.after(USUAL_LATENCY_US));
             let is_prompt =
-                [MarkKind::Operation, MarkKind::Elected].iter().any(|own| self.timeline.is_marked(*own));
+                [MarkKind::Operation, MarkKind::Elected].iter().any(|own| self.session.is_marked(*own));
             let chance = match () {
                 () if is_prompt => PROMPT_REQUEST_CHANCE,
                 () if is_quiet => dense.quiet_permille,
@@ -129,7 +128,7 @@ impl RandomRun<'_> {
                 return true;
             }
             quiet_steps =
-                if is_routine(self.timeline) && dense.requests_left == 0 { quiet_steps + 1 } else { 0 };
+                if is_routine(self.session) && dense.requests_left == 0 { quiet_steps + 1 } else { 0 };
         }
         false
     }
@@ -149,7 +148,7 @@ impl RandomRun<'_> {
             quiet_permille: 600 >> (2 * random.below(3)),
             read_permille: 250 * random.between(1, 3) as u16,
             hit_kinds: (random.below(2) == 0).then(|| random.below(u32::MAX)),
-            last_message: self.timeline.messages_in_flight().last().map_or(MessageId(0), |(id, _)| *id),
+            last_message: self.session.messages_in_flight().last().map_or(MessageId(0), |(id, _)| *id),
             delayed: vec![],
         }
     }
@@ -160,7 +159,7 @@ impl RandomRun<'_> {
 
     fn request(&mut self, dense: &mut Dense, kind: OperationKind) -> bool {
         dense.requests_left = dense.requests_left.saturating_sub(1);
-        let frame = self.timeline.search_frame();
+        let frame = self.session.search_frame();
         if self.plan.mix != Mix::Test {
             // If several nodes believe that they lead, each should be asked.
             let leaders = nodes_where(&frame, &is_leading);
@@ -169,24 +168,24 @@ impl RandomRun<'_> {
             return self.act(Action::Operation) || self.disturb(dense);
         }
         let of_kind = self.operations_of(kind);
-        let mut generator = Generator::new(self.timeline, &frame, &mut self.random);
+        let mut generator = Generator::new(self.session, &frame, &mut self.random);
         let operation = generator.pick(if of_kind.is_empty() { &self.start.operations } else { &of_kind });
         let Some(request) = operation.and_then(|operation| generator.request(operation, None)) else {
             return false;
         };
         let request =
-            if self.random.below(8) > 0 { with_default_key(self.timeline, request) } else { request };
+            if self.random.below(8) > 0 { with_default_key(self.session, request) } else { request };
         self.apply(request) || self.disturb(dense)
     }
 
     /// Randomly injects faults at the node that has just acted, or into the messages that the node has just sent.
     fn disturb(&mut self, dense: &mut Dense) -> bool {
-        let Some(actor) = self.timeline.actor() else { return false };
-        let flights = self.timeline.messages_in_flight();
+        let Some(actor) = self.session.actor() else { return false };
+        let flights = self.session.messages_in_flight();
         let is_new = |(id, (from, ..)): &&Flight| id.0 > dense.last_message.0 && *from == actor;
         let sent = Vec::from_iter(flights.iter().filter(is_new).map(|(id, _)| *id));
         dense.last_message = sent.last().copied().unwrap_or(dense.last_message);
-        let is_notable = !is_routine(self.timeline);
+        let is_notable = !is_routine(self.session);
         let sent_kind =
             flights.iter().find(|(id, _)| sent.first() == Some(id)).map_or(0, |(_, (.., kind))| *kind);
         let first = self.random.below(dense.chances.len() as u32) as usize;
@@ -210,7 +209,7 @@ impl RandomRun<'_> {
         let is_due = |(id, (from, to, _)): &&Flight| {
             *to == actor
                 && if self.copies.is_empty() { dense.delayed.contains(id) } else { is_late_copy(id) }
-                && !self.timeline.keeps_order(*from, *to)
+                && !self.session.keeps_order(*from, *to)
                 && self.random.permille(release_chance)
         };
         let released = Vec::from_iter(flights.iter().filter(is_due).map(|(id, _)| Command::Deliver(*id)));
@@ -243,8 +242,8 @@ impl RandomRun<'_> {
     /// Returns commands that may repair earlier faults, and then inject the fault `kind` at `node`.
     /// Sometimes adds a second kind of fault, because some bugs need two at once, such as a partition and a slow clock.
     fn node_faults(&mut self, dense: &Dense, kind: FaultKind, node: NodeId) -> Vec<Command> {
-        let frame = self.timeline.search_frame();
-        let mut generator = Generator::new(self.timeline, &frame, &mut self.random);
+        let frame = self.session.search_frame();
+        let mut generator = Generator::new(self.session, &frame, &mut self.random);
         let mut commands = Vec::from_iter((0..dense.repairs).filter_map(|_| generator.repair()));
         let others =
             dense.chances.iter().map(|(own, _)| *own).filter(|own| *own != kind && !hits_messages(*own));

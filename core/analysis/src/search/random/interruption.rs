@@ -8,7 +8,6 @@ use crate::search::FaultKind;
 use playground_engine::action::{Command, CutFate, Ways};
 use playground_engine::id::{MessageId, NodeId};
 use playground_engine::protocol::OperationKind;
-use playground_engine::session::Session;
 use playground_engine::time::MS;
 use playground_engine::view::Frame;
 
@@ -59,12 +58,12 @@ impl RandomRun<'_> {
 
     pub(super) fn run_until_before_broadcast(&mut self, node: NodeId) -> bool {
         for _ in 0..STEPS_MAX {
-            let (step, sent) = (self.timeline.present(), self.timeline.messages_sent());
+            let (step, sent) = (self.session.present(), self.session.messages_sent());
             if self.run_on(1, |_| false) {
                 return true;
             }
-            if self.timeline.actor() == Some(node) && self.timeline.messages_sent() > sent + 1 {
-                self.timeline.rewind(step);
+            if self.session.actor() == Some(node) && self.session.messages_sent() > sent + 1 {
+                self.session.rewind(step);
                 break;
             }
         }
@@ -74,17 +73,17 @@ impl RandomRun<'_> {
     /// Runs for up to [`REQUEST_US`]. If duplication faults are allowed, duplicates up to `COPIES_MAX` of the messages sent to `node`.
     fn run_with_copies_to(&mut self, node: NodeId) -> bool {
         let mut copies_left = if self.plan.kinds.contains(&FaultKind::Copy) { COPIES_MAX } else { 0 };
-        let end = self.timeline.now().after(REQUEST_US);
+        let end = self.session.now().after(REQUEST_US);
         for _ in 0..STEPS_MAX {
             let newest = self.newest_message().unwrap_or(MessageId(0));
-            if self.timeline.next_at().is_none_or(|next| next > end) {
+            if self.session.next_at().is_none_or(|next| next > end) {
                 break;
             }
             if self.run_on(1, |_| false) {
                 return true;
             }
             let sent = self
-                .timeline
+                .session
                 .messages_in_flight()
                 .into_iter()
                 .filter(|(id, (_, to, _))| id.0 > newest.0 && *to == node);

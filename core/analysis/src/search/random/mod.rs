@@ -29,7 +29,6 @@ use playground_engine::protocol::OperationKind;
 use playground_engine::recipe::Recipe;
 use playground_engine::session::{Forecast, Session};
 use playground_engine::time::MS;
-use playground_engine::timeline::Timeline;
 use playground_engine::trace::Why;
 use playground_engine::view::{Frame, MarkKind, MemberKind, Status};
 use serde::{Deserialize, Serialize};
@@ -112,19 +111,19 @@ enum Action {
     Repair,
 }
 
-/// Plays the random run `plan` from the current step of `timeline`. `corpus` is used only to omit already known coverage from the result.
+/// Plays the random run `plan` from the current step of `session`. `corpus` is used only to omit already known coverage from the result.
 pub(crate) fn play(
-    timeline: &mut Timeline,
+    session: &mut Session,
     start: &Start,
     mut goal: Goal,
     corpus: &Corpus,
     plan: &Plan,
 ) -> Played {
     if let Some(parent) = &plan.parent {
-        follow(timeline, &mut goal, parent);
+        follow(session, &mut goal, parent);
     }
     let mut random = Stream::new(plan.number, 0xf1_0d00);
-    let operations = (&start.operations[..], timeline.detailed_operations());
+    let operations = (&start.operations[..], session.meta().operations);
     let swarm = if plan.mix == Mix::Plain {
         Swarm::plain(&plan.kinds, operations)
     } else {
@@ -132,9 +131,9 @@ pub(crate) fn play(
     };
     let mut run = RandomRun {
         swarm,
-        coverage: Coverage::new(timeline),
+        coverage: Coverage::new(session),
         spent: plan.parent.as_ref().map(|parent| parent.spent).unwrap_or_default(),
-        last_new_step: timeline.present(),
+        last_new_step: session.present(),
         features: BTreeSet::new(),
         novelties: vec![],
         faulty_operations: BTreeSet::new(),
@@ -148,15 +147,15 @@ pub(crate) fn play(
                 .rev()
                 .find_map(|(_, command)| victim_of(command))
         }),
-        timeline,
+        session,
         start,
         goal,
         corpus,
         plan,
         random,
     };
-    let is_reached = run.play() && run.goal.is_reached(run.timeline);
-    let mut recipe = run.timeline.recipe_here();
+    let is_reached = run.play() && run.goal.is_reached(run.session);
+    let mut recipe = run.session.recipe_here();
     if is_reached {
         return Played::Reached(recipe);
     }
@@ -170,21 +169,21 @@ pub(crate) fn play(
 }
 
 /// Repeats an earlier run up to a checkpoint.
-fn follow(timeline: &mut Timeline, goal: &mut Goal, checkpoint: &Checkpoint) {
+fn follow(session: &mut Session, goal: &mut Goal, checkpoint: &Checkpoint) {
     let mut commands = checkpoint.commands.iter().peekable();
-    while timeline.present() < checkpoint.step {
-        let has_stepped = match commands.next_if(|(step, _)| *step == timeline.present()) {
-            Some((_, command)) => timeline.command(command.clone()).is_ok(),
-            None => timeline.step(),
+    while session.present() < checkpoint.step {
+        let has_stepped = match commands.next_if(|(step, _)| *step == session.present()) {
+            Some((_, command)) => session.command(command.clone()).is_ok(),
+            None => session.step(),
         };
         assert!(has_stepped, "the search has played this run");
-        goal.observe(timeline);
+        goal.observe(session);
     }
 }
 
 /// A random run in progress. Methods that advance the run return `true` if it must stop because the goal is reached or has become unreachable.
 struct RandomRun<'a> {
-    timeline: &'a mut Timeline,
+    session: &'a mut Session,
     start: &'a Start,
     goal: Goal,
     corpus: &'a Corpus,
@@ -209,7 +208,7 @@ struct RandomRun<'a> {
 impl RandomRun<'_> {
     fn play(&mut self) -> bool {
         let number = self.plan.number;
-        let release = self.timeline.holds_messages().then_some(Command::Manual(false));
+        let release = self.session.holds_messages().then_some(Command::Manual(false));
         let (is_test, is_continued) = (self.plan.mix == Mix::Test, self.plan.parent.is_some());
         // Each run of a test begins with a seed of its own.
         let reseed = (if is_test { is_continued } else { number > 0 }).then(|| Command::reseed(number));
@@ -244,9 +243,9 @@ impl RandomRun<'_> {
         }
         // Some conditions need nothing but time.
         let is_long = is_undisturbed || !is_test && self.random.below(16) == 0;
-        self.last_new_step = self.timeline.present();
+        self.last_new_step = self.session.present();
         self.run_on(if is_test { WAIT_STEPS_MAX } else { u64::MAX }, |run| {
-            !is_long && run.quiet_steps() >= 2 * run.swarm.patience && !run.goal.is_timing(run.timeline)
+            !is_long && run.quiet_steps() >= 2 * run.swarm.patience && !run.goal.is_timing(run.session)
         })
     }
 
@@ -275,7 +274,7 @@ impl RandomRun<'_> {
 
     /// Advances the run before its next action: until an event of interest such as an election, or by a random duration or number of steps.
     fn wait(&mut self) -> bool {
-        self.last_new_step = self.timeline.present();
+        self.last_new_step = self.session.present();
         let is_quiet = |run: &Self| run.quiet_steps() >= run.swarm.patience;
         let steps = 1 << self.random.below(self.swarm.tempo + 1);
         let steps = u64::from(self.random.below(steps));
@@ -288,7 +287,7 @@ impl RandomRun<'_> {
             0 | 1 => {
                 let awaited = [MarkKind::Operation, MarkKind::Elected, MarkKind::Decided]
                     [self.random.below(3) as usize];
-                self.run_on(WAIT_STEPS_MAX, |run| run.timeline.is_marked(awaited) || is_quiet(run))
+                self.run_on(WAIT_STEPS_MAX, |run| run.session.is_marked(awaited) || is_quiet(run))
             }
             2..=4 => {
                 let wanted = self.notable_steps + 1 + steps % 16;
@@ -299,15 +298,15 @@ impl RandomRun<'_> {
     }
 
     fn quiet_steps(&self) -> u64 {
-        self.timeline.present() - self.last_new_step
+        self.session.present() - self.last_new_step
     }
 
     fn run_on(&mut self, steps_max: u64, stops: impl Fn(&Self) -> bool) -> bool {
-        for _ in 0..steps_max.min(self.start.last.saturating_sub(self.timeline.present())) {
-            if !self.goal.step(self.timeline) {
+        for _ in 0..steps_max.min(self.start.last.saturating_sub(self.session.present())) {
+            if !self.goal.step(self.session) {
                 break;
             }
-            if self.goal.is_reached(self.timeline) || self.goal.is_out_of_reach(self.timeline) {
+            if self.goal.is_reached(self.session) || self.goal.is_out_of_reach(self.session) {
                 return true;
             }
             self.note_feature(false);
@@ -320,26 +319,26 @@ impl RandomRun<'_> {
 
     /// Advances time by `duration_us`, even if nothing happens. Ends early after `steps_max` steps, or when `stops` returns `true`.
     fn pass(&mut self, duration_us: u64, steps_max: u64, stops: impl Fn(&Self) -> bool) -> bool {
-        let end = self.timeline.now().after(duration_us);
-        let is_over = |run: &Self| run.timeline.next_at().is_none_or(|next| next > end);
+        let end = self.session.now().after(duration_us);
+        let is_over = |run: &Self| run.session.next_at().is_none_or(|next| next > end);
         if !is_over(self) && self.run_on(steps_max, |run| is_over(run) || stops(run)) {
             return true;
         }
-        let by_us = end.since(self.timeline.now());
+        let by_us = end.since(self.session.now());
         by_us > 0 && is_over(self) && self.apply(Command::Wait { by_us })
     }
 
     fn note_feature(&mut self, is_command: bool) {
         // A stress run stays out of the corpus, because each continuation would have to replay the whole run.
         if matches!(self.plan.style, Style::Stress(_)) {
-            self.notable_steps += u64::from(!is_routine(self.timeline));
+            self.notable_steps += u64::from(!is_routine(self.session));
             return;
         }
-        let features = self.coverage.features(self.timeline, is_command);
+        let features = self.coverage.features(self.session, is_command);
         self.notable_steps += u64::from(!features.is_empty());
         for feature in features {
             if self.features.insert(feature) {
-                self.last_new_step = self.timeline.present();
+                self.last_new_step = self.session.present();
                 if self.corpus.is_new(feature, self.spent) {
                     self.novelties.push(Novelty { feature, step: self.last_new_step, spent: self.spent });
                 }
@@ -349,7 +348,7 @@ impl RandomRun<'_> {
 
     fn apply(&mut self, command: Command) -> bool {
         let command = match self.plan.mix {
-            Mix::Test => declared::confined(self.timeline, &self.plan.kinds, &self.copies, command),
+            Mix::Test => declared::confined(self.session, &self.plan.kinds, &self.copies, command),
             _ => Some(command),
         };
         let Some(command) = command else { return false };
@@ -358,12 +357,12 @@ impl RandomRun<'_> {
         self.victim = victim_of(&command).or(self.victim);
         let copied = if let Command::Duplicate(message) = command { Some(message) } else { None };
         let is_spent = self.plan.style == Style::Sparse && self.spent.faults >= self.plan.budget.faults;
-        if is_fault && is_spent || self.timeline.command(command).is_err() {
+        if is_fault && is_spent || self.session.command(command).is_err() {
             return false;
         }
         // A fault that puts the goal out of reach would waste the run.
-        if is_fault && self.goal.is_out_of_reach(self.timeline) {
-            self.timeline.rewind(self.timeline.present() - 1);
+        if is_fault && self.goal.is_out_of_reach(self.session) {
+            self.session.rewind(self.session.present() - 1);
             return false;
         }
         if self.plan.mix == Mix::Test && !self.plan.kinds.contains(&FaultKind::Delay) {
@@ -371,27 +370,27 @@ impl RandomRun<'_> {
         }
         self.spent.faults = self.spent.faults.saturating_add(is_fault.into());
         self.spent.operations = self.spent.operations.saturating_add(operation.is_some().into());
-        let ignores_guard = |_: &u8| self.timeline.fired_rules().iter().any(Why::ignores_guard);
+        let ignores_guard = |_: &u8| self.session.fired_rules().iter().any(Why::ignores_guard);
         self.faulty_operations.extend(operation.filter(ignores_guard));
         self.note_feature(true);
-        self.goal.observe(self.timeline)
+        self.goal.observe(self.session)
     }
 
     fn newest_message(&self) -> Option<MessageId> {
-        self.timeline.messages_in_flight().last().map(|(id, _)| *id)
+        self.session.messages_in_flight().last().map(|(id, _)| *id)
     }
 
     /// Returns the indices of the allowed operations of `kind`. If writes are requested but there are none, returns all allowed operations.
     fn operations_of(&self, kind: OperationKind) -> Vec<u8> {
-        let (all, specs) = (&self.start.operations, self.timeline.meta().operations);
+        let (all, specs) = (&self.start.operations, self.session.meta().operations);
         let of_kind = Vec::from_iter(all.iter().copied().filter(|own| specs[usize::from(*own)].kind == kind));
         if of_kind.is_empty() && kind == OperationKind::Write { all.clone() } else { of_kind }
     }
 
     fn act(&mut self, action: Action) -> bool {
-        let (frame, actor) = (self.timeline.search_frame(), self.timeline.actor());
+        let (frame, actor) = (self.session.search_frame(), self.session.actor());
         let is_up = |node: &NodeId| frame.nodes[node.index()].status == Status::Up;
-        let mut generator = Generator::new(self.timeline, &frame, &mut self.random);
+        let mut generator = Generator::new(self.session, &frame, &mut self.random);
         let victim = self.victim.filter(|node| is_up(node) && generator.one_in(2));
         let commands = match action {
             Action::Fault => {
@@ -411,7 +410,7 @@ impl RandomRun<'_> {
                 let request =
                     generator.pick(&self.swarm.operations).and_then(|own| generator.request(own, victim));
                 request.map(|own| {
-                    vec![if self.swarm.has_one_key { with_default_key(self.timeline, own) } else { own }]
+                    vec![if self.swarm.has_one_key { with_default_key(self.session, own) } else { own }]
                 })
             }
             Action::Operation => return self.operate(&frame, victim),
@@ -422,22 +421,22 @@ impl RandomRun<'_> {
 
     /// Invokes a random operation of the swarm, at or via `favourite` if possible. Prefers an operation that has an effect.
     fn operate(&mut self, frame: &Frame, favourite: Option<NodeId>) -> bool {
-        let mut generator = Generator::new(self.timeline, frame, &mut self.random);
+        let mut generator = Generator::new(self.session, frame, &mut self.random);
         let (operations, values, earlier) =
             (&self.swarm.operations, &self.start.values, self.spent.operations.into());
         let draws: Vec<Command> = (0..OPERATION_DRAWS)
             .filter_map(|_| generator.operation_among(operations, values, earlier, favourite))
             .collect();
-        let session: &dyn Session = self.timeline;
+        let session: &Session = self.session;
         let useful = draws.iter().find(|command| session.forecast(command) == Forecast::Acts);
         useful.or(draws.first()).cloned().is_some_and(|command| self.apply(command))
     }
 }
 
 /// Returns `request` with its `key` argument, if any, set to the default value.
-fn with_default_key(timeline: &Timeline, mut request: Command) -> Command {
+fn with_default_key(session: &Session, mut request: Command) -> Command {
     if let Command::Operate { operation, args, .. } = &mut request {
-        let specs = timeline.meta().operations[usize::from(*operation)].args;
+        let specs = session.meta().operations[usize::from(*operation)].args;
         specs
             .iter()
             .zip(args)

@@ -9,7 +9,6 @@ use playground_engine::id::NodeId;
 use playground_engine::internal::Stream;
 use playground_engine::kernel::{LATENCY_MAX_US, LinkProfile};
 use playground_engine::protocol::OperationKind;
-use playground_engine::session::Session;
 use playground_engine::time::{MS, S};
 use playground_engine::view::{Frame, MarkKind, MemberKind, Status};
 use serde::{Deserialize, Serialize};
@@ -113,8 +112,8 @@ impl RandomRun<'_> {
         if self.pass(S, WAIT_STEPS_MAX, |_| false) {
             return true;
         }
-        let frame = self.timeline.search_frame();
-        let (operations, specs) = (&self.start.operations, self.timeline.meta().operations);
+        let frame = self.session.search_frame();
+        let (operations, specs) = (&self.start.operations, self.session.meta().operations);
         let asked = operations.first().map_or(MemberKind::Server, |own| specs[usize::from(*own)].on);
         let up = |kind| nodes_where(&frame, &|node| node.kind == kind && node.status == Status::Up);
         let (mut servers, up) = (up(MemberKind::Server), up(asked));
@@ -184,12 +183,12 @@ impl RandomRun<'_> {
 
     fn set_clock_back(&mut self, frame: &Frame, up: &[NodeId], node: NodeId) -> bool {
         let update_all = |run: &mut Self| up.iter().any(|node| run.update(frame, *node));
-        let first = self.timeline.now();
+        let first = self.session.now();
         update_all(self)
             || self.pass(S, WAIT_STEPS_MAX, |_| false)
             || update_all(self)
             || self.pass(100 * MS, WAIT_STEPS_MAX, |_| false)
-            || self.apply(Command::ClockJump { node, by_us: -self.timeline.now().since(first).cast_signed() })
+            || self.apply(Command::ClockJump { node, by_us: -self.session.now().since(first).cast_signed() })
             || update_all(self)
     }
 
@@ -205,8 +204,8 @@ impl RandomRun<'_> {
         if update_all(self) {
             return true;
         }
-        let flights = self.timeline.messages_in_flight().into_iter();
-        let unordered = flights.filter(|(_, (from, to, _))| !self.timeline.keeps_order(*from, *to));
+        let flights = self.session.messages_in_flight().into_iter();
+        let unordered = flights.filter(|(_, (from, to, _))| !self.session.keeps_order(*from, *to));
         let held = Vec::from_iter(unordered.map(|(id, _)| id).take(FEW.into()));
         // One command delays a message by at most `LATENCY_MAX_US`, so it takes several to outlast the outage.
         let by_us = u64::from(LATENCY_MAX_US);
@@ -265,20 +264,20 @@ impl RandomRun<'_> {
         node: Option<NodeId>,
     ) -> Option<Command> {
         let operations = self.operations_of(kind);
-        let mut generator = Generator::new(self.timeline, frame, &mut self.random).with_few_small_values();
+        let mut generator = Generator::new(self.session, frame, &mut self.random).with_few_small_values();
         let request = generator.pick(&operations).and_then(|operation| generator.request(operation, node));
-        request.map(|request| with_default_key(self.timeline, request))
+        request.map(|request| with_default_key(self.session, request))
     }
 
     /// If the latest client request is pending, runs until a client gets a reply, for at most 200 ms. Then always runs for another 5 ms.
     pub(super) fn await_reply(&mut self) -> bool {
-        let is_open = self.timeline.operations().last().is_some_and(|last| last.returned.is_none());
-        is_open && self.pass(200 * MS, WAIT_STEPS_MAX, |run| run.timeline.is_marked(MarkKind::Operation))
+        let is_open = self.session.operations().last().is_some_and(|last| last.returned.is_none());
+        is_open && self.pass(200 * MS, WAIT_STEPS_MAX, |run| run.session.is_marked(MarkKind::Operation))
             || self.pass(5 * MS, WAIT_STEPS_MAX, |_| false)
     }
 
     fn is_large(&self, node: NodeId) -> bool {
-        self.timeline.program_coverage(node).is_some_and(|own| own.state_bytes > STATE_BYTES_MAX)
+        self.session.program_coverage(node).is_some_and(|own| own.state_bytes > STATE_BYTES_MAX)
     }
 }
 

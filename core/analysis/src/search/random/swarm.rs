@@ -5,9 +5,9 @@ use super::Mix;
 use crate::faults::{Draw, has_custom_requests};
 use crate::search::FaultKind;
 use playground_engine::action::{Command, DiskDeed};
-use playground_engine::internal::{DetailedOperations, Stream};
+use playground_engine::internal::Stream;
 use playground_engine::kernel::{Latency, LinkProfile, Shape};
-use playground_engine::protocol::OperationKind;
+use playground_engine::protocol::{OperationKind, OperationSpec};
 
 /// Returns the concrete faults that implement `kind`, each with its weight for random selection.
 const fn draws(kind: FaultKind) -> &'static [(u32, Draw<'static>)] {
@@ -62,7 +62,7 @@ pub(super) struct Swarm {
 impl Swarm {
     /// Returns a fixed configuration for conditions that need just one write and one lasting fault. It uses all fault `kinds` but no
     /// immediate restarts, only basic writes and reads, and waits that are long enough for a failover.
-    pub(super) fn plain(kinds: &[FaultKind], (operations, specs): (&[u8], DetailedOperations)) -> Self {
+    pub(super) fn plain(kinds: &[FaultKind], (operations, specs): (&[u8], &'static [OperationSpec])) -> Self {
         let faults = allowed_draws(kinds, Mix::Plain);
         let plain: Vec<u8> = plain_operations(operations, specs);
         Self {
@@ -79,7 +79,7 @@ impl Swarm {
         random: &mut Stream,
         kinds: &[FaultKind],
         mix: Mix,
-        (operations, specs): (&[u8], DetailedOperations),
+        (operations, specs): (&[u8], &'static [OperationSpec]),
     ) -> Self {
         let all = allowed_draws(kinds, mix);
         let faults =
@@ -104,8 +104,8 @@ impl Swarm {
 
 /// Returns the first write and the first read in `operations`.
 /// Returns all of `operations` for a program with custom request types, because each type may behave differently.
-fn plain_operations(operations: &[u8], specs: DetailedOperations) -> Vec<u8> {
-    let first = |kind| operations.iter().copied().find(|own| specs.at(*own).kind == kind);
+fn plain_operations(operations: &[u8], specs: &'static [OperationSpec]) -> Vec<u8> {
+    let first = |kind| operations.iter().copied().find(|own| specs[usize::from(*own)].kind == kind);
     if has_custom_requests(specs) {
         return operations.into();
     }

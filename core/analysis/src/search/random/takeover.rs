@@ -33,7 +33,7 @@ impl RandomRun<'_> {
         let mut leader = self.leaders()[0];
         for _ in 0..self.random.between(2, ROUNDS_MAX) {
             let leaders = self.leaders();
-            leader = self.timeline.actor().filter(|actor| leaders.contains(actor)).unwrap_or(leader);
+            leader = self.session.actor().filter(|actor| leaders.contains(actor)).unwrap_or(leader);
             let is_reached = self.random.below(3) == 0 && self.pass(REQUEST_US, WAIT_STEPS_MAX, |_| false)
                 || self.random.below(8) > 0 && self.cut_off(leader)
                 || self.ask_leaders(leader)
@@ -46,18 +46,18 @@ impl RandomRun<'_> {
     }
 
     fn leaders(&self) -> Vec<NodeId> {
-        nodes_where(&self.timeline.search_frame(), &is_leading)
+        nodes_where(&self.session.search_frame(), &is_leading)
     }
 
     fn await_election(&mut self) -> bool {
-        self.pass(ELECTION_US, WAIT_STEPS_MAX, |run| run.timeline.is_marked(MarkKind::Elected))
+        self.pass(ELECTION_US, WAIT_STEPS_MAX, |run| run.session.is_marked(MarkKind::Elected))
     }
 
     /// Repairs up to two faults, and cuts off `leader`, alone or with some servers that do not lead. Sometimes also disturbs the
     /// leader's clock. Clients reach both sides.
     fn cut_off(&mut self, leader: NodeId) -> bool {
-        let frame = self.timeline.search_frame();
-        let mut generator = Generator::new(self.timeline, &frame, &mut self.random);
+        let frame = self.session.search_frame();
+        let mut generator = Generator::new(self.session, &frame, &mut self.random);
         let is_alone = generator.one_in(2);
         let servers = nodes_where(&frame, &|node| node.kind == MemberKind::Server).into_iter();
         let (from, to) = servers.partition(|id| {
@@ -79,7 +79,7 @@ impl RandomRun<'_> {
         leaders.sort_by_key(|leader| *leader != latest);
         leaders.into_iter().any(|leader| {
             self.random.below(8) > 0
-                && (self.operate(&self.timeline.search_frame(), Some(leader))
+                && (self.operate(&self.session.search_frame(), Some(leader))
                     || self.pass(REQUEST_US, WAIT_STEPS_MAX, |_| false))
         })
     }

@@ -9,7 +9,6 @@ use crate::search::FaultKind;
 use playground_engine::action::{Command, CutFate, Ways};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::OperationKind;
-use playground_engine::session::Session;
 use playground_engine::time::{MS, S};
 use playground_engine::view::{Frame, MarkKind};
 
@@ -93,7 +92,7 @@ impl RandomRun<'_> {
             || self.await_retries((rival, witness), count, u64::from(seconds) * S)
             || self.apply(Command::HealAll)
             || self.take_out(behind, FaultKind::Cut)
-            || self.pass(RECOVERY_US, WAIT_STEPS_MAX, |run| run.timeline.is_marked(MarkKind::Operation))
+            || self.pass(RECOVERY_US, WAIT_STEPS_MAX, |run| run.session.is_marked(MarkKind::Operation))
             || self.apply(Command::HealAll)
             || self.take_out(ahead, FaultKind::Cut)
             || self.ask_each(frame, ahead.1)
@@ -101,10 +100,10 @@ impl RandomRun<'_> {
 
     /// Runs until `count` steps have sent a message over `link`, for at most `duration_us`.
     fn await_retries(&mut self, link: (NodeId, NodeId), count: u16, duration_us: u64) -> bool {
-        let end = self.timeline.now().after(duration_us);
-        let is_over = |run: &Self| run.timeline.next_at().is_none_or(|next| next > end);
+        let end = self.session.now().after(duration_us);
+        let is_over = |run: &Self| run.session.next_at().is_none_or(|next| next > end);
         let newest_on_link = |run: &Self| {
-            let flights = run.timeline.messages_in_flight();
+            let flights = run.session.messages_in_flight();
             flights.iter().rfind(|(_, (from, to, _))| (*from, *to) == link).map(|(id, _)| *id)
         };
         (0..count).any(|_| {

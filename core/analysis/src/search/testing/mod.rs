@@ -156,7 +156,7 @@ impl PlannedTest {
     }
 
     /// Plays the run until it ends or a property fails. `session` must have the run's [seed](Self::seed).
-    pub fn play(&self, session: &mut dyn Session, settings: &Settings) -> PlayedTest {
+    pub fn play(&self, session: &mut Session, settings: &Settings) -> PlayedTest {
         let random = &mut Stream::new(self.plan.number, 0x7e57_0000);
         let mut discoveries = Discoveries::default();
         let actions = match settings.rate {
@@ -175,9 +175,9 @@ impl PlannedTest {
         PlayedTest { is_endless: end == Some(Ran::OutOfSteps), discoveries }
     }
 
-    fn act(&self, session: &mut dyn Session) -> random::Played {
-        let operations = crate::faults::random_operations(session.timeline().detailed_operations());
+    fn act(&self, session: &mut Session) -> random::Played {
+        let operations = crate::faults::random_operations(session.meta().operations);
         let start = Start { since: 0, last: STEPS_MAX, operations, values: vec![] };
-        random::play(session.timeline_mut(), &start, Goal::Failure, &Corpus::default(), &self.plan)
+        random::play(session, &start, Goal::Failure, &Corpus::default(), &self.plan)
     }
 }

@@ -38,8 +38,8 @@ pub struct Renaming {
 
 impl Renaming {
     /// Returns the renaming for the run at position `index` of the test.
-    pub fn new(session: &dyn Session, renamable: &Renamable, index: u64) -> Self {
-        let members = session.timeline().members();
+    pub fn new(session: &Session, renamable: &Renamable, index: u64) -> Self {
+        let members = session.members();
         let is_renamed = |at: &usize| {
             renamable.all_nodes && members[*at].kind == MemberKind::Server
                 || renamable.nodes.contains(&members[*at].name)
@@ -56,7 +56,7 @@ impl Renaming {
     ///
     /// # Errors
     /// A line is invalid or cannot be played. The error uses the node names as written in `script`.
-    pub fn play(&self, session: &mut dyn Session, script: &str) -> Result<(), ScriptError> {
+    pub fn play(&self, session: &mut Session, script: &str) -> Result<(), ScriptError> {
         let zero = self.renamed_to_zero(script);
         // Arguments with the same range are renamed alike, so a compare-and-swap still finds what was written.
         let value_of = |spec: &ArgSpec, value: u64| {
@@ -83,8 +83,8 @@ impl Renaming {
     }
 
     /// Replaces each node name in `text` by the name that the node has in this run.
-    pub fn apply(&self, session: &dyn Session, text: &str) -> String {
-        let (members, is_gap) = (session.timeline().members(), |letter: char| !letter.is_alphanumeric());
+    pub fn apply(&self, session: &Session, text: &str) -> String {
+        let (members, is_gap) = (session.members(), |letter: char| !letter.is_alphanumeric());
         let pieces = text.split_inclusive(is_gap).flat_map(|piece| {
             let word = piece.trim_end_matches(is_gap);
             let owner = members.iter().position(|own| own.name == word).map(|at| self.name_owners[at]);

@@ -28,7 +28,7 @@ impl LessonRun {
             return Ok(None);
         }
         let ignored = |why: String| format!("this slide shows the end of its block: {why}");
-        aliases.play(&mut *session, until, RUN_STEPS_MAX).map_err(|error| ignored(error.text))?;
+        aliases.play(&mut session, until, RUN_STEPS_MAX).map_err(|error| ignored(error.text))?;
         let (step, end) = (session.present(), span.run.length);
         if step > end {
             return Err(ignored(format!("it would stop at step {step}, but the block ends at step {end}")));
@@ -41,7 +41,7 @@ impl LessonRun {
 
     /// Returns the steps of `span` at which a page without stated slides stops.
     pub(in crate::lesson) fn turning_points(&self, span: Span<'_>) -> Vec<TurningPoint> {
-        let points = |mut own: Self| turning_points(&mut *own.session, span.start, span.run.length);
+        let points = |mut own: Self| turning_points(&mut own.session, span.start, span.run.length);
         self.replay(span).map(points).unwrap_or_default()
     }
 

@@ -67,7 +67,7 @@ impl LessonRun {
                 task.allows_kind(*kind) && !task.allowed.iter().flatten().any(|own| own == kind)
             };
             task.excluded =
-                ActionKind::outside_budget(&*self.session).into_iter().filter(is_implied).collect();
+                ActionKind::outside_budget(&self.session).into_iter().filter(is_implied).collect();
         }
         if ids.contains(&task.id.as_str()) {
             return Err(block.position.error(format!("an earlier task has the id {} too", quoted(&task.id))));
@@ -115,9 +115,9 @@ impl LessonRun {
             warnings.push(warning.clone());
             return Ok(Some(warning));
         }
-        let parse = |text: &str| Predicate::parse_stored(&*self.session, text, &self.aliases, true);
+        let parse = |text: &str| Predicate::parse_stored(&self.session, text, &self.aliases, true);
         let (goal, doubts) = parse(&task.goal).map_err(|error| position.script_error(error))?;
-        if goal.is_some_and(|goal| goal.holds(&*self.session, task.start.length)) {
+        if goal.is_some_and(|goal| goal.holds(&self.session, task.start.length)) {
             return Err(position.error("the goal is true already when the task begins"));
         }
         if let Some(lasts) = fields.optional("lasts")? {
@@ -140,13 +140,13 @@ impl LessonRun {
         for field in fields.all("lost") {
             let TextAndCondition { text, condition, position } =
                 TextAndCondition::read(field, "“REASON => CONDITION”")?;
-            let predicate = Predicate::parse_with(&*self.session, condition, &self.aliases)
+            let predicate = Predicate::parse_with(&self.session, condition, &self.aliases)
                 .map_err(|error| position.script_error(error))?;
             let (since, run) =
                 (task.start.length, task.solution.as_ref().map_or(&task.start, |own| &own.run));
             let mut session = open_recipe(self.catalogue, run).map_err(|why| position.error(why))?;
             session.seek(since);
-            match predicate.first_step(&mut *session, since, run.length.saturating_sub(1).max(since)) {
+            match predicate.first_step(&mut session, since, run.length.saturating_sub(1).max(since)) {
                 Some(step) => warnings.push(position.warning(format!(
                     "this line is not used: its condition is true at step {step}, where the task can still be won"
                 ))),
@@ -160,7 +160,7 @@ impl LessonRun {
     pub(in crate::lesson) fn vacuous_goal(&self, task: &Task, goal: &Field) -> Option<Diagnostic> {
         let entry = self.catalogue.find(&task.start.protocol).ok()?;
         let run = task.solution.as_ref().map_or(&task.start, |solution| &solution.run);
-        let predicate = Predicate::parse_with(&*self.session, &task.goal, &self.aliases).ok()?;
+        let predicate = Predicate::parse_with(&self.session, &task.goal, &self.aliases).ok()?;
         let unseen = unseen_negations(entry, run, task.start.length, &predicate).ok()?;
         (!unseen.is_empty()).then(|| {
             goal.position.warning(format!(
@@ -242,7 +242,7 @@ impl LessonRun {
                 let text = fields.script_lines().flat_map(|(_, line)| [line, "\n"]).collect();
                 let description = match fields.optional("caption")? {
                     Some(caption) => caption.value.clone(),
-                    None => describe_actions(&mut *copy.session, self.session.present(), step),
+                    None => describe_actions(&mut copy.session, self.session.present(), step),
                 };
                 Ok(Some(Solution { text, description, run, faults: grade.faults }))
             }
@@ -265,7 +265,7 @@ fn only_evades_budget(problem: &Problem, grade: &Grade, task: &Task) -> bool {
     }
 }
 
-pub(super) fn open_recipe(catalogue: Catalogue, recipe: &Recipe) -> Result<Box<dyn Session>, String> {
+pub(super) fn open_recipe(catalogue: Catalogue, recipe: &Recipe) -> Result<Session, String> {
     check_length(recipe)?;
     catalogue.find(&recipe.protocol).and_then(|entry| entry.open(recipe)).map_err(|error| error.to_string())
 }

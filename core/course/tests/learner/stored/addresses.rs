@@ -10,7 +10,7 @@ use playground_course::slides::Deck;
 use playground_exercise::{Exercise, Link};
 
 /// Returns a hash of the time, node and messages of every step.
-fn events(session: &mut dyn Session) -> String {
+fn events(session: &mut Session) -> String {
     let steps = session.steps(1..session.length() + 1);
     let hash = steps.iter().fold(0, |hash: u64, step| {
         Fingerprint::of(&(hash, step.at.us(), step.node, step.message, step.sent.len() as u64))
@@ -27,7 +27,7 @@ fn a_live_address_opens_the_same_run_at_its_step() {
         let address = Address::parse(address).unwrap();
         let mut session = address.open(catalogue()).unwrap().session;
         assert_eq!((address.is_live, address.step), (true, Some(session.length())), "{name}");
-        assert_eq!(events(&mut *session), wanted, "{name}");
+        assert_eq!(events(&mut session), wanted, "{name}");
     }
 }
 

@@ -9,6 +9,7 @@ use super::table::Event;
 use crate::base::fingerprint::Fingerprint;
 use crate::base::id::NodeId;
 use crate::base::self_check::HAS_SELF_CHECKS;
+use crate::protocol::declarations::declared;
 use crate::protocol::{Cell, Nodes, Protocol, Renaming};
 use crate::run::any_world::AnyWorld;
 use crate::world::{Handled, Local, NodeEvent, World};
@@ -111,7 +112,7 @@ impl<P: Protocol> Typed<P> {
     }
 
     fn violation(&self, ghost: &P::Ghost, nodes: &Nodes<P>, actor: NodeId) -> Option<Violation> {
-        self.protocol.properties().iter().find_map(|property| {
+        declared(&*self.protocol).properties.iter().find_map(|property| {
             let verdict = (property.check)(&self.protocol, ghost, nodes, actor);
             verdict.err().map(|witness| (property.id, witness))
         })
@@ -166,7 +167,7 @@ impl<P: Protocol> Model for Typed<P> {
         // Dropped first, so that the new ghost can reuse its memory.
         loaded.observed = None;
         let mut ghost = self.ghosts[state.ghost as usize].clone();
-        self.protocol.refresh(&mut ghost, &loaded.nodes);
+        (P::CHECKS.refresh)(&self.protocol, &mut ghost, &loaded.nodes);
         self.load_node(loaded, actor.index(), after);
         self.protocol.observe(&mut ghost, &loaded.nodes, actor);
         Fingerprint::of(&*loaded.observed.insert(ghost))
@@ -199,7 +200,7 @@ impl<P: Protocol> Model for Typed<P> {
         ghost: GhostRef,
         actor: NodeId,
     ) -> Option<Violation> {
-        if self.protocol.properties().is_empty() {
+        if declared(&*self.protocol).properties.is_empty() {
             return None;
         }
         let loaded = self.load(workspace, locals);
@@ -221,7 +222,7 @@ impl<P: Protocol> Model for Typed<P> {
         let loaded = self.load(workspace, after);
         let (nodes, actor) = (self.rename_nodes(&loaded.nodes, names), names.of(actor));
         let mut seen = self.rename_ghost(&self.ghosts[before.ghost as usize], names);
-        self.protocol.refresh(&mut seen, &nodes_before);
+        (P::CHECKS.refresh)(&self.protocol, &mut seen, &nodes_before);
         self.protocol.observe(&mut seen, &nodes, actor);
         let wanted = self.rename_ghost(self.ghost(loaded, ghost), names);
         let slug = P::META.slug;

@@ -39,7 +39,7 @@ impl<P: Protocol> Typed<P> {
 
     pub(super) fn rename_ghost(&self, ghost: &P::Ghost, names: &Renaming) -> P::Ghost {
         let mut renamed = ghost.clone();
-        self.protocol.rename(Part::Ghost(&mut renamed), names);
+        (P::CHECKS.rename)(&self.protocol, Part::Ghost(&mut renamed), names);
         renamed
     }
 
@@ -70,7 +70,7 @@ impl<P: Protocol> Typed<P> {
             }
             Event::Timer(at) => {
                 let mut timer = local.timers[at as usize];
-                self.protocol.rename(Part::Timer(&mut timer), names);
+                (P::CHECKS.rename)(&self.protocol, Part::Timer(&mut timer), names);
                 let at = renamed.timers.iter().position(|other| *other == timer);
                 NodeEvent::Timer(at.expect("a renamed timer is among the renamed timers"))
             }
@@ -85,22 +85,25 @@ impl<P: Protocol> Typed<P> {
 
     fn rename_cell(&self, cell: &mut Cell<P::State, P::Durable>, names: &Renaming) {
         match cell {
-            Cell::Up(state) => self.protocol.rename(Part::State(state), names),
-            Cell::Down(durable) => self.protocol.rename(Part::Durable(durable), names),
+            Cell::Up(state) => (P::CHECKS.rename)(&self.protocol, Part::State(state), names),
+            Cell::Down(durable) => (P::CHECKS.rename)(&self.protocol, Part::Durable(durable), names),
         }
     }
 
     fn rename_local(&self, local: &Local<P>, names: &Renaming) -> Local<P> {
         let mut renamed = local.clone();
         self.rename_cell(&mut renamed.cell, names);
-        renamed.timers.iter_mut().for_each(|timer| self.protocol.rename(Part::Timer(timer), names));
+        renamed
+            .timers
+            .iter_mut()
+            .for_each(|timer| (P::CHECKS.rename)(&self.protocol, Part::Timer(timer), names));
         renamed.timers.sort_by_cached_key(Fingerprint::of);
         renamed
     }
 
     fn rename_msg(&self, msg: &P::Msg, names: &Renaming) -> P::Msg {
         let mut renamed = msg.clone();
-        self.protocol.rename(Part::Msg(&mut renamed), names);
+        (P::CHECKS.rename)(&self.protocol, Part::Msg(&mut renamed), names);
         renamed
     }
 }

@@ -8,7 +8,7 @@ use crate::base::duration::time_text;
 use crate::language::ParseError;
 use crate::language::selector::Cast;
 use crate::language::words::{Place, Words};
-use crate::run::timeline::Timeline;
+use crate::run::session::Session;
 use crate::view::{AnomalyKind, AnomalySpec};
 
 /// A condition that waits for an anomaly.
@@ -177,9 +177,9 @@ impl AnomalyCondition {
     }
 
     /// Returns whether the anomaly has happened by the current step.
-    pub(super) fn holds(self, timeline: &Timeline, window: Window) -> bool {
+    pub(super) fn holds(self, session: &Session, window: Window) -> bool {
         let must_be_new = self.is_next || window.is_strict;
-        timeline.latest_anomaly(self.spec).is_some_and(|step| !must_be_new || step > window.since)
+        session.latest_anomaly(self.spec).is_some_and(|step| !must_be_new || step > window.since)
     }
 
     /// Explains why the condition can never hold, if the protocol has no such anomaly.

@@ -9,7 +9,6 @@ use super::order::Timing;
 use super::{Condition, Predicate};
 use crate::run::any_world::AssumptionSpec;
 use crate::run::session::Session;
-use crate::run::timeline::Timeline;
 use crate::view::{AssumptionView, MarkKind, PropertyView};
 
 /// The assumptions that a run must not violate.
@@ -28,16 +27,16 @@ pub(super) enum Kept {
 impl Kept {
     /// Returns whether the run counts as a match: no fault since step `since` has violated the required assumptions.
     /// Call this when the condition is true.
-    pub(super) fn admits(&self, timeline: &Timeline, since: u64) -> bool {
-        let violated = self.violated(timeline, since);
+    pub(super) fn admits(&self, session: &Session, since: u64) -> bool {
+        let violated = self.violated(session, since);
         violated.is_empty()
             || matches!(self, Self::OfFailed { ids, .. }
-                if ids.iter().any(|id| !depends_on(id, &violated) && timeline.failure_step(id).is_some()))
+                if ids.iter().any(|id| !depends_on(id, &violated) && session.failure_step(id).is_some()))
     }
 
     /// Returns whether faults since step `since` have violated the assumptions, so that [`Kept::admits`] is false however the run continues.
-    pub(super) fn rules_out(&self, timeline: &Timeline, since: u64) -> bool {
-        let violated = self.violated(timeline, since);
+    pub(super) fn rules_out(&self, session: &Session, since: u64) -> bool {
+        let violated = self.violated(session, since);
         match self {
             Self::FaultModel => !violated.is_empty(),
             Self::OfFailed { ids, .. } => ids.iter().all(|id| depends_on(id, &violated)),
@@ -45,8 +44,8 @@ impl Kept {
     }
 
     /// Returns the included assumptions that faults since step `since` have violated.
-    fn violated(&self, timeline: &Timeline, since: u64) -> Vec<AssumptionSpec> {
-        let mut violated = timeline.assumptions_violated_by_faults(since);
+    fn violated(&self, session: &Session, since: u64) -> Vec<AssumptionSpec> {
+        let mut violated = session.assumptions_violated_by_faults(since);
         violated.retain(|own| self.includes(own));
         violated
     }
@@ -67,7 +66,7 @@ impl Predicate {
     /// A condition that itself asks for a fault, such as `n1 crashes`, is not restricted.
     #[doc(hidden)]
     #[must_use]
-    pub fn within_assumptions(mut self, session: &dyn Session) -> Self {
+    pub fn within_assumptions(mut self, session: &Session) -> Self {
         self.kept = if self.is_failure() {
             let ids = self.relevant_properties(session).iter().map(|own| own.id).collect();
             let needs_guarantee = self.condition().contains(&|part| {
@@ -85,7 +84,7 @@ impl Predicate {
         self
     }
 
-    /// If `keeps` is set, restricts the condition to runs without a [reordering](Timeline::first_reordering) of ordered links.
+    /// If `keeps` is set, restricts the condition to runs without a [reordering](Session::first_reordering) of ordered links.
     #[doc(hidden)]
     #[must_use]
     pub fn keeping_link_order(mut self, keeps: bool) -> Self {
@@ -95,7 +94,7 @@ impl Predicate {
 
     /// Returns descriptions of the assumptions that still hold in `session`, and that must keep holding for the condition to count.
     #[doc(hidden)]
-    pub fn kept_assumptions(&self, session: &dyn Session) -> Vec<&'static str> {
+    pub fn kept_assumptions(&self, session: &Session) -> Vec<&'static str> {
         let properties = self.relevant_properties(session);
         let is_intact = |id: &str| {
             properties
@@ -103,28 +102,27 @@ impl Predicate {
                 .flat_map(|own| &own.assumptions)
                 .any(|own| own.id == id && own.violation.is_none())
         };
-        let keeps_order = self.kept.is_some()
-            && self.keeps_link_order
-            && session.timeline().has_ordered_links(session.present());
-        let all = session.timeline().any_world().assumptions().into_iter();
+        let keeps_order =
+            self.kept.is_some() && self.keeps_link_order && session.has_ordered_links(session.present());
+        let all = session.any_world().assumptions().into_iter();
         all.filter(|own| self.kept.as_ref().is_some_and(|kept| kept.includes(own)))
             .filter(|own| own.is_needed && !own.is_of_settings && is_intact(own.id))
             .map(|own| own.text)
-            .chain(keeps_order.then_some(Timeline::LINK_ORDER))
+            .chain(keeps_order.then_some(Session::LINK_ORDER))
             .collect()
     }
 
     /// Returns whether the condition keeps to the fault model, and that model allows faults which void one of the system's guarantees.
     #[doc(hidden)]
-    pub fn may_void_guarantee(&self, session: &dyn Session) -> bool {
-        let all = session.timeline().any_world().assumptions();
+    pub fn may_void_guarantee(&self, session: &Session) -> bool {
+        let all = session.any_world().assumptions();
         self.kept.as_ref().is_some_and(|kept| all.iter().any(|own| own.is_needed && !kept.includes(own)))
     }
 
     /// Returns the earliest violated assumption that is relevant to this condition, ignoring violations caused by parameters or settings.
     /// A condition that is [restricted](Self::within_assumptions) also ignores the assumptions that it does not keep to.
     #[doc(hidden)]
-    pub fn violated_assumption(&self, session: &dyn Session) -> Option<AssumptionView> {
+    pub fn violated_assumption(&self, session: &Session) -> Option<AssumptionView> {
         let mut properties = self.relevant_properties(session);
         if self.is_failure() {
             properties.retain(|own| own.failure.is_some());
@@ -132,7 +130,7 @@ impl Predicate {
                 return None;
             }
         }
-        let mut specs = session.timeline().any_world().assumptions();
+        let mut specs = session.any_world().assumptions();
         specs
             .retain(|spec| !spec.is_of_settings && self.kept.as_ref().is_none_or(|kept| kept.includes(spec)));
         let step = |own: &AssumptionView| own.violation.as_ref().map_or(0, |violation| violation.step);
@@ -142,7 +140,7 @@ impl Predicate {
     }
 
     /// Returns the named properties if the condition only asks for their failure; otherwise returns all properties.
-    fn relevant_properties(&self, session: &dyn Session) -> Vec<PropertyView> {
+    fn relevant_properties(&self, session: &Session) -> Vec<PropertyView> {
         let mut properties = session.findings().properties;
         let (_, named) = self.named_findings();
         if self.is_failure() && !named.contains(&None) {

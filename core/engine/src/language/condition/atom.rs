@@ -157,25 +157,25 @@ impl Atom {
             .or_else(|| words.attempt(|words| read_failure(cast, words)))
     }
 
-    /// Returns whether the atom holds at the resolver's step. Without a timeline, nothing has happened.
+    /// Returns whether the atom holds at the resolver's step. Without a session, nothing has happened.
     pub(super) fn holds(&self, resolver: &Resolver<'_>, window: Window) -> bool {
-        let (world, timeline) = (resolver.world, resolver.timeline);
+        let (world, session) = (resolver.world, resolver.session);
         match self {
             Self::Quiet => world.kernel().flights().next().is_none(),
             Self::Clocks(error) => error.holds(resolver),
             Self::Partition => !world.cut_links().is_empty(),
-            Self::Event(kind) => timeline
-                .and_then(|timeline| timeline.mark_after(MarkSet::of(&[*kind]), window.since))
+            Self::Event(kind) => session
+                .and_then(|session| session.mark_after(MarkSet::of(&[*kind]), window.since))
                 .is_some_and(|mark| mark.step <= world.step()),
-            Self::Anomaly(anomaly) => timeline.is_some_and(|timeline| anomaly.holds(timeline, window)),
-            Self::Failure { property, is_guaranteed } => timeline.is_some_and(|timeline| {
+            Self::Anomaly(anomaly) => session.is_some_and(|session| anomaly.holds(session, window)),
+            Self::Failure { property, is_guaranteed } => session.is_some_and(|session| {
                 let is_broken = || {
-                    timeline
+                    session
                         .findings()
                         .property(property)
                         .is_some_and(|own| own.standing() == Standing::Broken)
                 };
-                timeline.failure_step(property).is_some_and(|step| !window.is_strict || step > window.since)
+                session.failure_step(property).is_some_and(|step| !window.is_strict || step > window.since)
                     && (!is_guaranteed || is_broken())
             }),
             Self::Goal(id) => world.goals().iter().any(|goal| goal.id == *id && goal.reached),

@@ -9,7 +9,6 @@ use super::value::Label;
 use crate::base::id::NodeId;
 use crate::base::value::Phrase;
 use crate::language::resolve::Resolver;
-use crate::run::session::Session;
 use crate::view::Status;
 use std::cmp::Ordering;
 
@@ -121,8 +120,8 @@ impl Change {
 
 /// Replays the run up to step `end`, and returns the last nodes that had the subject's role.
 fn last_holders(resolver: &Resolver<'_>, subject: &Subject, end: u64) -> Vec<NodeId> {
-    let Some(timeline) = resolver.timeline else { return vec![] };
-    let (mut replay, mut holders) = (timeline.replay(), vec![]);
+    let Some(session) = resolver.session else { return vec![] };
+    let (mut replay, mut holders) = (session.replay(), vec![]);
     for step in 0..end {
         replay.seek(step);
         let nodes = subject.nodes(&Resolver::of(&replay, resolver.aliases));

@@ -54,7 +54,7 @@ impl Predicate {
     ///
     /// # Errors
     /// See [`ConditionErrorKind`].
-    pub fn read(session: &dyn Session, text: &str, aliases: &Aliases) -> Result<Self, ConditionError> {
+    pub fn read(session: &Session, text: &str, aliases: &Aliases) -> Result<Self, ConditionError> {
         Self::parse_text(session, text, aliases).map_err(|error| {
             let corrections = error.suggestions.iter().filter_map(|own| {
                 let condition = corrected(text, &error, &own.meant)?;

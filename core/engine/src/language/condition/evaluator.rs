@@ -11,7 +11,6 @@ use crate::language::resolve::Resolver;
 use crate::language::views::Views;
 use crate::run::any_world::AnyWorld;
 use crate::run::session::Session;
-use crate::run::timeline::Timeline;
 use crate::spec::value::Reads;
 
 /// A condition that is evaluated along one run. A clone can follow another continuation of the run.
@@ -44,13 +43,8 @@ enum LinkOrder {
 
 impl Evaluator {
     /// Creates an evaluator that has observed a session's run up to its current step. Events count after step `since`.
-    pub(in crate::language) fn new(
-        until: &Until,
-        aliases: Aliases,
-        session: &dyn Session,
-        since: u64,
-    ) -> Self {
-        let (condition, timeline) = (until.condition.clone(), session.timeline());
+    pub(in crate::language) fn new(until: &Until, aliases: Aliases, session: &Session, since: u64) -> Self {
+        let (condition, session) = (until.condition.clone(), session);
         let is_shared = |part: &Condition| match part {
             Condition::Atom(Atom::Value(comparison)) => {
                 comparison.labels().any(|own| own.label.reads() != Reads::OwnNode)
@@ -64,9 +58,9 @@ impl Evaluator {
             condition.contains(&|part| matches!(part, Condition::Repeats(own) if own.times.is_none()));
         let first = if looks_back { 0 } else { since };
         let mut this = Self {
-            has_local_roles: timeline.any_world().vocabulary().role_reads == Reads::OwnNode,
+            has_local_roles: session.any_world().vocabulary().role_reads == Reads::OwnNode,
             has_local_values: !condition.contains(&is_shared),
-            views: Views::new(timeline.any_world()),
+            views: Views::new(session.any_world()),
             condition,
             aliases,
             since,
@@ -76,7 +70,7 @@ impl Evaluator {
             link_order: LinkOrder::Ignored,
         };
         if this.condition.has_memory() && first < session.present() {
-            let mut replay = timeline.replay();
+            let mut replay = session.replay();
             replay.seek(first);
             while replay.present() < session.present() {
                 this.observe(&replay);
@@ -90,29 +84,24 @@ impl Evaluator {
     }
 
     /// Makes the condition count only while the assumptions in `kept` hold. `session` must be at the step that was last evaluated.
-    pub(super) fn keeping(
-        mut self,
-        kept: Option<Kept>,
-        keeps_link_order: bool,
-        session: &dyn Session,
-    ) -> Self {
+    pub(super) fn keeping(mut self, kept: Option<Kept>, keeps_link_order: bool, session: &Session) -> Self {
         self.kept = kept;
         self.link_order = if keeps_link_order { LinkOrder::Required } else { LinkOrder::Ignored };
-        self.record(session.timeline(), self.holds());
+        self.record(session, self.holds());
         self
     }
 
-    /// Stores the result for the timeline's current step, and returns it: true if `is_true` and no required assumption has been violated.
-    fn record(&mut self, timeline: &Timeline, is_true: bool) -> bool {
+    /// Stores the result for the session's current step, and returns it: true if `is_true` and no required assumption has been violated.
+    fn record(&mut self, session: &Session, is_true: bool) -> bool {
         self.is_excluded =
-            is_true && self.kept.as_ref().is_some_and(|kept| !kept.admits(timeline, self.since));
+            is_true && self.kept.as_ref().is_some_and(|kept| !kept.admits(session, self.since));
         if is_true && !self.is_excluded {
-            if self.link_order == LinkOrder::Required && timeline.first_reordering(self.since).is_some() {
+            if self.link_order == LinkOrder::Required && session.first_reordering(self.since).is_some() {
                 self.link_order = LinkOrder::Violated;
             }
             self.is_excluded = self.link_order == LinkOrder::Violated;
         }
-        self.last = Some((timeline.any_world().step(), is_true && !self.is_excluded));
+        self.last = Some((session.any_world().step(), is_true && !self.is_excluded));
         self.holds()
     }
 
@@ -146,17 +135,17 @@ impl Evaluator {
     }
 
     /// Evaluates the condition after a step of the run. Only steps that change no node may be left out.
-    pub fn observe(&mut self, session: &dyn Session) -> bool {
-        let timeline = session.timeline();
-        let world = timeline.any_world();
+    pub fn observe(&mut self, session: &Session) -> bool {
+        let session = session;
+        let world = session.any_world();
         let is_next = self.last.is_some_and(|(step, _)| step + 1 == world.step());
         if is_next {
             self.views.advance(world, self.has_local_roles, self.has_local_values);
         } else {
             self.views.clear();
         }
-        let holds = self.evaluate(world, Some(timeline));
-        self.record(timeline, holds)
+        let holds = self.evaluate(world, Some(session));
+        self.record(session, holds)
     }
 
     /// Evaluates the condition in a state of the model checker, which belongs to no run.
@@ -165,9 +154,9 @@ impl Evaluator {
         self.evaluate(world, None)
     }
 
-    fn evaluate(&mut self, world: &dyn AnyWorld, timeline: Option<&Timeline>) -> bool {
+    fn evaluate(&mut self, world: &dyn AnyWorld, session: Option<&Session>) -> bool {
         let resolver =
-            Resolver { world, timeline, aliases: &self.aliases, views: std::mem::take(&mut self.views) };
+            Resolver { world, session, aliases: &self.aliases, views: std::mem::take(&mut self.views) };
         let holds = self.condition.observe(&resolver, Window { since: self.since, is_strict: false });
         self.views = resolver.views;
         holds
@@ -175,7 +164,7 @@ impl Evaluator {
 
     /// Takes the session's next step and observes it. If a `for` is over before the next event, that step is a wait until then.
     /// Returns `false` if nothing can happen.
-    pub fn step(&mut self, session: &mut dyn Session) -> bool {
+    pub fn step(&mut self, session: &mut Session) -> bool {
         let has_stepped = match self.deadline(session) {
             Some(deadline) => session.command(Command::Wait { by_us: deadline.since(session.now()) }).is_ok(),
             None => session.step(),
@@ -187,34 +176,34 @@ impl Evaluator {
     }
 
     /// Returns whether the whole condition has a time limit, and that has passed.
-    pub(crate) fn has_expired(&self, session: &dyn Session) -> bool {
+    pub(crate) fn has_expired(&self, session: &Session) -> bool {
         matches!(&self.condition, Condition::Within(limit) if limit.has_expired(session.now()))
     }
 
     /// Returns whether a `for` is under way, so that the condition may come true without any change.
-    pub fn is_timing(&self, session: &dyn Session) -> bool {
+    pub fn is_timing(&self, session: &Session) -> bool {
         self.condition.deadline(session.now()).is_some()
     }
 
     /// Returns whether the condition can no longer hold, because the run has violated an assumption that it requires.
     #[doc(hidden)]
-    pub fn is_out_of_reach(&self, timeline: &Timeline) -> bool {
+    pub fn is_out_of_reach(&self, session: &Session) -> bool {
         matches!(self.condition, Condition::Atom(Atom::Failure { property, is_guaranteed: true })
-            if timeline.has_violated_assumption(property))
+            if session.has_violated_assumption(property))
             || self.link_order == LinkOrder::Violated
-            || self.kept.as_ref().is_some_and(|kept| kept.rules_out(timeline, self.since))
+            || self.kept.as_ref().is_some_and(|kept| kept.rules_out(session, self.since))
     }
 
     /// Returns why the condition is false in every continuation of the run, as a clause, if the form of the condition shows that.
     /// `session` must be at the step that was last observed.
     #[doc(hidden)]
-    pub fn obstacle(&self, session: &dyn Session) -> Option<&'static str> {
+    pub fn obstacle(&self, session: &Session) -> Option<&'static str> {
         let window = Window { since: self.since, is_strict: false };
         obstacle(&self.condition, &Resolver::of(session, &self.aliases), window)
     }
 
     /// Returns the time at which a `for` is over, if no event comes before it and the run has no later steps.
-    pub fn deadline(&self, session: &dyn Session) -> Option<Time> {
+    pub fn deadline(&self, session: &Session) -> Option<Time> {
         let deadline = self.condition.deadline(session.now())?;
         let is_first =
             session.present() >= session.length() && session.next_at().is_none_or(|next| next > deadline);
@@ -229,7 +218,7 @@ fn obstacle(condition: &Condition, resolver: &Resolver<'_>, window: Window) -> O
     match condition {
         Condition::Atom(atom @ Atom::Failure { property, is_guaranteed: true }) => {
             let is_excused =
-                resolver.timeline?.has_violated_assumption(property) && !atom.holds(resolver, window);
+                resolver.session?.has_violated_assumption(property) && !atom.holds(resolver, window);
             is_excused
                 .then_some("the run has violated an assumption of the property, so a failure would not count")
         }

@@ -5,7 +5,7 @@ use crate::base::id::NodeId;
 use crate::base::member::MemberKind;
 use crate::language::resolve::Resolver;
 use crate::run::any_world::AnyWorld;
-use crate::run::timeline::Answers;
+use crate::run::session::Answers;
 use crate::view::{CellState, Lens, LogFlag, LogView, NodeView, Panel, Status};
 
 /// Returns a view's first log.

@@ -19,14 +19,14 @@ use crate::view::Status;
 
 impl Until {
     /// Checks that every part of the condition can be true in this system, and that ordering comparisons apply only to ordered values.
-    pub(in crate::language) fn check(&self, session: &dyn Session) -> Parsed<()> {
+    pub(in crate::language) fn check(&self, session: &Session) -> Parsed<()> {
         self.check_possible(&self.condition, session)
             .and_then(|()| self.check_order(session, Placeholders::Signs))
-            .map_err(|error| error.with_story_names(&session.timeline().names))
+            .map_err(|error| error.with_story_names(&session.names))
     }
 
     /// Fails if the condition names an anomaly or a property that this mode lacks. This is an error even in saved scripts and lessons.
-    pub(in crate::language) fn check_anomalies(&self, session: &dyn Session) -> Parsed<()> {
+    pub(in crate::language) fn check_anomalies(&self, session: &Session) -> Parsed<()> {
         let why = self.atoms().find_map(|atom| match atom {
             Atom::Anomaly(anomaly) => anomaly.impossible(&Cast::new(session)),
             Atom::Failure { property, .. } => Cast::new(session).unpromised(property),
@@ -36,7 +36,7 @@ impl Until {
     }
 
     /// Checks that every simple condition within `condition` can be true in the system of `session`.
-    pub(super) fn check_possible(&self, condition: &Condition, session: &dyn Session) -> Parsed<()> {
+    pub(super) fn check_possible(&self, condition: &Condition, session: &Session) -> Parsed<()> {
         let (cast, aliases) = (Cast::new(session), Aliases::default());
         condition.check_declared(&cast).map_err(|why| self.never(why))?;
         // Without declarations, a view may show anything later.
@@ -57,7 +57,7 @@ impl Until {
     }
 
     /// Checks that the values in ordering comparisons, such as `is at least`, can be ordered, judging by the nodes' current values.
-    pub(super) fn check_order(&self, session: &dyn Session, in_programs: Placeholders) -> Parsed<()> {
+    pub(super) fn check_order(&self, session: &Session, in_programs: Placeholders) -> Parsed<()> {
         let aliases = Aliases::default();
         let resolver = Resolver::of(session, &aliases);
         let placeholders = session.meta().is_program().then_some(in_programs);

@@ -23,7 +23,7 @@ pub struct Predicate {
     aliases: Aliases,
     dependence: Dependence,
     pub(super) terms: Terms,
-    /// See [`Protocol::CONDITION_CAVEAT`](crate::protocol::Protocol::CONDITION_CAVEAT).
+    /// See `Words::condition_caveat`.
     caveat: Option<&'static str>,
     /// The assumptions that a run must not violate for the condition to hold; `None` if there is no such restriction.
     pub(super) kept: Option<Kept>,
@@ -36,7 +36,7 @@ impl Predicate {
     ///
     /// # Errors
     /// The condition is invalid, or it names an anomaly, a label or a value that the protocol does not have.
-    pub fn parse(session: &dyn Session, text: &str) -> Result<Self, ScriptError> {
+    pub fn parse(session: &Session, text: &str) -> Result<Self, ScriptError> {
         Self::parse_with(session, text, &Aliases::default())
     }
 
@@ -44,18 +44,18 @@ impl Predicate {
     ///
     /// # Errors
     /// See [`Predicate::parse`].
-    pub fn parse_with(session: &dyn Session, text: &str, aliases: &Aliases) -> Result<Self, ScriptError> {
+    pub fn parse_with(session: &Session, text: &str, aliases: &Aliases) -> Result<Self, ScriptError> {
         Ok(Self::parse_text(session, text, aliases)?)
     }
 
-    pub(super) fn parse_text(session: &dyn Session, text: &str, aliases: &Aliases) -> Parsed<Self> {
+    pub(super) fn parse_text(session: &Session, text: &str, aliases: &Aliases) -> Parsed<Self> {
         let predicate = Self::parse_unchecked(session, text, aliases)?;
         predicate.until.check(session)?;
         Ok(predicate)
     }
 
     /// Parses a condition without checking that it can ever be true in the system of `session`.
-    pub(super) fn parse_unchecked(session: &dyn Session, text: &str, aliases: &Aliases) -> Parsed<Self> {
+    pub(super) fn parse_unchecked(session: &Session, text: &str, aliases: &Aliases) -> Parsed<Self> {
         let text = cleaned(text)?;
         let mut words = Words::new(text.trim_end().trim_end_matches('?'), 1)?;
         words.takes_any(&["until", "wait until", "run until"]);
@@ -123,12 +123,12 @@ impl Predicate {
     /// Returns whether the condition holds at the current step. Events such as `election` count if they came after step `since`.
     ///
     /// A condition on change or time replays the run from that step. To test many steps, use [`Predicate::evaluator`].
-    pub fn holds(&self, session: &dyn Session, since: u64) -> bool {
+    pub fn holds(&self, session: &Session, since: u64) -> bool {
         self.evaluator(session, since).holds()
     }
 
     /// Steps forward, at most to step `last`, and returns the first step from the current one at which the condition holds.
-    pub fn first_step(&self, session: &mut dyn Session, since: u64, last: u64) -> Option<u64> {
+    pub fn first_step(&self, session: &mut Session, since: u64, last: u64) -> Option<u64> {
         let mut evaluator = self.evaluator(session, since);
         while !evaluator.holds() {
             if session.present() >= last || !session.step() {
@@ -140,7 +140,7 @@ impl Predicate {
     }
 
     /// Returns an evaluator that has observed a session's run up to its current step. It tests further steps cheaply.
-    pub fn evaluator(&self, session: &dyn Session, since: u64) -> Evaluator {
+    pub fn evaluator(&self, session: &Session, since: u64) -> Evaluator {
         Evaluator::new(&self.until, self.aliases.clone(), session, since).keeping(
             self.kept.clone(),
             self.keeps_link_order,
@@ -166,7 +166,7 @@ impl Predicate {
 
     /// Returns a label of the condition that the protocol does not declare, and that no node has at the current step.
     #[doc(hidden)]
-    pub fn unknown_label(&self, session: &dyn Session) -> Option<&str> {
+    pub fn unknown_label(&self, session: &Session) -> Option<&str> {
         let resolver = Resolver::of(session, &self.aliases);
         self.until.atoms().find_map(|atom| {
             let Atom::Value(comparison) = atom else { return None };

@@ -27,7 +27,7 @@ impl Until {
     }
 
     /// Returns a note if the condition holds for a reason that was probably not intended.
-    pub(in crate::language) fn note(&self, session: &dyn Session, resolver: &Resolver<'_>) -> Option<String> {
+    pub(in crate::language) fn note(&self, session: &Session, resolver: &Resolver<'_>) -> Option<String> {
         if self.condition.contains(&|part| !matches!(part, Condition::Atom(_) | Condition::All(_))) {
             return None;
         }
@@ -49,7 +49,7 @@ impl Until {
                 let refused = last.find(|operation| operation.is_refused)?;
                 Some(format!(
                     "“{}” of {} has failed: the answer is a refusal",
-                    session.timeline().operation_phrase(&refused),
+                    session.operation_phrase(&refused),
                     session.name(refused.node)
                 ))
             }
@@ -58,11 +58,7 @@ impl Until {
     }
 
     /// Describes the actual state, for the error of a failed wait. Empty if there is nothing to add.
-    pub(in crate::language) fn describe_state(
-        &self,
-        session: &dyn Session,
-        resolver: &Resolver<'_>,
-    ) -> String {
+    pub(in crate::language) fn describe_state(&self, session: &Session, resolver: &Resolver<'_>) -> String {
         let parts = self.atoms().map(|atom| atom.describe_state(session, resolver));
         let mut seen = BTreeSet::from([String::new()]);
         parts.filter(|part| seen.insert(part.clone())).take(NODES_MAX).collect::<Vec<_>>().join("; ")
@@ -70,7 +66,7 @@ impl Until {
 }
 
 impl Atom {
-    fn describe_state(&self, session: &dyn Session, resolver: &Resolver<'_>) -> String {
+    fn describe_state(&self, session: &Session, resolver: &Resolver<'_>) -> String {
         let each = |nodes: Vec<NodeId>, describe: &dyn Fn(NodeId) -> String| {
             let all = nodes
                 .into_iter()
@@ -88,7 +84,7 @@ impl Atom {
                 list(&subject.selector, &|node| match last_command(session, node) {
                     None => "has not been asked for anything".into(),
                     Some(last) if last.returned.is_none() => {
-                        format!("waits for the answer to “{}”", session.timeline().operation_phrase(&last))
+                        format!("waits for the answer to “{}”", session.operation_phrase(&last))
                     }
                     Some(_) => "is answered".into(),
                 })
@@ -134,7 +130,7 @@ fn flags_text(log: &LogView) -> String {
 }
 
 /// Returns the last client operation invoked on a node, ignoring administrative ones.
-fn last_command(session: &dyn Session, node: NodeId) -> Option<OperationView> {
+fn last_command(session: &Session, node: NodeId) -> Option<OperationView> {
     let is_command = |call: &str| {
         let id = call.split(' ').next().unwrap_or_default();
         session.meta().operations.iter().any(|spec| spec.id == id && spec.kind != OperationKind::Steer)

@@ -33,7 +33,7 @@ impl Predicate {
     /// is just an alternative, like `B` in `A or B`.
     #[doc(hidden)]
     pub fn parse_stored(
-        session: &dyn Session,
+        session: &Session,
         text: &str,
         aliases: &Aliases,
         is_goal: bool,
@@ -61,13 +61,13 @@ impl Predicate {
 
 impl Until {
     /// Like `check_order`, but lenient, for saved scripts: a program's field that holds a word such as `none` may still become a number.
-    pub(in crate::language) fn check_stored_order(&self, session: &dyn Session) -> Result<(), ParseError> {
+    pub(in crate::language) fn check_stored_order(&self, session: &Session) -> Result<(), ParseError> {
         self.check_order(session, Placeholders::Words)
     }
 
     /// Returns whether `part` depends on something that is impossible in this system.
     /// An impossible simple condition in an `or` is tolerated if another alternative is possible.
-    fn rests_on_lack(&self, part: &Condition, session: &dyn Session) -> bool {
+    fn rests_on_lack(&self, part: &Condition, session: &Session) -> bool {
         let rests = |own: &Condition| self.rests_on_lack(own, session);
         let is_compound =
             |own: &Condition| !own.parts().is_empty() && !matches!(own, Condition::Explained(_));

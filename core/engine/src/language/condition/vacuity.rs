@@ -54,8 +54,8 @@ impl Predicate {
 
     /// Returns whether the condition holds at any step from `since` to `last`. Steps after the session's current one are simulated without commands.
     #[doc(hidden)]
-    pub fn holds_between(&self, session: &dyn Session, since: u64, last: u64) -> bool {
-        let mut replay = session.timeline().replay();
+    pub fn holds_between(&self, session: &Session, since: u64, last: u64) -> bool {
+        let mut replay = session.replay();
         replay.seek(since);
         self.first_step(&mut replay, since, last).is_some()
     }

@@ -1,13 +1,13 @@
-//! A world with its protocol's type erased: the interface that the timeline uses.
+//! A world with its protocol's type erased: the interface that the session uses.
 //!
-//! Architecture invariant: `World<P>` is the only part of a run that is compiled again for each protocol. The timeline and the
+//! Architecture invariant: `World<P>` is the only part of a run that is compiled again for each protocol. The session and the
 //! session use this trait, and are compiled once.
 
 mod check;
 mod frame;
 
 use super::coverage::ProgramCoverage;
-use super::measure::{Disturbances, Evidence, Exact, Reading};
+use super::measure::{Disturbances, Evidence};
 use super::meta::Meta;
 use super::refusal::Refusal;
 use super::so_far::SoFar;
@@ -18,11 +18,10 @@ use crate::base::member::Member;
 use crate::base::quantity::{Milli, Unit};
 use crate::base::time::Time;
 use crate::kernel::{Flight, Kernel, StepLog};
-use crate::spec::operation_details::{DetailedOperations, OperationDetails};
 use crate::view::figure::Figure;
 use crate::view::{
     Annotations, AnomalySpec, CutLink, DiskState, ExampleDetails, ExampleSource, Fact, Findings, GoalView,
-    Idle, Lens, MessageLook, NodeFrame, NodeView, Panel, PhaseTrack,
+    Idle, Lens, MeasureView, MessageLook, NodeFrame, NodeView, Panel, PhaseTrack,
 };
 use std::any::Any;
 use std::sync::Arc;
@@ -91,21 +90,17 @@ pub(crate) trait AnyWorld: Send + Sync {
     fn gauge_specs(&self) -> Vec<GaugeSpec>;
     /// Returns the current value of the gauge with this index at a node, if the node has it.
     fn gauge(&self, gauge: usize, node: NodeId) -> Option<Milli>;
-    /// See [`Protocol::expected`](crate::protocol::Protocol::expected).
+    /// See `Views::expected_gauge`.
     fn expected(&self, gauge: &str, after_us: u64) -> Option<Milli>;
     /// Returns this world's equivalent of an operation that was given under other parameters.
     fn translate(&self, operation: u8, args: &[u64]) -> Option<(u8, Vec<u64>)>;
-    /// Returns `Protocol::EXACT_MEASURES`, the functions that compute measures at full precision.
-    fn exact_measures(&self) -> &'static [Exact];
     /// See `ProgramHooks::complete_measures`.
     fn complete_measures(
         &self,
-        readings: &mut [Reading],
+        readings: &mut [MeasureView],
         evidence: &Evidence<'_>,
         disturbances: &Disturbances,
     );
-    /// See `ProgramHooks::operation_details`. Empty for a system in Rust.
-    fn operation_details(&self) -> &'static [OperationDetails];
     /// See `ProgramHooks::interned`. Empty for a system in Rust, which computes no citations.
     fn interned(&self, text: &str) -> &'static str;
     /// See `ProgramHooks::worded_answer`.
@@ -168,21 +163,15 @@ impl dyn AnyWorld + '_ {
         Some(if messages == 0 { Idle::NothingPending } else { Idle::Held { messages } })
     }
 
-    /// Returns the operations with what a program declares about them.
-    pub(crate) fn detailed_operations(&self) -> DetailedOperations {
-        DetailedOperations::new(self.meta().operations, self.operation_details())
-    }
-
     /// Returns the indices of the operations that a search may invoke. One that means another under these parameters, as `counts`
     /// does for a set, is left out, and so is one that changes a setting unless `with_settings` is true.
     pub(crate) fn search_operations(&self, with_settings: bool) -> Vec<u8> {
-        let settings = self.vocabulary().settings;
-        let usable = self.detailed_operations().iter().filter(|spec| {
+        let usable = (0..).zip(self.meta().operations).filter(|(index, spec)| {
             let defaults: Vec<u64> = spec.args.iter().map(|arg| arg.default).collect();
-            (with_settings || !(settings.contains(&spec.id) || spec.details.is_manual))
-                && self.translate(spec.index, &defaults).is_some_and(|(meant, _)| meant == spec.index)
+            (with_settings || !(spec.is_setting || spec.is_manual))
+                && self.translate(*index, &defaults).is_some_and(|(meant, _)| meant == *index)
         });
-        usable.map(|spec| spec.index).collect()
+        usable.map(|(index, _)| index).collect()
     }
 
     /// Returns the directed links that are cut.
@@ -219,7 +208,7 @@ pub(crate) struct AssumptionSpec {
     pub(crate) is_needed: bool,
     /// Whether only the user's settings or operations can violate the assumption.
     pub(crate) is_of_settings: bool,
-    /// See [`Protocol::is_of_fault_model`](crate::protocol::Protocol::is_of_fault_model).
+    /// See `Assumption::is_of_fault_model`.
     pub(crate) is_of_fault_model: bool,
 }
 

@@ -1,6 +1,6 @@
 //! The measures shared by all protocols that have client commands.
 
-use super::{Evidence, Measure, Milli, PATIENCE_US, Unit};
+use super::{Evidence, Measure, PATIENCE_US, Unit, ratio};
 use crate::run::meta::Meta;
 use crate::spec::operation::OperationKind;
 
@@ -29,7 +29,7 @@ const COST: &[Measure] = &[Measure {
     title: "Messages per command",
     unit: Unit::Count,
     text: "All messages sent, including heartbeats, divided by the commands answered.",
-    value: |run| Milli::ratio(run.sent_all(), run.answered()),
+    value: |run| ratio(run.sent_all(), run.answered()),
     theory: None,
 }];
 
@@ -90,7 +90,7 @@ const fn latency(
     id: &'static str,
     title: &'static str,
     text: &'static str,
-    value: fn(&Evidence<'_>) -> Option<Milli>,
+    value: fn(&Evidence<'_>) -> Option<f64>,
 ) -> Measure {
     Measure { id, title, unit: Unit::Micros, text, value, theory: None }
 }

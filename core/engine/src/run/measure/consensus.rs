@@ -16,7 +16,7 @@
 //! therefore counts even though no other node sees it, like that of a leader that crashes. The value sent in its place counts
 //! only once a node proposes it again.
 
-use super::{Evidence, Measure, Milli, PATIENCE_US, Setting, Theory, Unit, percentile};
+use super::{Evidence, Measure, PATIENCE_US, Setting, Theory, Unit, percentile};
 use crate::base::link::Shape;
 use crate::base::time::MS;
 use crate::kernel::trace::{Milestone, MilestoneKind};
@@ -100,8 +100,8 @@ impl Delays {
     }
 
     /// Returns the mean time of `count` consecutive messages, in microseconds.
-    pub fn times(self, count: u64) -> Milli {
-        Milli::whole(count * self.mean_us)
+    pub fn times(self, count: u64) -> f64 {
+        (count * self.mean_us) as f64
     }
 }
 
@@ -117,7 +117,7 @@ pub fn has_busy_clients(setting: &Setting<'_>) -> bool {
 
 impl Evidence<'_> {
     /// Returns a percentile of the consensus times of client commands, in microseconds.
-    pub fn consensus_time(&self, per_cent: usize) -> Option<Milli> {
+    pub fn consensus_time(&self, per_cent: usize) -> Option<f64> {
         percentile(per_cent, self.consensus_times())
     }
 

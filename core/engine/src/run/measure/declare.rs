@@ -3,14 +3,14 @@
 /// Declares the measures of a protocol:
 ///
 /// ```
-/// use playground_core::measure::Milli;
+/// use playground_core::measure::ratio;
 /// use playground_core::{measures, trace::MarkKind};
 ///
 /// measures! { list MEASURES;
 ///     "messages-per-value" = "Messages per value", Count, "All messages, over values chosen.",
-///         |run| Milli::ratio(run.sent_all(), run.marked(MarkKind::Decided)),
-///         expects "2n" = |setting| Some(Milli::whole(2 * setting.get("n")));
-///     "ballots" = "Ballots begun", Count, "Ballots begun so far.", |run| Some(Milli::whole(run.marked(MarkKind::NewTerm)));
+///         |run| ratio(run.sent_all(), run.marked(MarkKind::Decided)),
+///         expects "2n" = |setting| Some((2 * setting.get("n")) as f64);
+///     "ballots" = "Ballots begun", Count, "Ballots begun so far.", |run| Some(run.marked(MarkKind::NewTerm) as f64);
 /// }
 /// assert_eq!((MEASURES[0].id, MEASURES[0].theory.unwrap().formula), ("messages-per-value", "2n"));
 /// ```

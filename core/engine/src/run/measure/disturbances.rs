@@ -90,7 +90,7 @@ impl Disturbances {
     }
 
     /// Names the kinds of disturbance that have occurred.
-    pub(super) fn names(&self) -> Vec<&'static str> {
+    pub(crate) fn names(&self) -> Vec<&'static str> {
         let counts = [
             (u32::from(self.has_twin), "a faulty variant"),
             (self.crashes, "a crash"),

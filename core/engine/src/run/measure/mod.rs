@@ -1,16 +1,14 @@
 //! Measures: named metrics of a run, with their theoretical values where a formula exists.
 //!
 //! A measure is a function of a run's [`Evidence`] up to its current step: message counts, client commands, marks, proposals,
-//! decisions, user commands and parameters. It is not generic over the protocol, so it is compiled once. Values are fixed-point
-//! thousandths ([`Milli`]), so a measure is as deterministic as the run. A measure that can be small also has an [`Exact`]
-//! function, from which its [`Reading`] gets the significant digits.
+//! decisions, user commands and parameters. It is not generic over the protocol, so it is compiled once. A value is a
+//! float, which is computed from integers and never enters a state.
 
 mod common;
 pub mod consensus;
 mod declare;
 mod disturbances;
 mod outage;
-mod reading;
 mod waits;
 
 #[doc(hidden)]
@@ -20,7 +18,6 @@ pub use common::common;
 pub use consensus::{consensus_time_p50, consensus_time_p95};
 pub use disturbances::Disturbances;
 pub use outage::Outage;
-pub use reading::{Exact, Reading};
 
 use crate::base::action::Command;
 use crate::base::id::NodeId;
@@ -50,7 +47,7 @@ pub struct Measure {
     /// One sentence that defines exactly what is measured.
     pub text: &'static str,
     /// Computes the value. Returns `None` while there is nothing to measure.
-    pub value: fn(&Evidence<'_>) -> Option<Milli>,
+    pub value: fn(&Evidence<'_>) -> Option<f64>,
     /// The closed form, if theory has one.
     pub theory: Option<Theory>,
 }
@@ -61,7 +58,7 @@ pub struct Theory {
     /// The formula as its source writes it: `2n² − n + 1`.
     pub formula: &'static str,
     /// Evaluates the formula. Returns `None` if it does not apply to the setting.
-    pub value: fn(&Setting<'_>) -> Option<Milli>,
+    pub value: fn(&Setting<'_>) -> Option<f64>,
 }
 
 /// The inputs of a formula: a run's parameters and its link latency. Dereferences to the parameters.
@@ -172,22 +169,22 @@ impl Evidence<'_> {
     }
 
     /// Returns a percentile of the latency of writes, in microseconds.
-    pub fn writes(&self, per_cent: usize) -> Option<Milli> {
+    pub fn writes(&self, per_cent: usize) -> Option<f64> {
         self.latency(per_cent, |asked| !asked.reads)
     }
 
     /// Returns a percentile of the latency of reads, in microseconds.
-    pub fn reads(&self, per_cent: usize) -> Option<Milli> {
+    pub fn reads(&self, per_cent: usize) -> Option<f64> {
         self.latency(per_cent, |asked| asked.reads)
     }
 
     /// Returns the duration, in microseconds, of the last outage that ended with the election of a different node.
-    pub fn takeover(&self) -> Option<Milli> {
+    pub fn takeover(&self) -> Option<f64> {
         self.outage_of(|outage, elected| outage.leader != elected)
     }
 
     /// Returns the duration, in microseconds, of the last outage that ended with an election, even of the same node.
-    pub fn recovery(&self) -> Option<Milli> {
+    pub fn recovery(&self) -> Option<f64> {
         self.outage_of(|_, _| true)
     }
 
@@ -197,8 +194,8 @@ impl Evidence<'_> {
     }
 
     /// Returns the highest current value of a gauge over all nodes.
-    pub fn gauge(&self, id: &str) -> Option<Milli> {
-        self.gauges.iter().filter(|(own, ..)| *own == id).map(|(.., Milli(value))| *value).max().map(Milli)
+    pub fn gauge(&self, id: &str) -> Option<f64> {
+        self.gauges.iter().filter(|(own, ..)| *own == id).map(|(.., value)| *value).max().map(Milli::to_f64)
     }
 
     /// Returns the time of the last change to a link profile, or 0. A formula that uses the current links applies only from then.
@@ -213,7 +210,7 @@ impl Evidence<'_> {
     }
 
     /// Returns the duration of the last outage whose ending `is_wanted`, or else of an outage that still lasts, if that is late and longer.
-    fn outage_of(&self, is_wanted: impl Fn(&Outage, NodeId) -> bool) -> Option<Milli> {
+    fn outage_of(&self, is_wanted: impl Fn(&Outage, NodeId) -> bool) -> Option<f64> {
         let took = |outage: Outage| {
             let (at, elected) = outage.elected?;
             is_wanted(&outage, elected).then(|| at.since(outage.at))
@@ -222,7 +219,7 @@ impl Evidence<'_> {
         let lasting = outages.last().filter(|outage| outage.elected.is_none());
         let so_far = lasting.map(|outage| self.now.since(outage.at)).filter(|us| *us > PATIENCE_US);
         let ended = outages.into_iter().rev().find_map(took);
-        ended.max(so_far).map(Milli::whole)
+        ended.max(so_far).map(|us| us as f64)
     }
 
     /// Returns the user command that was applied as `step`, if any.
@@ -239,11 +236,16 @@ impl Asked {
     }
 }
 
+/// Returns `part / of`, or `None` if `of` is 0.
+pub fn ratio(part: u64, of: u64) -> Option<f64> {
+    (of > 0).then(|| part as f64 / of as f64)
+}
+
 /// Returns the nearest-rank percentile: the smallest value that at least `per_cent` % of the values do not exceed.
-fn percentile(per_cent: usize, mut all: Vec<u64>) -> Option<Milli> {
+fn percentile(per_cent: usize, mut all: Vec<u64>) -> Option<f64> {
     all.sort_unstable();
     let rank = (all.len() * per_cent).div_ceil(100).max(1);
-    all.get(rank - 1).map(|value| Milli::whole(*value))
+    all.get(rank - 1).map(|value| *value as f64)
 }
 
 #[cfg(test)]
@@ -299,11 +301,11 @@ mod tests {
             asked(1, false, None),
         ];
         let run = Evidence { now: Time(40), sent: &[3, 4], operations: &all, ..Evidence::none(&params) };
-        assert_eq!([run.writes(50), run.writes(51)], [Some(Milli(10_000)), Some(Milli(40_000))]);
-        assert_eq!([run.reads(50), run.reads(99)], [Some(Milli(3_000)); 2]);
-        assert_eq!(run.latency(34, |_| true), Some(Milli(10_000)));
+        assert_eq!([run.writes(50), run.writes(51)], [Some(10.0), Some(40.0)]);
+        assert_eq!([run.reads(50), run.reads(99)], [Some(3.0); 2]);
+        assert_eq!(run.latency(34, |_| true), Some(10.0));
         assert_eq!(Evidence::none(&params).latency(50, |_| true), None);
-        assert_eq!(Milli::ratio(run.answered(), 4), Some(Milli(750)));
+        assert_eq!(ratio(run.answered(), 4), Some(0.75));
         assert_eq!([run.sent_all(), run.sent_of(&[1, 9])], [7, 4]);
     }
 }

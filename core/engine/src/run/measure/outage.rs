@@ -125,7 +125,6 @@ mod tests {
     use super::*;
     use crate::base::action::CutFate;
     use crate::base::id::MessageId;
-    use crate::base::quantity::Milli;
     use crate::spec::param::Params;
     use crate::view::Mark;
     use MarkKind::{Elected, Fault, NewTerm};
@@ -158,7 +157,7 @@ mod tests {
         let roster: Vec<Member> = (1..=5).map(|at| Member::server(format!("n{at}"))).collect();
         let params = Params::defaults(&[]);
         let run = Evidence { marks: &marks, commands: &commands, roster: &roster, ..Evidence::none(&params) };
-        [run.takeover(), run.recovery()].map(|took| took.map(|Milli(value)| value / 1_000))
+        [run.takeover(), run.recovery()].map(|took| took.map(|us| us as u64))
     }
 
     fn crash(node: u16) -> Event {
@@ -208,7 +207,7 @@ mod tests {
             ..Evidence::none(&params)
         };
         let recovery = |now| Evidence { now: Time(now), ..run }.recovery();
-        assert_eq!([40, 2_000_030].map(recovery), [15, 2_000_000].map(|us| Some(Milli::whole(us))));
+        assert_eq!([40, 2_000_030].map(recovery), [Some(15.0), Some(2_000_000.0)]);
     }
 
     /// For example, the primary of the first view is determined by its number.
@@ -220,7 +219,7 @@ mod tests {
         let run = Evidence { marks: &marks, commands: &commands, roster: &roster, ..Evidence::none(&params) };
         assert_eq!(run.recovery(), None);
         let run = Evidence { leads_first: Some(NodeId(0)), ..run };
-        assert_eq!(run.recovery(), Some(Milli::whole(15)));
+        assert_eq!(run.recovery(), Some(15.0));
     }
 
     #[test]

@@ -4,7 +4,7 @@
 //! refused, or that is still unanswered after [`PATIENCE_US`], keeps its client waiting until the client's next success.
 //! A client that crashes stops waiting.
 
-use super::{Asked, Evidence, Exact, Milli, PATIENCE_US, percentile};
+use super::{Asked, Evidence, PATIENCE_US, percentile, ratio};
 use crate::base::action::Command;
 use crate::base::id::NodeId;
 use crate::base::member::MemberKind;
@@ -31,14 +31,14 @@ impl Wait<'_> {
 
 impl Evidence<'_> {
     /// Returns a percentile of the time, in microseconds, for which the commands that `of` selects kept their clients waiting.
-    pub fn latency(&self, per_cent: usize, of: impl Fn(&Asked) -> bool) -> Option<Milli> {
+    pub fn latency(&self, per_cent: usize, of: impl Fn(&Asked) -> bool) -> Option<f64> {
         let waits = self.waits(self.operations).into_iter().filter(|wait| of(wait.command));
         percentile(per_cent, waits.map(|wait| wait.duration_us()).collect())
     }
 
     /// Like [`Evidence::latency`], for clients that report each request as a proposal, and its answer as a decision.
     /// This includes the requests that clients make by themselves.
-    pub fn request_latency(&self, per_cent: usize) -> Option<Milli> {
+    pub fn request_latency(&self, per_cent: usize) -> Option<f64> {
         let of_kind = |kind| self.milestones.iter().filter(move |milestone| milestone.kind == kind);
         let answers =
             BTreeMap::from_iter(of_kind(MilestoneKind::Decided).rev().map(|own| (own.number, own.at)));
@@ -53,11 +53,7 @@ impl Evidence<'_> {
     }
 
     /// Returns the share of time in which clients had service. An idle client has service.
-    pub fn availability(&self) -> Option<Milli> {
-        self.exact_availability().map(Milli::floor)
-    }
-
-    pub(crate) fn exact_availability(&self) -> Option<f64> {
+    pub fn availability(&self) -> Option<f64> {
         let waits = self.waits(self.operations);
         let (mut unserved_us, mut counted_until) = (0, BTreeMap::<NodeId, Time>::new());
         for wait in waits.iter().filter(|wait| wait.is_without_service()) {
@@ -70,7 +66,7 @@ impl Evidence<'_> {
         let members = (0..).map(NodeId).take(self.roster.len()).filter(|node| self.is_client(*node));
         let clients = BTreeSet::from_iter(members.chain(self.operations.iter().map(|asked| asked.node)));
         let total_us = clients.len() as u64 * self.now.us();
-        Exact::ratio(total_us - unserved_us, total_us).filter(|_| !waits.is_empty())
+        ratio(total_us - unserved_us, total_us).filter(|_| !waits.is_empty())
     }
 
     /// Returns the wait of each command, except those that are unanswered and not late.
@@ -133,7 +129,10 @@ mod tests {
             commands: &[(0, Command::Crash(NodeId(0)))],
             ..Evidence::none(&params)
         };
-        [run.availability().map(|share| share.0), run.latency(100, |_| true).map(|us| us.0 / 1_000 / MS)]
+        [
+            run.availability().map(|share| (share * 1e3) as u64),
+            run.latency(100, |_| true).map(|us| us as u64 / MS),
+        ]
     }
 
     #[test]

@@ -104,6 +104,7 @@ pub const fn durable_server_disks<P: ReplicatedLog>(properties: &'static [&'stat
         text: "the servers’ disks keep what was written to them",
         properties,
         violated: |step| disk_loss_at(step, |node| node.index() < step.protocol.server_count()),
+        ..Assumption::DEFAULT
     }
 }
 
@@ -114,5 +115,6 @@ pub const fn durable_client_disks<P: ReplicatedLog>(properties: &'static [&'stat
         text: "each client’s disk keeps the number of its last request",
         properties,
         violated: |step| disk_loss_at(step, |node| node.index() >= step.protocol.server_count()),
+        ..Assumption::DEFAULT
     }
 }

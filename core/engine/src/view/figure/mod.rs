@@ -19,7 +19,7 @@ pub mod trees;
 
 use super::StepSubject;
 
-/// A picture of a run at one step, drawn beside the topology or in its place. See `Protocol::figures`.
+/// A picture of a run at one step, drawn beside the topology or in its place. See `Views::figures`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Figure {

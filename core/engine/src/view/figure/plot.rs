@@ -5,8 +5,7 @@
 
 use crate::base::quantity::Unit;
 use crate::base::time::Time;
-use crate::view::Axis;
-use crate::view::Tone;
+use crate::view::{Axis, Tone};
 
 /// Returns a time as a value on an axis of [`Unit::Micros`].
 pub fn time(at: Time) -> i64 {

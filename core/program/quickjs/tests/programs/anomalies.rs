@@ -24,7 +24,7 @@ export default { nodes: { g: 1 }, state: { x: 0 }, params: { mode: ['weak', 'str
         'there is a deadlock': ['everybody waits'],
         'the job finishes': ['the output is complete'] } } }";
 
-fn found(session: &dyn Session) -> Vec<(&'static str, u64, bool)> {
+fn found(session: &Session) -> Vec<(&'static str, u64, bool)> {
     let anomalies = session.findings().anomalies;
     anomalies.iter().map(|own| (own.spec.id(), own.first.step, own.spec.is_harmful())).collect()
 }
@@ -32,9 +32,9 @@ fn found(session: &dyn Session) -> Vec<(&'static str, u64, bool)> {
 #[test]
 fn custom_anomalies_are_reported_in_their_modes() {
     let expected = [("fork", 1, false), ("write-skew", 2, true), ("stale-read", 3, true)];
-    assert_eq!(found(&*play(COUNTING, "run 30 ms")), expected);
+    assert_eq!(found(&play(COUNTING, "run 30 ms")), expected);
     let strict = Recipe { params: vec![("mode".into(), 2)], ..start(COUNTING) };
-    assert_eq!(found(&*play_from(&strict, "until a gap")), [("gap", 1, true), ("fork", 1, false)]);
+    assert_eq!(found(&play_from(&strict, "until a gap")), [("gap", 1, true), ("fork", 1, false)]);
 }
 
 #[test]
@@ -59,7 +59,7 @@ fn the_failure_of_another_modes_property_means_the_anomaly_that_violates_it() {
     let session = play(COUNTING, "until serializability has failed");
     assert_eq!(session.present(), 2);
     assert_eq!(
-        Predicate::parse(&*session, "serializability has failed").unwrap().meanings(),
+        Predicate::parse(&session, "serializability has failed").unwrap().meanings(),
         ["Only the anomaly “write skew” counts as a failure here: serializability \
           is checked only with mode strong or strict."]
     );
@@ -72,7 +72,7 @@ fn a_check_of_another_mode_is_refused_with_its_modes() {
         ("not order has failed", "order is checked only with mode strict"),
         ("a gap", "this mode does not detect the anomaly “gap”, which is detected with mode strict"),
     ] {
-        assert_eq!(Predicate::read(&*session, condition, &Default::default()).unwrap_err().text, expected);
+        assert_eq!(Predicate::read(&session, condition, &Default::default()).unwrap_err().text, expected);
     }
 }
 
@@ -80,7 +80,7 @@ fn a_check_of_another_mode_is_refused_with_its_modes() {
 fn a_detector_that_throws_does_not_affect_the_others() {
     let source = "export default { anomalies: {
         bad: { title: 'bad', detect() { throw new Error('no') } }, good: { title: 'good', detect() {} } } }";
-    assert_eq!(found(&*play(source, "")), [("bad", 0, true)]);
+    assert_eq!(found(&play(source, "")), [("bad", 0, true)]);
 }
 
 #[test]
@@ -92,7 +92,7 @@ fn a_name_with_two_meanings_is_refused() {
 #[test]
 fn a_property_that_the_mode_lacks_is_listed_with_the_modes_that_have_it() {
     assert_eq!(
-        playground_service::text::unpromised_properties(&*play(COUNTING, "run 1 ms"), &[]),
+        playground_service::text::unpromised_properties(&play(COUNTING, "run 1 ms"), &[]),
         [
             "The property “serializability” is checked only with mode strong or strict.",
             "The property “order” is checked only with mode strict.",

@@ -10,7 +10,7 @@ use playground_core::view::Lens;
 
 fn value_of(expression: &str) -> String {
     let session = play(&with_handler("", &format!("node.state.x = String({expression})")), "step");
-    assert_eq!(failure(&*session), "");
+    assert_eq!(failure(&session), "");
     session.frame(&Lens::default()).nodes[0].headline()
 }
 
@@ -40,22 +40,21 @@ fn a_step_names_its_handler_its_changes_and_what_it_logged() {
 #[test]
 fn only_durable_fields_survive_a_crash() {
     let session = play(ELECTION, "fire n1 election; until n1 is leader; crash n1; restart n1");
-    let holds = |text| Predicate::parse(&*session, text).unwrap().holds(&*session, 0);
+    let holds = |text| Predicate::parse(&session, text).unwrap().holds(&session, 0);
     assert_eq!(["term of n1 is 1", "votedFor of n1 is n1", "n1 is leader"].map(holds), [true, true, false]);
 }
 
 #[test]
 fn a_sometimes_property_is_a_condition() {
     let session = play(ELECTION, "until there is a leader; crash leader; until a later election succeeds");
-    assert!(Predicate::parse(&*session, "term of the leader is more than 1").unwrap().holds(&*session, 0));
+    assert!(Predicate::parse(&session, "term of the leader is more than 1").unwrap().holds(&session, 0));
 }
 
 #[test]
 fn a_list_contains_only_its_own_numbers() {
     let session = play(&with_handler("", "node.state.x = [-4, 1.5, 'apple']"), "step");
-    let holds = |value| {
-        Predicate::parse(&*session, &format!("x of n1 contains {value}")).unwrap().holds(&*session, 0)
-    };
+    let holds =
+        |value| Predicate::parse(&session, &format!("x of n1 contains {value}")).unwrap().holds(&session, 0);
     assert_eq!(["-4", "1.5", "apple", "4", "5"].map(holds), [true, true, true, false, false]);
 }
 
@@ -167,10 +166,10 @@ fn the_check_of_a_history_agrees_with_the_workload() {
         (FLOOD, "n1 broadcasts 7; n1 reads", "Nothing was checked"),
     ] {
         let session = play(source, lines);
-        let mut check = history::Check::new(history::Input::of_session(&*session), 10_000).unwrap();
+        let mut check = history::Check::new(history::Input::of_session(&session), 10_000).unwrap();
         check.advance_until(|_| false);
         assert_eq!(check.weaker().title, verdict);
-        assert_eq!(failure(&*session).is_empty(), verdict != "Not linearizable");
+        assert_eq!(failure(&session).is_empty(), verdict != "Not linearizable");
     }
 }
 
@@ -179,7 +178,7 @@ fn the_console_has_its_usual_functions() {
     let body = "console.assert(true, 'no'); console.assert(0, 'x is', 0); console.table([{ a: 1 }]); console.group('g'); console.groupEnd();
         console.time('t'); console.timeEnd('t'); console.count(); console.dir(new Set([1])); console.trace('here')";
     let mut session = play(&with_handler("", body), "step");
-    assert_eq!(logs(&mut *session), ["Assertion failed: x is 0", r#"0: {"a":1}"#, "g", "Set [1]", "here"]);
+    assert_eq!(logs(&mut session), ["Assertion failed: x is 0", r#"0: {"a":1}"#, "g", "Set [1]", "here"]);
 }
 
 #[test]
@@ -188,5 +187,5 @@ fn names_can_have_any_letter() {
         export default { nodes: 1, state: { größe: 0 }, start: (node) => node.setTimer('später', 5),
             timers: { später: (node) => node.send('n1', { type: 'привет' }) }, on: { привет(node) { node.state.größe = 数() } } }";
     let session = play(source, "fire n1 später; deliver привет");
-    assert!(Predicate::parse(&*session, "größe of n1 is 3").unwrap().holds(&*session, 0));
+    assert!(Predicate::parse(&session, "größe of n1 is 3").unwrap().holds(&session, 0));
 }

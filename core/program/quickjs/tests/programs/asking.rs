@@ -6,7 +6,7 @@ use playground_core::session::Session;
 
 /// Asserts that the conditions in `lists[0]` hold in `session`, those in `lists[1]` do not, and those in `lists[2]` fail to parse.
 /// Within a list, conditions are separated by `; `.
-fn check(session: &dyn Session, lists: [&str; 3]) {
+fn check(session: &Session, lists: [&str; 3]) {
     let mut wrong = vec![];
     for (list, wanted) in lists.into_iter().zip([Some(true), Some(false), None]) {
         for text in list.split_terminator("; ") {
@@ -19,7 +19,7 @@ fn check(session: &dyn Session, lists: [&str; 3]) {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-fn after(body: &str) -> Box<dyn Session> {
+fn after(body: &str) -> Session {
     play(&with_handler("", body).replace("nodes: 1", "nodes: 3"), "run at most 10 ms")
 }
 
@@ -30,7 +30,7 @@ fn the_values_of_a_sentence_keep_their_type_and_their_place() {
         if (node.state.x) node.why(`pings ${node.id}`);
         node.log("pings n3"); // node.why("sleeps")"#;
     check(
-        &*after(body),
+        &after(body),
         [
             "n1 adds -4; n1 adds to 1.50; n1 pings n2; n1 has pinged somebody for n3; n1 drops key 17; n1 learns nothing; \
          n1 pings n2 and n3 is up",
@@ -43,7 +43,7 @@ fn the_values_of_a_sentence_keep_their_type_and_their_place() {
 #[test]
 fn a_computed_number_can_be_part_of_a_name() {
     check(
-        &*after("node.why(`commits T${7} at ${2}`)"),
+        &after("node.why(`commits T${7} at ${2}`)"),
         ["n1 commits T7; n1 commits T7 at 2", "n1 commits T2; n1 commits T7 at 7", "n1 commits U7"],
     );
 }
@@ -55,7 +55,7 @@ fn a_sentence_is_found_however_it_is_built() {
         const say = (text) => node.why(text);
         say(node.id === "n1" ? `elects ${node.peers[0]}` : 'steps down');"#;
     check(
-        &*after(body),
+        &after(body),
         [
             "n1 passes the token; n1 elects n2; n2 steps down",
             "n1 keeps the token; n2 elects n1; n1 steps down",
@@ -68,7 +68,7 @@ fn a_sentence_is_found_however_it_is_built() {
 fn a_path_names_a_typed_part_of_a_field() {
     let body = "node.state.x = { a: 10, votes: { n2: true }, log: [{ term: 2 }], rows: [[4, 5]], none: [] };";
     check(
-        &*after(body),
+        &after(body),
         [
             "x.a of n1 is more than 9; x.votes.n2 of n1 is true; x.log[0].term of n1 is 2; x.rows[0][1] of n1 is 5; \
          x.a of n1 is greater than x.log.0.term of n2",
@@ -81,7 +81,7 @@ fn a_path_names_a_typed_part_of_a_field() {
 #[test]
 fn swim_says_who_suspects_whom() {
     check(
-        &*play_system("swim; with n 3; crash n3; until n1, n2 confirm n3 as failed"),
+        &play_system("swim; with n 3; crash n3; until n1, n2 confirm n3 as failed"),
         [
             "n1 suspects n3; n2 suspects n3; members.n3.status of n1 is failed",
             "n1 suspects n2; a running node is suspected; n2 confirms n3 as failed without n2 suspects n3",
@@ -89,7 +89,7 @@ fn swim_says_who_suspects_whom() {
         ],
     );
     check(
-        &*play_system("swim; with n 3; pause n3; until a server suspects n3"),
+        &play_system("swim; with n 3; pause n3; until a server suspects n3"),
         ["a running node is suspected", "", ""],
     );
 }
@@ -97,7 +97,7 @@ fn swim_says_who_suspects_whom() {
 #[test]
 fn the_other_systems_can_be_asked_in_their_own_words() {
     check(
-        &*play_system("byzantine-generals; with commander traitor, lies split; run at most 1 s"),
+        &play_system("byzantine-generals; with commander traitor, lies split; run at most 1 s"),
         [
             "g2 obeys attack; g1 tells g2 attack; g1 tells g3 retreat",
             "g2 obeys retreat; g1 tells g2 retreat; g1 tells g3 attack",
@@ -105,7 +105,7 @@ fn the_other_systems_can_be_asked_in_their_own_words() {
         ],
     );
     check(
-        &*play_system(
+        &play_system(
             "hash-ring; with members 2; run at most 1 s; s2 leaves; run at most 1 s; s2 joins; s1 leaves; run at most 1 s",
         ),
         [
@@ -115,7 +115,7 @@ fn the_other_systems_can_be_asked_in_their_own_words() {
         ],
     );
     check(
-        &*play_system("snapshot; with trades 0; p2 pays p1 20; p1 snapshots; run at most 1 s"),
+        &play_system("snapshot; with trades 0; p2 pays p1 20; p1 snapshots; run at most 1 s"),
         [
             "p1 receives $20 from p2; p1 records 20 as in transit",
             "p1 receives $2; p1 records 100 as in transit",
@@ -128,18 +128,18 @@ fn the_other_systems_can_be_asked_in_their_own_words() {
 fn a_chain_detects_stale_reads_and_lost_writes() {
     let written = "chain; s1 writes 0 1; run 100 ms";
     check(
-        &*play_system(&format!(
+        &play_system(&format!(
             "{written}; s1 writes 0 2; s3 reads 0; s3 reads 1; crash s3; run 1 s; s2 reads 0"
         )),
         ["", "an anomaly", ""],
     );
     let removed = "isolate s3; run 1 s; s1 writes 0 2; run 100 ms; s3 reads 0; s2 reads 0; s3 reads 0";
     check(
-        &*play_system(&format!("{written}; {removed}")),
+        &play_system(&format!("{written}; {removed}")),
         ["a read is stale twice", "an acknowledged write is lost", ""],
     );
     check(
-        &*play_system(&format!("{written}; crash s3; disk of s3 is wiped")),
+        &play_system(&format!("{written}; crash s3; disk of s3 is wiped")),
         ["an acknowledged write is lost", "a read is stale", ""],
     );
 }

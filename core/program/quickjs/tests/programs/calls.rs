@@ -33,8 +33,8 @@ fn timers_after(start: &str) -> Vec<String> {
             timers: {{ retry: (node, key, data) => node.log(node.now(), key, data) }} }}"
     );
     let mut session = play(&source, "run 1 s");
-    assert_eq!(failure(&*session), "");
-    logs(&mut *session)
+    assert_eq!(failure(&session), "");
+    logs(&mut session)
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn a_misused_key_or_call_is_explained() {
         "for (let id = 0; ; id++) node.setTimer('tick', 50, { id })",
         "node.call('n1', { type: 'ping' }, 100)",
     ]
-    .map(|body| failure(&*play(&with_handler("", body), "step")));
+    .map(|body| failure(&play(&with_handler("", body), "step")));
     expect![[r#"
         no-errors at 1: n1, line 4: timers.tick fails: wanted a delay from 1 to 3600000 ms, or two with the shorter first, not 50,n2. A key is an object, as in node.setTimer("retry", 50, { peer })
         no-errors at 1: n1, line 4: timers.tick fails: a key is an object, as in node.clearTimer("retry", { peer })
@@ -93,7 +93,7 @@ fn a_call_ends_once_with_its_reply_or_its_timeout() {
         // The reply to the first call must not be taken for the reply to the second call.
         ("n1 ask 1; crash n1; restart n1; n1 ask 7", &[reply]),
     ] {
-        assert_eq!(logs(&mut *play(CALLER, &format!("{lines}; run 1 s"))), ends, "{lines}");
+        assert_eq!(logs(&mut play(CALLER, &format!("{lines}; run 1 s"))), ends, "{lines}");
     }
 }
 
@@ -110,7 +110,7 @@ fn the_data_of_timers_is_limited() {
     let body =
         "node.setTimer('tick', 1e4, { id: node.state.x++ }, 'x'.repeat(1e5)); node.setTimer('tick', 1)";
     assert_eq!(
-        failure(&*play(&with_handler("", body), "run 1 s")),
+        failure(&play(&with_handler("", body), "run 1 s")),
         "no-errors at 11: n1, line 4: timers.tick fails: its keyed timers and open calls hold more than 1 MiB"
     );
 }
@@ -133,7 +133,7 @@ fn a_handler_sees_the_real_id_of_a_call_however_it_reads_it() {
                 ping_ok: (node, msg) => node.log('reply to', msg.in_reply_to),
             }}, timeouts: {{ ping() {{}} }}, timers: {{ later: (node, key) => node.log((key?.msg ?? node.state.kept).msg_id) }} }}"
         );
-        let logged = logs(&mut *play(&source, "n1 ask; run 1 s; n1 ask; run 1 s"));
+        let logged = logs(&mut play(&source, "n1 ask; run 1 s; n1 ask; run 1 s"));
         assert_eq!(logged, ["n1#1", "reply to n1#1", "n1#2", "reply to n1#2"], "{read}");
     }
 }
@@ -149,7 +149,7 @@ fn repeated_calls_are_answered_from_the_cache() {
         function beat(node) { node.call('n1', { type: 'ping' }, 500, 7); node.setTimer('beat', 50, { peer: 'n1' }) }";
     let mut session = play(source, "run 100 ms");
     let work = gauge.work();
-    play_on(&mut *session, "run 500 steps").unwrap();
+    play_on(&mut session, "run 500 steps").unwrap();
     assert!(work > 0 && gauge.work() == work);
 }
 
@@ -170,7 +170,7 @@ fn a_test_loses_the_messages_of_clients_so_that_they_must_retry_safely() {
 fn only_clients_take_requests() {
     let mut session = play(REGISTER, "c1 writes 0 3; run 50 ms; c2 reads 0; run 50 ms");
     assert!(session.operations()[1].returned.as_ref().unwrap().2.contains('3'));
-    assert!(play_on(&mut *session, "s1 reads 0").is_err());
+    assert!(play_on(&mut session, "s1 reads 0").is_err());
     let errors = [("clients: 'c'", "clients: 'x'"), ("faults:", "services: ['lin-kv'], faults:")];
     expect![[r#"
         line 1: “clients” needs one of several prefixes, as in “nodes: { c: 2, s: 3 }, clients: "c"”

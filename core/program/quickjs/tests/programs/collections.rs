@@ -16,7 +16,7 @@ fn they_keep_their_kind_and_order_from_step_to_step() {
     let body = "if (node.state.x) return node.log(node.state.x, node.state.x.get(2).has('b'), structuredClone(node.state.x).size);
         node.state.x = new Map([[2, new Set(['b', 1])], ['2', { a: new Map() }], [1, []]]); node.setTimer('tick', 5)";
     let mut session = play(&with_handler("", body), "run 1 s");
-    assert_eq!(logs(&mut *session), [r#"Map [[2,Set ["b",1]],["2",{"a":Map []}],[1,[]]] true 3"#]);
+    assert_eq!(logs(&mut session), [r#"Map [[2,Set ["b",1]],["2",{"a":Map []}],[1,[]]] true 3"#]);
 }
 
 #[test]
@@ -46,7 +46,7 @@ fn a_client_gets_a_set_as_an_array() {
 #[test]
 fn a_set_survives_a_crash_and_conditions_see_its_members() {
     let session = play(SETS, "n1 broadcasts 7; run 1 s; crash n2; restart n2");
-    let holds = |text| Predicate::parse(&*session, text).unwrap().holds(&*session, 0);
+    let holds = |text| Predicate::parse(&session, text).unwrap().holds(&session, 0);
     assert_eq!(["seen of n2 contains 7", "seen of n2 contains 8"].map(holds), [true, false]);
 }
 
@@ -56,6 +56,6 @@ fn a_spec_sees_a_field_in_the_form_that_it_declares() {
         let module = format!(
             "export default {{ state: {{ seen: {initial} }}, always: {{ form: ([{{ state }}]) => {test} }} }}"
         );
-        assert_eq!(failure(&*play(&spec::apply(SETS, &spec::marked(&module)), "")), "");
+        assert_eq!(failure(&play(&spec::apply(SETS, &spec::marked(&module)), "")), "");
     }
 }

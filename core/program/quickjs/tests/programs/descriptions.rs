@@ -18,8 +18,8 @@ fn describe(entry: &Entry) -> Value {
     json!({
         "details": Vec::from_iter(details),
         "group": group,
-        "has_tour": entry.tour.is_some(),
-        "keywords": entry.keywords(),
+        "has_tour": entry.meta.tour.is_some(),
+        "keywords": entry.meta.keywords,
         "question": question,
         "scenarios": Vec::from_iter(scenarios),
         "slug": slug,

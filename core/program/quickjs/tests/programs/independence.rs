@@ -52,15 +52,15 @@ const FORGETFUL: &str = "export default {
 };";
 
 /// Plays [`FILLER`] and looks at every step. Returns the run at its last step.
-fn fill() -> Box<dyn Session> {
+fn fill() -> Session {
     let mut session = play(FILLER, &format!("run {FILLER_STEPS} steps"));
     for step in 0..=FILLER_STEPS {
         session.seek(step);
-        inspector_text(&mut *session, "n1");
+        inspector_text(&mut session, "n1");
     }
     session.steps(1..FILLER_STEPS + 1);
     session.diagram_excerpt(0, u64::MAX);
-    session.timeline().mark_labels();
+    session.mark_labels();
     session
 }
 
@@ -69,8 +69,8 @@ fn shown(run: &str, node: &str) -> String {
     let mut session = play_system(run);
     let frame = session.frame(&Lens::default());
     let pictures = (session.illustrate(&frame), session.diagram_excerpt(0, u64::MAX));
-    let (steps, labels) = (session.steps(1..frame.step + 1), session.timeline().mark_labels());
-    format!("{:?}", (inspector_text(&mut *session, node), frame, pictures, steps, labels))
+    let (steps, labels) = (session.steps(1..frame.step + 1), session.mark_labels());
+    format!("{:?}", (inspector_text(&mut session, node), frame, pictures, steps, labels))
 }
 
 /// Does a job, and returns its result as one line.
@@ -125,16 +125,16 @@ fn a_program_keeps_its_citations_marks_labels_and_phases_however_many_it_has() {
     let whys = session.steps(FILLER_STEPS..FILLER_STEPS + 1).remove(0).whys;
     assert_eq!((whys[0].section, whys[0].weight), ("source 60.0", Weight::Background));
     assert_eq!((whys[19].section, whys[19].weight), ("source 60", Weight::TurningPoint));
-    let label = session.timeline().mark_labels().of(session.marks().last().unwrap()).unwrap();
+    let label = session.mark_labels().of(session.marks().last().unwrap()).unwrap();
     assert_eq!((label.shape, label.name), (MarkKind::Decided, "mark 60"));
-    assert_eq!(inspector_text(&mut *session, "n1").lines().last(), Some("label 60.2.63: 1"));
+    assert_eq!(inspector_text(&mut session, "n1").lines().last(), Some("label 60.2.63: 1"));
     let bands = session.diagram_excerpt(0, u64::MAX).phases;
     assert!(bands.iter().any(|band| band.phase == "phase 59.31"));
 }
 
 /// Returns the failure of `lines` without its step. The run gets a new thread, and so a new interpreter and an empty cache.
 fn failure_in_new_thread(source: &str, lines: &str) -> String {
-    let text = thread::scope(|scope| scope.spawn(|| failure(&*play(source, lines))).join().unwrap());
+    let text = thread::scope(|scope| scope.spawn(|| failure(&play(source, lines))).join().unwrap());
     text.split_once(": ").map_or(text.clone(), |(_, witness)| witness.into())
 }
 
@@ -161,7 +161,7 @@ fn the_garbage_of_earlier_calls_and_programs_does_not_count_towards_a_call() {
         use(node, msg) { 'a'.repeat(4e7); node.reply(msg) } } }";
     assert_eq!(failure_in_new_thread(source, "n1 wastes; n1 uses"), "");
     play(source, "n1 wastes");
-    assert_eq!(failure(&*play(&format!("{source} // Another program."), "n1 uses")), "");
+    assert_eq!(failure(&play(&format!("{source} // Another program."), "n1 uses")), "");
 }
 
 #[test]
@@ -169,7 +169,7 @@ fn a_property_cannot_leave_a_value_on_the_getters_that_all_calls_share() {
     let source = "export default { nodes: 1, requests: { ask: {} }, on: { ask: (node, msg) => node.reply(msg) }, always: {
         stores: (nodes, { calls }) => calls.every((call) =>
           !Reflect.set(Object.getOwnPropertyDescriptor(Object.getPrototypeOf(call), 'repliedAtMs').get, 'seen', 1)) } }";
-    assert_eq!(failure(&*play(source, "n1 asks")), "");
+    assert_eq!(failure(&play(source, "n1 asks")), "");
 }
 
 /// The checks of a built-in program share their data, also from step to step. Each check of a user's program has its own copy.

@@ -18,7 +18,7 @@ fn program(result: &str) -> String {
 }
 
 fn inspect(result: &str, lines: &str) -> String {
-    inspector_text(&mut *play(&program(result), lines), "n2")
+    inspector_text(&mut play(&program(result), lines), "n2")
 }
 
 #[test]
@@ -42,7 +42,7 @@ fn the_function_sees_the_current_step_after_a_seek() {
     for step in [2, 1, 2] {
         session.seek(step);
         assert_eq!(
-            inspector_text(&mut *session, "n2"),
+            inspector_text(&mut session, "n2"),
             format!("running\nStep\nbefore: {}\nafter: {step}", step - 1)
         );
     }

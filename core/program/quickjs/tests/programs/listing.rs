@@ -61,7 +61,7 @@ fn liveness_is_a_goal_outside_the_count_of_properties() {
     for (lines, expected) in [("step", GoalState::NotYet), ("run 1 s", GoalState::Reached)] {
         let session = play(source, lines);
         let findings = session.findings();
-        let states = Vec::from_iter(findings.properties.iter().map(|own| goal_state(&*session, own)));
+        let states = Vec::from_iter(findings.properties.iter().map(|own| goal_state(&session, own)));
         assert_eq!(states, [None, Some(expected)]);
         assert_eq!(counted_findings("js-0", &findings).properties.len(), 1);
     }
@@ -77,7 +77,7 @@ fn a_goal_is_named_after_its_properties_or_its_workload() {
     ] {
         let session = play(source, "");
         let findings = session.findings();
-        let names = findings.properties.iter().filter_map(|own| goal_name(&*session, own));
+        let names = findings.properties.iter().filter_map(|own| goal_name(&session, own));
         assert_eq!(Vec::from_iter(names), [expected]);
     }
 }
@@ -88,6 +88,6 @@ fn the_text_of_liveness_repeats_its_name_unless_a_workload_adds_a_promise() {
         let session = play_system(slug);
         let findings = session.findings();
         let liveness = findings.property("liveness").unwrap();
-        assert_eq!(repeats_goal_name(liveness.text, &goal_name(&*session, liveness).unwrap()), expected);
+        assert_eq!(repeats_goal_name(liveness.text, &goal_name(&session, liveness).unwrap()), expected);
     }
 }

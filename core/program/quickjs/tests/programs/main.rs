@@ -70,19 +70,19 @@ fn start(source: &str) -> Recipe {
 }
 
 /// Plays lines of the run language, which semicolons separate.
-fn play(source: &str, lines: &str) -> Box<dyn Session> {
+fn play(source: &str, lines: &str) -> Session {
     play_from(&start(source), lines)
 }
 
 /// Opens `recipe` and plays `lines`, which are run-language commands separated by `; `.
-fn play_from(recipe: &Recipe, lines: &str) -> Box<dyn Session> {
+fn play_from(recipe: &Recipe, lines: &str) -> Session {
     let mut session = all_systems::open(recipe).unwrap();
-    play_on(&mut *session, &lines.replace("; ", "\n")).unwrap_or_else(|error| panic!("{lines}: {error}"));
+    play_on(&mut session, &lines.replace("; ", "\n")).unwrap_or_else(|error| panic!("{lines}: {error}"));
     session
 }
 
 /// Returns the first failed property with its step and witness, or an empty text.
-fn failure(session: &dyn Session) -> String {
+fn failure(session: &Session) -> String {
     let mut properties = session.findings().properties.into_iter();
     properties
         .find_map(|own| own.failure.map(|at| format!("{} at {}: {}", own.id, at.step, at.text)))
@@ -101,12 +101,17 @@ fn test_from(start: Recipe, runs: u64) -> Report {
 }
 
 /// Returns the texts that the nodes have logged with `node.log`, up to the current step.
-fn logs(session: &mut dyn Session) -> Vec<String> {
+fn logs(session: &mut Session) -> Vec<String> {
     let whys = session.steps(1..session.present() + 1).into_iter().flat_map(|step| step.whys);
     whys.filter_map(|why| {
         Some(why.sentence.plain().split_once(" logs ")?.1.trim_matches(['“', '”']).to_owned())
     })
     .collect()
+}
+
+/// Returns the value of a measure in whole thousandths, for exact comparisons.
+fn thousandths(value: f64) -> u64 {
+    (value * 1e3).round() as u64
 }
 
 fn edited(source: &str, old: &str, new: &str) -> String {
@@ -123,7 +128,7 @@ fn with_handler(top: &str, body: &str) -> String {
 }
 
 /// Plays `text` to its end. `text` is a system's slug followed by run-language lines, all separated by `; `.
-fn play_system(text: &str) -> Box<dyn Session> {
+fn play_system(text: &str) -> Session {
     let text = format!("protocol {}", text.replace("; ", "\n"));
     let mut session = all_systems::parse(&text).unwrap().play().unwrap().session;
     session.seek(session.length());
@@ -132,13 +137,13 @@ fn play_system(text: &str) -> Box<dyn Session> {
 
 /// Plays `text` as [`play_system`] does, and returns the inspector of the node named `node`.
 fn inspected(text: &str, node: &str) -> String {
-    inspector_text(&mut *play_system(text), node)
+    inspector_text(&mut play_system(text), node)
 }
 
 /// Returns a node's role and panels, with a line for each title, fact and row. The panel with the last answer is left out.
-fn inspector_text(session: &mut dyn Session, name: &str) -> String {
+fn inspector_text(session: &mut Session, name: &str) -> String {
     let mut node = session.frame(&Lens::default()).nodes.into_iter().find(|node| node.name == name).unwrap();
-    session.timeline_mut().inspect(&mut node);
+    session.inspect(&mut node);
     let mut lines = vec![node.view.role.to_owned()];
     for panel in &node.view.panels {
         let place = if panel.kept() == Kept::Durable { " (on disk)" } else { "" };

@@ -17,7 +17,7 @@ fn a_program_declares_its_main_actions() {
         MainAction::request("Store", &["write"]).at("head"),
         MainAction::new("Crash n2", MainEffect::Crash).at("n2"),
     ];
-    assert_eq!(load(&source(actions)).unwrap().entry.main_actions, wanted);
+    assert_eq!(load(&source(actions)).unwrap().entry.meta.main_actions, wanted);
 }
 
 #[test]
@@ -50,6 +50,6 @@ fn a_program_sets_the_parameters_of_its_live_cluster() {
     let with = |values: &str| {
         load(&format!("export default {{ params: {{ chain: false }}, liveParams: {values} }}"))
     };
-    assert_eq!(with("{ chain: true }").unwrap().entry.live_params, [("chain", 1)]);
+    assert_eq!(with("{ chain: true }").unwrap().entry.meta.live_params, [("chain", 1)]);
     assert!(with("{ ring: true }").err().unwrap().text.starts_with("“liveParams"));
 }

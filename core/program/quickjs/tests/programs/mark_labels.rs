@@ -8,9 +8,8 @@ use playground_engine::internal::MarkLabel;
 fn a_step_has_its_most_notable_label_and_stays_a_turning_point() {
     let body = "node.why('votes', '§1', { event: 'vote' }); node.why('commits', '§1', { decided: 'commit' })";
     let session = play(&with_handler("", body), "run 10 ms");
-    let marks = Vec::from_iter(
-        session.marks().iter().map(|mark| (mark.kind, session.timeline().mark_labels().of(mark))),
-    );
+    let marks =
+        Vec::from_iter(session.marks().iter().map(|mark| (mark.kind, session.mark_labels().of(mark))));
     assert_eq!(marks, [(MarkKind::Turn, Some(MarkLabel { shape: MarkKind::Decided, name: "commit" }))]);
 
     let plain = play(&with_handler("", "node.why('commits', '§1', 'key')"), "run 10 ms");
@@ -28,6 +27,6 @@ fn a_wrong_mark_is_refused() {
         "{ lost: 'x', event: 'y' }",
     ] {
         let session = play(&with_handler("", &format!("node.why('acts', '§1', {mark})")), "run 10 ms");
-        assert!(failure(&*session).contains("wanted a mark"), "{mark}");
+        assert!(failure(&session).contains("wanted a mark"), "{mark}");
     }
 }

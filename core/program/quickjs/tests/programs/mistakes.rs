@@ -6,7 +6,7 @@ use expect_test::expect;
 fn first_error((top, body): (&str, &str)) -> String {
     let mut session = play(&with_handler(top, body), "");
     session.run_until(playground_core::time::Time::NEVER, 20_000);
-    failure(&*session).replace("no-errors at ", "")
+    failure(&session).replace("no-errors at ", "")
 }
 
 #[test]
@@ -367,7 +367,7 @@ fn a_property_with_an_error_does_not_hold_and_affects_no_other() {
         let (program, session) = (load(&source).unwrap(), play(&source, ""));
         let failed = session.findings().properties.into_iter().filter(|own| own.failure.is_some());
         assert_eq!(Vec::from_iter(failed.map(|own| own.id)), ["no-errors", "faulty", "bad"]);
-        assert_eq!(["unknown", "reached"].map(|name| program.holds(name, &*session)), [false, true]);
+        assert_eq!(["unknown", "reached"].map(|name| program.holds(name, &session)), [false, true]);
     }
 }
 

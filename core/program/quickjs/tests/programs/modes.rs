@@ -53,7 +53,7 @@ fn a_run_takes_the_first_numbers_and_sorts_them() {
     assert_eq!(names(vec![]), ["n8", "n32"]);
     assert_eq!(names(vec![("n".into(), 3)]), ["n8", "n21", "n32"]);
     assert!(load(source).unwrap().entry.scenario("no-faults").is_ok());
-    assert_eq!(failure(&*play(source, "n32 go")), "");
+    assert_eq!(failure(&play(source, "n32 go")), "");
 }
 
 #[test]

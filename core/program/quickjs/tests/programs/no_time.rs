@@ -32,17 +32,16 @@ fn starts(entry: &Entry) -> Vec<Recipe> {
 }
 
 /// Picks a random command: usually delivering the oldest message (so links stay FIFO), and otherwise a client operation or firing a timer.
-fn draw(session: &dyn Session, random: &mut Stream, fires_timers: bool) -> Option<Command> {
-    let timeline = session.timeline();
+fn draw(session: &Session, random: &mut Stream, fires_timers: bool) -> Option<Command> {
     let mut below = |count: usize| random.below(count.max(1) as u32) as usize;
-    if let Some((message, _)) = timeline.messages_in_flight().first().filter(|_| below(8) > 0) {
+    if let Some((message, _)) = session.messages_in_flight().first().filter(|_| below(8) > 0) {
         return Some(Command::Deliver(*message));
     }
-    let node = NodeId::at(below(timeline.members().len()));
+    let node = NodeId::at(below(session.members().len()));
     if fires_timers && below(2) == 0 {
         return Some(Command::Fire { node, timer: u8::from(below(4) == 0) });
     }
-    let operations = timeline.search_operations(false);
+    let operations = session.search_operations(false);
     let operation = *operations.get(below(operations.len()))?;
     let args = session.meta().operations[usize::from(operation)].args.iter().map(|arg| arg.default).collect();
     Some(Command::Operate { node, operation, args })
@@ -55,7 +54,7 @@ fn broken_without_time(entry: &Entry, start: &Recipe) -> Option<String> {
         let mut random = Stream::new(seed, 0);
         for _ in 0..COMMANDS {
             // An early timer violates some assumptions, and would excuse a failure. So the first run fires no timer.
-            if let Some(command) = draw(&*session, &mut random, seed > 0) {
+            if let Some(command) = draw(&session, &mut random, seed > 0) {
                 // A refused command changes nothing.
                 _ = session.command(command);
             }
@@ -103,5 +102,5 @@ fn these_runs_break_a_property_that_orders_calls_by_time_but_not_one_that_uses_s
 #[test]
 fn a_spanner_write_does_not_come_after_itself() {
     let run = "spanner; with noCommitWait on; c1 writes x; deliver c1 -> s1 COMM; fire s1 paxos; deliver s1 -> c1 CO2";
-    assert_eq!(failure(&*play_system(run)), "");
+    assert_eq!(failure(&play_system(run)), "");
 }

@@ -40,7 +40,7 @@ fn the_last_answer_is_worded_by_the_program_or_from_the_reply() {
         ("n1 adds 0 to x", "x is locked"),
         ("n1 looks up 54; n1 echoes", "ok"),
     ] {
-        assert_eq!(play(STORE, lines).timeline().last_answer(NodeId(0)).unwrap().1, answer);
+        assert_eq!(play(STORE, lines).last_answer(NodeId(0)).unwrap().1, answer);
     }
     let told = tell(&format!("protocol {}\nn1 lookup 54\nshow n1", start(STORE).protocol)).unwrap();
     assert_eq!(told.lines().last(), Some("> Requests: last answer look up key 54: n1 owns key 54"));
@@ -49,12 +49,12 @@ fn the_last_answer_is_worded_by_the_program_or_from_the_reply() {
 #[test]
 fn an_earlier_request_keeps_its_answer() {
     let session = play(STORE, "n1 looks up 54; n1 echoes");
-    assert_eq!(session.timeline().worded_answer(session.operations()[0].id).unwrap(), "n1 owns key 54");
+    assert_eq!(session.worded_answer(session.operations()[0].id).unwrap(), "n1 owns key 54");
 }
 
 #[test]
 fn searches_leave_out_an_operation_that_is_not_random() {
-    assert_eq!(play(STORE, "n1 echoes").timeline().search_operations(false), [0, 2]);
+    assert_eq!(play(STORE, "n1 echoes").search_operations(false), [0, 2]);
 }
 
 #[test]

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 /// Runs the program `source` for up to ten steps, and returns the first step at which `condition` holds.
 fn first_step(source: &str, condition: &str) -> Result<Option<u64>, ConditionError> {
     let mut session = play(source, "");
-    Ok(Predicate::read(&*session, condition, &Aliases::default())?.first_step(&mut *session, 0, 10))
+    Ok(Predicate::read(&session, condition, &Aliases::default())?.first_step(&mut session, 0, 10))
 }
 
 /// Returns the words that may be keywords of the condition language, gathered mainly from its synonyms and its parser's string literals.
@@ -161,8 +161,7 @@ fn a_stored_goal_without_an_exact_reading_is_no_error() {
         ("peers of n1 > 1", false),
         ("the leader changes", false),
     ] {
-        let (predicate, doubts) =
-            Predicate::parse_stored(&*session, goal, &Aliases::default(), true).unwrap();
+        let (predicate, doubts) = Predicate::parse_stored(&session, goal, &Aliases::default(), true).unwrap();
         assert_eq!((predicate.is_some(), doubts.refusal.is_none()), (is_used, is_used), "{goal}");
     }
 }

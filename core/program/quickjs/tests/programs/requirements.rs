@@ -6,7 +6,7 @@ use playground_program::spec;
 
 /// Returns the failure of each run, on a line of its own.
 fn failures(source: &str, runs: &[&str]) -> String {
-    String::from_iter(runs.iter().map(|lines| format!("{lines} => [{}]\n", failure(&*play(source, lines)))))
+    String::from_iter(runs.iter().map(|lines| format!("{lines} => [{}]\n", failure(&play(source, lines)))))
 }
 
 fn under(source: &str, keys: &str) -> String {
@@ -95,7 +95,7 @@ fn a_mistake_in_a_spec_has_no_line_of_the_program() {
         unexpected token in expression: '}', at “export default { nodes: ( }” in the spec
         a program has no key “settle” (did you mean “settleMs”?)
         a program has no key “eventualy” (did you mean “eventually”?)
-        no-errors at 0: a property fails: there is no field “messages” under “state”, at “export default { always: { a: ([{ state }]) => !state.messages } }” in the spec"#]].assert_eq(&(errors.concat() + &failure(&*play(&hidden, ""))));
+        no-errors at 0: a property fails: there is no field “messages” under “state”, at “export default { always: { a: ([{ state }]) => !state.messages } }” in the spec"#]].assert_eq(&(errors.concat() + &failure(&play(&hidden, ""))));
 }
 
 #[test]

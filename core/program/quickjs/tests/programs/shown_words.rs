@@ -8,7 +8,7 @@ use playground_core::view::Lens;
 use playground_course::side_by_side::Aligner;
 use playground_course::stops;
 
-fn last_title(session: &dyn Session) -> String {
+fn last_title(session: &Session) -> String {
     session.frame(&Lens::BARE).last.unwrap().title.plain()
 }
 
@@ -33,7 +33,7 @@ fn a_message_or_timer_is_shown_in_words_and_can_be_typed_in_either_form() {
         ),
     ] {
         for name in names {
-            assert_eq!(last_title(&*play_system(&text.replace("NAME", name))), title, "{name}");
+            assert_eq!(last_title(&play_system(&text.replace("NAME", name))), title, "{name}");
         }
     }
 }
@@ -41,7 +41,7 @@ fn a_message_or_timer_is_shown_in_words_and_can_be_typed_in_either_form() {
 #[test]
 fn a_program_of_the_user_keeps_its_identifiers() {
     let source = "export default { nodes: 1, start: (node) => node.setTimer('commitWait', 5), timers: { commitWait() {} } }";
-    assert_eq!(last_title(&*play(source, "step")), "The timer “commitWait” of n1 fires");
+    assert_eq!(last_title(&play(source, "step")), "The timer “commitWait” of n1 fires");
 }
 
 #[test]
@@ -85,7 +85,7 @@ fn a_stop_names_another_node_only_if_its_sentence_had_the_same_values() {
     let mut checked = 0;
     for slug in ["pbft", "clocks", "snapshot", "broadcast", "byzantine-generals"] {
         let entry = find(slug).unwrap();
-        let session = &mut *entry.scenario(entry.scenarios[0].id).unwrap().session;
+        let session = &mut entry.scenario(entry.scenarios[0].id).unwrap().session;
         let end = session.length();
         while session.present() < end && stops::next(session, Some(end)) {
             let steps = session.steps(1..session.present() + 1);

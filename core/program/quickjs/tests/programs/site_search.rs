@@ -17,7 +17,7 @@ fn describe(entry: &Entry) -> Value {
     let scenarios =
         entry.scenarios.iter().map(|own| json!({ "caption": own.caption, "id": own.id, "title": own.title }));
     json!({
-        "keywords": entry.keywords().join(", "),
+        "keywords": entry.meta.keywords.join(", "),
         "questions": Vec::from_iter(questions),
         "scenarios": Vec::from_iter(scenarios),
         "slug": meta.slug,

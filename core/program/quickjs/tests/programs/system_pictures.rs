@@ -12,7 +12,7 @@ fn screen(text: &str) -> String {
     let mut session = play_system(text);
     let figure = session.figures().remove(0);
     let body = Vec::from_iter(figure.body.describe().iter().map(|line| line.trim_end().to_owned()));
-    [describe(&mut *session), figure.title, body.join("\n"), figure.conclusion].join("\n")
+    [describe(&mut session), figure.title, body.join("\n"), figure.conclusion].join("\n")
 }
 
 #[test]

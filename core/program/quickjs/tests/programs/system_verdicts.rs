@@ -188,7 +188,7 @@ fn a_declared_name_stands_for_its_condition() {
             crate::catalogue().find("nakamoto").unwrap().scenario("double-spend").unwrap().session;
         let end = session.length();
         session.seek(0);
-        Predicate::parse(&*session, condition).unwrap().first_step(&mut *session, 0, end).unwrap()
+        Predicate::parse(&session, condition).unwrap().first_step(&mut session, 0, end).unwrap()
     };
     assert_eq!(["the shop ships", "the shop has shipped"].map(step), [step("shipped of s1 is true"); 2]);
 }

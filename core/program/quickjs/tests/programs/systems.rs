@@ -29,7 +29,7 @@ fn recipe(slug: &str, params: &[(&str, u64)]) -> Recipe {
 }
 
 /// Returns the standing of each property that has failed.
-fn failures(session: &dyn Session) -> Vec<(&'static str, Standing)> {
+fn failures(session: &Session) -> Vec<(&'static str, Standing)> {
     let all = session.findings().properties;
     all.iter().filter(|own| own.failure.is_some()).map(|own| (own.id, own.standing())).collect()
 }
@@ -47,7 +47,7 @@ fn scenarios_end_with_their_recorded_figures_and_verdicts() {
             let figure = session.figures().remove(0);
             lines.extend([format!("# {}: {}", entry.meta.title, scenario.title), figure.title]);
             lines.extend(figure.body.describe());
-            lines.push(format!("=> {} {:?}\n", figure.conclusion, failures(&*session)));
+            lines.push(format!("=> {} {:?}\n", figure.conclusion, failures(&session)));
         }
     }
     expect_file!["systems.txt"].assert_eq(&lines.join("\n"));
@@ -60,7 +60,7 @@ fn each_twin_breaks_its_property_in_a_scenario_and_in_random_runs() {
         for twin in entry.meta.twins {
             let mut session = entry.scenario(entry.shows(twin).unwrap().id).unwrap().session;
             session.seek(session.length());
-            assert!(failures(&*session).contains(&(twin.breaks, Standing::Broken)), "{}", twin.id);
+            assert!(failures(&session).contains(&(twin.breaks, Standing::Broken)), "{}", twin.id);
             // Seed 1 finds this twin late. `quorum check SYSTEM --set TWIN=1 --seed N --json` prints how many runs a seed needs.
             let seed = if twin.id == "readAnywhere" { 501 } else { 1 };
             let start = Recipe { seed, ..recipe(entry.meta.slug, twin.params) };
@@ -75,9 +75,9 @@ fn the_properties_that_no_scenario_breaks_fail_in_a_wrong_program() {
         (CHAIN, "node.state.sent.push(update);", "", "s1 writes 0 1", "in-process-requests"),
         (SWIM, "endPeriod(node);", "", "crash n4; run 13 s", "time-bounded-completeness"),
     ] {
-        assert_eq!(failures(&*play_from(&recipe(slug, &[]), lines)), []);
+        assert_eq!(failures(&play_from(&recipe(slug, &[]), lines)), []);
         let wrong = start(&edited(&source(slug), old, new));
-        assert_eq!(failures(&*play_from(&wrong, lines)), [(property, Standing::Broken)]);
+        assert_eq!(failures(&play_from(&wrong, lines)), [(property, Standing::Broken)]);
     }
 }
 
@@ -121,7 +121,7 @@ fn a_failure_outside_the_papers_model_is_not_guaranteed() {
         (RING, "settle; crash s1; restart s1; run 5 s", "liveness"),
         (CHAIN, "s1 writes 0 1; drop s1 -> s2 update; s1 writes 0 2; settle", "update-propagation"),
     ] {
-        let failed = failures(&*play_from(&recipe(slug, &[]), lines));
+        let failed = failures(&play_from(&recipe(slug, &[]), lines));
         assert!(failed.contains(&(property, Standing::NotGuaranteed)), "{lines}: {failed:?}");
         assert!(failed.iter().all(|(_, standing)| *standing != Standing::Broken), "{lines}");
     }

@@ -116,7 +116,7 @@ fn a_wrong_figure_says_what_is_wrong() {
 #[test]
 fn a_wrong_measure_says_what_is_wrong() {
     let source = program("measures: { a: { value: () => -1 } }");
-    let measure = load(&source).unwrap().entry.measure(&*play(&source, "")).values.remove(0);
+    let measure = play(&source, "").measures().values.remove(0);
     assert_eq!(
         (measure.value, measure.text),
         (None, "“value” returns -1: wanted null, or a number from 0 to 10¹².")
@@ -132,7 +132,7 @@ fn a_reason_is_the_steps_first_sentence() {
         format!("{} {} {:?}", why.sentence.plain(), why.section, why.weight),
         "n1 votes {me} §5 TurningPoint"
     );
-    expect![[r#"no-errors at 1: n1, line 4: timers.tick fails: there is no weight "big": wanted one of ordinary, key, routine"#]].assert_eq(&failure(&*play(&with_handler("", "node.why('votes', '§5', 'big')"), "step")));
+    expect![[r#"no-errors at 1: n1, line 4: timers.tick fails: there is no weight "big": wanted one of ordinary, key, routine"#]].assert_eq(&failure(&play(&with_handler("", "node.why('votes', '§5', 'big')"), "step")));
 }
 
 #[test]
@@ -167,7 +167,7 @@ fn fifo_links_keep_order_whatever_their_latency() {
         [("true", true), ("false", false), ("({ n }) => n === 3", true), ("({ n }) => n === 4", false)]
     {
         let session = play(&sender(&format!("fifo: {fifo}")), "links take 1 to 90 ms; run 1 s");
-        assert_eq!(failure(&*session).is_empty(), holds, "{fifo}");
+        assert_eq!(failure(&session).is_empty(), holds, "{fifo}");
     }
 }
 
@@ -216,7 +216,7 @@ fn a_check_refuses_wrong_arguments() {
         ("node.check('a')", "whether “a” holds, not a value of type undefined"),
         ("node.check('a', true, 'off')", "whether “a” is skipped, not a value of type string"),
     ] {
-        let error = failure(&*play(&with_handler("", body), "step"));
+        let error = failure(&play(&with_handler("", body), "step"));
         assert!(error.contains(expected), "{error}");
     }
 }

@@ -1,27 +1,26 @@
 //! The measures of the built-in programs, beside their formulas. Whole numbers are in thousandths.
 
-use crate::play_system;
-use playground_core::measure::Reading;
+use crate::{play_system, thousandths};
 use playground_core::view::MeasureView;
 
 /// Plays `text` with `seed`, and returns the result of the measure `id`. `text` has the form `SLUG; SETTINGS: LINE; LINE; …`.
-fn reading(text: &str, id: &str, seed: u64) -> Reading {
+fn measure(text: &str, id: &str, seed: u64) -> MeasureView {
     let (header, lines) = text.split_once(": ").unwrap();
     play_system(&format!("{header}; seed {seed}; {lines}"))
-        .readings()
+        .measures()
+        .values
         .into_iter()
-        .find(|own| own.view.id == id)
+        .find(|own| own.id == id)
         .unwrap()
-}
-
-fn measure(text: &str, id: &str, seed: u64) -> MeasureView {
-    reading(text, id, seed).view
 }
 
 /// Returns the mean of the measure `id` over the seeds `0..seeds`, and its theoretical value if it has one. Both are in thousandths.
 fn measured(text: &str, id: &str, seeds: u64) -> (u64, Option<u64>) {
     let views = Vec::from_iter((0..seeds).map(|seed| measure(text, id, seed)));
-    (views.iter().map(|own| own.value.unwrap().0).sum::<u64>() / seeds, views[0].theory.map(|own| own.0))
+    (
+        views.iter().map(|own| thousandths(own.value.unwrap())).sum::<u64>() / seeds,
+        views[0].theory.map(thousandths),
+    )
 }
 
 #[test]
@@ -79,8 +78,8 @@ fn probabilities_and_means_are_within_three_standard_errors_of_their_formulas() 
         ("cache-leases; with readRate 8: run 20 s", "misses", 6),
     ] {
         let views = Vec::from_iter((0..seeds).map(|seed| measure(text, id, seed)));
-        let values = Vec::from_iter(views.iter().map(|own| own.value.unwrap().0 as f64));
-        let (count, theory) = (seeds as f64, views[0].theory.unwrap().0 as f64);
+        let values = Vec::from_iter(views.iter().map(|own| own.value.unwrap()));
+        let (count, theory) = (seeds as f64, views[0].theory.unwrap());
         let mean = values.iter().sum::<f64>() / count;
         let variance = values.iter().map(|value| (value - mean).powi(2)).sum::<f64>() / (count - 1.0);
         assert!((mean - theory).abs() < 3.0 * (variance / count).sqrt(), "{text}: {mean} and {theory}");
@@ -105,7 +104,10 @@ fn approximate_formulas_are_near_their_measures() {
 fn the_risk_of_a_reversal_is_above_the_papers_estimate() {
     for (q, z, risks) in [(10, 2, [56, 51]), (10, 5, [2, 1]), (30, 5, [198, 177]), (30, 10, [65, 42])] {
         let text = format!("nakamoto; with q {q}, z {z}: ");
-        assert_eq!(["reversed", "reversed-paper"].map(|id| measure(&text, id, 1).theory.unwrap().0), risks);
+        assert_eq!(
+            ["reversed", "reversed-paper"].map(|id| thousandths(measure(&text, id, 1).theory.unwrap())),
+            risks
+        );
     }
 }
 
@@ -124,21 +126,21 @@ fn a_small_risk_keeps_its_significant_digits() {
         [(10, 6, [5.914e-4, 2.428e-4]), (10, 10, [7.860e-6, 1.241e-6]), (2, 10, [1.604e-12, 1.318e-13])]
     {
         let text = format!("nakamoto; with q {q}, z {z}, height 200: ");
-        assert_eq!(["reversed", "reversed-paper"].map(|id| reading(&text, id, 1).theory), risks.map(Some));
+        assert_eq!(["reversed", "reversed-paper"].map(|id| measure(&text, id, 1).theory), risks.map(Some));
     }
 }
 
 #[test]
 fn a_small_residue_of_a_system_in_rust_keeps_its_significant_digits() {
     assert_eq!(
-        reading("gossip; with n 200, mode rumour mongering, rebuffs 10: ", "residue", 1).theory,
+        measure("gossip; with n 200, mode rumour mongering, rebuffs 10: ", "residue", 1).theory,
         Some(1.670e-5)
     );
 }
 
 #[test]
 fn a_formula_that_does_not_apply_names_the_faults_of_the_run() {
-    let reason = |text| reading(text, "catch-up", 1).why_no_theory();
+    let reason = |text| measure(text, "catch-up", 1).why_no_theory();
     assert_eq!(reason("nakamoto: run 1 ms"), None);
     assert_eq!(
         reason("nakamoto: pause m1").unwrap(),

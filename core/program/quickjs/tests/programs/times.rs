@@ -14,14 +14,14 @@ const SLOW: &str = "export default { nodes: 1, timed: true, requests: { ask: {} 
 #[test]
 fn a_timed_property_sees_true_times_whatever_the_clocks_say() {
     let session = play(SLOW, "run 1.5 ms; clock of n1 jumps 5 s; n1 ask; run 1 s");
-    assert!(failure(&*session).ends_with(": 1.5 31.5 31.5"), "{}", failure(&*session));
+    assert!(failure(&session).ends_with(": 1.5 31.5 31.5"), "{}", failure(&session));
 }
 
 #[test]
 fn reading_a_time_without_the_key_is_an_error() {
     let untimed = edited(SLOW, "timed: true,", "");
     let errors = [&untimed, &edited(&untimed, ", nowMs }", " }")]
-        .map(|source| failure(&*play(source, "n1 ask; run 1 s")));
+        .map(|source| failure(&play(source, "n1 ask; run 1 s")));
     expect![[r#"
         no-errors at 0: line 4: a property fails: this property gets no nowMs: there are params, calls with “requests” or “calls”, nowMs with “timed”, and memory except in “eventually”
         no-errors at 2: line 4: a property fails: calls have times only with “timed: true”"#]].assert_eq(&errors.join("\n"));

@@ -6,7 +6,7 @@ use playground_core::session::Session;
 use playground_core::view::{Lens, NodeCard, Rank, Tone, TopologyPlace};
 
 /// Describes the cluster diagram at the current step as text: one line for the layout, one for each node, and one for the message labels.
-pub(crate) fn describe(session: &mut (dyn Session + 'static)) -> String {
+pub(crate) fn describe(session: &mut Session) -> String {
     let frame = session.frame(&Lens::BARE);
     let (_, all) = session.illustrate(&frame);
     let links = Vec::from_iter(all.links.iter().map(|(from, to)| (from.0, to.0)));
@@ -53,7 +53,7 @@ fn a_program_that_says_nothing_gets_words_and_named_values() {
         p1 | ready | seen = [1]
         p2 | ready
         [request vote; vote not granted; vote p1; read ok 25; read ok key 1; read ok]"#]]
-    .assert_eq(&describe(&mut *play(source, "crash p2")));
+    .assert_eq(&describe(&mut play(source, "crash p2")));
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn a_program_sets_cards_labels_links_and_the_subject() {
                 { role: 'spy', value: 'more letters than a card has room for', byzantine: true },
             ] })",
     );
-    let steps = ["", "step", "step; crash n1"].map(|lines| describe(&mut *play(&source, lines)));
+    let steps = ["", "step", "step; crash n1"].map(|lines| describe(&mut play(&source, lines)));
     expect![[r#"
         Line [(0, 1)] about “round 2”
         n1 | node | x = 0 | term 1 (old) | acks 1 of 2 | leads
@@ -118,7 +118,7 @@ fn a_wrong_result_is_reported_in_the_figure_and_leaves_the_defaults() {
     ]
     .map(|show| {
         let mut session = play(&showing(show), "");
-        assert_eq!(describe(&mut *session), describe(&mut *play(&showing(""), "")), "{show}");
+        assert_eq!(describe(&mut session), describe(&mut play(&showing(""), "")), "{show}");
         session.figures().remove(0).conclusion
     });
     expect![[r#"
@@ -150,7 +150,7 @@ fn under_a_spec_the_topology_sees_all_fields_and_other_keys_of_its_name_are_igno
         n1 | node | own 0
         n2 | node | x = 0
         [ping 7]"#]]
-    .assert_eq(&describe(&mut *play(&format!("{own}\n//# spec\nexport default {{ nodes: 2 }}"), "")));
+    .assert_eq(&describe(&mut play(&format!("{own}\n//# spec\nexport default {{ nodes: 2 }}"), "")));
 }
 
 #[test]

@@ -50,7 +50,7 @@ fn write_skew_is_allowed_by_snapshot_isolation_but_is_not_serializable() {
         step 7: n1 receives commit from n3 with {request: {msg_id: 2, src: client, type: txn, txn: [[r, 1, null], [append, 0, 22]]}, snapshot: {}} (sent at step 5). Sets data = {0: [22]}
         step 8: n1 receives commit from n2 with {request: {msg_id: 1, src: client, type: txn, txn: [[r, 0, null], [append, 1, 12]]}, snapshot: {}} (sent at step 6). Sets data = {0: [22], 1: [12]}"#]].assert_eq(&format!(
         "{}\n{}\n{}",
-        failure(&*session),
+        failure(&session),
         evidence.title,
         evidence.lines().join("\n")
     ));
@@ -60,7 +60,7 @@ fn write_skew_is_allowed_by_snapshot_isolation_but_is_not_serializable() {
 fn a_wrong_level_or_reply_is_named() {
     let errors = [("strict-serializable", "strong"), ("txn-list-append", "echo")];
     let errors = errors.map(|(old, new)| load(&edited(STORE, old, new)).err().unwrap().to_string());
-    let reply = failure(&*play(&edited(STORE, "view[key] ?? null", "7"), "n1 txn r0 w1; run 1 s"));
+    let reply = failure(&play(&edited(STORE, "view[key] ?? null", "7"), "n1 txn r0 w1; run 1 s"));
     expect![[r#"
         line 1: “isolation” needs one of read-uncommitted, read-committed, monotonic-atomic-view, repeatable-read, snapshot-isolation, serializable, strong-session-read-uncommitted, strong-session-read-committed, strong-session-snapshot-isolation, strong-session-serializable, strong-read-uncommitted, strong-read-co…
         line 1: “isolation” needs a workload of transactions
@@ -72,7 +72,7 @@ fn judged(isolation: &str, transactions: &str) -> String {
     let source = format!(
         "export default {{ always: {{ isolated: () => ({{ isolation: '{isolation}', transactions: [{transactions}] }}) }} }}"
     );
-    crate::failure(&*crate::play(&source, ""))
+    crate::failure(&crate::play(&source, ""))
 }
 
 #[test]

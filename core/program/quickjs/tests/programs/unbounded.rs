@@ -7,7 +7,7 @@ use playground_service::sweep::theory::{predict, with_settings};
 fn theory(slug: &str, settings: &str, measure: &str) -> Result<Option<f64>, String> {
     let entry = catalogue().find(slug).unwrap();
     let readings = predict(entry, &with_settings(entry, &Recipe::new(slug), settings)?, &[])?;
-    Ok(readings.iter().find(|own| own.view.id == measure).unwrap().theory)
+    Ok(readings.iter().find(|own| own.id == measure).unwrap().theory)
 }
 
 #[test]

@@ -73,7 +73,7 @@ fn a_malformed_witness_is_an_error_that_names_its_place() {
         ("{ text: 'a', node: 'n1' }", "has no key “node”"),
         ("{ text: 'a', data: 'a'.repeat(5000) }", "result.data"),
     ] {
-        let error = failure(&*play(&failing_with(result), "step; step"));
+        let error = failure(&play(&failing_with(result), "step; step"));
         assert!(error.contains(place), "{error}");
     }
 }

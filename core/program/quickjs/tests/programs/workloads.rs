@@ -80,7 +80,7 @@ fn wrong_programs_fail_at_the_last_step_of_their_run() {
     let sentences = sources.map(|source| {
         let Report { sentence, failure: found, .. } = test(&source);
         let found = found.unwrap_or_else(|| panic!("{sentence}\n{source}"));
-        let replayed = failure(&*all_systems::open(&found.recipe).unwrap());
+        let replayed = failure(&all_systems::open(&found.recipe).unwrap());
         assert_eq!(replayed, format!("{} at {}: {}", found.property, found.recipe.length, found.witness));
         sentence
     });
@@ -142,16 +142,16 @@ fn a_stale_read_fails_only_once_the_run_has_settled() {
         (&ticking, "heal; run 4 s; n1 broadcasts 2", false),
     ] {
         let session = play(source, &format!("cut n1 | n2, n3; n1 broadcasts 1; run 1 s; {lines}; n2 reads"));
-        assert_eq!(failure(&*session).starts_with("liveness"), fails, "{lines}");
+        assert_eq!(failure(&session).starts_with("liveness"), fails, "{lines}");
     }
-    assert_eq!(failure(&*play(FLOOD, "links take 9 s; n1 broadcasts 1; run 4 s; n2 reads")), "");
+    assert_eq!(failure(&play(FLOOD, "links take 9 s; n1 broadcasts 1; run 4 s; n2 reads")), "");
 }
 
 #[test]
 fn a_test_ends_by_reading_every_key_at_every_node() {
     let mut session = play(PROXY, "");
     let settings = Settings { settle_us: 3_000_000, ..Settings::default() };
-    Planner::new(settings.clone(), 1, 1).plan(0).play(&mut *session, &settings);
+    Planner::new(settings.clone(), 1, 1).plan(0).play(&mut session, &settings);
     let calls = Vec::from_iter(session.operations().iter().map(|own| own.call.clone()));
     expect!["read 0, read 0, read 0, read 1, read 1, read 1, write 0 1, write 0 1, write 0 1"]
         .assert_eq(&calls[calls.len() - 9..].join(", "));
@@ -189,8 +189,8 @@ fn a_history_that_is_too_large_to_check_violates_an_assumption() {
 fn a_search_does_not_list_the_size_of_the_history_as_an_assumption() {
     let session = play(PROXY, "");
     for condition in ["n1 is answered", "valid-replies is broken"] {
-        let predicate = playground_engine::script::Predicate::parse(&*session, condition).unwrap();
-        let kept = predicate.within_assumptions(&*session).kept_assumptions(&*session);
+        let predicate = playground_engine::script::Predicate::parse(&session, condition).unwrap();
+        let kept = predicate.within_assumptions(&session).kept_assumptions(&session);
         assert_eq!(kept, ["disks store every write"], "{condition}");
     }
 }
@@ -203,18 +203,18 @@ fn a_last_write_wins_store_converges() {
             &source,
             &format!("n1 writes 0 1; run 50 ms; {lines}{}run 50 ms", "n2 reads 0; ".repeat(10)),
         );
-        assert_eq!(!failure(&*session).is_empty(), is_stale, "{lines}");
+        assert_eq!(!failure(&session).is_empty(), is_stale, "{lines}");
     }
 }
 
 #[test]
 fn a_value_that_is_broadcast_twice_is_read_once() {
     let lines = "n1 broadcasts 7; n1 broadcasts 7; n1 reads";
-    assert_eq!(failure(&*crate::play(FLOOD, lines)), "");
+    assert_eq!(failure(&crate::play(FLOOD, lines)), "");
     let repeating = edited(FLOOD, "if (node.state.messages.includes(message)) return;", "");
-    assert_eq!(failure(&*crate::play(&repeating, lines)), "valid-replies at 3: n1 returns 7 more than once");
+    assert_eq!(failure(&crate::play(&repeating, lines)), "valid-replies at 3: n1 returns 7 more than once");
     let doubling = edited(FLOOD, "push(message)", "push(message, message)");
-    let found = failure(&*crate::play(&doubling, "n1 broadcasts 7; n1 reads"));
+    let found = failure(&crate::play(&doubling, "n1 broadcasts 7; n1 reads"));
     assert_eq!(found, "valid-replies at 2: n1 returns 7 more often than it was added");
 }
 
@@ -223,9 +223,9 @@ fn shuffled_ids_have_no_order_and_replies_still_find_their_requests() {
     let source = edited(IDS, "{ node.reply", "{ node.log(msg.msg_id); node.reply");
     let run = Recipe { params: vec![("shuffled-ids".into(), 1)], ..start(&source) };
     let mut session = all_systems::open(&run).unwrap();
-    play_on(&mut *session, &"n1 generates\n".repeat(1_000)).unwrap();
-    assert_eq!(failure(&*session), "");
+    play_on(&mut session, &"n1 generates\n".repeat(1_000)).unwrap();
+    assert_eq!(failure(&session), "");
     assert!(session.operations().iter().all(|own| own.returned.is_some()));
-    assert_eq!(logs(&mut *session)[..4], ["616", "235", "851", "470"]);
-    assert_eq!(logs(&mut *play(&source, "n1 generates; n1 generates")), ["1", "2"]);
+    assert_eq!(logs(&mut session)[..4], ["616", "235", "851", "470"]);
+    assert_eq!(logs(&mut play(&source, "n1 generates; n1 generates")), ["1", "2"]);
 }

@@ -13,18 +13,22 @@ pub(super) const ANOMALIES: &[Anomaly<Pbft>] = &[
         note: "PBFT never loses an acknowledged write while at most f replicas are Byzantine or lose data. A loss takes more such \
                replicas, a faulty variant, or a client whose disk lost data.",
         detect: lost_write,
+        ..Anomaly::DEFAULT
     },
     Anomaly {
         kind: AnomalyKind::StaleRead,
         note: "Reads are ordered like all requests, so they see every acknowledged write. A stale read takes more than f replicas \
                that are Byzantine or lose data, a faulty variant, or a client whose disk lost data.",
         detect: stale_read,
+        ..Anomaly::DEFAULT
     },
     Anomaly {
         kind: AnomalyKind::TwoLeaders,
         note: "PBFT allows this: starting a view takes a quorum, whose correct replicas no longer vote in the old view. \
                If any two quorums share a correct replica, the old primary cannot get a new request committed.",
         detect: second_primary,
+        is_of_state: true,
+        ..Anomaly::DEFAULT
     },
 ];
 

@@ -4,10 +4,6 @@ use super::ghost::Ghost;
 use super::state::{Node, ReplicaDisk};
 use super::{Pbft, rules};
 use playground_engine::protocol::{ActionSpec, Nodes, Reads, Situation, ValueSpec};
-use playground_engine::view::AnomalyKind;
-
-/// The other anomalies compare acknowledged writes, which the ghost does not keep in the model checker.
-pub(super) const STATE_ANOMALIES: &[AnomalyKind] = &[AnomalyKind::TwoLeaders];
 
 pub(super) const VALUES: &[ValueSpec] = &[
     // Replicas.

@@ -7,10 +7,12 @@ use super::signing::Keys;
 use playground_engine::linearizability::ModelKind;
 use playground_engine::measure::consensus::{Delays, has_closed_load};
 use playground_engine::measure::{
-    Evidence, Measure, Milli, Setting, Theory, Unit, consensus_time_p50, consensus_time_p95,
+    Evidence, Measure, Setting, Theory, Unit, consensus_time_p50, consensus_time_p95, ratio,
 };
 use playground_engine::params;
-use playground_engine::protocol::{AT, ArgSpec, Meta, Objects, OperationSpec, Source, kind_named};
+use playground_engine::protocol::{
+    AT, ArgSpec, MainAction, MainEffect, Meta, Objects, OperationSpec, Source, kind_named,
+};
 use playground_engine::toolkit::client;
 use playground_engine::toolkit::describe::{key, number, operation, question, value};
 use playground_engine::toolkit::load::Load;
@@ -94,6 +96,41 @@ pub(super) const META: Meta = Meta {
         (MarkKind::Lost, ["pre-prepare dropped", "pre-prepare dropped", "pre-prepares dropped"]),
     ],
     roles: &["primary", "backup", "view change", "client"],
+    tour: Some(&super::tour::TOUR),
+    simplifications: SIMPLIFICATIONS,
+    main_actions: &[
+        MainAction::request("Send a request", &["put"]),
+        MainAction::new("Make the primary lie", MainEffect::Lie("equivocates")).at("primary"),
+        MainAction::crash("Crash the primary").at("primary"),
+        MainAction::PARTITION.at("primary"),
+    ],
+    live_suggestion: "Make the primary lie, which also sends a request. The backups time out, and a view change replaces the primary.",
+    keywords: &[
+        "Practical Byzantine Fault Tolerance",
+        "Byzantine",
+        "BFT",
+        "Byzantine generals",
+        "Byzantine agreement",
+        "3f+1",
+        "3f + 1",
+        "consensus",
+        "state machine replication",
+        "total order broadcast",
+        "atomic broadcast",
+        "quorum",
+        "certificate",
+        "pre-prepare",
+        "view change",
+        "equivocation",
+        "digital signature",
+        "checkpoint",
+        "linearizability",
+        "Castro",
+        "Liskov",
+        "permissioned blockchain",
+        "Hyperledger Sawtooth",
+        "Zilliqa",
+    ],
     ..Meta::new("pbft", "PBFT")
 };
 
@@ -198,12 +235,12 @@ const MEASURES: &[Measure] = &[
         title: "Messages per request",
         unit: Unit::Count,
         text: "Requests, pre-prepares, prepares, commits and replies sent between nodes, divided by the requests answered.",
-        value: |run| Milli::ratio(run.sent_of(&NORMAL), run.answered()),
+        value: |run| ratio(run.sent_of(&NORMAL), run.answered()),
         theory: Some(Theory {
             formula: "2n² − n + 1 without faults",
             value: |setting| {
                 let n = setting.get("n");
-                normal_case(setting).map(|_| Milli::whole(2 * n * n - n + 1))
+                normal_case(setting).map(|_| (2 * n * n - n + 1) as f64)
             },
         }),
     },
@@ -243,8 +280,8 @@ fn normal_case(setting: &Setting<'_>) -> Option<Delays> {
     delays.within(3, setting, "view-change-timeout-ms").filter(|_| has_room && is_status_rare)
 }
 
-fn view_change_time(run: &Evidence<'_>) -> Option<Milli> {
+fn view_change_time(run: &Evidence<'_>) -> Option<f64> {
     let begun = run.marks.iter().rev().find(|mark| mark.kind == MarkKind::Elected)?;
     let moved = |mark: &&Mark| (mark.kind, mark.number) == (MarkKind::NewTerm, begun.number);
-    Some(Milli::whole(begun.at.since(run.marks.iter().find(moved)?.at)))
+    Some(begun.at.since(run.marks.iter().find(moved)?.at) as f64)
 }

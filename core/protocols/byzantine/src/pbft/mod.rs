@@ -84,19 +84,12 @@ pub use ghost::Ghost;
 use message::Msg;
 pub use meta::Pbft;
 use playground_engine::id::NodeId;
-use playground_engine::measure::Disturbances;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    ActionSpec, Anomaly, Assumption, Cast, Cell, Ctx, Goal, Lie, MainAction, MainEffect, Member, Meta, Nodes,
-    Observation, Operation, Past, Property, Protocol, Reads, Situation, Told, ValueSpec,
+    Cast, Cell, Checks, Ctx, Lie, Meta, Nodes, Operation, Property, Protocol, Reads, Told, Views, Words,
 };
 use playground_engine::scenario::Scenario;
-use playground_engine::tour::Notation;
-use playground_engine::tour::Tour;
-use playground_engine::view::figure::Figure;
-use playground_engine::view::{
-    Annotations, AnomalyKind, ExampleDetails, ExampleSource, Fact, Lens, NodeView, PhaseTrack, StepSubject,
-};
+use playground_engine::view::{Lens, NodeView};
 use signing::{Keys, Signed, Wire};
 use state::{Client, Disk, Node, Replica, ReplicaDisk, Seq, Timer, View};
 
@@ -211,8 +204,34 @@ impl Pbft {
 impl Protocol for Pbft {
     const META: Meta = meta::META;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
-    const GROUPS: [&'static [&'static str]; 2] = [&["normal-request", "checkpoint"], &[]];
-    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
+    const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
+    const CHECKS: Checks<Self> = Checks {
+        assumptions: properties::ASSUMPTIONS,
+        anomalies: anomalies::ANOMALIES,
+        refresh: |protocol, ghost, nodes| ghost.refresh(protocol, nodes),
+        ..properties::CHECKS
+    };
+    const VIEWS: Views<Self> = Views {
+        figures: |protocol, past| vec![protocol.phase_diagram(past)],
+        figure_steps: Self::steps_to_draw,
+        subject: Self::step_subject,
+        annotate: Self::annotate_round,
+        example: |_, step, source| properties::example(step, source),
+        phases: Self::phase_tracks,
+        message_label: |protocol, msg, _| Some(protocol.label_of(msg)),
+        message_summary: |protocol, msg, _| protocol.summary_of(msg),
+        message_fields: Self::fields_of,
+        theory_applies: |_, _, disturbances| disturbances.is_none(),
+        ..Views::DEFAULT
+    };
+    const WORDS: Words<Self> = Words {
+        situations: conditions::SITUATIONS,
+        values: conditions::VALUES,
+        actions: conditions::ACTIONS,
+        role_reads: Reads::OwnNode,
+        ..Words::DEFAULT
+    };
+
     type State = Node;
     type Msg = Msg;
     type Timer = Timer;
@@ -292,97 +311,8 @@ impl Protocol for Pbft {
         ghost.observe(self, nodes, actor);
     }
 
-    fn refresh(&self, ghost: &mut Ghost, nodes: &Nodes<Self>) {
-        ghost.refresh(self, nodes);
-    }
-
-    const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
-    const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
-    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
-    const STATE_ANOMALIES: &'static [AnomalyKind] = conditions::STATE_ANOMALIES;
-    const VALUES: &'static [ValueSpec] = conditions::VALUES;
-    const ROLE_READS: Reads = Reads::OwnNode;
-    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
-    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
-    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
-    const TOUR_NOTATION: &'static [(Notation, &'static str)] = tour::NOTATION;
-    const MAIN_ACTIONS: &'static [MainAction] = &[
-        MainAction::request("Send a request", &["put"]),
-        MainAction::new("Make the primary lie", MainEffect::Lie("equivocates")).at("primary"),
-        MainAction::crash("Crash the primary").at("primary"),
-        MainAction::PARTITION.at("primary"),
-    ];
-    const LIVE_SUGGESTION: &'static str = "Make the primary lie, which also sends a request. The backups time out, and a view change replaces the primary.";
-    const KEYWORDS: &'static [&'static str] = &[
-        "Practical Byzantine Fault Tolerance",
-        "Byzantine",
-        "BFT",
-        "Byzantine generals",
-        "Byzantine agreement",
-        "3f+1",
-        "3f + 1",
-        "consensus",
-        "state machine replication",
-        "total order broadcast",
-        "atomic broadcast",
-        "quorum",
-        "certificate",
-        "pre-prepare",
-        "view change",
-        "equivocation",
-        "digital signature",
-        "checkpoint",
-        "linearizability",
-        "Castro",
-        "Liskov",
-        "permissioned blockchain",
-        "Hyperledger Sawtooth",
-        "Zilliqa",
-    ];
-    const GOALS: &'static [Goal<Self>] = properties::GOALS;
-
-    fn theory_applies(&self, _: &str, disturbances: &Disturbances) -> bool {
-        disturbances.is_none()
-    }
-
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {
         self.node_view(nodes, id, lens)
-    }
-
-    fn phases(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
-        self.phase_tracks(nodes)
-    }
-
-    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
-        self.step_subject(past)
-    }
-
-    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        self.annotate_round(past, annotations);
-    }
-
-    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
-        Some(self.label_of(msg))
-    }
-
-    fn example(&self, step: &Observation<'_, Self>, source: ExampleSource) -> Option<ExampleDetails> {
-        properties::example(step, source)
-    }
-
-    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
-        vec![self.phase_diagram(past)]
-    }
-
-    fn figure_steps(&self) -> u64 {
-        self.steps_to_draw()
-    }
-
-    fn summary(&self, msg: &Msg, _: &[Member]) -> String {
-        self.summary_of(msg)
-    }
-
-    fn fields(&self, msg: &Msg) -> Vec<Fact> {
-        self.fields_of(msg)
     }
 
     fn timer_label(&self, timer: Timer) -> &'static str {

@@ -37,12 +37,14 @@ pub(super) const ASSUMPTIONS: &[Assumption<Pbft>] = &[
         text: "at most f replicas are Byzantine",
         properties: &["agreement", "one-certificate", "same-state", "true-replies", "linearizable-history"],
         violated: too_many_byzantine,
+        ..Assumption::DEFAULT
     },
     Assumption {
         id: "at-most-f-faulty",
         text: "at most f replicas are Byzantine or have lost data on their disks",
         properties: &["agreement", "one-certificate", "same-state", "linearizable-history"],
         violated: too_many_faulty,
+        ..Assumption::DEFAULT
     },
     durable_client_disks(&["linearizable-history"]),
 ];

@@ -3,6 +3,7 @@
 use playground_engine::scenarios;
 
 scenarios! { list ALL;
+    #[Start]
     "normal-request" = "The normal case", [],
         "c1 asks the primary, n1, to write x = 5. n1 assigns the request a sequence number in a pre-prepare. The \
          replicas then vote in two rounds, prepare and commit, execute the request and reply. c1 waits for f + 1 = 2 matching \
@@ -79,6 +80,7 @@ scenarios! { list ALL;
         run at most 50 ms
     ";
 
+    #[Start]
     "checkpoint" = "Checkpoints and garbage collection", [("checkpoint-interval", 4), ("window", 8)] seed 4,
         "Replicas take a checkpoint every four requests. With three matching checkpoint messages it is stable: a replica discards \
          its log up to that point and advances its watermarks."

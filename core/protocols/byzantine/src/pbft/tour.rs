@@ -11,6 +11,7 @@ pub(super) static TOUR: Tour = Tour {
     params: &[("clients", 2), ("view-change-timeout-ms", 120)],
     seed: 188,
     tempo: 25,
+    notation: NOTATION,
     ..Tour::of(STEPS)
 };
 

@@ -13,18 +13,22 @@ pub(super) const ANOMALIES: &[Anomaly<MultiPaxos>] = &[
         note: "Multi-Paxos never loses an acknowledged write as long as its rules are followed and disks keep their data. A loss \
          requires a faulty variant, or a server or client whose disk lost data.",
         detect: lost_write,
+        ..Anomaly::DEFAULT
     },
     Anomaly {
         kind: AnomalyKind::StaleRead,
         note: "Reads go through the log, so they see every acknowledged write. A stale read requires a faulty variant, or a server or \
          client whose disk lost data.",
         detect: stale_read,
+        ..Anomaly::DEFAULT
     },
     Anomaly {
         kind: AnomalyKind::TwoLeaders,
         note: "Multi-Paxos allows this: its safety does not depend on a single leader, only its progress does. A server that \
                remembers its promise to the higher ballot refuses the proposals of the lower one.",
         detect: second_leader,
+        is_of_state: true,
+        ..Anomaly::DEFAULT
     },
 ];
 

@@ -3,7 +3,7 @@
 use super::message::MESSAGES;
 use playground_engine::measure::consensus::{Delays, has_busy_clients};
 use playground_engine::measure::{
-    Asked, Measure, Milli, Setting, Theory, Unit, consensus_time_p50, consensus_time_p95,
+    Asked, Measure, Setting, Theory, Unit, consensus_time_p50, consensus_time_p95, ratio,
 };
 use playground_engine::protocol::kind_named;
 use playground_engine::time::MS;
@@ -19,9 +19,9 @@ const CATCH_UP: u8 = kind_named(MESSAGES, "CatchUp");
 const DECISION: u8 = kind_named(MESSAGES, "Decision");
 
 /// Returns the message count of one round trip to all other servers; `None` if the leader is unstable or heartbeats resend proposals.
-fn round_trip(setting: &Setting<'_>) -> Option<Milli> {
+fn round_trip(setting: &Setting<'_>) -> Option<f64> {
     Delays::with_stable_leader(setting)?.within(2, setting, "heartbeat-ms")?;
-    Some(Milli::whole(2 * (setting.get("n") - 1)))
+    Some((2 * (setting.get("n") - 1)) as f64)
 }
 
 /// Whether a second server times out before the first one's Prepare arrives in at most one election of ten.
@@ -43,7 +43,7 @@ pub(super) static MEASURES: [Measure; 6] = [
             let is_command =
                 |asked: &&Asked| asked.operation < TURN && matches!(asked.ended, Some((_, true)));
             let kinds = [ACCEPT, ACCEPTED, CATCH_UP, DECISION];
-            Milli::ratio(run.sent_of(&kinds), run.operations.iter().filter(is_command).count() as u64)
+            ratio(run.sent_of(&kinds), run.operations.iter().filter(is_command).count() as u64)
         },
         theory: Some(Theory {
             formula: "2(n − 1), as in Raft; Paxos takes n(4 + l), with l learners",
@@ -60,7 +60,7 @@ pub(super) static MEASURES: [Measure; 6] = [
             let kinds = [PREPARE, PROMISE, ACCEPT, ACCEPTED, REFUSED, CATCH_UP, DECISION];
             let mut slots = run.numbers(MarkKind::Decided);
             slots.dedup();
-            Milli::ratio(run.sent_of(&kinds), slots.len() as u64)
+            ratio(run.sent_of(&kinds), slots.len() as u64)
         },
         theory: Some(Theory {
             formula: "2(n − 1)",
@@ -73,7 +73,7 @@ pub(super) static MEASURES: [Measure; 6] = [
         unit: Unit::Count,
         text: "Prepare and Promise messages, divided by the number of leaders elected. One round covers all slots, and takes 2(n − \
          1) if only one server tries. Theory is shown if the range of timeouts is so wide that a second one rarely does.",
-        value: |run| Milli::ratio(run.sent_of(&[PREPARE, PROMISE]), run.marked(MarkKind::Elected)),
+        value: |run| ratio(run.sent_of(&[PREPARE, PROMISE]), run.marked(MarkKind::Elected)),
         theory: Some(Theory {
             formula: "2(n − 1)",
             value: |setting| round_trip(setting).filter(|_| has_one_candidate(setting)),
@@ -85,11 +85,8 @@ pub(super) static MEASURES: [Measure; 6] = [
         unit: Unit::Count,
         text: "Ballots begun, divided by the number of leaders elected. It exceeds one if proposers pre-empt each other. Theory is \
          shown if the range of timeouts is so wide that they rarely do.",
-        value: |run| Milli::ratio(run.marked(MarkKind::NewTerm), run.marked(MarkKind::Elected)),
-        theory: Some(Theory {
-            formula: "1",
-            value: |setting| has_one_candidate(setting).then(|| Milli::whole(1)),
-        }),
+        value: |run| ratio(run.marked(MarkKind::NewTerm), run.marked(MarkKind::Elected)),
+        theory: Some(Theory { formula: "1", value: |setting| has_one_candidate(setting).then(|| 1.0) }),
     },
     consensus_time_p50(Theory {
         formula: "2 message delays",

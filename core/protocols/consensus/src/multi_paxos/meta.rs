@@ -5,7 +5,7 @@ use super::message::MESSAGES;
 use super::rules;
 use playground_engine::linearizability::ModelKind;
 use playground_engine::params;
-use playground_engine::protocol::{Meta, Objects, OperationKind, OperationSpec, Source};
+use playground_engine::protocol::{MainAction, Meta, Objects, OperationKind, OperationSpec, Source};
 use playground_engine::toolkit::client;
 use playground_engine::toolkit::describe::{at, key, number, operation, question, server, value};
 use playground_engine::toolkit::load::Load;
@@ -79,6 +79,30 @@ pub(super) const META: Meta = Meta {
         (MarkKind::Lost, ["step-down", "step-down", "step-downs"]),
     ],
     roles: &["leader", "candidate", "follower", "client"],
+    tour: Some(&super::tour::TOUR),
+    simplifications: SIMPLIFICATIONS,
+    main_actions: &[
+        MainAction::request("Write", &["put"]).at("c1"),
+        MainAction::request("Read", &["get"]),
+        MainAction::crash("Crash the leader").at("leader"),
+        MainAction::PARTITION.at("leader"),
+    ],
+    keywords: &[
+        "consensus",
+        "state machine replication",
+        "SMR",
+        "replicated log",
+        "total order broadcast",
+        "atomic broadcast",
+        "stable leader",
+        "majority",
+        "quorum",
+        "no-op",
+        "pipelining",
+        "linearizability",
+        "Chubby",
+        "Spanner",
+    ],
     ..Meta::new("multi-paxos", "Multi-Paxos")
 };
 

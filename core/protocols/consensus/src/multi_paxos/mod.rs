@@ -86,20 +86,14 @@ pub use playground_engine::toolkit::registers as machine;
 use message::{Msg, Vote};
 pub use meta::MultiPaxos;
 use playground_engine::id::NodeId;
-use playground_engine::measure::Disturbances;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    ActionSpec, Anomaly, Assumption, Cast, Cell, Ctx, Goal, MainAction, Member, Meta, Nodes, Observation,
-    Operation, Past, Property, Protocol, Reads, Situation, ValueSpec,
+    Cast, Cell, Checks, Ctx, Meta, Nodes, Operation, Property, Protocol, Reads, Views, Words,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::client::{ClientRequest, ClientTimer, Clients, Serves};
 use playground_engine::toolkit::witness::mark_decided;
-use playground_engine::tour::Tour;
-use playground_engine::view::figure::Figure;
-use playground_engine::view::{
-    Annotations, AnomalyKind, ExampleDetails, ExampleSource, Lens, NodeView, PhaseTrack, StepSubject,
-};
+use playground_engine::view::{Lens, NodeView};
 use state::{Ballot, Disk, Node, Server, ServerDisk, Timer};
 
 impl MultiPaxos {
@@ -160,8 +154,33 @@ impl Serves for MultiPaxos {
 impl Protocol for MultiPaxos {
     const META: Meta = meta::META;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
-    const GROUPS: [&'static [&'static str]; 2] = [&["normal-case", "window"], &[]];
-    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
+    const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
+    const CHECKS: Checks<Self> = Checks {
+        assumptions: properties::ASSUMPTIONS,
+        anomalies: anomalies::ANOMALIES,
+        refresh: |protocol, ghost, nodes| ghost.refresh(protocol, nodes),
+        ..properties::CHECKS
+    };
+    const VIEWS: Views<Self> = Views {
+        figures: |protocol, past| vec![protocol.slot_board(past)],
+        figure_steps: |_| figure::STEPS,
+        subject: Self::step_subject,
+        annotate: Self::fill_cards,
+        example: |_, step, source| figure::example(step, source),
+        phases: Self::phase_tracks,
+        message_label: |_, msg, _| Some(annotations::message_label(msg)),
+        ghost_view: Self::ghost_view,
+        theory_applies: |_, _, disturbances| disturbances.is_none(),
+        ..Views::DEFAULT
+    };
+    const WORDS: Words<Self> = Words {
+        situations: conditions::SITUATIONS,
+        values: conditions::VALUES,
+        actions: conditions::ACTIONS,
+        role_reads: Reads::OwnNode,
+        ..Words::DEFAULT
+    };
+
     type State = Node;
     type Msg = Msg;
     type Timer = Timer;
@@ -242,83 +261,8 @@ impl Protocol for MultiPaxos {
         ghost.observe(self, nodes, actor);
     }
 
-    fn refresh(&self, ghost: &mut Ghost, nodes: &Nodes<Self>) {
-        ghost.refresh(self, nodes);
-    }
-
-    const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
-    const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
-    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
-    const VALUES: &'static [ValueSpec] = conditions::VALUES;
-    const ROLE_READS: Reads = Reads::OwnNode;
-    const STATE_ANOMALIES: &'static [AnomalyKind] = &[AnomalyKind::TwoLeaders];
-    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
-    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
-    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
-    const MAIN_ACTIONS: &'static [MainAction] = &[
-        MainAction::request("Write", &["put"]).at("c1"),
-        MainAction::request("Read", &["get"]),
-        MainAction::crash("Crash the leader").at("leader"),
-        MainAction::PARTITION.at("leader"),
-    ];
-    const KEYWORDS: &'static [&'static str] = &[
-        "consensus",
-        "state machine replication",
-        "SMR",
-        "replicated log",
-        "total order broadcast",
-        "atomic broadcast",
-        "stable leader",
-        "majority",
-        "quorum",
-        "no-op",
-        "pipelining",
-        "linearizability",
-        "Chubby",
-        "Spanner",
-    ];
-    const GOALS: &'static [Goal<Self>] = properties::GOALS;
-
-    fn theory_applies(&self, _: &str, disturbances: &Disturbances) -> bool {
-        disturbances.is_none()
-    }
-
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {
         self.node_view(nodes, id, lens)
-    }
-
-    fn witness(&self, ghost: &Ghost, view: &mut NodeView) {
-        mark_decided(view, &|cell| {
-            ghost.was_chosen(self.majority(), cell.index, Ballot(cell.term), &cell.text)
-        });
-    }
-
-    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
-        self.step_subject(past)
-    }
-
-    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        self.fill_cards(past, annotations);
-    }
-
-    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
-        Some(annotations::message_label(msg))
-    }
-
-    fn example(&self, step: &Observation<'_, Self>, source: ExampleSource) -> Option<ExampleDetails> {
-        figure::example(step, source)
-    }
-
-    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
-        vec![self.slot_board(past)]
-    }
-
-    fn figure_steps(&self) -> u64 {
-        figure::STEPS
-    }
-
-    fn phases(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
-        self.phase_tracks(nodes)
     }
 
     fn timer_label(&self, timer: Timer) -> &'static str {
@@ -336,5 +280,13 @@ impl Protocol for MultiPaxos {
             Node::Client(client) => size_of_val(client.queue.as_slices().0),
             Node::Server(server) => server.disk.log.heap_bytes(),
         }
+    }
+}
+
+impl MultiPaxos {
+    fn ghost_view(&self, ghost: &Ghost, view: &mut NodeView) {
+        mark_decided(view, &|cell| {
+            ghost.was_chosen(self.majority(), cell.index, Ballot(cell.term), &cell.text)
+        });
     }
 }

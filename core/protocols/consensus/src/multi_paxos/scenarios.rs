@@ -37,6 +37,7 @@ scenarios! { list ALL;
         run at most 700 ms
     ";
 
+    #[Start]
     "normal-case" = "One leader, one round trip per request", [("clients", 1)] seed 4,
         "The first server to time out runs phase 1 once, for all slots. After that each request needs only phase 2: one round \
          trip to a majority. The followers learn what is chosen from the leader's next message."
@@ -53,6 +54,7 @@ scenarios! { list ALL;
         run at most 100 ms
     ";
 
+    #[Start]
     "window" = "A window of two slots", [("clients", 3), ("window", 2), SLOW, SLOW_MAX, ("heartbeat-ms", 150)] seed 2,
         "Three clients send writes at once, and the window allows two open slots. The proposals for slot 1 are slow, so \
          slot 2 is chosen first but cannot be applied yet. The third write waits for a slot."

@@ -9,6 +9,7 @@ pub(super) const ANOMALIES: &[Anomaly<Paxos>] = &[Anomaly {
     note: "Paxos never loses a chosen value as long as its rules are followed and disks keep their data. A loss requires a \
          faulty variant, or an acceptor or proposer whose disk lost data.",
     detect: lost_value,
+    ..Anomaly::DEFAULT
 }];
 
 /// Detects a value that a proposer has seen chosen, and that a majority of the acceptors has replaced or that none has any more.

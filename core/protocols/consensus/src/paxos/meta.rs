@@ -6,7 +6,7 @@ use playground_engine::linearizability::ModelKind;
 use playground_engine::measure::consensus::Delays;
 use playground_engine::measure::{Setting, consensus_time_p50};
 use playground_engine::prelude::*;
-use playground_engine::protocol::Objects;
+use playground_engine::protocol::{MainAction, Objects};
 use playground_engine::toolkit::describe::at_servers;
 
 /// The description of Paxos.
@@ -72,6 +72,35 @@ pub(super) const META: Meta = Meta {
         (MarkKind::NewTerm, ["new ballot", "new ballot", "new ballots"]),
     ],
     roles: &["proposer", "acceptor", "learner"],
+    tour: Some(&super::tour::TOUR),
+    simplifications: SIMPLIFICATIONS,
+    main_actions: &[
+        MainAction::request("Propose", &["propose"]).at("p"),
+        MainAction::crash("Crash an acceptor").at("a"),
+        MainAction::PARTITION,
+        MainAction::START_AGAIN,
+    ],
+    live_params: &[("propose-within-ms", 0)],
+    live_suggestion: "Press Propose twice in quick succession, and watch two proposers compete. Only one value is chosen.",
+    keywords: &[
+        "consensus",
+        "agreement",
+        "single-decree Paxos",
+        "Synod",
+        "Lamport",
+        "ballot",
+        "proposal number",
+        "proposer",
+        "acceptor",
+        "learner",
+        "majority",
+        "quorum",
+        "livelock",
+        "duelling proposers",
+        "FLP",
+        "Cassandra",
+        "lightweight transactions",
+    ],
     ..Meta::new("paxos", "Paxos")
 };
 
@@ -124,14 +153,14 @@ const ASK: u8 = kind_named(MESSAGES, "ask");
 measures! { list MEASURES;
     "messages-per-value" = "Messages for the chosen value", Count,
         "The messages of all ballots so far, counted once a node has learned the chosen value. Theory: one proposer, no faults.",
-        |run| first_known(run).map(|_| Milli::whole(run.sent_all() - run.sent_of(&[ASK]))),
+        |run| first_known(run).map(|_| (run.sent_all() - run.sent_of(&[ASK])) as f64),
         expects "n(4 + l), with n acceptors and l learners" =
-            |setting| has_one_ballot(setting).then(|| Milli::whole(setting.get("n") * (4 + setting.get("learners"))));
+            |setting| has_one_ballot(setting).then(|| (setting.get("n") * (4 + setting.get("learners"))) as f64);
     "time-until-known" = "Time until the choice is known", Micros,
         "From the first request to propose until a node learns the chosen value. Theory: one proposer, no faults.",
         |run| {
             let asked = run.operations.first()?.at;
-            first_known(run).map(|at| Milli::whole(at.since(asked)))
+            first_known(run).map(|at| at.since(asked) as f64)
         },
         expects "4 message delays; the value is chosen after 3" = |setting| Some(uncontended(setting)?.times(4));
     also(consensus_time_p50(Theory {
@@ -139,8 +168,8 @@ measures! { list MEASURES;
         value: |setting| Some(uncontended(setting)?.times(2)),
     }));
     "ballots" = "Ballots begun", Count, "Ballots begun by all proposers so far. Theory: one proposer, no faults.",
-        |run| Some(Milli::whole(run.marked(MarkKind::NewTerm))),
-        expects "1" = |setting| has_one_ballot(setting).then(|| Milli::whole(1));
+        |run| Some(run.marked(MarkKind::NewTerm) as f64),
+        expects "1" = |setting| has_one_ballot(setting).then(|| 1.0);
 }
 
 /// The message delays, if there is one proposer and it waits long enough for its ballot.

@@ -75,11 +75,9 @@ use ghost::Ghost;
 use message::Msg;
 pub use meta::Paxos;
 use playground_engine::prelude::*;
-use playground_engine::protocol::{ActionSpec, MainAction, Member, Part, Past, Renaming};
+use playground_engine::protocol::{Part, Renaming};
 use playground_engine::toolkit::role_set::RoleSet;
-use playground_engine::tour::Notation;
-use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, MessageLook, StepSubject};
+use playground_engine::view::MessageLook;
 use state::{AcceptorDisk, Learner, Phase, Proposer, Timer};
 
 const PROPOSER: Role = Role::server("p");
@@ -129,50 +127,38 @@ impl Paxos {
 impl Protocol for Paxos {
     const META: Meta = meta::META;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
-    const GROUPS: [&'static [&'static str]; 2] = [&["normal-case", "duel", "duel-back-off"], &[]];
-    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
-    const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
-    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
-    const VALUES: &'static [ValueSpec] = conditions::VALUES;
-    const HAS_LEADER: bool = false;
-    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected, MarkKind::Lost];
-    const ROLE_READS: Reads = Reads::OwnNode;
-    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
-    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
-    const NOUNS: &'static [(&'static str, &'static str)] =
-        &[("proposer", "p"), ("acceptor", "a"), ("learner", "l")];
-    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
-    const TOUR_NOTATION: &'static [(Notation, &'static str)] = tour::NOTATION;
-    const MAIN_ACTIONS: &'static [MainAction] = &[
-        MainAction::request("Propose", &["propose"]).at("p"),
-        MainAction::crash("Crash an acceptor").at("a"),
-        MainAction::PARTITION,
-        MainAction::START_AGAIN,
-    ];
-    const LIVE_PARAMS: &'static [(&'static str, u64)] = &[("propose-within-ms", 0)];
-    const LIVE_SUGGESTION: &'static str =
-        "Press Propose twice in quick succession, and watch two proposers compete. Only one value is chosen.";
-    const KEYWORDS: &'static [&'static str] = &[
-        "consensus",
-        "agreement",
-        "single-decree Paxos",
-        "Synod",
-        "Lamport",
-        "ballot",
-        "proposal number",
-        "proposer",
-        "acceptor",
-        "learner",
-        "majority",
-        "quorum",
-        "livelock",
-        "duelling proposers",
-        "FLP",
-        "Cassandra",
-        "lightweight transactions",
-    ];
-    const GOALS: &'static [Goal<Self>] = properties::GOALS;
+    const CHECKS: Checks<Self> = Checks {
+        assumptions: properties::ASSUMPTIONS,
+        anomalies: anomalies::ANOMALIES,
+        // Acceptors are interchangeable, and so are learners. Proposers are not: ballots are ordered by their owner, and each proposer
+        // has its own value.
+        symmetric: |protocol| vec![protocol.acceptors().collect(), protocol.learners().collect()],
+        rename: Self::rename,
+        ..properties::CHECKS
+    };
+    const VIEWS: Views<Self> = Views {
+        figures: |protocol, past| vec![protocol.board(past)],
+        figure_steps: |_| figure::STEPS,
+        subject: |_, past| annotations::subject(past),
+        annotate: Self::fill_cards,
+        phases: Self::phase_tracks,
+        message_label: |_, msg, roster| Some(annotations::message_label(*msg, roster)),
+        message_look: |_, msg| Some(MessageLook::new(annotations::message_tone(*msg))),
+        theory_applies: |_, _, disturbances| disturbances.is_none(),
+        ..Views::DEFAULT
+    };
+    const WORDS: Words<Self> = Words {
+        situations: conditions::SITUATIONS,
+        values: conditions::VALUES,
+        nouns: &[("proposer", "p"), ("acceptor", "a"), ("learner", "l")],
+        actions: conditions::ACTIONS,
+        role_reads: Reads::OwnNode,
+        has_leader: false,
+        unused_marks: &[MarkKind::Elected, MarkKind::Lost],
+        ..Words::DEFAULT
+    };
+
     type Msg = Msg;
     type Timer = Timer;
     type Ghost = Ghost;
@@ -190,12 +176,16 @@ impl Protocol for Paxos {
         ghost.observe(self, nodes, actor);
     }
 
-    /// Acceptors are interchangeable, and so are learners. Proposers are not: ballots are ordered by their owner, and each proposer
-    /// has its own value.
-    fn symmetric(&self) -> Vec<Vec<NodeId>> {
-        vec![self.acceptors().collect(), self.learners().collect()]
+    fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {
+        self.agent_view(nodes, id)
     }
 
+    fn heap_bytes(&self, state: &Agent) -> usize {
+        if let Agent::Learner(learner) = state { size_of_val(&learner.votes[..]) } else { 0 }
+    }
+}
+
+impl Paxos {
     /// Renames acceptors in the nodes' state and the ghost. No state names a learner, and no message or disk names an acceptor.
     fn rename(&self, part: Part<'_, Self>, names: &Renaming) {
         let rename = |set: &mut RoleSet| *set = set.renamed(self.proposers, names);
@@ -212,45 +202,5 @@ impl Protocol for Paxos {
             Part::Ghost(ghost) => ghost.accepted_mut().for_each(rename),
             Part::State(Agent::Acceptor(_)) | Part::Durable(_) | Part::Msg(_) | Part::Timer(_) => {}
         }
-    }
-
-    fn theory_applies(&self, _: &str, disturbances: &Disturbances) -> bool {
-        disturbances.is_none()
-    }
-
-    fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {
-        self.agent_view(nodes, id)
-    }
-
-    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
-        annotations::subject(past)
-    }
-
-    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        self.fill_cards(past, annotations);
-    }
-
-    fn message_look(&self, msg: &Msg) -> Option<MessageLook> {
-        Some(MessageLook::new(annotations::message_tone(*msg)))
-    }
-
-    fn message_label(&self, msg: &Msg, roster: &[Member]) -> Option<String> {
-        Some(annotations::message_label(*msg, roster))
-    }
-
-    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
-        vec![self.board(past)]
-    }
-
-    fn figure_steps(&self) -> u64 {
-        figure::STEPS
-    }
-
-    fn phases(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
-        self.phase_tracks(nodes)
-    }
-
-    fn heap_bytes(&self, state: &Agent) -> usize {
-        if let Agent::Learner(learner) = state { size_of_val(&learner.votes[..]) } else { 0 }
     }
 }

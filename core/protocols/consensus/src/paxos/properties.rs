@@ -40,12 +40,14 @@ pub(super) const ASSUMPTIONS: &[Assumption<Paxos>] = &[
         text: "each acceptor’s disk keeps what it has promised and accepted",
         properties: &["one-value-chosen", "chosen-value-stays"],
         violated: |step| disk_loss_at(step, |node| step.protocol.acceptor_number(node).is_some()),
+        ..Assumption::DEFAULT
     },
     Assumption {
         id: "durable-proposer-disks",
         text: "each proposer’s disk keeps the rounds it has used",
         properties: &["one-value-chosen", "one-value-per-ballot", "chosen-value-stays"],
         violated: |step| disk_loss_at(step, |node| node.index() < step.protocol.proposers),
+        ..Assumption::DEFAULT
     },
 ];
 

@@ -26,6 +26,7 @@ scenarios! { list ALL;
          away. Now p2 wants banana. A promise reports apple, so p2 must propose apple instead."
         ends "Apple is still the chosen value: every later ballot finds it in phase 1.", REDISCOVER;
 
+    #[Start]
     "normal-case" = "One proposer, two phases", [UNASKED] seed 2,
         "In phase 1, p1 collects promises. In phase 2 it asks the acceptors to accept apple. Apple is chosen as soon as two \
          of the three have accepted it; p1 and the learner find out one message later."
@@ -36,6 +37,7 @@ scenarios! { list ALL;
         run at most 60 ms
     ";
 
+    #[Start]
     "duel" = "Duelling proposers, without back-off", [UNASKED, ("back-off", 0), ("ballot-timeout-ms", 25)],
         "Messages take 10 ms, so a ballot needs 40 ms. But both proposers time out after 25 ms and immediately start a higher \
          ballot. Each prepare arrives just before the other proposer's accept request, so nothing is ever chosen."
@@ -48,6 +50,7 @@ scenarios! { list ALL;
         run at most 400 ms
     ";
 
+    #[Start]
     "duel-back-off" = "Duelling proposers that back off", [UNASKED, ("back-off-ms", 10)],
         "a1 is close by, so its refusals arrive long before a ballot can finish. Proposers that retried immediately would \
          pre-empt each other for ever. These back off for a random time that grows with each failure, until one completes \

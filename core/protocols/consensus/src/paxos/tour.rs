@@ -14,6 +14,7 @@ pub(super) static TOUR: Tour = Tour {
     params: &[("proposers", 2), ("learners", 0), ("propose-within-ms", 0)],
     seed: 201,
     tempo: 15,
+    notation: NOTATION,
     ..Tour::of(STEPS)
 };
 

@@ -13,18 +13,22 @@ pub(super) const ANOMALIES: &[Anomaly<Raft>] = &[
         note: "Raft never loses an acknowledged write as long as all its rules are followed and disks keep their data. A loss requires a \
                faulty variant, or a server or client whose disk lost data.",
         detect: lost_write,
+        ..Anomaly::DEFAULT
     },
     Anomaly {
         kind: AnomalyKind::StaleRead,
         note: "Reads through the log or by ReadIndex see every acknowledged write. A stale read requires a faulty variant, or a server or client \
                whose disk lost data.",
         detect: stale_read,
+        ..Anomaly::DEFAULT
     },
     Anomaly {
         kind: AnomalyKind::TwoLeaders,
         note: "Raft allows leaders of different terms: the old one has not heard of the new term yet, and without a faulty variant or a \
                faulty disk no majority accepts its new entries. Only two leaders of the same term violate election safety.",
         detect: second_leader,
+        is_of_state: true,
+        ..Anomaly::DEFAULT
     },
 ];
 

@@ -4,7 +4,7 @@ use super::message::MESSAGES;
 use super::theory;
 use playground_engine::id::NodeId;
 use playground_engine::measure::{
-    Asked, Evidence, Exact, Measure, Milli, Theory, Unit, consensus_time_p50, consensus_time_p95,
+    Asked, Evidence, Measure, Theory, Unit, consensus_time_p50, consensus_time_p95, ratio,
 };
 use playground_engine::protocol::kind_named;
 use playground_engine::trace::MarkKind;
@@ -46,7 +46,7 @@ fn commands<'a>(run: &'a Evidence<'_>) -> impl Iterator<Item = &'a Asked> {
 /// Returns the share of candidacies that did not win.
 fn vain_candidacies(run: &Evidence<'_>) -> Option<f64> {
     let (stood, won) = (run.marked(MarkKind::NewTerm), run.marked(MarkKind::Elected));
-    Exact::ratio(stood.saturating_sub(won), stood)
+    ratio(stood.saturating_sub(won), stood)
 }
 
 /// Returns the share of split votes among the terms that had a split vote or a leader. A term is split if it had several candidates
@@ -65,7 +65,7 @@ fn split_votes(run: &Evidence<'_>) -> Option<f64> {
     let newest = run.numbers(MarkKind::NewTerm).last().copied();
     let is_split = |term: &&u64| elected.binary_search(term).is_err() && Some(**term) < newest;
     let split = contested.iter().filter(is_split).count() as u64;
-    Exact::ratio(split, split + elected.chunk_by(|a, b| a == b).count() as u64)
+    ratio(split, split + elected.chunk_by(|a, b| a == b).count() as u64)
 }
 
 /// The theoretical commit latency: AppendEntries to a majority, and the replies.
@@ -120,7 +120,7 @@ pub(super) const MEASURES: &[Measure] = &[
                bypass the log do not count. Batching lowers the number; retransmissions and new leaders’ no-ops raise it. The theory \
                assumes a long run with one busy client and no faults: a command takes 2 (n − 1) messages, and twice that if a heartbeat \
                falls within its round trip.",
-        value: |run| Milli::ratio(run.sent_of(&REPLICATION), commands(run).count() as u64),
+        value: |run| ratio(run.sent_of(&REPLICATION), commands(run).count() as u64),
         theory: Some(Theory {
             formula: "2 (n − 1) (1 + round trip / heartbeat)",
             value: theory::messages_per_command,
@@ -133,7 +133,7 @@ pub(super) const MEASURES: &[Measure] = &[
         text: "Vote and pre-vote requests and their replies, divided by the leaders elected. Split votes raise the number; a leadership \
                transfer needs no pre-votes. A single candidate takes 2 (n − 1) messages, or twice that with pre-vote. The theory gives \
                the mean for a first election without faults or pre-vote, with l and p as for split votes.",
-        value: |run| Milli::ratio(run.sent_of(&ELECTION), run.marked(MarkKind::Elected)),
+        value: |run| ratio(run.sent_of(&ELECTION), run.marked(MarkKind::Elected)),
         theory: Some(Theory {
             formula: "2 (n − 1) for each of (1 + n l − lⁿ) / (1 − p) candidates",
             value: theory::messages_per_election,
@@ -144,7 +144,7 @@ pub(super) const MEASURES: &[Measure] = &[
         title: "Failed candidacies",
         unit: Unit::Share,
         text: "The share of candidacies that did not win, because of split votes, lost requests or out-of-date logs.",
-        value: |run| vain_candidacies(run).map(Milli::floor),
+        value: vain_candidacies,
         theory: None,
     },
     Measure {
@@ -155,18 +155,12 @@ pub(super) const MEASURES: &[Measure] = &[
                §9.2), s of n servers time out uniformly within a range, and a message takes the fraction l of that range. With \
                probability p, too many time out within l of the first. The value is the mean over runs with one election, constant \
                delays, no faults and no pre-vote. One split makes a run’s share one half, so the mean is about p / 2.",
-        value: |run| split_votes(run).map(Milli::floor),
+        value: split_votes,
         theory: Some(Theory {
             formula: "Σ (1 − p) pʲ j / (j + 1), with p = Σ C(s, k) lᵏ (1 − l)ˢ⁻ᵏ, k from s − ⌊n / 2⌋ to s",
-            value: |setting| theory::split_votes(setting).map(Milli::floor),
+            value: theory::split_votes,
         }),
     },
     consensus_time_p50(ROUND_TRIP),
     consensus_time_p95(),
-];
-
-pub(super) const EXACT_MEASURES: &[Exact] = &[
-    Exact::Value("vain-candidacies", vain_candidacies),
-    Exact::Value("split-votes", split_votes),
-    Exact::Theory("split-votes", theory::split_votes),
 ];

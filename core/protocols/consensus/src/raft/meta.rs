@@ -7,7 +7,7 @@ use super::message::MESSAGES;
 use super::rules;
 use playground_engine::linearizability::ModelKind;
 use playground_engine::protocol::{
-    ArgSpec, Meta, Objects, OperationKind, OperationSpec, Source, operation_named,
+    ArgSpec, MainAction, Meta, Objects, OperationKind, OperationSpec, Source, operation_named,
 };
 use playground_engine::toolkit::client;
 use playground_engine::toolkit::describe::{at, at_servers, key, number, operation, question, server, value};
@@ -100,6 +100,47 @@ pub(super) const META: Meta = Meta {
         ["step-down or truncation", "step-down or truncation", "step-downs or truncations"],
     )],
     roles: &["leader", "candidate", "pre-candidate", "follower", "learner", "no member", "client"],
+    tour: Some(&super::tour::TOUR),
+    simplifications: SIMPLIFICATIONS,
+    main_actions: &[
+        MainAction::request("Write", &["put"]).at("c1"),
+        MainAction::request("Read", &["get"]),
+        MainAction::crash("Crash the leader").at("leader"),
+        MainAction::PARTITION.at("leader"),
+    ],
+    live_suggestion: "Press Partition and Write. Once the other side has a leader, press Repair: the uncommitted entry is dropped, and the client retries.",
+    keywords: &[
+        "consensus",
+        "replicated log",
+        "log replication",
+        "state machine replication",
+        "SMR",
+        "leader election",
+        "term",
+        "majority",
+        "quorum",
+        "commit",
+        "split vote",
+        "split brain",
+        "partition",
+        "linearizability",
+        "strong consistency",
+        "total order broadcast",
+        "atomic broadcast",
+        "AppendEntries",
+        "RequestVote",
+        "pre-vote",
+        "ReadIndex",
+        "snapshot",
+        "log compaction",
+        "membership change",
+        "joint consensus",
+        "etcd",
+        "Consul",
+        "CockroachDB",
+        "TiKV",
+        "KRaft",
+    ],
     ..Meta::new("raft", "Raft")
 };
 
@@ -193,12 +234,14 @@ const OPERATIONS: &[OperationSpec] = &[
     operation("cas", "Compare and swap", &[key(), value("expected", 0), value("value", 1), at()]),
     operation("turn", "Switch to", &[server("server", 0)]).of_kind(OperationKind::Steer),
     at_servers("transfer", "Hand over to", &[server("to", 1)]),
+    // The next two change the size of the cluster that a question is about.
     at_servers(
         "change",
         "Ask to",
         &[ArgSpec::named("how", HOW.len() as u64 - 1, 3, &HOW), server("server", 4)],
-    ),
-    at_servers("reconfigure", "Reconfigure to", &[server("first", 0), server("last", 2)]),
+    )
+    .setting(),
+    at_servers("reconfigure", "Reconfigure to", &[server("first", 0), server("last", 2)]).setting(),
     at_servers("snapshot", "Take a snapshot", &[]),
 ];
 

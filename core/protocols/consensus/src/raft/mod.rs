@@ -124,21 +124,13 @@ use figure::Cluster;
 use message::{Msg, PreVote};
 pub use meta::{Raft, Reads};
 use playground_engine::id::NodeId;
-use playground_engine::measure::Disturbances;
-use playground_engine::measure::Exact;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    self, ActionSpec, Anomaly, Assumption, Cast, Ctx, Goal, MainAction, Member, Meta, Nodes, Operation, Past,
-    Property, Protocol, Situation, ValueSpec,
+    self, Cast, Checks, Ctx, Meta, Nodes, Operation, Property, Protocol, Views, Words,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::client::{ClientRequest, ClientTimer, Clients, Serves};
-use playground_engine::tour::Notation;
-use playground_engine::tour::Tour;
-use playground_engine::view::figure::Figure;
-use playground_engine::view::{
-    Annotations, AnomalyKind, Lens, MessageLook, NodeView, PhaseTrack, StepSubject,
-};
+use playground_engine::view::{Lens, NodeView};
 use state::{Disk, Node, Role, Server, ServerDisk, Timer};
 
 impl Raft {
@@ -203,20 +195,33 @@ impl Serves for Raft {
 
 impl Protocol for Raft {
     const META: Meta = meta::META;
-    const EXACT_MEASURES: &'static [Exact] = measures::EXACT_MEASURES;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
-    const GROUPS: [&'static [&'static str]; 2] = [
-        &["first-election", "split-vote", "leader-crash"],
-        &[
-            "transfer",
-            "add-server",
-            "joint-consensus",
-            "removed-server",
-            "removed-server-check-quorum",
-            "early-change-refused",
-        ],
-    ];
-    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
+    const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
+    const CHECKS: Checks<Self> = Checks {
+        assumptions: properties::ASSUMPTIONS,
+        anomalies: anomalies::ANOMALIES,
+        refresh: |protocol, ghost, nodes| ghost.refresh(protocol, nodes),
+        ..properties::CHECKS
+    };
+    const VIEWS: Views<Self> = Views {
+        figures: |protocol, past| vec![Cluster { raft: protocol, past }.figure()],
+        subject: |protocol, past| Cluster { raft: protocol, past }.subject(),
+        annotate: |protocol, past, annotations| Cluster { raft: protocol, past }.annotate(annotations),
+        phases: Self::phase_tracks,
+        message_label: |_, msg, _| Some(figure::message_label(msg)),
+        message_look: |_, msg| figure::message_look(msg),
+        ghost_view: |_, ghost, view| view::witness(ghost, view),
+        theory_applies: |_, id, disturbances| theory::applies(id, disturbances),
+        ..Views::DEFAULT
+    };
+    const WORDS: Words<Self> = Words {
+        situations: conditions::SITUATIONS,
+        values: conditions::VALUES,
+        actions: conditions::ACTIONS,
+        role_reads: protocol::Reads::OwnNode,
+        ..Words::DEFAULT
+    };
+
     type State = Node;
     type Msg = Msg;
     type Timer = Timer;
@@ -310,97 +315,8 @@ impl Protocol for Raft {
         ghost.observe(self, nodes, actor);
     }
 
-    fn refresh(&self, ghost: &mut Ghost, nodes: &Nodes<Self>) {
-        ghost.refresh(self, nodes);
-    }
-
-    const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
-    const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
-    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
-    const VALUES: &'static [ValueSpec] = conditions::VALUES;
-    const ROLE_READS: protocol::Reads = protocol::Reads::OwnNode;
-    const STATE_ANOMALIES: &'static [AnomalyKind] = &[AnomalyKind::TwoLeaders];
-    // These operations change the size of the cluster that a question is about.
-    const SETTINGS: &'static [&'static str] = &["change", "reconfigure"];
-    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
-    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
-    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
-    const TOUR_NOTATION: &'static [(Notation, &'static str)] = tour::NOTATION;
-    const MAIN_ACTIONS: &'static [MainAction] = &[
-        MainAction::request("Write", &["put"]).at("c1"),
-        MainAction::request("Read", &["get"]),
-        MainAction::crash("Crash the leader").at("leader"),
-        MainAction::PARTITION.at("leader"),
-    ];
-    const LIVE_SUGGESTION: &'static str = "Press Partition and Write. Once the other side has a leader, press Repair: the uncommitted entry is dropped, and the client retries.";
-    const KEYWORDS: &'static [&'static str] = &[
-        "consensus",
-        "replicated log",
-        "log replication",
-        "state machine replication",
-        "SMR",
-        "leader election",
-        "term",
-        "majority",
-        "quorum",
-        "commit",
-        "split vote",
-        "split brain",
-        "partition",
-        "linearizability",
-        "strong consistency",
-        "total order broadcast",
-        "atomic broadcast",
-        "AppendEntries",
-        "RequestVote",
-        "pre-vote",
-        "ReadIndex",
-        "snapshot",
-        "log compaction",
-        "membership change",
-        "joint consensus",
-        "etcd",
-        "Consul",
-        "CockroachDB",
-        "TiKV",
-        "KRaft",
-    ];
-    const GOALS: &'static [Goal<Self>] = properties::GOALS;
-
-    fn theory_applies(&self, id: &str, disturbances: &Disturbances) -> bool {
-        theory::applies(id, disturbances)
-    }
-
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {
         self.node_view(nodes, id, lens)
-    }
-
-    fn witness(&self, ghost: &Ghost, view: &mut NodeView) {
-        view::witness(ghost, view);
-    }
-
-    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
-        Cluster { raft: self, past }.subject()
-    }
-
-    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        Cluster { raft: self, past }.annotate(annotations);
-    }
-
-    fn message_look(&self, msg: &Msg) -> Option<MessageLook> {
-        figure::message_look(msg)
-    }
-
-    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
-        Some(figure::message_label(msg))
-    }
-
-    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
-        vec![Cluster { raft: self, past }.figure()]
-    }
-
-    fn phases(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
-        self.phase_tracks(nodes)
     }
 
     fn timer_label(&self, timer: Timer) -> &'static str {

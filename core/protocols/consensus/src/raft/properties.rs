@@ -46,6 +46,7 @@ pub(super) const ASSUMPTIONS: &[Assumption<Raft>] = &[
         text: "pre-vote and check-quorum are on",
         properties: &["leader-not-deposed"],
         violated: missing_extensions,
+        ..Assumption::DEFAULT
     },
     durable_server_disks(&[
         "election-safety",

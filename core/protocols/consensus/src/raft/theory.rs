@@ -5,7 +5,7 @@
 
 use super::message::MESSAGES;
 use playground_engine::measure::consensus::{Delays, has_busy_clients, has_closed_load};
-use playground_engine::measure::{Disturbances, Milli, Setting};
+use playground_engine::measure::{Disturbances, Setting, ratio};
 use playground_engine::param::Params;
 use playground_engine::protocol::kind_named;
 use playground_engine::time::MS;
@@ -43,33 +43,33 @@ fn members(params: &Params) -> u64 {
 }
 
 /// The time from appending a command until it is committed: one round trip, if every waiting command fits into one message.
-pub(super) fn commit_latency(setting: &Setting<'_>) -> Option<Milli> {
+pub(super) fn commit_latency(setting: &Setting<'_>) -> Option<f64> {
     let delays = Delays::with_stable_leader(setting)?;
     (setting.get("entries-max") >= setting.get("clients"))
         .then(|| delays.times(if members(setting) > 1 { 2 } else { 0 }))
 }
 
 /// Returns the latency that a client sees: the commit latency, plus the delays of the request and its answer.
-pub(super) fn command_latency(setting: &Setting<'_>) -> Option<Milli> {
+pub(super) fn command_latency(setting: &Setting<'_>) -> Option<f64> {
     let delays = Delays::of(setting)?.within(4, setting, "request-timeout-ms")?;
-    has_closed_load(setting).then_some(Milli(commit_latency(setting)?.0 + delays.times(2).0))
+    has_closed_load(setting).then_some(commit_latency(setting)? + delays.times(2))
 }
 
 /// Messages for each command of a single busy client: to every follower and back, and again for each heartbeat that falls into that
 /// round trip. The commands of several clients share messages.
-pub(super) fn messages_per_command(setting: &Setting<'_>) -> Option<Milli> {
+pub(super) fn messages_per_command(setting: &Setting<'_>) -> Option<f64> {
     let (delays, beat_us) = (Delays::with_stable_leader(setting)?, setting.get("heartbeat-ms") * MS);
     let messages = 2 * (members(setting) - 1) * (beat_us + 2 * delays.mean_us);
-    Milli::ratio(messages, beat_us).filter(|_| has_busy_clients(setting) && setting.get("clients") == 1)
+    ratio(messages, beat_us).filter(|_| has_busy_clients(setting) && setting.get("clients") == 1)
 }
 
 /// Messages of the first election. The first of n servers to time out is followed by n l − lⁿ others, on the mean, before its request
 /// arrives; each asks all others and is answered.
-pub(super) fn messages_per_election(setting: &Setting<'_>) -> Option<Milli> {
+pub(super) fn messages_per_election(setting: &Setting<'_>) -> Option<f64> {
     let n = members(setting);
     let Election { l, split, .. } = Election::of(setting, n)?;
     let candidates = ONE + u128::from(n) * l - power(l, n);
-    Some(Milli((2_000 * u128::from(n - 1) * candidates / (ONE - split)) as u64))
+    Some((2 * u128::from(n - 1) * candidates) as f64 / (ONE - split) as f64)
 }
 
 /// The mean, over runs with one election, of the share of its terms that split the votes: j splits before a leader make it
@@ -84,7 +84,7 @@ pub(super) fn split_votes(setting: &Setting<'_>) -> Option<f64> {
 /// Returns the mean time from a leader's crash until a new leader is elected (§9.3). Terms pass until one has no split vote. Each
 /// term lasts until the first of the n − 1 other servers times out, plus one message delay. The formula adds the delays of the last
 /// heartbeat and of the votes, and subtracts the time between that heartbeat and the crash.
-pub(super) fn time_to_elect(setting: &Setting<'_>) -> Option<Milli> {
+pub(super) fn time_to_elect(setting: &Setting<'_>) -> Option<f64> {
     // Commands restart the followers' timers between heartbeats, and with check-quorum a follower may ignore the first candidate.
     if has_busy_clients(setting) || setting.is_on("check-quorum") {
         return None;
@@ -95,7 +95,7 @@ pub(super) fn time_to_elect(setting: &Setting<'_>) -> Option<Milli> {
     let delay_us = u128::from(setting.delay_us()?);
     let elects = ONE - Election::of(setting, n - 1)?.split;
     let term_us = min_us + max_us.saturating_sub(min_us) / u128::from(n) + delay_us;
-    Some(Milli((term_us * 1_000 * ONE / elects + 2_000 * delay_us).saturating_sub(500 * beat_us) as u64))
+    Some(((term_us * ONE) as f64 / elects as f64 + (2 * delay_us) as f64 - beat_us as f64 / 2.0).max(0.0))
 }
 
 /// The model of one election. Shares are fixed-point fractions of [`ONE`].

@@ -8,8 +8,14 @@ use playground_engine::tour_steps;
 use playground_engine::view::{CellState, LogCell, Panel, Rank, Status};
 
 /// The tour shows an election, a write, a crash, a partition, and the harmless loss of an uncommitted entry.
-pub(super) static TOUR: Tour =
-    Tour { params: &[("clients", 2)], seed: 33, tempo: 50, detours: RECOVERY_STEPS, ..Tour::of(STEPS) };
+pub(super) static TOUR: Tour = Tour {
+    params: &[("clients", 2)],
+    seed: 33,
+    tempo: 50,
+    detours: RECOVERY_STEPS,
+    notation: NOTATION,
+    ..Tour::of(STEPS)
+};
 
 /// What the tour hides, and the term that reveals it.
 pub(super) const NOTATION: &[(Notation, &str)] = &[

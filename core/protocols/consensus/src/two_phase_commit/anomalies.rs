@@ -10,12 +10,14 @@ pub(super) const ANOMALIES: &[Anomaly<TwoPhaseCommit>] = &[
         note: "A participant that voted yes must not decide on its own: it is blocked until it reaches a node that knows \
                the outcome.",
         detect: blocked,
+        ..Anomaly::DEFAULT
     },
     Anomaly {
         kind: AnomalyKind::LostWrite,
         note: "A commit is durable only if every participant voted yes, the votes and the decision reach disks that keep them, and \
          no participant aborts on a timeout.",
         detect: |step| step.ghost.lost_commit(step.protocol, step.nodes),
+        ..Anomaly::DEFAULT
     },
 ];
 

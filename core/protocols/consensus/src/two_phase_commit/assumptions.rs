@@ -18,12 +18,16 @@ pub(super) const ASSUMPTIONS: &[Assumption<TwoPhaseCommit>] = &[
          take less than half the reply timeout, and no node, clock or timer is fast or slow",
         properties: ALL_OR_NONE,
         violated: asynchrony,
+        applies: TwoPhaseCommit::has_backups,
+        ..Assumption::DEFAULT
     },
     Assumption {
         id: "no-restart",
         text: "with three phases and the termination protocol, no node restarts while a participant is undecided",
         properties: ALL_OR_NONE,
         violated: restart,
+        applies: TwoPhaseCommit::has_backups,
+        ..Assumption::DEFAULT
     },
 ];
 

@@ -2,8 +2,9 @@
 
 use super::coordinator::BEGIN;
 use super::message::MESSAGES;
+use playground_engine::measure::ratio;
 use playground_engine::prelude::*;
-use playground_engine::protocol::OperationSpec;
+use playground_engine::protocol::{MainAction, OperationSpec};
 use playground_engine::toolkit::describe::at_servers;
 use playground_engine::toolkit::synchrony::delay_max_us;
 
@@ -72,6 +73,37 @@ pub(super) const META: Meta = Meta {
     ],
     shared_marks: &[MarkKind::Decided, MarkKind::Lost],
     roles: &["coordinator", "manager", "in doubt", "all ready", "committed", "aborted"],
+    tour: Some(&super::tour::TOUR),
+    simplifications: SIMPLIFICATIONS,
+    main_actions: &[
+        MainAction::request("Begin a transaction", &["begin"]).at("t"),
+        MainAction::request("Vote no next time", &["refuse"]).at("r"),
+        MainAction::crash("Crash the coordinator").at("coordinator"),
+        MainAction::PARTITION.at("coordinator"),
+    ],
+    live_params: &[("begin-ms", 0)],
+    live_suggestion: "At speed ¼×, begin a transaction and crash the coordinator before it decides. Participants that voted yes must wait.",
+    keywords: &[
+        "2PC",
+        "3PC",
+        "three-phase commit",
+        "atomic commit",
+        "atomicity",
+        "ACID",
+        "distributed transaction",
+        "coordinator",
+        "participant",
+        "resource manager",
+        "blocking",
+        "in doubt",
+        "presumed abort",
+        "write-ahead log",
+        "termination protocol",
+        "XA",
+        "PostgreSQL",
+        "MySQL",
+        "Spanner",
+    ],
     ..Meta::new("two-phase-commit", "Two-phase commit")
 };
 
@@ -124,12 +156,12 @@ measures! { list MEASURES;
     "messages-per-commit" = "Messages per commit", Count,
         "All messages so far, divided by the transactions committed. Theory: between transactions, if all vote yes and \
          nothing fails or times out.",
-        |run| Milli::ratio(run.sent_all(), run.marked_once(MarkKind::Decided)),
+        |run| ratio(run.sent_all(), run.marked_once(MarkKind::Decided)),
         expects "4n, with a third phase 6n" =
             |setting| {
                 let own = TwoPhaseCommit::read(setting);
                 let applies = 2 * delay_max_us(setting)? < own.patience_us && !own.commits_by_majority && !setting.is_steered;
-                applies.then(|| Milli::whole(setting.get("n") * if own.has_third_phase { 6 } else { 4 }))
+                applies.then(|| (setting.get("n") * if own.has_third_phase { 6 } else { 4 }) as f64)
             };
     "time-to-commit" = "Time to commit, median", Micros,
         "From the first prepare until the coordinator decides to commit. Includes transactions that it began by itself.", |run| run.consensus_time(50);

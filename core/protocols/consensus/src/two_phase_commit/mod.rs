@@ -37,7 +37,7 @@
 //! not restart and presume abort. The *termination protocol* (`termination`) tolerates any crash, as long as messages arrive in
 //! time and crashed nodes stay down. Under a network partition, the two sides may decide differently, with or without it.
 //!
-//! [`Protocol::SIMPLIFICATIONS`] lists where the simulation departs from its sources.
+//! [`Meta::simplifications`] lists where the simulation departs from its sources.
 #![doc = include_str!("about.md")]
 
 mod annotations;
@@ -60,10 +60,7 @@ mod view;
 use message::Msg;
 pub use meta::TwoPhaseCommit;
 use playground_engine::prelude::*;
-use playground_engine::protocol::{ActionSpec, MainAction, Member, Past};
 use playground_engine::toolkit::role_set::RoleSet;
-use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, StepSubject};
 use properties::Ghost;
 
 /// The coordinator. The managers come after it.
@@ -176,60 +173,40 @@ impl TwoPhaseCommit {
 impl Protocol for TwoPhaseCommit {
     const META: Meta = meta::META;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
-    const GROUPS: [&'static [&'static str]; 2] = [&["normal-case", "one-no"], &[]];
-    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
-    const ASSUMPTIONS: &'static [Assumption<Self>] = assumptions::ASSUMPTIONS;
-    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
-    const VALUES: &'static [ValueSpec] = conditions::VALUES;
-    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected];
-    const ROLE_READS: Reads = Reads::OwnNode;
-    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
-    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
-    const CONDITION_CAVEAT: Option<&'static str> = Some(
-        "The parts of this condition may be about different transactions. “one participant commits and another aborts” \
+    const CHECKS: Checks<Self> = Checks {
+        assumptions: assumptions::ASSUMPTIONS,
+        anomalies: anomalies::ANOMALIES,
+        ..properties::CHECKS
+    };
+    const VIEWS: Views<Self> = Views {
+        figures: |protocol, past| vec![protocol.ledger(past)],
+        figure_steps: |_| figure::STEPS,
+        subject: figure::subject,
+        annotate: Self::fill_cards,
+        phases: Self::phase_track,
+        message_label: |_, msg, _| Some(annotations::message_label(*msg).into()),
+        theory_applies: Self::theory_applies,
+        ..Views::DEFAULT
+    };
+    const WORDS: Words<Self> = Words {
+        situations: conditions::SITUATIONS,
+        values: conditions::VALUES,
+        nouns: &[("participant", "r"), ("coordinator", "t")],
+        actions: conditions::ACTIONS,
+        role_reads: Reads::OwnNode,
+        unused_marks: &[MarkKind::Elected],
+        condition_caveat: Some(
+            "The parts of this condition may be about different transactions. “one participant commits and another aborts” \
          is about one.",
-    );
-    const NOUNS: &'static [(&'static str, &'static str)] = &[("participant", "r"), ("coordinator", "t")];
-    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
-    const MAIN_ACTIONS: &'static [MainAction] = &[
-        MainAction::request("Begin a transaction", &["begin"]).at("t"),
-        MainAction::request("Vote no next time", &["refuse"]).at("r"),
-        MainAction::crash("Crash the coordinator").at("coordinator"),
-        MainAction::PARTITION.at("coordinator"),
-    ];
-    const LIVE_PARAMS: &'static [(&'static str, u64)] = &[("begin-ms", 0)];
-    const LIVE_SUGGESTION: &'static str = "At speed ¼×, begin a transaction and crash the coordinator before it decides. Participants that voted yes must wait.";
-    const KEYWORDS: &'static [&'static str] = &[
-        "2PC",
-        "3PC",
-        "three-phase commit",
-        "atomic commit",
-        "atomicity",
-        "ACID",
-        "distributed transaction",
-        "coordinator",
-        "participant",
-        "resource manager",
-        "blocking",
-        "in doubt",
-        "presumed abort",
-        "write-ahead log",
-        "termination protocol",
-        "XA",
-        "PostgreSQL",
-        "MySQL",
-        "Spanner",
-    ];
-    const GOALS: &'static [Goal<Self>] = properties::GOALS;
+        ),
+        ..Words::DEFAULT
+    };
+
     type Msg = Msg;
     type Timer = Timer;
     type Ghost = Ghost;
     handlers!();
-
-    fn needs_assumption(&self, id: &str) -> bool {
-        id == "durable-disks" || self.has_backups()
-    }
 
     fn open(params: &Params) -> Self {
         Self::read(params)
@@ -243,38 +220,16 @@ impl Protocol for TwoPhaseCommit {
         ghost.observe(nodes, actor);
     }
 
+    fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {
+        self.view_of(nodes, id)
+    }
+}
+
+impl TwoPhaseCommit {
     /// The formula for the message count assumes no faults, but covers the faulty variants.
     fn theory_applies(&self, _: &str, disturbances: &Disturbances) -> bool {
         let mut faults = *disturbances;
         faults.has_twin = false;
         faults.is_none()
-    }
-
-    fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {
-        self.view_of(nodes, id)
-    }
-
-    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
-        figure::subject(self, past)
-    }
-
-    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        self.fill_cards(past, annotations);
-    }
-
-    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
-        Some(annotations::message_label(*msg).into())
-    }
-
-    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
-        vec![self.ledger(past)]
-    }
-
-    fn figure_steps(&self) -> u64 {
-        figure::STEPS
-    }
-
-    fn phases(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
-        self.phase_track(nodes)
     }
 }

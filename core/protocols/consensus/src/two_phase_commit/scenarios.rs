@@ -16,6 +16,7 @@ scenarios! { list ALL;
         run at most 700 ms
     ";
 
+    #[Start]
     "normal-case" = "Every participant votes yes", [("begin-ms", 0)],
         "In phase 1, t1 sends prepare and all vote yes. In phase 2 it sends commit."
         ends "All three committed, but only after each had promised that it could.", "
@@ -24,6 +25,7 @@ scenarios! { list ALL;
         run at most 100 ms
     ";
 
+    #[Start]
     "one-no" = "One no is enough", [("begin-ms", 0)],
         "r2 cannot commit and votes no, so the whole transaction aborts."
         ends "r1 and r3 voted yes, yet all three aborted: a commit must be unanimous.", "

@@ -13,6 +13,7 @@ pub(super) const ANOMALIES: &[Anomaly<CircuitBreaker>] = &[Anomaly {
         let (server, (client, number)) = (step.actor?, step.ghost.0.repeated?);
         Some(format!("{} executes call {number} of {} again", step.say(server), step.say(client)))
     },
+    ..Anomaly::DEFAULT
 }];
 
 /// Tracks which of each client's last 64 call numbers the server has executed, to detect duplicate execution.

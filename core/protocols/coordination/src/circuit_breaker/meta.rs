@@ -2,7 +2,7 @@
 
 use playground_engine::param::Advice;
 use playground_engine::params;
-use playground_engine::protocol::{Activity, ArgSpec, Meta, Source};
+use playground_engine::protocol::{Activity, ArgSpec, MainAction, Meta, Source};
 use playground_engine::toolkit::busy_server::{
     self, BREAK, Defence, MESSAGES, SHED, SLOW, TOO_IMPATIENT, TOO_MUCH_WORK, advise,
 };
@@ -102,6 +102,29 @@ pub(super) const META: Meta = Meta {
         (MarkKind::Decided, ["breaker closes", "breaker closed", "breakers closed"]),
     ],
     roles: &["server", "slow server", "broken server", "client", "closed", "open", "half-open", "no breaker"],
+    tour: Some(&super::tour::TOUR),
+    simplifications: SIMPLIFICATIONS,
+    main_actions: &[
+        MainAction::request("Call the server", &["call"]),
+        MainAction::request("Make the server fail", &["fail"]),
+        MainAction::crash("Crash the server"),
+        MainAction::PARTITION,
+    ],
+    keywords: &[
+        "fail fast",
+        "half-open",
+        "probe",
+        "cascading failure",
+        "resilience",
+        "fault tolerance",
+        "overload",
+        "retry budget",
+        "goodput",
+        "microservices",
+        "Hystrix",
+        "Resilience4j",
+        "Polly",
+    ],
     ..Meta::new("circuit-breaker", "Circuit breaker")
 };
 

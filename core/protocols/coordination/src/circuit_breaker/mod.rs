@@ -24,7 +24,7 @@
 //! breaker when its backoff is over.
 //!
 //! [`breaker`] is the state machine, without a network; `client` makes calls through it.
-//! [`Protocol::SIMPLIFICATIONS`] lists where the simulation differs from its sources.
+//! [`Meta::simplifications`] lists where the simulation differs from its sources.
 
 #![doc = include_str!("about.md")]
 
@@ -47,21 +47,17 @@ use breaker::Limits;
 pub use client::{Call, Client, Retries, StepEffects};
 pub use meta::CircuitBreaker;
 use playground_engine::id::NodeId;
-use playground_engine::measure::Exact;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    ActionSpec, Anomaly, Cast, Ctx, Gauge, Goal, MainAction, Member, Meta, Nodes, Operation, Past, Property,
-    Protocol, Reads, Role, Situation, SoFar, ValueSpec,
+    Cast, Checks, Ctx, Meta, Nodes, Operation, Property, Protocol, Reads, Role, Views, Words,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::timers;
 use playground_engine::toolkit::busy_server::{
-    self, Busy, BusyServer, Capacity, Msg, ServerTimer, gauges, load_chart,
+    Busy, BusyServer, Capacity, Msg, ServerTimer, gauges, load_chart,
 };
 use playground_engine::toolkit::shown::Shown;
-use playground_engine::tour::Tour;
-use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Lens, MarkKind, NodeView, Panel, PhaseTrack, StepSubject};
+use playground_engine::view::{Annotations, Lens, MarkKind, NodeView};
 
 const SERVER: NodeId = NodeId(0);
 
@@ -130,44 +126,37 @@ impl Busy for CircuitBreaker {
 
 impl Protocol for CircuitBreaker {
     const META: Meta = meta::META;
-    const EXACT_MEASURES: &'static [Exact] = playground_engine::toolkit::load::EXACT_MEASURES;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
-    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
-    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
-    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
-    const VALUES: &'static [ValueSpec] = conditions::VALUES;
-    const HAS_LEADER: bool = false;
-    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected];
-    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
-    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
-    const NOUNS: &'static [(&'static str, &'static str)] =
-        &[("breaker", "c"), ("circuit breaker", "c"), ("circuit", "c"), ("service", "s"), ("backend", "s")];
-    const ROLE_READS: Reads = Reads::OwnNode;
-    const SETTINGS: &'static [&'static str] = busy_server::SETTINGS;
-    const MAIN_ACTIONS: &'static [MainAction] = &[
-        MainAction::request("Call the server", &["call"]),
-        MainAction::request("Make the server fail", &["fail"]),
-        MainAction::crash("Crash the server"),
-        MainAction::PARTITION,
-    ];
-    const KEYWORDS: &'static [&'static str] = &[
-        "fail fast",
-        "half-open",
-        "probe",
-        "cascading failure",
-        "resilience",
-        "fault tolerance",
-        "overload",
-        "retry budget",
-        "goodput",
-        "microservices",
-        "Hystrix",
-        "Resilience4j",
-        "Polly",
-    ];
-    const GOALS: &'static [Goal<Self>] = properties::GOALS;
-    const GAUGES: &'static [Gauge<Self>] = &gauges::<Self>();
+    const CHECKS: Checks<Self> = Checks { anomalies: anomalies::ANOMALIES, ..properties::CHECKS };
+    const VIEWS: Views<Self> = Views {
+        figures: Self::figures_of,
+        figure_steps: |protocol| if protocol.clients < Annotations::NODES_MAX { figure::STEPS } else { 0 },
+        subject: |_, past| annotations::subject(past),
+        annotate: annotations::annotate,
+        phases: |_, nodes| view::phase_tracks(nodes),
+        message_label: |_, msg, _| Some(playground_engine::toolkit::pictures::request_label(*msg, "call")),
+        overview: |protocol, nodes, _| vec![load_chart::<Self>(nodes.state(SERVER), &protocol.capacity())],
+        gauges: &gauges::<Self>(),
+        ..Views::DEFAULT
+    };
+    const WORDS: Words<Self> = Words {
+        situations: conditions::SITUATIONS,
+        values: conditions::VALUES,
+        nouns: &[
+            ("breaker", "c"),
+            ("circuit breaker", "c"),
+            ("circuit", "c"),
+            ("service", "s"),
+            ("backend", "s"),
+        ],
+        actions: conditions::ACTIONS,
+        role_reads: Reads::OwnNode,
+        has_leader: false,
+        unused_marks: &[MarkKind::Elected],
+        ..Words::DEFAULT
+    };
+
     type State = Part;
     type Msg = Msg;
     type Timer = Timer;
@@ -232,36 +221,8 @@ impl Protocol for CircuitBreaker {
         ghost.observe(nodes, actor);
     }
 
-    fn overview(&self, nodes: &Nodes<Self>, _: SoFar<'_>) -> Vec<Panel> {
-        vec![load_chart::<Self>(nodes.state(SERVER), &self.capacity())]
-    }
-
-    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
-        annotations::subject(past)
-    }
-
-    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        annotations::annotate(self, past, annotations);
-    }
-
-    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
-        Some(playground_engine::toolkit::pictures::request_label(*msg, "call"))
-    }
-
-    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
-        self.figures_of(past)
-    }
-
-    fn figure_steps(&self) -> u64 {
-        if self.clients < Annotations::NODES_MAX { figure::STEPS } else { 0 }
-    }
-
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {
         self.view_of(nodes, id, lens)
-    }
-
-    fn phases(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
-        view::phase_tracks(nodes)
     }
 
     fn timer_label(&self, timer: Timer) -> &'static str {

@@ -12,4 +12,5 @@ pub(super) const ANOMALIES: &[Anomaly<ClockSync>] = &[Anomaly {
         let moved_us = step.nodes.state(node)?.effects.moved_us;
         (moved_us < 0).then(|| step.say((node, " sets its clock back by ", Time(moved_us.unsigned_abs()))))
     },
+    ..Anomaly::DEFAULT
 }];

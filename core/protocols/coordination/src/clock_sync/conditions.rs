@@ -7,9 +7,6 @@ use super::{Algorithm, ClockSync, rules};
 use playground_engine::prelude::*;
 use playground_engine::protocol::ActionSpec;
 
-/// The properties that the model checker cannot prove. They depend on message delays and running clocks, which it does not model.
-pub(super) const UNPROVABLE_PROPERTIES: &[&str] = &["half-delay", "outvoted", "no-step-back"];
-
 /// The labelled values that a node can show.
 pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::fact("off by", "{time}").reads(Reads::History),

@@ -1,9 +1,9 @@
 //! The description of clock synchronisation: for catalogue, form and legend.
 
 use super::message::MESSAGES;
-use playground_engine::measure::{Measure, Milli, Setting, Theory, Unit};
+use playground_engine::measure::{Measure, Setting, Theory, Unit, ratio};
 use playground_engine::param::Advice;
-use playground_engine::protocol::{Meta, OperationKind, OperationSpec, Source};
+use playground_engine::protocol::{MainAction, Meta, OperationKind, OperationSpec, Source};
 use playground_engine::toolkit::delay_range::{delay_range_us, round_trip_min_us};
 use playground_engine::toolkit::describe::operation;
 use playground_engine::toolkit::sliders::ASYMMETRY;
@@ -82,6 +82,34 @@ pub(super) const META: Meta = Meta {
         (MarkKind::Lost, ["no majority", "round without a majority", "rounds without a majority"]),
     ],
     roles: &["time server", "client", "master", "slave"],
+    tour: Some(&super::tour::TOUR),
+    simplifications: SIMPLIFICATIONS,
+    main_actions: &[
+        MainAction::request("Ask for the time", &["sync"]),
+        MainAction::crash("Crash a time server"),
+        // It leaves a node alone with the falseticker.
+        MainAction::PARTITION.exceeding_model(),
+    ],
+    keywords: &[
+        "NTP",
+        "Network Time Protocol",
+        "Cristian's algorithm",
+        "Berkeley algorithm",
+        "Marzullo's algorithm",
+        "clock synchronization",
+        "physical clock",
+        "clock skew",
+        "clock drift",
+        "offset",
+        "round-trip delay",
+        "falseticker",
+        "slew",
+        "time server",
+        "internal synchronisation",
+        "external synchronisation",
+        "ntpd",
+        "chrony",
+    ],
     ..Meta::new("clock-sync", "Clock synchronisation")
 };
 
@@ -160,7 +188,7 @@ const MEASURES: &[Measure] = &[
         title: "Messages per correction",
         unit: Unit::Count,
         text: "Messages sent per clock correction. Theory: between rounds, when each round has led to a correction.",
-        value: |run| Milli::ratio(run.sent_all(), run.marked(MarkKind::Decided)),
+        value: |run| ratio(run.sent_all(), run.marked(MarkKind::Decided)),
         theory: Some(Theory {
             formula: "ntp: 2 · servers · samples; cristian: 2; berkeley: (2 · samples + 1) · n / (n + 1)",
             value: messages_in_theory,
@@ -170,7 +198,7 @@ const MEASURES: &[Measure] = &[
 
 /// Returns the expected number of messages per clock correction. Returns `None` if a round can be cut short, miss a reply or find
 /// no majority.
-fn messages_in_theory(setting: &Setting<'_>) -> Option<Milli> {
+fn messages_in_theory(setting: &Setting<'_>) -> Option<f64> {
     let sync = ClockSync::read(setting);
     let (min_us, max_us) = delay_range_us(setting)?;
     if setting.is_steered || 2 * max_us >= sync.patience_us {
@@ -182,14 +210,14 @@ fn messages_in_theory(setting: &Setting<'_>) -> Option<Milli> {
             let equals_agree = sync.servers == 1 || max_us <= 3 * min_us;
             let is_split = (1..sync.servers).contains(&sync.false_servers);
             let one_group_wins = 2 * sync.false_servers != sync.servers && sync.false_by_us > 2 * max_us;
-            let messages = Milli::whole(2 * sync.servers as u64 * sync.samples);
+            let messages = (2 * sync.servers as u64 * sync.samples) as f64;
             (equals_agree && (!is_split || one_group_wins)).then_some(messages)
         }
-        Algorithm::Cristian => Some(Milli::whole(2)),
+        Algorithm::Cristian => Some(2.0),
         Algorithm::Berkeley => {
             // A request of the next round that overtakes an adjustment voids it.
             let slaves = sync.nodes as u64;
-            Milli::ratio((2 * sync.samples + 1) * slaves, slaves + 1).filter(|_| sync.every_us > 2 * max_us)
+            ratio((2 * sync.samples + 1) * slaves, slaves + 1).filter(|_| sync.every_us > 2 * max_us)
         }
     }
 }

@@ -39,7 +39,7 @@
 //! so a correction also affects its timers and everything else that reads the clock.
 //!
 //! [`state`] has the nodes' state; `asking` reads other clocks, and `judging` computes and applies the correction.
-//! [`Protocol::SIMPLIFICATIONS`] lists where the simulation differs from its sources.
+//! [`Meta::simplifications`] lists where the simulation differs from its sources.
 
 #![doc = include_str!("about.md")]
 
@@ -64,17 +64,14 @@ use ghost::Ghost;
 use message::Msg;
 pub use meta::{Algorithm, ClockSync, Filter, Manner};
 use playground_engine::id::NodeId;
-use playground_engine::measure::{Disturbances, Milli, Unit};
+use playground_engine::measure::{Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    ActionSpec, Anomaly, Assumption, Cast, Ctx, Gauge, Goal, MainAction, Member, Meta, Nodes, Operation,
-    Outcome, Past, Property, Protocol, Reads, Role, Situation, SoFar, ValueSpec,
+    Cast, Checks, Ctx, Gauge, Meta, Nodes, Operation, Outcome, Property, Protocol, Reads, Role, Views, Words,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::time::MS;
-use playground_engine::tour::Tour;
-use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Lens, MarkKind, NodeView, Panel, StepSubject};
+use playground_engine::view::{Lens, MarkKind, NodeView};
 use state::{Disk, Peer, State, StepEffects, Timer};
 
 const NODE: Role = Role::client("n");
@@ -118,77 +115,57 @@ impl ClockSync {
 
 impl Protocol for ClockSync {
     const META: Meta = meta::META;
-    const SEES_CLOCKS: bool = true;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
-    const GROUPS: [&'static [&'static str]; 2] = [&["one-asks", "slow-way", "asymmetry"], &[]];
-    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
-    const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
-    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
-    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
-    const VALUES: &'static [ValueSpec] = conditions::VALUES;
-    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected, MarkKind::NewTerm];
-    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
-    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
-    const NOUNS: &'static [(&'static str, &'static str)] =
-        &[("node", "n"), ("server", "s"), ("time server", "s")];
-    const ROLE_READS: Reads = Reads::OwnNode;
-    const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
-    const MAIN_ACTIONS: &'static [MainAction] = &[
-        MainAction::request("Ask for the time", &["sync"]),
-        MainAction::crash("Crash a time server"),
-        // It leaves a node alone with the falseticker.
-        MainAction::PARTITION.exceeding_model(),
-    ];
-    const KEYWORDS: &'static [&'static str] = &[
-        "NTP",
-        "Network Time Protocol",
-        "Cristian's algorithm",
-        "Berkeley algorithm",
-        "Marzullo's algorithm",
-        "clock synchronization",
-        "physical clock",
-        "clock skew",
-        "clock drift",
-        "offset",
-        "round-trip delay",
-        "falseticker",
-        "slew",
-        "time server",
-        "internal synchronisation",
-        "external synchronisation",
-        "ntpd",
-        "chrony",
-    ];
-    const GOALS: &'static [Goal<Self>] = properties::GOALS;
-    const GAUGES: &'static [Gauge<Self>] = &[
-        Gauge {
-            id: "clock-error",
-            title: "Clock error",
-            unit: Unit::Micros,
-            value: |_, nodes, id| Some(Milli::whole(nodes.clock_error_us(id).unsigned_abs())),
-        },
-        Gauge {
-            id: "error-left",
-            title: "Error of corrected clocks, after slewing",
-            unit: Unit::Micros,
-            value: |_, nodes, id| {
-                nodes
-                    .state(id)?
-                    .correction
-                    .map(|_| Milli::whole((nodes.clock_error_us(id) + nodes.slew_left_us(id)).unsigned_abs()))
+    const CHECKS: Checks<Self> = Checks {
+        assumptions: properties::ASSUMPTIONS,
+        anomalies: anomalies::ANOMALIES,
+        sees_clocks: true,
+        ..properties::CHECKS
+    };
+    const VIEWS: Views<Self> = Views {
+        figures: Self::figures_of,
+        figure_steps: |_| figure::STEPS,
+        subject: annotations::subject,
+        annotate: annotations::annotate,
+        message_label: |_, msg, _| Some(annotations::label(*msg)),
+        overview: |protocol, nodes, so_far| protocol.overview_of(nodes, so_far.now),
+        gauges: &[
+            Gauge {
+                id: "clock-error",
+                title: "Clock error",
+                unit: Unit::Micros,
+                value: |_, nodes, id| Some(Milli::whole(nodes.clock_error_us(id).unsigned_abs())),
             },
-        },
-    ];
+            Gauge {
+                id: "error-left",
+                title: "Error of corrected clocks, after slewing",
+                unit: Unit::Micros,
+                value: |_, nodes, id| {
+                    nodes.state(id)?.correction.map(|_| {
+                        Milli::whole((nodes.clock_error_us(id) + nodes.slew_left_us(id)).unsigned_abs())
+                    })
+                },
+            },
+        ],
+        theory_applies: |_, _, disturbances| disturbances.is_none(),
+        ..Views::DEFAULT
+    };
+    const WORDS: Words<Self> = Words {
+        situations: conditions::SITUATIONS,
+        values: conditions::VALUES,
+        nouns: &[("node", "n"), ("server", "s"), ("time server", "s")],
+        actions: conditions::ACTIONS,
+        role_reads: Reads::OwnNode,
+        unused_marks: &[MarkKind::Elected, MarkKind::NewTerm],
+        ..Words::DEFAULT
+    };
+
     type State = State;
     type Msg = Msg;
     type Timer = Timer;
     type Durable = Disk;
     type Ghost = Ghost;
-
-    fn is_of_fault_model(&self, id: &str) -> bool {
-        !matches!(id, "right-majority" | "undisturbed-slew")
-    }
 
     fn open(params: &Params) -> Self {
         Self::read(params)
@@ -244,34 +221,6 @@ impl Protocol for ClockSync {
 
     fn observe(&self, ghost: &mut Ghost, nodes: &Nodes<Self>, actor: NodeId) {
         ghost.observe(self, nodes, actor);
-    }
-
-    fn theory_applies(&self, _: &str, disturbances: &Disturbances) -> bool {
-        disturbances.is_none()
-    }
-
-    fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
-        self.overview_of(nodes, so_far.now)
-    }
-
-    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
-        annotations::subject(self, past)
-    }
-
-    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        annotations::annotate(self, past, annotations);
-    }
-
-    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
-        Some(annotations::label(*msg))
-    }
-
-    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
-        self.figures_of(past)
-    }
-
-    fn figure_steps(&self) -> u64 {
-        figure::STEPS
     }
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {

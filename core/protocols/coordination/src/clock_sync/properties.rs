@@ -9,12 +9,16 @@ use playground_engine::prelude::*;
 use playground_engine::toolkit::intersection::{Interval, intersection};
 
 properties! { ClockSync;
+    // The properties that the model checker cannot prove. They depend on message delays and running clocks, which it does not model.
+    #[unprovable]
     "half-delay" = "A node’s estimate of another clock is off by at most half the round-trip delay, plus any drift or jump of the clocks during the round (Cristian 1989, RFC 5905 §8).",
         beyond_half_delay,
         "{me}’s estimate of {other}’s clock is off by {wrong}, but half the delay is only {bound}" (other, wrong, bound);
+    #[unprovable]
     "outvoted" = "The time that a node takes from its servers is off by no more than the longest delay to a correct server, however wrong the falsetickers are (RFC 5905 §11.2.1).",
         beyond_right_servers,
         "{me} takes a time that is off by {wrong}; the true time is in {right} of its {all} intervals" (wrong, right, all);
+    #[unprovable]
     "no-step-back" = "A clock never goes back while it is slewed. A node sets its clock back only where a step is allowed: never with slew, and with slew-or-step only to correct more than 125 ms.",
         goes_back;
     goal "clocks-agree" = "Once faults have ended, all clocks are within 50 ms of what most servers show, or the master. This needs regular rounds and fast links, and does not apply while no majority of servers agrees.",
@@ -30,6 +34,7 @@ pub(super) const ASSUMPTIONS: &[Assumption<ClockSync>] = &[
             let algorithm = step.protocol.algorithm;
             (algorithm != Algorithm::Ntp).then(|| step.say(("it is ", algorithm)))
         },
+        ..Assumption::DEFAULT
     },
     Assumption {
         id: "right-majority",
@@ -41,6 +46,8 @@ pub(super) const ASSUMPTIONS: &[Assumption<ClockSync>] = &[
             let text = ("the true time was in ", right, " of the ", all, " intervals that ", node, " got");
             (2 * right <= all).then(|| step.say(text))
         },
+        is_of_fault_model: false,
+        ..Assumption::DEFAULT
     },
     Assumption {
         id: "undisturbed-slew",
@@ -52,6 +59,8 @@ pub(super) const ASSUMPTIONS: &[Assumption<ClockSync>] = &[
             }
             _ => None,
         },
+        is_of_fault_model: false,
+        ..Assumption::DEFAULT
     },
 ];
 

@@ -11,6 +11,7 @@ const FALSETICKER: &str = "
 ";
 
 scenarios! { list ALL;
+    #[Start]
     "one-asks" = "Cristian’s algorithm", [("n", 1), ("algorithm", 1), ("wrong-ms", 0), ("every-ms", 1_000)],
         "n1’s clock is 400 ms ahead and runs fast. n1 asks the time server s1. The reply is already old when it arrives, so n1 \
          adds half the round trip and sets its clock. Soon it has drifted again, because n1 corrects only the time and not the \
@@ -22,6 +23,7 @@ scenarios! { list ALL;
         run at most 3.5 s
     ";
 
+    #[Start]
     "slow-way" = "Asymmetric delays", [("n", 1), ("servers", 1), ("falsetickers", 0), ("wrong-ms", 0), ("every-ms", 0)] seed 3,
         "Requests take 10 to 100 ms, and replies 10 ms. n1 assumes equal delays, so each sample is wrong by up to half its \
          round trip, and the fastest sample is the best. Then every request takes 60 ms. Now all samples are wrong by the same \
@@ -39,6 +41,7 @@ scenarios! { list ALL;
         run at most 500 ms
     ";
 
+    #[Start]
     "asymmetry" = "How large can the error get?",
         [("n", 1), ("servers", 1), ("falsetickers", 0), ("wrong-ms", 0), ("samples", 4), ("every-ms", 500)],
         "n1 synchronises repeatedly. Then its requests take 40 ms longer than the replies, and later 100 ms longer. Its estimates \

@@ -9,9 +9,6 @@ use playground_engine::protocol::ActionSpec;
 const POST: &str = "lunch?|yes|no|when?|noon|bye";
 const HYBRID: &str = "{time}|{time} + {number}";
 
-/// Hybrid time follows the physical clocks, which stand still in the model checker.
-pub(super) const UNPROVABLE_PROPERTIES: &[&str] = &["hybrid-near", "hybrid-order"];
-
 /// The labelled values that a node can show.
 pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::fact("Lamport time", "{number}"),

@@ -3,7 +3,7 @@
 use super::message::MESSAGES;
 use super::state::Word;
 use playground_engine::params;
-use playground_engine::protocol::{ArgSpec, Meta, Source, TO};
+use playground_engine::protocol::{ArgSpec, MainAction, Meta, Source, TO};
 use playground_engine::toolkit::describe::at_servers;
 use playground_engine::trace::MarkKind;
 
@@ -81,6 +81,36 @@ pub(super) const META: Meta = Meta {
         (MarkKind::Lost, ["held back", "post buffered", "posts buffered"]),
     ],
     roles: &["process"],
+    tour: Some(&super::tour::TOUR),
+    simplifications: SIMPLIFICATIONS,
+    main_actions: &[
+        MainAction::request("Add a local event", &["works"]),
+        MainAction::request("Send a message", &["tells"]),
+        MainAction::request("Broadcast", &["posts"]),
+        MainAction::PARTITION,
+    ],
+    live_params: &[("whim-ms", 0)],
+    keywords: &[
+        "vector clock",
+        "Lamport clock",
+        "Lamport timestamp",
+        "logical time",
+        "happens-before",
+        "happened-before",
+        "causality",
+        "partial order",
+        "concurrent events",
+        "hybrid logical clock",
+        "HLC",
+        "causal broadcast",
+        "causal order",
+        "causal multicast",
+        "CBCAST",
+        "hold-back queue",
+        "space-time diagram",
+        "CockroachDB",
+        "MongoDB",
+    ],
     ..Meta::new("clocks", "Logical clocks")
 };
 

@@ -23,7 +23,7 @@
 //! A broadcast carries how many broadcasts of each process its sender had seen. A receiver that has seen fewer buffers it until the
 //! missing ones are delivered (1991 §5.1).
 //!
-//! [`Protocol::SIMPLIFICATIONS`] lists where this differs from the sources.
+//! [`Meta::simplifications`] lists where this differs from the sources.
 
 #![doc = include_str!("about.md")]
 
@@ -47,58 +47,37 @@ pub use meta::Clocks;
 use playground_engine::id::NodeId;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    ActionSpec, Assumption, Cast, Ctx, MainAction, Member, Meta, Nodes, Operation, Past, Property, Protocol,
-    Reads, Role, Situation, SoFar, ValueSpec,
+    Cast, Checks, Ctx, Meta, Nodes, Operation, Property, Protocol, Reads, Role, Views, Words,
 };
 use playground_engine::scenario::Scenario;
-use playground_engine::tour::Tour;
-use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Lens, MarkKind, NodeView, Panel, StepSubject};
+use playground_engine::view::{Lens, MarkKind, NodeView};
 use properties::Ghost;
 use state::{Disk, Process};
 
 impl Protocol for Clocks {
     const META: Meta = meta::META;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
-    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
-    const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
-    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
-    const VALUES: &'static [ValueSpec] = conditions::VALUES;
-    const HAS_LEADER: bool = false;
-    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected, MarkKind::NewTerm];
-    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
-    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
-    const ROLE_READS: Reads = Reads::OwnNode;
-    const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
-    const MAIN_ACTIONS: &'static [MainAction] = &[
-        MainAction::request("Add a local event", &["works"]),
-        MainAction::request("Send a message", &["tells"]),
-        MainAction::request("Broadcast", &["posts"]),
-        MainAction::PARTITION,
-    ];
-    const LIVE_PARAMS: &'static [(&'static str, u64)] = &[("whim-ms", 0)];
-    const KEYWORDS: &'static [&'static str] = &[
-        "vector clock",
-        "Lamport clock",
-        "Lamport timestamp",
-        "logical time",
-        "happens-before",
-        "happened-before",
-        "causality",
-        "partial order",
-        "concurrent events",
-        "hybrid logical clock",
-        "HLC",
-        "causal broadcast",
-        "causal order",
-        "causal multicast",
-        "CBCAST",
-        "hold-back queue",
-        "space-time diagram",
-        "CockroachDB",
-        "MongoDB",
-    ];
+    const CHECKS: Checks<Self> = Checks { assumptions: properties::ASSUMPTIONS, ..properties::CHECKS };
+    const VIEWS: Views<Self> = Views {
+        figures: |protocol, past| vec![protocol.figure(past)],
+        figure_steps: |_| figure::STEPS,
+        subject: |_, past| figure::subject(past),
+        annotate: annotations::annotate,
+        message_label: |protocol, msg, _| Some(annotations::label(protocol, msg)),
+        overview: |_, nodes, _| vec![view::all_clocks(nodes)],
+        ..Views::DEFAULT
+    };
+    const WORDS: Words<Self> = Words {
+        situations: conditions::SITUATIONS,
+        values: conditions::VALUES,
+        actions: conditions::ACTIONS,
+        role_reads: Reads::OwnNode,
+        has_leader: false,
+        unused_marks: &[MarkKind::Elected, MarkKind::NewTerm],
+        ..Words::DEFAULT
+    };
+
     type State = Process;
     type Msg = Msg;
     type Timer = ();
@@ -136,30 +115,6 @@ impl Protocol for Clocks {
 
     fn observe(&self, ghost: &mut Ghost, nodes: &Nodes<Self>, actor: NodeId) {
         ghost.observe(nodes, actor);
-    }
-
-    fn overview(&self, nodes: &Nodes<Self>, _: SoFar<'_>) -> Vec<Panel> {
-        vec![view::all_clocks(nodes)]
-    }
-
-    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
-        figure::subject(past)
-    }
-
-    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        annotations::annotate(self, past, annotations);
-    }
-
-    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
-        Some(annotations::label(self, msg))
-    }
-
-    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
-        vec![self.figure(past)]
-    }
-
-    fn figure_steps(&self) -> u64 {
-        figure::STEPS
     }
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {

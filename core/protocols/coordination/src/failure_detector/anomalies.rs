@@ -12,11 +12,13 @@ pub(super) const ANOMALIES: &[Anomaly<FailureDetector>] = &[
         kind: AnomalyKind::FalseSuspicion,
         note: "Neither detector promises accuracy: a node that is slow, paused or cut off is as silent as one that has crashed.",
         detect: false_suspicion,
+        ..Anomaly::DEFAULT
     },
     Anomaly {
         kind: AnomalyKind::LostWrite,
         note: "A write is acknowledged before it is replicated, and the higher version wins even if it was written earlier. This system promises no durability.",
         detect: lost_write,
+        ..Anomaly::DEFAULT
     },
 ];
 

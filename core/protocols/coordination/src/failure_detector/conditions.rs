@@ -9,9 +9,6 @@ use playground_engine::toolkit::shown::Shown;
 
 const KEY: &str = "ada|grace|jim";
 
-/// The properties that the model checker cannot prove. They concern suspicions, and without time no node is ever suspected.
-pub(super) const UNPROVABLE_PROPERTIES: &[&str] = &["suspected-in-time", "wrong-once", "same-data"];
-
 /// The labelled values that a node can show.
 pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::fact("suspects", "{text}"),

@@ -5,7 +5,7 @@ use super::state::Detector;
 use super::watching::about;
 use playground_engine::action::Command;
 use playground_engine::id::NodeId;
-use playground_engine::measure::{Evidence, Exact, Measure, Milli, PATIENCE_US, Setting, Theory, Unit};
+use playground_engine::measure::{Evidence, Measure, PATIENCE_US, Setting, Theory, Unit, ratio};
 use playground_engine::time::{S, Time};
 use playground_engine::toolkit::delay_range::delay_range_us;
 use playground_engine::toolkit::phi::Phi;
@@ -28,24 +28,18 @@ pub(super) const MEASURES: &[Measure] = &[
         }),
         ..time("detection-by-phi", "Detection time, phi", NOTICED_BY_PHI, |run| noticed(run, Detector::Phi))
     },
-    rate("mistakes-by-timeout", "Mistakes per minute, timeout", |run| {
-        mistakes(run, Detector::Timeout).map(Milli::floor)
-    }),
-    rate("mistakes-by-phi", "Mistakes per minute, phi", |run| mistakes(run, Detector::Phi).map(Milli::floor)),
+    rate("mistakes-by-timeout", "Mistakes per minute, timeout", |run| mistakes(run, Detector::Timeout)),
+    rate("mistakes-by-phi", "Mistakes per minute, phi", |run| mistakes(run, Detector::Phi)),
     time("mistake-duration-by-timeout", "Mistake duration, timeout", WRONG_FOR, |run| {
         wrong_for(run, Detector::Timeout)
     }),
     time("mistake-duration-by-phi", "Mistake duration, phi", WRONG_FOR, |run| wrong_for(run, Detector::Phi)),
 ];
-pub(super) const EXACT_MEASURES: &[Exact] = &[
-    Exact::Value("mistakes-by-timeout", |run| mistakes(run, Detector::Timeout)),
-    Exact::Value("mistakes-by-phi", |run| mistakes(run, Detector::Phi)),
-];
 const NOTICED: &str = "The mean time from a crash until a node that was running then suspected it. The theory holds until a mistake makes the timeout longer.";
 const NOTICED_BY_PHI: &str = "The mean time from a crash until a node that was running then suspected it. The theory holds for heartbeats so regular that phi uses its minimum deviation.";
 const WRONG_FOR: &str = "The mean time from a suspicion until a heartbeat from the same incarnation ended it. After 500 ms, a wrong suspicion that still lasts counts too.";
 
-type Value = fn(&Evidence<'_>) -> Option<Milli>;
+type Value = fn(&Evidence<'_>) -> Option<f64>;
 
 const fn time(id: &'static str, title: &'static str, text: &'static str, value: Value) -> Measure {
     Measure { id, title, unit: Unit::Micros, text, value, theory: None }
@@ -59,17 +53,17 @@ const fn rate(id: &'static str, title: &'static str, value: Value) -> Measure {
 /// Returns the expected detection time, in microseconds, of a detector that tolerates a silence of `silence_us`. It allows for the
 /// last heartbeat's delay, for that heartbeat being sent before the crash, and for the wait until the next check. Returns `None` if
 /// a running node can be silent that long: the node may then be suspected before it crashes, and the timeout grows.
-fn noticed_in_theory(setting: &Setting<'_>, silence_us: u64) -> Option<Milli> {
+fn noticed_in_theory(setting: &Setting<'_>, silence_us: u64) -> Option<f64> {
     let FailureDetector { beat_us, look_us, .. } = FailureDetector::read(setting);
     let (_, delay_max_us) = delay_range_us(setting)?;
     let latest_us = silence_us + setting.delay_us()? + look_us / 2;
-    (beat_us + delay_max_us <= silence_us).then(|| Milli::whole(latest_us - beat_us / 2))
+    (beat_us + delay_max_us <= silence_us).then(|| (latest_us - beat_us / 2) as f64)
 }
 
 /// Returns the expected detection time of phi, in microseconds. Returns `None` unless phi learns from every interval and the
 /// intervals vary by at most the minimum deviation. This includes phi's two initial intervals, which differ from the heartbeat
 /// interval by a quarter.
-fn phi_in_theory(setting: &Setting<'_>) -> Option<Milli> {
+fn phi_in_theory(setting: &Setting<'_>) -> Option<f64> {
     let FailureDetector { beat_us, deviation_us, longest_us, pause_us, threshold, .. } =
         FailureDetector::read(setting);
     let jitter_us = delay_range_us(setting).map(|(min_us, max_us)| max_us - min_us)?;
@@ -80,9 +74,9 @@ fn phi_in_theory(setting: &Setting<'_>) -> Option<Milli> {
 }
 
 /// Returns the mean of `times_us`, in microseconds; `None` if there are no times.
-fn mean(times_us: impl Iterator<Item = u64>) -> Option<Milli> {
+fn mean(times_us: impl Iterator<Item = u64>) -> Option<f64> {
     let (count, sum) = times_us.fold((0, 0), |(count, sum), us| (count + 1, sum + us));
-    Milli::ratio(sum, count)
+    ratio(sum, count)
 }
 
 /// Returns the marks of `kind` that the detector `by` made, each with the peer that it concerns.
@@ -94,7 +88,7 @@ fn made<'a>(run: &Evidence<'a>, kind: MarkKind, by: Detector) -> impl Iterator<I
 }
 
 /// Returns the mean detection time: from a crash to each other node's suspicion, if neither node has restarted in between.
-fn noticed(run: &Evidence<'_>, by: Detector) -> Option<Milli> {
+fn noticed(run: &Evidence<'_>, by: Detector) -> Option<f64> {
     let crashed_at = |node: NodeId, suspicion: &Mark| -> Option<Time> {
         let matters = |command: &Command| match command {
             Command::Crash(id) => *id == node,
@@ -113,10 +107,10 @@ fn noticed(run: &Evidence<'_>, by: Detector) -> Option<Milli> {
 
 fn mistakes(run: &Evidence<'_>, by: Detector) -> Option<f64> {
     let count = (made(run, MarkKind::NewTerm, by).count() + lasting_mistakes_us(run, by).len()) as u64;
-    Exact::ratio(count * 60 * S, run.now.us())
+    ratio(count * 60 * S, run.now.us())
 }
 
-fn wrong_for(run: &Evidence<'_>, by: Detector) -> Option<Milli> {
+fn wrong_for(run: &Evidence<'_>, by: Detector) -> Option<f64> {
     let began = |end: &Mark| {
         let mut begins =
             run.marks.iter().rev().filter(|mark| mark.kind == MarkKind::Lost && mark.step < end.step);

@@ -5,7 +5,7 @@ use super::message::MESSAGES;
 use super::state::{Detector, Key, Word};
 use playground_engine::param::Advice;
 use playground_engine::params;
-use playground_engine::protocol::{ArgSpec, Meta, OperationKind, Source};
+use playground_engine::protocol::{ArgSpec, MainAction, Meta, OperationKind, Source};
 use playground_engine::toolkit::describe::at_servers;
 use playground_engine::toolkit::sliders::JITTER;
 use playground_engine::trace::MarkKind;
@@ -84,6 +84,28 @@ pub(super) const META: Meta = Meta {
         (MarkKind::Decided, ["suspicion revised", "suspicion revised", "suspicions revised"]),
     ],
     roles: &["node"],
+    tour: Some(&super::tour::TOUR),
+    simplifications: SIMPLIFICATIONS,
+    main_actions: &[
+        MainAction::request("Record an order", &["puts"]),
+        MainAction::crash("Crash a node"),
+        MainAction::pause("Pause a node"),
+        MainAction::PARTITION,
+    ],
+    keywords: &[
+        "failure detector",
+        "heartbeat",
+        "timeout",
+        "phi accrual",
+        "suspicion",
+        "false positive",
+        "completeness",
+        "accuracy",
+        "eventually perfect",
+        "jitter",
+        "Cassandra",
+        "Akka",
+    ],
     ..Meta::new("failure-detector", "Failure detection")
 };
 

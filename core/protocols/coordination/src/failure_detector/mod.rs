@@ -38,7 +38,7 @@
 //! of a node, from a start to the next crash, is identified by its start time. So a heartbeat also shows whether its sender had
 //! crashed or was only slow. A node whose disk loses data in a crash can still lack versions that its last heartbeat listed.
 //!
-//! [`state`] has what a node remembers; `watching` has the detectors, and what happens when a node returns. [`Protocol::SIMPLIFICATIONS`] lists
+//! [`state`] has what a node remembers; `watching` has the detectors, and what happens when a node returns. [`Meta::simplifications`] lists
 //! where the simulation differs from its sources.
 
 #![doc = include_str!("about.md")]
@@ -62,21 +62,16 @@ use anomalies::Ghost;
 use message::Msg;
 pub use meta::FailureDetector;
 use playground_engine::id::NodeId;
-use playground_engine::measure::Disturbances;
-use playground_engine::measure::Exact;
 use playground_engine::param::{Choice, Params};
 use playground_engine::protocol::{
-    ActionSpec, Anomaly, Assumption, Cast, Ctx, Gauge, Goal, MainAction, Member, Meta, Nodes, Operation,
-    Outcome, Past, Property, Protocol, Reads, Role, Situation, SoFar, ValueSpec,
+    Cast, Checks, Ctx, Meta, Nodes, Operation, Outcome, Property, Protocol, Reads, Role, Views, Words,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::time::LocalTime;
 use playground_engine::toolkit::phi::{Arrivals, Phi};
 use playground_engine::toolkit::servers::ServerSet;
 use playground_engine::toolkit::shown::Shown;
-use playground_engine::tour::Tour;
-use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Lens, MarkKind, NodeView, Panel, StepSubject};
+use playground_engine::view::{Lens, MarkKind, NodeView};
 use state::{Disk, Entry, Key, Node, Pair, Peer, Timer, Version, Word};
 
 impl FailureDetector {
@@ -102,53 +97,40 @@ impl FailureDetector {
 
 impl Protocol for FailureDetector {
     const META: Meta = meta::META;
-    const EXACT_MEASURES: &'static [Exact] = measures::EXACT_MEASURES;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
-    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
-    const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
-    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
-    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
-    const VALUES: &'static [ValueSpec] = conditions::VALUES;
-    const HAS_LEADER: bool = false;
-    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected];
-    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
-    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
-    const ROLE_READS: Reads = Reads::OwnNode;
-    const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
-    const MAIN_ACTIONS: &'static [MainAction] = &[
-        MainAction::request("Record an order", &["puts"]),
-        MainAction::crash("Crash a node"),
-        MainAction::pause("Pause a node"),
-        MainAction::PARTITION,
-    ];
-    const KEYWORDS: &'static [&'static str] = &[
-        "failure detector",
-        "heartbeat",
-        "timeout",
-        "phi accrual",
-        "suspicion",
-        "false positive",
-        "completeness",
-        "accuracy",
-        "eventually perfect",
-        "jitter",
-        "Cassandra",
-        "Akka",
-    ];
-    const GOALS: &'static [Goal<Self>] = properties::GOALS;
-    const GROUPS: [&'static [&'static str]; 2] =
-        [&["slow-or-dead", "fixed-timeout", "equal-detection-time", "jitter"], &[]];
-    const GAUGES: &'static [Gauge<Self>] = &view::GAUGES;
+    const CHECKS: Checks<Self> = Checks {
+        assumptions: properties::ASSUMPTIONS,
+        anomalies: anomalies::ANOMALIES,
+        ..properties::CHECKS
+    };
+    const VIEWS: Views<Self> = Views {
+        figures: |protocol, past| vec![figure::figure(protocol, past)],
+        figure_steps: figure::steps,
+        subject: |_, past| annotations::subject(past),
+        annotate: |_, past, annotations| annotations::annotate(past, annotations),
+        message_label: |_, msg, _| Some(annotations::label(msg)),
+        ghost_panel: |_, Shown(ghost)| Some(view::false_suspicions(ghost)),
+        overview: |protocol, nodes, _| protocol.overview_of(nodes),
+        gauges: &view::GAUGES,
+        theory_applies: |_, _, disturbances| disturbances.is_only_crashes(),
+        ..Views::DEFAULT
+    };
+    const WORDS: Words<Self> = Words {
+        situations: conditions::SITUATIONS,
+        values: conditions::VALUES,
+        actions: conditions::ACTIONS,
+        role_reads: Reads::OwnNode,
+        has_leader: false,
+        unused_marks: &[MarkKind::Elected],
+        ..Words::DEFAULT
+    };
+
     type State = Node;
     type Msg = Msg;
     type Timer = Timer;
     type Durable = Disk;
     type Ghost = Shown<Ghost>;
-
-    fn is_of_fault_model(&self, id: &str) -> bool {
-        id != "bounded-drift"
-    }
 
     fn open(params: &Params) -> Self {
         Self::read(params)
@@ -223,40 +205,8 @@ impl Protocol for FailureDetector {
         self.view_of(nodes, id, lens)
     }
 
-    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
-        annotations::subject(past)
-    }
-
-    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        annotations::annotate(past, annotations);
-    }
-
-    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
-        Some(annotations::label(msg))
-    }
-
-    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
-        vec![figure::figure(self, past)]
-    }
-
-    fn figure_steps(&self) -> u64 {
-        figure::steps(self)
-    }
-
-    fn overview(&self, nodes: &Nodes<Self>, _: SoFar<'_>) -> Vec<Panel> {
-        self.overview_of(nodes)
-    }
-
     fn observe(&self, Shown(ghost): &mut Shown<Ghost>, nodes: &Nodes<Self>, actor: NodeId) {
         ghost.observe(nodes, actor);
-    }
-
-    fn witness_run(&self, Shown(ghost): &Shown<Ghost>) -> Option<Panel> {
-        Some(view::false_suspicions(ghost))
-    }
-
-    fn theory_applies(&self, _: &str, disturbances: &Disturbances) -> bool {
-        disturbances.is_only_crashes()
     }
 
     fn timer_label(&self, timer: Timer) -> &'static str {

@@ -8,6 +8,8 @@ use playground_engine::prelude::*;
 const SILENCES_MAX: u64 = 5;
 
 properties! { FailureDetector;
+    // The properties that the model checker cannot prove. They concern suspicions, and without time no node is ever suspected.
+    #[unprovable]
     "suspected-in-time" = "Strong completeness: a crashed node is eventually suspected by every node that keeps running (Chandra and Toueg 1996). Both detectors must suspect a peer once it has been silent for five times the longest interval that phi can learn, plus the acceptable pause, by the observer’s clock and while the observer was running.",
         |protocol, _, nodes, actor| {
             let node = nodes.state(actor)?;
@@ -19,6 +21,7 @@ properties! { FailureDetector;
             Some((peer.node, Duration::from_micros(peer.silence_us(node.looked_at))))
         },
         "{me} has not heard from {other} for {silence}, yet one of its detectors does not suspect it" (other, silence);
+    #[unprovable]
     "wrong-once" = "The timeout can be wrong about a node many times, but not twice at the same length: each mistake makes it longer, until it reaches the outage limit or a restart resets it (Chandra and Toueg 1996, Figure 10).",
         |protocol, _, nodes, actor| {
             let mut suspects = nodes.state(actor)?.peers.iter().filter(|peer| peer.is_suspected(Detector::Timeout));
@@ -26,6 +29,7 @@ properties! { FailureDetector;
             Some((peer.node, Duration::from_micros(peer.timeout_us)))
         },
         "{me} suspects {other} after {timeout} again, although that timeout has already proved too short" (other, timeout);
+    #[unprovable]
     "same-data" = "A readmitted node has, for each key, a version at least as new as that of the node that readmits it.",
         |_, _, nodes, actor| {
             let node = nodes.state(actor)?;
@@ -61,12 +65,15 @@ pub(super) const ASSUMPTIONS: &[Assumption<FailureDetector>] = &[
             (step.clock_drift_ppm(node) < -SLOWNESS_MAX_PPM)
                 .then(|| format!("{}’s clock does", step.say(node)))
         },
+        is_of_fault_model: false,
+        ..Assumption::DEFAULT
     },
     Assumption {
         id: "growing-timeout",
         text: "the timeout is set to grow after a mistake",
         properties: &["wrong-once"],
         violated: |step| (step.protocol.longer_us == 0).then(|| "it is fixed: longer-ms is 0".into()),
+        ..Assumption::DEFAULT
     },
     // A heartbeat in flight can list versions that its sender's disk has lost since.
     Assumption::durable_disks(&["same-data"]),

@@ -15,6 +15,7 @@ const JITTER: &str = "
 ";
 
 scenarios! { list ALL;
+    #[Start]
     "slow-or-dead" = "Slow, paused or crashed?", [],
         "n1 monitors its peers in two ways: with a timeout, and with phi, which learns how regular the heartbeats are. As the \
          link from n2 gets worse, phi waits longer, while the timeout raises false suspicions. Then n2 is paused and n3 crashes. \
@@ -42,11 +43,13 @@ scenarios! { list ALL;
         run at most 200 ms
     ";
 
+    #[Start]
     "fixed-timeout" = "A fixed timeout against phi", [("longer-ms", 0)],
         "The timeout is fixed at 200 ms. As the jitter grows, it is wrong again and again. Phi waits longer and longer, so it \
          would detect a crash much later. For the jitter slider, select n1, then More."
         ends "The 200 ms timeout raised 14 false alarms. Phi raised none, but only by waiting longer.", JITTER;
 
+    #[Start]
     "equal-detection-time" = "A fair comparison", [("n", 2), ("timeout-ms", 525), ("longer-ms", 0)] seed 8,
         "Links take 10 to 250 ms. The fixed timeout is 525 ms, about as long as phi waits on such links, and neither makes a \
          mistake. n2 crashes, and both detect it at the same time. Then the jitter stops and n2 crashes again: only phi has \
@@ -65,6 +68,7 @@ scenarios! { list ALL;
         run 700 ms
     ";
 
+    #[Start]
     "jitter" = "Growing jitter", [],
         "Two detectors watch the same heartbeats. These arrive regularly at first, then up to 60, 140 and 240 ms late. The \
          timeout adapts after each mistake and phi after each heartbeat, so both become slower to detect a crash. For the jitter \

@@ -9,4 +9,5 @@ pub(super) const ANOMALIES: &[Anomaly<LeaderElection>] = &[Anomaly {
     note: "An election gives one leader only under assumptions about clocks, disks or message delays. Work that must never be \
            done twice also needs fencing tokens.",
     detect: |step| several_leaders(step.protocol, step.nodes),
+    ..Anomaly::DEFAULT
 }];

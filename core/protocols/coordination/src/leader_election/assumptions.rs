@@ -15,24 +15,35 @@ pub(super) const ASSUMPTIONS: &[Assumption<LeaderElection>] = &[
         text: "during a lease the leader's clock advances by at least (lease − margin) ÷ lease of what the store's does",
         properties: ONE_LEADER,
         violated: slow_clock,
+        applies: |election| election.algorithm == Algorithm::Lease,
+        is_of_fault_model: false,
+        ..Assumption::DEFAULT
     },
     Assumption {
         id: "durable-disks",
         text: "with a lease, disks lose no data",
         properties: ONE_LEADER,
         violated: |step| (Assumption::durable_disks(ONE_LEADER).violated)(step).filter(|_| has_lease(step)),
+        applies: |election| election.algorithm == Algorithm::Lease,
+        ..Assumption::DEFAULT
     },
     Assumption {
         id: "synchrony",
         text: "in bully and ring, every message arrives within half the answer timeout, and that timeout never fires early",
         properties: ONE_LEADER,
         violated: asynchrony,
+        applies: |election| election.algorithm != Algorithm::Lease,
+        is_of_fault_model: false,
+        ..Assumption::DEFAULT
     },
     Assumption {
         id: "no-restart",
         text: "in bully and ring, no node restarts while one with a lower number is running",
         properties: ONE_LEADER,
         violated: restart,
+        applies: |election| election.algorithm != Algorithm::Lease,
+        is_of_fault_model: false,
+        ..Assumption::DEFAULT
     },
 ];
 

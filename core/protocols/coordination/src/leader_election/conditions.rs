@@ -6,9 +6,6 @@ use super::{Algorithm, LeaderElection, rules};
 use playground_engine::prelude::*;
 use playground_engine::protocol::ActionSpec;
 
-/// The property that the model checker cannot prove. It needs time: a node counts as leader until its own clock ends the lease.
-pub(super) const UNPROVABLE_PROPERTIES: &[&str] = &["one-leader"];
-
 /// The labelled values that a node can show.
 pub(super) const VALUES: &[ValueSpec] = &[
     // A node.

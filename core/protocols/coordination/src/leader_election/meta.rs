@@ -1,9 +1,9 @@
 //! The description of leader election: for catalogue, form and legend.
 
 use super::message::MESSAGES;
-use playground_engine::measure::{Measure, Milli, Setting, Theory, Unit};
+use playground_engine::measure::{Measure, Setting, Theory, Unit, ratio};
 use playground_engine::param::{Advice, Choice};
-use playground_engine::protocol::{Meta, Source, kind_named};
+use playground_engine::protocol::{MainAction, Meta, Source, kind_named};
 use playground_engine::toolkit::describe::at_servers;
 use playground_engine::toolkit::sliders::CLOCK_SPEED;
 use playground_engine::toolkit::synchrony::delay_max_us;
@@ -58,6 +58,25 @@ pub(super) const META: Meta = Meta {
         (MarkKind::Lost, ["stops leading", "leader stopped", "leaders stopped"]),
     ],
     roles: &["leader", "candidate", "follower", "node", "store"],
+    tour: Some(&super::tour::TOUR),
+    simplifications: SIMPLIFICATIONS,
+    main_actions: &[
+        MainAction::crash("Crash the leader").at("leader"),
+        MainAction::pause("Pause the leader").at("leader"),
+        MainAction::PARTITION.at("leader"),
+    ],
+    keywords: &[
+        "lease",
+        "split brain",
+        "bully algorithm",
+        "ring election",
+        "Chang-Roberts",
+        "coordinator",
+        "failover",
+        "clock drift",
+        "Kubernetes",
+        "etcd",
+    ],
     ..Meta::new("leader-election", "Leader election")
 };
 
@@ -161,7 +180,7 @@ const MEASURES: &[Measure] = &[
                 let left_us = election.lease_us - election.acts_us() * 7 / 16;
                 // A leader that has no answer after a sixteenth of its time renews once more, which shifts the lease.
                 let applies = election.algorithm == Algorithm::Lease && !is_short(setting, 16);
-                applies.then_some(Milli::whole(left_us + 4 * setting.delay_us()?))
+                applies.then_some((left_us + 4 * setting.delay_us()?) as f64)
             },
         }),
     },
@@ -173,7 +192,7 @@ const MEASURES: &[Measure] = &[
          nodes start at once, as they do at the start of a run.",
         value: |run| {
             let sent = run.sent_of(&[kind_named(MESSAGES, "election")]);
-            Milli::ratio(sent, run.marked(MarkKind::Elected)).filter(|_| sent > 0)
+            ratio(sent, run.marked(MarkKind::Elected)).filter(|_| sent > 0)
         },
         theory: Some(Theory {
             formula: "n · H(n) on average, n(n + 1) / 2 if numbers fall, 2n − 1 if they rise",
@@ -188,9 +207,9 @@ const MEASURES: &[Measure] = &[
                 }
                 match (Algorithm::at(params.get("algorithm")), Numbers::at(params.get("numbers"))) {
                     (Algorithm::Lease | Algorithm::Bully, _) => None,
-                    (_, Numbers::Shuffled) => Some(Milli((1..=n).map(|k| 1_000 * n / k).sum())),
-                    (_, Numbers::Falling) => Some(Milli::whole(n * (n + 1) / 2)),
-                    (_, Numbers::Rising) => Some(Milli::whole(2 * n - 1)),
+                    (_, Numbers::Shuffled) => Some((1..=n).map(|k| n as f64 / k as f64).sum()),
+                    (_, Numbers::Falling) => Some((n * (n + 1) / 2) as f64),
+                    (_, Numbers::Rising) => Some((2 * n - 1) as f64),
                 }
             },
         }),

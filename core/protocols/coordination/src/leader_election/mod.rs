@@ -47,7 +47,7 @@
 //! restarts follows the leader that it hears, even a smaller one: the largest wins only among those that take part.
 //!
 //! [`state`] has the nodes' state; `holder` and `store` are the two sides of a lease, `election` is bully and ring.
-//! [`Protocol::SIMPLIFICATIONS`] lists where the simulation departs from its sources.
+//! [`Meta::simplifications`] lists where the simulation departs from its sources.
 
 #![doc = include_str!("about.md")]
 
@@ -75,13 +75,10 @@ use playground_engine::measure::{Disturbances, Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    ActionSpec, Anomaly, Assumption, Cast, Ctx, Gauge, Goal, MainAction, Member, Meta, Nodes, Operation,
-    Past, Plays, Property, Protocol, Reads, Role, Situation, SoFar, ValueSpec,
+    Cast, Checks, Ctx, Gauge, Meta, Nodes, Operation, Plays, Property, Protocol, Reads, Role, Views, Words,
 };
 use playground_engine::scenario::Scenario;
-use playground_engine::tour::Tour;
-use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Lens, MarkKind, NodeView, Panel, StepSubject};
+use playground_engine::view::{Lens, MarkKind, NodeView};
 use properties::Ghost;
 use state::{Node, Store, Timer};
 
@@ -163,59 +160,48 @@ impl Plays<Node> for LeaderElection {
 
 impl Protocol for LeaderElection {
     const META: Meta = meta::META;
-    const SEES_CLOCKS: bool = true;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
-    const GROUPS: [&'static [&'static str]; 2] = [&["slow-clock", "bully", "ring"], &[]];
-    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
-    const ASSUMPTIONS: &'static [Assumption<Self>] = assumptions::ASSUMPTIONS;
-    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
-    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
-    const VALUES: &'static [ValueSpec] = conditions::VALUES;
-    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Decided];
-    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
-    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
-    const NOUNS: &'static [(&'static str, &'static str)] = &[("node", "n")];
-    const ROLE_READS: Reads = Reads::OwnNode;
-    const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
-    const MAIN_ACTIONS: &'static [MainAction] = &[
-        MainAction::crash("Crash the leader").at("leader"),
-        MainAction::pause("Pause the leader").at("leader"),
-        MainAction::PARTITION.at("leader"),
-    ];
-    const KEYWORDS: &'static [&'static str] = &[
-        "lease",
-        "split brain",
-        "bully algorithm",
-        "ring election",
-        "Chang-Roberts",
-        "coordinator",
-        "failover",
-        "clock drift",
-        "Kubernetes",
-        "etcd",
-    ];
-    const GOALS: &'static [Goal<Self>] = properties::GOALS;
-    const GAUGES: &'static [Gauge<Self>] = &[Gauge {
-        id: "leaders",
-        title: "Nodes acting as leader",
-        unit: Unit::Count,
-        value: |own, nodes, id| {
-            (id.index() == 0).then(|| Milli::whole(properties::acting(own, nodes).count() as u64))
-        },
-    }];
+    const CHECKS: Checks<Self> = Checks {
+        assumptions: assumptions::ASSUMPTIONS,
+        anomalies: anomalies::ANOMALIES,
+        sees_clocks: true,
+        ..properties::CHECKS
+    };
+    const VIEWS: Views<Self> = Views {
+        figures: |protocol, past| vec![figure::figure(protocol, past)],
+        figure_steps: |_| figure::STEPS,
+        subject: annotations::subject,
+        annotate: annotations::annotate,
+        message_label: |protocol, msg, roster| Some(annotations::label(protocol, *msg, roster)),
+        overview: |protocol, nodes, so_far| vec![protocol.leaders(nodes), protocol.terms(nodes, so_far)],
+        // Returns a bit set of the nodes that act as leader.
+        level: |protocol, nodes| properties::acting(protocol, nodes).map(|id| 1 << id.index()).sum(),
+        gauges: &[Gauge {
+            id: "leaders",
+            title: "Nodes acting as leader",
+            unit: Unit::Count,
+            value: |own, nodes, id| {
+                (id.index() == 0).then(|| Milli::whole(properties::acting(own, nodes).count() as u64))
+            },
+        }],
+        theory_applies: Self::theory_applies,
+        ..Views::DEFAULT
+    };
+    const WORDS: Words<Self> = Words {
+        situations: conditions::SITUATIONS,
+        values: conditions::VALUES,
+        nouns: &[("node", "n")],
+        actions: conditions::ACTIONS,
+        role_reads: Reads::OwnNode,
+        unused_marks: &[MarkKind::Decided],
+        ..Words::DEFAULT
+    };
+
     type Msg = Msg;
     type Timer = Timer;
     type Ghost = Ghost;
     handlers!();
-
-    fn needs_assumption(&self, id: &str) -> bool {
-        matches!(id, "bounded-drift" | "durable-disks") == (self.algorithm == Algorithm::Lease)
-    }
-
-    fn is_of_fault_model(&self, id: &str) -> bool {
-        id == "durable-disks"
-    }
 
     fn open(params: &Params) -> Self {
         Self::read(params)
@@ -229,6 +215,12 @@ impl Protocol for LeaderElection {
         ghost.observe(self, nodes);
     }
 
+    fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {
+        self.view_of(nodes, id)
+    }
+}
+
+impl LeaderElection {
     /// The theory for the time to a new leader allows one crash or pause. The theory for the message count allows no fault.
     fn theory_applies(&self, id: &str, disturbances: &Disturbances) -> bool {
         let mut others = *disturbances;
@@ -237,38 +229,5 @@ impl Protocol for LeaderElection {
             "takeover" => others.is_only_crashes() && disturbances.crashes + disturbances.pauses <= 1,
             _ => disturbances.is_none(),
         }
-    }
-
-    /// Returns a bit set of the nodes that act as leader.
-    fn level(&self, nodes: &Nodes<Self>) -> u64 {
-        properties::acting(self, nodes).map(|id| 1 << id.index()).sum()
-    }
-
-    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
-        annotations::subject(self, past)
-    }
-
-    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        annotations::annotate(self, past, annotations);
-    }
-
-    fn message_label(&self, msg: &Msg, roster: &[Member]) -> Option<String> {
-        Some(annotations::label(self, *msg, roster))
-    }
-
-    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
-        vec![figure::figure(self, past)]
-    }
-
-    fn figure_steps(&self) -> u64 {
-        figure::STEPS
-    }
-
-    fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
-        vec![self.leaders(nodes), self.terms(nodes, so_far)]
-    }
-
-    fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {
-        self.view_of(nodes, id)
     }
 }

@@ -14,6 +14,8 @@ use playground_engine::toolkit::shown::Shown;
 type Nodes = playground_engine::protocol::Nodes<LeaderElection>;
 
 properties! { LeaderElection;
+    // The property that the model checker cannot prove. It needs time: a node counts as leader until its own clock ends the lease.
+    #[unprovable]
     "one-leader" = "At most one node leads at a time. A node with a lease counts as leader until that lease has expired by its own clock (Gray and Cheriton 1989 §5; Garcia-Molina 1982).",
         |own, _, nodes, _| several_leaders(own, nodes).map_or(Ok(()), Err);
     goal "somebody-leads" = "Once faults have ended, one node leads.",

@@ -27,6 +27,7 @@ const IN_GOOD_TIME: &str = "
 ";
 
 scenarios! { list ALL;
+    #[Start]
     "slow-clock" = "A slow clock, and two leaders", [],
         "s1 grants a lease for one second, which the leader may renew. But n1’s clock runs at half speed, so it counts one second \
          when two have passed. The lease expires at s1 and another node becomes leader, while n1 still acts as leader."
@@ -79,6 +80,7 @@ scenarios! { list ALL;
         run at most 150 ms
     ";
 
+    #[Start]
     "bully" = "Bully algorithm: the highest number wins", [("n", 5), ("algorithm", 1)],
         "There is no store and no lease. n5 has the highest number and leads, until it crashes. The others challenge all nodes \
          with higher numbers; n4 gets no answer, and wins. Then n5 restarts and takes over again."
@@ -109,6 +111,7 @@ scenarios! { list ALL;
         run at most 60 ms
     ";
 
+    #[Start]
     "ring" = "Ring election: the highest number comes back", [("n", 5), ("algorithm", 2)],
         "Each node sends its number to its successor. A node forwards numbers higher than its own and discards the rest, so only \
          the highest travels all the way round. Then the leader crashes, and its predecessor skips it whenever a message times out."

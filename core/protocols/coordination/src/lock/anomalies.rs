@@ -11,12 +11,15 @@ pub(super) const ANOMALIES: &[Anomaly<Lock>] = &[
         note: "A lease does not stop a client from believing that it still holds the lock. Only fencing protects the data, \
                and only once the later holder has written.",
         detect: two_holders,
+        is_of_state: true,
+        ..Anomaly::DEFAULT
     },
     Anomaly {
         kind: AnomalyKind::LostWrite,
         note: "Fencing stops an earlier holder from overwriting a later holder's write. It needs tokens from a single service, a \
          storage that checks them, and disks that lose no data.",
         detect: lost_write,
+        ..Anomaly::DEFAULT
     },
     Anomaly {
         kind: AnomalyKind::DuplicateEffect,
@@ -26,6 +29,7 @@ pub(super) const ANOMALIES: &[Anomaly<Lock>] = &[
             let what = step.say((write.lock, " ← ", write.value, " of ", write.owner.client));
             Some(format!("the write {what} was stored a second time"))
         },
+        ..Anomaly::DEFAULT
     },
 ];
 

@@ -8,12 +8,6 @@ use playground_engine::protocol::ActionSpec;
 
 const LOCK: &str = "x|y";
 
-/// The anomalies that can be detected from the state alone. The other anomalies need the history of writes, which only a run records.
-pub(super) const STATE_ANOMALIES: &[AnomalyKind] = &[AnomalyKind::TwoLockHolders];
-
-/// The property that the model checker cannot prove, because a lease's length is measured in true time.
-pub(super) const UNPROVABLE_PROPERTIES: &[&str] = &["full-lease"];
-
 /// The labelled values that a node can show.
 pub(super) const VALUES: &[ValueSpec] = &[
     // A client. A service's table shares the columns `lock` and `token`.

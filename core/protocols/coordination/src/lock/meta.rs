@@ -2,8 +2,10 @@
 
 use super::message::MESSAGES;
 use super::state::{Item, Word};
+use playground_engine::measure::ratio;
 use playground_engine::param::Advice;
 use playground_engine::prelude::*;
+use playground_engine::protocol::MainAction;
 use playground_engine::toolkit::describe::operation;
 
 const LOCK: ArgSpec = ArgSpec::word::<Item>("lock");
@@ -93,6 +95,31 @@ pub(super) const META: Meta = Meta {
     ],
     switches: &["twin-no-fencing"],
     roles: &["idle", "waits", "holder", "wrongly sure", "gives back", "client", "lock service", "storage"],
+    tour: Some(&super::tour::TOUR),
+    simplifications: SIMPLIFICATIONS,
+    main_actions: &[
+        MainAction::request("Lock", &["lock"]),
+        MainAction::request("Write", &["write"]).at("holder"),
+        MainAction::crash("Crash the holder").at("holder"),
+        MainAction::PARTITION,
+    ],
+    keywords: &[
+        "mutual exclusion",
+        "mutex",
+        "lease",
+        "fencing token",
+        "sequencer",
+        "lock service",
+        "process pause",
+        "GC pause",
+        "deadlock",
+        "wait-for graph",
+        "Redlock",
+        "Redis",
+        "Chubby",
+        "ZooKeeper",
+        "etcd",
+    ],
     ..Meta::new("lock", "Distributed lock")
 };
 
@@ -132,10 +159,10 @@ params! {
 measures! { list MEASURES;
     "late-writes" = "Stale writes rejected", Count,
         "Rejections that the storage has sent because it had seen a higher token. A repeated write counts again.",
-        |run| Some(Milli::whole(run.sent_of(&[kind_named(MESSAGES, "too late")])));
+        |run| Some(run.sent_of(&[kind_named(MESSAGES, "too late")]) as f64);
     "time-to-lock" = "Median time to acquire the lock", Micros,
         "From a request until its client learns that it holds the lock, or until now if it has waited over 500 ms. The clients’ own jobs are included.",
         |run| run.request_latency(50);
     "messages-per-lock" = "Messages per lock acquired", Count,
-        "All messages so far, divided by the number of locks acquired. The clients’ own jobs are included.", |run| Milli::ratio(run.sent_all(), run.marked(MarkKind::Elected));
+        "All messages so far, divided by the number of locks acquired. The clients’ own jobs are included.", |run| ratio(run.sent_all(), run.marked(MarkKind::Elected));
 }

@@ -34,7 +34,7 @@
 //! tokens independently, so the storage cannot compare them.
 //!
 //! [`state`] has the nodes' state; `client`, `service` and `storage` are the handlers. `redlock` is what it takes to ask
-//! several services. [`Protocol::SIMPLIFICATIONS`] lists where the simulation departs from its sources.
+//! several services. [`Meta::simplifications`] lists where the simulation departs from its sources.
 
 #![doc = include_str!("about.md")]
 
@@ -60,10 +60,6 @@ use ghost::Ghost;
 use message::Msg;
 pub use meta::Lock;
 use playground_engine::prelude::*;
-use playground_engine::protocol::Past;
-use playground_engine::protocol::{ActionSpec, MainAction};
-use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, StepSubject};
 use state::{Client, Service, Storage, Timer};
 
 const CLIENT: Role = Role::client("c");
@@ -102,58 +98,51 @@ impl Lock {
 impl Protocol for Lock {
     const META: Meta = meta::META;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
-    const GROUPS: [&'static [&'static str]; 2] = [&["late-writer", "turns", "deadlock"], &[]];
-    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
-    const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
-    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
-    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
-    const VALUES: &'static [ValueSpec] = conditions::VALUES;
-    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::NewTerm];
-    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
-    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
-    const NOUNS: &'static [(&'static str, &'static str)] =
-        &[("server", "l"), ("lock server", "l"), ("lock service", "l"), ("service", "l"), ("storage", "s")];
-    const STATE_ANOMALIES: &'static [AnomalyKind] = conditions::STATE_ANOMALIES;
-    const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
-    const MAIN_ACTIONS: &'static [MainAction] = &[
-        MainAction::request("Lock", &["lock"]),
-        MainAction::request("Write", &["write"]).at("holder"),
-        MainAction::crash("Crash the holder").at("holder"),
-        MainAction::PARTITION,
-    ];
-    const KEYWORDS: &'static [&'static str] = &[
-        "mutual exclusion",
-        "mutex",
-        "lease",
-        "fencing token",
-        "sequencer",
-        "lock service",
-        "process pause",
-        "GC pause",
-        "deadlock",
-        "wait-for graph",
-        "Redlock",
-        "Redis",
-        "Chubby",
-        "ZooKeeper",
-        "etcd",
-    ];
-    const GOALS: &'static [Goal<Self>] = properties::GOALS;
-    const GAUGES: &'static [Gauge<Self>] = &[Gauge {
-        id: "waiting",
-        title: "Clients waiting for a lock",
-        unit: Unit::Count,
-        value: |_, nodes, id| Some(Milli::whole(service::waits_for(nodes.playing(id)?).len() as u64)),
-    }];
+    const CHECKS: Checks<Self> = Checks {
+        assumptions: properties::ASSUMPTIONS,
+        anomalies: anomalies::ANOMALIES,
+        refresh: |protocol, ghost, nodes| ghost.refresh(protocol, nodes),
+        ..properties::CHECKS
+    };
+    const VIEWS: Views<Self> = Views {
+        figures: |protocol, past| vec![figure::figure(protocol, past)],
+        figure_steps: |_| figure::STEPS,
+        subject: annotations::subject,
+        annotate: annotations::annotate,
+        phases: |protocol, nodes| {
+            protocol.cast().of(CLIENT).filter_map(|id| view::track(nodes, id)).collect()
+        },
+        message_label: |_, msg, _| Some(annotations::label(*msg)),
+        overview: Self::overview,
+        level: Self::standings,
+        gauges: &[Gauge {
+            id: "waiting",
+            title: "Clients waiting for a lock",
+            unit: Unit::Count,
+            value: |_, nodes, id| Some(Milli::whole(service::waits_for(nodes.playing(id)?).len() as u64)),
+        }],
+        ..Views::DEFAULT
+    };
+    const WORDS: Words<Self> = Words {
+        situations: conditions::SITUATIONS,
+        values: conditions::VALUES,
+        nouns: &[
+            ("server", "l"),
+            ("lock server", "l"),
+            ("lock service", "l"),
+            ("service", "l"),
+            ("storage", "s"),
+        ],
+        actions: conditions::ACTIONS,
+        unused_marks: &[MarkKind::NewTerm],
+        ..Words::DEFAULT
+    };
+
     type Msg = Msg;
     type Timer = Timer;
     type Ghost = Ghost;
     handlers!();
-
-    fn is_of_fault_model(&self, id: &str) -> bool {
-        !matches!(id, "punctual-timers" | "bounded-drift")
-    }
 
     fn open(params: &Params) -> Self {
         Self::read(params)
@@ -167,42 +156,12 @@ impl Protocol for Lock {
         ghost.observe(self, nodes, actor);
     }
 
-    fn refresh(&self, ghost: &mut Ghost, nodes: &Nodes<Self>) {
-        ghost.refresh(self, nodes);
-    }
-
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {
         self.view_of(nodes, id)
     }
+}
 
-    fn phases(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
-        self.cast().of(CLIENT).filter_map(|id| view::track(nodes, id)).collect()
-    }
-
-    fn level(&self, nodes: &Nodes<Self>) -> u64 {
-        self.standings(nodes)
-    }
-
-    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
-        annotations::subject(self, past)
-    }
-
-    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        annotations::annotate(self, past, annotations);
-    }
-
-    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
-        Some(annotations::label(*msg))
-    }
-
-    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
-        vec![figure::figure(self, past)]
-    }
-
-    fn figure_steps(&self) -> u64 {
-        figure::STEPS
-    }
-
+impl Lock {
     fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
         let clients = self.cast().of(CLIENT).map(|id| nodes.say(id)).collect();
         vec![so_far.spans("Who holds the lock on x", clients, &|at, level| {

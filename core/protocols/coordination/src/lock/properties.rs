@@ -16,6 +16,8 @@ properties! { Lock;
             _ => None,
         }),
         "{by} released the lock on {lock}, which belonged to {owner}" (by, lock, owner);
+    // The property that the model checker cannot prove, because a lease's length is measured in true time.
+    #[unprovable]
     "full-lease" = "Unless its owner ends it, a lease runs its full length in true time, less the 1 % and 2 ms that clients allow for clock drift (Gray and Cheriton 1989 §2; Redis, distributed locks).",
         full_lease;
     goal "waiters-served" = "Once faults have ended, a client only ever waits for a running client that is acquiring, holding or releasing the lock.",
@@ -35,6 +37,7 @@ pub(super) const ASSUMPTIONS: &[Assumption<Lock>] = &[
             (services > 1)
                 .then(|| format!("Redlock has {services}, and the storage can't compare their tokens"))
         },
+        ..Assumption::DEFAULT
     },
     Assumption {
         id: "durable-services",
@@ -43,18 +46,22 @@ pub(super) const ASSUMPTIONS: &[Assumption<Lock>] = &[
         violated: |step| {
             disk_loss(step).filter(|_| step.actor.is_some_and(|id| step.protocol.is_service(id)))
         },
+        ..Assumption::DEFAULT
     },
     Assumption {
         id: "durable-storage",
         text: "the storage's disk loses no data",
         properties: &["no-late-write"],
         violated: |step| disk_loss(step).filter(|_| step.actor == Some(step.protocol.storage())),
+        ..Assumption::DEFAULT
     },
     Assumption {
         id: "punctual-timers",
         text: "no lease timer fires early",
         properties: &["full-lease"],
         violated: early_lease_timer,
+        is_of_fault_model: false,
+        ..Assumption::DEFAULT
     },
     Assumption {
         id: "bounded-drift",
@@ -66,6 +73,8 @@ pub(super) const ASSUMPTIONS: &[Assumption<Lock>] = &[
                 playground_engine::time::Decimal(step.clock_drift_ppm(fast).unsigned_abs().into(), 10_000);
             Some(format!("the clock of {} runs {percent} % fast", step.say(fast)))
         },
+        is_of_fault_model: false,
+        ..Assumption::DEFAULT
     },
 ];
 

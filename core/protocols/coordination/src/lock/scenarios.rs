@@ -18,12 +18,14 @@ const LATE: &str = "
 ";
 
 scenarios! { list ALL;
+    #[Start]
     "late-writer" = "A paused client outlives its lease", [("job-ms", 0)],
         "c1 locks x and is then paused, as if by garbage collection. Its lease expires, and c2 acquires the lock and writes dog. \
          c1 resumes, still believing that it holds the lock, and writes cat. Its fencing token is stale, so the storage rejects \
          the write."
         ends "x is still dog: c2 had written with a higher token, so the storage rejected cat.", LATE;
 
+    #[Start]
     "turns" = "Mutual exclusion", [("n", 3), ("job-ms", 400)],
         "Three clients want to write to x. Each waits for the lock, works, writes and releases it."
         ends "All three wrote, one at a time: the lock made each wait its turn.", "run at most 2 s";
@@ -44,6 +46,7 @@ scenarios! { list ALL;
         run at most 700 ms
     ";
 
+    #[Start]
     "deadlock" = "Deadlock", [("job-ms", 0)],
         "c1 holds x and requests y; c2 holds y and requests x. The service finds the cycle in its wait-for graph and refuses the \
          second request, which prevents a deadlock."

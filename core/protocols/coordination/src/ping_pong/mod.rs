@@ -9,7 +9,6 @@ mod figure;
 
 use playground_engine::prelude::*;
 use playground_engine::protocol::Past;
-use playground_engine::view::figure::Figure;
 use playground_engine::view::{Annotations, Arrangement, Epoch, StepSubject};
 
 params! {
@@ -97,17 +96,10 @@ impl Protocol for PingPong {
         rules: &[RULES],
         twins: PingPong::TWINS,
         roles: &["server", "receiver"],
+        keywords: &["example", "template", "stop-and-wait", "retransmission", "sequence number"],
         ..Meta::new("ping-pong", "Ping-pong")
     };
-
     const SCENARIOS: &'static [Scenario] = SCENARIOS;
-    const VALUES: &'static [ValueSpec] = conditions::VALUES;
-    const HAS_LEADER: bool = false;
-    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected, MarkKind::NewTerm, MarkKind::Lost];
-    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
-    const ROLE_READS: Reads = Reads::OwnNode;
-    const KEYWORDS: &'static [&'static str] =
-        &["example", "template", "stop-and-wait", "retransmission", "sequence number"];
     const PROPERTIES: &'static [Property<Self>] = &[Property {
         id: "counted-once",
         text: "Each rally is counted once: the number of completed rallies is always less than the current rally number.",
@@ -119,6 +111,22 @@ impl Protocol for PingPong {
             _ => Ok(()),
         },
     }];
+    const VIEWS: Views<Self> = Views {
+        figures: |_, past| vec![figure::figure(past)],
+        figure_steps: |_| figure::STEPS,
+        subject: Self::subject,
+        annotate: Self::annotate,
+        message_label: Self::message_label,
+        ..Views::DEFAULT
+    };
+    const WORDS: Words<Self> = Words {
+        situations: conditions::SITUATIONS,
+        values: conditions::VALUES,
+        role_reads: Reads::OwnNode,
+        has_leader: false,
+        unused_marks: &[MarkKind::Elected, MarkKind::NewTerm, MarkKind::Lost],
+        ..Words::DEFAULT
+    };
 
     type State = State;
     type Msg = Msg;
@@ -174,6 +182,12 @@ impl Protocol for PingPong {
         }
     }
 
+    fn timer_label(&self, Timer::Patience: Timer) -> &'static str {
+        "patience"
+    }
+}
+
+impl PingPong {
     fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
         let ball = past.reason.and_then(|why| why.value("ball"));
         let current = past.nodes.state(SERVER).map(|server| server.rally.into());
@@ -189,23 +203,11 @@ impl Protocol for PingPong {
         }
     }
 
-    fn figure_steps(&self) -> u64 {
-        figure::STEPS
-    }
-
-    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
-        vec![figure::figure(past)]
-    }
-
     fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
         Some(match msg {
             Msg::Ping { rally } => format!("ping {rally}"),
             Msg::Pong { rally } => format!("pong {rally}"),
         })
-    }
-
-    fn timer_label(&self, Timer::Patience: Timer) -> &'static str {
-        "patience"
     }
 }
 

@@ -11,6 +11,7 @@ pub(super) const ANOMALIES: &[Anomaly<Retry>] = &[
             let (server, (client, number)) = (step.actor?, step.ghost.0.sold_again?);
             Some(step.say((server, " sells ", client, " a second ticket for order ", number)))
         },
+        ..Anomaly::DEFAULT
     },
     Anomaly {
         kind: AnomalyKind::LostWrite,
@@ -24,5 +25,6 @@ pub(super) const ANOMALIES: &[Anomaly<Retry>] = &[
                 ", but no sale for it is on record",
             )))
         },
+        ..Anomaly::DEFAULT
     },
 ];

@@ -2,7 +2,7 @@
 
 use playground_engine::param::{Advice, Choice};
 use playground_engine::params;
-use playground_engine::protocol::{Activity, ArgSpec, Meta, Source};
+use playground_engine::protocol::{Activity, ArgSpec, MainAction, Meta, Source};
 use playground_engine::toolkit::backoff::Jitter;
 use playground_engine::toolkit::busy_server::{
     self, BREAK, MESSAGES, SHED, SLOW, TOO_IMPATIENT, TOO_MUCH_WORK, advise,
@@ -123,6 +123,37 @@ pub(super) const META: Meta = Meta {
         "backs off",
         "gave up",
         "served",
+    ],
+    tour: Some(&super::tour::TOUR),
+    simplifications: SIMPLIFICATIONS,
+    main_actions: &[
+        MainAction::request("Order a ticket", &["order"]),
+        MainAction::request("Slow the server down", &["slow"]),
+        MainAction::crash("Crash the server"),
+        MainAction::PARTITION,
+    ],
+    keywords: &[
+        "retry storm",
+        "exponential backoff",
+        "jitter",
+        "timeout",
+        "retry budget",
+        "token bucket",
+        "metastable failure",
+        "thundering herd",
+        "load shedding",
+        "goodput",
+        "overload",
+        "queueing",
+        "idempotency key",
+        "idempotence",
+        "at-least-once",
+        "deduplication",
+        "AWS SDK",
+        "gRPC",
+        "Envoy",
+        "Finagle",
+        "Stripe",
     ],
     ..Meta::new("retry", "Retries")
 };

@@ -37,7 +37,7 @@
 //! nothing and records no keys, and only a retry budget makes a client give up.
 //!
 //! `client` sends and retries orders; the server is [`playground_engine::toolkit::busy_server`], and its keys are [`playground_engine::toolkit::keys`].
-//! [`Protocol::SIMPLIFICATIONS`] lists where the simulation differs from its sources.
+//! [`Meta::simplifications`] lists where the simulation differs from its sources.
 
 #![doc = include_str!("about.md")]
 
@@ -59,22 +59,16 @@ mod view;
 use ghost::Ghost;
 pub use meta::Retry;
 use playground_engine::id::NodeId;
-use playground_engine::measure::Exact;
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    ActionSpec, Anomaly, Cast, Ctx, Gauge, Goal, MainAction, Member, Meta, Nodes, Operation, Past, Plays,
-    Property, Protocol, Reads, Role, Situation, SoFar, ValueSpec,
+    Cast, Checks, Ctx, Meta, Nodes, Operation, Plays, Property, Protocol, Reads, Role, SoFar, Views, Words,
 };
 use playground_engine::scenario::Scenario;
-use playground_engine::toolkit::busy_server::{
-    self, Busy, BusyServer, Capacity, Job, Msg, gauges, load_chart,
-};
+use playground_engine::toolkit::busy_server::{Busy, BusyServer, Capacity, Job, Msg, gauges, load_chart};
 use playground_engine::toolkit::keys::Keys;
 use playground_engine::toolkit::shown::Shown;
-use playground_engine::tour::Tour;
-use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Lens, MarkKind, MessageLook, NodeView, Panel, StepSubject, Tone};
+use playground_engine::view::{Lens, MarkKind, MessageLook, NodeView, Panel, Tone};
 use state::{Client, Server, Timer};
 
 const SERVER: NodeId = NodeId(0);
@@ -169,52 +163,41 @@ impl Busy for Retry {
 
 impl Protocol for Retry {
     const META: Meta = meta::META;
-    const EXACT_MEASURES: &'static [Exact] = playground_engine::toolkit::load::EXACT_MEASURES;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
-    const GROUPS: [&'static [&'static str]; 2] = [&["storm", "shedding", "budget"], &[]];
-    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
-    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
-    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
-    const VALUES: &'static [ValueSpec] = conditions::VALUES;
-    const HAS_LEADER: bool = false;
-    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected];
-    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
-    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
-    const NOUNS: &'static [(&'static str, &'static str)] = &[("service", "s"), ("backend", "s")];
-    const ROLE_READS: Reads = Reads::OwnNode;
-    const SETTINGS: &'static [&'static str] = busy_server::SETTINGS;
-    const MAIN_ACTIONS: &'static [MainAction] = &[
-        MainAction::request("Order a ticket", &["order"]),
-        MainAction::request("Slow the server down", &["slow"]),
-        MainAction::crash("Crash the server"),
-        MainAction::PARTITION,
-    ];
-    const KEYWORDS: &'static [&'static str] = &[
-        "retry storm",
-        "exponential backoff",
-        "jitter",
-        "timeout",
-        "retry budget",
-        "token bucket",
-        "metastable failure",
-        "thundering herd",
-        "load shedding",
-        "goodput",
-        "overload",
-        "queueing",
-        "idempotency key",
-        "idempotence",
-        "at-least-once",
-        "deduplication",
-        "AWS SDK",
-        "gRPC",
-        "Envoy",
-        "Finagle",
-        "Stripe",
-    ];
-    const GOALS: &'static [Goal<Self>] = properties::GOALS;
-    const GAUGES: &'static [Gauge<Self>] = &gauges::<Self>();
+    const CHECKS: Checks<Self> = Checks {
+        anomalies: anomalies::ANOMALIES,
+        refresh: |_, Shown(ghost), nodes| ghost.refresh(nodes),
+        ..properties::CHECKS
+    };
+    const VIEWS: Views<Self> = Views {
+        figures: Self::figures_of,
+        figure_steps: figure::steps,
+        subject: annotations::subject,
+        annotate: annotations::annotate,
+        message_label: |protocol, msg, _| {
+            Some(playground_engine::toolkit::pictures::request_label(*msg, protocol.noun()))
+        },
+        // A retry has the same colour as in the figure of the queue.
+        message_look: |_, msg| {
+            matches!(msg, Msg::Request { attempt: 2.., .. }).then(|| MessageLook::new(Some(Tone::D)))
+        },
+        overview: Self::overview,
+        level: Self::level,
+        gauges: &gauges::<Self>(),
+        ..Views::DEFAULT
+    };
+    const WORDS: Words<Self> = Words {
+        situations: conditions::SITUATIONS,
+        values: conditions::VALUES,
+        nouns: &[("service", "s"), ("backend", "s")],
+        actions: conditions::ACTIONS,
+        role_reads: Reads::OwnNode,
+        has_leader: false,
+        unused_marks: &[MarkKind::Elected],
+        ..Words::DEFAULT
+    };
+
     type Msg = Msg;
     type Timer = Timer;
     type Ghost = Shown<Ghost>;
@@ -232,10 +215,12 @@ impl Protocol for Retry {
         ghost.observe(nodes, actor);
     }
 
-    fn refresh(&self, Shown(ghost): &mut Shown<Ghost>, nodes: &Nodes<Self>) {
-        ghost.refresh(nodes);
+    fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {
+        self.view_of(nodes, id, lens)
     }
+}
 
+impl Retry {
     /// Returns the server's queue length if all clients order at once, and 0 otherwise. A mean per second would hide the bursts.
     fn level(&self, nodes: &Nodes<Self>) -> u64 {
         match nodes.state(SERVER) {
@@ -250,34 +235,5 @@ impl Protocol for Retry {
         } else {
             load_chart::<Self>(nodes.state(SERVER), &self.capacity())
         }]
-    }
-
-    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
-        annotations::subject(self, past)
-    }
-
-    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        annotations::annotate(self, past, annotations);
-    }
-
-    /// A retry has the same colour as in the figure of the queue.
-    fn message_look(&self, msg: &Msg) -> Option<MessageLook> {
-        matches!(msg, Msg::Request { attempt: 2.., .. }).then(|| MessageLook::new(Some(Tone::D)))
-    }
-
-    fn message_label(&self, msg: &Msg, _: &[Member]) -> Option<String> {
-        Some(playground_engine::toolkit::pictures::request_label(*msg, self.noun()))
-    }
-
-    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
-        self.figures_of(past)
-    }
-
-    fn figure_steps(&self) -> u64 {
-        figure::steps(self)
-    }
-
-    fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {
-        self.view_of(nodes, id, lens)
     }
 }

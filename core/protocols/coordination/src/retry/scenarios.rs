@@ -18,6 +18,7 @@ const TOGETHER: &str = "
 ";
 
 scenarios! { list ALL;
+    #[Start]
     "storm" = "A retry storm", [],
         "Six clients order tickets. The server is slow for one second, so they time out and retry. It recovers, yet goodput \
          stays at zero: it is busy with requests that have already timed out. A retry budget ends the storm."
@@ -34,6 +35,7 @@ scenarios! { list ALL;
         run at most 500 ms
     ";
 
+    #[Start]
     "shedding" = "Load shedding ends the storm", [],
         "The same storm. This time the server drops requests that have waited too long, and serves the clients that are still \
          waiting. They get their tickets and have no need to retry."
@@ -48,6 +50,7 @@ scenarios! { list ALL;
         run at most 500 ms
     ";
 
+    #[Start]
     "budget" = "A retry budget from the start", [("budget", 1)],
         "Again s1 is slow for one second, but the clients already have a retry budget, so they give up on some orders early. The queue \
          still grows, and for a while answers come too late. But the budget limits the retries, so the server catches up."

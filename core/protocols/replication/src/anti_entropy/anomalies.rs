@@ -12,12 +12,14 @@ pub(super) const ANOMALIES: &[Anomaly<AntiEntropy>] = &[
         note: "Anti-entropy makes replicas converge; it does not keep every write. Of two concurrent writes only one survives, and a \
                write is acknowledged before any other replica has it.",
         detect: |step| step.ghost.writes.0.history.lost_write(step),
+        ..Anomaly::DEFAULT
     },
     Anomaly {
         kind: AnomalyKind::ResurrectedKey,
         note: "A tombstone protects only against lower versions, and only while it is kept. A concurrent write with a higher version \
                wins even if it was made before the deletion.",
         detect: |step| step.ghost.writes.0.history.resurrected_key(step),
+        ..Anomaly::DEFAULT
     },
 ];
 

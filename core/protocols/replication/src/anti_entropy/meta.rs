@@ -2,9 +2,9 @@
 
 use super::message::MESSAGES;
 use super::state::{Key, Word};
-use playground_engine::measure::{Evidence, Measure, Milli, Unit};
+use playground_engine::measure::{Evidence, Measure, Unit, ratio};
 use playground_engine::params;
-use playground_engine::protocol::{ArgSpec, Meta, OperationKind, Source, TO, kind_named};
+use playground_engine::protocol::{ArgSpec, MainAction, Meta, OperationKind, Source, TO, kind_named};
 use playground_engine::toolkit::describe::at_servers;
 use playground_engine::trace::MarkKind;
 
@@ -74,6 +74,29 @@ pub(super) const META: Meta = Meta {
         (MarkKind::Lost, ["replaced", "value replaced", "values replaced"]),
     ],
     roles: &["replica", "comparing"],
+    tour: Some(&super::tour::TOUR),
+    simplifications: SIMPLIFICATIONS,
+    main_actions: &[
+        MainAction::request("Write", &["puts"]),
+        MainAction::request("Delete", &["deletes"]),
+        MainAction::crash("Crash a replica"),
+        MainAction::PARTITION,
+    ],
+    live_params: &[("write-ms", 0)],
+    keywords: &[
+        "Merkle tree",
+        "hash tree",
+        "repair",
+        "replica synchronization",
+        "reconciliation",
+        "eventual consistency",
+        "tombstone",
+        "resurrected key",
+        "zombie data",
+        "Dynamo",
+        "Cassandra",
+        "Riak",
+    ],
     ..Meta::new("anti-entropy", "Anti-entropy")
 };
 
@@ -124,10 +147,7 @@ const BYTES: Measure = Measure {
     unit: Unit::Count,
     text: "Counts 32 bytes for a hash, and 1,000 for a key with its value.",
     value: |run| {
-        Milli::ratio(
-            hashes_sent(run) * HASH_BYTES + run.carried() * RECORD_BYTES,
-            run.marked(MarkKind::Decided),
-        )
+        ratio(hashes_sent(run) * HASH_BYTES + run.carried() * RECORD_BYTES, run.marked(MarkKind::Decided))
     },
     theory: None,
 };
@@ -137,7 +157,7 @@ const FULL_COPY_BYTES: Measure = Measure {
     title: "Bytes in a full copy",
     unit: Unit::Count,
     text: "Counts 1,000 bytes for each key of the largest replica.",
-    value: |run| run.gauge("keys").map(|keys| Milli(keys.0 * RECORD_BYTES)),
+    value: |run| run.gauge("keys").map(|keys| keys * RECORD_BYTES as f64),
     theory: None,
 };
 
@@ -146,7 +166,7 @@ const KEYS: Measure = Measure {
     title: "Keys sent per comparison",
     unit: Unit::Count,
     text: "The keys that comparisons have sent so far, divided by the number of completed comparisons.",
-    value: |run| Milli::ratio(run.carried(), run.marked(MarkKind::Decided)),
+    value: |run| ratio(run.carried(), run.marked(MarkKind::Decided)),
     theory: None,
 };
 
@@ -164,6 +184,6 @@ const HASHES: Measure = Measure {
     title: "Hashes per comparison",
     unit: Unit::Count,
     text: "The hashes sent so far, divided by the number of completed comparisons. One comparison sends 1 if nothing differs, 9 if one of the 8 ranges does, and 21 if all do.",
-    value: |run| Milli::ratio(hashes_sent(run), run.marked(MarkKind::Decided)),
+    value: |run| ratio(hashes_sent(run), run.marked(MarkKind::Decided)),
     theory: None,
 };

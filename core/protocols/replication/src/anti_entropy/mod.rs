@@ -19,7 +19,7 @@
 //! other is lost. A deletion is a write, too: it leaves a *tombstone* with a version (1987 §2, death certificates). A replica that
 //! forgets the tombstone while another has the old value gets the deleted key back.
 //!
-//! [`Protocol::SIMPLIFICATIONS`] lists where this differs from Dynamo and Cassandra.
+//! [`Meta::simplifications`] lists where this differs from Dynamo and Cassandra.
 
 #![doc = include_str!("about.md")]
 
@@ -42,54 +42,43 @@ pub use meta::AntiEntropy;
 use playground_engine::id::NodeId;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Ctx, Gauge, Goal, MainAction, Member, Meta, Nodes, Operation, Past, Property,
-    Protocol, Reads, Role, Situation, SoFar, ValueSpec,
+    Cast, Checks, Ctx, Meta, Nodes, Operation, Property, Protocol, Reads, Role, SoFar, Views, Words,
 };
 use playground_engine::scenario::Scenario;
-use playground_engine::tour::Tour;
 use playground_engine::value::Say;
-use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Lens, MarkKind, NodeView, Panel, StepSubject};
+use playground_engine::view::{Lens, MarkKind, NodeView, Panel};
 use properties::Ghost;
 use state::{Replica, Store, Timer};
 
 impl Protocol for AntiEntropy {
     const META: Meta = meta::META;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
-    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
-    const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
-    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
-    const VALUES: &'static [ValueSpec] = conditions::VALUES;
-    const HAS_LEADER: bool = false;
-    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected, MarkKind::NewTerm];
-    const ROLE_READS: Reads = Reads::OwnNode;
-    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
-    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
-    const MAIN_ACTIONS: &'static [MainAction] = &[
-        MainAction::request("Write", &["puts"]),
-        MainAction::request("Delete", &["deletes"]),
-        MainAction::crash("Crash a replica"),
-        MainAction::PARTITION,
-    ];
-    const LIVE_PARAMS: &'static [(&'static str, u64)] = &[("write-ms", 0)];
-    const KEYWORDS: &'static [&'static str] = &[
-        "Merkle tree",
-        "hash tree",
-        "repair",
-        "replica synchronization",
-        "reconciliation",
-        "eventual consistency",
-        "tombstone",
-        "resurrected key",
-        "zombie data",
-        "Dynamo",
-        "Cassandra",
-        "Riak",
-    ];
-    const GOALS: &'static [Goal<Self>] = properties::GOALS;
+    const CHECKS: Checks<Self> = Checks {
+        assumptions: properties::ASSUMPTIONS,
+        anomalies: anomalies::ANOMALIES,
+        ..properties::CHECKS
+    };
+    const VIEWS: Views<Self> = Views {
+        figures: |protocol, past| vec![figure::figure(protocol, past)],
+        figure_steps: |_| figure::STEPS,
+        subject: |_, past| annotations::subject(past),
+        annotate: |_, past, annotations| annotations::annotate(past, annotations),
+        message_label: |_, msg, roster| Some(annotations::message_label(msg).say(roster)),
+        overview: Self::overview,
+        gauges: &[view::HELD],
+        ..Views::DEFAULT
+    };
+    const WORDS: Words<Self> = Words {
+        situations: conditions::SITUATIONS,
+        values: conditions::VALUES,
+        role_reads: Reads::OwnNode,
+        has_leader: false,
+        unused_marks: &[MarkKind::Elected, MarkKind::NewTerm],
+        ..Words::DEFAULT
+    };
+
     type State = Replica;
-    const GAUGES: &'static [Gauge<Self>] = &[view::HELD];
     type Msg = Msg;
     type Timer = Timer;
     type Durable = Store;
@@ -131,33 +120,15 @@ impl Protocol for AntiEntropy {
         view::view(nodes, id, lens)
     }
 
-    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
-        annotations::subject(past)
+    fn timer_label(&self, timer: Timer) -> &'static str {
+        timer.label()
     }
+}
 
-    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        annotations::annotate(past, annotations);
-    }
-
-    fn message_label(&self, msg: &Msg, roster: &[Member]) -> Option<String> {
-        Some(annotations::message_label(msg).say(roster))
-    }
-
-    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
-        vec![figure::figure(self, past)]
-    }
-
-    fn figure_steps(&self) -> u64 {
-        figure::STEPS
-    }
-
+impl AntiEntropy {
     fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
         let mut panels = view::trees(nodes);
         panels.push(view::costs(nodes, so_far));
         panels
-    }
-
-    fn timer_label(&self, timer: Timer) -> &'static str {
-        timer.label()
     }
 }

@@ -22,17 +22,20 @@ pub(super) const ANOMALIES: &[Anomaly<Crdt>] = &[
             let past = &step.ghost.0.0;
             past.registers.lost_write(step).or_else(|| past.lost.detect(step))
         },
+        ..Anomaly::DEFAULT
     },
     Anomaly {
         kind: AnomalyKind::ResurrectedKey,
         note: "A removal lasts only while the state keeps a record of it. In an OR-set it also covers only the additions that its replica \
                had seen: a concurrent addition wins by design.",
         detect: |step| step.actor.and_then(|_| step.ghost.0.0.resurrected.clone()),
+        ..Anomaly::DEFAULT
     },
     Anomaly {
         kind: AnomalyKind::DuplicateEffect,
         note: "A counter counts each update once only if a merge takes the maximum for each replica and no operation is applied twice.",
         detect: |step| step.actor.and_then(|_| step.ghost.0.0.duplicated.clone()),
+        ..Anomaly::DEFAULT
     },
 ];
 

@@ -2,8 +2,8 @@
 
 use super::data::{Kind, Word};
 use super::message::MESSAGES;
-use playground_engine::measure::{Measure, Milli, Unit};
-use playground_engine::protocol::{ArgSpec, Meta, OperationKind, OperationSpec, Source};
+use playground_engine::measure::{Measure, Unit, ratio};
+use playground_engine::protocol::{ArgSpec, MainAction, Meta, OperationKind, OperationSpec, Source};
 use playground_engine::toolkit::describe::at_servers;
 use playground_engine::trace::MarkKind;
 use playground_engine::{params, words};
@@ -101,6 +101,45 @@ pub(super) const META: Meta = Meta {
     ],
     switches: &["type"],
     roles: &["replica"],
+    tour: Some(&super::tour::TOUR),
+    simplifications: SIMPLIFICATIONS,
+    main_actions: &[
+        MainAction::request("Update", &["adds", "counts", "writes", "maps", "types"]),
+        MainAction::request("Remove", &["removes", "uncounts", "erases"]),
+        MainAction::crash("Crash a replica"),
+        MainAction::PARTITION,
+    ],
+    live_params: &[("change-ms", 0)],
+    keywords: &[
+        "CRDT",
+        "conflict-free replicated data type",
+        "eventual consistency",
+        "strong eventual consistency",
+        "convergence",
+        "conflict resolution",
+        "merge",
+        "join",
+        "semilattice",
+        "G-counter",
+        "PN-counter",
+        "OR-set",
+        "add-wins set",
+        "2P-set",
+        "last writer wins",
+        "LWW",
+        "multi-value register",
+        "siblings",
+        "version vector",
+        "tombstone",
+        "delta state",
+        "operation-based",
+        "RGA",
+        "collaborative editing",
+        "local-first",
+        "Riak",
+        "Automerge",
+        "Yjs",
+    ],
     ..Meta::new("crdt", "CRDTs")
 };
 
@@ -155,6 +194,6 @@ const MEASURES: &[Measure] = &[Measure {
     title: "Items sent per update",
     unit: Unit::Count,
     text: "The elements, counter entries, words or operations in all messages so far, divided by the number of updates.",
-    value: |run| Milli::ratio(run.carried(), run.marked(MarkKind::NewTerm)),
+    value: |run| ratio(run.carried(), run.marked(MarkKind::NewTerm)),
     theory: None,
 }];

@@ -49,18 +49,15 @@ use operation::Op;
 use playground_engine::id::NodeId;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Cell, Ctx, Goal, MainAction, Member, Meta, Nodes, Operation, Past, Property,
-    Protocol, Reads, Role, Situation, SoFar, ValueSpec,
+    Cast, Cell, Checks, Ctx, Meta, Nodes, Operation, Property, Protocol, Reads, Role, SoFar, Views, Words,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::timers;
 use playground_engine::toolkit::lost_writes::LastWrite;
 use playground_engine::toolkit::shown::Shown;
 use playground_engine::toolkit::vector_clock::VectorClock;
-use playground_engine::tour::Tour;
 use playground_engine::value::Say;
-use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Fact, Kept, Lens, MarkKind, NodeView, Panel, StepSubject};
+use playground_engine::view::{Fact, Kept, Lens, MarkKind, NodeView, Panel};
 #[doc(hidden)]
 pub use properties::check_laws;
 
@@ -90,56 +87,30 @@ const LETTERS_MAX: usize = 8;
 impl Protocol for Crdt {
     const META: Meta = meta::META;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
-    const GROUPS: [&'static [&'static str]; 2] =
-        [&["shopping-list", "last-writer", "both-stay", "one-text"], &[]];
-    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
-    const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
-    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
-    const VALUES: &'static [ValueSpec] = conditions::VALUES;
-    const HAS_LEADER: bool = false;
-    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected];
-    const ROLE_READS: Reads = Reads::OwnNode;
-    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
-    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
-    const MAIN_ACTIONS: &'static [MainAction] = &[
-        MainAction::request("Update", &["adds", "counts", "writes", "maps", "types"]),
-        MainAction::request("Remove", &["removes", "uncounts", "erases"]),
-        MainAction::crash("Crash a replica"),
-        MainAction::PARTITION,
-    ];
-    const LIVE_PARAMS: &'static [(&'static str, u64)] = &[("change-ms", 0)];
-    const KEYWORDS: &'static [&'static str] = &[
-        "CRDT",
-        "conflict-free replicated data type",
-        "eventual consistency",
-        "strong eventual consistency",
-        "convergence",
-        "conflict resolution",
-        "merge",
-        "join",
-        "semilattice",
-        "G-counter",
-        "PN-counter",
-        "OR-set",
-        "add-wins set",
-        "2P-set",
-        "last writer wins",
-        "LWW",
-        "multi-value register",
-        "siblings",
-        "version vector",
-        "tombstone",
-        "delta state",
-        "operation-based",
-        "RGA",
-        "collaborative editing",
-        "local-first",
-        "Riak",
-        "Automerge",
-        "Yjs",
-    ];
-    const GOALS: &'static [Goal<Self>] = properties::GOALS;
+    const CHECKS: Checks<Self> = Checks {
+        assumptions: properties::ASSUMPTIONS,
+        anomalies: anomalies::ANOMALIES,
+        ..properties::CHECKS
+    };
+    const VIEWS: Views<Self> = Views {
+        figures: |protocol, past| vec![figure::figure(protocol, past)],
+        figure_steps: |_| figure::STEPS,
+        subject: |_, past| figure::subject(past),
+        annotate: annotations::annotate,
+        message_label: |_, msg, roster| Some(annotations::message_label(msg).say(roster)),
+        overview: Self::overview,
+        ..Views::DEFAULT
+    };
+    const WORDS: Words<Self> = Words {
+        situations: conditions::SITUATIONS,
+        values: conditions::VALUES,
+        role_reads: Reads::OwnNode,
+        has_leader: false,
+        unused_marks: &[MarkKind::Elected],
+        ..Words::DEFAULT
+    };
+
     type State = Replica;
     type Msg = Msg;
     type Timer = Timer;
@@ -184,39 +155,6 @@ impl Protocol for Crdt {
         ghost.observe(self, nodes, actor);
     }
 
-    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
-        figure::subject(past)
-    }
-
-    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        annotations::annotate(self, past, annotations);
-    }
-
-    fn message_label(&self, msg: &Msg, roster: &[Member]) -> Option<String> {
-        Some(annotations::message_label(msg).say(roster))
-    }
-
-    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
-        vec![figure::figure(self, past)]
-    }
-
-    fn figure_steps(&self) -> u64 {
-        figure::STEPS
-    }
-
-    fn overview(&self, nodes: &Nodes<Self>, _: SoFar<'_>) -> Vec<Panel> {
-        let row = |(id, _)| {
-            let (Cell::Up(replica) | Cell::Down(replica)) = nodes.cell(id);
-            replica.data.as_ref().map(|data| (id, data.phrase(), data.inside(), replica.updates.phrase()))
-        };
-        vec![Panel::table(
-            "Replicas",
-            Kept::Durable,
-            ["replica", "value", "metadata", "updates seen"],
-            nodes.iter().filter_map(row),
-        )]
-    }
-
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {
         let (Cell::Up(replica) | Cell::Down(replica)) = nodes.cell(id);
         let value = replica.data.as_ref().map_or("–".phrase(), Say::phrase);
@@ -257,5 +195,20 @@ impl Protocol for Crdt {
 
     fn timer_label(&self, timer: Timer) -> &'static str {
         timer.label()
+    }
+}
+
+impl Crdt {
+    fn overview(&self, nodes: &Nodes<Self>, _: SoFar<'_>) -> Vec<Panel> {
+        let row = |(id, _)| {
+            let (Cell::Up(replica) | Cell::Down(replica)) = nodes.cell(id);
+            replica.data.as_ref().map(|data| (id, data.phrase(), data.inside(), replica.updates.phrase()))
+        };
+        vec![Panel::table(
+            "Replicas",
+            Kept::Durable,
+            ["replica", "value", "metadata", "updates seen"],
+            nodes.iter().filter_map(row),
+        )]
     }
 }

@@ -3,6 +3,7 @@
 use playground_engine::scenarios;
 
 scenarios! { list ALL;
+    #[Start]
     "shopping-list" = "A shopping list, edited offline", [("change-ms", 0), ("send-ms", 60_000)],
         "r1 and r2 replicate a shopping list as an OR-set. During a partition r1 adds tea and r2 removes milk. When the network \
          heals they merge their states, and both updates take effect without any coordination."
@@ -24,6 +25,7 @@ scenarios! { list ALL;
         run at most 60 ms
     ";
 
+    #[Start]
     "last-writer" = "Last writer wins, and a write is lost", [("type", 5), ("change-ms", 0)],
         "The replicas share a last-writer-wins register. During a partition r1 writes tea, and a moment later r2 writes jam. The \
          merge keeps only the write with the higher timestamp."
@@ -50,6 +52,7 @@ scenarios! { list ALL;
         run at most 400 ms
     ";
 
+    #[Start]
     "both-stay" = "Concurrent writes become siblings", [("type", 6), ("change-ms", 0)],
         "r1 writes tea and r2 writes jam concurrently. A multi-value register keeps both values as siblings. Then r1 resolves the \
          conflict by writing again."
@@ -62,6 +65,7 @@ scenarios! { list ALL;
         run at most 500 ms
     ";
 
+    #[Start]
     "one-text" = "Three replicas edit one text", [("type", 8), ("n", 3)],
         "Each replica inserts and erases words locally. The texts differ while updates are in flight, but any two replicas that \
          have the same updates have the same text."

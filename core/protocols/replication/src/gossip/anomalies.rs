@@ -11,6 +11,7 @@ pub(super) const ANOMALIES: &[Anomaly<Gossip>] = &[Anomaly {
     note: "A node accepts an update before any other node has it. The update is lost if every node that has it loses its disk or takes an \
            older version. Being replaced by a later update on the same topic does not count.",
     detect: |step| step.ghost.writes.0.history.lost_write(step),
+    ..Anomaly::DEFAULT
 }];
 
 /// The news that nodes have accepted.

@@ -2,9 +2,9 @@
 
 use super::message::MESSAGES;
 use super::state::{Interest, Mode, News, Topic};
-use playground_engine::measure::{Evidence, Exact, Measure, Milli, Setting, Theory, Unit};
+use playground_engine::measure::{Evidence, Measure, Setting, Theory, Unit, ratio};
 use playground_engine::params;
-use playground_engine::protocol::{ArgSpec, Meta, OperationKind, Source};
+use playground_engine::protocol::{ArgSpec, MainAction, Meta, OperationKind, Source};
 use playground_engine::toolkit::describe::at_servers;
 use playground_engine::trace::{Mark, MarkKind};
 
@@ -62,6 +62,34 @@ pub(super) const META: Meta = Meta {
     ],
     switches: &["mode"],
     roles: &["susceptible", "infected", "lost interest"],
+    tour: Some(&super::tour::TOUR),
+    simplifications: SIMPLIFICATIONS,
+    main_actions: &[
+        MainAction::request("Start an update", &["hears"]),
+        MainAction::crash("Crash a node"),
+        MainAction::PARTITION,
+    ],
+    keywords: &[
+        "epidemic protocol",
+        "dissemination",
+        "rumour mongering",
+        "rumor spreading",
+        "push",
+        "pull",
+        "push-pull",
+        "fan-out",
+        "infected",
+        "susceptible",
+        "SIR model",
+        "eventual consistency",
+        "broadcast",
+        "Cassandra",
+        "Consul",
+        "Serf",
+        "Dynamo",
+        "Riak",
+        "Redis Cluster",
+    ],
     ..Meta::new("gossip", "Gossip")
 };
 
@@ -111,10 +139,10 @@ const RESIDUE: Measure = Measure {
     unit: Unit::Share,
     text: "The share of nodes that are still susceptible when the rumour has died out. Only for a run with a single update. \
            The theory assumes fan-out 1, no faults and many nodes; with feedback, replies within half a round; if blind, k above 1.",
-    value: |run| residue(run).map(Milli::floor),
+    value: residue,
     theory: Some(Theory {
         formula: "s = e^(−m(1 − s)); m = k + 1 with feedback, k if blind",
-        value: |setting| expected_residue(setting).map(Milli::floor),
+        value: expected_residue,
     }),
 };
 
@@ -139,21 +167,18 @@ const ROUNDS: Measure = Measure {
         let told = || run.marks.iter().find(|mark| mark.kind == MarkKind::NewTerm).map(|mark| mark.at);
         let began = if run.params.is_on("begin") { playground_engine::time::Time(0) } else { told()? };
         let last = first_news(run).nth(run.params.get("n") as usize - 2)?;
-        Milli::ratio(last.at.since(began), run.params.get("round-ms") * 1_000)
+        ratio(last.at.since(began), run.params.get("round-ms") * 1_000)
     },
     theory: Some(Theory {
         formula: "log2 n + ln n",
-        value: |setting| Gossip::read(setting).expected_rounds(setting.delay_us()).map(Milli::floor),
+        value: |setting| Gossip::read(setting).expected_rounds(setting.delay_us()),
     }),
 };
-
-pub(super) const EXACT_MEASURES: &[Exact] =
-    &[Exact::Value(RESIDUE.id, residue), Exact::Theory(RESIDUE.id, expected_residue)];
 
 /// Returns the fraction of nodes that never received the update; `None` unless the run had exactly one update and it
 /// has stopped spreading.
 fn residue(run: &Evidence<'_>) -> Option<f64> {
     let (n, heard) = (run.params.get("n"), 1 + first_news(run).count() as u64);
     let is_only_news = run.marked(MarkKind::NewTerm) + run.params.get("begin") == 1;
-    Exact::ratio(n - heard.min(n), n).filter(|_| is_only_news && run.marked(MarkKind::Lost) >= heard)
+    ratio(n - heard.min(n), n).filter(|_| is_only_news && run.marked(MarkKind::Lost) >= heard)
 }

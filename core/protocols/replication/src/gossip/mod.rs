@@ -43,62 +43,50 @@ mod tour;
 use message::Msg;
 pub use meta::Gossip;
 use playground_engine::id::NodeId;
-use playground_engine::measure::{Disturbances, Exact, Milli};
+use playground_engine::measure::Disturbances;
 use playground_engine::param::Params;
 use playground_engine::protocol::{
-    Anomaly, Assumption, Cast, Cell, Ctx, Gauge, Goal, MainAction, Member, Meta, Nodes, Operation, Past,
-    Property, Protocol, Reads, Role, Situation, SoFar, ValueSpec,
+    Cast, Cell, Checks, Ctx, Meta, Nodes, Operation, Property, Protocol, Reads, Role, Views, Words,
 };
 use playground_engine::scenario::Scenario;
-use playground_engine::tour::Tour;
 use playground_engine::value::{Say, or};
-use playground_engine::view::{
-    Annotations, Kept, Lens, MarkKind, MessageLook, NodeView, Panel, Rank, StepSubject, Tone,
-};
+use playground_engine::view::{Kept, Lens, MarkKind, MessageLook, NodeView, Panel, Rank, Tone};
 use properties::Ghost;
 use state::{Item, Known, Mode, News, Node, Topic};
 
 impl Protocol for Gossip {
     const META: Meta = meta::META;
-    const EXACT_MEASURES: &'static [Exact] = meta::EXACT_MEASURES;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
-    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
-    const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
-    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
-    const VALUES: &'static [ValueSpec] = conditions::VALUES;
-    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected];
-    const ROLE_READS: Reads = Reads::OwnNode;
-    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
-    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
-    const MAIN_ACTIONS: &'static [MainAction] = &[
-        MainAction::request("Start an update", &["hears"]),
-        MainAction::crash("Crash a node"),
-        MainAction::PARTITION,
-    ];
-    const KEYWORDS: &'static [&'static str] = &[
-        "epidemic protocol",
-        "dissemination",
-        "rumour mongering",
-        "rumor spreading",
-        "push",
-        "pull",
-        "push-pull",
-        "fan-out",
-        "infected",
-        "susceptible",
-        "SIR model",
-        "eventual consistency",
-        "broadcast",
-        "Cassandra",
-        "Consul",
-        "Serf",
-        "Dynamo",
-        "Riak",
-        "Redis Cluster",
-    ];
-    const GOALS: &'static [Goal<Self>] = properties::GOALS;
-    const GAUGES: &'static [Gauge<Self>] = &properties::GAUGES;
+    const CHECKS: Checks<Self> = Checks {
+        assumptions: properties::ASSUMPTIONS,
+        anomalies: anomalies::ANOMALIES,
+        ..properties::CHECKS
+    };
+    const VIEWS: Views<Self> = Views {
+        subject: |_, past| annotations::subject(past),
+        annotate: |_, past, annotations| annotations::annotate(past, annotations),
+        message_label: |_, msg, roster| Some(annotations::message_label(msg).say(roster)),
+        // A message that carries an update has the colour of the infected nodes. Other messages are grey.
+        message_look: |_, msg| {
+            Some(MessageLook::new(matches!(msg, Msg::Tell { .. } | Msg::Answer { .. }).then_some(Tone::A)))
+        },
+        overview: |protocol, nodes, so_far| protocol.spread(nodes, so_far.marks, so_far.now),
+        gauges: &properties::GAUGES,
+        expected_gauge: |protocol, gauge, after_us| {
+            (gauge == properties::INFECTED).then(|| protocol.epidemic(after_us))?
+        },
+        theory_applies: Self::theory_applies,
+        ..Views::DEFAULT
+    };
+    const WORDS: Words<Self> = Words {
+        situations: conditions::SITUATIONS,
+        values: conditions::VALUES,
+        role_reads: Reads::OwnNode,
+        unused_marks: &[MarkKind::Elected],
+        ..Words::DEFAULT
+    };
+
     type State = Node;
     type Msg = Msg;
     type Timer = ();
@@ -142,15 +130,6 @@ impl Protocol for Gossip {
         ghost.observe(self, nodes, actor);
     }
 
-    fn expected(&self, gauge: &str, after_us: u64) -> Option<Milli> {
-        (gauge == properties::INFECTED).then(|| self.epidemic(after_us))?
-    }
-
-    fn theory_applies(&self, id: &str, disturbances: &Disturbances) -> bool {
-        // The theoretical curve assumes the default latency, whereas the measures use the current latency.
-        disturbances.is_none() && (id != properties::INFECTED || disturbances.initial_latency_changes == 0)
-    }
-
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {
         let known = match nodes.cell(id) {
             Cell::Up(node) => &node.known,
@@ -183,28 +162,14 @@ impl Protocol for Gossip {
         view.with(Panel::table("What it knows", Kept::Durable, ["about", "news", "version", "does"], rows))
     }
 
-    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
-        annotations::subject(past)
-    }
-
-    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        annotations::annotate(past, annotations);
-    }
-
-    /// A message that carries an update has the colour of the infected nodes. Other messages are grey.
-    fn message_look(&self, msg: &Msg) -> Option<MessageLook> {
-        Some(MessageLook::new(matches!(msg, Msg::Tell { .. } | Msg::Answer { .. }).then_some(Tone::A)))
-    }
-
-    fn message_label(&self, msg: &Msg, roster: &[Member]) -> Option<String> {
-        Some(annotations::message_label(msg).say(roster))
-    }
-
-    fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
-        self.spread(nodes, so_far.marks, so_far.now)
-    }
-
     fn timer_label(&self, (): ()) -> &'static str {
         "next round"
+    }
+}
+
+impl Gossip {
+    fn theory_applies(&self, id: &str, disturbances: &Disturbances) -> bool {
+        // The theoretical curve assumes the default latency, whereas the measures use the current latency.
+        disturbances.is_none() && (id != properties::INFECTED || disturbances.initial_latency_changes == 0)
     }
 }

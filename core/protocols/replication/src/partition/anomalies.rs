@@ -18,18 +18,21 @@ pub(super) const ANOMALIES: &[Anomaly<Partition>] = &[
         note: "With every-side, last-writer-wins keeps one of two concurrent writes and drops the other. Keep-all and the other \
                policies lose an accepted write only if a disk loses data or a faulty variant is on.",
         detect: |step| step.ghost.tracker.0.lost_write.clone(),
+        ..Anomaly::DEFAULT
     },
     Anomaly {
         kind: AnomalyKind::TwoLeaders,
         note: "With every-side, split brain is by design: each side has a leader. Under the other policies an old leader may not know of its \
                successor yet; the voters that follow the new one refuse its writes, unless a disk loses data or a faulty variant is on.",
         detect: two_leaders,
+        ..Anomaly::DEFAULT
     },
     Anomaly {
         kind: AnomalyKind::DuplicateEffect,
         note: "Clients never retry, and a server remembers the last request of each on its disk. If the disk loses that, a request \
                that the network has duplicated is written again.",
         detect: |step| step.ghost.tracker.0.duplicate.clone(),
+        ..Anomaly::DEFAULT
     },
 ];
 

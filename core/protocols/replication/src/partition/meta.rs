@@ -2,9 +2,9 @@
 
 use super::message::MESSAGES;
 use super::writes::Dish;
-use playground_engine::measure::{Evidence, Measure, Milli, Unit};
+use playground_engine::measure::{Evidence, Measure, Unit};
 use playground_engine::param::Advice;
-use playground_engine::protocol::{ArgSpec, Meta, Source};
+use playground_engine::protocol::{ArgSpec, MainAction, Meta, Source};
 use playground_engine::time::MS;
 use playground_engine::toolkit::describe::operation;
 use playground_engine::trace::MarkKind;
@@ -110,6 +110,34 @@ pub(super) const META: Meta = Meta {
     shared_marks: &[MarkKind::NewTerm, MarkKind::Lost],
     switches: &["policy", "merge"],
     roles: &["leader", "candidate", "follower", "leaderless", "witness", "storage", "client"],
+    tour: Some(&super::tour::TOUR),
+    simplifications: SIMPLIFICATIONS,
+    main_actions: &[
+        MainAction::request("Write", &["put"]),
+        MainAction::crash("Crash the leader").at("leader"),
+        MainAction::PARTITION.at("leader"),
+    ],
+    keywords: &[
+        "CAP",
+        "CAP theorem",
+        "Brewer",
+        "network partition",
+        "partition tolerance",
+        "split brain",
+        "availability",
+        "consistency",
+        "AP",
+        "CP",
+        "majority quorum",
+        "witness",
+        "tie-breaker",
+        "arbiter",
+        "fencing token",
+        "last writer wins",
+        "lost write",
+        "partial partition",
+        "asymmetric partition",
+    ],
     ..Meta::new("partition", "Network partitions")
 };
 
@@ -169,19 +197,19 @@ const fn count(id: &'static str, title: &'static str, text: &'static str, value:
     Measure { id, title, unit: Unit::Count, text, value, theory: None }
 }
 
-type Value = fn(&Evidence<'_>) -> Option<Milli>;
+type Value = fn(&Evidence<'_>) -> Option<f64>;
 
 /// Returns the number of distinct writes that have a mark of this kind.
-fn marked(run: &Evidence<'_>, kind: MarkKind) -> Option<Milli> {
+fn marked(run: &Evidence<'_>, kind: MarkKind) -> Option<f64> {
     let mut writes = run.numbers(kind);
     writes.dedup();
-    Some(Milli::whole(writes.len() as u64))
+    Some(writes.len() as f64)
 }
 
 /// Returns the number of operations that failed, so that their clients know that they took no effect.
-fn refused(run: &Evidence<'_>) -> Option<Milli> {
+fn refused(run: &Evidence<'_>) -> Option<f64> {
     let refused = run.operations.iter().filter(|asked| matches!(asked.ended, Some((_, false))));
-    Some(Milli::whole(refused.count() as u64))
+    Some(refused.count() as f64)
 }
 
 const MEASURES: &[Measure] = &[

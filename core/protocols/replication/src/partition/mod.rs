@@ -39,7 +39,7 @@
 //! server had seen. Concurrent writes are in conflict: either the last writer wins, and an acknowledged write is lost, or all are
 //! kept as siblings until a client writes again.
 //!
-//! [`Protocol::SIMPLIFICATIONS`] lists what is left out.
+//! [`Meta::simplifications`] lists what is left out.
 //!
 //! [`state`] holds the nodes' state and [`writes`] a copy of the data; `server` finds sides and leaders, `writing` accepts and merges.
 
@@ -68,15 +68,12 @@ use playground_engine::id::NodeId;
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    ActionSpec, Anomaly, Assumption, Cast, Ctx, Goal, MainAction, Member, Meta, Nodes, Past, Property,
-    Protocol, Reads, Role, Situation, SoFar, ValueSpec,
+    Cast, Checks, Ctx, Meta, Nodes, Property, Protocol, Reads, Role, Views, Words,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::servers::ServerSet;
-use playground_engine::tour::Tour;
 use playground_engine::value::Say;
-use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Lens, NodeView, Panel, StepSubject};
+use playground_engine::view::{Lens, NodeView};
 use properties::Ghost;
 use state::{Client, Server, Timer};
 
@@ -131,52 +128,34 @@ impl Partition {
 impl Protocol for Partition {
     const META: Meta = meta::META;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
-    const GROUPS: [&'static [&'static str]; 2] = [&["every-side", "keep-all", "majority", "witness"], &[]];
-    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
-    const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
-    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
-    const VALUES: &'static [ValueSpec] = conditions::VALUES;
-    const ROLE_READS: Reads = Reads::OwnNode;
-    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
-    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
-    const NOUNS: &'static [(&'static str, &'static str)] = &[("server", "n")];
-    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
-    const MAIN_ACTIONS: &'static [MainAction] = &[
-        MainAction::request("Write", &["put"]),
-        MainAction::crash("Crash the leader").at("leader"),
-        MainAction::PARTITION.at("leader"),
-    ];
-    const KEYWORDS: &'static [&'static str] = &[
-        "CAP",
-        "CAP theorem",
-        "Brewer",
-        "network partition",
-        "partition tolerance",
-        "split brain",
-        "availability",
-        "consistency",
-        "AP",
-        "CP",
-        "majority quorum",
-        "witness",
-        "tie-breaker",
-        "arbiter",
-        "fencing token",
-        "last writer wins",
-        "lost write",
-        "partial partition",
-        "asymmetric partition",
-    ];
-    const GOALS: &'static [Goal<Self>] = properties::GOALS;
+    const CHECKS: Checks<Self> = Checks {
+        assumptions: properties::ASSUMPTIONS,
+        anomalies: anomalies::ANOMALIES,
+        ..properties::CHECKS
+    };
+    const VIEWS: Views<Self> = Views {
+        figures: |protocol, past| vec![figure::figure(protocol, past)],
+        figure_steps: |_| figure::STEPS,
+        subject: |_, past| annotations::subject(past),
+        annotate: annotations::annotate,
+        message_label: |_, msg, roster| Some(annotations::message_label(msg).say(roster)),
+        overview: |protocol, nodes, so_far| protocol.writes(nodes, so_far.marks),
+        ..Views::DEFAULT
+    };
+    const WORDS: Words<Self> = Words {
+        situations: conditions::SITUATIONS,
+        values: conditions::VALUES,
+        nouns: &[("server", "n")],
+        actions: conditions::ACTIONS,
+        role_reads: Reads::OwnNode,
+        ..Words::DEFAULT
+    };
+
     type Msg = Msg;
     type Timer = Timer;
     type Ghost = Ghost;
     handlers!();
-
-    fn needs_assumption(&self, id: &str) -> bool {
-        id != "durable-disks" || self.policy != Policy::EverySide
-    }
 
     fn open(params: &Params) -> Self {
         Self::read(params)
@@ -190,30 +169,6 @@ impl Protocol for Partition {
 
     fn observe(&self, ghost: &mut Ghost, nodes: &Nodes<Self>, actor: NodeId) {
         ghost.observe(self, nodes, actor);
-    }
-
-    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
-        annotations::subject(past)
-    }
-
-    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        annotations::annotate(self, past, annotations);
-    }
-
-    fn message_label(&self, msg: &Msg, roster: &[Member]) -> Option<String> {
-        Some(annotations::message_label(msg).say(roster))
-    }
-
-    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
-        vec![figure::figure(self, past)]
-    }
-
-    fn figure_steps(&self) -> u64 {
-        figure::STEPS
-    }
-
-    fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
-        self.writes(nodes, so_far.marks)
     }
 
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {

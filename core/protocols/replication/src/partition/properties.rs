@@ -34,6 +34,7 @@ pub(super) const ASSUMPTIONS: &[Assumption<Partition>] = &[
         violated: |step| {
             (step.protocol.policy == Policy::EverySide).then(|| "the policy is every-side".into())
         },
+        ..Assumption::DEFAULT
     },
     Assumption {
         text: "the disks of servers, witness and storage keep what was written to them",
@@ -43,6 +44,7 @@ pub(super) const ASSUMPTIONS: &[Assumption<Partition>] = &[
             let matters = step.protocol.members().has(node) && step.protocol.policy != Policy::EverySide;
             (Assumption::durable_disks(&[]).violated)(step).filter(|_| matters)
         },
+        applies: |partition| partition.policy != Policy::EverySide,
         ..Assumption::durable_disks(&["one-leader", "nothing-vanishes"])
     },
 ];

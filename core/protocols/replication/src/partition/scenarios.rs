@@ -17,12 +17,14 @@ const SPLIT: &str = "
 ";
 
 scenarios! { list ALL;
+    #[Start]
     "every-side" = "Split brain: both sides accept writes", [],
         "The CAP theorem says that during a partition a system must give up consistency or availability. Here four servers store \
          what is for lunch, and each side has its own leader. c2 writes sushi and c1 writes pizza. After healing, only one of \
          them survives."
         ends "Not consistent: each side had a leader and accepted a write, and the sushi is lost.", SPLIT;
 
+    #[Start]
     "keep-all" = "Split brain, keeping both writes", [("merge", 1)],
         "Both sides of the partition accept a write. After healing, the servers keep both values as siblings: lunch is sushi and \
          pizza until a client writes again."
@@ -39,6 +41,7 @@ scenarios! { list ALL;
         until c2 is answered
     ";
 
+    #[Start]
     "majority" = "Only the majority side may write", [("n", 5), ("policy", 1)],
         "There are five servers, and a leader needs a quorum of three. n1 is on the minority side with n2 and steps down, so c1’s \
          write is refused. The other three elect a new leader and accept c2’s sushi."
@@ -60,6 +63,7 @@ scenarios! { list ALL;
          arise, but nothing can be written."
         ends "Consistent, but not available: both writes were refused.", SPLIT;
 
+    #[Start]
     "witness" = "A witness breaks the tie", [("policy", 2)],
         "Four servers split evenly, but both sides reach a fifth voter, the witness. n3 asks for its vote, but the witness still \
          hears n1. So n1 keeps three of five votes, and only c2’s write is refused."

@@ -27,24 +27,28 @@ pub(super) const ANOMALIES: &[Anomaly<PrimaryBackup>] = &[
         note: "Under async, a failover loses the writes that the new primary had not received. Sync and semi-sync prevent that, \
                unless a disk loses data or a faulty variant is on.",
         detect: lost_write,
+        ..Anomaly::DEFAULT
     },
     Anomaly {
         kind: AnomalyKind::StaleRead,
         note: "Under async, a read can reach a new primary that lacks a write, or an old primary that does not know of its \
                successor. Sync and semi-sync prevent both, unless a disk loses data or a faulty variant is on.",
         detect: |step| step.ghost.tracker.0.stale_read.clone(),
+        ..Anomaly::DEFAULT
     },
     Anomaly {
         kind: AnomalyKind::TwoLeaders,
         note: "An old primary does not know that it was replaced until another node tells it. Under sync and semi-sync, fencing keeps \
                it from acknowledging writes that its successor lacks; under async nothing does.",
         detect: two_primaries,
+        ..Anomaly::DEFAULT
     },
     Anomaly {
         kind: AnomalyKind::DuplicateEffect,
         note: "A primary recognises a retry only if its own log has the request. One that lacks it executes it again: clients may \
                see both executions, but only one remains once the logs agree.",
         detect: |step| step.ghost.tracker.0.duplicate.clone(),
+        ..Anomaly::DEFAULT
     },
 ];
 

@@ -4,9 +4,9 @@ use super::message::MESSAGES;
 use super::rules;
 use playground_engine::kernel::Shape;
 use playground_engine::linearizability::ModelKind;
-use playground_engine::measure::{Measure, Milli, Setting, Theory, Unit};
+use playground_engine::measure::{Measure, Setting, Theory, Unit};
 use playground_engine::param::{Advice, Choice};
-use playground_engine::protocol::{Meta, Objects, OperationKind, OperationSpec, Source};
+use playground_engine::protocol::{MainAction, Meta, Objects, OperationKind, OperationSpec, Source};
 use playground_engine::time::MS;
 use playground_engine::toolkit::client;
 use playground_engine::toolkit::describe::{at, key, number, operation, question, server, value};
@@ -101,6 +101,37 @@ pub(super) const META: Meta = Meta {
     ],
     switches: &["mode"],
     roles: &["primary", "backup", "next primary", "between views", "left out", "monitor", "client"],
+    tour: Some(&super::tour::TOUR),
+    simplifications: SIMPLIFICATIONS,
+    main_actions: &[
+        MainAction::request("Write", &["put"]),
+        MainAction::request("Read", &["get"]),
+        MainAction::crash("Crash the primary").at("primary"),
+        MainAction::PARTITION.at("primary"),
+    ],
+    keywords: &[
+        "leader-follower",
+        "master-slave",
+        "single-leader replication",
+        "passive replication",
+        "synchronous replication",
+        "asynchronous replication",
+        "semi-synchronous",
+        "replication lag",
+        "log shipping",
+        "failover",
+        "view change",
+        "split brain",
+        "fencing",
+        "lost write",
+        "stale read",
+        "durability",
+        "PostgreSQL",
+        "Patroni",
+        "MySQL",
+        "Redis",
+        "Sentinel",
+    ],
     ..Meta::new("primary-backup", "Primary-backup")
 };
 
@@ -172,7 +203,7 @@ pub(super) const SIMPLIFICATIONS: &[&str] = &[
 ];
 
 /// Returns the theoretical median time to answer a write, in microseconds; `None` unless it is a whole number of mean message delays.
-fn answer_time(setting: &Setting<'_>) -> Option<Milli> {
+fn answer_time(setting: &Setting<'_>) -> Option<f64> {
     let is_quick = setting.get("n") == 1 || Mode::at(setting.get("mode")) == Mode::Async;
     // The median of a sum of symmetric delays is the sum of their means. That does not hold for the slowest of several backups.
     let is_exact = match setting.latency?.0[..] {
@@ -185,7 +216,7 @@ fn answer_time(setting: &Setting<'_>) -> Option<Milli> {
     let delay_us = setting.delay_us()?;
     // With a shorter failure timeout, the monitor would change the view again and again.
     let is_stable = setting.get("silence-ms") * MS > setting.get("heartbeat-ms") * MS + 2 * delay_us;
-    (is_exact && is_stable && !queues).then(|| Milli::whole(if is_quick { 2 } else { 4 } * delay_us))
+    (is_exact && is_stable && !queues).then(|| (if is_quick { 2 } else { 4 } * delay_us) as f64)
 }
 
 const MEASURES: &[Measure] = &[
@@ -206,13 +237,10 @@ const MEASURES: &[Measure] = &[
         title: "Lost writes",
         unit: Unit::Count,
         text: "Writes that a primary acknowledged and its successor lacks. Writes that vanished with a disk are not counted.",
-        value: |run| {
-            (run.answered() > 0)
-                .then_some(Milli(Milli::whole(run.marked(MarkKind::Lost)).0 + run.gauge("doomed")?.0))
-        },
+        value: |run| (run.answered() > 0).then_some(run.marked(MarkKind::Lost) as f64 + run.gauge("doomed")?),
         theory: Some(Theory {
             formula: "0 under sync and semi-sync",
-            value: |setting| (Mode::at(setting.get("mode")) != Mode::Async).then_some(Milli(0)),
+            value: |setting| (Mode::at(setting.get("mode")) != Mode::Async).then_some(0.0),
         }),
     },
 ];

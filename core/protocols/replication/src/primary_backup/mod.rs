@@ -42,7 +42,7 @@
 //! With `remote`, the last servers are in another region and are never promoted. While only they have the newest log, the monitor
 //! waits. That log came from a local primary, so the wait ends at the latest when that server returns with its disk.
 //!
-//! [`Protocol::SIMPLIFICATIONS`] lists what is left out.
+//! [`Meta::simplifications`] lists what is left out.
 //!
 //! [`state`] holds the nodes' state. `primary` serves clients, `backup` replicates the log, and `monitor` runs view changes.
 #![doc = include_str!("about.md")]
@@ -72,8 +72,7 @@ use playground_engine::measure::{Disturbances, Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    ActionSpec, Anomaly, Assumption, Cast, Cell, Gauge, Goal, MainAction, Member, Meta, Nodes, Observation,
-    Past, Property, Protocol, Role, Situation, SoFar, ValueSpec,
+    Cast, Cell, Checks, Gauge, Meta, Nodes, Property, Protocol, Role, SoFar, Views, Words,
 };
 use playground_engine::scenario::Scenario;
 use playground_engine::toolkit::client::{
@@ -81,12 +80,8 @@ use playground_engine::toolkit::client::{
 };
 use playground_engine::toolkit::log::Log;
 use playground_engine::toolkit::servers::ServerSet;
-use playground_engine::tour::Tour;
 use playground_engine::value::Say;
-use playground_engine::view::figure::Figure;
-use playground_engine::view::{
-    Annotations, ExampleDetails, ExampleSource, Fact, Kept, Lens, NodeView, Panel, PhaseTrack, StepSubject,
-};
+use playground_engine::view::{Fact, Kept, Lens, NodeView, Panel};
 use properties::Ghost;
 use state::{Monitor, Server, Store, Timer, Update, View};
 
@@ -210,55 +205,44 @@ impl Hires for PrimaryBackup {
 impl Protocol for PrimaryBackup {
     const META: Meta = meta::META;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
-    const GROUPS: [&'static [&'static str]; 2] = [&["ok-and-lost", "ok-and-kept", "lag"], &[]];
-    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
-    const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
-    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
-    const VALUES: &'static [ValueSpec] = conditions::VALUES;
-    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
-    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
-    const NOUNS: &'static [(&'static str, &'static str)] = &[("server", "n"), ("monitor", "m")];
-    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
-    const MAIN_ACTIONS: &'static [MainAction] = &[
-        MainAction::request("Write", &["put"]),
-        MainAction::request("Read", &["get"]),
-        MainAction::crash("Crash the primary").at("primary"),
-        MainAction::PARTITION.at("primary"),
-    ];
-    const KEYWORDS: &'static [&'static str] = &[
-        "leader-follower",
-        "master-slave",
-        "single-leader replication",
-        "passive replication",
-        "synchronous replication",
-        "asynchronous replication",
-        "semi-synchronous",
-        "replication lag",
-        "log shipping",
-        "failover",
-        "view change",
-        "split brain",
-        "fencing",
-        "lost write",
-        "stale read",
-        "durability",
-        "PostgreSQL",
-        "Patroni",
-        "MySQL",
-        "Redis",
-        "Sentinel",
-    ];
-    const GOALS: &'static [Goal<Self>] = properties::GOALS;
-    const GAUGES: &'static [Gauge<Self>] = &[
-        Gauge { id: "lag", title: "Updates behind the primary", unit: Unit::Count, value: Self::lag },
-        Gauge {
-            id: "doomed",
-            title: "A former primary’s acknowledged writes that the primary lacks",
-            unit: Unit::Count,
-            value: Self::doomed_in_all,
-        },
-    ];
+    const CHECKS: Checks<Self> = Checks {
+        assumptions: properties::ASSUMPTIONS,
+        anomalies: anomalies::ANOMALIES,
+        refresh: |protocol, ghost, nodes| ghost.refresh(protocol, nodes),
+        ..properties::CHECKS
+    };
+    const VIEWS: Views<Self> = Views {
+        figures: |protocol, past| vec![protocol.aligned_logs(past)],
+        figure_steps: |_| figure::STEPS,
+        subject: annotations::subject,
+        annotate: annotations::annotate,
+        example: |_, step, source| anomalies::example(step, source),
+        phases: Self::phase_track,
+        message_label: |_, msg, roster| Some(annotations::message_label(msg).say(roster)),
+        ghost_panel: Self::ghost_panel,
+        overview: Self::overview,
+        level: Self::level,
+        gauges: &[
+            Gauge { id: "lag", title: "Updates behind the primary", unit: Unit::Count, value: Self::lag },
+            Gauge {
+                id: "doomed",
+                title: "A former primary’s acknowledged writes that the primary lacks",
+                unit: Unit::Count,
+                value: Self::doomed_in_all,
+            },
+        ],
+        theory_applies: Self::theory_applies,
+        ..Views::DEFAULT
+    };
+    const WORDS: Words<Self> = Words {
+        situations: conditions::SITUATIONS,
+        values: conditions::VALUES,
+        nouns: &[("server", "n"), ("monitor", "m")],
+        actions: conditions::ACTIONS,
+        ..Words::DEFAULT
+    };
+
     type Msg = Msg;
     type Timer = Timer;
     type Ghost = Ghost;
@@ -276,10 +260,16 @@ impl Protocol for PrimaryBackup {
         ghost.observe(self, nodes, actor);
     }
 
-    fn refresh(&self, ghost: &mut Ghost, nodes: &Nodes<Self>) {
-        ghost.refresh(self, nodes);
+    fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {
+        self.view_of(nodes, id, lens)
     }
 
+    fn heap_bytes(&self, state: &Node) -> usize {
+        state.server().map_or(0, |server| server.store.log.heap_bytes() + size_of_val(&server.has[..]))
+    }
+}
+
+impl PrimaryBackup {
     fn theory_applies(&self, id: &str, disturbances: &Disturbances) -> bool {
         match id {
             "answer-time" => disturbances.is_none(),
@@ -288,41 +278,9 @@ impl Protocol for PrimaryBackup {
         }
     }
 
-    fn witness_run(&self, ghost: &Ghost) -> Option<Panel> {
+    fn ghost_panel(&self, ghost: &Ghost) -> Option<Panel> {
         let lost = Fact::new("acknowledged writes lost", ghost.tracker.0.lost_count());
         Some(Panel::facts("Losses", Kept::Durable, [lost]))
-    }
-
-    fn view(&self, nodes: &Nodes<Self>, id: NodeId, lens: &Lens) -> NodeView {
-        self.view_of(nodes, id, lens)
-    }
-
-    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
-        annotations::subject(self, past)
-    }
-
-    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        annotations::annotate(self, past, annotations);
-    }
-
-    fn message_label(&self, msg: &Msg, roster: &[Member]) -> Option<String> {
-        Some(annotations::message_label(msg).say(roster))
-    }
-
-    fn example(&self, step: &Observation<'_, Self>, source: ExampleSource) -> Option<ExampleDetails> {
-        anomalies::example(step, source)
-    }
-
-    fn figure_steps(&self) -> u64 {
-        figure::STEPS
-    }
-
-    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
-        vec![self.aligned_logs(past)]
-    }
-
-    fn phases(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
-        self.phase_track(nodes)
     }
 
     fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
@@ -335,9 +293,5 @@ impl Protocol for PrimaryBackup {
     fn level(&self, nodes: &Nodes<Self>) -> u64 {
         let lags = self.in_force(nodes).members.iter().filter_map(|id| self.lag(nodes, id));
         lags.map(|Milli(lag)| lag / 1_000).max().unwrap_or(0)
-    }
-
-    fn heap_bytes(&self, state: &Node) -> usize {
-        state.server().map_or(0, |server| server.store.log.heap_bytes() + size_of_val(&server.has[..]))
     }
 }

@@ -32,6 +32,7 @@ pub(super) const ASSUMPTIONS: &[Assumption<PrimaryBackup>] = &[
         text: "the primary waits for backups before it acknowledges a write",
         properties: &["ok-survives", "one-history"],
         violated: |step| (step.protocol.mode == Mode::Async).then(|| "the mode is async".into()),
+        ..Assumption::DEFAULT
     },
     Assumption {
         text: "the disks of the servers and the monitor keep what was written to them",

@@ -39,6 +39,7 @@ const LOST: &str = "
 ";
 
 scenarios! { list ALL;
+    #[Start]
     "ok-and-lost" = "Asynchronous replication loses a write", [ASYNC, ROOM],
         "c1 writes 7 to x, and n1 acknowledges immediately. Then n1 crashes, and n2 takes over without ever having received \
          the write. c1 reads x and gets 0. When n1 restarts, it must discard the write."
@@ -57,6 +58,7 @@ scenarios! { list ALL;
         until n1 is backup
     ";
 
+    #[Start]
     "ok-and-kept" = "Synchronous replication keeps the write", [],
         "The same write, and again n1 crashes after acknowledging it. This time n1 acknowledges only when n2 and n3 have \
          logged the write. c1 waits longer, but then reads 7 from n2."
@@ -103,6 +105,7 @@ scenarios! { list ALL;
         until n2 is backup
     ";
 
+    #[Start]
     "lag" = "Replication lag", [ASYNC, ("ship-ms", 200), ("client-load-ms", 40), ("request-timeout-ms", 100)],
         "A busy client under async. n1 ships new entries every 200 ms, so its backups fall behind and catch up again. That \
          gap is the replication lag. It is what is lost when n1 crashes after a second."

@@ -19,18 +19,21 @@ pub(super) const ANOMALIES: &[Anomaly<Quorum>] = &[
         note: "Replicas keep the highest version, which need not be the last write: a clock that is behind, for example, gives a \
                later write a lower version. A write is also lost when every replica that had it loses it.",
         detect: lost_write,
+        ..Anomaly::DEFAULT
     },
     Anomaly {
         kind: AnomalyKind::StaleRead,
         note: "A read is guaranteed to overlap a write only if R + W > N, no stand-in is counted and replicas keep what they stored. Even \
                then it returns the highest version, which a wrong clock can give to an earlier write.",
         detect: |step| step.ghost.tracker.0.stale_read.clone(),
+        ..Anomaly::DEFAULT
     },
     Anomaly {
         kind: AnomalyKind::ResurrectedKey,
         note: "Only its tombstone keeps a deleted value from returning. Once that is purged or lost, a late hint, a late message or a replica \
                that missed the delete brings the value back.",
         detect: |step| step.ghost.tracker.0.resurrection.clone(),
+        ..Anomaly::DEFAULT
     },
 ];
 

@@ -36,11 +36,6 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::fact("version vector", "{text}"),
 ];
 
-/// The model checker does not check linearizability without ABD, or once R + W ≤ N.
-pub(super) const UNPROVABLE_PROPERTIES: &[&str] = &["linearizable"];
-
-pub(super) const SETTINGS: &[&str] = &["turn"];
-
 pub(super) const ACTIONS: &[ActionSpec] = &[
     ActionSpec::Implied {
         phrase: "reads {value}",

@@ -1,9 +1,9 @@
 //! The description of quorum storage: for catalogue, form and legend.
 
 use super::message::MESSAGES;
-use playground_engine::measure::{Evidence, Exact, Measure, Milli, Setting, Theory, Unit};
+use playground_engine::measure::{Evidence, Measure, Setting, Theory, Unit, ratio};
 use playground_engine::param::Choice;
-use playground_engine::protocol::{ArgSpec, Meta, OperationKind, Source};
+use playground_engine::protocol::{ArgSpec, MainAction, Meta, OperationKind, Source};
 use playground_engine::time::MS;
 use playground_engine::toolkit::describe::{number, operation, question};
 use playground_engine::toolkit::pbs;
@@ -95,7 +95,9 @@ pub(super) const META: Meta = Meta {
     operations: &[
         operation("put", "Write", &[KEY, number("value", 20)]),
         question("get", "Read", &[KEY]),
-        operation("turn", "Change R and W to", &[count("r"), count("w")]).of_kind(OperationKind::Steer),
+        operation("turn", "Change R and W to", &[count("r"), count("w")])
+            .of_kind(OperationKind::Steer)
+            .setting(),
         operation("delete", "Delete", &[KEY]),
     ],
     messages: MESSAGES,
@@ -108,6 +110,45 @@ pub(super) const META: Meta = Meta {
     ],
     switches: &["n", "r", "w"],
     roles: &["replica", "stand-in", "client", "reading", "writing"],
+    tour: Some(&super::tour::TOUR),
+    simplifications: SIMPLIFICATIONS,
+    main_actions: &[
+        // The partition leaves the writer with a majority, and the reader with a minority.
+        MainAction::request("Write", &["put"]).at("c2"),
+        MainAction::request("Read", &["get"]).at("c1"),
+        MainAction::crash("Crash a replica"),
+        MainAction::PARTITION,
+    ],
+    live_params: &[("load-ms", 0)],
+    live_suggestion: "Lower only R to 1, above the picture. Then press Partition, Write and Read: the read is stale.",
+    keywords: &[
+        "quorum",
+        "Cassandra",
+        "read quorum",
+        "write quorum",
+        "quorum intersection",
+        "R + W > N",
+        "leaderless replication",
+        "tunable consistency",
+        "eventual consistency",
+        "stale read",
+        "read repair",
+        "sloppy quorum",
+        "hinted handoff",
+        "version vector",
+        "siblings",
+        "last write wins",
+        "LWW",
+        "tombstone",
+        "ABD",
+        "atomic register",
+        "linearizability",
+        "PBS",
+        "Dynamo",
+        "ScyllaDB",
+        "Riak",
+        "Voldemort",
+    ],
     ..Meta::new("quorum", "Quorum replication")
 };
 
@@ -210,15 +251,12 @@ const MEASURES: &[Measure] = &[Measure {
     text: "The share of reads followed by a late reply with a newer version, since the links last changed. With several clients that \
            write may have been concurrent, in which case the read was not stale. For R + W ≤ N, the theoretical value needs one \
            client, no faults, and either a fixed delay from write to read, or writes to only W replicas without read repair.",
-    value: |run| detected_old_reads(run).map(Milli::floor),
+    value: detected_old_reads,
     theory: Some(Theory {
         formula: "C(N − W, R) / C(N, R); with a fixed delay from write to read: WARS",
-        value: |setting| old_reads(setting).map(Milli::floor),
+        value: old_reads,
     }),
 }];
-
-pub(super) const EXACT_MEASURES: &[Exact] =
-    &[Exact::Value("old-reads", detected_old_reads), Exact::Theory("old-reads", old_reads)];
 
 /// Returns the fraction of completed reads that were found to be stale when a late reply arrived.
 fn detected_old_reads(run: &Evidence<'_>) -> Option<f64> {
@@ -226,5 +264,5 @@ fn detected_old_reads(run: &Evidence<'_>) -> Option<f64> {
     let reads =
         run.operations.iter().filter(|asked| asked.reads && asked.took_us().is_some() && asked.at >= since);
     let old = run.marks.iter().filter(|mark| mark.kind == MarkKind::Lost && mark.at >= since);
-    Exact::ratio(old.count() as u64, reads.count() as u64)
+    ratio(old.count() as u64, reads.count() as u64)
 }

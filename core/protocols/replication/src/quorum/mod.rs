@@ -35,7 +35,7 @@
 //!
 //! With R + W ≤ N operations are faster, and a read may be stale. How often is known: see [`playground_engine::toolkit::pbs`].
 //!
-//! [`Protocol::SIMPLIFICATIONS`] lists what is left out.
+//! [`Meta::simplifications`] lists what is left out.
 //!
 //! [`state`] has the nodes' state, `client` and `replica` the handlers, and `figure` the picture of the two quorums.
 
@@ -62,19 +62,15 @@ use ghost::Ghost;
 use message::Msg;
 pub use meta::{Quorum, Versions};
 use playground_engine::id::NodeId;
-use playground_engine::measure::{Disturbances, Exact, Milli, Unit};
+use playground_engine::measure::{Milli, Unit};
 use playground_engine::param::Params;
 use playground_engine::parts;
 use playground_engine::protocol::{
-    ActionSpec, Anomaly, Assumption, Cast, Cell, Gauge, Goal, MainAction, Member, Meta, Nodes, Past,
-    Property, Protocol, Reads, Role, Situation, SoFar, ValueSpec,
+    Cast, Cell, Checks, Gauge, Meta, Nodes, Property, Protocol, Reads, Role, Views, Words,
 };
 use playground_engine::scenario::Scenario;
-use playground_engine::tour::Notation;
-use playground_engine::tour::Tour;
 use playground_engine::value::Say;
-use playground_engine::view::figure::Figure;
-use playground_engine::view::{Annotations, Lens, MarkKind, NodeView, Panel, PhaseTrack, StepSubject};
+use playground_engine::view::{Lens, MarkKind, NodeView};
 use state::{Client, Held, Replica, Timer, Version};
 
 const REPLICA: Role = Role::server("n");
@@ -149,77 +145,49 @@ fn store(nodes: &Nodes<Quorum>, at: usize) -> &Held {
 
 impl Protocol for Quorum {
     const META: Meta = meta::META;
-    const EXACT_MEASURES: &'static [Exact] = meta::EXACT_MEASURES;
     const SCENARIOS: &'static [Scenario] = scenarios::ALL;
-    const GROUPS: [&'static [&'static str]; 2] =
-        [&["one-in-common", "old-read", "how-old", "turned", "abd"], &[]];
-    const TOUR: Option<&'static Tour> = Some(&tour::TOUR);
     const PROPERTIES: &'static [Property<Self>] = properties::PROPERTIES;
-    const ASSUMPTIONS: &'static [Assumption<Self>] = properties::ASSUMPTIONS;
-    const ALGORITHM_ASSUMPTIONS: &'static [&'static str] = &["abd-register"];
-    const SETTING_ASSUMPTIONS: &'static [&'static str] =
-        &["overlapping-quorums", "strict-quorums", "tombstones-kept"];
-    const ANOMALIES: &'static [Anomaly<Self>] = anomalies::ANOMALIES;
-    const VALUES: &'static [ValueSpec] = conditions::VALUES;
-    const HAS_LEADER: bool = false;
-    const UNUSED_MARKS: &'static [MarkKind] = &[MarkKind::Elected, MarkKind::NewTerm];
-    const ROLE_READS: Reads = Reads::OwnNode;
-    const SITUATIONS: &'static [Situation<Self>] = conditions::SITUATIONS;
-    const ACTIONS: &'static [ActionSpec] = conditions::ACTIONS;
-    const NOUNS: &'static [(&'static str, &'static str)] = &[("replica", "n")];
-    const UNPROVABLE_PROPERTIES: &'static [&'static str] = conditions::UNPROVABLE_PROPERTIES;
-    const SETTINGS: &'static [&'static str] = conditions::SETTINGS;
-    const SIMPLIFICATIONS: &'static [&'static str] = meta::SIMPLIFICATIONS;
-    const TOUR_NOTATION: &'static [(Notation, &'static str)] = tour::NOTATION;
-    const MAIN_ACTIONS: &'static [MainAction] = &[
-        // The partition leaves the writer with a majority, and the reader with a minority.
-        MainAction::request("Write", &["put"]).at("c2"),
-        MainAction::request("Read", &["get"]).at("c1"),
-        MainAction::crash("Crash a replica"),
-        MainAction::PARTITION,
-    ];
-    const LIVE_PARAMS: &'static [(&'static str, u64)] = &[("load-ms", 0)];
-    const LIVE_SUGGESTION: &'static str =
-        "Lower only R to 1, above the picture. Then press Partition, Write and Read: the read is stale.";
-    const KEYWORDS: &'static [&'static str] = &[
-        "quorum",
-        "Cassandra",
-        "read quorum",
-        "write quorum",
-        "quorum intersection",
-        "R + W > N",
-        "leaderless replication",
-        "tunable consistency",
-        "eventual consistency",
-        "stale read",
-        "read repair",
-        "sloppy quorum",
-        "hinted handoff",
-        "version vector",
-        "siblings",
-        "last write wins",
-        "LWW",
-        "tombstone",
-        "ABD",
-        "atomic register",
-        "linearizability",
-        "PBS",
-        "Dynamo",
-        "ScyllaDB",
-        "Riak",
-        "Voldemort",
-    ];
-    const GOALS: &'static [Goal<Self>] = properties::GOALS;
-    const GAUGES: &'static [Gauge<Self>] = &[Gauge {
-        id: "replicas-up-to-date",
-        title: "Replicas that have the newest value",
-        unit: Unit::Count,
-        value: |quorum, nodes, id| {
-            let homes = quorum.homes(nodes);
-            let is_newest = |own: &&Held| homes.clone().all(|other| own.covers(other));
-            (id == NodeId(0)).then(|| Milli::whole(homes.clone().filter(is_newest).count() as u64))
+    const CHECKS: Checks<Self> = Checks {
+        assumptions: properties::ASSUMPTIONS,
+        anomalies: anomalies::ANOMALIES,
+        ..properties::CHECKS
+    };
+    const VIEWS: Views<Self> = Views {
+        figures: |protocol, past| vec![protocol.figure(past)],
+        figure_steps: |_| figure::STEPS,
+        subject: |_, past| figure::subject(past),
+        annotate: figure::annotate,
+        phases: Self::phase_tracks,
+        message_label: |_, msg, roster| Some(figure::message_label(msg).say(roster)),
+        ghost_view: |protocol, ghost, view| ghost.witness(protocol, view),
+        ghost_panel: |protocol, ghost| {
+            (protocol.load_us > 0 && protocol.reads_after_us == 0).then(|| ghost.staleness(protocol))
         },
-    }];
+        overview: |protocol, nodes, so_far| vec![protocol.rule(nodes, so_far.cuts)],
+        gauges: &[Gauge {
+            id: "replicas-up-to-date",
+            title: "Replicas that have the newest value",
+            unit: Unit::Count,
+            value: |quorum, nodes, id| {
+                let homes = quorum.homes(nodes);
+                let is_newest = |own: &&Held| homes.clone().all(|other| own.covers(other));
+                (id == NodeId(0)).then(|| Milli::whole(homes.clone().filter(is_newest).count() as u64))
+            },
+        }],
+        theory_applies: |_, _, disturbances| disturbances.is_none(),
+        ..Views::DEFAULT
+    };
+    const WORDS: Words<Self> = Words {
+        situations: conditions::SITUATIONS,
+        values: conditions::VALUES,
+        nouns: &[("replica", "n")],
+        actions: conditions::ACTIONS,
+        role_reads: Reads::OwnNode,
+        has_leader: false,
+        unused_marks: &[MarkKind::Elected, MarkKind::NewTerm],
+        ..Words::DEFAULT
+    };
+
     type Msg = Msg;
     type Timer = Timer;
     type Ghost = Ghost;
@@ -238,53 +206,13 @@ impl Protocol for Quorum {
         ghost.observe(self, nodes, actor);
     }
 
-    fn theory_applies(&self, _: &str, disturbances: &Disturbances) -> bool {
-        disturbances.is_none()
-    }
-
     fn view(&self, nodes: &Nodes<Self>, id: NodeId, _: &Lens) -> NodeView {
         self.view_of(nodes, id)
-    }
-
-    fn witness(&self, ghost: &Ghost, view: &mut NodeView) {
-        ghost.witness(self, view);
-    }
-
-    fn witness_run(&self, ghost: &Ghost) -> Option<Panel> {
-        (self.load_us > 0 && self.reads_after_us == 0).then(|| ghost.staleness(self))
     }
 
     fn translate(&self, operation: u8, args: &[u64]) -> Option<(u8, Vec<u64>)> {
         let taken =
             |wanted: &u64| if operation == client::TURN { u64::from(self.count(*wanted)) } else { *wanted };
         Some((operation, args.iter().map(taken).collect()))
-    }
-
-    fn phases(&self, nodes: &Nodes<Self>) -> Vec<PhaseTrack> {
-        self.phase_tracks(nodes)
-    }
-
-    fn subject(&self, past: &Past<'_, Self>) -> StepSubject {
-        figure::subject(past)
-    }
-
-    fn annotate(&self, past: &Past<'_, Self>, annotations: &mut Annotations) {
-        figure::annotate(self, past, annotations);
-    }
-
-    fn message_label(&self, msg: &Msg, roster: &[Member]) -> Option<String> {
-        Some(figure::message_label(msg).say(roster))
-    }
-
-    fn figures(&self, past: &Past<'_, Self>) -> Vec<Figure> {
-        vec![self.figure(past)]
-    }
-
-    fn figure_steps(&self) -> u64 {
-        figure::STEPS
-    }
-
-    fn overview(&self, nodes: &Nodes<Self>, so_far: SoFar<'_>) -> Vec<Panel> {
-        vec![self.rule(nodes, so_far.cuts)]
     }
 }

@@ -10,6 +10,8 @@ properties! { Quorum;
     "fresh-read" = "If R + W > N, a read returns the latest write that completed before it began, or a newer one. Versions decide what is \
                newer, so a wrong clock can still lose a write (Gifford 1979; Dynamo 2007 §4.5).", fresh_read;
     "never-older" = "No replica replaces a version on its disk with an older one (Dynamo 2007 §4.4, §6).", never_older;
+    // The model checker does not check linearizability without ABD, or once R + W ≤ N.
+    #[unprovable]
     "linearizable" = "If R + W > N, the ABD register is linearizable: it behaves like a single copy (Attiya, Bar-Noy and Dolev 1995; with \
                several writers, Lynch and Shvartsman 1997).", linearizable;
     goal "replicas-agree" = "Once faults have ended, and as long as clients keep reading with read repair, all replicas converge and all hints are \
@@ -26,6 +28,8 @@ pub(super) const ASSUMPTIONS: &[Assumption<Quorum>] = &[
             (step.protocol.versions != Versions::Abd)
                 .then(|| "these clients read and write in a single phase".into())
         },
+        is_of_algorithm: true,
+        ..Assumption::DEFAULT
     },
     Assumption {
         id: "overlapping-quorums",
@@ -35,6 +39,8 @@ pub(super) const ASSUMPTIONS: &[Assumption<Quorum>] = &[
             let [r, w] = step.ghost.least.filter(|[r, w]| !step.protocol.meet(*r, *w))?;
             Some(format!("{r} + {w} ≤ {}", step.protocol.n))
         },
+        is_of_settings: true,
+        ..Assumption::DEFAULT
     },
     Assumption {
         id: "strict-quorums",
@@ -45,12 +51,16 @@ pub(super) const ASSUMPTIONS: &[Assumption<Quorum>] = &[
             let client = step.ghost.tracker.0.sloppy.filter(|_| !step.protocol.counts_stand_ins)?;
             Some(format!("{} counted a stand-in", step.say(client)))
         },
+        is_of_settings: true,
+        ..Assumption::DEFAULT
     },
     Assumption {
         id: "tombstones-kept",
         text: "replicas keep their tombstones",
         properties: &["fresh-read", "never-older", "linearizable"],
         violated: |step| Some(format!("{} purged a tombstone", step.say(step.ghost.tracker.0.purged_by?))),
+        is_of_settings: true,
+        ..Assumption::DEFAULT
     },
     Assumption::durable_disks(&["fresh-read", "linearizable"]),
 ];

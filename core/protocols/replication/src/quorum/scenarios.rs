@@ -57,16 +57,19 @@ const LATE_HINT: &str = "
 ";
 
 scenarios! { list ALL;
+    #[Start]
     "one-in-common" = "Overlapping quorums", [("load-ms", 0)],
         "The price x is 20. c1 writes 25 while n3 is down: n1 and n2 form a write quorum. Then n1 crashes, and n3 restarts with the \
          old price. c2 reads from n2 and n3. Since 2 + 2 > 3, the quorums must overlap: here in n2, which has the new price."
         ends "c2 read 25, although one of its two replies still had the old price.", MISSED;
 
+    #[Start]
     "old-read" = "A stale read with R = W = 1", [("load-ms", 0), ("r", 1), ("w", 1)],
         "c1 writes 25 while n3 is down, and one acknowledgement is enough. Later c2 reads, and returns the first reply, which comes \
          from n3. The protocol works as designed: 1 + 1 ≤ 3, so the quorums need not overlap."
         ends "c2 read 20 after 25 was written: waiting for one reply is fast, but the read may be stale.", MISSED;
 
+    #[Start]
     "how-old" = "How often is a read stale?",
         [("n", 5), ("r", 2), ("w", 2), ("clients", 1), ("load-ms", 40), ("read-repair", 0), ("write-to-w", 1)],
         "c1 writes to two of five replicas, chosen at random, and reads from the first two that reply. Under Details, a chart compares \
@@ -89,6 +92,7 @@ scenarios! { list ALL;
         run at most 500 ms
     ";
 
+    #[Start]
     "turned" = "Tuning R and W", [("clients", 3), ("load-ms", 40), ("read-repair", 0)],
         "Three clients read and write continuously, and a message takes 2 or 100 ms. They start with R = W = 2. With R = W = 1, \
          operations are faster, but some reads are stale. With R = 1 and W = 3, the quorums overlap again, but one crash blocks new \
@@ -154,6 +158,7 @@ scenarios! { list ALL;
         run 80 ms
     ";
 
+    #[Start]
     "abd" = "ABD: a linearizable register", [("load-ms", 0), ("versions", 2), ("clients", 3)],
         "The write of 25 reaches only n1. c2 finds it there, and writes it back to two replicas before returning it. So c3 reads 25 \
          too, although it cannot reach n1."

@@ -12,6 +12,7 @@ pub(super) static TOUR: Tour = Tour {
     params: &[("load-ms", 0), ("read-repair", 0)],
     seed: 1,
     tempo: 15,
+    notation: NOTATION,
     ..Tour::of(STEPS)
 };
 

@@ -119,13 +119,13 @@ fn exactly_the_cut_links_are_marked_and_their_messages_stop_at_the_fence() {
 fn separating_two_neighbours_from_the_rest_does_not_move_the_client() {
     let moves = |first: u16| {
         let mut session = find("raft").unwrap().open(&Recipe::new("raft")).unwrap();
-        let client = |session: &dyn Session| {
+        let client = |session: &Session| {
             stage(&session.frame(&Lens::BARE), Placement::Ring, 1_140.0, 620.0).spots[5].center
         };
-        let before = client(&*session);
+        let before = client(&session);
         let (from, to) = (0..6).map(NodeId).partition(|id| [first, (first + 1) % 5].contains(&id.0));
         session.command(Command::Cut { from, to, ways: Ways::Both, fate: CutFate::Lose }).unwrap();
-        client(&*session) != before
+        client(&session) != before
     };
     assert_eq!([0, 1, 2, 3, 4].map(moves), [false; 5]);
 }
@@ -139,12 +139,12 @@ fn a_fence_heals_what_it_cuts_and_nothing_else() {
     };
     session.command(cut(&[0], &[1, 2, 3, 4])).unwrap();
     session.command(cut(&[1, 2], &[3, 4])).unwrap();
-    let fences = |session: &dyn Session| {
+    let fences = |session: &Session| {
         let frame = session.frame(&Lens::default());
         let geometry = stage(&frame, Placement::Ring, 1440.0, 533.0);
         (Fences::of(&frame, &geometry), frame)
     };
-    let (three, _) = fences(&*session);
+    let (three, _) = fences(&session);
     assert_eq!(three.lines.len(), 3, "three sides");
     let between = three
         .lines
@@ -152,7 +152,7 @@ fn a_fence_heals_what_it_cuts_and_nothing_else() {
         .find(|fence| fence.subject == Subject::Partition(1, 2))
         .expect("a fence between two of them");
     session.command(three.heal(between.subject).unwrap()).unwrap();
-    let (two, frame) = fences(&*session);
+    let (two, frame) = fences(&session);
     assert!(two.lines.iter().all(|fence| fence.subject == Subject::Partition(0, 1)));
     assert!(frame.cuts.iter().all(|cut| cut.from == NodeId(0) || cut.to == NodeId(0)), "n1 is still alone");
     session.command(two.heal(two.lines[0].subject).unwrap()).unwrap();
@@ -160,7 +160,7 @@ fn a_fence_heals_what_it_cuts_and_nothing_else() {
     let one =
         Command::Cut { from: vec![NodeId(3)], to: vec![NodeId(1)], ways: Ways::Forth, fate: CutFate::Lose };
     session.command(one).unwrap();
-    let (one_link, frame) = fences(&*session);
+    let (one_link, frame) = fences(&session);
     assert_eq!((one_link.lines.len(), one_link.cut_marks.len(), frame.cuts.len()), (0, 1, 1));
     let (from, to) = one_link.cut_marks[0].link;
     session.command(one_link.heal(Subject::CutLink(from, to)).unwrap()).unwrap();

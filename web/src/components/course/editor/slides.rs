@@ -78,8 +78,8 @@ fn StillPicture(props: &StillPictureProps) -> Html {
         let timer = wanted.clone().and_then(|wanted| {
             let mut session = protocols::find(&wanted.run.protocol).ok()?.begin(&wanted.run).ok()?;
             Some(Interval::new(0, move || {
-                if replay_slice(&mut *session, wanted.run.length) {
-                    let still = Survey::of(&mut *session, None).still(&wanted.room);
+                if replay_slice(&mut session, wanted.run.length) {
+                    let still = Survey::of(&mut session, None).still(&wanted.room);
                     set_drawn.set(Some((wanted.clone(), paint::magnified(&still.picture, still.zoom))));
                 }
             }))
@@ -90,7 +90,7 @@ fn StillPicture(props: &StillPictureProps) -> Html {
 }
 
 /// Steps towards `last` for one slice, and returns whether the replay has ended.
-fn replay_slice(session: &mut dyn Session, last: u64) -> bool {
+fn replay_slice(session: &mut Session, last: u64) -> bool {
     let deadline_ms = dom::wall_ms() + SLICE_MS;
     while dom::wall_ms() < deadline_ms {
         let before = session.present();

@@ -113,7 +113,7 @@ pub(super) fn ConditionField(props: &ConditionFieldProps) -> Html {
 /// # Errors
 /// A sentence that says where the text is wrong, and what was expected.
 pub(super) fn parse_condition(
-    session: &dyn Session,
+    session: &Session,
     text: &str,
     aliases: &Aliases,
 ) -> Result<Option<Predicate>, String> {

@@ -113,24 +113,20 @@ pub fn FindTab() -> Html {
 
 /// Where a search begins: at step 0, or at the open run's present step.
 struct Origin {
-    start: Rc<Box<dyn Session>>,
+    start: Rc<Session>,
     run: Rc<RunState>,
     is_present: bool,
 }
 
 impl Origin {
     /// Calls `read` with a session that stands there.
-    fn read<T>(&self, read: impl FnOnce(&dyn Session) -> T) -> T {
-        if self.is_present { read(&*self.run.session.borrow()) } else { read(&**self.start) }
+    fn read<T>(&self, read: impl FnOnce(&Session) -> T) -> T {
+        if self.is_present { read(&*self.run.session.borrow()) } else { read(&*self.start) }
     }
 }
 
 /// Returns an error message and any suggested corrections if `condition` is invalid, or is already true at the current step of `session`.
-fn problem_with(
-    session: &dyn Session,
-    condition: &str,
-    aliases: &Aliases,
-) -> Option<(String, Vec<Correction>)> {
+fn problem_with(session: &Session, condition: &str, aliases: &Aliases) -> Option<(String, Vec<Correction>)> {
     let step = session.present();
     match Predicate::read(session, condition, aliases) {
         _ if condition.trim().is_empty() => None,

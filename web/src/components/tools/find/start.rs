@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 /// Returns a session at step 0 with the open run's parameters and seed, and none of its commands.
 #[hook]
-pub(super) fn use_start_session(run: &RunState) -> Rc<Box<dyn Session>> {
+pub(super) fn use_start_session(run: &RunState) -> Rc<Session> {
     let entry = run.entry;
     let start =
         Recipe { params: run.recipe.params.clone(), seed: run.recipe.seed, ..Recipe::new(entry.meta.slug) };

@@ -129,7 +129,7 @@ fn enabled_twins(run: &RunState) -> Vec<&'static Twin> {
 fn pair_with(run: &RunState, other: &Other) -> Result<RunPair, String> {
     let (titles, link) = match other {
         Other::Branch(index) => {
-            let (titles, branches) = (branch_titles(run), run.session.borrow().timeline().grafts());
+            let (titles, branches) = (branch_titles(run), run.session.borrow().grafts());
             ([titles[run.branch].clone(), titles[*index].clone()], branches[*index].recipe.to_link())
         }
         Other::Twin(twin) => {

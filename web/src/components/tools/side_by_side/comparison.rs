@@ -70,7 +70,7 @@ impl Comparison {
             frame: Rc::new(frame),
             annotations: Rc::new(annotations),
             findings: Rc::new(session.findings()),
-            unanswered: session.timeline().stored_unanswered_requests().0.len(),
+            unanswered: session.stored_unanswered_requests().0.len(),
             figures: Rc::new(figures),
         }
     }

@@ -37,7 +37,7 @@ pub struct CheckHistory {
     /// The check, or a run's history that does not fit its model. That is drawn nonetheless.
     check: Result<Check, (History, Misfit)>,
     /// The run that the history is of.
-    session: Option<Box<dyn Session>>,
+    session: Option<Session>,
 }
 
 impl Task for CheckHistory {
@@ -54,7 +54,7 @@ impl Task for CheckHistory {
         let session = catalogue.find(&recipe.protocol).and_then(|entry| entry.open(&recipe));
         let session = session.map_err(Error::Run)?;
         let check =
-            Check::new(Input::of_session(&*session), STEPS_MAX).map_err(|misfit| (session.history(), misfit));
+            Check::new(Input::of_session(&session), STEPS_MAX).map_err(|misfit| (session.history(), misfit));
         Ok(Self { check, session: Some(session) })
     }
 
@@ -70,7 +70,7 @@ impl Task for CheckHistory {
             Err((history, misfit)) => (history, unchecked(history, misfit)),
         };
         if let Some(session) = &self.session {
-            add_steps(&mut checked, &**session, history);
+            add_steps(&mut checked, &*session, history);
         }
         checked
     }
@@ -88,9 +88,9 @@ pub(super) fn export(link: &str, is_json: bool) -> Result<Exported, String> {
 }
 
 /// Ties the bars to the steps of their run, and says which of its requests they leave out.
-fn add_steps(checked: &mut CheckedHistory, session: &dyn Session, history: &History) {
+fn add_steps(checked: &mut CheckedHistory, session: &Session, history: &History) {
     checked.is_run = true;
-    let all = session.timeline().all_operations();
+    let all = session.all_operations();
     let requested = all.iter().filter(|own| own.invoked_step <= session.present()).count();
     checked.notes = left_out(session.meta(), requested, history.operations().len());
     // The number of an operation is replaced by the steps of its invocation and its return.

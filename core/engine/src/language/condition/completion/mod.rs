@@ -50,7 +50,7 @@ pub struct Completer {
 
 impl Completer {
     /// Creates a completer for the system of `session`. A program's nested fields are offered only if they exist at the current step.
-    pub fn new(session: &dyn Session, aliases: &Aliases) -> Self {
+    pub fn new(session: &Session, aliases: &Aliases) -> Self {
         let cast = aliases.cast(session);
         let lexicon = Lexicon::new(&cast);
         let mut sentences = sentences::about_nodes(&cast, &lexicon);
@@ -59,7 +59,7 @@ impl Completer {
     }
 
     /// Returns the completions of `text`. `session` must have the same system and parameters as the one passed to `new`.
-    pub fn complete(&self, session: &dyn Session, text: &str) -> Vec<Completion> {
+    pub fn complete(&self, session: &Session, text: &str) -> Vec<Completion> {
         let words: Vec<&str> = text.split_whitespace().collect();
         if words.len() > WORDS_MAX {
             return vec![];

@@ -35,7 +35,7 @@ impl Name {
 }
 
 /// Returns the conditions that are fixed phrases: anomalies, `Situation` names, property failures, goals and network states.
-pub(super) fn names(cast: &Cast, session: &dyn Session) -> Vec<Name> {
+pub(super) fn names(cast: &Cast, session: &Session) -> Vec<Name> {
     let name = |spellings: &[&str], meaning| Name { spellings: slot(spellings).to_vec(), meaning };
     let mut all: Vec<_> = cast
         .anomalies

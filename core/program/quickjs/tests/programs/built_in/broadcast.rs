@@ -10,7 +10,7 @@ const OVERTAKING: &str = "links from n2 take 60 ms; n2 adds; links behave as usu
 const ANSWER: &str = "links to n3 take 100 ms; n1 adds; until n2 delivers; links behave as usual; n2 doubles";
 const CONCURRENT: &str = "n2 adds; n3 doubles";
 
-fn play(lines: &str) -> Box<dyn Session> {
+fn play(lines: &str) -> Session {
     play_system(&format!("broadcast; {lines}"))
 }
 
@@ -30,7 +30,7 @@ fn each_mode_reports_exactly_the_disorder_that_it_permits() {
         let mut found = Vec::from_iter(session.findings().anomalies.iter().map(|own| own.spec.id()));
         found.sort_unstable();
         assert_eq!(found.join(" "), expected, "{mode}: {lines}");
-        assert_eq!(failure(&*session), "");
+        assert_eq!(failure(&session), "");
     }
 }
 
@@ -97,14 +97,14 @@ fn an_answer_names_the_message_or_the_reason_for_a_refusal() {
         ("n1 adds", "accepted as message n1.1"),
         ("crash n1; restart n1; n1 doubles", "n1 has crashed before, and takes no further part"),
     ] {
-        assert_eq!(play(lines).timeline().last_answer(NodeId(0)).unwrap().1, answer);
+        assert_eq!(play(lines).last_answer(NodeId(0)).unwrap().1, answer);
     }
 }
 
 #[test]
 fn ten_nodes_need_ninety_messages_by_the_formula_alone() {
-    let readings = play("with n 10").readings();
-    let reading = readings.iter().find(|own| own.view.id == "messages-per-broadcast").unwrap();
+    let readings = play("with n 10").measures().values;
+    let reading = readings.iter().find(|own| own.id == "messages-per-broadcast").unwrap();
     assert_eq!(reading.theory, Some(90.0));
 }
 

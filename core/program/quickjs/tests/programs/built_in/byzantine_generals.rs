@@ -32,8 +32,8 @@ fn the_names_of_the_paper_are_conditions() {
 
 #[test]
 fn three_traitors_need_ten_generals_and_3609_orders() {
-    let readings = play_system("byzantine-generals; with n 10, traitors 3").readings();
-    let theory = |id: &str| readings.iter().find(|own| own.view.id == id).unwrap().theory;
+    let readings = play_system("byzantine-generals; with n 10, traitors 3").measures().values;
+    let theory = |id: &str| readings.iter().find(|own| own.id == id).unwrap().theory;
     assert_eq!(["generals-needed", "orders-needed"].map(theory), [Some(10.0), Some(3609.0)]);
 }
 

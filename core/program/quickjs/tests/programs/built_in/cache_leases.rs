@@ -1,6 +1,6 @@
 //! Timed leases, and memcache's tokens.
 
-use crate::{failure, inspected, play_system};
+use crate::{failure, inspected, play_system, thousandths};
 use playground_core::id::NodeId;
 use playground_core::script::Predicate;
 use playground_core::session::Session;
@@ -11,18 +11,18 @@ const HERD: &str = "c1 reads; c2 reads; c3 reads; run 135 ms";
 const CACHED: &str = "c1 reads; until c1 has read; run 50 ms";
 const LATE_SET: &str = "c1 reads; until c1 -> m1 set; delay c1 -> m1 set by 150 ms; c2 writes; run 200 ms";
 
-fn run(params: &str, lines: &str) -> Box<dyn Session> {
+fn run(params: &str, lines: &str) -> Session {
     play_system(&format!("cache-leases; with {params}; {lines}"))
 }
 
-fn anomalies(session: &dyn Session) -> Vec<(&'static str, bool)> {
+fn anomalies(session: &Session) -> Vec<(&'static str, bool)> {
     session.findings().anomalies.iter().map(|own| (own.spec.id(), own.spec.is_harmful())).collect()
 }
 
 /// Returns a measure's value and its theory, in thousandths.
 fn measure(params: &str, lines: &str, id: &str) -> (Option<u64>, Option<u64>) {
-    let view = run(params, lines).readings().into_iter().find(|own| own.view.id == id).unwrap().view;
-    (view.value.map(|own| own.0), view.theory.map(|own| own.0))
+    let view = run(params, lines).measures().values.into_iter().find(|own| own.id == id).unwrap();
+    (view.value.map(thousandths), view.theory.map(thousandths))
 }
 
 /// Returns the figure's row with this node and topic.
@@ -41,10 +41,10 @@ fn marks(row: Row) -> Vec<String> {
 fn only_one_client_of_a_herd_asks_the_store_if_misses_wait() {
     let waiting = "n 3, mode memcache";
     assert_eq!(measure(waiting, HERD, "store-reads"), (Some(1000), Some(1000)));
-    assert_eq!(anomalies(&*run(waiting, HERD)), []);
+    assert_eq!(anomalies(&run(waiting, HERD)), []);
     let eager = "n 3, mode memcache, missesWait off";
     assert_eq!(measure(eager, HERD, "store-reads"), (Some(3000), Some(3000)));
-    assert_eq!(anomalies(&*run(eager, HERD)), [("thundering-herd", false)]);
+    assert_eq!(anomalies(&run(eager, HERD)), [("thundering-herd", false)]);
 }
 
 #[test]
@@ -53,14 +53,14 @@ fn a_crashed_holder_delays_other_misses_for_one_term_and_is_no_herd() {
     assert!(marks(row("mode memcache", lines, "c2", "requests")).is_empty());
     let lines = format!("{lines}; run 200 ms");
     assert_eq!(marks(row("mode memcache", &lines, "c2", "requests")), ["miss, read 1"]);
-    assert_eq!(anomalies(&*run("mode memcache", &lines)), []);
+    assert_eq!(anomalies(&run("mode memcache", &lines)), []);
 }
 
 #[test]
 fn an_entry_is_abandoned_only_if_the_writer_crashes() {
     let after = |fault: &str| {
         let lines = format!("{CACHED}; c2 writes; until s1 stores; {fault}; run 100 ms");
-        anomalies(&*run("mode memcache", &lines))
+        anomalies(&run("mode memcache", &lines))
     };
     assert_eq!(after("crash c2"), [("abandoned-entry", true)]);
     assert_eq!(after("pause c2"), []);
@@ -69,7 +69,7 @@ fn an_entry_is_abandoned_only_if_the_writer_crashes() {
 #[test]
 fn a_write_may_wait_for_the_papers_term_of_ten_seconds() {
     let lines = "crash s1; restart s1; run 4100 ms; c1 writes; run 7 s";
-    assert_eq!(failure(&*run("termMs 10 s", lines)), "");
+    assert_eq!(failure(&run("termMs 10 s", lines)), "");
 }
 
 #[test]
@@ -99,7 +99,7 @@ fn answers_give_the_value_or_the_reason_for_a_refusal() {
         ("c1 writes; run 50 ms", "wrote 2"),
         ("c1 writes; c1 reads", "refused: the client is busy with another request"),
     ] {
-        assert_eq!(run("n 2", lines).timeline().last_answer(NodeId(2)).unwrap().1, answer);
+        assert_eq!(run("n 2", lines).last_answer(NodeId(2)).unwrap().1, answer);
     }
 }
 
@@ -119,7 +119,7 @@ fn the_usual_terms_are_conditions() {
         let mut session = run(params, lines);
         let end = session.length();
         session.seek(0);
-        let found = Predicate::parse(&*session, name).unwrap().first_step(&mut *session, 0, end);
+        let found = Predicate::parse(&session, name).unwrap().first_step(&mut session, 0, end);
         assert_eq!(found, Some(step), "{name}");
     }
 }

@@ -30,10 +30,7 @@ fn answers_name_the_key_or_the_reason() {
         ("s1 writes 0 1; run 100 ms; s3 reads 0", 3, "k0 = 1"),
         ("crash s3; restart s3; s3 reads 0", 3, "the server counts as failed, and may have missed updates"),
     ] {
-        assert_eq!(
-            play_system(&format!("chain; {lines}")).timeline().last_answer(NodeId(server)).unwrap().1,
-            answer
-        );
+        assert_eq!(play_system(&format!("chain; {lines}")).last_answer(NodeId(server)).unwrap().1, answer);
     }
 }
 

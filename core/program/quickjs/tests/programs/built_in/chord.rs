@@ -1,13 +1,13 @@
 //! Chord: the user's own rings, finger tables and wrong lookups.
 
-use crate::{inspected, play_system};
+use crate::{inspected, play_system, thousandths};
 use playground_core::id::NodeId;
 use playground_core::view::figure::FigureBody;
 use playground_service::sweep::theory::opening_of_text;
 
 /// Returns the last answer of the node at `index`.
 pub(super) fn answer(text: &str, index: usize) -> String {
-    play_system(text).timeline().last_answer(NodeId::at(index)).unwrap().1
+    play_system(text).last_answer(NodeId::at(index)).unwrap().1
 }
 
 /// Returns the first occurrence of each anomaly.
@@ -104,10 +104,11 @@ fn only_a_running_node_is_falsely_suspected() {
 
 #[test]
 fn the_measures_count_hops_and_different_fingers() {
-    let readings =
-        play_system("chord; with nodes 0, 2, 4, 6, bits 3; n0 looks up key 7; until n0 answers").readings();
+    let readings = play_system("chord; with nodes 0, 2, 4, 6, bits 3; n0 looks up key 7; until n0 answers")
+        .measures()
+        .values;
     let thousandths = ["hops", "last-hops", "distinct-fingers"]
-        .map(|id| readings.iter().find(|own| own.view.id == id).unwrap().view.value.unwrap().0);
+        .map(|id| thousandths(readings.iter().find(|own| own.id == id).unwrap().value.unwrap()));
     assert_eq!(thousandths, [1_000, 2_000, 2_000]);
 }
 

@@ -56,7 +56,7 @@ fn an_answer_that_reorders_such_links_begins_by_saying_so() {
 fn a_new_profile_does_not_excuse_a_reordering() {
     let lines = "links keep order; links take 10 ms; step; delay n2 -> n1 add by 50 ms; run 100 ms";
     let session = play(TWO_LETTERS, lines);
-    let step = |since| session.timeline().first_reordering(since).map(|(step, ..)| step);
+    let step = |since| session.first_reordering(since).map(|(step, ..)| step);
     assert_eq!([0, 1, 2].map(step), [None, Some(5), None]);
 }
 

@@ -60,7 +60,7 @@ fn the_textbook_terms_are_conditions() {
     let text = format!(
         "gfs; with earlyLease on, leaseMs 1 s; {APPEND}; isolate s1; c1 appends B; until there are two primaries"
     );
-    assert_eq!(failure(&*play_system(&text)), "one-primary at 43: s1 and s2 both hold a lease");
+    assert_eq!(failure(&play_system(&text)), "one-primary at 43: s1 and s2 both hold a lease");
 }
 
 #[test]
@@ -71,8 +71,8 @@ fn a_client_gives_up_during_the_papers_lease_and_succeeds_after_it() {
         ("run 60 s; c1 appends C; until c1 completes", "C is at offset 1"),
     ] {
         let session = play_system(&format!("{start}; {lines}"));
-        assert_eq!(session.timeline().last_answer(NodeId(1)).unwrap().1, answer);
-        assert_eq!(failure(&*session), "");
+        assert_eq!(session.last_answer(NodeId(1)).unwrap().1, answer);
+        assert_eq!(failure(&session), "");
     }
 }
 

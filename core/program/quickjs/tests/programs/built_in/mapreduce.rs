@@ -8,12 +8,12 @@ use playground_core::view::figure::grid::Look;
 
 const LOST_MAP: &str = "run 250 ms; crash w2";
 
-fn play(lines: &str) -> Box<dyn Session> {
+fn play(lines: &str) -> Session {
     play_system(&format!("mapreduce; {lines}"))
 }
 
 /// Returns the texts of the boxes that have `look` in one column of the flow.
-fn boxes(session: &mut dyn Session, column: u32, look: Look) -> Vec<String> {
+fn boxes(session: &mut Session, column: u32, look: Look) -> Vec<String> {
     let FigureBody::Graph(graph) = session.figures().remove(0).body else { panic!("not a graph") };
     let found = graph.nodes.iter().filter(|node| node.column == column && node.cell.look == look);
     found.map(|node| node.cell.text.clone()).collect()
@@ -23,7 +23,7 @@ fn boxes(session: &mut dyn Session, column: u32, look: Look) -> Vec<String> {
 fn the_sentence_and_the_flow_agree_that_a_crash_loses_map_output() {
     let mut session = play(LOST_MAP);
     assert_eq!(session.steps(21..22)[0].title.plain(), "w2 crashes, and loses any map output");
-    assert_eq!(boxes(&mut *session, 2, Look::Struck), ["(be,1)", "(not,1) (to,1)"]);
+    assert_eq!(boxes(&mut session, 2, Look::Struck), ["(be,1)", "(not,1) (to,1)"]);
     assert_eq!(
         session.figures()[0].conclusion,
         "The output of M2 at w2 is lost, but m1 still lists M2 as completed."
@@ -41,28 +41,28 @@ fn a_crashed_master_is_not_said_to_wait() {
 #[test]
 fn a_combiner_shrinks_the_map_output_and_keeps_the_counts() {
     let mut session = play("with mapTasks 2, combiner on; until the job finishes");
-    assert_eq!(boxes(&mut *session, 0, Look::Outline), ["to be or not to be", "to do is to be"]);
+    assert_eq!(boxes(&mut session, 0, Look::Outline), ["to be or not to be", "to do is to be"]);
     assert_eq!(
-        boxes(&mut *session, 2, Look::Solid),
+        boxes(&mut session, 2, Look::Solid),
         ["(be,2)", "(not,1) (or,1) (to,2)", "(be,1) (do,1) (is,1)", "(to,2)"]
     );
-    assert_eq!(boxes(&mut *session, 4, Look::Solid), ["(be,3) (do,1) (is,1)", "(not,1) (or,1) (to,4)"]);
+    assert_eq!(boxes(&mut session, 4, Look::Solid), ["(be,3) (do,1) (is,1)", "(not,1) (or,1) (to,4)"]);
 }
 
 #[test]
 fn four_reduce_tasks_fetch_sixteen_partitions_and_write_four_files() {
     let mut session = play("with reduceTasks 4; until the job finishes");
-    assert_eq!(boxes(&mut *session, 4, Look::Solid), ["(be,3)", "(do,1) (is,1)", "(not,1) (or,1)", "(to,4)"]);
+    assert_eq!(boxes(&mut session, 4, Look::Solid), ["(be,3)", "(do,1) (is,1)", "(not,1) (or,1)", "(to,4)"]);
     for (id, thousandths) in [("fetches", 16_000), ("attempts", 8_000), ("pairs", 11_000)] {
-        let reading = session.readings().into_iter().find(|own| own.view.id == id).unwrap();
-        assert_eq!(reading.view.value.unwrap().0, thousandths, "{id}");
+        let reading = session.measures().values.into_iter().find(|own| own.id == id).unwrap();
+        assert_eq!(crate::thousandths(reading.value.unwrap()), thousandths, "{id}");
     }
 }
 
 #[test]
 fn only_the_wrong_file_is_red() {
     let mut session = play("with noRename on, backups on, n 4; until a count is wrong");
-    assert_eq!(boxes(&mut *session, 4, Look::Harm), ["(not,1) (or,1) (to,4) (not,1) (or,1) (to,4)"]);
+    assert_eq!(boxes(&mut session, 4, Look::Harm), ["(not,1) (or,1) (to,4) (not,1) (or,1) (to,4)"]);
 }
 
 #[test]
@@ -102,7 +102,7 @@ fn the_textbooks_terms_are_conditions() {
 fn a_long_job_has_time_to_finish_before_liveness_is_checked() {
     let mut session = play("with n 1, mapTasks 8, mapMs 400; run 3900 ms");
     assert!(!session.figures()[0].is_harmful);
-    assert_eq!(boxes(&mut *session, 4, Look::Solid).len(), 1);
+    assert_eq!(boxes(&mut session, 4, Look::Solid).len(), 1);
 }
 
 #[test]
@@ -115,8 +115,8 @@ fn an_attempt_that_has_reached_the_final_file_is_not_unused() {
 
 #[test]
 fn a_task_is_done_only_once_the_master_has_its_report() {
-    assert_eq!(boxes(&mut *play("until w3 has mapped"), 1, Look::Solid), [""; 0]);
-    assert_eq!(boxes(&mut *play("until m1 marks M3 as completed"), 1, Look::Solid), ["M3"]);
+    assert_eq!(boxes(&mut play("until w3 has mapped"), 1, Look::Solid), [""; 0]);
+    assert_eq!(boxes(&mut play("until m1 marks M3 as completed"), 1, Look::Solid), ["M3"]);
 }
 
 #[test]

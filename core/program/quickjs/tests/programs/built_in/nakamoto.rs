@@ -8,34 +8,34 @@ use playground_core::view::figure::FigureBody;
 use playground_core::view::figure::grid::Look;
 
 /// Opens a scenario at its last step.
-fn scenario(id: &str) -> Box<dyn Session> {
+fn scenario(id: &str) -> Session {
     let mut session = catalogue().find("nakamoto").unwrap().scenario(id).unwrap().session;
     session.seek(session.length());
     session
 }
 
-fn anomalies(session: &dyn Session) -> Vec<(&'static str, u64)> {
+fn anomalies(session: &Session) -> Vec<(&'static str, u64)> {
     session.findings().anomalies.iter().map(|own| (own.spec.id(), own.first.step)).collect()
 }
 
 fn theory(settings: &str, id: &str) -> Option<f64> {
-    let readings = play_system(&format!("nakamoto; with {settings}")).readings();
-    readings.into_iter().find(|own| own.view.id == id).unwrap().theory
+    let readings = play_system(&format!("nakamoto; with {settings}")).measures().values;
+    readings.into_iter().find(|own| own.id == id).unwrap().theory
 }
 
 #[test]
 fn a_double_spend_is_an_anomaly_and_an_honest_fork_is_not() {
-    assert_eq!(anomalies(&*scenario("double-spend")), [("reversed-payment", 21)]);
-    assert_eq!(anomalies(&*scenario("no-confirmation")), [("reversed-payment", 10)]);
-    assert_eq!(anomalies(&*scenario("fork")), []);
-    assert_eq!(anomalies(&*play_system("nakamoto; with z 0; a1 pays shop; run 100 ms")), []);
+    assert_eq!(anomalies(&scenario("double-spend")), [("reversed-payment", 21)]);
+    assert_eq!(anomalies(&scenario("no-confirmation")), [("reversed-payment", 10)]);
+    assert_eq!(anomalies(&scenario("fork")), []);
+    assert_eq!(anomalies(&play_system("nakamoto; with z 0; a1 pays shop; run 100 ms")), []);
 }
 
 #[test]
 fn a_dropped_payment_is_an_anomaly_only_if_the_shop_has_shipped() {
     let lines = "cut a1, s1, m1 | others; a1 pays shop; run at most 100 ms; fire m1 mine; run at most 100 ms; \
                  heal; fire m2 mine; fire m2 mine; run at most 200 ms";
-    let found = |z: u32| anomalies(&*play_system(&format!("nakamoto; with z {z}; {lines}")));
+    let found = |z: u32| anomalies(&play_system(&format!("nakamoto; with z {z}; {lines}")));
     assert_eq!(found(1), [("dropped-payment", 25)]);
     assert_eq!(found(2), []);
 }
@@ -53,8 +53,8 @@ fn the_textbook_terms_are_conditions() {
         let mut session = scenario(id);
         let end = session.length();
         session.seek(0);
-        let predicate = Predicate::parse(&*session, condition).unwrap();
-        assert_eq!(predicate.first_step(&mut *session, 0, end), step, "{id}: {condition}");
+        let predicate = Predicate::parse(&session, condition).unwrap();
+        assert_eq!(predicate.first_step(&mut session, 0, end), step, "{id}: {condition}");
     }
 }
 
@@ -83,7 +83,7 @@ fn a_refused_request_says_why() {
         ("a1 attacks; a1 pays shop", "the attack needs the coin"),
     ] {
         let session = play_system(&format!("nakamoto; {lines}"));
-        assert_eq!(session.timeline().last_answer(NodeId(0)).unwrap().1, answer);
+        assert_eq!(session.last_answer(NodeId(0)).unwrap().1, answer);
     }
 }
 
@@ -124,10 +124,10 @@ fn the_released_sentences_are_conditions() {
     let mut session = scenario("double-spend");
     let end = session.length();
     session.seek(0);
-    assert!(Predicate::parse(&*session, "a1 mines a secret block at height 1, which pays itself").is_ok());
+    assert!(Predicate::parse(&session, "a1 mines a secret block at height 1, which pays itself").is_ok());
     let switch = "s1 switches to another branch, and drops 2 of the blocks in its chain";
-    let predicate = Predicate::parse(&*session, switch).unwrap();
-    assert_eq!(predicate.first_step(&mut *session, 0, end), Some(21));
+    let predicate = Predicate::parse(&session, switch).unwrap();
+    assert_eq!(predicate.first_step(&mut session, 0, end), Some(21));
 }
 
 #[test]

@@ -56,10 +56,7 @@ fn an_answer_says_what_was_done_or_why_not() {
         ("p1 pays p1 5", "p1 cannot pay itself"),
         ("p1 pays p3 5", "p1 has less than $5, or there is no p3"),
     ] {
-        assert_eq!(
-            play_system(&format!("{PAIR}; {line}")).timeline().last_answer(NodeId(0)).unwrap().1,
-            answer
-        );
+        assert_eq!(play_system(&format!("{PAIR}; {line}")).last_answer(NodeId(0)).unwrap().1, answer);
     }
 }
 

@@ -1,6 +1,6 @@
 //! Spanner's anomalies, names, answers, ranges and pictures.
 
-use crate::{failure, inspected, play_system};
+use crate::{failure, inspected, play_system, thousandths};
 use playground_core::id::NodeId;
 use playground_core::view::Lens;
 use playground_core::view::figure::FigureBody;
@@ -77,10 +77,7 @@ fn answers_use_the_words_of_the_story() {
         ("run 100 ms", 2, "committed at timestamp 20"),
         ("run 100 ms; c2 reads; run 100 ms", 3, "as of 104: Bob removed, no post"),
     ] {
-        assert_eq!(
-            play_system(&format!("{start}; {lines}")).timeline().last_answer(NodeId(client)).unwrap().1,
-            answer
-        );
+        assert_eq!(play_system(&format!("{start}; {lines}")).last_answer(NodeId(client)).unwrap().1, answer);
     }
 }
 
@@ -96,10 +93,10 @@ fn a_busy_client_says_what_it_is_waiting_for() {
 #[test]
 fn an_uncertainty_of_seconds_only_costs_time() {
     let run = "spanner; with epsilon 10 s; c1 writes both; c2 writes post; run 60 s";
-    assert_eq!(failure(&*play_system(run)), "");
-    let rate = play_system(run).readings().into_iter().find(|own| own.view.id == "write-rate").unwrap().view;
+    assert_eq!(failure(&play_system(run)), "");
+    let rate = play_system(run).measures().values.into_iter().find(|own| own.id == "write-rate").unwrap();
     // In thousandths of a write per second.
-    assert_eq!([rate.value, rate.theory].map(|own| own.unwrap().0), [50, 50]);
+    assert_eq!([rate.value, rate.theory].map(|own| thousandths(own.unwrap())), [50, 50]);
 }
 
 #[test]

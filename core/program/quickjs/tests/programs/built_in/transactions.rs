@@ -12,11 +12,11 @@ const READ_COMMITTED: &str = "mode read committed";
 const TWO_UPDATES: &str = "r1(x) r2(x) w1(x) w2(x) c1 c2";
 
 /// Plays a schedule in the textbooks' notation. Transaction 1 writes 10, and transaction 2 writes 20.
-fn play_schedule(params: &str, schedule: &str) -> Box<dyn Session> {
+fn play_schedule(params: &str, schedule: &str) -> Session {
     play_system(&format!("transactions; with {params}; {schedule}"))
 }
 
-fn anomalies(session: &dyn Session) -> String {
+fn anomalies(session: &Session) -> String {
     let all = session.findings().anomalies;
     Vec::from_iter(all.iter().map(|own| format!("{}: {}", own.spec.id(), own.first.text))).join("\n")
 }
@@ -57,8 +57,8 @@ fn each_anomaly_is_reported_under_its_own_name_only() {
         ),
     ] {
         let session = play_schedule(params, schedule);
-        assert_eq!(anomalies(&*session), expected);
-        assert_eq!(failure(&*session), "", "{schedule}");
+        assert_eq!(anomalies(&session), expected);
+        assert_eq!(failure(&session), "", "{schedule}");
     }
 }
 
@@ -75,8 +75,8 @@ fn a_near_miss_has_a_serial_order_and_no_anomaly() {
         ("mode none", "w1(x) r2(x) c2 c1", "T1a, T2a"),
     ] {
         let mut session = play_schedule(params, schedule);
-        assert_eq!(anomalies(&*session), "", "{params}: {schedule}");
-        assert_eq!(failure(&*session), "", "{params}: {schedule}");
+        assert_eq!(anomalies(&session), "", "{params}: {schedule}");
+        assert_eq!(failure(&session), "", "{params}: {schedule}");
         assert_eq!(
             session.figures()[1].conclusion,
             format!("No cycle. What has committed is equivalent to the serial order {order}.")
@@ -103,7 +103,7 @@ fn an_abort_ends_a_deadlock() {
 #[test]
 fn concurrent_blind_writes_break_snapshot_isolation() {
     let session = play_schedule("mode snapshot, noWriteCheck on", "w1(x) w2(x) c1 c2");
-    assert_eq!(failure(&*session), "snapshot-isolation at 18: the concurrent T1a and T2a both wrote x");
+    assert_eq!(failure(&session), "snapshot-isolation at 18: the concurrent T1a and T2a both wrote x");
 }
 
 #[test]
@@ -123,7 +123,7 @@ fn each_request_is_answered_in_words() {
         ("with y 50; c1 audits", "T1 has committed: the total is 51"),
     ] {
         let session = play_system(&format!("transactions; {lines}; run 1 s"));
-        assert_eq!(session.timeline().last_answer(NodeId(3)).unwrap().1, answer);
+        assert_eq!(session.last_answer(NodeId(3)).unwrap().1, answer);
     }
 }
 
@@ -160,7 +160,7 @@ fn the_textbooks_terms_are_conditions() {
 fn the_doctors_anomaly_is_in_their_words_even_after_an_audit() {
     let run = "transactions; with mode snapshot; c1 audits; run 1 s; c1 leaves x; c2 leaves y; run 1 s";
     assert_eq!(
-        anomalies(&*play_system(run)),
+        anomalies(&play_system(run)),
         "write-skew: Alice and Bob each saw the other on call, and both chose to leave"
     );
 }
@@ -203,7 +203,7 @@ fn a_text_with_more_operations_than_the_help_states_is_refused_before_it_is_play
     let parse = |lines: &str| all_systems::parse(&format!("protocol transactions\n{lines}")).err();
     assert_eq!(parse(&"r1(x) ".repeat(200)), None);
     assert_eq!(parse(&"r1(x)\n".repeat(201)).unwrap().line, 202);
-    let error = play_on(&mut *session, &"r1(x) ".repeat(100_000)).unwrap_err();
+    let error = play_on(&mut session, &"r1(x) ".repeat(100_000)).unwrap_err();
     assert_eq!(
         error.to_string(),
         "line 1, column 1201: a schedule has at most 200 operations, and this is operation 201"
@@ -247,7 +247,7 @@ fn a_bad_schedule_is_refused_at_its_mistake() {
         ("r1()", 4, "wanted a key in brackets"),
         ("schedule", 9, "wanted an operation"),
     ] {
-        let error = play_on(&mut *session, line).unwrap_err();
+        let error = play_on(&mut session, line).unwrap_err();
         assert!(error.column == column && error.text.contains(text), "{line}: {error}");
     }
 }
@@ -326,7 +326,7 @@ fn only_a_cycle_that_the_mode_permits_is_called_allowed() {
 #[test]
 fn any_letter_is_a_key_and_keeps_its_name() {
     assert_eq!(
-        anomalies(&*play_schedule("mode snapshot", "R1(A) R2(C) W1(C) W2(A) C1 C2")),
+        anomalies(&play_schedule("mode snapshot", "R1(A) R2(C) W1(C) W2(A) C1 C2")),
         "write-skew: T1a missed that T2a wrote A, and T2a missed that T1a wrote C"
     );
     let told = all_systems::tell("protocol transactions\nW1(X)").unwrap();
@@ -407,7 +407,7 @@ fn the_banks_anomalies_name_the_accounts() {
             "read-skew: T1 read checking = 1 from before T2, but savings = 2 from after it",
         ),
     ] {
-        assert_eq!(anomalies(&*play_system(&format!("transactions; {lines}"))), expected);
+        assert_eq!(anomalies(&play_system(&format!("transactions; {lines}"))), expected);
     }
 }
 

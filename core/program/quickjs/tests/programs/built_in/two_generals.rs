@@ -4,7 +4,7 @@ use crate::{inspected, play_system};
 use playground_core::session::Session;
 use playground_core::view::figure::{Figure, FigureBody};
 
-fn play(lines: &str) -> Box<dyn Session> {
+fn play(lines: &str) -> Session {
     play_system(&format!("two-generals; {lines}"))
 }
 
@@ -122,8 +122,8 @@ fn waiting_without_an_order_abandons_no_attack() {
 
 #[test]
 fn seventeen_messengers_bring_the_risk_below_one_percent() {
-    let readings = play("with strategy repeat, k 17; links lose 75 %; step").readings();
-    let theory = |id: &str| readings.iter().find(|own| own.view.id == id).unwrap().theory;
+    let readings = play("with strategy repeat, k 17; links lose 75 %; step").measures().values;
+    let theory = |id: &str| readings.iter().find(|own| own.id == id).unwrap().theory;
     assert_eq!(["disagreement", "joint-attack"].map(theory), [Some(0.007517), Some(0.992483)]);
 }
 

@@ -43,6 +43,7 @@ scenarios! { list ALL;
         run at most 400 ms
     ";
 
+    #[Start]
     "first-election" = "First election", [],
         "All five servers start as followers. The first to time out becomes a candidate. Three votes make it the leader, and its \
          heartbeats keep the others from starting an election."
@@ -53,6 +54,7 @@ scenarios! { list ALL;
         run at most 500 ms
     ";
 
+    #[Start]
     "split-vote" = "Split vote", [("clients", 0)] seed 2,
         "n5 is down, and two servers time out together. Each candidate gets two of the three votes it needs, so nobody wins term 1. \
          New timeouts are drawn at random. n1 and n3 both become candidates, but n1 is first, and n2 and n4 vote for it."
@@ -67,6 +69,7 @@ scenarios! { list ALL;
         run at most 500 ms
     ";
 
+    #[Start]
     "leader-crash" = "Leader crash", [] seed 4,
         "The leader crashes while an entry is in flight. Its heartbeats stop, so a follower times out, wins the election, and \
          commits that entry. The old leader restarts as a follower and catches up."
@@ -301,6 +304,7 @@ scenarios! { list ALL;
         run at most 300 ms
     ";
 
+    #[Membership]
     "transfer" = "Leadership transfer", [("pre-vote", 1), ("check-quorum", 1)] seed 4,
         "The leader is told to hand over. It stops accepting requests, brings the target’s log up to date, and tells the target to \
          start an election at once. The vote request is marked as a transfer, so the others vote although they have just heard from \
@@ -320,6 +324,7 @@ scenarios! { list ALL;
         run at most 200 ms
     ";
 
+    #[Membership]
     "add-server" = "Adding a server: learn first, then vote", [("n", 4), ("members", 3)] seed 3,
         "n4 is new, and its log is empty. If it became a voter at once, the next write might have to wait for it to catch up. So \
          it starts as a learner, which receives entries but does not count towards a majority. Once it has caught up it is \
@@ -341,6 +346,7 @@ scenarios! { list ALL;
         run at most 200 ms
     ";
 
+    #[Membership]
     "joint-consensus" = "Joint consensus: from n1 n2 n3 to n3 n4 n5", [("members", 3), ("clients", 1)],
         "All members but one change at once. The leader first appends the joint configuration C_old,new, under which every decision \
          needs a majority of both. Once that is committed, it appends C_new. It is not in C_new, so it steps down when that is \
@@ -360,16 +366,19 @@ scenarios! { list ALL;
         run at most 100 ms
     ";
 
+    #[Membership]
     "removed-server" = "A removed server disrupts the others", [("n", 4), ("clients", 0)] seed 2,
         "n4 was removed while it was partitioned. It no longer receives heartbeats, so it keeps starting elections. It cannot win, \
          but its higher terms depose one leader after another."
         ends "There is no leader right now: n4 is not a member, yet its terms have deposed a leader three times.", REMOVE_WHILE_CUT_OFF;
 
+    #[Membership]
     "removed-server-check-quorum" = "A removed server is ignored", [("n", 4), ("clients", 0), ("check-quorum", 1)] seed 2,
         "With check-quorum, a server that has heard from a leader within the shortest election timeout ignores candidates and their \
          terms. The removed n4 keeps starting elections, but the leader is not disturbed."
         ends "n1 still leads term 1, although n4 has reached term 6: servers with a live leader ignore it.", REMOVE_WHILE_CUT_OFF;
 
+    #[Membership]
     "early-change-refused" = "A new leader must not change members yet", [("members", 4), ("clients", 0), SLOW, SLOW_MAX] seed 3,
         "n1 started to add n5 and was partitioned. The new leader n2 is asked to remove n1, but has not yet committed an entry in \
          its term. There could be an earlier change that it does not know of, so it refuses. When n1 returns and wins with n4 and \

@@ -8,8 +8,8 @@ use crate::state::use_run;
 use crate::ui::Checkbox;
 use crate::worker::jobs::measure::format_value;
 use playground_engine::entry::Entry;
-use playground_engine::measure::Reading;
 use playground_engine::recipe::Recipe;
+use playground_engine::view::MeasureView;
 use playground_service::sweep::theory;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -112,9 +112,9 @@ fn table(entry: &Entry, opening: &Recipe, form: &SweepForm, values: &str) -> Res
         variants.push(theory::predict(entry, opening, &overrides)?);
     }
     let tables = variants[0].iter().map(|first| {
-        let view = &first.view;
+        let view = first;
         let rows = labels.iter().zip(&variants).map(|(label, readings)| {
-            let value = readings.iter().find(|own| own.view.id == view.id).and_then(|own| own.theory);
+            let value = readings.iter().find(|own| own.id == view.id).and_then(|own| own.theory);
             let text =
                 value.map_or_else(|| theory::NOT_APPLICABLE.into(), |value| format_value(view.unit, value));
             table_row(label, std::iter::once(text))
@@ -129,7 +129,7 @@ fn table(entry: &Entry, opening: &Recipe, form: &SweepForm, values: &str) -> Res
         }
     });
     let tables: Html = tables.collect();
-    let reason = variants.iter().flatten().find_map(Reading::why_no_theory);
+    let reason = variants.iter().flatten().find_map(MeasureView::why_no_theory);
     Ok(html! {
         <>
             <div class="compared-frame">{ tables }</div>
