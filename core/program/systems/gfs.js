@@ -1,9 +1,10 @@
 // Record append in the Google File System (Ghemawat, Gobioff and Leung 2003).
 //
 // The master m1 knows where the one chunk is, and leases it to a primary, but never sees data. A
-// client pushes a record to every replica, and then asks the primary to append it. The primary picks
-// the offset, and succeeds only if all secondaries write the record there. Otherwise the client tries
-// again, at a new offset. So a record is appended at least once, and the replicas are not identical.
+// client pushes a record along a chain of the replicas, and then asks the primary to append it. The
+// primary picks the offset and a serial number, and the secondaries write in the order of these numbers.
+// The append succeeds only if all secondaries write the record. Otherwise the client tries again, at a
+// new offset. So a record is appended at least once, and the replicas are not identical.
 
 // #region Types and constants
 /**
@@ -13,6 +14,7 @@
 /**
  * @typedef {{ id: number, text: string }} Record The `id` is the number of the client's request.
  * @typedef {{ client: string, attempt: number, offset: number, awaited: string[] }} Append
+ * @typedef {{ primary: string, serial: number, client: string, id: number, offset: number }} Write
  * @typedef {{ request: Message, tries: number, awaited: string[] }} OpenRequest
  *
  * @typedef {object} Master
@@ -28,6 +30,8 @@
  * @property {string[]} replicas
  * @property {(Record | null)[]} chunk
  * @property {{ [client: string]: Record }} pushed
+ * @property {number} serial
+ * @property {Write[]} held
  * @property {number} raisedMs
  * @property {number} leaseEndMs
  * @property {Append[]} appends
@@ -48,6 +52,8 @@
 
 const MASTER = "m1";
 const TIMEOUT_MS = 100;
+// How long a secondary holds a write back. The write must still be confirmed within TIMEOUT_MS.
+const HOLD_MS = 30;
 const CLIENT_TIMEOUT_MS = 250;
 const TRIES_MAX = 20;
 // The codes of a client's errors.
@@ -63,7 +69,7 @@ const STALE = "GFS §4.5";
 
 // ---- The primary: the chunkserver that holds the lease ----
 
-/** Picks a record's offset. A retry is treated as a new append. @type {Handler<Chunkserver>} */
+/** Picks a record's offset and serial number. A retry is treated as a new append. @type {Handler<Chunkserver>} */
 function onOrder(node, { src: client, attempt, id }) {
   const { state } = node;
   const record = state.pushed[client];
@@ -82,9 +88,13 @@ function onOrder(node, { src: client, attempt, id }) {
     offset,
     awaited: state.replicas.filter((other) => other !== node.id),
   };
-  for (const secondary of append.awaited) {
-    node.send(secondary, { type: "forward", version: state.version, client, id, offset });
+  /** @type {Body} */
+  const forward = { type: "forward", version: state.version, client, id, offset };
+  if (node.params.serialOrder) {
+    state.serial += 1;
+    forward.serial = state.serial;
   }
+  for (const secondary of append.awaited) node.send(secondary, forward);
   const forwarding = append.awaited.length > 0 ? ", and tells the secondaries to write it there" : "";
   node.why(
     `appends ${record.text} at offset ${offset}${forwarding}`,
@@ -163,6 +173,8 @@ const chunkserverState = {
   replicas: [], // At the primary: the replicas that must write each record.
   chunk: [], // The record at each offset, or null for padding.
   pushed: {}, // The latest data from each client, which is only buffered.
+  serial: 0, // The last serial number of this version that was assigned, applied or skipped here.
+  held: [], // At a secondary: the writes that wait for an earlier write, by ascending serial number.
   raisedMs: 0, // When the replica took its version.
   leaseEndMs: 0, // Until when this chunkserver is the primary.
   appends: [], // At the primary: the appends that wait for secondaries.
@@ -181,7 +193,8 @@ function onVersion(node, { version }) {
   if (!node.check(`it has version ${node.state.version}, and is sent ${version}`, version > node.state.version)) {
     return node.why("ignores an old version", STALE, "routine");
   }
-  Object.assign(node.state, { version, raisedMs: node.now(), leaseEndMs: 0, appends: [] });
+  Object.assign(node.state, { version, serial: 0, held: [], raisedMs: node.now(), leaseEndMs: 0, appends: [] });
+  node.clearTimer("hold");
   node.send(MASTER, { type: "version_ok", version });
   node.why(`stores version ${version}`, STALE);
 }
@@ -209,27 +222,68 @@ function onPush(node, { src, client = src, attempt, record, chain = [] }) {
   node.why(`buffers the data of ${record.text}, and passes it on to ${next}`, DATA_FLOW);
 }
 
-/** As a secondary, writes buffered data at the primary's offset. @type {Handler<Chunkserver>} */
-function onForward(node, { src, version, client, id, offset }) {
-  const { chunk, pushed } = node.state;
-  const record = pushed[client];
-  const versions = `the write is for version ${version}, and it has version ${node.state.version}`;
-  if (!node.check(versions, version === node.state.version)) {
+/** Serves a read, without asking the primary or the master. @type {Handler<Chunkserver>} */
+function onFetch(node, { src, attempt }) {
+  node.send(src, { type: "fetch_ok", attempt, chunk: node.state.chunk });
+  node.why(`sends its chunk to ${src}`, READS);
+}
+
+// ---- A secondary: any other replica of the current version ----
+
+/** Applies a write in its turn, and holds it back until then (§3.1, step 5). @type {Handler<Chunkserver>} */
+function onForward(node, { src: primary, version, serial, client, id, offset }) {
+  const { state } = node;
+  const versions = `the write is for version ${version}, and it has version ${state.version}`;
+  if (!node.check(versions, version === state.version)) {
     return node.why(`refuses a write of version ${version}`, STALE, { lost: "refusal" });
   }
+  const write = { primary, serial, client, id, offset };
+  if (!node.params.serialOrder) return applyWrite(node, write);
+  const next = state.serial + 1;
+  const isNext = node.check(`the write has serial number ${serial}, and ${next} is next`, serial === next);
+  if (serial < next) return node.why(`ignores the write for offset ${offset}: its turn has passed`, LEASES);
+  if (state.held.some((own) => own.serial === serial)) {
+    return node.why(`already holds back the write for offset ${offset}`, LEASES, "routine");
+  }
+  state.held = [...state.held, write].sort((a, b) => a.serial - b.serial);
+  if (isNext) return applyHeld(node, serial);
+  node.setTimer("hold", HOLD_MS, { serial });
+  node.why(`holds back the write for offset ${offset}: an earlier write has not arrived`, LEASES);
+}
+
+/**
+ * Applies the held writes up to the serial number `due`, and skips the missing ones among them. Then
+ * applies the held writes that follow without a gap.
+ *
+ * @type {(node: Node<Chunkserver>, due: number) => void}
+ */
+function applyHeld(node, due) {
+  const { state } = node;
+  for (const write of [...state.held]) {
+    const missing = write.serial - state.serial - 1;
+    if (missing > 0 && write.serial > due) return;
+    if (missing > 0) {
+      const writes = missing === 1 ? "the write" : `the ${missing} writes`;
+      node.why(`stops waiting for ${writes} before offset ${write.offset}`, LEASES, { lost: "write skipped" });
+    }
+    state.held.shift();
+    state.serial = write.serial;
+    node.clearTimer("hold", { serial: write.serial });
+    applyWrite(node, write);
+  }
+}
+
+/** Writes buffered data at the primary's offset, and confirms it. @type {(node: Node<Chunkserver>, write: Write) => void} */
+function applyWrite(node, { primary, client, id, offset }) {
+  const { version, chunk, pushed } = node.state;
+  const record = pushed[client];
   if (!node.check(["it has the pushed data", "the data is missing"], record?.id === id) || !record) {
     return node.why("lacks the data for this write", LEASES);
   }
   while (chunk.length < offset) chunk.push(null);
   chunk[offset] = record;
-  node.send(src, { type: "forward_ok", version, offset });
+  node.send(primary, { type: "forward_ok", version, offset });
   node.why(`writes ${record.text} at offset ${offset}`, APPEND);
-}
-
-/** Serves a read, without asking the primary or the master. @type {Handler<Chunkserver>} */
-function onFetch(node, { src, attempt }) {
-  node.send(src, { type: "fetch_ok", attempt, chunk: node.state.chunk });
-  node.why(`sends its chunk to ${src}`, READS);
 }
 
 // ---- The master ----
@@ -513,7 +567,7 @@ function isChunkserver(id) {
 /** @type {Program<State>} */
 const algorithm = {
   state: { ...masterState, ...chunkserverState, ...clientState },
-  durable: ["version", "replicas", "primary", "proposed", "chunk", "attempt"],
+  durable: ["version", "replicas", "primary", "proposed", "chunk", "serial", "attempt"],
   start(node) {
     if (node.id === MASTER) startMaster(node);
     if (isChunkserver(node.id)) startChunkserver(node);
@@ -542,6 +596,7 @@ const algorithm = {
     forward: onForwardTimeout,
     retry: (node) => beginAttempt(node),
     client: onClientTimeout,
+    hold: (node, { serial }) => applyHeld(node, serial),
   },
 };
 
@@ -598,9 +653,16 @@ export default {
       help: "The master lists any chunkserver that comes back with the chunk.",
     },
     pipeline: {
-      default: false,
+      default: true,
       title: "Push data along a chain",
-      help: "As in the paper, the client sends the data only once, and each replica passes it to the next.",
+      help: `As in the paper, the client sends the data only once, and each replica passes it to the next.
+        Otherwise the client sends the data to each replica itself.`,
+    },
+    serialOrder: {
+      default: true,
+      title: "Write in the primary's order",
+      help: `As in the paper, secondaries write in the order of the primary's serial numbers. Otherwise they
+        write each record at its offset as soon as they are told to.`,
     },
   },
   timed: true,
@@ -695,23 +757,26 @@ export default {
   measures: {
     attempts: {
       title: "Offsets used per append",
-      help: `Each failed attempt uses one up. The theory is for a loss rate p on all links between
-        chunkservers.`,
+      help: `Each attempt that fails after the push uses one up. The theory is for a loss rate p on all links
+        between chunkservers.`,
       value(nodes, { calls }) {
         const count = calls.every(({ reply }) => reply) ? acknowledged(calls).length : 0;
         return count > 0 ? Math.max(...nodes.map(({ state }) => state.chunk.length)) / count : null;
       },
       formula: "(1 − p)^(−2(n − 1))",
       allowsLoss: true,
-      theory(_, { params: { n }, lossyLinks: links, crashes, atStart }) {
+      theory(_, { params: { n, pipeline }, lossyLinks: links, crashes, atStart }) {
         const p = links[0]?.rate ?? 0;
         const isUniform = links.every(
           ({ from, to, rate }) => rate === p && from[0] === "s" && to[0] === "s",
         );
         const applies = isUniform && (p === 0 || links.length === n * (n - 1)) && crashes.length === 0;
         const mean = Math.pow(1 - p, -2 * (n - 1));
-        // The formula assumes that no client gives up, so it needs a mean far below TRIES_MAX.
-        return applies && p < 1 && (atStart || mean <= TRIES_MAX / 5) ? mean : null;
+        // A push that is lost in the chain uses no offset, but two tries: the client also asks the master again.
+        const lostPushes = pipeline ? Math.pow(1 - p, 1 - n) - 1 : 0;
+        const tries = mean * (1 + 2 * lostPushes);
+        // The formula assumes that no client gives up, so it needs far fewer tries than TRIES_MAX.
+        return applies && p < 1 && (atStart || tries <= TRIES_MAX / 5) ? mean : null;
       },
     },
     "append-messages": {
@@ -761,14 +826,14 @@ export default {
       `There is one chunk, and an offset holds one record. The paper's chunks hold 64 MB, and are
         padded if a record does not fit. Here only a missed write leaves padding.
         There is no namespace, checksum or re-replication.`,
-      `In most scenarios a client sends the data to each replica itself. The live cluster pipelines it along a
-        chain, as the paper does to save the client's bandwidth. Here bandwidth is unlimited, so the chain only
-        adds hops. With three replicas, its appends time out over links of more than 31 ms.`,
-      `A secondary writes each record at its offset as it arrives. In the paper it follows the
-        primary's serial numbers.`,
+      `The chain runs from the last replica to the first, and a replica passes a record on once it has all of it.
+        The paper's chain follows the network's distances, and passes bytes on as they arrive. Bandwidth is
+        unlimited here, so the chain saves no time.`,
+      `A secondary holds a write back for at most ${HOLD_MS} ms. Then it skips the earlier writes that are missing, and
+        their appends fail. The paper does not say how a secondary treats a missing serial number.`,
       "By default a lease lasts a second instead of 60. A lease is never extended.",
-      `Timeouts are fixed, so an append fails over links of 50 ms or more. A read asks only the
-        replica that it names, as long as the master lists that.`,
+      `Timeouts are fixed, so with three replicas an append times out over links of more than 31 ms. A read
+        asks only the replica that it names, as long as the master lists that.`,
       `The master keeps the list of replicas and the primary on disk. The paper's keeps both only in
         memory, and asks the chunkservers for their replicas when it starts.`,
       "If a replica does not confirm a new version, the master raises the version again without it.",
@@ -835,7 +900,8 @@ export default {
     },
     concurrent: {
       title: "Two clients append at once",
-      caption: "The data arrives in any order. The primary alone chooses the offsets.",
+      caption: "The primary puts B before A. Its write of A reaches s3 first, so s3 holds A back until it has written B.",
+      seed: 18,
       run: "c1 appends A\nc2 appends B\nrun at most 500 ms",
     },
     failover: {
@@ -851,7 +917,7 @@ export default {
     lossy: {
       title: "Lossy links between replicas",
       caption:
-        "A tenth of the forwards and confirmations are lost. Each failed attempt uses up an offset.",
+        "A tenth of the messages between replicas are lost. A lost write or confirmation uses up an offset.",
       run: `links between s1 and s2 lose 10 %
         links between s1 and s3 lose 10 %
         links between s2 and s3 lose 10 %
@@ -895,13 +961,11 @@ export default {
     pipeline: {
       title: "Data flows along a chain",
       caption: "c1 sends A only once, and the replicas pass it on. The order still comes from the primary s1.",
-      params: { pipeline: true },
       run: "c1 appends A\nuntil c1 completes",
     },
   },
   show: { place: "beside", steps: 200, label, fields, topology, phases: tracks, inspect },
   figure,
-  liveParams: { pipeline: true },
   mainActions: [
     { label: "Append", request: "append" },
     { label: "Read", request: "read" },
@@ -1079,10 +1143,10 @@ function label({ type, record, chunk, offset, error, version, primary, isRead })
 }
 
 /** @param {Body} body */
-function fields({ type, record, chain, chunk, attempt, id, client, offset, version, isRead, hasTimedOut }) {
+function fields({ type, record, chain, chunk, attempt, id, client, offset, serial, version, isRead, hasTimedOut }) {
   if (type === "push") return { record: record.text, attempt, "then to": chain?.join(", ") || undefined };
   if (type === "order") return { "data of": `request ${id}`, attempt };
-  if (type === "forward") return { "data of": `request ${id} by ${client}`, offset, version };
+  if (type === "forward") return { "data of": `request ${id} by ${client}`, offset, serial, version };
   if (type === "fetch_ok") return { records: lastRecords(chunk, chunk.length) || null, attempt };
   if (type !== "locate") return null;
   return { "asks for": isRead ? "the replicas" : "the primary", after: hasTimedOut ? "a timeout" : undefined };
@@ -1129,7 +1193,7 @@ function activityOf({ id, state: { open } }, { calls }) {
 /**
  * Returns the phase of each open append. The state does not tell “order” from “reply”, so they have no band.
  *
- * @type {(nodes: Snapshot<State>[], params: Node["params"]) => Topology["phases"][]}
+ * @type {(nodes: Nodes) => Topology["phases"][]}
  */
 function tracks(nodes) {
   const appends = nodes.flatMap(({ state }) => state.appends);
@@ -1177,7 +1241,9 @@ function phaseOf(nodes, { current }) {
   if (type === "result" || state.appends.length < before.appends.length) return "reply";
   if (type.startsWith("push")) return "push data";
   // A write or a confirmation that arrives after the primary's reply belongs to no phase.
-  return type.startsWith("forward") && awaitedAt(body?.offset, nodes) ? "write" : null;
+  const offsets = type.startsWith("forward") ? [body?.offset] : [];
+  if (state.serial > before.serial) offsets.push(...before.held.map(({ offset }) => offset));
+  return offsets.some((offset) => awaitedAt(offset, nodes)) ? "write" : null;
 }
 
 /**
@@ -1233,8 +1299,9 @@ function unwrittenCell(server, offset, nodes, { messages }) {
   const write = messages.findLast(({ to, body }) => {
     return to === server.id && body.type === "forward" && body.offset === offset;
   });
-  if (write?.lost) return { text: `missed ${text}`, look: "pending" };
-  return { text, note: "not written", look: "pending", tone: toneOf(text) };
+  const isHeld = server.up && server.state.held.some((own) => own.offset === offset);
+  if (write?.lost && !isHeld) return { text: `missed ${text}`, look: "pending" };
+  return { text, note: isHeld ? "held back" : "not written", look: "pending", tone: toneOf(text) };
 }
 
 /**
@@ -1514,15 +1581,19 @@ function masterPanels({ version, replicas, primary, proposed, raising, waiting }
 
 /** @type {(node: Snapshot<State>, run: DrawnRun<State>) => Panel[]} */
 function chunkserverPanels(node, run) {
-  const { version, chunk, pushed, replicas, leaseEndMs, appends } = node.state;
+  const { version, chunk, pushed, serial, held, replicas, leaseEndMs, appends } = node.state;
   const records = chunk.map((record, offset) => [offset, record?.text ?? "padding"]);
   const buffered = Object.entries(pushed).map(([client, { text }]) => [client, text]);
   /** @type {Panel[]} */
   const panels = [
-    { title: "Replica", durable: true, facts: { version } },
+    { title: "Replica", durable: true, facts: { version, "last serial number": serial || undefined } },
     { title: "Records", durable: true, columns: ["offset", "record"], rows: records },
     { title: "Buffer", columns: ["client", "last data pushed"], rows: buffered },
   ];
+  if (held.length > 0) {
+    const rows = held.map((write) => [write.serial, write.offset, write.client]);
+    panels.push({ title: "Writes held back", columns: ["serial number", "offset", "client"], rows });
+  }
   if (holdsLease(node, run)) {
     const secondaries = listOrNone(replicas.filter((id) => id !== node.id));
     panels.push({ title: "Lease", facts: { "ends at": `${Math.floor(leaseEndMs)} ms`, secondaries } });
@@ -1648,7 +1719,7 @@ function questions() {
       start: secondAppend,
       condition: "the replicas differ",
       outcome: "a secondary lacks B, which the primary has written",
-      bounds: { ...bounds, faults: 1, allow: ["drop"], randomRuns: 100 },
+      bounds: { ...bounds, faults: 1, allow: ["drop"], randomRuns: 300 },
       yes: "A replica has missed a write, and the other replicas do not undo it. GFS does not keep replicas identical.",
     },
   ];

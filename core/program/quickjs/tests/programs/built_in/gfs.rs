@@ -9,6 +9,20 @@ use playground_core::view::figure::FigureBody;
 const APPEND: &str = "c1 appends A; until c1 completes";
 const FAILOVER: &str = "crash s1; c1 appends B; until c1 completes; restart s1";
 const LOST_WRITE: &str = "c1 appends B; until s1 -> s3 forward; drop s1 -> s3 forward";
+/// Ends with a `delay` line that lacks its duration. The delayed write is that of A, at offset 0.
+const OVERTAKEN: &str = "c1 appends A; c2 appends B; until s1 -> s3 forward; delay s1 -> s3 forward";
+
+/// Returns the sentences of the run `text` that begin with `start`.
+fn sentences(text: &str, start: &str) -> Vec<String> {
+    let mut session = play_system(text);
+    let whys = session.steps(1..session.present() + 1).into_iter().flat_map(|step| step.whys);
+    whys.map(|why| why.sentence.plain()).filter(|own| own.starts_with(start)).collect()
+}
+
+/// Returns what s3 has said about the primary's writes in the run `text`.
+fn writes_of_s3(text: &str) -> Vec<String> {
+    sentences(text, "s3 ").into_iter().filter(|own| own.contains("write")).collect()
+}
 
 /// Returns the id and first description of each anomaly of the run `text`.
 fn anomalies(text: &str) -> Vec<String> {
@@ -43,13 +57,85 @@ fn a_lost_write_leaves_a_duplicate_and_padding() {
 
 #[test]
 fn equal_records_and_an_overtaken_write_are_no_anomalies() {
-    let text = "gfs; c1 appends A; c2 appends A; until s1 -> s3 forward; delay s1 -> s3 forward by 60 ms; until the lease has ended";
-    assert_eq!(anomalies(text), [""; 0]);
+    let lines = "c1 appends A; c2 appends A; until s1 -> s3 forward; delay s1 -> s3 forward by 20 ms";
+    for switch in ["on", "off"] {
+        let text = format!("gfs; with serialOrder {switch}; {lines}; until the lease has ended");
+        assert_eq!(anomalies(&text), [""; 0], "{switch}");
+    }
+}
+
+#[test]
+fn the_data_flows_along_a_chain() {
+    let pushes = |settings: &str| {
+        let all = sentences(&format!("gfs; {settings}{APPEND}"), "");
+        Vec::from_iter(all.into_iter().filter(|own| own.contains("pushes") || own.contains("passes")))
+    };
+    assert_eq!(
+        pushes(""),
+        [
+            "c1 pushes the data of A to s3, the first replica of the chain",
+            "s3 buffers the data of A, and passes it on to s2",
+            "s2 buffers the data of A, and passes it on to s1"
+        ]
+    );
+    assert_eq!(pushes("with pipeline off; "), ["c1 pushes the data of A to every replica on its list"]);
+}
+
+#[test]
+fn a_secondary_writes_in_the_order_of_the_primary() {
+    let writes = |switch: &str| {
+        writes_of_s3(&format!("gfs; with serialOrder {switch}; {OVERTAKEN} by 20 ms; run 200 ms"))
+    };
+    assert_eq!(
+        writes("on"),
+        [
+            "s3 holds back the write for offset 1: an earlier write has not arrived",
+            "s3 writes A at offset 0",
+            "s3 writes B at offset 1"
+        ]
+    );
+    assert_eq!(writes("off"), ["s3 writes B at offset 1", "s3 writes A at offset 0"]);
+}
+
+#[test]
+fn a_secondary_never_applies_a_write_that_it_has_skipped() {
+    assert_eq!(
+        writes_of_s3(&format!("gfs; {OVERTAKEN} by 60 ms; until c1 completes")),
+        [
+            "s3 holds back the write for offset 1: an earlier write has not arrived",
+            "s3 stops waiting for the write before offset 1",
+            "s3 writes B at offset 1",
+            "s3 ignores the write for offset 0: its turn has passed",
+            "s3 writes A at offset 2"
+        ]
+    );
+}
+
+#[test]
+fn a_secondary_holds_nothing_back_after_a_restart_or_a_new_lease() {
+    for lines in ["crash s3; restart s3", "until the lease has ended"] {
+        assert_eq!(
+            writes_of_s3(&format!("gfs; {APPEND}; {lines}; c2 appends B; until c2 completes")),
+            ["s3 writes A at offset 0", "s3 writes B at offset 1"],
+            "{lines}"
+        );
+    }
+}
+
+#[test]
+fn the_figure_and_the_inspector_show_a_write_that_is_held_back() {
+    let run = format!("gfs; {OVERTAKEN} by 20 ms; until s3 holds back");
+    assert_eq!(
+        play_system(&run).figures()[0].body.describe()[2],
+        "s3 (secondary, version 1): 0 A (not written); 1 B (held back)"
+    );
+    let panels = inspected(&run, "s3");
+    assert!(panels.ends_with("Writes held back\nserial number | offset | client\n2 | 1 | c2"), "{panels}");
 }
 
 #[test]
 fn the_textbook_terms_are_conditions() {
-    for (name, step) in [("the replicas differ", 34), ("there are duplicates", 42), ("there is padding", 43)]
+    for (name, step) in [("the replicas differ", 34), ("there are duplicates", 42), ("there is padding", 46)]
     {
         assert_eq!(
             play_system(&format!("gfs; {APPEND}; {LOST_WRITE}; until {name}")).present(),
@@ -79,7 +165,7 @@ fn a_client_gives_up_during_the_papers_lease_and_succeeds_after_it() {
 #[test]
 fn pushes_carry_data_and_forwards_do_not() {
     for (lines, expected) in
-        [("c1 appends B", vec![true; 3]), ("c1 appends B; until s1 -> s3 forward", vec![false; 2])]
+        [("c1 appends B", vec![true]), ("c1 appends B; until s1 -> s3 forward", vec![false; 2])]
     {
         let mut session = play_system(&format!("gfs; {APPEND}; {lines}"));
         let frame = session.frame(&Lens::BARE);
@@ -150,6 +236,7 @@ fn the_inspector_shows_what_each_role_knows_of_an_append() {
         primary
         Replica (on disk)
         version: 1
+        last serial number: 1
         Records (on disk)
         offset | record
         0 | A
@@ -176,7 +263,7 @@ fn a_failed_append_is_inconsistent_only_if_the_replicas_differ() {
 
 #[test]
 fn the_data_of_a_retry_is_buffered_and_has_no_offset_yet() {
-    let text = format!("gfs; {APPEND}; {LOST_WRITE}; until s1 reports failure; until s3 buffers");
+    let text = format!("gfs; {APPEND}; {LOST_WRITE}; until s1 reports failure; until s1 buffers");
     let figure = play_system(&text).figures().remove(0);
     expect![[r#"
         s1 (primary, version 1): 0 A; 1 B; not picked yet B (buffered)
