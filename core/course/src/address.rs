@@ -99,7 +99,9 @@ impl Address {
         let entry = self.entry(catalogue)?;
         let mut opened = match &self.target {
             Target::Link { recipe, .. } => open_recipe(entry, recipe)?,
-            Target::Named { scenario, .. } => open_scenario(entry, scenario.as_deref())?,
+            Target::Named { scenario, .. } => {
+                open_scenario(entry, scenario.as_deref(), catalogue.revision())?
+            }
         };
         if let Some(step) = self.step {
             opened.opens_at = opened.session.seek(step.min(opened.session.length()));
@@ -193,7 +195,7 @@ fn open_recipe(entry: &Entry, recipe: &Recipe) -> Result<Opened, AddressError> {
     Ok(Opened { opens_at: session.present(), session })
 }
 
-fn open_scenario(entry: &Entry, id: Option<&str>) -> Result<Opened, AddressError> {
+fn open_scenario(entry: &Entry, id: Option<&str>, revision: u32) -> Result<Opened, AddressError> {
     if let (Some(TOUR_NAME), Some(tour)) = (id, entry.meta.tour) {
         let params = tour.params.iter().map(|(id, value)| ((*id).into(), *value)).collect();
         return open_recipe(entry, &Recipe { params, seed: tour.seed, ..Recipe::new(entry.meta.slug) });
@@ -206,7 +208,7 @@ fn open_scenario(entry: &Entry, id: Option<&str>) -> Result<Opened, AddressError
     let Some(id) = id.filter(|id| *id != TOUR_NAME).or_else(|| ids().next()) else {
         return open_recipe(entry, &Recipe::new(entry.meta.slug));
     };
-    entry.scenario(id).map_err(|error| match error {
+    entry.scenario_in(id, revision).map_err(|error| match error {
         OpenError::UnknownScenario { .. } => {
             AddressError::Open { error, suggestion: did_you_mean(id, ids()) }
         }

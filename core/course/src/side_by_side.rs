@@ -250,8 +250,7 @@ struct Track {
 
 impl Track {
     fn new(session: &Session) -> Self {
-        let is_silent =
-            |command: &Command| matches!(command, Command::Wait { .. }) || command.new_seed().is_some();
+        let is_silent = |command: &Command| matches!(command, Command::Wait { .. } | Command::Reseed(_));
         let commands = session.recipe().commands.into_iter();
         let silent_steps =
             commands.filter(|(_, command)| is_silent(command)).map(|(after, _)| after + 1).collect();

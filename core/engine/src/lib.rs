@@ -7,8 +7,6 @@
 #[macro_use]
 mod base;
 
-mod stored;
-
 pub mod history;
 
 pub mod view;
@@ -18,6 +16,8 @@ mod spec;
 pub mod kernel;
 
 mod run;
+
+mod stored;
 
 mod language;
 
@@ -39,7 +39,7 @@ pub mod mutation;
 pub use base::{action, fingerprint, id, text, time, value};
 pub use history::linearizability;
 pub use kernel::trace;
-pub use run::{measure, recipe, session, tour};
+pub use run::{measure, session, tour};
 pub use spec::rule;
 
 /// The context that a protocol's handlers act through.
@@ -72,6 +72,12 @@ pub mod param {
 }
 
 pub use protocol::prelude;
+
+/// Recipes, which describe a run in a few bytes, and their links.
+pub mod recipe {
+    pub use crate::run::recipe::*;
+    pub use crate::stored::link::{LINK_CHARS_MAX, LinkError};
+}
 
 /// Scenarios: named runs of a protocol, written in the run language.
 pub mod scenario {
@@ -114,7 +120,6 @@ pub mod internal {
     pub use crate::protocol::program_hooks::ProgramHooks;
     pub use crate::protocol::recovery::Recovery;
     pub use crate::run::coverage::ProgramCoverage;
-    pub use crate::run::link_defaults::is_off_in_released_links;
     pub use crate::run::mark_label::{MarkLabel, MarkLabels};
     pub use crate::run::program_source::{PROGRAM_PREFIX, ProgramSource, SOURCE_BYTES_MAX};
     pub use crate::run::vocabulary::OtherModes;
@@ -122,5 +127,6 @@ pub mod internal {
     pub use crate::spec::citation::Citation;
     pub use crate::spec::message::is_same;
     pub use crate::spec::verb::third_person;
+    pub use crate::stored::revisions;
     pub use crate::world::session::run_steps;
 }

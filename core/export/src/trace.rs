@@ -219,7 +219,7 @@ fn step(
         node: view.node.filter(|_| !matches!(event, Event::Loss | Event::Other)),
         title: view.title.plain(),
         message,
-        outcome: why.filter(|_| is_told).map(|why| why.thought.plain()),
+        outcome: why.filter(|_| is_told).map(|why| why.summary.plain()),
         is_key,
         violations: failed.map(|(_, text)| text.clone()).collect(),
         is_partitioned: false,

@@ -9,6 +9,7 @@ use crate::program::Program;
 use crate::protocol::Interpreted;
 use playground_engine::entry::{Entry, OpenError, SystemName, Systems};
 use playground_engine::internal::{PROGRAM_PREFIX, ProgramSource, SOURCE_BYTES_MAX};
+use playground_engine::recipe::REVISION;
 use playground_engine::script::{RunText, ScriptError};
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
@@ -28,23 +29,31 @@ pub struct Catalogue {
     programs: Option<&'static Programs>,
     /// The names of all protocols in Rust, if `protocols` has only those that have been downloaded.
     listed: Option<&'static [SystemName]>,
+    /// The revision whose defaults run texts and scenarios get.
+    revision: u32,
 }
 
 impl Catalogue {
     /// Creates a catalogue with only the Rust `protocols`. It cannot load JavaScript programs.
     pub const fn without_programs(protocols: &'static [Entry]) -> Self {
-        Self { protocols, programs: None, listed: None }
+        Self { protocols, programs: None, listed: None, revision: REVISION }
     }
 
     /// Creates a catalogue with the Rust `protocols` and the JavaScript `programs`.
     pub const fn new(protocols: &'static [Entry], programs: &'static Programs) -> Self {
-        Self { protocols, programs: Some(programs), listed: None }
+        Self { protocols, programs: Some(programs), listed: None, revision: REVISION }
     }
 
     /// Sets the names of all protocols in Rust, for a front end that downloads each protocol on demand.
     #[must_use]
     pub const fn listing(self, names: &'static [SystemName]) -> Self {
         Self { listed: Some(names), ..self }
+    }
+
+    /// Gives run texts and scenarios the defaults of an earlier revision, for homework that was set then.
+    #[must_use]
+    pub const fn in_revision(self, revision: u32) -> Self {
+        Self { revision, ..self }
     }
 
     /// Returns the Rust protocols, followed by those built-in JavaScript programs that can currently be loaded.
@@ -125,6 +134,10 @@ impl Systems for Catalogue {
 
     fn find(&self, slug: &str) -> Result<&'static Entry, OpenError> {
         Self::find(*self, slug)
+    }
+
+    fn revision(&self) -> u32 {
+        self.revision
     }
 }
 

@@ -39,7 +39,7 @@ impl Handler {
         let section: &str = format!("line {line}").leak();
         let runs = wording(path, format!("{{me}} runs {path}").leak(), section);
         let [runs_routinely, reports] =
-            [wording(path, runs.says, section), wording(REPORT_RULE, "{me} ", section)]
+            [wording(path, runs.text, section), wording(REPORT_RULE, "{me} ", section)]
                 .map(|own| Wording { weight: Weight::Background, ..own });
         let label = if group == "timeouts" { format!("{name} timeout").leak() } else { name };
         Self { group, name, label, line, runs, runs_routinely, reports }
@@ -47,8 +47,8 @@ impl Handler {
 }
 
 /// Returns a rule whose sentence goes on with a text.
-pub(crate) const fn wording(id: &'static str, says: &'static str, section: &'static str) -> Wording {
-    Wording { id, weight: Weight::Ordinary, values: &[], thought: says, says, guards: &[], section }
+pub(crate) const fn wording(id: &'static str, text: &'static str, section: &'static str) -> Wording {
+    Wording { id, weight: Weight::Ordinary, values: &[], summary: text, text, guards: &[], section }
 }
 
 /// Returns the rule for a call of `node.why`. The call's citation replaces the rule's section.

@@ -245,7 +245,7 @@ fn an_ordered_link_keeps_its_order_however_its_messages_are_held() {
     for seed in 0..100 {
         let mut chance = Chance::new(seed);
         let mut run = Run::on(profiles[seed as usize % profiles.len()].clone());
-        run.go(Command::reseed(seed));
+        run.go(Command::Reseed(seed));
         let (mut sent, mut is_held) = (0, [false; 4]);
         for _ in 0..80 {
             match chance.below(8) as usize {

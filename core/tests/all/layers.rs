@@ -4,8 +4,8 @@ use crate::support::{core_folder, protocol_folders};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const LAYERS: [&str; 12] = [
-    "base", "history", "view", "spec", "kernel", "run", "language", "protocol", "world", "toolkit",
+const LAYERS: [&str; 13] = [
+    "base", "history", "view", "spec", "kernel", "run", "stored", "language", "protocol", "world", "toolkit",
     "checker", "entry",
 ];
 

@@ -32,7 +32,7 @@ fn curve(sampler: &mut Sampler, samples: u32) -> Curve {
 fn a_new_seed_changes_only_later_draws_and_survives_a_link_and_a_text() {
     let text = |seed: u64| format!("protocol raft\nuntil step 20\nreseed {seed}\nuntil step 200");
     let recipe = recipe_of(&text(u64::MAX));
-    assert_eq!(recipe.commands, [(20, Command::reseed(u64::MAX))]);
+    assert_eq!(recipe.commands, [(20, Command::Reseed(u64::MAX))]);
     assert_eq!(Recipe::from_link(&recipe.to_link()), Ok(recipe.clone()));
     assert_eq!(recipe_of(&script::write(find("raft").unwrap(), &recipe, 0).unwrap()), recipe);
     let times = |seed| {

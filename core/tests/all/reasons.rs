@@ -91,7 +91,7 @@ fn a_contradiction_is_seen() {
     let why = |rule, guards| WhyView {
         rule,
         weight: Weight::Ordinary,
-        thought: words("n1 would not vote for n2"),
+        summary: words("n1 would not vote for n2"),
         sentence: words("n1 would not vote for n2"),
         guards,
         section: "",
@@ -124,14 +124,14 @@ fn words(text: &str) -> playground_core::view::Sentence {
 
 /// Returns the expected contents of a protocol's `rules_table.txt`: the texts of its rules, then the step explanations of its first scenario.
 fn table(entry: &Entry) -> String {
-    let mut told = String::from("Each rule: its weight, the thought, the full reason.\n\n");
+    let mut told = String::from("Each rule: its weight, the summary, the full reason.\n\n");
     for rule in entry.meta.rules.iter().copied().flatten() {
         let weight = match rule.weight {
             Weight::Background => "background",
             Weight::Ordinary => "ordinary",
             Weight::TurningPoint => "turning point",
         };
-        writeln!(told, "{}, {weight}\n  {}\n  {}", rule.id, rule.thought, rule.says).unwrap();
+        writeln!(told, "{}, {weight}\n  {}\n  {}", rule.id, rule.summary, rule.text).unwrap();
     }
     let first = &entry.scenarios[0];
     writeln!(told, "\nThe scenario “{}”, told without the background:\n", first.title).unwrap();
@@ -149,7 +149,7 @@ fn table(entry: &Entry) -> String {
             Some(why) if why.weight == Weight::Background => {}
             Some(why) => {
                 let sign = if why.weight == Weight::TurningPoint { "*" } else { " " };
-                writeln!(told, "{sign} {}", why.thought.plain()).unwrap();
+                writeln!(told, "{sign} {}", why.summary.plain()).unwrap();
             }
             None => writeln!(told, "  {}", step.title.plain()).unwrap(),
         }
@@ -175,7 +175,7 @@ fn a_rule_has_a_name_of_its_own_and_is_told_name_first() {
         let names: BTreeSet<_> = rules.iter().map(|rule| rule.id).collect();
         assert_eq!(names.len(), rules.len(), "{}: two rules of one name", entry.meta.slug);
         for rule in rules {
-            assert!(rule.thought.starts_with("{me} "), "{}, {}: {}", entry.meta.slug, rule.id, rule.thought);
+            assert!(rule.summary.starts_with("{me} "), "{}, {}: {}", entry.meta.slug, rule.id, rule.summary);
         }
     }
 }

@@ -60,7 +60,7 @@ fn next_stops_where_the_old_leader_can_not_reach_three() {
     while let Some(mark) = session.next_mark(playground_core::trace::MarkSet::ALL, 300) {
         bound.count();
         let whys = session.steps(mark.step..mark.step + 1).remove(0).whys;
-        told.extend(whys.iter().filter(|why| why.rule == "stuck").map(|why| why.thought.plain()));
+        told.extend(whys.iter().filter(|why| why.rule == "stuck").map(|why| why.summary.plain()));
     }
     assert_eq!(told, ["n1 can’t commit x ← 7: only 2 of 5 confirmed it"]);
 }
@@ -72,7 +72,7 @@ fn a_new_leader_is_stuck_at_its_own_entry_and_not_at_a_committed_one() {
                 crash n3\nrun 300 ms";
     let mut session = all_systems::parse(text).unwrap().play().unwrap().session;
     let whys = session.steps(1..session.length() + 1).into_iter().flat_map(|step| step.whys);
-    let told: Vec<_> = whys.filter(|why| why.rule == "stuck").map(|why| why.thought.plain()).collect();
+    let told: Vec<_> = whys.filter(|why| why.rule == "stuck").map(|why| why.summary.plain()).collect();
     assert_eq!(told, ["n2 can’t commit a no-op: only 1 of 3 confirmed it"]);
 }
 

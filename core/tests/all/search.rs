@@ -21,7 +21,7 @@ const BOUNDS: Bounds = Bounds {
     network: playground_core::explore::NetworkKind::Multiset,
     order: Order::Mixed,
     symmetry: false,
-    futures: 300,
+    random_runs: 300,
 };
 
 fn searched(recipe: &Recipe, bounds: Bounds) -> Search {
@@ -47,7 +47,7 @@ fn assert_real(search: &Search, property: &str) {
 fn a_path_that_time_does_not_allow_is_rejected_for_one_that_it_does() {
     let search = searched(&recipe_with("lock", &[("twin-delete-any", 1)]), BOUNDS);
     assert_real(&search, "released-by-owner");
-    assert_eq!((search.far().passed_over, search.far().futures), (1, 0));
+    assert_eq!((search.far().passed_over, search.far().random_runs), (1, 0));
 }
 
 #[test]
@@ -59,11 +59,11 @@ fn random_runs_find_what_exploring_does_not() {
     ] {
         let twins = find(slug).unwrap().meta.twins;
         let recipe = recipe_with(slug, twins.iter().find(|own| own.id == twin).unwrap().params);
-        let without = Bounds { futures: 0, ..BOUNDS };
+        let without = Bounds { random_runs: 0, ..BOUNDS };
         assert_eq!(searched(&recipe, without).found(), None, "{twin}");
         let search = searched(&recipe, BOUNDS);
         assert_real(&search, property);
-        assert!(search.far().futures > 0);
+        assert!(search.far().random_runs > 0);
     }
 }
 
@@ -84,7 +84,7 @@ fn what_was_done_before_the_search_is_part_of_its_counterexample() {
 fn nothing_is_found_where_every_rule_is_kept() {
     for slug in ["lock", "leader-election", "circuit-breaker", "quorum"] {
         let search = searched(&Recipe::new(slug), BOUNDS);
-        assert_eq!((search.found(), search.far().futures), (None, 300), "{slug}");
+        assert_eq!((search.found(), search.far().random_runs), (None, 300), "{slug}");
     }
 }
 
@@ -118,7 +118,7 @@ fn skipping_a_violation_leaves_nothing_else_out() {
 fn random_runs_find_the_same_on_any_number_of_workers() {
     let recipe = recipe_with("lock", &[("twin-no-fencing", 1)]);
     let search_on = |workers| {
-        let bounds = Bounds { states_max: 1, futures: 500, ..Bounds::default() };
+        let bounds = Bounds { states_max: 1, random_runs: 500, ..Bounds::default() };
         let mut search = Search::open(all_systems::find("lock").unwrap(), &recipe, bounds).unwrap();
         assert!((0..100_000).any(|_| !search.run_on(1, workers, &backwards)));
         (search.far(), search.found().expect("a random run breaks the twin").clone())

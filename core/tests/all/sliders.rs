@@ -15,11 +15,11 @@ fn node(session: &Session, id: NodeId) -> NodeFrame {
     session.node(id, &Lens::default()).unwrap()
 }
 
-fn read(session: &Session, dial: &Slider, id: NodeId) -> Option<u64> {
+fn read(session: &Session, slider: &Slider, id: NodeId) -> Option<u64> {
     (dial.value)(session, &node(session, id))
 }
 
-fn turn(session: &mut Session, dial: &Slider, id: NodeId, value: u64) {
+fn turn(session: &mut Session, slider: &Slider, id: NodeId, value: u64) {
     let command = (dial.command)(session, &node(session, id), value);
     session.command(command).unwrap();
 }
@@ -28,7 +28,7 @@ fn turn(session: &mut Session, dial: &Slider, id: NodeId, value: u64) {
 fn every_value_of_a_slider_is_read_back_and_can_be_undone() {
     let mut seen = 0;
     for entry in catalogue() {
-        for dial in entry.meta.dials {
+        for dial in entry.meta.sliders {
             let mut session = open(&Recipe::new(entry.meta.slug)).unwrap();
             let before = read(&session, dial, NodeId(0)).unwrap();
             for value in (dial.range.0..=dial.range.1).step_by(dial.step as usize) {
@@ -46,7 +46,7 @@ fn every_value_of_a_slider_is_read_back_and_can_be_undone() {
 /// A slider shows no value if the network's latency settings match none of its positions.
 #[test]
 fn a_slider_does_not_speak_of_links_that_it_can_not_make() {
-    let value = |session: &Session| read(session, &session.meta().dials[0], NodeId(0));
+    let value = |session: &Session| read(session, &session.meta().sliders[0], NodeId(0));
     let jitter = "protocol failure-detector\nlinks take 10 to 70 ms\n";
     assert_eq!(value(&play_to_end(jitter)), Some(60));
     assert_eq!(value(&play_to_end(&[jitter, "links from n2 to n1 take 5 ms\n"].concat())), None);
@@ -62,7 +62,7 @@ fn leaders_at_most(percent: u64, is_cut_off: bool, seed: u64) -> usize {
         "protocol leader-election\nseed {seed}\nlinks take 1 to 2 ms\nfire n1 ask again\nuntil n1 is leader\n"
     );
     let mut session = play_to_end(&text);
-    let dial = &session.meta().dials[0];
+    let dial = &session.meta().sliders[0];
     turn(&mut session, dial, NodeId(0), percent);
     if is_cut_off {
         // Between two renewals, so that no message of one is lost at the cut.

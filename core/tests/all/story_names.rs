@@ -47,7 +47,7 @@ pub(crate) fn shown_ids(entry: &Entry, scenario: &Scenario, plain: &mut Session,
     let mut start = scenario.begins(entry.meta.slug);
     // `A` and `S` are also words of the language.
     let name = |at: usize| ["A", "S"].get(at).map_or_else(|| format!("Zed{at}x"), ToString::to_string);
-    start.params.extend(ids.iter().enumerate().map(|(at, id)| (format!("name.{id}.{}", name(at)), 0)));
+    start.names.extend(ids.iter().enumerate().map(|(at, id)| (id.to_string(), name(at).to_string())));
     let mut named = entry.open(&start).unwrap();
     play_on(&mut named, scenario.text).unwrap_or_else(|error| panic!("{place}: {error}"));
     let recipe = named.recipe();
@@ -144,8 +144,8 @@ fn a_letter_as_a_name_changes_the_reading_of_no_condition() {
         let Ok(plain) = open(&Recipe::new(slug)) else { continue };
         let ids = names(&plain);
         let reading = |names: [&str; 2], text: &str| {
-            let params = ids.iter().zip(names).map(|(id, name)| (format!("name.{id}.{name}"), 0)).collect();
-            let session = open(&Recipe { params, ..Recipe::new(slug) }).unwrap();
+            let story = ids.iter().zip(names).map(|(id, name)| (id.to_string(), name.to_string())).collect();
+            let session = open(&Recipe { names: story, ..Recipe::new(slug) }).unwrap();
             let reading = Predicate::parse(&session, text).ok()?.reading();
             Some(renamed(&renamed(&reading, ["Zed", "Yves"], ["A", "S"]), [&ids[0], &ids[1]], ["A", "S"]))
         };
@@ -207,7 +207,7 @@ fn a_bad_name_is_refused_in_a_text_and_in_a_link() {
         let error = all_systems::parse(&format!("{RAFT}name n3 {name}")).err().unwrap();
         assert!(error.text.contains(why) && error.line == 5, "{error}");
         let mut recipe = recipe_of(RAFT);
-        recipe.params.push((format!("name.n3.{name}"), 0));
+        recipe.names.push(("n3".into(), name.into()));
         assert_eq!(open(&recipe).err().unwrap().to_string(), error.text);
     }
 }

@@ -50,7 +50,7 @@ pub(crate) fn tell(
             );
         }
         let (frame, beat) = (session.frame(&Lens::default()), progress.step().unwrap());
-        writeln!(told, "{}", progress.words(beat.says, &frame)).unwrap();
+        writeln!(told, "{}", progress.words(beat.text, &frame)).unwrap();
         if let Some(turn) = &beat.turn {
             let then = progress.words(turn.then, &frame);
             writeln!(told, "{}", format!("  [{}] {then}", progress.words(turn.verb, &frame)).trim_end())
@@ -134,7 +134,7 @@ fn a_tour_keeps_nobody_waiting() {
             };
             let silence_ms = (frame.now.us() - told_at) / tour.tempo;
             let beat = progress.step().unwrap();
-            let told = format!("{}: {silence_ms} ms before “{}”", entry.meta.slug, beat.says);
+            let told = format!("{}: {silence_ms} ms before “{}”", entry.meta.slug, beat.text);
             assert!(silence_ms <= SILENCE_S * 1_000, "{told}");
             told_at = frame.now.us();
             commands.extend(progress.take_turn(&session, &frame));
@@ -217,7 +217,7 @@ fn rafts_tour_answers_a_harmless_cut_an_early_heal_and_another_crash() {
         ("Now cut", "cut first follower | others"),
         ("Your turn: crash", "crash n3"),
     ];
-    let (mut session, mut progress, mut detours) =
+    let (mut session, mut progress, mut recovery_steps) =
         (open(entry, tour, tour.seed), TourProgress::new(tour), vec![]);
     while progress.place().0 < progress.place().1 {
         let Some(commands) = progress.advance(&session, &session.frame(&Lens::default())) else {
@@ -228,13 +228,13 @@ fn rafts_tour_answers_a_harmless_cut_an_early_heal_and_another_crash() {
             continue;
         };
         commands.into_iter().for_each(|command| session.command(command).unwrap());
-        let says = progress.step().unwrap().says;
-        detours.extend(progress.is_recovering().then_some(says));
+        let says = progress.step().unwrap().text;
+        recovery_steps.extend(progress.is_recovering().then_some(says));
         if let Some((_, line)) = instead.pop_if(|(words, _)| says.contains(*words)) {
             playground_core::script::play_on(&mut session, line).unwrap();
         }
     }
-    assert_eq!(detours, tour.detours.iter().map(|beat| beat.says).collect::<Vec<_>>());
+    assert_eq!(recovery_steps, tour.recovery_steps.iter().map(|beat| beat.text).collect::<Vec<_>>());
 }
 
 #[test]
@@ -273,7 +273,7 @@ fn a_tour_shows_notation_only_after_its_text_has_named_it() {
                 continue;
             };
             commands.into_iter().for_each(|command| session.command(command).unwrap());
-            is_named |= progress.step().unwrap().says.contains(term);
+            is_named |= progress.step().unwrap().text.contains(term);
             let frame = session.frame(&Lens::default());
             let (mut figures, mut annotations) = session.illustrate(&frame);
             progress.simplify(&mut figures, &mut annotations);

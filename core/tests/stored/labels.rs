@@ -1,7 +1,7 @@
 //! Every label that a released run text can use to name something still names it. The test in `scenarios.rs` checks that.
 //!
 //! Each `labels.txt` lists the labels of a release, and is never rewritten. A label that has changed needs a line in
-//! `core/engine/src/base/renamed_labels.txt`, which the run language applies to values, timers, parameters, operations and marks.
+//! `core/engine/src/stored/renamed_labels.txt`, which the run language applies to values, timers, parameters, operations and marks.
 
 use playground_core::protocol::Meta;
 use playground_core::registry::Systems as _;
@@ -15,7 +15,7 @@ const RELEASED: &str = concat!(
     include_str!("de95bc7f/labels.txt"),
     include_str!("ac39e536/labels.txt")
 );
-const RENAMED: &str = include_str!("../../engine/src/base/renamed_labels.txt");
+const RENAMED: &str = include_str!("../../engine/src/stored/renamed_labels.txt");
 
 /// Labels, each after its kind.
 type Labels = BTreeSet<(&'static str, &'static str)>;

@@ -4,7 +4,7 @@
 
 use playground_core::registry::catalogue;
 
-const REWORDED: &str = include_str!("../../engine/src/language/condition/reworded_rules.txt");
+const REWORDED: &str = include_str!("../../engine/src/stored/reworded_rules.txt");
 
 /// Returns the slugs, the rule's id, the summary and the explanation of each row.
 fn rows(text: &str) -> impl Iterator<Item = [&str; 4]> {
@@ -21,7 +21,7 @@ fn each_released_sentence_of_a_rule_is_kept_or_listed_as_reworded() {
         let rule = entry.meta.rules.iter().copied().flatten().find(|rule| rule.id == id);
         let rule = rule.unwrap_or_else(|| panic!("{slug} has lost its rule {id}"));
         let listed = rows(REWORDED).filter(|row| row[1] == id && row[0].split(' ').any(|own| own == slug));
-        let known = Vec::from_iter(listed.map(|row| [row[2], row[3]]).chain([[rule.thought, rule.says]]));
+        let known = Vec::from_iter(listed.map(|row| [row[2], row[3]]).chain([[rule.summary, rule.text]]));
         for (column, released) in [summary, explanation].into_iter().enumerate() {
             let is_known = known.iter().any(|own| own[column].starts_with(released));
             assert!(is_known, "add “{released}” of {slug}’s rule {id} to reworded_rules.txt");

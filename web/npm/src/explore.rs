@@ -197,7 +197,7 @@ impl ExploreOptions {
                 Some(SearchOrder::Mixed) => Order::Mixed,
             },
             symmetry: self.symmetry.unwrap_or_default(),
-            futures: self.random_runs.map_or(0, |runs| runs.0 as u32),
+            random_runs: self.random_runs.map_or(0, |runs| runs.0 as u32),
         }
     }
 }

@@ -127,7 +127,7 @@ fn node_commands(scene: &Scene, node: &NodeFrame) -> Vec<OfferedCommand> {
         }
         offers.extend(clock_jumps(node));
         // A protocol that depends on clock speed lists this slider.
-        if scene.meta.dials.iter().any(|slider| slider.id == CLOCK_SPEED.id) {
+        if scene.meta.sliders.iter().any(|slider| slider.id == CLOCK_SPEED.id) {
             offers.extend(clock_speeds(node));
         }
     }

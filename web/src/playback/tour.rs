@@ -204,7 +204,7 @@ impl Tour {
         let action = step.and_then(|step| step.turn.as_ref());
         let after_action =
             action.map(|action| action.then).filter(|text| self.is_action_taken && !text.is_empty());
-        let sentence = match after_action.or(step.map(|step| step.says)) {
+        let sentence = match after_action.or(step.map(|step| step.text)) {
             Some(template) => self.progress.words(template, frame),
             None if is_off_track => {
                 "The run has taken a path that this tour does not cover. Start over, or play with a live cluster."
@@ -218,7 +218,7 @@ impl Tour {
                 .filter(|_| !self.is_action_taken)
                 .map(|action| self.progress.words(action.verb, frame)),
             node: self.progress.who(),
-            slider: step.and_then(|step| step.dial),
+            slider: step.and_then(|step| step.slider),
             suggested_cut: self.suggested_cut.clone().filter(|_| !self.is_action_taken && !playing),
             place: self.progress.place(),
             is_finished: self.is_finished(),
@@ -241,7 +241,7 @@ fn record(shown: &mut Vec<ShownStep>, progress: &TourProgress, run_step: u64) {
 /// Returns what to show of an earlier tour step: its sentence, without the action that the user has already taken.
 fn review_view(progress: &TourProgress, frame: &Frame) -> TourView {
     TourView {
-        sentence: progress.step().map(|step| progress.words(step.says, frame)).unwrap_or_default(),
+        sentence: progress.step().map(|step| progress.words(step.text, frame)).unwrap_or_default(),
         action: None,
         node: progress.who(),
         slider: None,

@@ -56,7 +56,7 @@ impl BoundOptions {
             network: self.network,
             order: self.order,
             symmetry: self.symmetry,
-            futures: self.random_runs,
+            random_runs: self.random_runs,
         }
     }
 }

@@ -144,7 +144,7 @@ impl Search {
                 monitor.phase(RANDOM_RUNS_BAR);
             }
             let activity = if progress.is_shortening { ", shortening a counterexample" } else { "" };
-            monitor.show(progress.random_runs.into(), bounds.futures.into(), || activity.into());
+            monitor.show(progress.random_runs.into(), bounds.random_runs.into(), || activity.into());
         };
         let partial =
             work::drive(&mut task, &monitor, |task| task.advance_on(slice, threads, &run_jobs), show);

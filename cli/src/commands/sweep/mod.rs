@@ -81,9 +81,9 @@ impl Sweep {
         }
         let seeds = self.seeds.ok_or_else(|| error!("sweep wants --seeds A..B"))?;
         let measure = measure?;
-        let (params, source, source_hash) = play::source(&setup, console)?;
-        let system = title(setup.entry, &params);
-        let plan = Plan::new(setup.entry, params, source, Some(measure)).map_err(Error::Message)?;
+        let (start, source, source_hash) = play::source(&setup, console)?;
+        let system = title(setup.entry, &start.params);
+        let plan = Plan::new(setup.entry, start, source, Some(measure)).map_err(Error::Message)?;
         let shard = self.shard.unwrap_or(Shard::WHOLE);
         let monitor = Monitor::start(console.environment, &self.time_limit);
         let mut report = play::on_threads(&plan, seeds, shard, self.threads.count(), &monitor);

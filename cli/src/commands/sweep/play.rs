@@ -8,32 +8,30 @@ use crate::output::Console;
 use crate::protocols::catalogue;
 use crate::work::Monitor;
 use playground_core::fingerprint::Fingerprint;
+use playground_core::recipe::Recipe;
 use playground_service::sweep::{Plan, Report, Source};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 const BAR: &str = "Sweeping [{bar:20}] {human_pos}/{human_len} runs, {eta} left";
 
-/// The parameters of a run, by id.
-type Params = Vec<(String, u64)>;
-
-/// Returns the parameters of each run, what happens in it, and a hash that tells that source from any other.
-pub(super) fn source(setup: &Setup, console: &mut Console<'_>) -> Result<(Params, Source, u64)> {
-    let (params, source, hash) = match &setup.run {
-        None => (vec![], Source::idle(), 0),
+/// Returns the settings of each run, what happens in it, and a hash that tells that source from any other.
+pub(super) fn source(setup: &Setup, console: &mut Console<'_>) -> Result<(Recipe, Source, u64)> {
+    let (start, source, hash) = match &setup.run {
+        None => (Recipe::new(setup.entry.meta.slug), Source::idle(), 0),
         Some(Run::Text { text, name }) => {
             let script = catalogue().parse_script(text).map_err(|error| error!("{name}, {error}"))?;
             // Copies of a text on different machines may differ in line ends and byte order marks.
             let lines: Vec<&str> = text.trim_start_matches('\u{feff}').lines().collect();
             let source = Source::text(catalogue(), text.clone(), name.clone());
-            (script.begins().params.clone(), source, Fingerprint::of(&lines))
+            (script.begins().clone(), source, Fingerprint::of(&lines))
         }
         Some(run) => {
             let recipe = run.open(console)?.session.recipe();
             let source = Source::commands(setup.entry, &recipe).map_err(Error::Message)?;
-            (recipe.params.clone(), source, Fingerprint::of(&recipe))
+            (recipe.start(), source, Fingerprint::of(&recipe))
         }
     };
-    Ok((setup.params_over(params, console), source, hash))
+    Ok((Recipe { params: setup.params_over(start.params, console), ..start }, source, hash))
 }
 
 /// Plays a shard.

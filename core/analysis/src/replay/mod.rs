@@ -108,5 +108,5 @@ pub fn by_time_on(original: &mut Session, mut session: Session, ties: Ties, step
 }
 
 fn without_commands(run: &Recipe, params: &[(String, u64)]) -> Recipe {
-    Recipe { params: params.into(), seed: run.seed, ..Recipe::new(&run.protocol) }
+    Recipe { params: params.into(), ..run.start() }
 }

@@ -66,9 +66,6 @@ impl Translation<'_> {
 
 /// Returns the node ids in a command.
 pub(super) fn nodes_of(command: &mut Command) -> Vec<&mut NodeId> {
-    if command.new_seed().is_some() {
-        return vec![];
-    }
     match command {
         Command::Crash(node)
         | Command::Restart(node)
@@ -90,6 +87,7 @@ pub(super) fn nodes_of(command: &mut Command) -> Vec<&mut NodeId> {
         | Command::Delay { .. }
         | Command::HealAll
         | Command::Wait { .. }
+        | Command::Reseed(_)
         | Command::Manual(_) => vec![],
     }
 }

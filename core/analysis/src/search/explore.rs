@@ -41,7 +41,7 @@ pub struct Search {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct SearchProgress {
     /// Number of random runs played.
-    pub futures: u32,
+    pub random_runs: u32,
     /// Number of model checker paths rejected because a timed run cannot follow them, or because they violate an assumption of the
     /// property.
     pub passed_over: u32,
@@ -68,7 +68,7 @@ impl Search {
     /// # Errors
     /// Fails when [`Entry::explore`] does.
     pub fn open(entry: &Entry, recipe: &Recipe, bounds: Bounds) -> Result<Self, OpenError> {
-        let random_runs_max = bounds.futures;
+        let random_runs_max = bounds.random_runs;
         Ok(Self {
             exploration: entry.explore(recipe, bounds)?,
             session: entry.open(recipe)?,
@@ -113,7 +113,7 @@ impl Search {
                     self.found = self.counterexample_here(property);
                 }
             }
-            None if self.counts.futures < self.random_runs_max => self.play_random_runs(workers, each),
+            None if self.counts.random_runs < self.random_runs_max => self.play_random_runs(workers, each),
             None => {}
         }
         self.counts.is_shrinking = self.shrinking.is_some();
@@ -123,7 +123,7 @@ impl Search {
     fn is_running(&self) -> bool {
         let is_exploring = self.exploration.progress().ended.is_none();
         self.found.is_none()
-            && (is_exploring || self.shrinking.is_some() || self.counts.futures < self.random_runs_max)
+            && (is_exploring || self.shrinking.is_some() || self.counts.random_runs < self.random_runs_max)
     }
 
     /// Replays the model checker's counterexample as a timed run. If that fails, the model checker skips it and continues.
@@ -165,14 +165,14 @@ impl Search {
             self.session.rewind(self.from);
             Sampling::new(&self.session, Goal::Counterexample { since: self.from }, &query, &options)
         });
-        let played = self.counts.futures;
+        let played = self.counts.random_runs;
         if !sampling.is_busy() {
             // No bounds limit these runs, so every second round has the dense runs, stress runs and bad links of a wider search.
             let is_wider = played / ROUND_RUNS % 2 == 1;
             sampling.plan((played, self.random_runs_max - played), is_wider, &query, &options);
         }
         let (runs, failing) = sampling.play_on(workers, each);
-        self.counts.futures += runs;
+        self.counts.random_runs += runs;
         let Some(failing) = failing else { return };
         self.session = self.reopen(&failing);
         let (property, _) = first_broken(&self.session, self.from).expect("the run has reached its goal");

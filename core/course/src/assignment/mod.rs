@@ -13,11 +13,16 @@ mod tests;
 pub use crate::lesson::homework::{derive, with_homework_variants};
 pub use link::{CUT_OFF, FRAGMENT_CHARS_MAX, FRAGMENT_PREFIX, Link, from_fragment, id_of, to_fragment};
 
+use crate::lesson::Lesson;
+use playground_engine::recipe::REVISION;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
 /// What follows the ids in a selection that includes hints. No id contains a full stop.
 const HINTS_SUFFIX: &str = ".hints";
+
+/// What stands before the revision, at the end of a selection.
+const REVISION_MARK: &str = ".r";
 
 /// The part of a lesson that is set as homework. Displays as the value of `?homework=`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -26,14 +31,25 @@ pub struct Selection {
     pub tasks: Vec<String>,
     /// Whether the tasks keep their hints.
     pub has_hints: bool,
+    /// The revision of the systems that the homework was set with. `None` if no system of it had been corrected by then.
+    pub revision: Option<u32>,
 }
 
 impl Selection {
-    /// Parses the value of `?homework=`: `ID,ID` or `ID,ID.hints`.
+    /// Selects every task of `lesson`, without hints, for homework that is set today.
+    pub fn all_of(lesson: &Lesson) -> Self {
+        let tasks = lesson.tasks().map(|task| task.id.clone()).collect();
+        Self { tasks, has_hints: false, revision: lesson.has_corrected_system.then_some(REVISION) }
+    }
+
+    /// Parses the value of `?homework=`: `ID,ID`, and then optionally `.hints` and a revision such as `.r2`.
     ///
     /// # Errors
     /// Fails if an id is empty, or has a character that no id can have.
     pub fn parse(text: &str) -> Result<Self, String> {
+        let stated =
+            text.rsplit_once(REVISION_MARK).and_then(|(rest, number)| Some((rest, number.parse().ok()?)));
+        let (text, revision) = stated.map_or((text, None), |(rest, number)| (rest, Some(number)));
         let without_hints = text.strip_suffix(HINTS_SUFFIX);
         let tasks: Vec<String> = without_hints.unwrap_or(text).split(',').map(String::from).collect();
         let is_id = |id: &String| {
@@ -42,12 +58,13 @@ impl Selection {
         if !tasks.iter().all(is_id) {
             return Err("the homework link is damaged: wanted the ids of tasks, with commas between, after “homework=”".into());
         }
-        Ok(Self { tasks, has_hints: without_hints.is_some() })
+        Ok(Self { tasks, has_hints: without_hints.is_some(), revision })
     }
 }
 
 impl fmt::Display for Selection {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}{}", self.tasks.join(","), if self.has_hints { HINTS_SUFFIX } else { "" })
+        write!(f, "{}{}", self.tasks.join(","), if self.has_hints { HINTS_SUFFIX } else { "" })?;
+        self.revision.map_or(Ok(()), |number| write!(f, "{REVISION_MARK}{number}"))
     }
 }

@@ -364,7 +364,11 @@ impl<'a> Row<'a> {
 
 fn record(answer: &mut Answer, grade: &Grade, run: &Recipe, start: &Recipe) {
     let has = |test: fn(&Problem) -> bool| Some(grade.problems.iter().any(test));
-    answer.verdict = if grade.passes() { Verdict::Pass } else { Verdict::Fail };
+    answer.verdict = match grade.problems[..] {
+        [Problem::OlderRevision] => Verdict::NotGraded,
+        _ if grade.passes() => Verdict::Pass,
+        _ => Verdict::Fail,
+    };
     answer.is_sample_solution = grade.is_sample_solution;
     answer.notes.extend(
         grade.same_as_scenario.iter().map(|address| format!("same as the built-in scenario {address}")),

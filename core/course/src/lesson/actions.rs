@@ -86,7 +86,7 @@ impl ActionKind {
             }
             Command::Disk { .. } => Self::Disk,
             Command::Byzantine { .. } => Self::Byzantine,
-            Command::Answer { .. } => Self::Choose,
+            Command::Answer { .. } | Command::Reseed(_) => Self::Choose,
             Command::Operate { operation, .. } => Self::Operation(*operation),
             Command::Wait { .. } => return None,
         })

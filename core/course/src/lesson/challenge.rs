@@ -184,7 +184,10 @@ impl ProtectionCheck {
     fn is_allowed(&self, found: &Found) -> bool {
         let since = self.start.length;
         let is_chance = |command: &Command| {
-            matches!(command, Command::Answer { .. } | Command::Deliver(_) | Command::Manual(_))
+            matches!(
+                command,
+                Command::Answer { .. } | Command::Reseed(_) | Command::Deliver(_) | Command::Manual(_)
+            )
         };
         let mut added = found.recipe.commands.iter().filter(|(step, _)| *step >= since);
         added.all(|(_, command)| is_chance(command) || self.task.allows(command))

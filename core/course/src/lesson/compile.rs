@@ -11,6 +11,7 @@ use super::slide::{self, PageSlide, SlideSource};
 use super::variant::Variant;
 use super::{Checked, Lesson, Next, Page, StudentId, Task, lab};
 use crate::slides::TurningPoint;
+use playground_engine::internal::revisions::UNSTATED;
 use playground_engine::recipe::Recipe;
 use playground_program::Catalogue;
 
@@ -40,7 +41,17 @@ pub fn check_for(
     on_progress: &mut dyn FnMut(Progress),
 ) -> Checked {
     let failed_solution = if student.is_some() { Severity::Warning } else { Severity::Error };
-    let checked = compile(catalogue, markdown, Braced::Played, student, failed_solution, on_progress);
+    let mut checked = compile(catalogue, markdown, Braced::Played, student, failed_solution, on_progress);
+    if let Some(lesson) = checked.lesson.as_mut().filter(|own| own.has_corrected_system && !own.is_homework) {
+        let uncorrected = catalogue.in_revision(UNSTATED);
+        let earlier = compile(uncorrected, markdown, Braced::Played, student, Severity::Warning, &mut |_| ());
+        // A lesson that does not play with the old rules was written later, and has no progress from that time.
+        for (page, earlier) in
+            lesson.pages.iter_mut().zip(earlier.lesson.into_iter().flat_map(|own| own.pages))
+        {
+            page.uncorrected_run = Some(earlier.run);
+        }
+    }
     let Some(error) = checked.first_error().filter(|_| document::has_braced_block(markdown)) else {
         return checked;
     };
@@ -72,6 +83,8 @@ pub(super) fn compile(
             Err(error) => return Checked { lesson: None, diagnostics: vec![error] },
         };
     let is_homework = source.front_matter.is_homework;
+    let revision = source.front_matter.revision.unwrap_or(UNSTATED).max(UNSTATED);
+    let catalogue = if is_homework { catalogue.in_revision(revision) } else { catalogue };
     let mut compiler = Compiler {
         is_homework,
         catalogue,
@@ -106,8 +119,19 @@ pub(super) fn compile(
     let lesson = title.ok().filter(|_| is_sound).map(|title| {
         let needs_prefix = is_homework && !title.to_ascii_lowercase().contains("homework");
         let title = if needs_prefix { format!("Homework: {title}") } else { title };
-        let lesson =
-            Lesson { title, language, is_homework, student: None, unplayed: None, vacuous_goals, pages, lab };
+        let mut systems = pages.iter().filter_map(|page| catalogue.find(&page.run.protocol).ok());
+        let has_corrected_system = systems.any(|entry| revisions::of_system(entry.meta) > UNSTATED);
+        let lesson = Lesson {
+            title,
+            language,
+            is_homework,
+            has_corrected_system,
+            student: None,
+            unplayed: None,
+            vacuous_goals,
+            pages,
+            lab,
+        };
         Lesson { student: student.filter(|_| lesson.is_varied()).cloned(), ..lesson }
     });
     Checked { lesson, diagnostics }
@@ -251,7 +275,15 @@ impl Compiler {
         let text: String = prose.iter().map(Prose::plain_text).collect();
         self.diagnostics.extend(self.variant.check_prose(&text, Position { line: self.line, column: 1 }));
         let (slides, turning_points) = self.take_slides(&prose, &run);
-        self.pages.push(Page { line: self.line, prose, run, next, slides, turning_points });
+        self.pages.push(Page {
+            line: self.line,
+            prose,
+            run,
+            uncorrected_run: None,
+            next,
+            slides,
+            turning_points,
+        });
     }
 
     /// Returns the stated slides of the page that is being finished, or else its turning points.

@@ -86,6 +86,8 @@ pub enum Problem {
     TooLong,
     /// The run cannot be replayed, for this reason.
     Unplayable(String),
+    /// The run is from before a correction of its system, and that correction changes its steps. So it is neither right nor wrong.
+    OlderRevision,
 }
 
 impl fmt::Display for Problem {
@@ -101,6 +103,7 @@ impl fmt::Display for Problem {
                 write!(f, "it is not allowed to {action} in this task (step {step})")
             }
             Self::TooLong => write!(f, "the goal is not reached within {TASK_STEPS_MAX} steps"),
+            Self::OlderRevision => f.write_str("the run was made before this system was corrected, and has other steps than it would have today: mark it by hand"),
             Self::Unplayable(why) => write!(f, "the run cannot be replayed: {why}"),
         }
     }
@@ -151,6 +154,7 @@ impl Grader {
     /// Grades a run, up to its length. What happens after the goal is reached does not count.
     ///
     /// An old link that lacks a newer rule counts as having the task's settings if that rule changes none of its steps.
+    /// Otherwise its only problem is [`Problem::OlderRevision`].
     pub fn grade(&mut self, run: &Recipe) -> Grade {
         if let Some(newer) = with_newer_rule(self.entry, &self.task.start, run) {
             let grade = self.grade_as_given(&newer);
@@ -161,6 +165,8 @@ impl Grader {
             if have_same_steps(self.entry, [run, &newer], end) {
                 return grade;
             }
+            let (goal, problems) = (GoalStatus::Unknown, vec![Problem::OlderRevision]);
+            return Grade { goal, problems, ..self.grade_as_given(run) };
         }
         self.grade_as_given(run)
     }
@@ -305,7 +311,7 @@ impl Grader {
 /// Returns a run up to a step.
 pub(crate) fn truncated(run: &Recipe, length: u64) -> Recipe {
     let commands = run.commands.iter().filter(|(step, _)| *step < length).cloned().collect();
-    Recipe { protocol: run.protocol.clone(), params: run.params.clone(), seed: run.seed, commands, length }
+    Recipe { commands, length, ..run.start() }
 }
 
 /// Returns the number of first steps in which two runs give the same commands.

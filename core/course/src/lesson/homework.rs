@@ -7,7 +7,7 @@ use super::document::{self, Braced, Document};
 use super::fence::BlockKind;
 use super::fields::{Fields, LineKind};
 use super::handout::without_help;
-use super::source::HOMEWORK_LINE;
+use super::source::{HOMEWORK_LINE, REVISION_KEY};
 use super::without_solutions;
 use crate::assignment::Selection;
 
@@ -32,7 +32,7 @@ pub fn derive(markdown: &str, selection: &Selection) -> Result<String, String> {
         return Err(format!("the lesson has no task {}: wanted one of {}", quoted(unknown), ids.join(", ")));
     }
     tasks.retain(|(_, id)| selection.tasks.is_empty() || selection.tasks.contains(id));
-    let mut homework = front_matter(&mut document).map_err(describe)?;
+    let mut homework = front_matter(&mut document, selection.revision).map_err(describe)?;
     let blocks = &document.blocks;
     let mut next_block = 0;
     for (index, id) in tasks {
@@ -82,7 +82,7 @@ pub(super) fn list_tasks(blocks: &[Block]) -> Result<Vec<(usize, String)>, Diagn
 }
 
 /// Returns front matter that marks a lesson as homework, with the title and the language of `document`.
-fn front_matter(document: &mut Document) -> Result<String, Diagnostic> {
+fn front_matter(document: &mut Document, revision: Option<u32>) -> Result<String, Diagnostic> {
     let mut title = String::new();
     for letter in take_title(&mut document.blocks, document.source.front_matter.plain_title())?.chars() {
         // The title is Markdown inside YAML's single quotes.
@@ -94,7 +94,8 @@ fn front_matter(document: &mut Document) -> Result<String, Diagnostic> {
         title.push(letter);
     }
     let language = document.language.as_ref().map(|tag| format!("lang: {tag}\n")).unwrap_or_default();
-    Ok(format!("---\n{HOMEWORK_LINE}\ntitle: '{title}'\n{language}---\n"))
+    let revision = revision.map(|number| format!("{REVISION_KEY}: {number}\n")).unwrap_or_default();
+    Ok(format!("---\n{HOMEWORK_LINE}\n{revision}title: '{title}'\n{language}---\n"))
 }
 
 /// Returns the Markdown between the block at `index` and the previous block or the front matter.

@@ -123,6 +123,8 @@ pub struct Lesson {
     pub language: Option<String>,
     /// Whether the lesson was [derived as homework](crate::assignment).
     pub is_homework: bool,
+    /// Whether a system of the lesson behaves differently than it did before homework stated its revision.
+    pub has_corrected_system: bool,
     /// The student whose variant this is; `None` for the example variant, or if the lesson is not [varied](Self::is_varied).
     pub student: Option<StudentId>,
     /// Why the blocks with their kind in braces, such as `{.task}`, are only shown as code.
@@ -167,6 +169,8 @@ pub struct Page {
     pub prose: Vec<Prose>,
     /// The run, whose last step is the one to show. It holds none of the lesson's later commands.
     pub run: Recipe,
+    /// The run that the page had before its system was corrected. Stored progress is keyed by it.
+    pub uncorrected_run: Option<Recipe>,
     /// What leads to the next page.
     pub next: Next,
     /// The slides that the author has stated. Empty in homework.

@@ -2,7 +2,7 @@
 
 use super::grader::truncated;
 use playground_engine::entry::Entry;
-use playground_engine::internal::is_off_in_released_links;
+use playground_engine::internal::revisions;
 use playground_engine::param::node_numbers;
 use playground_engine::recipe::Recipe;
 use playground_engine::session::Session;
@@ -34,10 +34,9 @@ pub(super) fn changed_settings(entry: &Entry, start: &Recipe, run: &Recipe) -> V
     changes
 }
 
-/// Returns `run` with the parameters of `start`, if it differs only by a rule that old links have off because it did not exist.
+/// Returns `run` with the parameters of `start`, if it differs only by the rules that its old link gives it.
 pub(super) fn with_newer_rule(entry: &Entry, start: &Recipe, run: &Recipe) -> Option<Recipe> {
-    let mut newer = run.clone();
-    newer.params.retain(|(id, value)| *value != 0 || !is_off_in_released_links(run, id));
+    let newer = revisions::with_current_rules(run);
     let is_only_change =
         !changed_settings(entry, start, run).is_empty() && changed_settings(entry, start, &newer).is_empty();
     is_only_change.then_some(newer)

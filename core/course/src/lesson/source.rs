@@ -9,7 +9,7 @@ mod scan;
 mod slide_fences;
 
 pub(super) use comments::LIST_SEPARATOR;
-pub(super) use front_matter::{HOMEWORK_LINE, key_and_value};
+pub(super) use front_matter::{HOMEWORK_LINE, REVISION_KEY, key_and_value};
 pub(super) use labels::{is_plain_container, is_suspect_label, words};
 pub(super) use marks::unmarked;
 pub(super) use scan::{has_comment, lines};

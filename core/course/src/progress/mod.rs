@@ -9,7 +9,8 @@ mod restore;
 pub use record::Record;
 
 use crate::hand_in::Answers;
-use crate::lesson::{GoalStatus, Grader, Lesson, Next};
+use crate::lesson::{GoalStatus, Grader, Lesson, Next, Page};
+use playground_engine::internal::revisions;
 use playground_engine::recipe::Recipe;
 use playground_program::Catalogue;
 use serde::{Deserialize, Serialize};
@@ -135,18 +136,18 @@ impl SavedRun {
 /// It must not change: stored answers find their page by it.
 fn fingerprint(lesson: &Lesson, index: usize) -> String {
     let page = &lesson.pages[index];
-    let original_link = |run: &Recipe| {
-        let mut run = run.clone();
+    let original_link = |page: &Page| {
+        let mut run = page.uncorrected_run.as_ref().unwrap_or(&page.run).clone();
         for page in &lesson.pages[index.saturating_sub(1)..=index] {
             if let Next::Predict(prediction) = &page.next {
                 run.params.retain(|(id, _)| !prediction.added_params.contains(id));
             }
         }
-        run.to_link()
+        revisions::unstated_link(&run)
     };
     let asked = match &page.next {
         Next::Predict(prediction) => {
-            let outcome = lesson.pages.get(index + 1).map(|next| original_link(&next.run));
+            let outcome = lesson.pages.get(index + 1).map(original_link);
             let (question, options) = match prediction.original_wording.as_slice() {
                 [] => (&prediction.question, prediction.options.as_slice()),
                 [question] => (question, prediction.options.as_slice()),
@@ -160,7 +161,7 @@ fn fingerprint(lesson: &Lesson, index: usize) -> String {
         Next::Play | Next::NewRun | Next::End => Ok(String::new()),
     };
     // FNV-1a: the standard library's hash may change from one release to the next.
-    let text = original_link(&page.run) + &asked.unwrap_or_default();
+    let text = original_link(page) + &asked.unwrap_or_default();
     let mix = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
     format!("{:016x}", text.bytes().fold(0xcbf2_9ce4_8422_2325, mix))
 }

@@ -48,7 +48,7 @@ fn a_shorter_run_ends_first_without_a_difference() {
 #[test]
 fn waiting_and_reseeding_keep_the_runs_in_step() {
     // The timer that fires first was set before the new seed.
-    let silent = [(0, Command::Wait { by_us: 1 }), (1, Command::reseed(9))];
+    let silent = [(0, Command::Wait { by_us: 1 }), (1, Command::Reseed(9))];
     let alignment = align(&raft(1, &[]), &raft(3, &silent));
     assert_eq!((alignment.difference, alignment.ends_first), (None, None));
     assert_eq!(alignment.moments.iter().map(|moment| moment.steps).collect::<Vec<_>>(), [[0, 0], [1, 3]]);
@@ -95,7 +95,7 @@ fn a_twin_differs_only_where_its_missing_check_has_an_effect() {
     let difference = align(&correct, &twin).difference.unwrap();
     assert!(matches!(difference.kind, DifferenceKind::Effect(_)), "{difference:?}");
     let whys = &difference.events[1].as_ref().unwrap().whys;
-    assert!(whys.iter().any(|why| why.thought.plain().contains("without checking")), "{difference:?}");
+    assert!(whys.iter().any(|why| why.summary.plain().contains("without checking")), "{difference:?}");
 }
 
 #[test]

@@ -31,7 +31,7 @@ impl Deck {
         let mut session = entry.open(&Recipe { params, seed: tour.seed, ..empty })?;
         let mut progress = TourProgress::new(tour);
         let mut deck = Self::new(entry.meta.title);
-        for _ in 0..tour.beats.len() + tour.detours.len() {
+        for _ in 0..tour.steps.len() + tour.recovery_steps.len() {
             let Some(commands) = play_to_tour_step(&mut progress, &mut session) else { break };
             apply(&mut session, commands);
             deck.push_tour_step(&progress, &mut session);
@@ -98,7 +98,7 @@ impl Deck {
             .map(|turn| format!("Next does this for you: {}.", progress.words(turn.verb, &frame)));
         self.push_page(
             &session.recipe_here(),
-            &progress.words(step.says, &frame),
+            &progress.words(step.text, &frame),
             &[&action.unwrap_or_default(), summary],
         );
         let commands = progress.take_turn(session, &frame);

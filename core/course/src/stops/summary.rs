@@ -38,7 +38,7 @@ impl StepSummary {
         let count = |sentence: String| sentence.split(' ').count();
         // Names are left out, so that the same action towards another node counts as a repetition.
         let text = |span: &Span| if let Span::Text(text) = span { text.clone() } else { String::new() };
-        let (node, action) = match main.map(|why| &why.thought.0[..]) {
+        let (node, action) = match main.map(|why| &why.summary.0[..]) {
             // A sentence always starts with a text span, which may be empty.
             Some([Span::Text(text), Span::Node(id, name), rest @ ..])
                 if text.is_empty() && step.node == Some(*id) =>
@@ -65,7 +65,7 @@ impl StepSummary {
                 || step.kind == StepKind::Fired && step.whys.is_empty()
                 || step.kind == StepKind::Hand && step.node.is_none(),
             names_another: main.is_none_or(|why| {
-                why.thought.0.iter().any(|span| matches!(span, Span::Node(id, _) if Some(*id) != step.node))
+                why.summary.0.iter().any(|span| matches!(span, Span::Node(id, _) if Some(*id) != step.node))
             }),
             node,
             action,
@@ -97,7 +97,7 @@ pub fn may_overtake(first: &StepSummary, later: &StepSummary) -> bool {
 
 /// Returns a step in one sentence, without a full stop: its main reason, or its title if no rule fired.
 pub fn sentence(step: &StepView) -> &Sentence {
-    main_reason(step).map_or(&step.title, |why| &why.thought)
+    main_reason(step).map_or(&step.title, |why| &why.summary)
 }
 
 /// Returns whether a step is routine, such as a heartbeat, and gets no sentence while the run plays.
@@ -109,6 +109,6 @@ pub fn is_routine(step: &StepView) -> bool {
 pub fn append_other_nodes(step: &mut StepView, names: &[String]) {
     let main = main_reason(step).and_then(|main| step.whys.iter().position(|why| std::ptr::eq(why, main)));
     if let Some(index) = main.filter(|_| !names.is_empty()) {
-        step.whys[index].thought.0.push(Span::Text(format!(". Similarly for {}", listed(names))));
+        step.whys[index].summary.0.push(Span::Text(format!(". Similarly for {}", listed(names))));
     }
 }

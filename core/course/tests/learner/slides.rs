@@ -202,8 +202,8 @@ fn a_negation_is_drawn_or_its_formula_stays_text() {
 fn every_tour_reaches_its_last_step() {
     for entry in registry::catalogue() {
         let Some(tour) = entry.meta.tour else { continue };
-        let actions = tour.beats.iter().filter_map(|step| step.turn.as_ref());
-        let count = tour.beats.len() + actions.filter(|turn| !turn.then.is_empty()).count();
+        let actions = tour.steps.iter().filter_map(|step| step.turn.as_ref());
+        let count = tour.steps.len() + actions.filter(|turn| !turn.then.is_empty()).count();
         assert_eq!(Deck::of_tour(entry).unwrap().slides.len(), count, "{}", entry.meta.slug);
     }
 }

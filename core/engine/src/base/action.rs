@@ -109,7 +109,7 @@ pub enum Command {
         /// One value for each of the operation's arguments.
         args: Vec<u64>,
     },
-    /// Fix the outcomes of a node's next random choices. [`Command::reseed`] is a form of it for all nodes.
+    /// Fix the outcomes of a node's next random choices.
     Answer {
         /// The target node.
         node: NodeId,
@@ -135,6 +135,9 @@ pub enum Command {
         /// The speed as a percentage of true time, up to [`CLOCK_SPEED_MAX_PERCENT`].
         percent: u8,
     },
+    /// Take every later random draw from this seed: latencies, losses, timeouts and the protocol's own choices. Messages in flight and
+    /// running timers keep what was drawn for them.
+    Reseed(u64),
 }
 
 /// Maximum clock speed, as a percentage of true time.
@@ -175,29 +178,7 @@ pub enum CutFate {
     Hold,
 }
 
-/// Stands for all nodes in [`Command::reseed`]. No roster is this long, so no older link has such a command.
-const EVERY_NODE: NodeId = NodeId(u16::MAX);
-
 impl Command {
-    /// Returns the command after which every random draw comes from `seed`: latencies, losses, timeouts and the protocol's own
-    /// choices. Messages in flight and running timers keep what was drawn for them.
-    ///
-    /// It is a [`Command::Answer`], because a new variant would break programs that match on this enum.
-    pub fn reseed(seed: u64) -> Self {
-        Self::Answer { node: EVERY_NODE, answers: vec![(seed >> 32) as u32, seed as u32] }
-    }
-
-    /// Returns the seed, if this is a [`Command::reseed`].
-    pub fn new_seed(&self) -> Option<u64> {
-        match self {
-            Self::Answer { node: EVERY_NODE, answers } => match answers[..] {
-                [high, low] => Some(u64::from(high) << 32 | u64::from(low)),
-                _ => None,
-            },
-            _ => None,
-        }
-    }
-
     /// Returns whether this command counts against a budget of faults.
     ///
     /// Repairs, operations and the order of delivery are free. A timer that fires early is a fault, as a wrong clock would be.
@@ -225,6 +206,7 @@ impl Command {
                 | Self::Manual(_)
                 | Self::Operate { .. }
                 | Self::Answer { .. }
+                | Self::Reseed(_)
                 | Self::Wait { .. }
         )
     }

@@ -12,12 +12,11 @@ pub(crate) mod operation;
 pub(crate) mod quantity;
 pub(crate) mod random;
 pub(crate) mod register;
-pub(crate) mod renamed_labels;
 #[macro_use]
 pub(crate) mod self_check;
 pub(crate) mod sentence;
 pub mod shown;
-pub mod story_names;
+pub(crate) mod story_names;
 pub(crate) mod suggest;
 pub mod text;
 pub mod time;

@@ -1,33 +1,15 @@
-//! Story names, such as `East` for `n1`, and the parameters that store them in a recipe.
+//! Story names, such as `East` for `n1`.
 //!
 //! `n1` is the node's *original name*. The node's *id* is its [`NodeId`].
 //!
 //! Architecture invariant: a world never sees a story name, so names cannot change a run. The session puts story names into
 //! the views that it returns.
 //!
-//! A name is stored as the parameter `name.n1.East`, whose value is unused. The parameter holds the original name, because the node's
-//! id changes with the size of the cluster.
+//! A recipe stores a name with the original name, because the node's id changes with the size of the cluster.
 
 use super::id::NodeId;
 use super::member::Member;
 use std::sync::Arc;
-
-const PREFIX: &str = "name.";
-
-/// Returns whether the parameter `id` of a recipe stores a story name.
-pub fn is_param(id: &str) -> bool {
-    parse(id).is_some()
-}
-
-/// Returns the parameters that store story names.
-pub fn among(params: &[(String, u64)]) -> impl Iterator<Item = (String, u64)> {
-    params.iter().filter(|(id, _)| is_param(id)).cloned()
-}
-
-/// Returns the original name and the story name that a parameter stores.
-pub(crate) fn parse(param: &str) -> Option<(&str, &str)> {
-    param.strip_prefix(PREFIX)?.rsplit_once('.')
-}
 
 /// The story names of one run.
 #[derive(Debug, Clone)]
@@ -56,8 +38,9 @@ impl StoryNames {
         self.pairs.iter().flatten().any(|own| own.eq_ignore_ascii_case(word))
     }
 
-    pub(crate) fn params(&self) -> impl Iterator<Item = (String, u64)> {
-        self.pairs.iter().map(|[original, name]| (format!("{PREFIX}{original}.{name}"), 0))
+    /// Returns the names as a recipe holds them.
+    pub(crate) fn for_recipe(&self) -> Vec<(String, String)> {
+        self.pairs.iter().cloned().map(Into::into).collect()
     }
 
     /// Replaces each original name in `text` by the node's story name.

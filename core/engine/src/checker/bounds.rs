@@ -29,7 +29,7 @@ pub struct Bounds {
     pub symmetry: bool,
     /// Number of random executions that a `chaos::Search` runs if the model checker finds nothing. The model checker
     /// itself ignores this.
-    pub futures: u32,
+    pub random_runs: u32,
 }
 
 impl Default for Bounds {
@@ -45,7 +45,7 @@ impl Default for Bounds {
             network: NetworkKind::Multiset,
             order: Order::BreadthFirst,
             symmetry: false,
-            futures: 0,
+            random_runs: 0,
         }
     }
 }

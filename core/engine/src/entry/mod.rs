@@ -12,10 +12,11 @@ use crate::language::play_on;
 use crate::protocol::{Protocol, RunTimeDefinition};
 use crate::run::meta::Meta;
 pub use crate::run::open::{OpenError, Opened};
-use crate::run::recipe::Recipe;
+use crate::run::recipe::{REVISION, Recipe};
 use crate::run::scenario::{Group, Scenario};
 use crate::run::session::Session;
 use crate::spec::param::Twin;
+use crate::stored::revisions;
 use crate::view::GaugeView;
 
 /// One protocol of the catalogue, with its type erased.
@@ -75,7 +76,10 @@ impl Entry {
     /// # Errors
     /// A parameter is invalid.
     pub fn begin(&self, recipe: &Recipe) -> Result<Session, OpenError> {
-        (self.begin)(recipe, self.definition)
+        (self.begin)(
+            revisions::with_old_defaults(self.meta, recipe).as_ref().unwrap_or(recipe),
+            self.definition,
+        )
     }
 
     /// Creates a model checker that starts from a recipe's last step.
@@ -100,7 +104,7 @@ impl Entry {
     /// Returns whether [`Bounds::symmetry`] can be used under a recipe's parameters. That requires the protocol to declare
     /// interchangeable nodes, and not too many.
     pub fn is_symmetric(&self, recipe: &Recipe) -> bool {
-        let beginning = Recipe { commands: vec![], length: 0, ..recipe.clone() };
+        let beginning = recipe.start();
         self.explore(&beginning, Bounds { symmetry: true, ..Bounds::default() }).is_ok()
     }
 
@@ -136,9 +140,17 @@ impl Entry {
     /// # Errors
     /// There is no such scenario, or its text can't be played.
     pub fn scenario(&self, id: &str) -> Result<Opened, OpenError> {
+        self.scenario_in(id, REVISION)
+    }
+
+    /// Like [`Entry::scenario`], with the defaults of an earlier revision.
+    #[doc(hidden)]
+    pub fn scenario_in(&self, id: &str, revision: u32) -> Result<Opened, OpenError> {
         let scenario = self.scenarios.iter().find(|scenario| scenario.id == id);
         let scenario = scenario.ok_or_else(|| OpenError::UnknownScenario { id: shortened(id) })?;
-        let mut session = self.open(&scenario.begins(self.meta.slug))?;
+        let mut start = scenario.begins(self.meta.slug);
+        start.params.splice(..0, revisions::old_defaults(self.meta, revision));
+        let mut session = self.open(&start)?;
         let opens_at = play_on(&mut session, scenario.text)
             .map_err(|error| OpenError::Unplayable { id: id.into(), why: error.to_string() })?
             .unwrap_or(0);

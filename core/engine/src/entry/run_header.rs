@@ -2,13 +2,14 @@
 
 use super::{Entry, Systems};
 use crate::base::digits::reject_thousands_separators;
-use crate::base::renamed_labels::is_released_name;
 use crate::base::suggest::{did_you_mean, folded, suggestion};
 use crate::language::{
     Cast, ParseError, Place, ScriptError, Source, Words, is_among, is_named_schedule, quoted,
 };
 use crate::run::recipe::{PARAMS_MAX, Recipe};
 use crate::spec::param::{ParamKind, ParamSpec, Params, node_numbers};
+use crate::stored::renamed_labels::is_earlier_name;
+use crate::stored::revisions;
 
 /// Maximum number of words in the name or the value of a parameter.
 const PHRASE_WORDS_MAX: usize = 8;
@@ -41,7 +42,10 @@ impl<'a> Header<'a> {
         let (place, name) = protocol_name(&mut words).ok_or_else(|| missing_protocol(systems, &words))?;
         let entry = (systems.find(systems.slug_named(&name).unwrap_or(&name)))
             .map_err(|error| place.error(format!("{error}{}", systems.suggestion(&name))))?;
-        let params = Params::defaults(entry.meta.params);
+        let mut params = Params::defaults(entry.meta.params);
+        for (id, value) in revisions::old_defaults(entry.meta, systems.revision()) {
+            params.set(&id, value).expect("an old default is a valid value");
+        }
         let mut this =
             Self { place, entry, params, params_line: place.line, seed: 1, name_lines: vec![], next: None };
         words.takes(",");
@@ -99,7 +103,7 @@ impl<'a> Header<'a> {
                     )));
                 }
             }
-            recipe.params.extend(cast.story.params());
+            recipe.names = cast.story.for_recipe();
         }
         Ok(recipe)
     }
@@ -183,7 +187,7 @@ fn setting(params: &mut Params, words: &mut Words<'_>) -> Result<&'static ParamS
             (words.place(), number_list(spec, words)?.unwrap_or_else(|| value(&specs, spec, words)))
         }
     };
-    // The title of a program's parameter takes a bare number, as in released run texts.
+    // The title of a program's parameter takes a bare number.
     let is_time = matches!(spec.kind, ParamKind::Number { unit: "ms", .. }) && spec.id.ends_with("-ms");
     if is_time && folded(name) != folded(spec.id) && value.parse::<u64>().is_ok() {
         let hint = suggestion(&format!("{} {value}", spec.id));
@@ -222,7 +226,7 @@ fn parameter(specs: &[&'static ParamSpec], words: &mut Words<'_>) -> Option<&'st
         })
         .or_else(|| {
             by(words, PHRASE_WORDS_MAX, |spec, text| {
-                folded(spec.title) == folded(text) || is_released_name(text, spec.title)
+                folded(spec.title) == folded(text) || is_earlier_name(text, spec.title)
             })
         })
         .or_else(|| {

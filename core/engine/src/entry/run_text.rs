@@ -192,5 +192,5 @@ pub fn write_for_any_seed(entry: &Entry, recipe: &Recipe) -> Result<String, Open
 
 /// Opens a recipe without its commands, at step 0.
 fn initial_session(entry: &Entry, recipe: &Recipe) -> Result<Session, OpenError> {
-    entry.open(&Recipe { commands: vec![], length: 0, ..recipe.clone() })
+    entry.open(&recipe.start())
 }

@@ -6,6 +6,7 @@ use super::run_header::protocol_name;
 use super::{Entry, OpenError, shortened};
 use crate::base::suggest::{did_you_mean, folded};
 use crate::language::{cleaned, lines_of};
+use crate::run::recipe::REVISION;
 use crate::stored::system_names::SYNONYMS;
 
 /// The slug and the title of a system.
@@ -21,6 +22,11 @@ pub trait Systems: Sync {
     /// # Errors
     /// There is no such system, or it cannot be loaded.
     fn find(&self, slug: &str) -> Result<&'static Entry, OpenError>;
+
+    /// Returns the revision whose defaults a run text gets.
+    fn revision(&self) -> u32 {
+        REVISION
+    }
 
     /// Returns the slug of the system that a name means: its slug or its title in any spelling, such as `Two Phase Commit`.
     fn slug_named(&self, name: &str) -> Option<&'static str> {

@@ -4,7 +4,6 @@ use super::operations::is_reserved_verb;
 use super::parse::is_command_word;
 use super::{Cast, ParseError, Words, quoted};
 use crate::base::id::NodeId;
-use crate::base::story_names;
 use crate::run::open::OpenError;
 use crate::run::recipe::Recipe;
 use crate::run::session::Session;
@@ -19,7 +18,7 @@ const KEYWORDS: &str = "protocol with set seed name reseed then quietly an any a
 
 /// Gives a run the names in its recipe. The name of a node that does not exist under the recipe's parameters is dropped.
 pub(crate) fn named(mut session: Session, recipe: &Recipe) -> Result<Session, OpenError> {
-    for (original, name) in recipe.params.iter().filter_map(|(param, _)| story_names::parse(param)) {
+    for (original, name) in &recipe.names {
         let mut cast = Cast::new(&session);
         if let Some(node) = cast.node_with_original_name(original) {
             cast.add_name(node, name).map_err(|why| OpenError::Unexplorable { why })?;

@@ -5,11 +5,11 @@ use super::parse::NODE_EVENTS;
 use super::selector::Cast;
 use super::statement::Arg;
 use super::words::{Words, is_among};
-use crate::base::renamed_labels::released_names;
 use crate::base::suggest::did_you_mean;
 use crate::base::time::S;
 use crate::spec::operation::{AT, ArgSpec, OperationSpec, PRESUMED_LEADER};
 use crate::spec::verb::third_person;
+use crate::stored::renamed_labels::earlier_names;
 
 /// Synonyms for operations, each with the operation's id without a final `s`. The protocol's own names take precedence.
 const SYNONYMS: [(&str, &str); 12] = [
@@ -100,9 +100,9 @@ pub(super) fn operation(cast: &Cast, words: &mut Words<'_>) -> Option<usize> {
         })
 }
 
-/// Returns an operation's title and its released titles, each up to its first comma.
+/// Returns an operation's title and its earlier titles, each up to its first comma.
 fn titles(spec: &OperationSpec) -> impl Iterator<Item = &'static str> {
-    released_names(spec.title).chain([spec.title]).map(|title| title.split(',').next().unwrap_or_default())
+    earlier_names(spec.title).chain([spec.title]).map(|title| title.split(',').next().unwrap_or_default())
 }
 
 /// Consumes a phrase that starts with a verb, in its base form or in the third person.

@@ -9,10 +9,10 @@ use super::words::{Place, quoted};
 use super::{Aliases, Doubts, ParseError, STEPS_MAX, WAIT_STEPS_MAX, describe};
 use crate::base::action::{Command, CutFate, Ways};
 use crate::base::id::{MessageId, NodeId};
-use crate::base::renamed_labels::is_released_name;
 use crate::base::suggest::{did_you_mean, folded};
 use crate::base::time::Time;
 use crate::run::session::Session;
+use crate::stored::renamed_labels::is_earlier_name;
 use crate::view::Status;
 
 /// Maximum number of messages that `settle` handles.
@@ -94,7 +94,7 @@ impl<'a> Player<'a> {
             Statement::Node { verb, selector } => self.command_nodes(place, verb, selector)?,
             Statement::Cut { sides, ways, fate } => self.cut(place, sides, *ways, *fate)?,
             Statement::HealAll => self.command(place, Command::HealAll)?,
-            Statement::Reseed(seed) => self.command(place, Command::reseed(*seed))?,
+            Statement::Reseed(seed) => self.command(place, Command::Reseed(*seed))?,
             Statement::Wait(by_us) => self.command(place, Command::Wait { by_us: *by_us })?,
             Statement::Link { from, to, ways, setting } => {
                 self.link(place, from.as_ref(), to.as_ref(), setting)?;
@@ -382,7 +382,7 @@ impl<'a> Player<'a> {
         let timer =
             timer.or_else(|| node.timers.iter().position(|timer| folded(timer.label) == folded(label)));
         let timer =
-            timer.or_else(|| node.timers.iter().position(|timer| is_released_name(label, timer.label)));
+            timer.or_else(|| node.timers.iter().position(|timer| is_earlier_name(label, timer.label)));
         timer.map(|at| at as u8).ok_or_else(|| {
             let running: Vec<_> = node.timers.iter().map(|timer| timer.label).collect();
             let hint = did_you_mean(label, running.iter().copied());

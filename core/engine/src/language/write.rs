@@ -204,10 +204,8 @@ impl Writer {
                 let spec = self.cast.operations.get(usize::from(*operation));
                 spec.map(|spec| format!("{} {}", name(node), operation_text(spec, args))).unwrap_or_default()
             }
+            Command::Reseed(seed) => format!("reseed {seed}"),
             Command::Answer { node, answers } => {
-                if let Some(seed) = command.new_seed() {
-                    return format!("reseed {seed}");
-                }
                 let answers: Vec<_> = answers.iter().map(u32::to_string).collect();
                 format!("{} will choose {}", name(node), answers.join(", ")).trim_end().into()
             }

@@ -41,7 +41,7 @@ pub struct Meta {
     /// Ids of the few key parameters, which are shown above the stage. Changing one reruns the same commands at the same times.
     pub switches: &'static [&'static str],
     /// Sliders shown beside each node, which the user can move while the run plays.
-    pub dials: &'static [Slider],
+    pub sliders: &'static [Slider],
     /// The operations that the user can invoke at nodes. Append only, because links store their indices.
     pub operations: &'static [OperationSpec],
     /// The message kinds. Append only.
@@ -69,7 +69,7 @@ pub struct Meta {
     /// Mark kinds that several nodes emit for the same event, with equal numbers.
     pub shared_marks: &'static [MarkKind],
     /// Whether the space-time diagram is the main view. If so, it is drawn large and the stage gets the remaining space.
-    pub has_large_lanes: bool,
+    pub has_large_diagram: bool,
     /// A guided run for a user who is new to the protocol.
     pub tour: Option<&'static Tour>,
     /// The two to four actions that the page always offers. By default they are the first write and read, a crash and a partition.
@@ -105,7 +105,7 @@ impl Meta {
             params: &[],
             advice: &[],
             switches: &[],
-            dials: &[],
+            sliders: &[],
             operations: &[],
             messages: &[],
             rules: &[],
@@ -118,7 +118,7 @@ impl Meta {
             counts_requests: false,
             marks: &[],
             shared_marks: &[],
-            has_large_lanes: false,
+            has_large_diagram: false,
             tour: None,
             main_actions: &[],
             live_params: &[],

@@ -7,14 +7,13 @@
 pub(crate) mod advice;
 pub(crate) mod any_world;
 pub(crate) mod coverage;
-pub(crate) mod link_defaults;
 pub(crate) mod mark_label;
 pub mod measure;
 pub(crate) mod meta;
 mod notation;
 pub(crate) mod open;
 pub(crate) mod program_source;
-pub mod recipe;
+pub(crate) mod recipe;
 pub(crate) mod refusal;
 pub(crate) mod scenario;
 pub mod session;

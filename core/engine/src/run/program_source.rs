@@ -1,6 +1,6 @@
 //! The sources of users' programs, for their links.
 //!
-//! A recipe names a program by a hash of its source, and its link carries the source. The released `Recipe` has no field for the
+//! A recipe names a program by a hash of its source, and its link carries the source. `Recipe` has no field for the
 //! source, and `Recipe::to_link` takes no argument. So sources are interned in one table for the process. That is safe because a slug
 //! can only ever mean one text. Sources are never freed.
 
@@ -51,12 +51,12 @@ impl ProgramSource {
     }
 
     /// Returns the text in the format of RFC 1951.
-    pub(super) fn deflated(&self) -> &[u8] {
+    pub(crate) fn deflated(&self) -> &[u8] {
         self.deflated.get_or_init(|| compress_to_vec(self.text.as_bytes(), 9))
     }
 
     /// Makes a deflated source known, if it is the one with this slug.
-    pub(super) fn add_deflated(slug: &str, bytes: &[u8]) -> Option<&'static Self> {
+    pub(crate) fn add_deflated(slug: &str, bytes: &[u8]) -> Option<&'static Self> {
         let text = String::from_utf8(decompress_to_vec_with_limit(bytes, SOURCE_BYTES_MAX).ok()?).ok()?;
         Some(Self::new(&text)).filter(|source| source.slug == slug).map(Self::register)
     }
@@ -84,7 +84,7 @@ fn known() -> MutexGuard<'static, Vec<&'static ProgramSource>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::run::recipe::{LinkError, Recipe};
+    use crate::recipe::{LinkError, Recipe};
 
     fn read(slug: &str, text: &str) -> Result<Recipe, LinkError> {
         Recipe::from_bytes(&[Recipe::new(slug).to_bytes(), compress_to_vec(text.as_bytes(), 1)].concat())

@@ -6,7 +6,7 @@ use crate::view::NodeFrame;
 
 /// A slider shown beside a node.
 ///
-/// A protocol lists it in [`Meta::dials`](crate::protocol::Meta::dials), and a front end draws it. Each change is an ordinary
+/// A protocol lists it in [`Meta::dials`](crate::protocol::Meta::sliders), and a front end draws it. Each change is an ordinary
 /// command, so it can be undone, shared in a link and written in the run language.
 #[derive(Debug, Clone, Copy)]
 pub struct Slider {

@@ -23,20 +23,20 @@ pub struct Tour {
     /// Playback speed between two tour steps, in simulated milliseconds per second.
     pub tempo: u64,
     /// The tour steps, in order.
-    pub beats: &'static [TourStep],
+    pub steps: &'static [TourStep],
     /// The parts of the picture that the tour hides, each until the tour's text has contained the given term.
     pub notation: &'static [(Notation, &'static str)],
     /// Titles of the charts shown beside the stage. Each is looked up in the overview, then in each node's panels.
     pub charts: &'static [&'static str],
     /// Recovery steps, for a run that the user has taken off course. While the condition of one holds, it is shown and the tour
     /// waits. Its [`Turn`] leads back.
-    pub detours: &'static [TourStep],
+    pub recovery_steps: &'static [TourStep],
 }
 
 impl Tour {
     /// Creates a tour with these steps and default settings: `Tour { seed: 3, ..Tour::of(STEPS) }`.
-    pub const fn of(beats: &'static [TourStep]) -> Self {
-        Self { params: &[], seed: 1, tempo: 60, beats, notation: &[], charts: &[], detours: &[] }
+    pub const fn of(steps: &'static [TourStep]) -> Self {
+        Self { params: &[], seed: 1, tempo: 60, steps, notation: &[], charts: &[], recovery_steps: &[] }
     }
 
     /// Returns those of the tour's charts that `frame` contains.
@@ -52,13 +52,13 @@ pub struct TourStep {
     /// Returns the node that the step is about, or `None` while the step is not due.
     pub when: fn(&TourContext<'_>) -> Option<NodeId>,
     /// One or two short sentences. `{who}` stands for the name of that node.
-    pub says: &'static str,
+    pub text: &'static str,
     /// Returns the commands that the tour issues when the step begins.
     pub does: fn(&TourContext<'_>) -> Vec<Command>,
     /// The action that the step asks of the user, if any.
     pub turn: Option<Turn>,
     /// A slider for the step's node, which the user can move during the step.
-    pub dial: Option<&'static Slider>,
+    pub slider: Option<&'static Slider>,
 }
 
 /// The minimum and maximum reading time of a text, in milliseconds.
@@ -72,7 +72,7 @@ pub fn reading_ms(words: usize) -> u32 {
 impl TourStep {
     /// Returns the time to read the step's text, in milliseconds.
     pub fn reading_ms(&self) -> u32 {
-        reading_ms(self.says.split(' ').count())
+        reading_ms(self.text.split(' ').count())
     }
 }
 
@@ -114,16 +114,16 @@ pub struct Turn {
 #[macro_export]
 macro_rules! tour_steps {
     (list $list:ident; $(
-        $when:expr => $says:literal $(, does $does:expr)? $(, turn $verb:literal $(then $then:literal)?, $act:expr)?
+        $when:expr => $text:literal $(, does $does:expr)? $(, turn $verb:literal $(then $then:literal)?, $act:expr)?
             $(, slider $slider:expr)?;
     )*) => {
         #[allow(unreachable_pub, missing_docs, reason = "a tour may be a module's own")]
         pub const $list: &[$crate::tour::TourStep] = &[$($crate::tour::TourStep {
             when: $when,
-            says: $says,
+            text: $text,
             does: $crate::tour_steps!(@does $($does)?),
             turn: $crate::tour_steps!(@turn $($verb $(then $then)?, $act)?),
-            dial: $crate::tour_steps!(@slider $($slider)?),
+            slider: $crate::tour_steps!(@slider $($slider)?),
         }),*];
     };
     (@does) => { $crate::tour::nothing };
@@ -277,10 +277,14 @@ impl TourProgress {
     ///
     /// A recovery step whose condition holds takes precedence, and issues no commands. Returns `None` if no step begins.
     pub fn advance(&mut self, session: &Session, frame: &Frame) -> Option<Vec<Command>> {
-        let next = self.tour.beats.get(self.told.len())?;
+        let next = self.tour.steps.get(self.told.len())?;
         let context = self.context(session, frame);
-        let recovery =
-            self.tour.detours.iter().enumerate().find_map(|(at, step)| Some((at, (step.when)(&context)?)));
+        let recovery = self
+            .tour
+            .recovery_steps
+            .iter()
+            .enumerate()
+            .find_map(|(at, step)| Some((at, (step.when)(&context)?)));
         let before = std::mem::replace(&mut self.recovery, recovery);
         if recovery.is_some() {
             return (recovery != before).then(Vec::new);
@@ -293,8 +297,8 @@ impl TourProgress {
     /// Returns the current tour step or recovery step, or `None` before the first.
     pub fn step(&self) -> Option<&'static TourStep> {
         match self.recovery {
-            Some((at, _)) => self.tour.detours.get(at),
-            None => self.tour.beats.get(self.told.len().checked_sub(1)?),
+            Some((at, _)) => self.tour.recovery_steps.get(at),
+            None => self.tour.steps.get(self.told.len().checked_sub(1)?),
         }
     }
 
@@ -310,7 +314,7 @@ impl TourProgress {
 
     /// Returns the number of the current tour step, counted from 1, and the total number of steps.
     pub fn place(&self) -> (usize, usize) {
-        (self.told.len(), self.tour.beats.len())
+        (self.told.len(), self.tour.steps.len())
     }
 
     /// Returns `text` with `{who}` and `{old}` replaced by node names.
@@ -326,7 +330,7 @@ impl TourProgress {
     pub fn simplify(&self, figures: &mut Vec<Figure>, annotations: &mut Annotations) {
         figures.iter_mut().filter(|figure| !figure.is_harmful).for_each(|figure| figure.conclusion.clear());
         for (part, term) in self.tour.notation {
-            if !self.tour.beats[..self.told.len()].iter().any(|step| step.says.contains(term)) {
+            if !self.tour.steps[..self.told.len()].iter().any(|step| step.text.contains(term)) {
                 part.hide(term, figures, annotations);
             }
         }

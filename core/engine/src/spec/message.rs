@@ -167,7 +167,7 @@ macro_rules! messages {
     (@declare [$($hash:ident)?] $list:ident $(as $($place:ident)+)?; $(#[$about:meta])* $vis:vis enum $name:ident; $(
         $(#[$doc:meta])*
         $kind:ident $({ $($field:ident $($label:literal)?: $type:ty),* $(,)? })? $(($payload:ident: $own:ty))?:
-            $tone:ident $($reply:ident)? $code:literal $title:literal $(, $says:literal)?
+            $tone:ident $($reply:ident)? $code:literal $title:literal $(, $text:literal)?
             $(or if $test:tt $or_tone:ident $($or_reply:ident)? $or_code:literal $or_title:literal $(, $or_says:literal)?)*;
     )*) => {
         $(#[$about])*
@@ -200,7 +200,7 @@ macro_rules! messages {
                 match self { $(Self::$kind $({ $($field),* })? $(($payload))? => {
                     let other: Option<&str> = 'line: { $($(if $test { break 'line Some($or_says) })?)* None };
                     $crate::messages!(
-                        @line roster other [$($($field)*)?] [$($payload)?] [$($says)? $($($or_says)?)*]
+                        @line roster other [$($($field)*)?] [$($payload)?] [$($text)? $($($or_says)?)*]
                     )
                 })* }
             }
@@ -232,10 +232,10 @@ macro_rules! messages {
     (@line $roster:ident $other:ident [] [$payload:ident] []) => {
         $crate::protocol::Payload::summary($payload, $roster)
     };
-    (@line $roster:ident $other:ident [$($field:ident)*] [] [$says:literal $($or_says:literal)*]) => {{
+    (@line $roster:ident $other:ident [$($field:ident)*] [] [$text:literal $($or_says:literal)*]) => {{
         const NAMES: &[&str] = &[$(stringify!($field)),*];
-        const { $crate::rule::check($says, NAMES); $($crate::rule::check($or_says, NAMES);)* };
-        $crate::value::fill($other.unwrap_or($says), NAMES, &[$($crate::value::Say::say($field, $roster)),*])
+        const { $crate::rule::check($text, NAMES); $($crate::rule::check($or_says, NAMES);)* };
+        $crate::value::fill($other.unwrap_or($text), NAMES, &[$($crate::value::Say::say($field, $roster)),*])
     }};
 
     (@label $field:ident $label:literal) => { $label };

@@ -7,7 +7,7 @@ pub use crate::view::Weight;
 
 /// The text of a rule.
 ///
-/// `thought`, `says` and `guards` are templates. `{candidate}` inserts the value of that name. `{votes:vote}` inserts a
+/// `summary`, `text` and `guards` are templates. `{candidate}` inserts the value of that name. `{votes:vote}` inserts a
 /// count with its noun (`1 vote`, `2 votes`), and `{others:other wants|others want}` spells out singular and plural.
 /// `{call:verb}` inserts a client's call as a verb phrase (`read x`). `{me}` is the node at which the rule fired.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -19,9 +19,9 @@ pub struct Wording {
     /// The names of the values that the rule's text templates can insert, such as `candidate` for `{candidate}`.
     pub values: &'static [&'static str],
     /// A one-clause summary in everyday words: `{me} votes for {candidate}`.
-    pub thought: &'static str,
+    pub summary: &'static str,
     /// The full explanation, in the source's terms: `{me} grants its vote to {candidate} in term {term}`.
-    pub says: &'static str,
+    pub text: &'static str,
     /// The preconditions that the rule checks, each with a text for passing and one for failing.
     pub guards: &'static [Guard],
     /// The citation: `Raft §5.4.1`.
@@ -95,8 +95,8 @@ impl<const GUARDS: usize, V: Values> Rule<GUARDS, V> {
     pub const fn new(words: Wording) -> Self {
         assert!(words.guards.len() == GUARDS, "another number of guards");
         assert!(words.values.len() == V::COUNT, "another number of values");
-        check(words.thought, words.values);
-        check(words.says, words.values);
+        check(words.summary, words.values);
+        check(words.text, words.values);
         let mut at = 0;
         while at < GUARDS {
             check(words.guards[at].holds, words.values);
@@ -221,18 +221,18 @@ tuples! {
 macro_rules! rules {
     (list $list:ident; $(
         $name:ident = $id:literal, $weight:ident, ($($value:ident: $type:ty),*),
-        $thought:literal, $says:literal, $([$($holds:literal / $fails:literal),*],)? $section:literal;
+        $summary:literal, $text:literal, $([$($holds:literal / $fails:literal),*],)? $section:literal;
     )*) => {
         $(
-            #[doc = $says]
+            #[doc = $text]
             #[allow(unused_parens, unreachable_pub, reason = "a single value is no tuple; rules may be a module's own")]
             pub static $name: $crate::rule::Rule<{ const G: &[&str] = &[$($($holds),*)?]; G.len() }, ($($type),*)> =
                 $crate::rule::Rule::new($crate::rule::Wording {
                     id: $id,
                     weight: $crate::rule::Weight::$weight,
                     values: &[$(stringify!($value)),*],
-                    thought: $thought,
-                    says: $says,
+                    summary: $summary,
+                    text: $text,
                     guards: &[$($($crate::rule::Guard { holds: $holds, fails: $fails }),*)?],
                     section: $section,
                 });

@@ -145,7 +145,7 @@ rename_fields! {
 
     view::Sentence => 0;
     view::StepView => title, whys;
-    view::WhyView => thought, sentence, guards;
+    view::WhyView => summary, sentence, guards;
     view::GuardView => text;
     view::MessageView => fields, why;
     view::RunExcerpt => messages, phases;

@@ -113,7 +113,7 @@ pub struct WhyView {
     /// The rule's importance in the narration.
     pub weight: Weight,
     /// A summary in everyday words: `n2 votes for n1`.
-    pub thought: Sentence,
+    pub summary: Sentence,
     /// The full explanation: `n2 grants its vote to n1 in term 3`.
     pub sentence: Sentence,
     /// The guards with their values, each holding or not.

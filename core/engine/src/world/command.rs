@@ -136,10 +136,8 @@ fn apply_to_kernel(kernel: &mut Kernel, command: &Command, trigger: Trigger) {
         Command::ClockSpeed { node, percent } => kernel.set_clock_speed(*node, *percent),
         Command::Byzantine { node, behaviour } => kernel.set_behaviour(*node, *behaviour),
         Command::Manual(manual) => kernel.set_manual(*manual),
-        Command::Answer { node, answers } => match command.new_seed() {
-            Some(seed) => kernel.reseed(seed),
-            None => kernel.set_answers(*node, answers),
-        },
+        Command::Reseed(seed) => kernel.reseed(*seed),
+        Command::Answer { node, answers } => kernel.set_answers(*node, answers),
         Command::Deliver(_)
         | Command::Drop(_)
         | Command::Fire { .. }
@@ -154,7 +152,6 @@ fn apply_to_kernel(kernel: &mut Kernel, command: &Command, trigger: Trigger) {
 /// Returns the node that a command targets, if any.
 fn command_node(command: &Command) -> Option<NodeId> {
     match command {
-        _ if command.new_seed().is_some() => None,
         Command::Fire { node, .. }
         | Command::Crash(node)
         | Command::Restart(node)

@@ -81,12 +81,12 @@ impl Strip {
         });
         let cone = if is_playing { None } else { Cone::of(content, frame.step) };
         // A mark replaces its dot. A large dot that shows a relation stays, and has its mark above it if there is room.
-        let is_related = meta.has_large_lanes && cone.is_some();
+        let is_related = meta.has_large_diagram && cone.is_some();
         let mut events = vec![];
         for dot in content.dots.iter().filter(|dot| !is_playing || dot.step <= frame.step) {
             let Some(mut at) = self.place(dot) else { continue };
             if dot.mark.is_none() || is_related {
-                let radius = if meta.has_large_lanes { 6.0 } else { 2.0 };
+                let radius = if meta.has_large_diagram { 6.0 } else { 2.0 };
                 events.push(Event::new(at, Sign::Dot(radius, cone.as_ref().map(|cone| cone.relation(dot)))));
                 at.y -= 15.0;
             }

@@ -215,7 +215,7 @@ fn tour_screen(entry: &Entry) -> String {
     let mut progress = TourProgress::new(tour);
     assert_eq!(progress.advance(&opening.session, &opening.frame), Some(vec![]), "the tour begins at once");
     progress.simplify(&mut opening.figures, &mut opening.annotations);
-    let sentence = svg::escape(&progress.words(progress.step().unwrap().says, &opening.frame));
+    let sentence = svg::escape(&progress.words(progress.step().unwrap().text, &opening.frame));
     let (title, pictures) = (svg::escape(entry.meta.title), opening.pictures(DESKTOP_TOUR, 0.0));
     format!("<h1>{title}</h1>\n{pictures}<p class=\"first-words first-tour\">{sentence}</p>\n")
 }

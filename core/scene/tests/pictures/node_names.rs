@@ -14,7 +14,7 @@ const NAMES: [&str; 3] = ["Metadata", "Manchester", "East"];
 #[test]
 fn long_names_are_whole_in_the_topology_the_strip_and_the_logs() {
     let mut recipe = find("raft").unwrap().scenario("partitioned-leader").unwrap().session.recipe();
-    recipe.params.extend((1..).zip(NAMES).map(|(number, name)| (format!("name.n{number}.{name}"), 0)));
+    recipe.names.extend((1..).zip(NAMES).map(|(number, name)| (format!("n{number}"), name.into())));
     let mut session = open(&recipe).unwrap();
     session.seek(254);
     let (meta, frame) = (session.meta(), &session.frame(&Lens::default()));

@@ -134,7 +134,7 @@ impl Task for Explore {
             transitions: checker.transitions,
             depth: checker.depth,
             frontier: checker.frontier,
-            random_runs: random.futures,
+            random_runs: random.random_runs,
             discarded_paths: random.passed_over,
             is_shortening: random.is_shrinking,
         }

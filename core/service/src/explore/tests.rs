@@ -131,7 +131,7 @@ fn a_failure_after_a_violated_assumption_is_not_guaranteed() {
 
 #[test]
 fn a_failing_random_run_is_not_called_nothing_while_it_is_shortened() {
-    let bounds = Bounds { states_max: 1, futures: 500, ..timers(1) };
+    let bounds = Bounds { states_max: 1, random_runs: 500, ..timers(1) };
     let mut task = start("protocol lock\nwith twin-no-fencing on", bounds);
     assert_eq!(task.advance_until(Task::is_finishing), Status::Running);
     assert_eq!(task.report().verdict, Verdict::NoProof(NoProof::Shortening));

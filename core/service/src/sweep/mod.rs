@@ -51,7 +51,12 @@ impl Task for Sweep {
         let Request { run, overrides, seeds } = request;
         let entry = catalogue.find(&run.protocol).map_err(|error| error.to_string())?;
         let source = if run.length == 0 { Source::idle() } else { Source::commands(entry, &run)? };
-        let plan = Plan::new(entry, overridden(&run.params, &overrides), source, None)?;
+        let plan = Plan::new(
+            entry,
+            Recipe { params: overridden(&run.params, &overrides), ..run.start() },
+            source,
+            None,
+        )?;
         let report = plan.empty_report(seeds.end.saturating_sub(seeds.start));
         Ok(Self { plan, seeds, report })
     }

@@ -11,24 +11,24 @@ use playground_program::Catalogue;
 /// The run of a sweep and its measures. Threads can share it.
 pub struct Plan {
     entry: &'static Entry,
-    params: Vec<(String, u64)>,
+    start: Recipe,
     source: Source,
     measures: Vec<MeasureView>,
 }
 
 impl Plan {
-    /// Plans runs with these parameters. `measure` is the id of the only measure to keep; `None` keeps all.
+    /// Plans runs with the settings of `start`. `measure` is the id of the only measure to keep; `None` keeps all.
     ///
     /// # Errors
     /// A parameter is invalid, or the protocol has no such measure with these parameters. The error is a clause.
     pub fn new(
         entry: &'static Entry,
-        params: Vec<(String, u64)>,
+        start: Recipe,
         source: Source,
         measure: Option<&str>,
     ) -> Result<Self, String> {
         let slug = entry.meta.slug;
-        let session = entry.open(&Recipe { params: params.clone(), ..Recipe::new(slug) });
+        let session = entry.open(&start);
         let mut measures = session.map_err(|error| error.to_string())?.measures().values;
         if let Some(id) = measure {
             let known: Vec<_> = measures.iter().map(|measure| measure.id).collect();
@@ -41,7 +41,7 @@ impl Plan {
             })?;
             measures = vec![measures.swap_remove(index)];
         }
-        Ok(Self { entry, params, source, measures })
+        Ok(Self { entry, start, source, measures })
     }
 
     /// Returns the report before the first of `runs_planned` runs.
@@ -51,7 +51,7 @@ impl Plan {
 
     /// Plays one seed, and adds it to a report of this plan.
     pub fn play(&self, seed: u64, report: &mut Report) {
-        let start = Recipe { params: self.params.clone(), seed, ..Recipe::new(self.entry.meta.slug) };
+        let start = Recipe { seed, ..self.start.clone() };
         match (self.source.play)(self.entry, start) {
             Ok((Played { session, left_out }, notes)) => {
                 report.add_run(seed, &session.measures().values, left_out);

@@ -6,7 +6,7 @@ use playground_engine::action::Command;
 use playground_engine::entry::Entry;
 pub use playground_engine::internal::param_named;
 use playground_engine::measure::digits::reject_thousands_separators;
-use playground_engine::param::{ParamKind, ParamSpec, Params, story_names};
+use playground_engine::param::{ParamKind, ParamSpec, Params};
 use playground_engine::recipe::Recipe;
 use playground_engine::script::{RunText, set_params};
 use playground_engine::view::MeasureView;
@@ -38,7 +38,7 @@ pub fn opening(run: &Recipe) -> Recipe {
     });
     let commands = Vec::from_iter(initial.map(|(command, _)| command.clone()));
     let length = commands.len() as u64;
-    Recipe { params: run.params.clone(), seed: run.seed, commands, length, ..Recipe::new(&run.protocol) }
+    Recipe { commands, length, ..run.start() }
 }
 
 /// Returns the [`opening`] of a run text, without playing the rest.
@@ -83,11 +83,7 @@ pub fn with_settings(entry: &Entry, run: &Recipe, text: &str) -> Result<Recipe, 
     if !text.trim().is_empty() {
         set_params(&mut params, text).map_err(|error| error.text)?;
     }
-    let params = params
-        .changed()
-        .map(|(spec, value)| (spec.id.into(), value))
-        .chain(story_names::among(&run.params))
-        .collect();
+    let params = params.changed().map(|(spec, value)| (spec.id.into(), value)).collect();
     Ok(Recipe { params, ..run.clone() })
 }
 

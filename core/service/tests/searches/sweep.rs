@@ -51,7 +51,8 @@ fn the_reports_of_two_ranges_merge_into_that_of_the_whole() {
 #[test]
 fn a_failure_is_that_of_the_least_seed_in_any_order_of_merging() {
     let source = Source::text(catalogue(), "protocol raft\nrestart n1".into(), "run.txt".into());
-    let plan = Plan::new(registry::find("raft").unwrap(), vec![], source, Some("recovery")).unwrap();
+    let plan =
+        Plan::new(registry::find("raft").unwrap(), Recipe::new("raft"), source, Some("recovery")).unwrap();
     for seeds in [[4, 9], [9, 4]] {
         let mut merged = plan.empty_report(0);
         for seed in seeds {

@@ -127,7 +127,7 @@ fn shown_at(session: &mut Session, step: u64) -> Shown {
                 shown.insert(Claim::Action(format!("{actor}{phrase}")));
             }
         }
-        let sentences = view.whys.iter().flat_map(|why| [&why.thought, &why.sentence]);
+        let sentences = view.whys.iter().flat_map(|why| [&why.summary, &why.sentence]);
         let arrival = (view.kind == StepKind::Delivered).then_some(&view.title);
         for sentence in sentences.chain(arrival) {
             let text = sentence.plain();

@@ -100,7 +100,7 @@ fn nodes_are_counted() {
     assert_eq!(steps_of(paxos, "no acceptor is crashed"), [0]);
     // Its promise is on its disk.
     assert_eq!(steps_of(&format!("{paxos} ; crash a1"), "promised of an acceptor is 1.p1"), [4, 5]);
-    // A released line waits only for the running ones.
+    // An `until` line waits only for the running ones.
     assert_eq!(played(&format!("{paxos} ; until promised of all acceptors is 1.p1")).unwrap().length(), 4);
 }
 
@@ -182,12 +182,13 @@ fn a_wait_for_a_duration_ends_at_its_time_even_if_nothing_happens() {
 }
 
 #[test]
-fn again_after_a_role_keeps_its_released_meaning_in_a_run_text() {
+fn again_after_a_role_waits_for_the_role_to_return() {
     let length = |line: &str| {
         played(&format!("protocol raft ; until there is a leader ; {line}")).map(|own| own.length())
     };
-    assert_eq!(length("until there is a leader again"), length("# nothing more"));
-    assert!(length("until (there is a leader) again").unwrap_err().starts_with("this never comes true"));
+    assert!(length("until there is a leader again").unwrap_err().starts_with("this never comes true"));
+    let after_crash = length("crash leader ; until there is a leader").unwrap();
+    assert_eq!(length("crash leader ; until there is a leader again"), Ok(after_crash));
 }
 
 #[test]

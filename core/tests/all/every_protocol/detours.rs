@@ -13,7 +13,7 @@ const COMMANDS: usize = 4;
 /// The number of steps after each command.
 const STEPS: usize = 8;
 
-/// Returns the first contradiction on each of two detours from the scenario's `recipe`, with the link that shows the contradiction.
+/// Returns the first contradiction on each of two recovery_steps from the scenario's `recipe`, with the link that shows the contradiction.
 pub(super) fn check(entry: &Entry, recipe: &Recipe, name: &str) -> Vec<String> {
     let mut chance =
         Chance::new(name.bytes().fold(1, |seed: u64, byte| seed.wrapping_mul(31) ^ u64::from(byte)));

@@ -1,6 +1,6 @@
 //! Checks that run on every system of the catalogue, and on some example programs. A new system is included automatically.
 
-mod detours;
+mod recovery_steps;
 mod endings;
 mod fault_model;
 mod frames;

@@ -91,7 +91,7 @@ fn an_add_that_survives_a_concurrent_remove_is_not_credited_to_the_remover() {
 fn a_replica_does_not_claim_to_strike_out_a_word_that_it_lacks() {
     let mut session = play_to_end("protocol crdt\nr2 removes milk");
     let step = session.steps(1..2).pop().unwrap();
-    assert_eq!(step.whys[0].thought.plain(), "r2 has no milk to strike out");
+    assert_eq!(step.whys[0].summary.plain(), "r2 has no milk to strike out");
 }
 
 #[test]

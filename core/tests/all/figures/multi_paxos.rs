@@ -41,7 +41,7 @@ fn two_commands_chosen_in_one_slot_are_harm() {
 fn the_tour_shows_phase_1_while_it_speaks_of_it() {
     let entry = find("multi-paxos").unwrap();
     let tour = entry.meta.tour.unwrap();
-    let six_pages = Box::leak(Box::new(Tour { beats: &tour.beats[..6], ..*tour }));
+    let six_pages = Box::leak(Box::new(Tour { steps: &tour.steps[..6], ..*tour }));
     let (_, mut session) = crate::tours::tell(entry, six_pages, tour.seed, &mut |_| ());
     let figure = session.figures().remove(0);
     expect![[r#"

@@ -101,7 +101,7 @@ fn fault_without_its_card(frame: &Frame, figures: &[Figure], annotations: &Annot
 /// The sentence of a built-in program is never the default for a user's program, which names the handler and quotes JSON.
 fn step_told_as_code(frame: &Frame) -> Option<String> {
     let reason = main_reason(frame.last.as_ref()?)?;
-    let sentence = reason.thought.plain();
+    let sentence = reason.summary.plain();
     sentence.contains(&format!(" runs {}", reason.rule)).then(|| format!("“{sentence}” is no sentence"))
 }
 

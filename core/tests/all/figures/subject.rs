@@ -40,7 +40,7 @@ fn contradicts(text: &str, subject: &StepSubject, frame: &Frame) -> bool {
 /// Returns a message for each inconsistency between a step's explanation, figures and node labels, and for each label that is too long.
 pub(super) fn disagreements(frame: &Frame, figures: &[Figure], annotations: &Annotations) -> Vec<String> {
     let subject = &annotations.subject;
-    let sentence = frame.last.as_ref().and_then(main_reason).map(|why| why.thought.plain());
+    let sentence = frame.last.as_ref().and_then(main_reason).map(|why| why.summary.plain());
     let strip = annotations.phases.as_ref().map(|track| track.title.clone());
     let mut found: Vec<_> =
         sentence.into_iter().chain(strip).filter(|text| contradicts(text, subject, frame)).collect();

@@ -27,7 +27,7 @@ pub(super) fn time_with_another_format(
     if rounded_up > frame.now && frame.now.short() < frame.now && texts.contains(&rounded_up.to_string()) {
         return Some(format!("a panel shows {} as {rounded_up}", frame.now));
     }
-    texts.extend(frame.last.as_ref().and_then(main_reason).map(|why| why.thought.plain()));
+    texts.extend(frame.last.as_ref().and_then(main_reason).map(|why| why.summary.plain()));
     texts.extend(annotations.cards.iter().flat_map(|card| [card.role.clone(), card.value.clone()]));
     texts.extend(annotations.message_labels.iter().cloned());
     for figure in figures {

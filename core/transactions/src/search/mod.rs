@@ -2,7 +2,7 @@
 //!
 //! Whether a model has a forbidden cycle follows from strongly connected components, in linear time. Only the search for the shortest
 //! is bounded. A component yields a cycle only if that is shorter than its cycles of narrower classes, so one fault is not reported
-//! again with detours.
+//! again with recovery_steps.
 
 mod class;
 mod components;

@@ -107,7 +107,7 @@ impl Step {
     pub(crate) fn new(session: &Session, step: &view::StepView) -> Self {
         let explanation = |why: &view::WhyView| Explanation {
             rule: why.rule,
-            summary: why.thought.plain(),
+            summary: why.summary.plain(),
             text: why.sentence.plain(),
             guards: why
                 .guards

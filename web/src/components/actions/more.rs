@@ -39,7 +39,7 @@ pub(super) fn MoreActions(MoreActionsProps { others }: &MoreActionsProps) -> Htm
 fn node_forms(scene: &Scene, node: &NodeFrame) -> Html {
     html! {
         <>
-            for slider in scene.meta.dials {
+            for slider in scene.meta.sliders {
                 <Slider scene={scene.clone()} node={node.id} slider={ByAddress(slider)} />
             }
             <Operations scene={scene.clone()} node={node.id} />
@@ -72,7 +72,7 @@ pub(super) fn command_row(scene: &Scene, commands: impl IntoIterator<Item = Offe
 
 fn clock_commands(scene: &Scene, node: &NodeFrame) -> Html {
     // A protocol that depends on clock speed lists the slider itself, and then it is already shown above.
-    let is_speed_shown = scene.meta.dials.iter().any(|slider| slider.id == CLOCK_SPEED.id);
+    let is_speed_shown = scene.meta.sliders.iter().any(|slider| slider.id == CLOCK_SPEED.id);
     html! {
         <details>
             <summary>{ "Clock faults" }</summary>

@@ -54,7 +54,7 @@ fn ScheduleForm() -> Html {
             </>
         })
     });
-    let start = Recipe { params, ..Recipe::new(run.entry.meta.slug) };
+    let start = Recipe { params, names: run.recipe.names.clone(), ..Recipe::new(run.entry.meta.slug) };
     let (class, message) = match (task.result().as_deref(), task.phase().error()) {
         (Some(Err(error)), _) => ("lost", capitalised(error)),
         (_, Some(error)) => ("lost", capitalised(&error)),

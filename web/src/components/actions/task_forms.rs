@@ -117,7 +117,7 @@ fn message_list(scene: &Scene, node: &NodeFrame) -> Html {
 
 /// Renders the system's own sliders, and then the form for network link settings.
 fn network_settings(scene: &Scene, node: &NodeFrame) -> Html {
-    let sliders = scene.meta.dials.iter().filter(|own| {
+    let sliders = scene.meta.sliders.iter().filter(|own| {
         own.id != CLOCK_SPEED.id
             && scene.permissions.allows(&(own.command)(&*scene.session.borrow(), node, own.range.1))
     });

@@ -84,10 +84,7 @@ pub(super) fn HomeworkForm(HomeworkFormProps { markdown, built_in }: &HomeworkFo
         Ok(report.markdown.as_str())
     });
     let whole = whole.borrow().clone();
-    let selection = (*picked).clone().unwrap_or_else(|| Selection {
-        tasks: whole.iter().flat_map(|lesson| lesson.tasks()).map(|task| task.id.clone()).collect(),
-        has_hints: false,
-    });
+    let selection = (*picked).clone().or_else(|| whole.as_deref().map(Selection::all_of)).unwrap_or_default();
     let result = match outcome {
         _ if whole.is_some() && selection.tasks.is_empty() => html! { <p role="status">{ "Pick at least one task." }</p> },
         None => waiting(&job),

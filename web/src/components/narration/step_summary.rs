@@ -179,7 +179,7 @@ mod tests {
         let why = |content: &&str| WhyView {
             rule: "r",
             weight: Weight::Ordinary,
-            thought: text(content),
+            summary: text(content),
             sentence: text(content),
             guards: vec![],
             section: "§1",

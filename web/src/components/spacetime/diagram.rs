@@ -53,7 +53,7 @@ pub(super) struct DiagramProps {
 /// The space-time diagram.
 #[component]
 pub(super) fn Diagram(DiagramProps { scene, excerpt, width, figure_ref }: &DiagramProps) -> Html {
-    let (strip, is_large) = (grid::strip(scene, excerpt.window, *width), scene.meta.has_large_lanes);
+    let (strip, is_large) = (grid::strip(scene, excerpt.window, *width), scene.meta.has_large_diagram);
     let story = Story::of(&scene.annotations);
     let looks = scene.session.borrow_mut().stroke_looks(&excerpt.spacetime.strokes);
     let mut diagram =

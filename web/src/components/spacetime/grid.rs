@@ -26,7 +26,7 @@ pub(super) fn strip(scene: &Scene, window: (Time, Time), width: f64) -> Strip {
         Some(page) if matches!(page.query_selector(DIAGRAM_ONLY), Ok(Some(_))) => {
             large(page.client_height() - DIAGRAM_ONLY_RESERVED)
         }
-        Some(page) if scene.meta.has_large_lanes && page.client_width() >= LARGE_PAGE_WIDTH_MIN => {
+        Some(page) if scene.meta.has_large_diagram && page.client_width() >= LARGE_PAGE_WIDTH_MIN => {
             large(page.client_height() * LARGE_ROWS_PERCENT / 100)
         }
         _ => (ROWS_HEIGHT_MAX, ROW_HEIGHT_MAX),

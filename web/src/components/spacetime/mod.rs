@@ -53,7 +53,7 @@ fn MeasuredDiagram() -> Html {
     let excerpt = Excerpt { spacetime: run.spacetime.clone(), window: run.window.range() };
     let (root, figure) = (use_node_ref(), use_node_ref());
     let width = use_element_size(&root).map_or(0.0, |(width, _)| width);
-    let class = classes!("spacetime", scene.meta.has_large_lanes.then_some("is-large"));
+    let class = classes!("spacetime", scene.meta.has_large_diagram.then_some("is-large"));
     let onclick = {
         let (scene, excerpt, figure) = (scene.clone(), excerpt.clone(), figure.clone());
         move |event: MouseEvent| {

@@ -50,7 +50,7 @@ pub fn rerun(run: &Run, params: Vec<(String, u64)>) -> Result<Rerun, RerunError>
     let is_changed = |spec: &ParamSpec| value_of(spec, &params) != value_of(spec, &run.recipe.params);
     let changes_extra = meta.params.iter().any(|spec| spec.kind == node_numbers::EXTRA && is_changed(spec));
     if changes_extra || node_numbers::text_of(&params) != node_numbers::text_of(&run.recipe.params) {
-        let start = Recipe { params, seed: run.recipe.seed, ..Recipe::new(meta.slug) };
+        let start = Recipe { params, ..run.recipe.start() };
         let message = "Started a new run, because the nodes have changed.".into();
         return Ok(Rerun { run: Run::open(&start, Some(0))?, message, is_by_time: false });
     }

@@ -78,6 +78,6 @@ impl Parallel for MeasureCurve {
 
 fn step_text(view: &StepView) -> StepText {
     let event = view.title.plain();
-    let effect = main_reason(view).map(|why| why.thought.plain()).filter(|effect| *effect != event);
+    let effect = main_reason(view).map(|why| why.summary.plain()).filter(|effect| *effect != event);
     StepText { step: view.step, event, effect }
 }

@@ -20,7 +20,10 @@ pub(super) fn signature(session: &mut Session, from: u64) -> u64 {
     let mut actions = vec![];
     for action in actions_of(session, from) {
         // These commands only decide the timing.
-        if !matches!(action.command, Command::Answer { .. } | Command::Deliver(_) | Command::Manual(_)) {
+        if !matches!(
+            action.command,
+            Command::Answer { .. } | Command::Reseed(_) | Command::Deliver(_) | Command::Manual(_)
+        ) {
             session.seek(action.step);
             actions.push(describe(session, &action.command));
         }

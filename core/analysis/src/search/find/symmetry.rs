@@ -90,7 +90,7 @@ impl RenamedConditions {
         while shortener.advance() {}
         let run = shortener.best().recipe;
         let mut original = entry.open(&run).ok()?;
-        let mut copy = entry.open(&Recipe { commands: vec![], length: 0, ..run.clone() }).ok()?;
+        let mut copy = entry.open(&run.start()).ok()?;
         original.seek(0);
         repeat_renamed(&mut original, run.length, &mut copy, &reached.names);
         let last = copy.present();

@@ -46,7 +46,7 @@ impl LaterActions {
     fn repeats(self, command: &Command) -> bool {
         match (self, command) {
             // Repeating an `Answer` command would make all continuations alike again.
-            (_, Command::Answer { .. }) | (Self::None, _) => false,
+            (_, Command::Answer { .. } | Command::Reseed(_)) | (Self::None, _) => false,
             (Self::All, _) => true,
             (Self::NoFaults, Command::Deliver(_) | Command::Manual(_)) => false,
             (Self::NoFaults, Command::Link { profile, .. }) => *profile == LinkProfile::default(),
@@ -203,7 +203,7 @@ impl Sampler {
         let (session, later) = (&mut self.session, self.experiment.later);
         // Without the later deliveries, held messages would wait for ever.
         let releases = later != LaterActions::All && session.holds_messages();
-        for command in [Command::reseed(seed)].into_iter().chain(releases.then_some(Command::Manual(false))) {
+        for command in [Command::Reseed(seed)].into_iter().chain(releases.then_some(Command::Manual(false))) {
             if session.command(command).is_err() {
                 return TrialEnd::OutOfSteps;
             }

@@ -11,7 +11,7 @@ use crate::lesson::grader::{GoalStatus, Grade, Grader, Problem, truncated};
 use crate::lesson::task::{self, Loss, Protection, Solution, Task};
 use crate::slides::describe_actions;
 use playground_analysis::search::unseen_negations;
-use playground_engine::param::{Params, story_names};
+use playground_engine::param::Params;
 use playground_engine::recipe::Recipe;
 use playground_engine::script::{Predicate, set_params};
 use playground_engine::session::Session;
@@ -178,11 +178,7 @@ impl LessonRun {
             .try_for_each(|(id, value)| params.set(id, *value))
             .map_err(|error| field.position.error(error.to_string()))?;
         let changed = |params: &Params| {
-            params
-                .changed()
-                .map(|(spec, value)| (spec.id.to_owned(), value))
-                .chain(story_names::among(&run.params))
-                .collect::<Vec<_>>()
+            params.changed().map(|(spec, value)| (spec.id.to_owned(), value)).collect::<Vec<_>>()
         };
         let before = changed(&params);
         set_params(&mut params, &field.value).map_err(|error| field.position.error(error.text))?;

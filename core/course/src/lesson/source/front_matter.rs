@@ -1,5 +1,5 @@
 //! The title and the language at the top of a file: in YAML, in TOML, or in pandoc's title block.
-//! The only other key that is read marks homework.
+//! The only other keys that are read mark homework, and state its revision.
 
 use super::scan::{lines, parse};
 use crate::lesson::diagnostic::{Diagnostic, Position, quoted};
@@ -9,6 +9,9 @@ use pulldown_cmark::Event;
 /// The line of front matter that marks a lesson as homework.
 pub(in crate::lesson) const HOMEWORK_LINE: &str = "quorum-homework: 1";
 
+/// The key under which homework states the revision of the systems that it was set with.
+pub(in crate::lesson) const REVISION_KEY: &str = "quorum-revision";
+
 /// What a file's front matter declares.
 #[derive(Default)]
 pub(in crate::lesson) struct FrontMatter {
@@ -16,6 +19,8 @@ pub(in crate::lesson) struct FrontMatter {
     pub(in crate::lesson) title: Option<String>,
     /// Whether the front matter has [`HOMEWORK_LINE`].
     pub(in crate::lesson) is_homework: bool,
+    /// The value of [`REVISION_KEY`].
+    pub(in crate::lesson) revision: Option<u32>,
     /// The language as it was typed.
     language: Option<(Position, String)>,
     /// Position of the first code fence inside the front matter, if any. It suggests that the `---` delimiters were meant as horizontal rules.
@@ -70,8 +75,9 @@ impl FrontMatter {
         let title = value_of(&["title"], inner).map(|(_, title)| title);
         let language = value_of(&["lang", "language"], inner).map(|(index, tag)| (position(index), tag));
         let is_homework = inner.contains(&HOMEWORK_LINE);
+        let revision = value_of(&[REVISION_KEY], inner).and_then(|(_, number)| number.parse().ok());
         (is_certain || has_key && fence.is_none())
-            .then_some((Self { title, is_homework, language, fence }, end + 1))
+            .then_some((Self { title, is_homework, revision, language, fence }, end + 1))
     }
 
     /// Reads `% Title`, `% Author` and `% Date`, and returns the number of those lines.

@@ -9,7 +9,6 @@ use super::lexicon::Named;
 use super::state::{self, ARTICLES, States};
 use super::subject::{Count, Subject};
 use super::{Condition, Explained, Window, logs, names, other_modes, own_names, transfer, value};
-use crate::base::renamed_labels::released_names;
 use crate::base::suggest::folded;
 use crate::language::messages::Messages;
 use crate::language::resolve::Resolver;
@@ -17,6 +16,7 @@ use crate::language::selector::{Cast, Selector};
 use crate::language::words::Words;
 use crate::run::meta::Meta;
 use crate::run::vocabulary::SituationKind;
+use crate::stored::renamed_labels::earlier_names;
 use crate::view::{MarkKind, MarkSet, Standing};
 
 #[derive(Debug, Clone)]
@@ -301,7 +301,7 @@ fn read_entry(grammar: Grammar<'_>, words: &mut Words<'_>) -> Parsed<Atom> {
 fn read_event(meta: &Meta, words: &mut Words<'_>) -> Option<MarkKind> {
     let names_of = |kind: MarkKind| {
         let own = meta.mark_words(kind)[0];
-        [own, kind.title()].into_iter().chain(released_names(own)).map(move |name| (name, kind))
+        [own, kind.title()].into_iter().chain(earlier_names(own)).map(move |name| (name, kind))
     };
     let violation = ["property is violated", "property has failed"].map(|name| (name, MarkKind::Violation));
     let (names, kinds): (Vec<_>, Vec<_>) =

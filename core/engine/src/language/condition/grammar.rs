@@ -48,9 +48,9 @@ pub(super) struct Grammar<'a> {
     pub(super) lexicon: Option<&'a Lexicon>,
     /// Whether `and` is the only connective, so that free text may contain the others.
     only_and: bool,
-    /// Whether this may be an `until` line of a released run text. There `again` after a role means nothing, and `all acceptors`
-    /// leaves out the crashed ones.
-    pub(super) is_released_line: bool,
+    /// Whether this is an `until` line that is read word for word. There `all acceptors` leaves out the crashed ones, and a role of a
+    /// program is never refused as ambiguous, because stored run texts rely on both.
+    pub(super) is_until_line: bool,
     /// Whether this is the definition of a situation.
     pub(super) is_definition: bool,
     /// The first error about an ambiguous word or an ordering comparison of an unordered value, saved so that backtracking does not lose it.
@@ -64,14 +64,14 @@ impl<'a> Grammar<'a> {
             cast,
             lexicon: None,
             only_and: false,
-            is_released_line: is_line,
+            is_until_line: is_line,
             is_definition: false,
             inexact: None,
         }
     }
 
     pub(super) const fn with_lexicon(self, lexicon: &'a Lexicon) -> Self {
-        Self { lexicon: Some(lexicon), is_released_line: false, ..self }
+        Self { lexicon: Some(lexicon), is_until_line: false, ..self }
     }
 
     pub(super) const fn keeping_inexact(self, error: &'a OnceCell<ParseError>) -> Self {
@@ -105,7 +105,7 @@ impl<'a> Grammar<'a> {
     fn sequence(self, words: &mut Words<'_>) -> Parsed<Condition> {
         let mut condition = self.ordering(words)?;
         while words.takes_any(&THEN) {
-            condition = self.then(condition, Self { is_released_line: false, ..self }.ordering(words)?);
+            condition = self.then(condition, Self { is_until_line: false, ..self }.ordering(words)?);
         }
         Ok(condition)
     }
@@ -217,7 +217,7 @@ impl<'a> Grammar<'a> {
 
     fn negation(self, words: &mut Words<'_>) -> Parsed<Condition> {
         if words.takes("(") {
-            let inner = Self { is_released_line: false, ..self }.sequence(words)?;
+            let inner = Self { is_until_line: false, ..self }.sequence(words)?;
             return if words.takes(")") { Ok(inner) } else { Err(words.missing("a closing parenthesis")) };
         }
         // A leaf may begin with “not” too, as a name does: “not all replicas agree”.
@@ -282,7 +282,7 @@ impl<'a> Grammar<'a> {
 
     /// Returns the context of a situation's definition.
     pub(super) const fn of_definition(self) -> Self {
-        Self { only_and: false, is_released_line: false, is_definition: true, ..self }
+        Self { only_and: false, is_until_line: false, is_definition: true, ..self }
     }
 
     /// Returns whether `and` is the only connective.

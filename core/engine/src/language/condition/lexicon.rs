@@ -3,13 +3,13 @@
 
 use super::anomalies;
 use super::literal::Literal;
-use super::reworded::{Rewording, released_wordings};
 use super::sentence::Template;
 use super::stems::{BE, significant_words, stem, stemmed_words, stems};
 use crate::base::id::NodeId;
 use crate::language::selector::Cast;
 use crate::spec::action::ActionSpec;
 use crate::spec::rule::Wording;
+use crate::stored::reworded::{Rewording, earlier_wordings};
 use crate::view::AnomalySpec;
 
 /// A verb phrase is complete before one of these stems.
@@ -105,7 +105,7 @@ impl Lexicon {
         let texts = of_rules.map(|own| own.text.as_str()).chain(of_program.iter().copied().map(main_clause));
         let verb_phrases = texts.map(|text| VerbPhrase { text: text.into() }).collect();
         let mut templates: Vec<_> = of_program.into_iter().map(Template::new).collect();
-        // Released wordings are accepted, but never suggested.
+        // Earlier wordings are accepted, but never suggested.
         for text in Rewording::all_of(cast.meta.slug).into_iter().flat_map(Rewording::templates) {
             if text.starts_with(char::is_alphabetic) {
                 templates.extend(clauses(&text).into_iter().map(Template::new));
@@ -116,13 +116,13 @@ impl Lexicon {
 }
 
 impl RulePhrase {
-    /// Returns the verb phrases that describe what `rule` does, in its current, released and declared wordings.
+    /// Returns the verb phrases that describe what `rule` does, in its current, earlier and declared wordings.
     fn all_of(cast: &Cast, rule: &'static Wording) -> Vec<Self> {
-        let mut all = Self::of_sentences(rule, [rule.thought, rule.says]);
+        let mut all = Self::of_sentences(rule, [rule.summary, rule.text]);
         let current_text = all.first().map(|own| own.text.clone());
-        for released in released_wordings(cast.meta.slug, rule.id) {
-            // A released wording is accepted, but answers and suggestions show the current wording.
-            let phrases = Self::of_sentences(rule, released).into_iter();
+        for earlier in earlier_wordings(cast.meta.slug, rule.id) {
+            // An earlier wording is accepted, but answers and suggestions show the current wording.
+            let phrases = Self::of_sentences(rule, earlier).into_iter();
             all.extend(phrases.map(|own| Self { text: current_text.clone().unwrap_or(own.text), ..own }));
         }
         for spec in cast.vocabulary.actions {

@@ -37,7 +37,6 @@ mod question;
 mod reading;
 mod remarks;
 mod report;
-mod reworded;
 mod sentence;
 mod size;
 mod state;

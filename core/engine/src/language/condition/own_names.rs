@@ -165,7 +165,7 @@ fn find_situation(grammar: Grammar<'_>, place: Place, text: &str) -> Option<Pars
     let mut readings = Vec::from_iter(found.iter().map(|at| situations[*at].names[0].to_owned()));
     if let [role] = &typed[..]
         && cast.is_own_role(role)
-        && !grammar.is_released_line
+        && !grammar.is_until_line
     {
         readings.push(format!("somebody is {role}"));
     }
@@ -178,7 +178,7 @@ fn readings_of_role(grammar: Grammar<'_>, text: &str) -> Option<[String; 2]> {
     let cast = grammar.cast;
     let [role, verb] = &significant(text)[..] else { return None };
     match verb.as_str() {
-        _ if !cast.is_own_role(role) || grammar.is_released_line => None,
+        _ if !cast.is_own_role(role) || grammar.is_until_line => None,
         "changes" | "change" if cast.has_field(role) => {
             Some([format!("the {role} is replaced"), format!("{role} of somebody changes")])
         }

@@ -5,9 +5,9 @@
 
 use super::lexicon::{PREPOSITIONS, clauses};
 use super::literal::{Literal, Quantity};
-use super::reworded::Rewording;
 use super::stems::{BE, HAVE, significant_words, stem};
 use crate::language::selector::Cast;
+use crate::stored::reworded::Rewording;
 
 /// The stems of negating words. Matching a condition against a program's `node.why` text never skips these words.
 const NEGATIONS: [&str; 5] = ["no", "not", "noth", "never", "nobody"];
@@ -117,18 +117,18 @@ impl Sentence {
         })
     }
 
-    /// Returns whether this phrase starts a clause of `sentence`, a text passed to `node.why`, or of its released wording.
+    /// Returns whether this phrase starts a clause of `sentence`, a text passed to `node.why`, or of its earlier wording.
     pub(super) fn is_in(&self, sentence: &str) -> bool {
-        let mut released: Option<String> = None;
+        let mut earlier: Option<String> = None;
         let mut has_required_words = true;
         for row in &self.rewordings {
-            if let Some(text) = row.apply(released.as_deref().unwrap_or(sentence)) {
+            if let Some(text) = row.apply(earlier.as_deref().unwrap_or(sentence)) {
                 has_required_words &= tokens(row.required_word).iter().all(|word| self.typed.contains(word));
-                released = Some(text);
+                earlier = Some(text);
             }
         }
         has_required_words && self.begins_clause(sentence)
-            || released.is_some_and(|text| self.begins_clause(&text))
+            || earlier.is_some_and(|text| self.begins_clause(&text))
     }
 
     fn begins_clause(&self, sentence: &str) -> bool {

@@ -160,7 +160,7 @@ impl States {
             }
             let place = words.place();
             let state = words.look_ahead(|words| words.take_until(&["and", "or"])).to_ascii_lowercase();
-            let state = state.strip_suffix(" again").filter(|_| grammar.is_released_line).unwrap_or(&state);
+            let state = state.as_str();
             if state.is_empty() {
                 return Err(words.missing("what to wait for, such as leader, crashed or answered"));
             }

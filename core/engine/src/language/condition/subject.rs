@@ -170,7 +170,7 @@ impl Subject {
         let count = match count {
             Some(count) if is_all => (count == Count::AtLeast(nodes.len())).then_some(count)?,
             Some(count) => count,
-            None if is_all || is_plural && !is_any => (!grammar.is_released_line).then_some(Count::All)?,
+            None if is_all || is_plural && !is_any => (!grammar.is_until_line).then_some(Count::All)?,
             None => (is_any || !is_exact).then_some(Count::AtLeast(1))?,
         };
         Some(Self::new(

@@ -10,7 +10,6 @@ use super::stems::stems;
 use super::subject::{Count, Subject};
 use super::{Condition, ConditionErrorKind, nested, own_names};
 use crate::base::id::NodeId;
-use crate::base::renamed_labels::is_released_name;
 use crate::base::suggest::{folded, nearest};
 use crate::base::value::Phrase;
 use crate::language::ParseError;
@@ -18,6 +17,7 @@ use crate::language::resolve::Resolver;
 use crate::language::selector::Cast;
 use crate::language::words::{Place, Words, is_among, quoted};
 use crate::spec::value::{Fit, Reads, ValueSpec, describe_form};
+use crate::stored::renamed_labels::is_earlier_name;
 use crate::view::{NodeView, Panel};
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
@@ -64,7 +64,7 @@ fn meant<'l>(typed: &str, labels: impl Iterator<Item = &'l str> + Clone) -> Opti
     labels.clone().find(|label| label.eq_ignore_ascii_case(typed)).or_else(|| {
         let loose = folded(typed.to_ascii_lowercase().trim_start_matches("the "));
         (labels.clone().find(|label| !loose.is_empty() && folded(label) == loose))
-            .or_else(|| labels.clone().find(|label| is_released_name(&loose, label)))
+            .or_else(|| labels.clone().find(|label| is_earlier_name(&loose, label)))
     })
 }
 

@@ -70,7 +70,7 @@ impl dyn AnyWorld + '_ {
                 let known = usize::from(*behaviour) <= self.meta().behaviours.len();
                 if known { Ok(()) } else { Err(Refusal::NoBehaviour) }
             }
-            Command::Answer { .. } if command.new_seed().is_some() => Ok(()),
+            Command::Reseed(_) => Ok(()),
             Command::Answer { node, .. } => self.status(*node).map(|_| ()),
             Command::Disk { node, deed } => self.check_disk(*node, *deed),
             Command::Operate { node, operation, args } => self.check_operation(*node, *operation, args),

@@ -63,6 +63,7 @@ impl Disturbances {
                 | Command::Delay { .. }
                 | Command::Fire { .. }
                 | Command::Answer { .. }
+                | Command::Reseed(_)
                 | Command::Manual(true) => &mut all.manual_events,
                 Command::ClockJump { .. } | Command::ClockDrift { .. } | Command::ClockSpeed { .. } => {
                     &mut all.clock_faults

@@ -10,7 +10,7 @@ use crate::view::{GuardView, WhyView};
 
 /// Formats a reason: the rule's summary, sentence and guards.
 pub(super) fn why_view(why: &Why, me: NodeId, roster: &[Member]) -> WhyView {
-    let Wording { id, weight, thought, says, guards, section, .. } = why.rule;
+    let Wording { id, weight, summary, text, guards, section, .. } = why.rule;
     let fill = |template| fill(template, why, me, roster);
     let guard_view = |(bit, guard): (usize, &Guard)| {
         let holds = why.holds & (1 << bit) != 0;
@@ -19,8 +19,8 @@ pub(super) fn why_view(why: &Why, me: NodeId, roster: &[Member]) -> WhyView {
     WhyView {
         rule: id,
         weight: *weight,
-        thought: fill(thought),
-        sentence: fill(says),
+        summary: fill(summary),
+        sentence: fill(text),
         guards: guards.iter().enumerate().map(guard_view).collect(),
         section,
         is_main: false,
@@ -75,7 +75,7 @@ mod tests {
     fn a_value_is_formatted_by_its_kind() {
         let roster: Vec<_> = ["n1", "n2", "n3"].map(Member::server).into();
         let formatted =
-            |value: Value| why_view(&Why::new(&HEARS, [], (value, 2)), NodeId(0), &roster).thought;
+            |value: Value| why_view(&Why::new(&HEARS, [], (value, 2)), NodeId(0), &roster).summary;
         for (value, expected) in [
             (Value::None, "n1 hears none"),
             (Value::Number(-3), "n1 hears −3"),

@@ -1,7 +1,7 @@
 //! Saving and restoring branches. A link holds only one branch, but a reloaded page needs all of them.
 
 use super::Session;
-use crate::run::recipe::Recipe;
+use crate::run::recipe::{REVISION, Recipe};
 use crate::run::refusal::Refusal;
 
 /// A saved branch.
@@ -24,12 +24,9 @@ impl Session {
         let opening_length = if at == self.branch { self.opening_length } else { 0 };
         Recipe {
             protocol: self.world.meta().slug.into(),
-            params: self
-                .params
-                .changed()
-                .map(|(spec, value)| (spec.id.into(), value))
-                .chain(self.names.params())
-                .collect(),
+            params: self.params.changed().map(|(spec, value)| (spec.id.into(), value)).collect(),
+            revision: REVISION,
+            names: self.names.for_recipe(),
             seed: self.seed,
             commands: branch.commands.clone(),
             length: branch.head.max(opening_length),

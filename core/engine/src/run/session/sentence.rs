@@ -67,10 +67,8 @@ pub(super) fn command_title(
         Command::Byzantine { node, .. } => format!("make {} Byzantine", n(node)),
         Command::Manual(true) => "hold every message".into(),
         Command::Manual(false) => "resume automatic delivery".into(),
-        Command::Answer { node, answers } => match command.new_seed() {
-            Some(seed) => format!("continue with seed {seed}"),
-            None => format!("let {} choose {answers:?}", n(node)),
-        },
+        Command::Reseed(seed) => format!("continue with seed {seed}"),
+        Command::Answer { node, answers } => format!("let {} choose {answers:?}", n(node)),
         Command::Disk { node, deed } => format!("{} of {}", disk_title(*deed), n(node)),
         Command::Operate { node, operation, args } => {
             format!("{} at {}", titled_call(*operation, args, operations), n(node))

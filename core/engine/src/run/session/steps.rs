@@ -277,8 +277,8 @@ pub(super) fn whys(effects: Effects<'_>, me: NodeId, world: &dyn AnyWorld) -> Ve
             whys[*index].section = world.interned(&citation.section);
         }
         whys[*index].guards.extend_from_slice(guards);
-        let WhyView { thought, sentence, .. } = &mut whys[*index];
-        [thought, sentence].into_iter().for_each(|own| own.0.push(Span::Text(text.to_string())));
+        let WhyView { summary, sentence, .. } = &mut whys[*index];
+        [summary, sentence].into_iter().for_each(|own| own.0.push(Span::Text(text.to_string())));
     }
     whys
 }

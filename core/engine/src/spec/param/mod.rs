@@ -7,7 +7,6 @@ pub mod node_numbers;
 pub use crate::base::choice::Choice;
 use crate::base::duration::{decimal, duration_us};
 #[doc(hidden)]
-pub use crate::base::story_names;
 use crate::base::suggest::{did_you_mean, folded, suggestion};
 use crate::base::time::{MS, S};
 pub use declare::{Twin, only_twins, twins_among};
@@ -316,10 +315,6 @@ impl Params {
     /// # Errors
     /// If there is no such parameter, or the value is out of range.
     pub fn set(&mut self, id: &str, value: u64) -> Result<(), ParamError> {
-        // Story names are stored as parameters, but must not reach the protocol.
-        if story_names::is_param(id) {
-            return Ok(());
-        }
         // The list of node numbers grows only at its end.
         let item_count = if self.takes_node_numbers() { self.node_numbers().len() + 1 } else { 0 };
         let specs = self.specs.0.iter().chain(node_numbers::ITEMS.iter().take(item_count));

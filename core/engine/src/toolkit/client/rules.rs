@@ -8,13 +8,13 @@ use crate::view::Weight;
 /// Declares the rules as [`crate::rules!`] does, but as fields: their sections differ from protocol to protocol.
 macro_rules! client_rules {
     ($leader:ident, $retry:ident, $session:ident; $(
-        $field:ident = $id:literal, $weight:ident, ($($value:ident: $type:ty),*), $thought:literal, $says:literal, $section:ident;
+        $field:ident = $id:literal, $weight:ident, ($($value:ident: $type:ty),*), $summary:literal, $text:literal, $section:ident;
     )*) => {
         /// A client's rules, with the sections of one protocol's papers.
         #[derive(Debug)]
         #[allow(unused_parens, reason = "a single value is no tuple")]
         pub struct ClientRules {
-            $(#[doc = $says] pub $field: Rule<0, ($($type),*)>),*
+            $(#[doc = $text] pub $field: Rule<0, ($($type),*)>),*
         }
 
         impl ClientRules {
@@ -25,8 +25,8 @@ macro_rules! client_rules {
                     id: $id,
                     weight: Weight::$weight,
                     values: &[$(stringify!($value)),*],
-                    thought: $thought,
-                    says: $says,
+                    summary: $summary,
+                    text: $text,
                     guards: &[],
                     section: $section,
                 })),*}

@@ -12,7 +12,7 @@ pub(super) static TOUR: Tour = Tour {
     params: &[("clients", 2)],
     seed: 33,
     tempo: 50,
-    detours: RECOVERY_STEPS,
+    recovery_steps: RECOVERY_STEPS,
     notation: NOTATION,
     ..Tour::of(STEPS)
 };

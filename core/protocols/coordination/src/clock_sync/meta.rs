@@ -71,7 +71,7 @@ pub(super) const META: Meta = Meta {
             text: "Every round trip takes at least this long, so no clock is ever set.",
         },
     ],
-    dials: &[ASYMMETRY],
+    sliders: &[ASYMMETRY],
     operations: &[SYNC],
     messages: MESSAGES,
     rules: &[super::rules::EXCHANGE, super::rules::JUDGEMENT, super::rules::CORRECTION],

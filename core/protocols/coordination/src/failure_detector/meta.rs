@@ -67,7 +67,7 @@ pub(super) const META: Meta = Meta {
             text: "A heartbeat that is only a little late counts as an outage, so phi learns nothing from it.",
         },
     ],
-    dials: &[JITTER],
+    sliders: &[JITTER],
     operations: &[at_servers(
         "puts",
         "Record an order",

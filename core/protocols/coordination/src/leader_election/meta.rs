@@ -46,7 +46,7 @@ pub(super) const META: Meta = Meta {
     ],
     params: LeaderElection::PARAMS,
     advice: ADVICE,
-    dials: &[CLOCK_SPEED],
+    sliders: &[CLOCK_SPEED],
     operations: &[at_servers("transfer", "Release the lease", &[])],
     messages: MESSAGES,
     rules: &[super::rules::HOLDER, super::rules::STORE, super::rules::ELECTION],

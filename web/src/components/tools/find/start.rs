@@ -10,7 +10,6 @@ use yew::prelude::*;
 #[hook]
 pub(super) fn use_start_session(run: &RunState) -> Rc<Session> {
     let entry = run.entry;
-    let start =
-        Recipe { params: run.recipe.params.clone(), seed: run.recipe.seed, ..Recipe::new(entry.meta.slug) };
+    let start = run.recipe.start();
     use_memo(start, |start| entry.open(start).expect("the open run has these parameters"))
 }

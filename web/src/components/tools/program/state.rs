@@ -283,8 +283,11 @@ fn use_test(
     // A test sets this parameter itself, so opening its failure must not clear the test's result.
     let test_param = playground_program::Program::of(run.entry).and_then(|program| program.test_param());
     let params = run.recipe.params.iter().filter(|param| Some(*param) != test_param.as_ref()).cloned();
-    let start =
-        (*slug == run.entry.meta.slug).then(|| Recipe { params: params.collect(), ..Recipe::new(&slug) });
+    let start = (*slug == run.entry.meta.slug).then(|| Recipe {
+        params: params.collect(),
+        names: run.recipe.names.clone(),
+        ..Recipe::new(&slug)
+    });
     let layout = use_layout();
     let is_open = use_latest(layout.shows(Tool::Program));
     let is_wanted = use_state_eq(|| false);

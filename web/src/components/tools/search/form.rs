@@ -25,7 +25,7 @@ pub(super) const DEFAULT_BOUNDS: Bounds = Bounds {
     network: NetworkKind::Multiset,
     order: Order::Mixed,
     symmetry: true,
-    futures: 500,
+    random_runs: 500,
 };
 
 /// The network models with their labels.
@@ -160,7 +160,7 @@ impl Limit {
             Self::Duplicates => Some(bounds.duplicates.into()),
             Self::Depth => (bounds.depth_max != u32::MAX).then_some(bounds.depth_max.into()),
             Self::States => Some(bounds.states_max),
-            Self::RandomRuns => Some(bounds.futures.into()),
+            Self::RandomRuns => Some(bounds.random_runs.into()),
         }
     }
 
@@ -179,7 +179,7 @@ impl Limit {
                 bounds.order = if value.is_some() { Order::BreadthFirst } else { Order::Mixed };
             }
             Self::States => bounds.states_max = required,
-            Self::RandomRuns => bounds.futures = required as u32,
+            Self::RandomRuns => bounds.random_runs = required as u32,
         }
         bounds
     }

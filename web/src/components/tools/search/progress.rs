@@ -23,7 +23,7 @@ pub(super) fn SearchProgress(SearchProgressProps { task }: &SearchProgressProps)
         .map_or(Bounds { symmetry: false, ..request.bounds.clone() }, |own| own.bounds.clone());
     let (is_paused, is_random) = (task.phase() == Phase::Paused, progress.random_runs > 0);
     let (label, value, max) = if is_random {
-        ("Random runs completed", progress.random_runs.into(), searched.futures.into())
+        ("Random runs completed", progress.random_runs.into(), searched.random_runs.into())
     } else {
         ("States explored, out of the limit", progress.states, searched.states_max)
     };

@@ -36,7 +36,7 @@ pub(super) fn DifferenceNote(DifferenceNoteProps { comparison }: &DifferenceNote
 
 /// Returns a step in one sentence, without its full stop: its main reason, or its title if no rule fired.
 pub(super) fn sentence(step: &StepView) -> String {
-    main_reason(step).map_or(&step.title, |reason| &reason.thought).plain()
+    main_reason(step).map_or(&step.title, |reason| &reason.summary).plain()
 }
 
 fn describe_event(difference: &Difference, side: usize) -> String {

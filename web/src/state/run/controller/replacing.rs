@@ -44,7 +44,7 @@ impl Controller {
 
     pub(super) fn restart(&mut self, seed: u64) {
         let run = self.player.run();
-        let recipe = Recipe { params: run.recipe.params.clone(), seed, ..Recipe::new(run.entry.meta.slug) };
+        let recipe = Recipe { seed, ..run.recipe.start() };
         let opened = Run::open(&recipe, None);
         self.open(if run.is_live() { opened.map(Run::into_live) } else { opened });
     }
@@ -55,10 +55,8 @@ impl Controller {
             tour::record_visit();
         }
         let run = self.player.run();
-        let mut recipe = Recipe { params, ..Recipe::new(run.entry.meta.slug) };
-        if run.is_live() {
-            recipe.seed = run.recipe.seed;
-        }
+        let start = if run.is_live() { run.recipe.start() } else { Recipe::new(run.entry.meta.slug) };
+        let recipe = Recipe { params, ..start };
         self.open(Run::open(&recipe, None).map(Run::into_live));
         if !self.is_embedded {
             self.check_storage();

@@ -1,24 +1,24 @@
-//! The released wordings of the built-in systems' sentences. A condition may quote either the released or the current wording.
+//! The earlier wordings of the built-in systems' sentences. A condition may quote either the earlier or the current wording.
 
 use std::sync::LazyLock;
 
 /// A row of `reworded.txt`, whose header describes the format.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Rewording {
+pub(crate) struct Rewording {
     current: &'static str,
-    released: &'static str,
+    earlier: &'static str,
     /// The word without which a condition does not match the current sentence. Empty if there is none.
-    pub(super) required_word: &'static str,
+    pub(crate) required_word: &'static str,
 }
 
 impl Rewording {
     /// Returns the rows of the program `slug`, in order.
-    pub(super) fn all_of(slug: &str) -> Vec<Self> {
+    pub(crate) fn all_of(slug: &str) -> Vec<Self> {
         let rows = include_str!("reworded.txt").lines().filter_map(|line| {
             let mut columns = line.strip_prefix(slug)?.strip_prefix(" |")?.split('|').map(str::trim);
             Some(Self {
                 current: columns.next()?,
-                released: columns.next()?,
+                earlier: columns.next()?,
                 required_word: columns.next().unwrap_or_default(),
             })
         });
@@ -26,27 +26,27 @@ impl Rewording {
     }
 
     /// Returns both wordings, with `…` for each computed part.
-    pub(super) fn templates(self) -> [String; 2] {
-        [self.current, self.released].map(|pattern| literals(pattern).join("…"))
+    pub(crate) fn templates(self) -> [String; 2] {
+        [self.current, self.earlier].map(|pattern| literals(pattern).join("…"))
     }
 
-    /// Returns the released wording of `sentence`, or `None` if this row is about another sentence.
-    pub(super) fn apply(self, sentence: &str) -> Option<String> {
+    /// Returns the earlier wording of `sentence`, or `None` if this row is about another sentence.
+    pub(crate) fn apply(self, sentence: &str) -> Option<String> {
         let literals = literals(self.current);
         let mut rest = sentence.strip_prefix(literals[0])?;
-        let mut released = self.released.to_owned();
+        let mut earlier = self.earlier.to_owned();
         for (index, literal) in literals[1..].iter().enumerate() {
             let (value, after) = if literal.is_empty() { (rest, "") } else { rest.split_once(*literal)? };
-            released = released.replace(&format!("{{{index}}}"), value);
+            earlier = earlier.replace(&format!("{{{index}}}"), value);
             rest = after;
         }
-        rest.is_empty().then(|| released.replace(['{', '}'], ""))
+        rest.is_empty().then(|| earlier.replace(['{', '}'], ""))
     }
 }
 
-/// Returns the released summary and explanation of a reworded rule of a Rust protocol. A sentence that has not
+/// Returns the earlier summary and explanation of a reworded rule of a Rust protocol. A sentence that has not
 /// changed is returned as an empty text.
-pub(super) fn released_wordings(slug: &str, rule: &str) -> impl Iterator<Item = [&'static str; 2]> {
+pub(crate) fn earlier_wordings(slug: &str, rule: &str) -> impl Iterator<Item = [&'static str; 2]> {
     /// The slugs, the rule's id and both sentences of each row.
     static ROWS: LazyLock<Vec<[&str; 4]>> = LazyLock::new(|| {
         let row = |line: &'static str| {
@@ -72,7 +72,7 @@ mod tests {
     #[test]
     fn a_row_rewrites_only_a_whole_sentence_and_keeps_its_values() {
         let row =
-            Rewording { current: "gives {0} {1} pears", released: "sends {1} {x} to {0}", required_word: "" };
+            Rewording { current: "gives {0} {1} pears", earlier: "sends {1} {x} to {0}", required_word: "" };
         assert_eq!(row.apply("gives n1 3 pears").as_deref(), Some("sends 3 x to n1"));
         assert_eq!(row.apply("gives n1 3 pears again"), None);
         assert_eq!(row.apply("never gives n1 3 pears"), None);
