@@ -68,24 +68,52 @@ pub(crate) fn first_that_works(sources: &[&dyn Fn() -> Result<()>]) -> Result<bo
     Ok(false)
 }
 
-/// A download that differs from the pinned archive. Holds its address.
+/// A download whose hash is not the expected one.
 #[derive(Debug)]
-struct HashMismatch(String);
+struct HashMismatch {
+    url: String,
+    /// The file that has the expected hash.
+    source: String,
+}
 
 impl fmt::Display for HashMismatch {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { url, source } = self;
         write!(
             f,
-            "{} does not match its hash in xtask/tools.toml: check your mirror or proxy, or put the tool on PATH",
-            self.0
+            "{url} does not match its hash in {source}: check your mirror or proxy, or put the tool on PATH"
         )
     }
 }
 
-/// A tool's release archive, pinned by its SHA-256 hash.
+/// The expected SHA-256 hash of an archive.
+enum Checksum {
+    /// The hash in `tools.toml`.
+    Listed(String),
+    /// The address of the release's checksum file, whose first word is the hash.
+    Published(String),
+}
+
+impl Checksum {
+    /// Fails unless `archive`, which was downloaded from `url`, has this hash.
+    fn verify(&self, archive: &[u8], url: &str) -> Result<()> {
+        let (text, source) = match self {
+            Self::Listed(hash) => (hash.clone(), "xtask/tools.toml"),
+            Self::Published(file) => (String::from_utf8_lossy(&get(file, PATIENCE_S)?).into(), file.as_str()),
+        };
+        let expected = text.split_whitespace().next().unwrap_or_default();
+        ensure!(
+            expected.eq_ignore_ascii_case(&sha256(archive)),
+            HashMismatch { url: url.into(), source: source.into() }
+        );
+        Ok(())
+    }
+}
+
+/// A tool's release archive, as `tools.toml` pins it.
 struct Pinned {
     url: String,
-    sha256: String,
+    checksum: Checksum,
 }
 
 impl Pinned {
@@ -95,13 +123,17 @@ impl Pinned {
         let archive = tool.get(platform)?;
         let host = tool.get("host").and_then(toml::Value::as_str).map_or_else(host, String::from);
         let url = format!("{host}/{}/{}", tool["release"].as_str()?, archive[0].as_str()?);
-        Some(Self { url, sha256: archive[1].as_str()?.into() })
+        let checksum = match archive.get(1) {
+            Some(hash) => Checksum::Listed(hash.as_str()?.into()),
+            None => Checksum::Published(format!("{url}{}", tool.get("checksum_suffix")?.as_str()?)),
+        };
+        Some(Self { url, checksum })
     }
 
     /// Downloads the archive, verifies its hash, and unpacks it into the empty `folder`. A single top-level directory is stripped.
     fn install(&self, folder: &Path) -> Result<()> {
         let archive = get(&self.url, PATIENCE_S)?;
-        ensure!(sha256(&archive) == self.sha256, HashMismatch(self.url.clone()));
+        self.checksum.verify(&archive, &self.url)?;
         if self.url.ends_with(".zip") {
             zip::ZipArchive::new(Cursor::new(archive))?.extract(folder)?;
         } else {
@@ -160,8 +192,8 @@ mod tests {
                 archive::tar_gz(&files, Some(entry))?
             };
             let folder = tempfile::tempdir()?;
-            let sha256 = sha256(&bytes);
-            Pinned { url: format!("{}/{path}", host_with(path, bytes)), sha256 }.install(folder.path())?;
+            let checksum = Checksum::Listed(sha256(&bytes));
+            Pinned { url: format!("{}/{path}", host_with(path, bytes)), checksum }.install(folder.path())?;
             assert_eq!(fs::read_to_string(folder.path().join(installed))?, "program");
             if cfg!(unix) && path.ends_with(".gz") {
                 which::which(folder.path().join(installed))?;
@@ -175,13 +207,41 @@ mod tests {
         let bytes = archive::tar_gz(&[("trunk".into(), "changed".into())].into(), None)?;
         let folder = tempfile::tempdir()?;
         let install = |served| {
-            let pinned = Pinned { url: host_with(served, bytes.clone()) + "/a.tar.gz", sha256: sha256(b"") };
+            let url = host_with(served, bytes.clone()) + "/a.tar.gz";
+            let pinned = Pinned { url, checksum: Checksum::Listed(sha256(b"")) };
             first_that_works(&[&|| pinned.install(folder.path()), &|| Ok(())])
         };
         assert!(install("b.tar.gz")?);
         let error = install("a.tar.gz").unwrap_err();
         assert!(error.to_string().contains("/a.tar.gz does not match its hash"), "{error}");
         assert_eq!(fs::read_dir(&folder)?.count(), 0);
+        Ok(())
+    }
+
+    #[test]
+    fn an_archive_without_a_listed_hash_is_unpacked_only_if_it_matches_its_checksum_file() -> Result<()> {
+        let bytes = archive::tar_gz(&[("wasm-opt".into(), "program".into())].into(), None)?;
+        let hash = sha256(&bytes);
+        for (served, text, expected) in [
+            ("a.sha256", format!("{hash}  release/a.tar.gz\n"), "installed"),
+            ("a.sha256", format!("{}\r\n", hash.to_uppercase()), "installed"),
+            ("a.sha256", format!("{}  a.tar.gz\n", sha256(b"")), "mismatch"),
+            ("a.sha256", String::new(), "mismatch"),
+            ("b.sha256", hash.clone(), "next source"),
+        ] {
+            let folder = tempfile::tempdir()?;
+            let pinned = Pinned {
+                url: host_with("a.tar.gz", bytes.clone()) + "/a.tar.gz",
+                checksum: Checksum::Published(host_with(served, text.into()) + "/a.sha256"),
+            };
+            let outcome = match first_that_works(&[&|| pinned.install(folder.path())]) {
+                Ok(true) => "installed",
+                Ok(false) => "next source",
+                Err(_) => "mismatch",
+            };
+            assert_eq!(outcome, expected);
+            assert_eq!(folder.path().join("wasm-opt").exists(), expected == "installed");
+        }
         Ok(())
     }
 
@@ -207,7 +267,11 @@ mod tests {
                 ["linux-x86_64", "linux-aarch64", "macos-x86_64", "macos-aarch64", "windows-x86_64"]
             {
                 let pinned = Pinned::find(name, version, platform).context(name)?;
-                assert!(pinned.url.contains(version) && pinned.sha256.len() == 64, "{name} {platform}");
+                let has_checksum = match &pinned.checksum {
+                    Checksum::Listed(hash) => hash.len() == 64,
+                    Checksum::Published(file) => file.starts_with(&format!("{}.sha256", pinned.url)),
+                };
+                assert!(pinned.url.contains(version) && has_checksum, "{name} {platform}");
             }
         }
         Ok(())

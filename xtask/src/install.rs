@@ -65,7 +65,7 @@ pub(crate) fn install(tool: Tool, sudo: Sudo) -> Result<()> {
             Dependencies::Locked,
             &["--features=search"],
             "to build the manual",
-            "two minutes",
+            "a minute",
         ),
         Tool::Node => node().with_context(|| {
             format!("install Node.js {} or newer with npm (https://nodejs.org)", node::NODE_VERSION)

@@ -22,7 +22,8 @@ const PROGRAMS_VARIABLE: &str = "PLAYGROUND_PROGRAMS";
 pub(crate) const PROTOCOLS_VARIABLE: &str = "PLAYGROUND_PROTOCOLS";
 
 /// The tools required for a release build whose size or speed will be measured. Other builds skip wasm-opt if it is unavailable.
-pub(crate) const RELEASE_TOOLS: [Tool; 4] = [Tool::WasmTarget, Tool::Trunk, Tool::WasmBindgen, Tool::WasmOpt];
+pub(crate) const RELEASE_TOOLS: [Tool; 5] =
+    [Tool::WasmTarget, Tool::Trunk, Tool::WasmBindgen, Tool::MdBook, Tool::WasmOpt];
 /// The tools that every build needs.
 const BUILD_TOOLS: [Tool; 3] = [Tool::WasmTarget, Tool::Trunk, Tool::WasmBindgen];
 

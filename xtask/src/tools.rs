@@ -23,11 +23,11 @@ pub(crate) const TRUNK_VERSION: &str = "0.21.14";
 /// The oldest usable `wasm-opt`, which is also the one taken from conda-forge. Debian 12's (108) rejects what Rust emits.
 pub(crate) const BINARYEN_VERSION_MIN: u32 = 121;
 /// The version of npm's `binaryen`, whose `wasm-opt` runs in Node.js and is several times slower than a native one.
-pub(crate) const BINARYEN_NPM_VERSION: &str = "132.0.0";
+pub(crate) const BINARYEN_NPM_VERSION: &str = "134.0.0";
 /// The version of the official Binaryen release that is downloaded for `wasm-opt`.
-pub(crate) const BINARYEN_VERSION: &str = "123";
+pub(crate) const BINARYEN_VERSION: &str = "134";
 /// The version of mdBook to use. The style sheets in `static/manual/` depend on its HTML output.
-pub(crate) const MDBOOK_VERSION: &str = "0.5.2";
+pub(crate) const MDBOOK_VERSION: &str = "0.5.4";
 /// The version of geckodriver to install if none is found.
 pub(crate) const GECKODRIVER_VERSION: &str = "0.37.1";
 
