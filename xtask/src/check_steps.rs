@@ -27,7 +27,7 @@ const PAGE_TESTS: &str = "playground-page-tests";
 const TIMING_RUNNER: &str = r#"--config=target.'cfg(unix)'.runner = ['sh', '-c', 'RUSTC_BOOTSTRAP=1 exec "$0" "$@" -Zunstable-options --report-time']"#;
 
 /// The names of the core's integration test binaries.
-const CORE_TESTS: [&str; 3] = ["all", "portable", "released"];
+const CORE_TESTS: [&str; 3] = ["all", "portable", "stored"];
 
 /// Substrings for `--skip` that match the core's slow tests: long searches, and tests that play every system.
 const SLOW_TESTS: [&str; 10] = [
