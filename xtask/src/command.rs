@@ -72,6 +72,10 @@ pub(crate) fn target_folder() -> PathBuf {
 pub(crate) fn program(name: impl AsRef<OsStr>) -> Command {
     let mut command = Command::new(name);
     command.current_dir(root()).env("PATH", path_with_node());
+    if cfg!(target_os = "linux") && env::var_os("MALLOC_CONF").is_none() {
+        // Lets jemalloc, the allocator of rustc, use transparent huge pages. Compiling then takes less time and more memory.
+        command.env("MALLOC_CONF", "thp:always,metadata_thp:always");
+    }
     command
 }
 
