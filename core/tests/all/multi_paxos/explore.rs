@@ -3,7 +3,7 @@
 
 // Node's own wasm memory gives out under states by the hundred thousand, so these run natively only.
 
-use crate::support::{LoopBound, explored, open_with, search};
+use crate::support::{LoopBound, explored, open_with, play_to_end, search};
 use playground_core::action::Command;
 use playground_core::explore::{Bounds, Ending};
 use playground_core::id::NodeId;
@@ -67,6 +67,25 @@ fn two_commands_of_one_leader_are_applied_in_order() {
 fn a_takeover_in_the_midst_of_a_proposal_changes_nothing_that_is_chosen() {
     assert_eq!(complete(&*proposed(&[], None), bounds(1, 0)), 9_268);
     assert_eq!(complete(&*proposed(&[], None), bounds(1, 1)), 113_073);
+}
+
+#[test]
+fn a_takeover_keeps_a_slot_that_a_follower_has_learned_beyond_a_gap() {
+    let session = play_to_end(
+        "protocol multi-paxos
+        by hand
+        fire n1 leader timeout
+        settle
+        c1 puts x 1
+        deliver c1 -> n1
+        drop all n1 -> others Accept
+        c2 puts y 2
+        settle
+        fire n1 heartbeat
+        drop n1 -> n3 heartbeat
+        settle",
+    );
+    assert_eq!(complete(&*session, bounds(1, 0)), 3_535);
 }
 
 #[test]

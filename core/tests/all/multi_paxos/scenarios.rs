@@ -1,6 +1,6 @@
 //! The scenarios of Multi-Paxos: each plays, and shows what its caption says.
 
-use crate::support::{Play, broken, log, measure_of, role};
+use crate::support::{Play, broken, fact, log, measure_of, play_to_end, role};
 use playground_core::id::NodeId;
 use playground_core::registry::measure;
 use playground_core::trace::MarkKind;
@@ -141,6 +141,64 @@ fn a_follower_that_was_down_catches_up_four_commands_at_a_time() {
     assert_eq!(log(&half, 3).last_index, 5);
     assert_eq!(log(&play.end(), 3).last_index, 8);
     assert_eq!(measure(&*play.session).unwrap().sent[6..8], [2, 2], "two questions, two answers");
+}
+
+#[test]
+fn a_follower_learns_beyond_a_gap_and_applies_in_order() {
+    let mut play = play("learn-beyond-gap");
+    assert_eq!(cells(&play.opening(), 3), ["gap", "1:x ← 2~"]);
+    let learns = play.when("n3 learns from the leader that slot 2 is chosen, beyond the gap at slot 1");
+    assert_eq!(cells(&learns, 3), ["gap", "1:x ← 2"]);
+    assert_eq!(
+        ["chosen", "chosen beyond a gap", "applied"].map(|label| fact(&learns, 2, label)),
+        ["0", "2", "0"]
+    );
+    assert_eq!(
+        play.session.figures()[0].conclusion,
+        "Slots 1 to 2 are chosen, with no gap. n3 knows that slot 2 is chosen, but waits for slot 1."
+    );
+    let end = play.end();
+    assert_eq!([1, 2, 3].map(|number| value(&end, number, "x")), ["2", "2", "2"]);
+}
+
+/// Returns the last frame of a run in which a heartbeat has reported slots 2 and 3 as chosen, but not slot 1. Then `more` is played.
+fn after_a_gap(params: &str, more: &str) -> Frame {
+    let text = format!(
+        "protocol multi-paxos
+        with clients 3, {params}
+        by hand
+        fire n1 leader timeout
+        settle
+        c1 puts x 1
+        deliver c1 -> n1
+        drop all n1 -> others Accept
+        c2 puts y 2
+        deliver c2 -> n1
+        c3 puts z 3
+        settle
+        fire n1 heartbeat
+        settle
+        {more}"
+    );
+    play_to_end(&text).frame(&Lens::default())
+}
+
+#[test]
+fn a_follower_learns_beyond_the_leaders_gap_unless_that_is_turned_off() {
+    assert_eq!(cells(&after_a_gap("learn-beyond-gaps on", ""), 2), ["gap", "1:y ← 2", "1:z ← 3"]);
+    assert_eq!(cells(&after_a_gap("learn-beyond-gaps off", ""), 2), ["gap", "1:y ← 2~", "1:z ← 3~"]);
+}
+
+#[test]
+fn a_new_leader_does_not_propose_in_a_slot_that_it_knows_to_be_chosen() {
+    let takeover = "crash n1\nfire n2 leader timeout\nsettle";
+    let end = after_a_gap("learn-beyond-gaps on", takeover);
+    for number in [2, 3] {
+        assert_eq!(cells(&end, number)[1..], ["1:y ← 2", "1:z ← 3"], "n{number}");
+    }
+    assert_eq!(["applied", "next slot"].map(|label| fact(&end, 1, label)), ["3", "4"]);
+    assert_eq!(broken(&end), [""; 0]);
+    assert_eq!(cells(&after_a_gap("learn-beyond-gaps off", takeover), 2), ["2:no-op", "2:y ← 2", "2:z ← 3"]);
 }
 
 #[test]

@@ -26,3 +26,15 @@ fn a_slot_in_which_nothing_is_chosen_must_not_be_learned() {
         ["learned-is-chosen: n2 has learned “nothing” in slot 1, but nothing is chosen there"]
     );
 }
+
+#[test]
+fn a_slot_beyond_a_gap_must_not_be_learned_unless_it_is_chosen() {
+    let mutant = Mutant::<MultiPaxos>::after("until there is a leader").mutate("n2", |node| {
+        let Node::Server(server) = node else { panic!("it is a server") };
+        server.beyond_gap.insert(2);
+    });
+    assert_eq!(
+        mutant.broken(),
+        ["learned-is-chosen: n2 has learned “nothing” in slot 2, but nothing is chosen there"]
+    );
+}

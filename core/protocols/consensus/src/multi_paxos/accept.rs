@@ -1,7 +1,9 @@
 //! Phase 2, once for each command: slots, the window, gaps, and counting acceptances (Lamport 2001 §2.2, §3).
 
-use super::message::{Command, Msg, Vote};
-use super::state::{Ballot, Leader, Open, Role, Server, ServerSet, Slot, Timer, may_open, pop_front_if};
+use super::message::{Command, Heartbeat, Msg, Vote};
+use super::state::{
+    Accepted, Ballot, Leader, Open, Role, Server, ServerSet, Slot, Timer, may_open, pop_front_if,
+};
 use super::{MultiPaxos, rules};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::Ctx;
@@ -26,6 +28,14 @@ impl Leader {
         }
         if self.adopted.is_empty() { self.waiting.pop_front().map(Next::New) } else { Some(Next::Gap) }
     }
+
+    /// Moves past the next slot without a proposal, because `command` is known to be chosen there (§3).
+    fn skip_chosen(&mut self, command: Command) {
+        let slot = self.next_slot;
+        self.next_slot += 1;
+        pop_front_if(&mut self.adopted, |vote| vote.slot == slot);
+        self.open.push_back(Open { slot, command, votes: ServerSet::default(), is_overdue: false });
+    }
 }
 
 impl MultiPaxos {
@@ -38,6 +48,13 @@ impl MultiPaxos {
                     ctx.why(&rules::WINDOW_FULL, [false], (slot, self.window));
                 }
                 return;
+            }
+            if let Some(Accepted { command, .. }) =
+                s.disk.accepted(slot).filter(|_| s.beyond_gap.contains(&slot))
+            {
+                ctx.why(&rules::SKIP_CHOSEN, [], slot);
+                leader.skip_chosen(*command);
+                continue;
             }
             let ballot = leader.ballot;
             let command = match leader.next() {
@@ -69,7 +86,7 @@ impl MultiPaxos {
         let (slot, ballot) = (leader.next_slot, leader.ballot);
         leader.next_slot += 1;
         let votes = ServerSet::only(me);
-        leader.open.push_back(Open { slot, command, votes, is_chosen: false, is_overdue: false });
+        leader.open.push_back(Open { slot, command, votes, is_overdue: false });
         if command != Command::NoOp {
             ctx.proposed(slot, &command);
         }
@@ -98,7 +115,7 @@ impl MultiPaxos {
         ctx.why(&rules::ACCEPT, [true], values);
         s.disk.accept(slot, ballot, command);
         ctx.send(from, Msg::Accepted { ballot, slot });
-        self.learn_up_to(ctx, s, ballot, chosen);
+        self.learn(ctx, s, ballot, chosen, &[]);
     }
 
     /// Handles Accepted (phase 2b): the leader, as the distinguished learner, counts the acceptance (§2.3).
@@ -116,7 +133,7 @@ impl MultiPaxos {
             _ => return ctx.why(&rules::IGNORE_LATE_ACCEPTED, [false], said),
         };
         let open = leader.open.iter_mut().find(|open| open.slot == slot);
-        let Some(open) = open.filter(|open| !open.is_chosen) else {
+        let Some(open) = open.filter(|_| !s.beyond_gap.contains(&slot)) else {
             return ctx.why(&rules::IGNORE_ACCEPTED, [true, false], said);
         };
         open.votes.insert(from);
@@ -138,17 +155,16 @@ impl MultiPaxos {
             }
             return;
         }
-        open.is_chosen = true;
         let note =
             if let Command::Client { call, .. } = open.command { call.into() } else { (&"a no-op").into() };
         ctx.why(&rules::CHOSEN, [true], (slot, count, self.n, majority, ballot, note));
         ctx.mark_of(MarkKind::Decided, slot);
         ctx.decided(slot, &open.command);
-        let mut is_first = false;
-        while pop_front_if(&mut leader.open, |open| open.is_chosen).is_some() {
-            s.chosen += 1;
-            is_first = true;
+        s.mark_chosen(slot);
+        if let Role::Leader(leader) = &mut s.role {
+            leader.close_up_to(s.chosen);
         }
+        let is_first = slot <= s.chosen;
         if self.applies_over_gaps && !is_first {
             self.apply_early(ctx, s, slot);
         } else if !is_first {
@@ -166,7 +182,7 @@ impl MultiPaxos {
         let mut again = None;
         for open in &mut leader.open {
             let is_overdue = std::mem::replace(&mut open.is_overdue, true);
-            if open.is_chosen || !is_overdue {
+            if s.beyond_gap.contains(&open.slot) || !is_overdue {
                 continue;
             }
             again = again.or(Some(open.slot));
@@ -182,8 +198,10 @@ impl MultiPaxos {
 
     pub(super) fn send_heartbeats(&self, ctx: &mut Ctx<'_, Self>, s: &Server) {
         let Role::Leader(leader) = &s.role else { return };
+        let beyond_gap = s.beyond_gap.iter().copied().filter(|_| self.learns_beyond_gaps).collect();
+        let heartbeat = Heartbeat { ballot: leader.ballot, chosen: s.chosen, beyond_gap };
         for peer in self.peers(ctx.me()) {
-            ctx.send(peer, Msg::Heartbeat { ballot: leader.ballot, chosen: s.chosen });
+            ctx.send(peer, Msg::Heartbeat(heartbeat.clone()));
         }
     }
 }

@@ -106,7 +106,7 @@ impl MultiPaxos {
                 leader.reached.0?
             }
             Role::Leader(leader) => {
-                let mut waiting = leader.open.iter().filter(|open| !open.is_chosen);
+                let mut waiting = leader.open.iter().filter(|open| !s.knows_chosen(open.slot));
                 let open = waiting
                     .clone()
                     .find(|open| Some(open.slot) == past.subject.number("slot"))
@@ -153,7 +153,7 @@ pub(super) fn message_label(msg: &Msg) -> String {
         Msg::Accept { command, .. } => format!("accept {command}"),
         Msg::Accepted { slot, .. } => format!("accepted slot {slot}"),
         Msg::Refused { .. } => "refused".into(),
-        Msg::Heartbeat { .. } => "heartbeat".into(),
+        Msg::Heartbeat(_) => "heartbeat".into(),
         Msg::CatchUp { from } => format!("missing slot {from}"),
         Msg::Decision(_) => "chosen values".into(),
         Msg::ClientRequest(request) => labels::request(request.call),

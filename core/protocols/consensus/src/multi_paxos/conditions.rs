@@ -16,6 +16,7 @@ pub(super) const VALUES: &[ValueSpec] = &[
     ValueSpec::fact("highest ballot used", "{number}"),
     ValueSpec::fact("leader", "{node}|unknown"),
     ValueSpec::fact("chosen", "{number}"),
+    ValueSpec::fact("chosen beyond a gap", "{text}"),
     ValueSpec::fact("applied", "{number}"),
     ValueSpec::fact("applied over a gap", "{text}"),
     ValueSpec::column("key", "x|y|z", "x|y|z"),
@@ -211,6 +212,11 @@ pub(super) const SITUATIONS: &[Situation<MultiPaxos>] = &[
         "A server cannot apply a chosen slot, because it lacks an earlier one.",
         |why| why.is(&rules::WAITS_FOR_GAP),
     ),
+    Situation::rule(
+        &["a follower learns beyond a gap", "a follower learns a slot out of order"],
+        "A follower learns that a slot is chosen, while it does not know the chosen command of an earlier slot.",
+        |why| why.is(&rules::LEARN_BEYOND_GAP) || why.is(&rules::LEARN_SEVERAL_BEYOND_GAP),
+    ),
 ];
 
 /// Returns the servers that are not crashed.
@@ -228,7 +234,7 @@ fn has_gap(paxos: &MultiPaxos, _: &Ghost, nodes: &Nodes<MultiPaxos>) -> bool {
 
 fn has_conflicting_logs(paxos: &MultiPaxos, _: &Ghost, nodes: &Nodes<MultiPaxos>) -> bool {
     running(paxos, nodes).any(|one| {
-        one.disk.votes_from(one.chosen + 1).any(|vote| {
+        one.disk.votes_from(one.chosen + 1).filter(|vote| !one.knows_chosen(vote.slot)).any(|vote| {
             running(paxos, nodes)
                 .filter_map(|other| other.disk.accepted(vote.slot))
                 .any(|theirs| theirs.command != vote.command)

@@ -64,7 +64,11 @@ impl MultiPaxos {
                 figure.concluding(match self.ballot_state(past) {
                     Some(ballot) if last == 0 => ballot,
                     Some(ballot) => format!("{ballot} {progress}"),
-                    None => progress + &self.leaders_knowledge(past).unwrap_or_default(),
+                    None => {
+                        let knowledge =
+                            self.leaders_knowledge(past).or_else(|| self.followers_knowledge(past));
+                        progress + &knowledge.unwrap_or_default()
+                    }
                 })
             }
         }
@@ -150,6 +154,15 @@ impl MultiPaxos {
         Some(format!(" The leader {} does not yet know that slot {unknown} is chosen.", past.name(id)))
     }
 
+    /// Returns a sentence on a follower that knows of a chosen slot beyond a gap, if there is one. Prefers the node of the current step.
+    fn followers_knowledge(&self, past: &Past<'_, Self>) -> Option<String> {
+        past.actor().into_iter().chain(self.servers()).find_map(|id| {
+            let server = server_of(past.nodes, id).filter(|server| server.role == Role::Follower)?;
+            let (slot, gap) = (server.beyond_gap.first()?, server.chosen + 1);
+            Some(format!(" {} knows that slot {slot} is chosen, but waits for slot {gap}.", past.name(id)))
+        })
+    }
+
     /// Describes a violation of safety in the slots shown.
     fn harm(&self, past: &Past<'_, Self>, columns: &[Column]) -> Option<String> {
         let split = columns.iter().find_map(|Column { slot, chosen }| match chosen[..] {
@@ -212,7 +225,7 @@ fn copied_values(past: &Past<'_, MultiPaxos>, id: NodeId) -> Vec<(Slot, Accepted
 
 /// Returns whether the server wrongly believes that its command was chosen.
 fn is_mistaken(past: &Past<'_, MultiPaxos>, id: NodeId, column: &Column) -> bool {
-    let server = server_of(past.nodes, id).filter(|server| server.chosen >= column.slot);
+    let server = server_of(past.nodes, id).filter(|server| server.knows_chosen(column.slot));
     let accepted = server.and_then(|server| server.disk.accepted(column.slot));
     accepted.is_some_and(|accepted| !column.chosen.contains(&accepted.command))
 }

@@ -1,7 +1,7 @@
 //! Learning what is chosen, catching up, and applying (Lamport 2001 §2.3, §3; Chandra et al. 2007 §4.2).
 
 use super::machine::CLIENTS_MAX;
-use super::message::{Command, Decision, Msg};
+use super::message::{Command, Decision, Heartbeat, Msg};
 use super::state::{Ballot, Role, Server, Slot};
 use super::{MultiPaxos, rules};
 use playground_engine::id::NodeId;
@@ -14,16 +14,16 @@ impl MultiPaxos {
         ctx: &mut Ctx<'_, Self>,
         s: &mut Server,
         from: NodeId,
-        ballot: Ballot,
-        chosen: Slot,
+        msg: &Heartbeat,
     ) {
+        let (ballot, chosen) = (msg.ballot, msg.chosen);
         let values = (from, ballot, s.disk.promised);
         if !self.follow(ctx, s, from, ballot) {
             ctx.why(&rules::REFUSE_LEADER, [false], values);
             return Self::refuse(ctx, s, from, ballot);
         }
         ctx.why(&rules::HEARTBEAT, [true], values);
-        self.learn_up_to(ctx, s, ballot, chosen);
+        self.learn(ctx, s, ballot, chosen, &msg.beyond_gap);
         // Slots chosen by the last heartbeat should be known here by now; later ones may still be under way.
         let told = std::mem::replace(&mut s.told, chosen);
         if s.chosen < told {
@@ -31,30 +31,54 @@ impl MultiPaxos {
         }
     }
 
-    /// Advances the server's chosen prefix towards `told`, up to which the leader of `ballot` says that all slots are chosen. The
-    /// server's own command in a slot is the chosen command if it was accepted at that same ballot: a leader proposes only one
-    /// command per slot, and if a command is already chosen there, the leader proposes that command.
+    /// Learns from the leader of `ballot` that all slots up to `told` are chosen, and also the slots in `beyond_gap`. Then applies
+    /// what it can.
+    ///
+    /// The server's own command in such a slot is the chosen command if it was accepted at that same ballot: a leader proposes only
+    /// one command per slot, and if a command is already chosen there, the leader proposes that command. No other slot matters to
+    /// this argument, so a gap does not keep the server from learning later slots (§3).
     ///
     /// SUBTLE: a command accepted at another ballot proves nothing, because a different command may have been chosen since. A
     /// faulty variant treats it as chosen anyway.
-    pub(super) fn learn_up_to(&self, ctx: &mut Ctx<'_, Self>, s: &mut Server, ballot: Ballot, told: Slot) {
-        let (before, mut is_sure) = (s.chosen, true);
-        while s.chosen < told {
-            match s.disk.accepted(s.chosen + 1) {
-                Some(accepted) if accepted.ballot == ballot => {}
-                Some(_) if self.learns_any_ballot => is_sure = false,
-                _ => break,
+    pub(super) fn learn(
+        &self,
+        ctx: &mut Ctx<'_, Self>,
+        s: &mut Server,
+        ballot: Ballot,
+        told: Slot,
+        beyond_gap: &[Slot],
+    ) {
+        let (mut in_order, mut out_of_order) = (Learned::default(), Learned::default());
+        for slot in (s.chosen + 1..=told.min(s.disk.log.last_index())).chain(beyond_gap.iter().copied()) {
+            let is_beyond_gap = slot > s.chosen + 1;
+            if is_beyond_gap && !self.learns_beyond_gaps {
+                break;
             }
-            s.chosen += 1;
+            let Some(accepted) = s.disk.accepted(slot).filter(|_| !s.knows_chosen(slot)) else { continue };
+            let is_sure = accepted.ballot == ballot;
+            if is_sure || self.learns_any_ballot {
+                s.mark_chosen(slot);
+                let learned = if is_beyond_gap { &mut out_of_order } else { &mut in_order };
+                learned.add(slot, is_sure);
+            }
+        }
+        if in_order.count > 0 {
+            ctx.why(&rules::LEARN, [!in_order.is_unsure], (in_order.last, ballot));
+        }
+        let Learned { count, first, last, is_unsure } = out_of_order;
+        let gap = s.chosen + 1;
+        match count {
+            0 => {}
+            1 => ctx.why(&rules::LEARN_BEYOND_GAP, [!is_unsure], (first, gap, ballot)),
+            _ => ctx.why(&rules::LEARN_SEVERAL_BEYOND_GAP, [!is_unsure], (count, last, gap, ballot)),
+        }
+        if count > 0 {
+            ctx.why(&rules::WAITS_FOR_GAP, [false], (first, gap));
         }
         let at = |slot| s.disk.accepted(slot).map_or(Ballot::default(), |accepted| accepted.ballot);
-        if s.chosen > before {
-            ctx.why(&rules::LEARN, [is_sure], (s.chosen, ballot));
-        }
-        if s.chosen < told {
-            let missing = s.chosen + 1;
-            let rule = if at(missing) == Ballot::default() { &rules::LACKS } else { &rules::UNSURE };
-            ctx.why(rule, [false], (missing, at(missing), ballot));
+        if gap <= told {
+            let rule = if at(gap) == Ballot::default() { &rules::LACKS } else { &rules::UNSURE };
+            ctx.why(rule, [false], (gap, at(gap), ballot));
         }
         self.apply_chosen(ctx, s);
     }
@@ -95,11 +119,11 @@ impl MultiPaxos {
             // Take only the next slot. A later slot would leave a gap, and answers a different CatchUp request.
             if slot == s.chosen + 1 {
                 s.disk.accept(slot, msg.ballot, *command);
-                s.chosen = slot;
+                s.mark_chosen(slot);
             }
         }
         self.apply_chosen(ctx, s);
-        self.learn_up_to(ctx, s, msg.ballot, msg.chosen);
+        self.learn(ctx, s, msg.ballot, msg.chosen, &[]);
         if before < s.chosen && s.chosen < msg.chosen {
             self.ask_for_decisions(ctx, s, from, msg.chosen);
         }
@@ -155,6 +179,28 @@ impl MultiPaxos {
                 self.reply_applied(ctx, *answered);
             }
         }
+    }
+}
+
+/// A summary of slots that a server has just learned to be chosen, for the step's explanation.
+#[derive(Debug, Clone, Copy, Default)]
+struct Learned {
+    count: usize,
+    first: Slot,
+    last: Slot,
+    /// Whether a command was accepted at another ballot than the leader's, which only a faulty variant allows.
+    is_unsure: bool,
+}
+
+impl Learned {
+    /// Adds a slot above all slots added so far.
+    const fn add(&mut self, slot: Slot, is_sure: bool) {
+        if self.count == 0 {
+            self.first = slot;
+        }
+        self.count += 1;
+        self.last = slot;
+        self.is_unsure |= !is_sure;
     }
 }
 

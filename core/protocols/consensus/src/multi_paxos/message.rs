@@ -28,8 +28,8 @@ messages! { list MESSAGES;
     Accepted { ballot: Ballot, slot: Slot }: B reply "2B" "Accepted", "ballot {ballot}, slot {slot}";
     /// An acceptor has promised a higher ballot (§2.2: it should inform the proposer).
     Refused { ballot: Ballot, promised: Ballot }: C reply "NO" "Refused", "ballot {ballot}, promised {promised}";
-    /// A leader shows that it is alive, and reports the slot up to which all are chosen (van Renesse and Altinbuken 2015 §3).
-    Heartbeat { ballot: Ballot, chosen "chosen up to": Slot }: E "HB" "heartbeat", "ballot {ballot}, chosen up to {chosen}";
+    /// A leader shows that it is alive, and reports which slots are chosen (van Renesse and Altinbuken 2015 §3).
+    Heartbeat(heartbeat: Heartbeat): E "HB" "heartbeat";
     /// A follower lacks chosen commands from a slot on (Chandra et al. 2007 §4.2, catch-up).
     CatchUp { from "from slot": Slot }: C "CU" "CatchUp", "from slot {from} on";
     /// A leader sends chosen commands.
@@ -81,6 +81,47 @@ pub struct Vote {
     pub ballot: Ballot,
     /// The command.
     pub command: Command,
+}
+
+/// A leader's sign of life, with the slots that it knows to be chosen.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub struct Heartbeat {
+    /// The leader's ballot.
+    pub ballot: Ballot,
+    /// Every slot up to this one is chosen.
+    pub chosen: Slot,
+    /// The chosen slots above `chosen`, in ascending order.
+    pub beyond_gap: List<Slot>,
+}
+
+impl Payload for Heartbeat {
+    fn summary(&self, _: &[Member]) -> String {
+        let Self { ballot, chosen, beyond_gap } = self;
+        let more = if beyond_gap.is_empty() {
+            String::new()
+        } else {
+            format!(", and also {}", slot_ranges(beyond_gap.iter()))
+        };
+        format!("ballot {ballot}, chosen up to {chosen}{more}")
+    }
+
+    fn fields(&self) -> Vec<Fact> {
+        let mut facts = vec![Fact::new("ballot", self.ballot), Fact::new("chosen up to", self.chosen)];
+        if !self.beyond_gap.is_empty() {
+            facts.push(Fact::new("chosen beyond a gap", slot_ranges(self.beyond_gap.iter())));
+        }
+        facts
+    }
+}
+
+/// Formats ascending slots, with consecutive slots as a range: `2–4, 7`.
+pub(super) fn slot_ranges<'a>(slots: impl IntoIterator<Item = &'a Slot>) -> String {
+    let slots = Vec::from_iter(slots.into_iter().copied());
+    let ranges = slots.chunk_by(|slot, next| slot + 1 == *next).map(|range| match range {
+        [first, .., last] => format!("{first}–{last}"),
+        _ => range[0].to_string(),
+    });
+    ranges.collect::<Vec<_>>().join(", ")
 }
 
 /// Chosen commands.

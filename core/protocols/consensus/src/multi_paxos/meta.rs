@@ -90,8 +90,6 @@ pub(super) const SIMPLIFICATIONS: &[&str] = &[
     "There are no master leases (Chandra et al. 2007 §5.2): every read takes a slot in the log.",
     "There are no snapshots, so the log grows for ever. Which slots are chosen is not stored on disk: a server that \
          restarts learns that again, and applies the whole log.",
-    "A follower learns the chosen slots only in order. Until it has filled a gap, it does not mark a later slot as chosen, even if it \
-     has accepted the chosen command there. Multi-Paxos allows a follower to know of chosen slots beyond a gap; here only a leader does.",
     "A slot holds one command; real systems batch many. The state machine is three registers.",
     "Client sessions are never registered or expired: there are at most five clients, each with one command outstanding and its \
      serial number on disk.",
@@ -109,7 +107,7 @@ params! {
     ms election_timeout_max_us = 300 (10..=60_000) at_least "election-timeout-min-ms", "election-timeout-max-ms", "Longest leader timeout",
         "Each timeout is drawn uniformly between the shortest and this. A wider range makes duels rarer.";
     ms heartbeat_us = 75 (1..=60_000), "heartbeat-ms", "Heartbeat interval",
-        "How often the leader sends a heartbeat, which also says up to which slot the log is chosen.";
+        "How often the leader sends a heartbeat, which also says which slots are chosen.";
     number window = 4 (1..=64) unit "", "window", "Window", "How many slots a leader may have open at once: α in Lamport's paper.";
     number entries_max = 64 (1..=256) unit "", "entries-max", "Decisions per message",
         "The largest number of chosen commands in one message to a lagging follower.";
@@ -126,6 +124,8 @@ params! {
     twin applies_over_gaps breaks "applied-in-order", "twin-apply-over-gap", "Apply over a gap",
         "A leader applies a command as soon as it is chosen, although an earlier slot is not.";
     choice client_load: Load => client::LOAD;
+    flag learns_beyond_gaps = true, "learn-beyond-gaps", "Learn beyond gaps",
+        "A follower can learn that a slot is chosen while it lacks an earlier one. Otherwise it learns only in slot order, as in Raft.";
 }
 
 const OPERATIONS: &[OperationSpec] = &[

@@ -38,9 +38,13 @@
 //!
 //! # Learning
 //!
-//! Acceptances go to the leader, the distinguished learner (§2.3). Its messages tell the followers up to which slot the log is
+//! Acceptances go to the leader, the distinguished learner (§2.3). Its messages tell the followers which slots are
 //! chosen. In those slots, a follower treats a command as chosen if it accepted the command *at that leader's ballot*. If it
 //! accepted a command at another ballot, or none, it asks the leader for the chosen command (Paxos Made Live §4.2, catch-up).
+//!
+//! Each slot is its own instance of Paxos, so a server can know that slot 7 is chosen while it lacks slot 6. It still applies slot 6
+//! first. If it becomes the leader, it does not propose in slot 7 again (§3). A Raft follower, in contrast, accepts and commits
+//! entries only in order.
 //!
 //! # Crashes
 //!
@@ -212,9 +216,7 @@ impl Protocol for MultiPaxos {
             (Node::Server(s), Msg::Refused { ballot, promised }) => {
                 self.on_refused(ctx, s, from, ballot, promised);
             }
-            (Node::Server(s), Msg::Heartbeat { ballot, chosen }) => {
-                self.on_heartbeat(ctx, s, from, ballot, chosen);
-            }
+            (Node::Server(s), Msg::Heartbeat(msg)) => self.on_heartbeat(ctx, s, from, &msg),
             (Node::Server(s), Msg::CatchUp { from: first }) => self.on_catch_up(ctx, s, from, first),
             (Node::Server(s), Msg::Decision(msg)) => self.on_decision(ctx, s, from, &msg),
             (Node::Server(s), Msg::ClientRequest(msg)) => self.on_client_request(ctx, s, from, msg),

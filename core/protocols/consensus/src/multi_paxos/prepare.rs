@@ -10,7 +10,7 @@ use playground_engine::protocol::Ctx;
 use playground_engine::toolkit::log::Tally;
 use playground_engine::toolkit::shown::Shown;
 use playground_engine::trace::MarkKind;
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 
 impl MultiPaxos {
     /// Starts a server as a follower, from its disk. It knows of no chosen slot until a leader tells it, or it chooses the slots again.
@@ -24,6 +24,7 @@ impl MultiPaxos {
         Server {
             disk,
             chosen: 0,
+            beyond_gap: BTreeSet::new(),
             last_applied: 0,
             early: Vec::new(),
             applied: Tally::default(),
@@ -135,19 +136,21 @@ impl MultiPaxos {
             // SUBTLE: in a slot that a promiser knows to be chosen, the command of the highest ballot is the chosen one.
             // This server may take it as accepted at its own ballot: nothing else can be proposed there at that ballot.
             s.disk.accept(vote.slot, ballot, vote.command);
-            s.chosen = s.chosen.max(vote.slot);
+            s.mark_chosen_up_to(vote.slot);
         }
         if s.chosen > before {
-            ctx.why(&rules::LEARN_FROM_PROMISES, [], s.chosen);
+            ctx.why(&rules::LEARN_FROM_PROMISES, [], s.chosen.min(chosen));
         }
-        s.role = Role::Leader(Leader {
+        let mut leader = Leader {
             ballot,
             adopted,
             next_slot: s.chosen + 1,
             open: VecDeque::new(),
             waiting: VecDeque::new(),
             reached: Shown(None),
-        });
+        };
+        leader.close_up_to(s.chosen);
+        s.role = Role::Leader(leader);
         self.apply_chosen(ctx, s);
         self.propose_all(ctx, s);
         if let Role::Leader(leader) = &mut s.role {
@@ -172,6 +175,9 @@ impl MultiPaxos {
                 ctx.why(&rules::LEADER_GIVES_WAY, [true], values);
                 ctx.mark(MarkKind::Lost);
                 ctx.cancel_timer(Timer::Heartbeat);
+                if !self.learns_beyond_gaps {
+                    s.beyond_gap.clear();
+                }
                 s.leader = None;
                 self.set_election_timer(ctx);
             }

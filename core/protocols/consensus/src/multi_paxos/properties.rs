@@ -66,12 +66,12 @@ fn learned_is_chosen(paxos: &MultiPaxos, ghost: &Ghost, nodes: &Nodes<MultiPaxos
     let Some(disk) = paxos.disk(nodes, actor) else { return Ok(()) };
     let (first, last) = news.learned;
     let command = |slot| disk.accepted(slot).map(|accepted| accepted.command);
-    let is_wrong =
-        |slot: &u64| ghost.chosen().get(*slot).is_none_or(|(_, chosen)| command(*slot) != Some(*chosen));
-    (first..=last).find(is_wrong).map_or(Ok(()), |slot| {
+    let is_wrong = |slot: &u64| ghost.first_chosen(*slot).is_none_or(|chosen| command(*slot) != Some(chosen));
+    let beyond_gap = server_of(nodes, actor).into_iter().flat_map(|server| &server.beyond_gap);
+    (first..=last).chain(beyond_gap.copied()).find(is_wrong).map_or(Ok(()), |slot| {
         let taken = command(slot).map_or_else(|| "nothing".into(), |command| command.to_string());
-        Err(match ghost.chosen().get(slot) {
-            Some((_, chosen)) => {
+        Err(match ghost.first_chosen(slot) {
+            Some(chosen) => {
                 format!(
                     "{actor} has learned “{taken}” in slot {slot}, but the value that was chosen first is “{chosen}”"
                 )

@@ -86,6 +86,9 @@ rules! { list SERVER;
         "{me} fills the gap at slot {slot} with a no-op",
         "{me} proposes a no-op in slot {slot}, at ballot {ballot}, so that later slots can be applied",
         ["the promises report a value after slot {slot}, but none in it" / "a promise reports a value in slot {slot}"], "Lamport 2001 §3";
+    SKIP_CHOSEN = "skip-chosen", Ordinary, (slot: Slot),
+        "{me} skips slot {slot}, which it knows to be chosen",
+        "{me} skips slot {slot}: it knew the chosen value before it took over", "Lamport 2001 §3";
     WINDOW_FULL = "window-full", Ordinary, (slot: Slot, window: u64),
         "{me} delays its next proposal: its window is full",
         "{me} delays its next proposal: slot {slot} is beyond its window",
@@ -138,6 +141,14 @@ rules! { list SERVER;
         "{me} learns that slots up to {last} are chosen",
         "{me} learns from the leader that all slots up to {last} are chosen",
         ["accepted there at the leader's ballot {ballot}" / "not all accepted at the leader's ballot {ballot}; the node acts anyway"], "Lamport 2001 §2.3";
+    LEARN_BEYOND_GAP = "learn-beyond-gap", Ordinary, (slot: Slot, missing: Slot, ballot: Ballot),
+        "{me} learns that slot {slot} is chosen, beyond a gap",
+        "{me} learns from the leader that slot {slot} is chosen, beyond the gap at slot {missing}",
+        ["accepted there at the leader's ballot {ballot}" / "not accepted at the leader's ballot {ballot}; the node acts anyway"], "Lamport 2001 §3";
+    LEARN_SEVERAL_BEYOND_GAP = "learn-several-beyond-gap", Ordinary, (count: usize, last: Slot, missing: Slot, ballot: Ballot),
+        "{me} learns that {count} slots are chosen, beyond a gap",
+        "{me} learns from the leader that {count} slots are chosen beyond the gap at slot {missing}; the last is slot {last}",
+        ["accepted there at the leader's ballot {ballot}" / "not all accepted at the leader's ballot {ballot}; the node acts anyway"], "Lamport 2001 §3";
     UNSURE = "unsure", Ordinary, (slot: Slot, accepted: Ballot, ballot: Ballot),
         "{me} knows that slot {slot} is chosen, but not its value",
         "{me} hears that slot {slot} is chosen, but the value that it accepted there may not be the chosen one",

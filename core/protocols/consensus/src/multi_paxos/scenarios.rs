@@ -154,6 +154,25 @@ scenarios! { list ALL;
         run at most 200 ms
     ";
 
+    "learn-beyond-gap" = "A follower learns beyond a gap", [("clients", 2), SLOW, SLOW_MAX, ("heartbeat-ms", 150)],
+        "The proposal for slot 1 never reaches n3. It accepts slot 2 anyway, which a Raft follower would refuse. A heartbeat \
+         tells it that both slots are chosen. Now n3 knows the chosen value of slot 2, but cannot apply it until it has \
+         fetched slot 1."
+        ends "n3 learned slot 2 before slot 1, but applied them in order: x is 2 everywhere.", "
+        fire n1 leader timeout
+        until n1 is leader
+        run at most 30 ms
+        c1 puts x 1
+        until entry 1 at n1
+        drop n1 -> n3 Accept
+        c2 puts x 2
+        until entry 2 at n3
+        open here
+        until a follower learns beyond a gap
+        until entry 2 applied at n3
+        run at most 200 ms
+    ";
+
     "twin-skip-phase-1" = "Faulty variant: skip phase 1", [("clients", 2), SLOW, SLOW_MAX, ("twin-skip-phase-1", 1)] seed 3,
         "n1 and n2 have accepted c1’s x + 1 in slot 1, so it is chosen, and c1 has its reply. n3, partitioned from n1, takes \
          over at ballot 3 without phase 1. It proposes c2’s x + 2 in slot 1, and n2 accepts, because the ballot is higher. c2 \

@@ -5,14 +5,12 @@ use super::message::{Command, Vote};
 use playground_engine::id::NodeId;
 use playground_engine::timers;
 pub use playground_engine::toolkit::client::Client;
-use playground_engine::toolkit::client::Pending;
 use playground_engine::toolkit::log::{Log, Tally};
 pub use playground_engine::toolkit::servers::ServerSet;
 use playground_engine::toolkit::shown::Shown;
 use playground_engine::value::Value;
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::fmt;
-use std::hash::{Hash, Hasher};
 
 /// A slot: the number of an instance of consensus, from 1. The i-th slot holds the i-th command (Lamport 2001 §3).
 pub type Slot = u64;
@@ -70,7 +68,7 @@ timers! { Timer;
 }
 
 /// One node.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Hash)]
 #[allow(
     clippy::large_enum_variant,
     reason = "most nodes are servers, and there are few; on 32 bits it is not large"
@@ -96,21 +94,6 @@ impl Node {
         match self {
             Self::Client(client) => Some(client),
             Self::Server(_) => None,
-        }
-    }
-}
-
-impl Hash for Node {
-    /// Hashes like the derived implementation, but includes a pending call's `at` even if it is `None`. Run fingerprints depend on this.
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        let with_at = |pending: &Pending| (pending.operation, pending.call, pending.at);
-        match self {
-            Self::Server(server) => (0_isize, server).hash(hasher),
-            Self::Client(c) => {
-                let queue: Vec<_> = c.queue.iter().map(with_at).collect();
-                (1_isize, c.sequence, c.leader).hash(hasher);
-                (c.outstanding.as_ref().map(with_at), queue, c.answered).hash(hasher);
-            }
         }
     }
 }
@@ -195,6 +178,8 @@ pub struct Server {
     pub disk: ServerDisk,
     /// Every slot up to this one is known to be chosen.
     pub chosen: Slot,
+    /// The slots beyond a gap that are known to be chosen: each is above `chosen + 1`, and the log holds its chosen command.
+    pub beyond_gap: BTreeSet<Slot>,
     /// Every slot up to this one is applied to the state machine. Never above `chosen`.
     pub last_applied: Slot,
     /// Slots above `last_applied` that are already applied. Empty except in the faulty variant that applies over a gap.
@@ -212,6 +197,29 @@ pub struct Server {
 }
 
 impl Server {
+    /// Returns whether the server knows that its command in `slot` is chosen.
+    pub fn knows_chosen(&self, slot: Slot) -> bool {
+        slot <= self.chosen || self.beyond_gap.contains(&slot)
+    }
+
+    /// Records that the server's command in `slot` is chosen.
+    pub(super) fn mark_chosen(&mut self, slot: Slot) {
+        if slot > self.chosen + 1 {
+            self.beyond_gap.insert(slot);
+        } else {
+            self.mark_chosen_up_to(slot);
+        }
+    }
+
+    /// Records that every slot up to `last` is chosen. If that closes a gap, the chosen prefix extends to the next gap.
+    pub(super) fn mark_chosen_up_to(&mut self, last: Slot) {
+        self.chosen = self.chosen.max(last);
+        while let Some(slot) = self.beyond_gap.first().copied().filter(|slot| *slot <= self.chosen + 1) {
+            self.beyond_gap.remove(&slot);
+            self.chosen = self.chosen.max(slot);
+        }
+    }
+
     /// The ballot it leads or wants to lead; `None` for a follower.
     pub const fn ballot(&self) -> Option<Ballot> {
         match &self.role {
@@ -283,7 +291,7 @@ pub struct Leader {
     pub adopted: VecDeque<Vote>,
     /// The first slot it has proposed nothing in.
     pub next_slot: Slot,
-    /// The leader's proposals for consecutive slots, starting at the first slot that is not yet chosen.
+    /// Consecutive slots, from the first that is not known to be chosen up to the one before `next_slot`.
     pub open: VecDeque<Open>,
     /// Clients' commands that wait for a slot.
     pub waiting: VecDeque<Command>,
@@ -291,17 +299,24 @@ pub struct Leader {
     pub reached: Shown<Option<(Option<Slot>, ServerSet)>>,
 }
 
-/// A slot in which a leader has proposed a command.
+impl Leader {
+    /// Stops working on the slots up to `chosen`, the end of the chosen prefix.
+    pub(super) fn close_up_to(&mut self, chosen: Slot) {
+        while pop_front_if(&mut self.open, |open| open.slot <= chosen).is_some() {}
+        while pop_front_if(&mut self.adopted, |vote| vote.slot <= chosen).is_some() {}
+        self.next_slot = self.next_slot.max(chosen + 1);
+    }
+}
+
+/// A slot in a leader's window. A chosen slot stays open until all earlier slots are chosen.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Open {
     /// The slot's number.
     pub slot: Slot,
     /// The command.
     pub command: Command,
-    /// The servers that have accepted it at the leader's ballot.
+    /// The servers that have accepted it at the leader's ballot. Empty if the leader knew it to be chosen before it took over.
     pub votes: ServerSet,
-    /// Whether a majority has accepted the command. A chosen slot stays open until all earlier slots are chosen.
-    pub is_chosen: bool,
     /// Whether a heartbeat was sent since the proposal. If so, the next heartbeat resends the proposal unless it is chosen.
     pub is_overdue: bool,
 }

@@ -1,5 +1,6 @@
 //! The view of a node: its role, the answers it collects, its log, and the rest as tables.
 
+use super::message::slot_ranges;
 use super::state::{Ballot, Candidate, Disk, Leader, Node, Role, Server, ServerDisk, ServerSet, Slot};
 use super::{MultiPaxos, server_of};
 use playground_engine::id::NodeId;
@@ -52,8 +53,8 @@ impl MultiPaxos {
         ];
         match &s.role {
             Role::Follower => {}
-            Role::Candidate(candidate) => panels.push(promised_panel(candidate)),
-            Role::Leader(leader) => panels.push(open_panel(leader)),
+            Role::Candidate(candidate) => panels.push(promised_panel(s, candidate)),
+            Role::Leader(leader) => panels.push(open_panel(s, leader)),
         }
         panels.extend(quorum.clone().map(Panel::Quorum));
         panels.push(Panel::table("State machine", Kept::Volatile, ["key", "value"], s.machine.rows()));
@@ -120,14 +121,15 @@ impl MultiPaxos {
         let newest = (last + 1).saturating_sub(count).max(1);
         let from = lens.log_from.unwrap_or(newest).max(1);
         let furthest = self.furthest(nodes, id);
-        let is_chosen = |slot: Slot| server.is_some_and(|s| s.chosen >= slot || is_chosen_ahead(s, slot));
+        let is_chosen = |slot: Slot| server.is_some_and(|s| s.knows_chosen(slot));
         let cells = disk.log.iter_from(from).take(lens.log_entries_max).map(|(slot, entry)| {
             let Some(accepted) = entry else {
                 return LogCell { index: slot, term: 0, text: "gap".into(), state: CellState::Gap };
             };
             // A command is doomed if another server knows that a different command is chosen in its slot.
+            let mut others = furthest.into_iter().chain(self.peers(id).filter_map(|id| server_of(nodes, id)));
             let other =
-                furthest.filter(|other| other.chosen >= slot).and_then(|other| other.disk.accepted(slot));
+                others.find(|other| other.knows_chosen(slot)).and_then(|other| other.disk.accepted(slot));
             let is_doomed = other.is_some_and(|other| other.command != accepted.command);
             let state = match () {
                 () if is_doomed => CellState::Doomed,
@@ -167,6 +169,9 @@ impl MultiPaxos {
             Fact::new("chosen", s.chosen),
             Fact::new("applied", s.last_applied),
         ];
+        if !s.beyond_gap.is_empty() {
+            facts.push(Fact::new("chosen beyond a gap", slot_ranges(&s.beyond_gap)));
+        }
         if let Role::Leader(leader) = &s.role {
             facts.push(Fact::new("next slot", leader.next_slot));
             facts.push(Fact::new("open slots", (leader.open.len(), " of ", self.window)));
@@ -205,21 +210,13 @@ impl MultiPaxos {
             Role::Leader(leader) => {
                 let mut tracks = vec![track(Some(2))];
                 let open = leader.open.iter();
-                tracks.extend(open.map(|open| slot(open.slot, usize::from(open.is_chosen))));
+                tracks.extend(open.map(|open| slot(open.slot, usize::from(s.knows_chosen(open.slot)))));
                 if leader.open.is_empty() && s.last_applied > 0 {
                     tracks.push(slot(s.last_applied, 2));
                 }
                 tracks
             }
         }
-    }
-}
-
-/// Whether a leader knows a slot to be chosen although one before it is not.
-fn is_chosen_ahead(s: &Server, slot: Slot) -> bool {
-    match &s.role {
-        Role::Leader(leader) => leader.open.iter().any(|open| open.slot == slot && open.is_chosen),
-        Role::Follower | Role::Candidate(_) => false,
     }
 }
 
@@ -234,20 +231,26 @@ fn plain(role: &'static str, panels: Vec<Panel>) -> NodeView {
 /// Maximum number of rows in a table.
 const ROWS_MAX: usize = 16;
 
-fn promised_panel(candidate: &Candidate) -> Panel {
+fn promised_panel(s: &Server, candidate: &Candidate) -> Panel {
     let rows = candidate.adopted.iter().take(ROWS_MAX).map(|vote| {
-        let state = if vote.slot <= candidate.chosen { "chosen" } else { "to be proposed" };
+        let is_chosen = vote.slot <= candidate.chosen || s.knows_chosen(vote.slot);
+        let state = if is_chosen { "chosen" } else { "to be proposed" };
         (vote.slot, vote.ballot, vote.command, state)
     });
     Panel::table("Reported by promises", Kept::Volatile, ["slot", "ballot", "command", "state"], rows)
 }
 
-fn open_panel(leader: &Leader) -> Panel {
+fn open_panel(s: &Server, leader: &Leader) -> Panel {
+    let state = |slot, otherwise| if s.knows_chosen(slot) { "chosen, waits for a gap" } else { otherwise };
     let open = leader.open.iter().map(|open| {
-        let state = if open.is_chosen { "chosen, waits for a gap" } else { "proposed" };
-        (open.slot, open.command, open.votes, state).cells()
+        let accepted_by =
+            if open.votes.is_empty() { "an earlier majority".phrase() } else { open.votes.phrase() };
+        (open.slot, open.command, accepted_by, state(open.slot, "proposed")).cells()
     });
-    let bound = leader.adopted.iter().map(|vote| (vote.slot, vote.command, "", "to be proposed").cells());
+    let bound = leader
+        .adopted
+        .iter()
+        .map(|vote| (vote.slot, vote.command, "", state(vote.slot, "to be proposed")).cells());
     let waiting = leader.waiting.iter().map(|command| ("–", *command, "", "waits").cells());
     let rows = open.chain(bound).chain(waiting).take(ROWS_MAX);
     Panel::table("Open slots", Kept::Volatile, ["slot", "command", "accepted by", "state"], rows)

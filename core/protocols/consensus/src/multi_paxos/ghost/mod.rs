@@ -41,10 +41,7 @@ const RECENT_MAX: usize = 256;
 
 impl Hash for Ghost {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        (&self.recent, &self.chosen, &self.history).hash(hasher);
-        if !self.settled.is_empty() {
-            self.settled.hash(hasher);
-        }
+        (&self.recent, &self.chosen, &self.settled, &self.history).hash(hasher);
     }
 }
 
@@ -71,6 +68,8 @@ struct Seen {
     last: Slot,
     digest: u64,
     chosen: Slot,
+    /// Number of slots beyond a gap that the server knows to be chosen.
+    beyond_gap: usize,
     applied: u64,
     applied_digest: u64,
     last_applied: Slot,
@@ -95,7 +94,7 @@ pub(super) struct News {
     /// A slot in which another command than the chosen one was accepted at a later ballot: the slot, that ballot, and the
     /// ballot at which the other was chosen.
     pub(super) strayed: Option<(Slot, Ballot, Ballot)>,
-    /// The inclusive range of slots that the actor newly considers chosen; empty if the first exceeds the last.
+    /// The inclusive range of slots by which the actor's chosen prefix has grown; empty if the first exceeds the last.
     pub(super) learned: (Slot, Slot),
     /// Whether the actor applied anything.
     pub(super) applied: bool,
@@ -266,6 +265,12 @@ impl Ghost {
         first.into_iter().chain(rival.map(|votes| votes.command)).collect()
     }
 
+    /// Returns the command that was chosen first in a slot; `None` if none is chosen.
+    pub(super) fn first_chosen(&self, slot: Slot) -> Option<Command> {
+        let in_prefix = self.chosen.get(slot).map(|(_, command)| *command);
+        in_prefix.or_else(|| Some(self.at(slot)?.chosen?.1))
+    }
+
     /// Returns the ballot in which the command for `slot` was chosen; `None` if none is chosen or the slot's votes are no longer kept.
     pub(super) fn choosing_ballot(&self, slot: Slot) -> Option<Ballot> {
         Some(self.at(slot)?.chosen?.0)
@@ -380,6 +385,7 @@ fn glance(paxos: &MultiPaxos, nodes: &Nodes<MultiPaxos>, id: NodeId) -> Seen {
     let on_disk = Seen { last: disk.log.last_index(), digest: disk.log.digest(), ..Seen::default() };
     server_of(nodes, id).map_or(on_disk, |server| Seen {
         chosen: server.chosen,
+        beyond_gap: server.beyond_gap.len(),
         applied: server.applied.last_index(),
         applied_digest: server.applied.digest(),
         last_applied: server.last_applied,
