@@ -41,7 +41,7 @@ fn leading() -> Role {
         transfer: None,
         catching_up: None,
         reads,
-        beats_waited: 0,
+        heartbeats_waited: 0,
     })
 }
 

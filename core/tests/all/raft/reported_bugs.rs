@@ -47,3 +47,10 @@ fn a_stale_entry_stops_its_follower_and_breaks_no_safety_property() {
     assert_eq!([0, 1, 2].map(|node| fact(&end, node, "commitIndex")), ["2", "3", "3"]);
     assert!(broken(&end).is_empty());
 }
+
+#[test]
+fn a_stale_entry_is_shown_beside_a_snapshot_with_the_right_term() {
+    let end = Play::new("raft", "twin-stale-log", Lens::default()).end();
+    assert_eq!(fact(&end, 0, "stale entry"), "index 2, term 1");
+    assert_eq!(fact(&end, 0, "lastIncludedTerm"), "2");
+}

@@ -59,7 +59,7 @@ impl Raft {
         committed.for_each(|(at, entry)| ctx.decided(at, &entry.term));
         s.commit_index = index;
         if let Role::Leader(leader) = &mut s.role {
-            leader.beats_waited = 0;
+            leader.heartbeats_waited = 0;
         }
         self.apply_committed(ctx, s);
         self.answer_reads(ctx, s);
@@ -72,8 +72,8 @@ impl Raft {
     pub(super) fn tell_if_stuck(ctx: &mut Ctx<'_, Self>, s: &mut Server) {
         let (first, voters) = (s.commit_index + 1, s.config.voters);
         let (Role::Leader(leader), true) = (&mut s.role, first <= s.disk.log.last_index()) else { return };
-        leader.beats_waited = leader.beats_waited.saturating_add(1);
-        if leader.beats_waited != 2 {
+        leader.heartbeats_waited = leader.heartbeats_waited.saturating_add(1);
+        if leader.heartbeats_waited != 2 {
             return;
         }
         let own = s.disk.log.iter_from(first).find(|(_, entry)| entry.term == s.disk.current_term);

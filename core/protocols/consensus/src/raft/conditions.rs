@@ -38,6 +38,7 @@ pub(super) const VALUES: &[ValueSpec] = &[
     // Snapshots.
     ValueSpec::fact("lastIncludedIndex", "{number}"),
     ValueSpec::fact("lastIncludedTerm", "{number}"),
+    ValueSpec::fact("stale entry", "index {number}, term {number}"),
     ValueSpec::fact("state", "{text}"),
     ValueSpec::fact("snapshot coming in", "{number} of {number} pieces, up to {number}"),
     // Clients.

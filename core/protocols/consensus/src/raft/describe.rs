@@ -149,7 +149,7 @@ impl Payload for ReadAsked {
     }
 
     fn fields(&self) -> Vec<Fact> {
-        let mut facts = vec![Fact::new("client", self.client), Fact::new("command", self.call)];
+        let mut facts = vec![Fact::new("client", self.client), Fact::new("request", self.call)];
         if self.read_index > 0 {
             facts.push(Fact::new("readIndex", self.read_index));
         }

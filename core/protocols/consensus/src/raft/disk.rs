@@ -1,14 +1,13 @@
 //! The disk of a server, and the rules that depend on nothing else (Figure 2, §5.3, §5.4.1).
 
 use super::message::{Command, Entry, RequestVote};
-use super::state::{Config, Index, Snapshot, Term, hash_if_any};
+use super::state::{Config, Index, Snapshot, Term};
 use playground_engine::id::NodeId;
 use playground_engine::toolkit::log::Log;
-use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 /// Persistent state on all servers, updated on stable storage before responding (Figure 2).
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub struct ServerDisk {
     /// Latest term the server has seen.
     pub current_term: Term,
@@ -20,14 +19,8 @@ pub struct ServerDisk {
     pub log: Log<Entry>,
     /// The snapshot in the place of the entries that were discarded (§7).
     pub snapshot: Option<Arc<Snapshot>>,
-}
-
-impl Hash for ServerDisk {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        (self.current_term, self.voted_for, &self.log).hash(hasher);
-        hash_if_any(&self.snapshot, 1, hasher);
-        hash_if_any(&self.forgotten, 2, hasher);
-    }
+    /// The term of a conflicting entry that a faulty variant has kept at the snapshot's last index.
+    pub stale_entry: Option<Term>,
 }
 
 /// Whether to vote for a candidate, and if not, why not.
@@ -78,14 +71,19 @@ impl ServerDisk {
     pub fn term_at(&self, index: Index) -> Option<Term> {
         match self.log.get(index) {
             Some(entry) => Some(entry.term),
-            None if index == self.log.base() => Some(self.snapshot_term()),
+            None if index == self.log.base() => Some(self.base_term()),
             None => None,
         }
     }
 
     /// Term of the last entry, also if a snapshot covers it; 0 without one.
     pub fn last_term(&self) -> Term {
-        self.log.last().map_or_else(|| self.snapshot_term(), |entry| entry.term)
+        self.log.last().map_or_else(|| self.base_term(), |entry| entry.term)
+    }
+
+    /// Returns the term at the snapshot's last index. A stale entry there takes precedence over the snapshot.
+    fn base_term(&self) -> Term {
+        self.stale_entry.unwrap_or_else(|| self.snapshot_term())
     }
 
     /// lastIncludedTerm of the snapshot; 0 without one.

@@ -125,7 +125,7 @@ impl Raft {
             transfer: None,
             catching_up: None,
             reads: ReadState::default(),
-            beats_waited: 0,
+            heartbeats_waited: 0,
         });
         s.leader = Some(me);
         s.hears_leader = self.notes_leader();

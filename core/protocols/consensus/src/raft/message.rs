@@ -1,13 +1,12 @@
 //! The messages of Raft (Figure 2), and the entries they carry.
 
 use super::machine::{Call, PIECES};
-use super::state::{Config, Index, ReadAsked, Snapshot, Term, hash_if_any};
+use super::state::{Config, Index, ReadAsked, Snapshot, Term};
 use playground_engine::id::NodeId;
 use playground_engine::messages;
 pub use playground_engine::toolkit::client::{ClientReply, ClientRequest, ReplyOutcome};
 use playground_engine::value::Value;
 use std::fmt;
-use std::hash::{Hash, Hasher};
 use std::ops::Deref;
 use std::sync::Arc;
 
@@ -51,7 +50,7 @@ messages! { list MESSAGES as RV VOTE NO AE ACK NACK HB HBR PV PVOK PVNO REQ REP 
 }
 
 /// Arguments of RequestVote, and of PreVote.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct RequestVote {
     /// The candidate's term; in a PreVote the term it would begin.
     pub term: Term,
@@ -63,13 +62,6 @@ pub struct RequestVote {
     pub last_log_term: Term,
     /// Whether a leadership transfer started the election. If so, servers vote even if they hear a leader (thesis §4.2.3).
     pub is_handed_over: bool,
-}
-
-impl Hash for RequestVote {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        (self.term, self.candidate, self.last_log_index, self.last_log_term).hash(hasher);
-        hash_if_any(&self.is_handed_over, 1, hasher);
-    }
 }
 
 /// Arguments of PreVote: those of the RequestVote that it would send.
@@ -117,7 +109,7 @@ pub struct PreVoteReply {
 }
 
 /// Arguments of AppendEntries.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct AppendEntries {
     /// The leader's term.
     pub term: Term,
@@ -135,16 +127,8 @@ pub struct AppendEntries {
     pub round: u32,
 }
 
-impl Hash for AppendEntries {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        (self.term, self.leader, self.prev_log_index, self.prev_log_term).hash(hasher);
-        (&self.entries, self.leader_commit).hash(hasher);
-        hash_if_any(&self.round, 1, hasher);
-    }
-}
-
 /// Results of AppendEntries.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct AppendEntriesReply {
     /// The follower's currentTerm, for the leader to update itself.
     pub term: Term,
@@ -160,13 +144,6 @@ impl AppendEntriesReply {
     /// Whether the follower's log matches.
     pub const fn is_success(&self) -> bool {
         matches!(self.outcome, AppendOutcome::Success { .. })
-    }
-}
-
-impl Hash for AppendEntriesReply {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        (self.term, self.prev_log_index, self.outcome).hash(hasher);
-        hash_if_any(&self.round, 1, hasher);
     }
 }
 

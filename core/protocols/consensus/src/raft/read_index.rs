@@ -16,11 +16,10 @@
 use super::machine::{CLIENTS_MAX, Call, Machine};
 use super::message::{ClientRequest, Msg, ReplyOutcome};
 use super::meta::Reads;
-use super::state::{Index, Leader, Role, Server, ServerSet, hash_if_any};
+use super::state::{Index, Leader, Role, Server, ServerSet};
 use super::{Raft, rules};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::Ctx;
-use std::hash::{Hash, Hasher};
 use std::time::Duration;
 
 /// A leader's reads, and the rounds that confirm them.
@@ -37,7 +36,7 @@ pub struct ReadState {
 }
 
 /// A read that waits, at a leader or a follower, or on its way between them.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct ReadAsked {
     /// The client that asks.
     pub client: NodeId,
@@ -57,13 +56,6 @@ impl ReadAsked {
     /// A read as a client asks for it.
     pub(super) const fn new(client: NodeId, ask: ClientRequest) -> Self {
         Self { client, sequence: ask.sequence, call: ask.call, read_index: 0, round: 0, via: None }
-    }
-}
-
-impl Hash for ReadAsked {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        (self.client, self.sequence, self.call, self.read_index, self.round).hash(hasher);
-        hash_if_any(&self.via, 1, hasher);
     }
 }
 

@@ -14,7 +14,7 @@ use super::config::Config;
 use super::machine::{Machine, PIECES};
 use super::message::{InstallSnapshot, Msg};
 use super::state::{Index, Progress, Role, Server, ServerDisk, Term, Timer};
-use super::{Raft, rules};
+use super::{Raft, rules, stale_log};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::{Ctx, Operation, Outcome};
 use playground_engine::time::MS;
@@ -119,6 +119,7 @@ impl Raft {
         let snapshot =
             Snapshot { last_included_index: last, last_included_term, digest, config, config_index, machine };
         disk.snapshot = Some(Arc::new(snapshot));
+        disk.stale_entry = None;
         disk.log.compact(last);
         if let Role::Leader(leader) = &mut s.role {
             // Any stalled transfer of the old snapshot restarts with the new snapshot.
@@ -141,7 +142,7 @@ impl Raft {
         progress.sent_index = last;
         let values = (peer, progress.next_index, last, offset + 1, end, PIECES);
         ctx.why(&rules::SEND_SNAPSHOT, [false], values);
-        let (term, snapshot) = (s.disk.current_term, snapshot.clone());
+        let (term, snapshot) = (s.disk.current_term, stale_log::as_sent(snapshot, s.disk.stale_entry));
         ctx.send(peer, Msg::InstallSnapshot(InstallSnapshot { term, snapshot, offset, end }));
         true
     }
@@ -199,8 +200,8 @@ impl Raft {
             }
             s.disk.log = Log::after(last, sent.digest);
         }
-        let last_included_term = stale.unwrap_or(term);
-        s.disk.snapshot = Some(Arc::new(Snapshot { last_included_term, machine: partial.machine, ..*sent }));
+        s.disk.stale_entry = stale;
+        s.disk.snapshot = Some(Arc::new(Snapshot { machine: partial.machine, ..*sent }));
         s.machine = partial.machine;
         (s.commit_index, s.last_applied) = (last, last);
         self.note_config(ctx, s);

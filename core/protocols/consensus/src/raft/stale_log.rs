@@ -3,12 +3,12 @@
 //! A follower installs a snapshot, but keeps its conflicting entry at the snapshot's last index (against Figure 13, rule 7).
 //! The next consistency check fails at that entry. The leader has discarded its own entry, so it sends the snapshot again.
 //!
-//! Only the stale entry's term matters to the check. The follower stores that term as its snapshot's `last_included_term`, which is
-//! where [`ServerDisk::term_at`] looks for it. Stale entries at other indices are discarded.
+//! Only the stale entry's term matters to the check, so [`ServerDisk::stale_entry`] holds only that term. Stale entries at other
+//! indices are discarded.
 
 use super::message::AppendEntries;
 use super::state::{Index, Progress, ServerDisk, Snapshot, Term};
-use super::{Ghost, Raft, rules};
+use super::{Raft, rules};
 use playground_engine::id::NodeId;
 use playground_engine::protocol::Ctx;
 use std::sync::Arc;
@@ -19,11 +19,13 @@ impl Raft {
         disk.term_at(sent.last_included_index)
             .filter(|own| self.keeps_stale_log && *own != sent.last_included_term)
     }
+}
 
-    /// Returns whether a server has kept a stale entry at its snapshot's last index. Only pictures use this.
-    pub(super) fn has_stale_entry(&self, ghost: &Ghost, disk: &ServerDisk) -> bool {
-        self.keeps_stale_log
-            && ghost.committed().get(disk.log.base()).is_some_and(|entry| entry.term != disk.snapshot_term())
+/// Returns `snapshot` as a leader sends it. A leader with a stale entry names that entry's term, as it does in AppendEntries.
+pub(super) fn as_sent(snapshot: &Arc<Snapshot>, stale_entry: Option<Term>) -> Arc<Snapshot> {
+    match stale_entry {
+        Some(last_included_term) => Arc::new(Snapshot { last_included_term, ..**snapshot }),
+        None => snapshot.clone(),
     }
 }
 
@@ -31,8 +33,8 @@ impl Raft {
 pub(super) fn overwrite(disk: &mut ServerDisk, msg: &AppendEntries) {
     let base = disk.log.base();
     let sent = (msg.prev_log_index + 1..).zip(&msg.entries[..]).find(|(index, _)| *index == base);
-    if let (Some((_, entry)), Some(snapshot)) = (sent, &mut disk.snapshot) {
-        Arc::make_mut(snapshot).last_included_term = entry.term;
+    if let Some((_, entry)) = sent {
+        disk.stale_entry = Some(entry.term).filter(|term| *term != disk.snapshot_term());
     }
 }
 

@@ -13,14 +13,6 @@ use playground_engine::value::Value;
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
-/// Hashes `value` unless it has its default value, so that an unused feature does not affect a run's fingerprint. `tag`
-/// distinguishes the optional fields of one type.
-pub(super) fn hash_if_any<T: Hash + PartialEq + Default>(value: &T, tag: u8, hasher: &mut impl Hasher) {
-    if *value != T::default() {
-        (tag, value).hash(hasher);
-    }
-}
-
 /// Index of a log entry, from 1; 0 is before the first.
 pub type Index = u64;
 
@@ -119,7 +111,7 @@ pub enum Disk {
 }
 
 /// A server of the cluster.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Hash)]
 pub struct Server {
     /// The part that is on disk.
     pub disk: ServerDisk,
@@ -163,16 +155,6 @@ impl Server {
     }
 }
 
-impl Hash for Server {
-    /// The configuration is left out, since it follows from the log.
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        (&self.disk, self.commit_index, self.last_applied, self.leader, self.hears_leader).hash(hasher);
-        (&self.role, &self.machine).hash(hasher);
-        hash_if_any(&self.partial, 1, hasher);
-        hash_if_any(&self.reads, 2, hasher);
-    }
-}
-
 /// The role of a server (Figure 4).
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub enum Role {
@@ -199,7 +181,7 @@ impl Role {
 }
 
 /// Answers to a candidate.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Votes {
     /// The servers that granted their vote, including the candidate itself.
     pub granted: ServerSet,
@@ -216,17 +198,10 @@ impl Votes {
     }
 }
 
-impl Hash for Votes {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        (self.granted, self.refused).hash(hasher);
-        hash_if_any(&self.is_handed_over, 1, hasher);
-    }
-}
-
 /// Volatile state on leaders, reinitialised after election (Figure 2).
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Leader {
-    /// The votes that elected the leader. Used only for display, and excluded from the fingerprint.
+    /// The votes that elected the leader. Used only for display, and not hashed.
     pub votes: Votes,
     /// The replication progress of each server, including the leader, indexed by node id.
     pub progress: Vec<Progress>,
@@ -239,7 +214,7 @@ pub struct Leader {
     /// The leader's pending reads, and the heartbeat rounds that confirm its leadership for them (thesis §6.4).
     pub reads: ReadState,
     /// Number of heartbeats since the last commit at which entries were uncommitted. Used only for explanations, and not hashed.
-    pub beats_waited: u8,
+    pub heartbeats_waited: u8,
 }
 
 impl Leader {
@@ -250,16 +225,15 @@ impl Leader {
 }
 
 impl Hash for Leader {
+    /// Omits the fields that are only displayed, so that the model checker merges states that differ only in them.
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        (&self.progress, self.heard).hash(hasher);
-        hash_if_any(&self.transfer, 1, hasher);
-        hash_if_any(&self.reads, 2, hasher);
-        hash_if_any(&self.catching_up, 3, hasher);
+        let Self { votes: _, progress, heard, transfer, catching_up, reads, heartbeats_waited: _ } = self;
+        (progress, heard, transfer, catching_up, reads).hash(hasher);
     }
 }
 
 /// A leader's knowledge of one server's log.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Progress {
     /// Index of the next entry to send.
     pub next_index: Index,
@@ -279,13 +253,5 @@ impl Progress {
     /// Resets the snapshot transfer, so that any further transfer starts at the first piece.
     pub(super) fn forget_sending(&mut self) {
         (self.pieces, self.sending) = (0, None);
-    }
-}
-
-impl Hash for Progress {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        (self.next_index, self.match_index, self.sent_index).hash(hasher);
-        hash_if_any(&(self.round, self.pieces), 1, hasher);
-        hash_if_any(&self.sending, 2, hasher);
     }
 }

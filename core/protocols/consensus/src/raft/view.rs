@@ -169,6 +169,9 @@ impl Raft {
         if !self.forgets_vote {
             facts.push(voted_for(disk));
         }
+        if let Some(term) = disk.stale_entry {
+            facts.push(Fact::new("stale entry", ("index ", disk.log.base(), ", term ", term)));
+        }
         Panel::Facts { title: "On disk", kept: Kept::Durable, facts }
     }
 

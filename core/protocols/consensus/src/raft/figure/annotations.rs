@@ -35,7 +35,7 @@ impl Cluster<'_> {
     fn phases(&self) -> Option<PhaseTrack> {
         if let Some((index, holder)) = self.subject_entry() {
             // A stale entry was never committed, although the snapshot beside it was.
-            if index == holder.disk.log.base() && self.raft.has_stale_entry(self.past.ghost, &holder.disk) {
+            if index == holder.disk.log.base() && holder.disk.stale_entry.is_some() {
                 return None;
             }
             let term = holder.disk.term_at(index)?;

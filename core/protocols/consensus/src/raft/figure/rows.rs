@@ -141,14 +141,12 @@ impl Cluster<'_> {
     ) -> Vec<(Index, GridCell)> {
         let (mut cells, base) = (vec![], disk.log.base());
         // A stale entry takes the last of the snapshot's columns.
-        let is_stale = self.raft.has_stale_entry(self.past.ghost, disk);
-        let span = base - u64::from(is_stale);
+        let span = base - u64::from(disk.stale_entry.is_some());
         if span >= indices.start {
             let cell = GridCell::new(look(base), "snapshot").noting(format!("up to {base}"));
             cells.push((1, cell.spanning(span as usize)));
         }
-        if is_stale && indices.contains(&base) {
-            let term = disk.snapshot_term();
+        if let Some(term) = disk.stale_entry.filter(|_| indices.contains(&base)) {
             cells.push((
                 base,
                 GridCell::new(Look::Pending, "stale").toned(tone(term)).noting(format!("term {term}")),
