@@ -106,12 +106,9 @@ impl FailureDetector {
     /// Returns the overview panels of the first running node: both detectors' verdicts, and the chart of phi for one peer.
     pub(super) fn overview_of(&self, nodes: &Nodes<Self>) -> Vec<Panel> {
         let mut panels = vec![];
-        if let Some((id, node)) = nodes.up().next() {
+        if let Some((_, node)) = nodes.up().next() {
             let peer = node.peers.iter().find(|peer| peer.is_suspected(self.acts_on)).or(node.peers.first());
-            panels.push(self.verdicts(
-                if id == NodeId(0) { "n1’s verdicts" } else { "Verdicts of the first running node" },
-                node,
-            ));
+            panels.push(self.verdicts("Verdicts of the first running node", node));
             panels.extend(peer.map(|peer| self.curve(nodes, node, peer)));
         }
         panels
