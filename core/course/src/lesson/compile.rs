@@ -11,7 +11,7 @@ use super::slide::{self, PageSlide, SlideSource};
 use super::variant::Variant;
 use super::{Checked, Lesson, Next, Page, StudentId, Task, lab};
 use crate::slides::TurningPoint;
-use playground_engine::internal::revisions::UNSTATED;
+use playground_engine::internal::revisions::{self, UNSTATED};
 use playground_engine::recipe::Recipe;
 use playground_program::Catalogue;
 
