@@ -2,15 +2,13 @@
 
 use crate::test::Run;
 use crate::timing::{Timing, Unevenness};
-use playground_maelstrom::harness::{Options, Script, ScriptedOperation};
+use playground_maelstrom::harness::{Options, Script, ScriptedOperation, ServiceRules};
 use playground_recording::text::{counted, list};
 use playground_recording::{EndpointId, Fault, FaultKind, Workload};
 use serde::{Deserialize, Serialize};
 
-/// The version of a case with even timing.
-const EVEN_VERSION: u32 = 1;
-/// The version of a case with uneven timing. A release that would ignore the timing refuses this version.
-const UNEVEN_VERSION: u32 = 2;
+/// The version in which cases are written. Version 2 added `unevenness`, and version 3 added `service_rules`.
+const VERSION: u32 = 3;
 
 /// A replayable test case: a subset of the nodes, operations and faults that a seed generates.
 ///
@@ -27,24 +25,30 @@ pub struct Case {
     /// How nodes fall behind, or `None` if the timing is even. Never skipped, because the workers' binary format has no field names.
     #[serde(default)]
     unevenness: Option<Unevenness>,
+    /// How stale the answers of `seq-kv` and `lww-kv` can be.
+    #[serde(default)]
+    service_rules: ServiceRules,
 }
 
 impl Case {
-    /// Deserialises a test case from JSON.
+    /// Deserialises a test case from JSON, and converts it to the latest version.
     ///
     /// # Errors
     /// Returns the reason, as a sentence fragment, if `text` is malformed or has an unsupported version.
     pub fn from_json(text: &str) -> Result<Self, String> {
         let case: Self =
             serde_json::from_str(text.trim_start_matches('\u{feff}')).map_err(|error| error.to_string())?;
+        let service_rules = match case.version {
+            1 | 2 => ServiceRules::Stricter,
+            VERSION => case.service_rules,
+            version => return Err(format!("it has version {version}: wanted 1 to {VERSION}")),
+        };
         match (case.version, case.unevenness) {
-            (EVEN_VERSION, None) => Ok(case),
-            (UNEVEN_VERSION, Some(unevenness)) if unevenness.is_possible() => Ok(case),
-            (EVEN_VERSION | UNEVEN_VERSION, _) => Err("it has a timing that no test can have".into()),
-            (version, _) => {
-                Err(format!("it has version {version}: wanted {EVEN_VERSION} or {UNEVEN_VERSION}"))
-            }
+            (1 | 3.., None) => {}
+            (2.., Some(unevenness)) if unevenness.is_possible() => {}
+            _ => return Err("it has a timing that no test can have".into()),
         }
+        Ok(Self { version: VERSION, service_rules, ..case })
     }
 
     /// Serialises the test case as JSON, with a trailing newline.
@@ -65,13 +69,14 @@ impl Case {
     /// Builds a test case with the timing and all nodes, operations and faults of a run. Returns `None` if it has no seed, or no operation began.
     pub(crate) fn of(Run { recording, options, timing, .. }: &Run) -> Option<Self> {
         Some(Self {
-            version: if timing.unevenness.is_some() { UNEVEN_VERSION } else { EVEN_VERSION },
+            version: VERSION,
             workload: recording.setup.workload,
             seed: recording.setup.seed?,
             nodes: timing.streams.clone(),
             time_limit_us: options.time_limit_us,
             script: Script::of(recording, options)?,
             unevenness: timing.unevenness,
+            service_rules: options.service_rules,
         })
     }
 
@@ -81,7 +86,6 @@ impl Case {
 
     /// Removes the late wake-ups and slow periods.
     pub(crate) fn make_even(&mut self) {
-        self.version = EVEN_VERSION;
         self.unevenness = None;
     }
 
@@ -98,7 +102,8 @@ impl Case {
         if self.time_limit_us > whole.time_limit_us {
             return Err(misfit("a longer time limit".into()));
         }
-        let mut options = Options { time_limit_us: self.time_limit_us, ..whole.clone() };
+        let mut options =
+            Options { time_limit_us: self.time_limit_us, service_rules: self.service_rules, ..whole.clone() };
         options.node_names.truncate(self.nodes.len());
         options.concurrency = whole.concurrency.div_ceil(whole.node_names.len()) * self.nodes.len();
         let setup = &mut options.setup;
@@ -140,6 +145,25 @@ impl Case {
         for time_us in times {
             new_us += gap_max_us.min(*time_us - old_us);
             old_us = std::mem::replace(time_us, new_us);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_case_before_version_3_keeps_the_stricter_services_when_it_is_played_and_saved_again() {
+        const START: &str = r#""workload":"g-counter","seed":1,"nodes":[0],"time_limit_us":400000,
+            "script":{"operations":[{"number":0,"start_us":0,"node":0,"client":0}],"faults":[]}"#;
+        for (version, rules) in [(1, ServiceRules::Stricter), (3, ServiceRules::Maelstrom)] {
+            let case = Case::from_json(&format!(r#"{{"version":{version},{START}}}"#)).unwrap();
+            assert_eq!(
+                case.options(&Options::new(Workload::GCounter, Some(1))).unwrap().service_rules,
+                rules
+            );
+            assert_eq!(Case::from_json(&case.to_json()), Ok(case));
         }
     }
 }

@@ -23,6 +23,7 @@ mod workloads;
 pub use io::{Input, Output, Phase, Progress};
 pub use network::is_reserved_name;
 pub use options::{LatencyDistribution, Options};
+pub use playground_workload::services::ServiceRules;
 pub use script::{Script, ScriptedOperation};
 pub use topology::Topology;
 
@@ -94,8 +95,6 @@ enum Warning {
     ExtraField,
     TrailingText,
     UnknownRequest,
-    UnchangedSwap,
-    LastWriteWins,
     SlowStart,
     Rate,
     TruncatedBodies,

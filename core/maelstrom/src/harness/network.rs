@@ -2,13 +2,13 @@
 
 use super::options::Purpose;
 use super::timing::Lateness;
-use super::{Harness, MS, Options, Output, Phase, Timer, Warning, wire};
+use super::{Harness, MS, Options, Output, Timer, Warning, wire};
 use playground_engine::id::NodeId;
 use playground_engine::internal::Stream;
 use playground_recording::text::excerpt;
 use playground_recording::{Delivery, Endpoint, EndpointId, EndpointKind, FaultKind, LossCause, Message};
 use playground_workload::Object;
-use playground_workload::services::{Answer, Service, Services};
+use playground_workload::services::{Answer, Service, ServiceRules, Services};
 use std::collections::BTreeMap;
 
 /// The longest time between a message and its duplicate.
@@ -49,7 +49,7 @@ impl Network {
             client_count: 0,
             pending: BTreeMap::new(),
             random: options.stream(Purpose::Network),
-            services: Services::new(options.stream(Purpose::Services)),
+            services: Services::new(options.service_rules, options.stream(Purpose::Services)),
             lateness: Lateness::new(options.latency_us),
         }
     }
@@ -230,7 +230,12 @@ impl Harness {
     fn on_service_request(&mut self, packet: &Packet) {
         let service = Service::named(self.recording.name(packet.to)).expect("the endpoint is a service");
         let request = Object::parse(&packet.body).unwrap_or_default();
-        let node = NodeId(packet.from.0 as u16);
+        // Maelstrom knows a sender only by `src`, so a forwarded request need not see what the forwarding node has seen.
+        let sender = match self.options.service_rules {
+            ServiceRules::Maelstrom => packet.src,
+            ServiceRules::Stricter => packet.from,
+        };
+        let node = NodeId(sender.0 as u16);
         let Some(answer) = self.network.services.answer(self.now_us, service, node, &request) else { return };
         if answer == Answer::Unsupported {
             let (name, body) = (self.recording.name(packet.from), excerpt(&packet.body));
@@ -238,30 +243,8 @@ impl Harness {
                 format!("{name} sent {} a type of request that it does not know: {body}", service.name());
             self.warn(Warning::UnknownRequest, sentence);
         }
-        self.warn_of_stricter_service(service, &request, &answer);
         self.count_stored(packet.body.len());
         self.send(Packet::new(packet.to, packet.src, answer.body(&request)));
-    }
-
-    /// Warns if `answer` relies on a guarantee that our key-value service gives, but the original Maelstrom's does not.
-    fn warn_of_stricter_service(&mut self, service: Service, request: &Object, answer: &Answer) {
-        let (kind, sentence) = match (service, answer) {
-            (Service::Sequential, Answer::Swapped)
-                if request.json("from") == request.json("to") && self.phase == Phase::FinalReads =>
-            {
-                (
-                    Warning::UnchangedSwap,
-                    "A “cas” from a value to itself shows here that the value is current. Maelstrom's seq-kv may apply it to an old \
-                 state, so final reads that rely on it can fail there.",
-                )
-            }
-            (Service::LastWriteWins, Answer::Read(_)) => (
-                Warning::LastWriteWins,
-                "lww-kv converges here. Maelstrom's does not: a read there misses a write half of the time, however old that is.",
-            ),
-            _ => return,
-        };
-        self.warn(kind, sentence.into());
     }
 
     fn line(&self, index: usize, packet: &Packet) -> String {

@@ -1,6 +1,6 @@
 //! The options of a test.
 
-use super::{S, Script, Topology};
+use super::{S, Script, ServiceRules, Topology};
 use playground_engine::internal::Stream;
 use playground_recording::{Nemesis, Setup, Workload};
 use serde::{Deserialize, Serialize};
@@ -36,6 +36,8 @@ pub struct Options {
     pub writes_per_key_max: u32,
     /// Fixed operations and faults to use instead of random ones. The script must pass [`Script::check`] with these options.
     pub script: Option<Script>,
+    /// How stale the answers of `seq-kv` and `lww-kv` can be.
+    pub service_rules: ServiceRules,
     /// Whether each message is logged when it is sent.
     pub log_net_send: bool,
     /// Whether each message is logged when it is delivered.
@@ -63,6 +65,7 @@ impl Options {
             txn_length_max: 4,
             writes_per_key_max: 16,
             script: None,
+            service_rules: ServiceRules::Maelstrom,
             log_net_send: false,
             log_net_recv: false,
             log_stderr: false,

@@ -1,6 +1,6 @@
 //! The `msg_id` of clients' requests. Real clients choose their ids independently, so a program must not rely on the order of ids.
 //!
-//! Released links have ids that count up, so shuffling is a parameter of a run. A program's tests turn shuffling on.
+//! Ids that count up are easier to follow by hand, so shuffling is a parameter of a run. A program's tests turn shuffling on.
 
 use crate::reader::leaked;
 use playground_engine::id::OperationId;

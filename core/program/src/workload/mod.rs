@@ -8,6 +8,7 @@ mod checks;
 mod clients;
 mod conflict;
 mod ids;
+pub(crate) mod service_rules;
 mod transactions;
 
 pub(crate) use clients::{Call, ClientEvent, Clients, ObservedStep, milliseconds};

@@ -11,11 +11,11 @@ use crate::error::{KEY_DOES_NOT_EXIST, NOT_SUPPORTED, PRECONDITION_FAILED};
 use playground_engine::id::NodeId;
 use playground_engine::internal::Stream;
 use playground_engine::time::MS;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// The longest time for which a request to `lww-kv` misses a write.
+/// The longest time for which a request to `lww-kv` misses a write, under [`ServiceRules::Stricter`].
 pub const CONVERGE_US: u64 = 500 * MS;
 
 /// One of the services.
@@ -24,10 +24,10 @@ pub enum Service {
     /// Every request sees all earlier writes.
     #[serde(rename = "lin-kv")]
     Linearizable,
-    /// A read may miss recent writes, but none that its node has made or seen.
+    /// A request that changes nothing may miss recent writes, but none that its sender has made or seen.
     #[serde(rename = "seq-kv")]
     Sequential,
-    /// Any request may miss recent writes, so two compare-and-swaps from one value can both succeed. The later write wins.
+    /// Any request may miss any write, so two compare-and-swaps from one value can both succeed.
     #[serde(rename = "lww-kv")]
     LastWriteWins,
     /// Each request gets the next number. A program in JavaScript cannot declare it.
@@ -53,6 +53,25 @@ impl Service {
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|own| own.name() == name)
     }
+
+    /// Returns whether the service keeps its values in independent replicas.
+    pub fn has_replicas(self, rules: ServiceRules) -> bool {
+        (self, rules) == (Self::LastWriteWins, ServiceRules::Maelstrom)
+    }
+}
+
+/// How stale the answers of `seq-kv` and `lww-kv` can be.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum ServiceRules {
+    /// The services are as weak as Maelstrom's.
+    #[default]
+    Maelstrom,
+    /// A request misses at most 8 writes. `seq-kv` applies each `write` and `cas` to its newest state. `lww-kv` has no replicas, hides a
+    /// write for at most [`CONVERGE_US`], and supports `create_if_not_exists`.
+    ///
+    /// Stored links and cases depend on the answers and the random draws of these rules.
+    Stricter,
 }
 
 /// The result of a request to a service. Values are JSON.
@@ -109,17 +128,18 @@ impl Answer {
 /// All services of one test of processes.
 #[derive(Debug)]
 pub struct Services {
+    rules: ServiceRules,
     stores: BTreeMap<Service, Store>,
     next_timestamp: u64,
-    /// When `lww-kv` next converges.
+    /// When `lww-kv` next converges, under [`ServiceRules::Stricter`].
     converge_us: u64,
     random: Stream,
 }
 
 impl Services {
-    /// Returns empty services. The stream decides how stale each read is.
-    pub fn new(random: Stream) -> Self {
-        Self { stores: BTreeMap::new(), next_timestamp: 0, converge_us: 0, random }
+    /// Returns empty services. The stream decides how stale each answer is.
+    pub fn new(rules: ServiceRules, random: Stream) -> Self {
+        Self { rules, stores: BTreeMap::new(), next_timestamp: 0, converge_us: 0, random }
     }
 
     /// Answers a message in compact JSON. A stray reply gets no answer, or two endpoints could exchange errors for ever.
@@ -142,11 +162,9 @@ impl Services {
                     store.converge();
                     self.converge_us = now_us + CONVERGE_US;
                 }
-                Some(
-                    store.answer(service, from, request, &mut |count| {
-                        self.random.below(count as u32) as usize
-                    }),
-                )
+                Some(store.answer(service, self.rules, from, request, &mut |count| {
+                    self.random.below(count as u32) as usize
+                }))
             }
             _ if kind == "error" || request.get::<u64>("in_reply_to").is_some() => None,
             _ => Some(Answer::Unsupported),

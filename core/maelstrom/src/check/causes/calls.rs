@@ -6,6 +6,7 @@ use playground_recording::follow::delivered_us;
 use playground_recording::{EndpointId, EndpointKind, Message, Operation, Recording};
 use playground_workload::Object;
 use playground_workload::error::{KEY_DOES_NOT_EXIST, PRECONDITION_FAILED};
+use playground_workload::services::Service;
 use std::collections::BTreeMap;
 
 /// One key of one service.
@@ -104,13 +105,23 @@ impl<'a> Key<'a> {
         self.calls[position?].stored
     }
 
+    /// Returns whether the key is in `seq-kv`.
+    pub(in crate::check) fn is_sequential(&self) -> bool {
+        self.service == Service::Sequential.name()
+    }
+
     fn on_reply(&mut self, message: &Message, indices: [u32; 2], request: &Object<'a>, reply: &Object<'a>) {
         let field = |name: &str| request.json(name).unwrap_or("null");
         let is_newest = |json: &str| self.stored(self.last_write).is_some_and(|own| is_equal(own, json));
         let (seen, stored) = match (reply.get::<&str>("type"), reply.get::<u64>("code")) {
             (Some("read_ok"), _) => (reply.json("value").map(Seen::Value), None),
             (Some("write_ok"), _) => (None, Some(field("value"))),
-            (Some("cas_ok"), _) => (Some(Seen::Value(field("from"))), Some(field("to"))),
+            (Some("cas_ok"), _) => {
+                // `seq-kv` may apply a swap from a value to itself to an old state, so that swap says nothing about the newest value.
+                let may_create = self.last_write.is_none() && field("create_if_not_exists") == "true";
+                let only_reads = self.is_sequential() && !may_create && is_equal(field("from"), field("to"));
+                (Some(Seen::Value(field("from"))), (!only_reads).then(|| field("to")))
+            }
             (_, Some(KEY_DOES_NOT_EXIST)) => (Some(Seen::Missing), None),
             (_, Some(PRECONDITION_FAILED)) if is_newest(field("from")) => {
                 (Some(Seen::OtherThan(field("from"))), None)
@@ -141,6 +152,11 @@ impl<'a> Key<'a> {
 }
 
 impl Call<'_> {
+    /// Returns whether the call is a compare-and-swap that the service refused.
+    pub(in crate::check) fn is_failed_swap(&self) -> bool {
+        self.is_swap && !matches!(self.seen, Some(Seen::Value(_)))
+    }
+
     /// Returns whether the service answered the node of `operation` while the operation ran.
     pub(super) fn is_during(&self, operation: &Operation) -> bool {
         self.node == operation.node && (operation.invoked_us..=end_us(operation)).contains(&self.time_us)

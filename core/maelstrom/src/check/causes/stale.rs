@@ -42,10 +42,10 @@ impl<'a> Stale<'a> {
                 format!("refused a compare-and-swap of {name} from {}", text::excerpt(from))
             }
         };
-        let model = if service == Service::Sequential.name() { "Sequential" } else { "Eventual" };
+        let model = if key.is_sequential() { "Sequential consistency" } else { service };
         let text = format!(
             "{service} gave {} a stale answer at {}: it {what}, although {} had stored {} at {}. \
-             {model} consistency allows this, so another run may pass by chance",
+             {model} allows this, so another run may pass by chance",
             recording.name(answer.node),
             text::time(answer.time_us),
             recording.name(missed.node),

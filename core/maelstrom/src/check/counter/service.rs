@@ -35,7 +35,7 @@ impl Counter<'_> {
         let calls = || keys.iter().flat_map(|key| key.calls.iter().map(move |call| (key, call)));
         let writes = calls().filter(|(_, call)| call.stored.is_some());
         let writes = BTreeSet::from_iter(writes.map(|(_, call)| (call.node, call.time_us)));
-        let failures = calls().filter(|(_, call)| call.is_swap && call.stored.is_none());
+        let failures = calls().filter(|(_, call)| call.is_failed_swap());
         let failures =
             BTreeMap::from_iter(failures.map(|(key, call)| ((call.node, call.time_us), (key, call))));
         let adds = self.successes().filter(|(_, add, delta)| !is_read(add) && *delta != 0);
@@ -64,6 +64,10 @@ fn lost_update(recording: &Recording, key: &Key<'_>, count: i128) -> Option<Caus
         let (read, lost) = (&key.calls[write.basis?], &key.calls[write.previous_write?]);
         let (written, overwritten) = (write.stored?, lost.stored?);
         if lost.node == write.node || seen_total(read)? >= total(overwritten)? {
+            return None;
+        }
+        // `seq-kv` may have ordered a write of the value that was read before the other write, and then nothing was overwritten.
+        if key.is_sequential() && seen_total(read) == total(written) {
             return None;
         }
         let seen = if let Some(Seen::Value(json)) = read.seen { json } else { "no value" };

@@ -61,6 +61,19 @@ fn an_add_that_ignores_a_failed_swap_is_named_with_its_stale_read() {
 }
 
 #[test]
+fn a_swap_to_the_same_old_value_is_a_stale_answer_and_overwrites_nothing() {
+    let mut run = stored(Workload::GCounter, "seq-kv", "add 3", "3");
+    serve(&mut run, 2_000, 0, "add 2", ok("2"));
+    write(&mut run, 2_002, 0, "5");
+    for time_ms in [20_000, 21_000] {
+        call(&mut run, time_ms, 1, r#""type":"cas","from":3,"to":3"#, r#""type":"cas_ok""#);
+    }
+    let part =
+        r#"at 21 s: it accepted a compare-and-swap of "k" from 3, although n0 had stored 5 at 2.002 s."#;
+    assert_explains(run.finish(&["5", "3"]), part, &[2, 7]);
+}
+
+#[test]
 fn a_swap_that_fails_on_an_old_state_is_named() {
     let mut run = stored(Workload::LinKv, "lww-kv", "write [0,3]", "3");
     serve(&mut run, 2_000, 1, "cas [0,[3,4]]", error(22));

@@ -118,6 +118,12 @@ pub(super) fn apply_to_counter(state: &mut Value, request: &Value) -> Value {
     json!({})
 }
 
+/// Like [`apply_to_counter`], but every request changes the state, because the state also counts the requests.
+pub(super) fn apply_to_versioned_counter(state: &mut Value, request: &Value) -> Value {
+    state["version"] = json!(state["version"].as_u64().unwrap_or(0) + 1);
+    apply_to_counter(&mut state["sum"], request)
+}
+
 pub(super) fn apply_transaction(state: &mut Value, request: &Value) -> Value {
     let mut steps = request["txn"].clone();
     for step in steps.as_array_mut().unwrap() {

@@ -1,7 +1,6 @@
 //! Tests the warnings about mistakes that fail only in Maelstrom, or that a verdict does not explain.
 
 use super::cluster::{Handler, Node, options, run};
-use crate::check::check;
 use expect_test::expect;
 use playground_recording::Workload;
 use serde_json::{Value, json};
@@ -37,31 +36,6 @@ fn a_reply_after_a_timeout_matters_only_where_maelstrom_closes_the_client() {
         warnings(workload, answers_previous).contains("a client that had given up")
     });
     assert_eq!(has_warning, [true, false]);
-}
-
-#[test]
-fn relying_on_a_service_that_is_weaker_in_maelstrom_gets_a_warning() {
-    let recordings = ["seq-kv", "lww-kv", "lin-kv"].map(|service| {
-        let mut waiting = Value::Null;
-        run(options(Workload::GCounter, 1, &[]), move |node: &mut Node, kind: &str, _: &Value| match kind {
-            "add" => node.reply(json!({})),
-            "read" => {
-                waiting = node.message.clone();
-                node.send(service, json!({ "type": "read", "key": 0 }));
-                node.send(
-                    service,
-                    json!({ "type": "cas", "key": 0, "from": 0, "to": 0, "create_if_not_exists": true }),
-                );
-            }
-            "cas_ok" => node.reply_to(&waiting, json!({ "value": 0 })),
-            _ => {}
-        })
-    });
-    expect![[r#"[("cas", 137), ("cas_ok", 137), ("read", 137)]"#]]
-        .assert_eq(&format!("{:?}", check(&recordings[2]).statistics.commonest_messages));
-    expect![[r#"
-        A “cas” from a value to itself shows here that the value is current. Maelstrom's seq-kv may apply it to an old state, so final reads that rely on it can fail there.
-        lww-kv converges here. Maelstrom's does not: a read there misses a write half of the time, however old that is."#]].assert_eq(&recordings.map(|own| own.warnings).concat().join("\n"));
 }
 
 #[test]

@@ -2,10 +2,12 @@
 
 use super::cluster::{options, run, verdict};
 use super::nodes::{
-    answering, apply_to_counter, apply_transaction, local, proxy, relaying_counter, set, silent, stored_in,
-    timestamp_ids,
+    answering, apply_to_counter, apply_to_versioned_counter, apply_transaction, local, proxy,
+    relaying_counter, set, silent, stored_in, timestamp_ids,
 };
-use crate::harness::{Options, S};
+use crate::challenge::Challenge;
+use crate::check::check;
+use crate::harness::{Options, S, ServiceRules};
 use expect_test::expect;
 use playground_recording::{Nemesis, Outcome, Workload};
 use serde_json::{Value, json};
@@ -38,18 +40,61 @@ fn a_set_needs_gossip_in_a_partition() {
     expect!["Invalid: n2 acknowledged 15 at 1.661 s; n1 never got it; the only message to n1 was lost in the partition."].assert_eq(&verdict(&run(options, set("value", false))));
 }
 
-#[test]
-fn a_counter_in_the_sequential_store_must_confirm_its_reads() {
-    let passing_seeds = |confirms_reads| {
-        let passes = |seed: &u64| {
-            let mut options = Options { time_limit_us: 2 * S, ..options(Workload::GCounter, 3, &[]) };
-            options.setup.seed = Some(*seed);
-            verdict(&run(options, stored_in("seq-kv", confirms_reads, apply_to_counter))).starts_with("Valid")
-        };
-        (0..10).filter(passes).count()
+/// Returns the verdicts that are not `Valid` among 20 seeds of challenge 4, shortened and without partitions, for a counter in `seq-kv`.
+fn failures_of_counter(
+    service_rules: ServiceRules,
+    confirms_reads: bool,
+    apply: fn(&mut Value, &Value) -> Value,
+) -> Vec<String> {
+    let verdict_under = |seed| {
+        let mut options =
+            Options { time_limit_us: S, service_rules, ..Challenge::named("4").unwrap().test() };
+        options.setup.seed = Some(seed);
+        (options.setup.challenge, options.setup.nemeses) = (None, vec![]);
+        verdict(&run(options, stored_in("seq-kv", confirms_reads, apply)))
     };
-    assert_eq!(passing_seeds(true), 10);
-    expect!["5"].assert_eq(&passing_seeds(false).to_string());
+    (0..20).map(verdict_under).filter(|verdict| !verdict.starts_with("Valid")).collect()
+}
+
+#[test]
+fn a_counter_in_the_sequential_store_must_change_a_value_to_confirm_a_read() {
+    assert_eq!(failures_of_counter(ServiceRules::Maelstrom, true, apply_to_versioned_counter), [""; 0]);
+    let unconfirmed = failures_of_counter(ServiceRules::Maelstrom, false, apply_to_counter);
+    expect!["12"].assert_eq(&unconfirmed.len().to_string());
+}
+
+#[test]
+fn a_swap_to_the_same_value_does_not_confirm_a_read() {
+    let failures = failures_of_counter(ServiceRules::Maelstrom, true, apply_to_counter);
+    expect![[r#"7 failures. Invalid: n1 returned 60 in its final read at 11 s, but the acknowledged adds sum to 64; seq-kv gave n1 a stale answer at 11 s: it accepted a compare-and-swap of "state" from 60, although n0 had stored 64 at 0.991 s. Sequential consistency allows this, so another run may pass by chance. The count is right on n0 and n2."#]].assert_eq(&format!("{} failures. {}", failures.len(), failures[0]));
+    for failure in failures {
+        assert!(
+            failure.contains("a stale answer at") && failure.contains("it accepted a compare"),
+            "{failure}"
+        );
+    }
+    assert_eq!(failures_of_counter(ServiceRules::Stricter, true, apply_to_counter), [""; 0]);
+}
+
+#[test]
+fn the_stricter_services_give_the_answers_that_stored_cases_need() {
+    let options = Options { service_rules: ServiceRules::Stricter, ..options(Workload::LinKv, 3, &[]) };
+    let through = |service| verdict(&run(options.clone(), proxy(service)));
+    assert_eq!(
+        through("seq-kv"),
+        "Invalid: On key 0, n0 read 3 at 1.311 s, which no order of the requests explains. Before it was asked, n1 read 3 at 1.014 s, n1 read 3 at 1.089 s and n2 wrote 0 at 1.259 s."
+    );
+    assert_eq!(
+        through("lww-kv"),
+        "Invalid: On key 0, n1 read 0 at 2.072 s, which no order of the requests explains. Before it was asked, n2 wrote 2 at 1.796 s, n0 wrote 2 at 1.823 s and n1 wrote 3 at 2.008 s."
+    );
+}
+
+#[test]
+fn requests_to_a_service_count_among_the_commonest_messages() {
+    let recording = run(options(Workload::GCounter, 1, &[]), stored_in("lin-kv", true, apply_to_counter));
+    expect![[r#"[("cas", 207), ("cas_ok", 207), ("read", 207)]"#]]
+        .assert_eq(&format!("{:?}", check(&recording).statistics.commonest_messages));
 }
 
 #[test]
@@ -65,8 +110,8 @@ fn relayed_deltas_count_twice_when_messages_are_duplicated() {
 fn only_the_linearizable_store_is_linearizable() {
     let through = |service| verdict(&run(options(Workload::LinKv, 3, &[]), proxy(service)));
     expect!["Valid: The history is linearizable (4 keys)."].assert_eq(&through("lin-kv"));
-    expect!["Invalid: On key 0, n0 read 3 at 1.311 s, which no order of the requests explains. Before it was asked, n1 read 3 at 1.014 s, n1 read 3 at 1.089 s and n2 wrote 0 at 1.259 s."].assert_eq(&through("seq-kv"));
-    expect!["Invalid: On key 0, n1 read 0 at 2.072 s, which no order of the requests explains. Before it was asked, n2 wrote 2 at 1.796 s, n0 wrote 2 at 1.823 s and n1 wrote 3 at 2.008 s."].assert_eq(&through("lww-kv"));
+    expect!["Invalid: On key 0, n0 read no value at 1.311 s, which no order of the requests explains. Before it was asked, n1 read 3 at 1.014 s, n1 read 3 at 1.089 s and n2 wrote 0 at 1.259 s."].assert_eq(&through("seq-kv"));
+    expect!["Invalid: On key 0, n0 swapped 0 for 0 at 1.921 s, which no order of the requests explains. Before it was asked, n1 wrote 4 at 1.732 s, n2 wrote 2 at 1.796 s and n0 wrote 2 at 1.823 s."].assert_eq(&through("lww-kv"));
 }
 
 #[test]

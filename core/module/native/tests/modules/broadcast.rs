@@ -17,7 +17,7 @@ pub(crate) static EXAMPLE: LazyLock<Vec<u8>> = LazyLock::new(|| {
     std::fs::read(path).unwrap()
 });
 
-/// A serialised `Case` in format version 1, which later releases must still be able to read.
+/// A serialised `Case` in format version 1, as users' files hold it.
 const CASE: &str = r#"{"version":1,"workload":"broadcast","seed":1,"nodes":[0,3],"time_limit_us":400000,"script":{
     "operations":[{"number":48,"start_us":200000,"node":1,"client":0}],
     "faults":[{"kind":{"Partition":[[0,1]]},"start_us":100000,"end_us":300000}]}}"#;
@@ -67,7 +67,7 @@ fn a_failure_is_shortened_to_a_case_that_the_repaired_program_passes() {
     expect![[r#"
         Its 205 operations, 2 faults and 5 nodes were shortened to 1 operation, 1 fault and 2 nodes.
         n0 acknowledged 30 at 0.219 s; n1 never got it; the only message to n1 was lost in the partition.
-        {"version":1,"workload":"broadcast","seed":1,"nodes":[1,2],"time_limit_us":400000,"script":{"operations":[{"number":48,"start_us":200000,"node":0,"client":0}],"faults":[{"kind":{"Partition":[[1,0]]},"start_us":100000,"end_us":300000}]},"unevenness":null}
+        {"version":3,"workload":"broadcast","seed":1,"nodes":[1,2],"time_limit_us":400000,"script":{"operations":[{"number":48,"start_us":200000,"node":0,"client":0}],"faults":[{"kind":{"Partition":[[1,0]]},"start_us":100000,"end_us":300000}]},"unevenness":null,"service_rules":"maelstrom"}
     "#]].assert_eq(&format!("{sentence}\n{}\n{}", run.report.findings[0].sentence, case.to_json()));
     assert!(play(&case.to_json(), "").unwrap().recording == run.recording);
     assert!(play(&case.to_json(), "retry").unwrap().is_valid());
@@ -85,7 +85,7 @@ fn faults_that_a_failure_does_not_need_are_removed() {
 fn a_stored_case_plays_unless_it_does_not_fit_the_test() {
     assert_eq!(play(&format!("\u{feff}{CASE}\r\n"), "").unwrap().report.findings[0].kind, "lost-value");
     let errors = [
-        (r#""version":1"#, r#""version":3"#),
+        (r#""version":1"#, r#""version":4"#),
         ("broadcast", "echo"),
         ("[0,3]", "[]"),
         ("400000", "99000000"),
@@ -95,7 +95,7 @@ fn a_stored_case_plays_unless_it_does_not_fit_the_test() {
         ("300000", "-1"),
     ];
     expect![[r#"
-        it has version 3: wanted 1 or 2
+        it has version 4: wanted 1 to 3
         the case has the workload echo: give the options of the test that found it
         the case has 0 nodes: give the options of the test that found it
         the case has a longer time limit: give the options of the test that found it

@@ -30,8 +30,13 @@ fn a_case_keeps_the_delays_that_its_failure_needs_and_version_1_has_none() {
         assert!(test.run_case(&Case::from_json(&json)?).await?.recording == run.recording);
 
         let (start, _) = json.split_once(r#","unevenness""#).unwrap();
-        let old = start.replace(r#""version":2"#, r#""version":1"#) + "}";
+        let old = start.replace(r#""version":3"#, r#""version":1"#) + "}";
         assert!(test.run_case(&Case::from_json(&old)?).await?.is_valid());
+
+        let (start, _) = json.split_once(r#","service_rules""#).unwrap();
+        let old = Case::from_json(&(start.replace(r#""version":3"#, r#""version":2"#) + "}"))?;
+        assert!(old.to_json().contains(r#""service_rules":"stricter""#));
+        assert!(test.run_case(&old).await?.recording == run.recording);
 
         let edited = json.replace(r#""turn_operations":40"#, r#""turn_operations":0"#);
         assert_eq!(Case::from_json(&edited).unwrap_err(), "it has a timing that no test can have");
@@ -48,7 +53,7 @@ fn delays_that_a_failure_does_not_need_are_removed() {
         Ok(test.shorten(&test.run_seed(2).await?, &|_| {}).await)
     });
     let Shortened { case, sentence, .. } = shortened.unwrap().unwrap();
-    assert!(case.to_json().starts_with(r#"{"version":1,"#) && !sentence.contains("timing"), "{sentence}");
+    assert!(case.to_json().contains(r#""unevenness":null"#) && !sentence.contains("timing"), "{sentence}");
 }
 
 #[test]

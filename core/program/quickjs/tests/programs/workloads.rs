@@ -11,6 +11,15 @@ const PROXY: &str = "const forward = (node, msg) => node.send('lin-kv', { ...msg
     const answer = (node, msg) => node.reply(msg.in_reply_to, msg);
     export default { workload: \"lin-kv\", services: ['lin-kv'],
         on: { read: forward, write: forward, cas: forward, read_ok: answer, write_ok: answer, cas_ok: answer, error: answer } }";
+/// A counter in `seq-kv` that tries to confirm each read by a `cas` to the same value.
+const CONFIRMING: &str = "const read = (node, request) => node.send('seq-kv', { type: 'read', key: 'sum', msg_id: { request } });
+    const swap = (node, { request }, from) => node.send('seq-kv',
+        { type: 'cas', key: 'sum', from, to: from + (request.delta ?? 0), create_if_not_exists: true, msg_id: { request, from } });
+    export default { workload: 'g-counter', services: ['seq-kv'], state: { count: 0 }, on: { add: read, read: read,
+        write_ok: (node, msg) => read(node, msg.in_reply_to.request),
+        read_ok: (node, msg) => swap(node, msg.in_reply_to, msg.value),
+        cas_ok: (node, { in_reply_to: { request, from } }) => node.reply(request, request.type === 'read' ? { value: from } : {}),
+        error: (node, msg) => msg.code === 20 ? swap(node, msg.in_reply_to, 0) : read(node, msg.in_reply_to.request) } }";
 
 /// Turns a program for the broadcast workload into one for the g-set.
 fn as_set(source: &str) -> String {
@@ -96,7 +105,7 @@ fn wrong_programs_fail_at_the_last_step_of_their_run() {
         Failed: “valid replies” is violated at step 13: n1 returns 2 more often than it was added.
         Failed: “valid replies” is violated at step 2: n1 answers “read” without an array as “messages”: {"type":"read_ok","value":[],"in_reply_to":616}.
         Failed: “liveness” is violated at step 10: after the run has settled, n3 returns 0, but the acknowledged updates add up to 1.
-        Failed: “valid replies” is violated at step 10: n1 says that key 0 does not exist, but n3 has acknowledged a write to it.
+        Failed: “valid replies” is violated at step 19: n1 reads no value at key 0, which no order of the requests explains. Before it is asked: n1 writes 1.
         Failed: “valid replies” is violated at step 10: n3 returns 100, which is no sum of any of the updates.
         Failed: “valid replies” is violated at step 8: n3 reads no value at key 0, which no order of the requests explains. Before it is asked: n1 writes 1.
         Failed: “valid replies” is violated at step 29: n1 reads no value at key 0, which no order of the requests explains. Before it is asked: n1 writes 3.
@@ -195,15 +204,61 @@ fn a_search_does_not_list_the_size_of_the_history_as_an_assumption() {
     }
 }
 
+fn with_stricter_services(source: &str) -> Recipe {
+    Recipe { params: vec![("stricter-services".into(), 1)], ..start(source) }
+}
+
 #[test]
-fn a_last_write_wins_store_converges() {
+fn only_a_change_of_the_sequential_store_confirms_a_read() {
+    expect!["Failed: “liveness” is violated at step 17: after the run has settled, n3 returns 0, but the acknowledged updates add up to 1."].assert_eq(&test(CONFIRMING).sentence);
+    assert_eq!(test_from(with_stricter_services(CONFIRMING), RUNS_MIN).verdict, Verdict::Passed);
+    let writes_first = "read: (node, request) =>
+        node.send('seq-kv', { type: 'write', key: node.id, value: ++node.state.count, msg_id: { request } })";
+    assert_eq!(test(&edited(CONFIRMING, "read: read", writes_first)).verdict, Verdict::Passed);
+}
+
+#[test]
+fn a_last_write_wins_store_converges_only_with_stricter_services() {
     let source = edited(PROXY, "'lin-kv'", "'lww-kv'");
     for (lines, is_stale) in [("", true), ("run 1 s; ", false), ("crash lww-kv; restart lww-kv; ", false)] {
-        let session = play(
-            &source,
-            &format!("n1 writes 0 1; run 50 ms; {lines}{}run 50 ms", "n2 reads 0; ".repeat(10)),
-        );
+        let lines = format!("n1 writes 0 1; run 50 ms; {lines}{}run 50 ms", "n2 reads 0; ".repeat(10));
+        assert_ne!(failure(&*play(&source, &lines)), "", "{lines}");
+        let session = play_from(&with_stricter_services(&source), &lines);
         assert_eq!(!failure(&*session).is_empty(), is_stale, "{lines}");
+    }
+}
+
+#[test]
+fn only_a_program_with_a_weak_service_has_the_parameter_for_stricter_services() {
+    for (service, has_param) in [("'lin-kv'", false), ("'seq-kv'", true), ("'lww-kv'", true)] {
+        let params = load(&edited(PROXY, "'lin-kv'", service)).unwrap().entry.meta.params;
+        assert_eq!(params.iter().any(|spec| spec.id == "stricter-services"), has_param, "{service}");
+    }
+}
+
+#[test]
+fn the_stricter_services_give_the_answers_that_stored_links_need() {
+    let source = "const ask = (node, body) => node.send('seq-kv', { key: 'k', create_if_not_exists: true, ...body });
+        const note = (node, msg) => node.log(msg.value ?? msg.code ?? msg.type[0]);
+        export default { services: ['seq-kv'], state: { count: 0 }, start: (node) => node.setTimer('tick', 50),
+            timers: { tick(node) {
+                const value = ++node.state.count;
+                ask(node, [{ type: 'write', value: node.id }, { type: 'read' }, { type: 'cas', from: 'n1', to: 'n1' }, { type: 'read' }][value % 4]);
+                node.setTimer('tick', 50);
+            } },
+            on: { read_ok: note, write_ok: note, cas_ok: note, error: note } }";
+    for (service, answers) in [
+        (
+            "seq-kv",
+            "20 20 20 c c c n1 n1 n1 w w w n1 n2 n3 22 22 22 n2 n2 n2 w w w n3 n2 n2 22 22 22 n3 n3 n3 w w w n2 n1 n2 c c c n1 n1 n1 w w w n3 n1 n1 c c c n1 n1 n1 w w w n2 n2 n2 22 22 22 n2 n2 n2 w w w n1 n3 n2 22 22 22 n3 n3 n3 w w w n2 n1 n1",
+        ),
+        (
+            "lww-kv",
+            "20 20 20 c c c 20 20 20 w w w n3 n1 20 22 c c n2 n1 n1 w w w n2 n2 n1 c 22 22 n3 n3 n1 w w w n3 n1 n3 22 22 c n1 n2 n1 w w w n3 n2 n3 c 22 c n1 n1 n3 w w w n2 n2 n1 c c c n1 n1 n1 w w w n2 n1 n1 c 22 c n2 n1 n1 w w w n3 n2 n1",
+        ),
+    ] {
+        let start = with_stricter_services(&edited(source, "seq-kv", service));
+        assert_eq!(logs(&mut *play_from(&start, "run 1500 ms")).join(" "), answers, "{service}");
     }
 }
 
