@@ -9,7 +9,7 @@ use crate::interpreter::Interpreter;
 use crate::properties::Tables;
 use crate::protocol::Interpreted;
 use crate::reader::leaked;
-use crate::workload::MessageIds;
+use crate::workload::{MessageIds, service_rules};
 use playground_analysis::search::testing::{BURST_REQUESTS, LAG, OUTAGE_SECONDS, Settings};
 use playground_engine::entry::Entry;
 use playground_engine::internal::{ProgramSource, ProgramWords, RunTimeDefinition};
@@ -49,6 +49,7 @@ impl Program {
         if definition.workload.is_some() && !is_built_in_program(&source.slug) {
             definition.params = MessageIds::with_param(definition.params);
         }
+        definition.params = service_rules::with_param(definition.params, &definition.services);
         let definition: &Definition = Box::leak(Box::new(definition));
         entry.meta = Box::leak(Box::new(description::meta(&source.slug, definition)));
         crate::property_names::register(&source.slug, definition);

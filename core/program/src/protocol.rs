@@ -11,7 +11,7 @@ use crate::listing::{GoalState, goal_state_of, undecided_goal};
 use crate::program::Program;
 use crate::properties::Tables;
 use crate::recorder::Recorder;
-use crate::services::{self, CONVERGE_US, Service};
+use crate::services::{self, CONVERGE_US, Service, ServiceRules};
 use crate::state::{Msg, State, Timer};
 use crate::workload::{ClientEvent, MessageIds, Workload};
 use crate::{coverage, display, example, figures, inspection, measures, topology, view, worded};
@@ -48,6 +48,7 @@ pub(crate) struct Interpreted {
     /// The checks that apply with the run's parameters.
     pub(crate) tables: &'static Tables,
     pub(crate) ids: MessageIds,
+    pub(crate) service_rules: ServiceRules,
     /// Records the calls of handlers, while the run is being traced.
     pub(crate) recorder: Recorder,
 }
@@ -154,7 +155,8 @@ impl Protocol for Interpreted {
         let kind = usize::from(msg.kind);
         if let Some(service) = self.service(ctx.me()) {
             let mut choose = |count| ctx.choose(count as u32) as usize;
-            let (kind, json) = services::answer(&mut state.store, service, from, &msg.json, &mut choose);
+            let (kind, json) =
+                services::answer(&mut state.store, service, self.service_rules, from, &msg.json, &mut choose);
             ctx.send(from, self.message(kind, &json).expect("the kinds include those of services"));
             if service == Service::LastWriteWins
                 && !state.store.has_converged()

@@ -1,6 +1,6 @@
 //! The key-value services, as programs see them.
 
-pub(crate) use playground_workload::services::{CONVERGE_US, Service, Store};
+pub(crate) use playground_workload::services::{CONVERGE_US, Service, ServiceRules, Store};
 
 use playground_engine::id::NodeId;
 use playground_workload::Object;
@@ -17,13 +17,14 @@ pub(crate) const MESSAGE_TYPES: [&str; 7] =
 pub(crate) fn answer(
     store: &mut Store,
     service: Service,
+    rules: ServiceRules,
     from: NodeId,
     request: &str,
     choose: &mut dyn FnMut(usize) -> usize,
 ) -> (&'static str, String) {
     let sorted = serde_json::from_str::<Value>(request).unwrap_or_default().to_string();
     let request = Object::parse(&sorted).unwrap_or_default();
-    let answer = store.answer(service, from, &request, choose);
+    let answer = store.answer(service, rules, from, &request, choose);
     let mut reply: Value = serde_json::from_str(&answer.body(&request)).unwrap_or_default();
     match answer {
         Answer::Missing => reply["text"] = "the key does not exist".into(),

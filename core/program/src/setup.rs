@@ -8,7 +8,7 @@ use crate::program::Program;
 use crate::protocol::Interpreted;
 use crate::reader::Reader;
 use crate::recorder::Recorder;
-use crate::workload::MessageIds;
+use crate::workload::{MessageIds, service_rules};
 use playground_engine::param::{ParamKind, node_numbers};
 use playground_engine::prelude::*;
 use serde_json::json;
@@ -60,6 +60,7 @@ impl Interpreted {
             settle_ms: definition.settle_ms.map_or_else(|| call_settle_ms(program, &setup), Ok)?,
             tables: program.tables_without(skipped),
             ids: MessageIds::of(params),
+            service_rules: service_rules::of(params),
             recorder: Recorder::default(),
         })
     }
@@ -67,8 +68,10 @@ impl Interpreted {
 
 /// Returns the parameters as a program sees them.
 pub(crate) fn params_json(params: &Params) -> serde_json::Value {
-    let values =
-        params.iter().filter(|(spec, _)| !MessageIds::is_param(spec)).map(|(spec, value)| match spec.kind {
+    let values = params
+        .iter()
+        .filter(|(spec, _)| !MessageIds::is_param(spec) && !service_rules::is_param(spec))
+        .map(|(spec, value)| match spec.kind {
             _ if spec.kind == node_numbers::EXTRA && value == node_numbers::NONE => (spec.id, json!(null)),
             ParamKind::Number { .. } => (spec.id, json!(params.get(spec.id))),
             ParamKind::Flag { .. } => (spec.id, json!(value != 0)),

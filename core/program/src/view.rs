@@ -33,8 +33,12 @@ pub(crate) fn node(protocol: &Interpreted, nodes: &Nodes<Interpreted>, id: NodeI
         Cell::Up(state) => (state, true),
         Cell::Down(disk) => (&protocol.restored(disk.clone()), false),
     };
-    if protocol.service(id).is_some() {
-        let rows = state.store.newest().into_iter().map(|(key, value)| (one_line(&key), one_line(&value)));
+    if let Some(service) = protocol.service(id) {
+        let has_replicas = service.has_replicas(protocol.service_rules);
+        let rows = state.store.newest().into_iter().map(|((replica, key), value)| {
+            let place = if has_replicas { format!(" at replica {}", replica + 1) } else { String::new() };
+            (one_line(&key) + &place, one_line(&value))
+        });
         return NodeView::new(SERVICE_ROLE).with(Panel::table(
             "Newest values",
             Kept::Durable,
