@@ -16,9 +16,7 @@ use crate::tools::{MDBOOK_VERSION, Tool, Toolbox};
 
 /// The crate that contains the binaries of the page and the workers.
 pub(crate) const PACKAGE: &str = "playground-site";
-/// The environment variable that tells [`PACKAGE`] which built-in programs to list. By default, all programs are listed.
-const PROGRAMS_VARIABLE: &str = "PLAYGROUND_PROGRAMS";
-/// The environment variable that tells Trunk's hook the slugs of a site with only some protocols, separated by commas.
+/// The environment variable that tells [`PACKAGE`] and Trunk's hook the slugs of a site with only some protocols, separated by commas.
 pub(crate) const PROTOCOLS_VARIABLE: &str = "PLAYGROUND_PROTOCOLS";
 
 /// The tools required for a release build whose size or speed will be measured. Other builds skip wasm-opt if it is unavailable.
@@ -43,7 +41,7 @@ pub(crate) struct ServeOptions {
     pub(crate) protocols: Protocols,
 }
 
-/// Which protocols to include in the site. Each slug names a cargo feature of [`PACKAGE`], or a built-in program.
+/// Which protocols to include in the site. Each slug names a protocol in Rust, or a built-in program.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Protocols {
     #[default]
@@ -54,24 +52,36 @@ pub(crate) enum Protocols {
 impl Protocols {
     /// Configures `command`, a cargo or Trunk invocation, to build only these protocols.
     fn select<'c>(&self, command: &'c mut Command) -> &'c mut Command {
-        let Self::Only(slugs) = self else {
-            return command.env_remove(PROGRAMS_VARIABLE).env_remove(PROTOCOLS_VARIABLE);
-        };
-        let (programs, features): (Vec<_>, Vec<_>) =
-            slugs.iter().map(String::as_str).partition(|slug| program_path(slug).is_file());
-        command.args(["--no-default-features", "--features", &features.join(",")]);
-        command.env(PROGRAMS_VARIABLE, programs.join(",")).env(PROTOCOLS_VARIABLE, slugs.join(","))
+        match self {
+            Self::All => command.env_remove(PROTOCOLS_VARIABLE),
+            Self::Only(slugs) => command.env(PROTOCOLS_VARIABLE, slugs.join(",")),
+        }
     }
 }
 
 impl FromStr for Protocols {
-    type Err = &'static str;
+    type Err = String;
 
     fn from_str(list: &str) -> Result<Self, Self::Err> {
         let slugs: Vec<String> =
             list.split([',', ' ']).filter(|slug| !slug.is_empty()).map(Into::into).collect();
-        if slugs.is_empty() { Err("--protocols needs at least one protocol") } else { Ok(Self::Only(slugs)) }
+        if let Some(slug) = slugs.iter().find(|slug| !is_rust_protocol(slug) && !program_path(slug).is_file())
+        {
+            return Err(format!("--protocols: there is no system “{slug}”"));
+        }
+        if !slugs.iter().any(|slug| is_rust_protocol(slug)) {
+            return Err(
+                "--protocols needs at least one protocol that is written in Rust, such as raft".into()
+            );
+        }
+        Ok(Self::Only(slugs))
     }
+}
+
+/// Returns whether a crate in `core/protocols/` has a folder for the system `slug`.
+fn is_rust_protocol(slug: &str) -> bool {
+    let mut crates = std::fs::read_dir(root().join("core/protocols")).into_iter().flatten().flatten();
+    !slug.contains('_') && crates.any(|own| own.path().join("src").join(slug.replace('-', "_")).is_dir())
 }
 
 /// Serves the page until it is interrupted. Rebuilds and reloads it when a file changes.
@@ -187,16 +197,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_protocol_is_selected_by_its_feature_and_a_program_by_the_variable() {
+    fn systems_are_selected_by_a_variable_and_must_include_a_protocol_in_rust() {
         let mut command = Command::new("cargo");
-        "raft,swim,paxos,chord".parse::<Protocols>().unwrap().select(&mut command);
-        assert_eq!(Vec::from_iter(command.get_args()), ["--no-default-features", "--features", "raft,paxos"]);
-        assert_eq!(
-            Vec::from_iter(command.get_envs()),
-            [
-                (PROGRAMS_VARIABLE.as_ref(), Some("swim,chord".as_ref())),
-                (PROTOCOLS_VARIABLE.as_ref(), Some("raft,swim,paxos,chord".as_ref()))
-            ]
-        );
+        "multi-paxos,swim".parse::<Protocols>().unwrap().select(&mut command);
+        let selected = [(PROTOCOLS_VARIABLE.as_ref(), Some("multi-paxos,swim".as_ref()))];
+        assert_eq!(Vec::from_iter(command.get_envs()), selected);
+        assert_eq!("raft,rafts".parse::<Protocols>().unwrap_err(), "--protocols: there is no system “rafts”");
+        assert!("swim".parse::<Protocols>().unwrap_err().contains("written in Rust"));
     }
 }

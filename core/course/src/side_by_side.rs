@@ -148,7 +148,7 @@ impl Aligner {
             }
             session.seek(0);
         }
-        let tracks = sessions.each_ref().map(|session| Track::new(&*session));
+        let tracks = sessions.each_ref().map(Track::new);
         Ok(Self {
             tracks,
             observer: Some(Observer::new(sessions)),

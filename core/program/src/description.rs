@@ -1,6 +1,6 @@
 //! Turns a program's definition into the declarations that the engine expects.
 //!
-//! The engine's released types borrow for `'static`, so these values are leaked: a few kilobytes for each different source.
+//! The engine's declarations borrow for `'static`, so these values are leaked: a few kilobytes for each different source.
 
 use crate::catalogue::is_built_in_program;
 use crate::definition::about::About;

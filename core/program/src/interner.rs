@@ -1,4 +1,4 @@
-//! Gives a program's computed texts the `'static` lifetime that the engine's released views require.
+//! Gives a program's computed texts the `'static` lifetime that the engine's views require.
 //!
 //! Architecture invariant: interning never fails and returns what it was given, so no result depends on what has been interned
 //! before. The price is memory, because each distinct text is leaked once. So only views intern, and the runs of a search do not.

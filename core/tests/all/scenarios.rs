@@ -106,9 +106,9 @@ fn readers_never_meet_the_word_twin() {
 }
 
 #[test]
-fn the_presumed_leader_is_also_read_under_its_released_name() {
-    let released = recipe_of("protocol raft\nc1 puts x 2 via who leads");
-    let text = write(find("raft").unwrap(), &released, 0).unwrap();
+fn the_presumed_leader_is_also_read_under_its_stored_name() {
+    let stored = recipe_of("protocol raft\nc1 puts x 2 via who leads");
+    let text = write(find("raft").unwrap(), &stored, 0).unwrap();
     assert!(text.contains("c1 puts x 2 via the presumed leader"), "{text}");
-    assert_eq!(recipe_of(&text), released);
+    assert_eq!(recipe_of(&text), stored);
 }

@@ -16,11 +16,11 @@ fn node(session: &Session, id: NodeId) -> NodeFrame {
 }
 
 fn read(session: &Session, slider: &Slider, id: NodeId) -> Option<u64> {
-    (dial.value)(session, &node(session, id))
+    (slider.value)(session, &node(session, id))
 }
 
 fn turn(session: &mut Session, slider: &Slider, id: NodeId, value: u64) {
-    let command = (dial.command)(session, &node(session, id), value);
+    let command = (slider.command)(session, &node(session, id), value);
     session.command(command).unwrap();
 }
 
@@ -28,16 +28,22 @@ fn turn(session: &mut Session, slider: &Slider, id: NodeId, value: u64) {
 fn every_value_of_a_slider_is_read_back_and_can_be_undone() {
     let mut seen = 0;
     for entry in catalogue() {
-        for dial in entry.meta.sliders {
+        for slider in entry.meta.sliders {
             let mut session = open(&Recipe::new(entry.meta.slug)).unwrap();
-            let before = read(&session, dial, NodeId(0)).unwrap();
-            for value in (dial.range.0..=dial.range.1).step_by(dial.step as usize) {
-                turn(&mut session, dial, NodeId(0), value);
-                assert_eq!(read(&session, dial, NodeId(0)), Some(value), "{} {}", entry.meta.slug, dial.id);
+            let before = read(&session, slider, NodeId(0)).unwrap();
+            for value in (slider.range.0..=slider.range.1).step_by(slider.step as usize) {
+                turn(&mut session, slider, NodeId(0), value);
+                assert_eq!(
+                    read(&session, slider, NodeId(0)),
+                    Some(value),
+                    "{} {}",
+                    entry.meta.slug,
+                    slider.id
+                );
                 seen += 1;
             }
             session.seek(0);
-            assert_eq!(read(&session, dial, NodeId(0)), Some(before), "{} {}", entry.meta.slug, dial.id);
+            assert_eq!(read(&session, slider, NodeId(0)), Some(before), "{} {}", entry.meta.slug, slider.id);
         }
     }
     assert!(seen > 60, "{seen}");
@@ -62,8 +68,8 @@ fn leaders_at_most(percent: u64, is_cut_off: bool, seed: u64) -> usize {
         "protocol leader-election\nseed {seed}\nlinks take 1 to 2 ms\nfire n1 ask again\nuntil n1 is leader\n"
     );
     let mut session = play_to_end(&text);
-    let dial = &session.meta().sliders[0];
-    turn(&mut session, dial, NodeId(0), percent);
+    let slider = &session.meta().sliders[0];
+    turn(&mut session, slider, NodeId(0), percent);
     if is_cut_off {
         // Between two renewals, so that no message of one is lost at the cut.
         let mut bound = LoopBound::default();

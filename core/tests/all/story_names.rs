@@ -12,12 +12,8 @@ use playground_engine::script::write;
 
 const RAFT: &str = "protocol raft\nname n1 East, N2 West\nwith n 3\nname c1 Alice\n";
 /// Parts of the titles, labels and properties that views hold as `&'static str` and that therefore keep their ids.
-const STATIC_TEXTS: [(&str, &str); 4] = [
-    ("failure-detector", "n1’s verdicts"),
-    ("anti-entropy", "Merkle tree of"),
-    ("two-generals", "g1 has the order"),
-    ("swim", " is"),
-];
+const STATIC_TEXTS: [(&str, &str); 3] =
+    [("anti-entropy", "Merkle tree of"), ("two-generals", "g1 has the order"), ("swim", " is")];
 
 /// Returns everything that the page shows at the current step, in `Debug` format.
 fn views(session: &mut Session) -> String {

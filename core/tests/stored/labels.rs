@@ -1,4 +1,4 @@
-//! Every label that a released run text can use to name something still names it. The test in `scenarios.rs` checks that.
+//! Every label that a stored run text can use to name something still names it. The test in `scenarios.rs` checks that.
 //!
 //! Each `labels.txt` lists the labels of a release, and is never rewritten. A label that has changed needs a line in
 //! `core/engine/src/stored/renamed_labels.txt`, which the run language applies to values, timers, parameters, operations and marks.
@@ -9,7 +9,7 @@ use playground_core::session::Session;
 use playground_core::view::{Lens, Panel};
 use std::collections::BTreeSet;
 
-const RELEASED: &str = concat!(
+const STORED: &str = concat!(
     include_str!("labels.txt"),
     include_str!("b4664921/labels.txt"),
     include_str!("de95bc7f/labels.txt"),
@@ -58,12 +58,12 @@ pub(crate) fn shown(session: &mut Session) -> Labels {
     labels
 }
 
-/// Describes each released label of a protocol that names nothing among its current labels.
+/// Describes each stored label of a protocol that names nothing among its current labels.
 pub(crate) fn lost(slug: &str, current: &Labels) -> Vec<String> {
     let mut lost = vec![];
-    let released =
-        RELEASED.lines().filter_map(|line| line.strip_prefix(slug)?.strip_prefix(' ')?.split_once(": "));
-    for (kind, label) in released {
+    let stored =
+        STORED.lines().filter_map(|line| line.strip_prefix(slug)?.strip_prefix(' ')?.split_once(": "));
+    for (kind, label) in stored {
         let renamed = RENAMED.lines().filter_map(|line| line.strip_prefix(label)?.strip_prefix(" => "));
         let mut renamed =
             renamed.filter(|_| ["value", "timer", "parameter", "operation", "mark"].contains(&kind));
@@ -82,11 +82,11 @@ pub(crate) fn lost(slug: &str, current: &Labels) -> Vec<String> {
 }
 
 #[test]
-fn a_run_text_can_use_a_released_label() {
+fn a_run_text_can_use_a_stored_label() {
     let recipe = |text: &str| all_systems::parse(text).unwrap().play().unwrap().session.recipe();
-    let released = "protocol Quorum storage\nwith Patience 200 ms\nc1 puts x 3\nfire c1 patience";
+    let stored = "protocol Quorum storage\nwith Patience 200 ms\nc1 puts x 3\nfire c1 patience";
     let current = "protocol quorum\nwith Request timeout 200 ms\nc1 puts x 3\nfire c1 request timeout";
-    assert_eq!(recipe(released), recipe(current));
+    assert_eq!(recipe(stored), recipe(current));
     assert_eq!(
         recipe("protocol raft\nuntil believes to lead of c1 is n1"),
         recipe("protocol raft\nuntil presumed leader of c1 is n1")

@@ -1,4 +1,4 @@
-//! A condition can quote the sentence of a rule, so each released sentence of a Rust protocol must still be known.
+//! A condition can quote the sentence of a rule, so each stored sentence of a Rust protocol must still be known.
 //!
 //! `ac39e536/rules.txt` lists the sentences of that release, up to their first colon, and is never rewritten.
 
@@ -15,16 +15,16 @@ fn rows(text: &str) -> impl Iterator<Item = [&str; 4]> {
 }
 
 #[test]
-fn each_released_sentence_of_a_rule_is_kept_or_listed_as_reworded() {
+fn each_stored_sentence_of_a_rule_is_kept_or_listed_as_reworded() {
     for [slug, id, summary, explanation] in rows(include_str!("ac39e536/rules.txt")) {
         let entry = catalogue().iter().find(|entry| entry.meta.slug == slug).unwrap();
         let rule = entry.meta.rules.iter().copied().flatten().find(|rule| rule.id == id);
         let rule = rule.unwrap_or_else(|| panic!("{slug} has lost its rule {id}"));
         let listed = rows(REWORDED).filter(|row| row[1] == id && row[0].split(' ').any(|own| own == slug));
         let known = Vec::from_iter(listed.map(|row| [row[2], row[3]]).chain([[rule.summary, rule.text]]));
-        for (column, released) in [summary, explanation].into_iter().enumerate() {
-            let is_known = known.iter().any(|own| own[column].starts_with(released));
-            assert!(is_known, "add “{released}” of {slug}’s rule {id} to reworded_rules.txt");
+        for (column, stored) in [summary, explanation].into_iter().enumerate() {
+            let is_known = known.iter().any(|own| own[column].starts_with(stored));
+            assert!(is_known, "add “{stored}” of {slug}’s rule {id} to reworded_rules.txt");
         }
     }
 }

@@ -76,7 +76,7 @@ fn an_invalid_command_is_answered_with_what_was_expected() {
 }
 
 #[wasm_bindgen_test]
-fn the_state_message_has_the_released_fields() {
+fn the_state_message_has_the_documented_fields() {
     playground_site::install_for_page();
     let recipe = Recipe { seed: 7, length: 20, ..Recipe::new(catalogue()[0].meta.slug) };
     let run = Run::open(&recipe, Some(12)).expect("a run");

@@ -61,7 +61,7 @@ impl Run {
                 "wanted at most {LISTED_STEPS_MAX} steps at a time, found {first} to {last}"
             )));
         }
-        all_to_js(steps(&mut *session, first..=last))
+        all_to_js(steps(&mut session, first..=last))
     }
 
     /// Returns the verdict on each safety property, up to the current step.
@@ -95,7 +95,7 @@ impl Run {
     pub fn operations(&self) -> Result<Vec<Ts<Operation>>> {
         let session = self.session.borrow();
         let operations = session.all_operations();
-        all_to_js(operations.into_iter().map(|operation| Operation::new(&*session, operation)))
+        all_to_js(operations.into_iter().map(|operation| Operation::new(&session, operation)))
     }
 
     /// Returns the operations that have neither an answer nor a refusal at the current step. Every property can hold while a request
@@ -103,7 +103,7 @@ impl Run {
     pub fn unanswered(&self) -> Result<Vec<Ts<Operation>>> {
         let session = self.session.borrow();
         let requests = session.unanswered_requests();
-        all_to_js(requests.into_iter().map(|request| Operation::new(&*session, request)))
+        all_to_js(requests.into_iter().map(|request| Operation::new(&session, request)))
     }
 }
 

@@ -138,7 +138,7 @@ impl Run {
         let condition = arguments::text("condition", condition)?;
         let since = arguments::options(options)?.since.map_or(0, |since| since.0);
         let session = self.session.borrow();
-        Ok(Predicate::parse_with(&*session, &condition, &self.aliases.borrow())?.holds(&*session, since))
+        Ok(Predicate::parse_with(&session, &condition, &self.aliases.borrow())?.holds(&session, since))
     }
 
     /// Returns a link to the whole run that opens at the current step. Put it after `#` in the page's address, or pass it to `open`.

@@ -96,13 +96,13 @@ fn node_commands(scene: &Scene, node: &NodeFrame) -> Vec<OfferedCommand> {
             }
             let argument_lists = match spec.args {
                 _ if is_task || story.is_some() => {
-                    task_arguments(&*scene.session.borrow(), node.id, operation)
+                    task_arguments(&scene.session.borrow(), node.id, operation)
                 }
                 // A control operation with two or three choices gets a button for each.
                 [only] if !spec.is_command() && (2..=3).contains(&only.words.len()) => {
                     (0..=only.max).map(|value| vec![value]).collect()
                 }
-                _ => vec![default_arguments(&*scene.session.borrow(), node.id, operation)],
+                _ => vec![default_arguments(&scene.session.borrow(), node.id, operation)],
             };
             for args in argument_lists {
                 let label = operation_label(spec, &args);
@@ -331,7 +331,7 @@ pub fn requester<'a>(
     let mut fallback = None;
     for member in scene.frame.nodes.iter() {
         if member.kind == spec.on && member.status == Status::Up {
-            let mut args = default_arguments(&*scene.session.borrow(), member.id, operation);
+            let mut args = default_arguments(&scene.session.borrow(), member.id, operation);
             args[target_index] = target;
             let command = Command::Operate { node: member.id, operation, args };
             if scene.session.forecast(&command, scene.playing) == Forecast::Acts {

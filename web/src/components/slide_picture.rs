@@ -86,7 +86,7 @@ fn survey_of(slide: &Slide, run: &RunState) -> Option<Survey> {
     if slide.plays_from.is_none() && run.pending_seek.is_none() {
         let mut session = run.session.borrow_mut();
         if session.recipe_here() == slide.run {
-            return Some(Survey::of(&mut *session, None));
+            return Some(Survey::of(&mut session, None));
         }
     }
     let mut session = protocols::find(&slide.run.protocol).ok()?.open(&slide.run).ok()?;

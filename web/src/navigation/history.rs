@@ -139,7 +139,7 @@ impl BrowserHistory {
     /// Like [`BrowserHistory::push_entry`], but first saves the run with its branches, for Back to find.
     pub fn leave_entry(&mut self, player: &Player) {
         self.write_now(player);
-        saved_branches::save(&*player.run().session.borrow());
+        saved_branches::save(&player.run().session.borrow());
         self.push_entry(player);
     }
 
@@ -152,7 +152,7 @@ impl BrowserHistory {
             Some(_) if self.is_embedded => {}
             Some(index) => {
                 self.write_now(player);
-                saved_branches::save(&*player.run().session.borrow());
+                saved_branches::save(&player.run().session.borrow());
                 // After a reload the default run takes the entry's id, and must not be taken for this run.
                 location::write_entry(new_id(), index.fragment(), true);
                 entry::set_run_behind(self.id, &address_fragment(player));
@@ -203,7 +203,7 @@ impl BrowserHistory {
         if entry::id() == Some(self.id) && !index::names_no_run() {
             self.write(player, false);
             saved_position::save(self.id, &address_fragment(player), &self.earlier);
-            saved_branches::save(&*player.run().session.borrow());
+            saved_branches::save(&player.run().session.borrow());
             self.is_position_saved = true;
         }
     }
@@ -300,7 +300,7 @@ impl BrowserHistory {
     }
 
     fn keep(&mut self, run: Run) {
-        saved_branches::save(&*run.session.borrow());
+        saved_branches::save(&run.session.borrow());
         self.kept.push((self.id, run));
         let bytes = |(_, run): &(u32, Run)| {
             let stats = run.session.borrow().stats();
@@ -320,7 +320,7 @@ fn address_fragment(player: &Player) -> String {
     if run.has_tour && session.present() == 0 {
         return format!("{}/{}", run.entry.meta.slug, TOUR_NAME);
     }
-    let fragment = fragment::of_session(&*session, player.target_step());
+    let fragment = fragment::of_session(&session, player.target_step());
     if run.has_tour {
         format!("{fragment}{TOUR_SUFFIX}")
     } else if run.is_live() {
@@ -331,7 +331,7 @@ fn address_fragment(player: &Player) -> String {
 }
 
 fn set_recovery_link(player: &Player) {
-    let fragment = fragment::of_session(&*player.run().session.borrow(), player.target_step());
+    let fragment = fragment::of_session(&player.run().session.borrow(), player.target_step());
     panic::set_recovery_link(&format!("{}#{fragment}", location::base_url()));
 }
 

@@ -26,7 +26,7 @@ pub fn describe_value(spec: &ParamSpec, value: u64) -> String {
 
 /// Returns the label of each value of a choice, in order.
 pub fn choice_labels(spec: &ParamSpec) -> Vec<String> {
-    // The released name of the Poisson load stays in run texts and JSON.
+    // The earlier name of the Poisson load stays in run texts and JSON.
     let label = |value| spec.describe(value).replace("as by strangers", "at random times");
     (0..=spec.bounds().1).map(label).collect()
 }

@@ -19,7 +19,7 @@ impl SharedSession {
 
     /// Borrows the session.
     pub fn borrow(&self) -> Ref<'_, Session> {
-        Ref::map(self.0.borrow(), |session| &*session)
+        Ref::map(self.0.borrow(), |session| session)
     }
 
     /// Borrows the session mutably. Some queries need that too, because they replay steps.
@@ -29,7 +29,7 @@ impl SharedSession {
 
     /// Returns why a command is not possible now; `None` if it is.
     pub fn refusal(&self, command: &Command) -> Option<String> {
-        playground_course::offers::refusal(&*self.borrow(), command)
+        playground_course::offers::refusal(&self.borrow(), command)
     }
 
     /// Returns what a command would do if it were given now.

@@ -89,7 +89,7 @@ impl Tour {
         let tour = run.entry.meta.tour.filter(|_| run.has_tour)?;
         let mut shown = Vec::new();
         let progress =
-            TourProgress::resumed_with(tour, &mut *run.session.borrow_mut(), |progress, run_step| {
+            TourProgress::resumed_with(tour, &mut run.session.borrow_mut(), |progress, run_step| {
                 record(&mut shown, progress, run_step);
             });
         let suggested_cut = suggested_cut(&progress, run);
@@ -173,13 +173,13 @@ impl Tour {
     /// Returns the commands of the current tour step's button, and notes that it was pressed.
     pub(super) fn take_action(&mut self, run: &Run) -> Vec<Command> {
         self.is_action_taken = true;
-        self.progress.take_turn(&*run.session.borrow(), &run.frame)
+        self.progress.take_turn(&run.session.borrow(), &run.frame)
     }
 
     /// Goes to the next tour step if the run has reached it.
     pub(super) fn advance(&mut self, run: &Run) -> Progress {
         let was_recovering = self.progress.is_recovering();
-        let next = self.progress.advance(&*run.session.borrow(), &run.frame);
+        let next = self.progress.advance(&run.session.borrow(), &run.frame);
         // After a recovery step, the step before it is shown again.
         let has_recovered = was_recovering && !self.progress.is_recovering();
         match next.or(has_recovered.then(Vec::new)) {
@@ -292,7 +292,7 @@ fn finished_key(slug: &str) -> String {
 /// Returns the frame as it would be after the current tour step's action, if that is a network cut.
 fn suggested_cut(progress: &TourProgress, run: &Run) -> Option<Rc<Frame>> {
     let session = run.session.borrow();
-    let Command::Cut { from, to, .. } = progress.take_turn(&*session, &run.frame).pop()? else { return None };
+    let Command::Cut { from, to, .. } = progress.take_turn(&session, &run.frame).pop()? else { return None };
     let mut cuts = vec![];
     for &one in &from {
         for &other in &to {

@@ -59,7 +59,7 @@ impl Generator<'_> {
         let args = spec.args.iter().map(|arg| {
             let named: Vec<u64> =
                 named.iter().filter_map(|text| arg.read(text)).filter(|value| arg.takes(*value)).collect();
-            match self.members_for(&arg, node) {
+            match self.members_for(arg, node) {
                 Some(_) if arg.id == AT && via.is_some() => via.unwrap_or(arg.default),
                 Some(members) if arg.id != AT || self.one_in(2) => self.pick(&members).unwrap_or(arg.default),
                 Some(_) => arg.default,

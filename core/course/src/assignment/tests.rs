@@ -134,7 +134,8 @@ fn pinned_links_keep_their_meaning() {
     let carried = Link::Carried { markdown: SECOND.into() };
     assert_eq!(Link::parse(&format!(" https://example.org/?page=1#{PINNED}\n")), Some(Ok(carried)));
     assert_eq!(id_of(SECOND), "6a0b93df");
-    let selection = Selection { tasks: vec!["1".into(), "no-leader".into()], has_hints: true, revision: None };
+    let selection =
+        Selection { tasks: vec!["1".into(), "no-leader".into()], has_hints: true, revision: None };
     assert_eq!(selection.to_string(), "1,no-leader.hints");
     assert_eq!(
         Link::parse("https://example.org/?homework=1%2Cno-leader.hints&lesson=course/raft.md"),

@@ -119,9 +119,9 @@ fn only_a_state_can_last() {
 
 #[test]
 fn a_memcache_answer_from_before_misses_waited_has_the_settings_of_its_task() {
-    const RELEASED: &str =
+    const STORED: &str =
         "v1.DGNhY2hlLWxlYXNlcwIEbW9kZQEGYW55U2V0AQEGABECAAAFAwXwkwkGEQMBAAwUm_cBDREDAAAQFPrbBxGm0A";
-    let answer = Recipe::from_link(RELEASED).unwrap();
+    let answer = Recipe::from_link(STORED).unwrap();
     let passes = |more: &str| {
         let run = format!("protocol cache-leases\nwith mode memcache, anySet on{more}");
         let task = task(&run, "goal: a read is stale");

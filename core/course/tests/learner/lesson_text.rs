@@ -95,7 +95,7 @@ fn prices_stay_text() {
 }
 
 #[test]
-fn the_commands_of_released_formulas_are_known() {
+fn the_commands_of_stored_formulas_are_known() {
     reads(r"$\RR \centerdot \euro$", "math[mi[ℝ]mo[∙]mi[€]]");
     for tex in [
         r"\widetilde{x}",

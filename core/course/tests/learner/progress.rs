@@ -7,7 +7,7 @@ use playground_course::lesson::{Lesson, Next, check};
 use playground_course::progress::{Progress, Record, SavedRun};
 use std::fs::read_to_string;
 
-const RELEASED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../cli/tests/process/stored/inputs");
+const STORED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../cli/tests/process/stored/inputs");
 const LESSON: &str = "# Leaders\n~~~run\nprotocol raft\nuntil there is a leader\n~~~\n\
     ~~~predict\nquestion: Who leads?\noption: Somebody => there is a leader\noption: Nobody => otherwise\nrun 1 s\n~~~\n\
     ~~~task\nquestion: Remove the leader.\ngoal: there is no leader\nfaults: 2\nhint: Crash it.\n~~~\nThe end.";
@@ -119,13 +119,12 @@ fn handed_in_answers_are_graded() {
 }
 
 #[test]
-fn solutions_of_the_released_lessons_follow_their_tasks() {
+fn solutions_of_the_stored_lessons_follow_their_tasks() {
     for name in ["paxos", "raft", "cap", "challenge-raft"] {
-        let released = checked(&read_to_string(format!("{RELEASED}/{name}.md")).unwrap());
-        let list = read_to_string(format!("{RELEASED}/{name}.csv")).unwrap();
-        let (mut pages, mut expected) =
-            (serde_json::to_value(Progress::new(&released).pages).unwrap(), vec![]);
-        for (index, page) in released.pages.iter().enumerate() {
+        let stored = checked(&read_to_string(format!("{STORED}/{name}.md")).unwrap());
+        let list = read_to_string(format!("{STORED}/{name}.csv")).unwrap();
+        let (mut pages, mut expected) = (serde_json::to_value(Progress::new(&stored).pages).unwrap(), vec![]);
+        for (index, page) in stored.pages.iter().enumerate() {
             let Next::Task(task) = &page.next else { continue };
             let row = list.lines().find(|row| row.starts_with(&format!("Solved {},", task.id))).unwrap();
             let link = row.split_once('#').unwrap().1;

@@ -67,10 +67,6 @@ impl SentenceBuilder {
     }
 
     pub(crate) fn phrase(self, roster: &[Member], phrase: &Phrase) -> Self {
-        if let Some(number) = phrase.as_real() {
-            let size = digits::round(number.abs(), digits::DECIMALS);
-            return self.text(if number < 0.0 { "−" } else { "" }).text(digits::text(size));
-        }
         match phrase {
             Phrase::Value(value) => self.value(roster, *value),
             Phrase::Text(text) => self.text(text),
@@ -86,6 +82,10 @@ impl SentenceBuilder {
             Value::Number(number) => self.text(sign(number)).text(number.unsigned_abs().to_string()),
             Value::Decimal(number) => {
                 self.text(sign(number)).text(Decimal(number.unsigned_abs(), 1_000).to_string())
+            }
+            Value::Real(real) => {
+                let size = digits::round(real.to_f64().abs(), digits::DECIMALS);
+                self.text(if real.to_f64() < 0.0 { "−" } else { "" }).text(digits::text(size))
             }
             Value::Time(us) => self.text(sign(us)).text(Time(us.unsigned_abs()).to_string()),
             Value::Node(node) => self.node(roster, node),

@@ -19,6 +19,8 @@ pub enum Value {
     Number(i64),
     /// A number in thousandths: 8.25 is `Decimal(8_250)`.
     Decimal(i64),
+    /// A number with more than three decimals. It is displayed rounded, but conditions compare its exact value.
+    Real(Real),
     /// A duration in microseconds, which may be negative.
     Time(i64),
     /// A node, displayed as a link with its name.
@@ -33,6 +35,17 @@ pub enum Value {
     Word(&'static &'static str),
     /// A client's command: `x ← 7`.
     Call(Call),
+}
+
+/// A float that is compared by its bits.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Real(u64);
+
+impl Real {
+    /// Returns the number.
+    pub const fn to_f64(self) -> f64 {
+        f64::from_bits(self.0)
+    }
 }
 
 impl Value {
@@ -124,29 +137,11 @@ pub enum Phrase {
 }
 
 impl Phrase {
-    /// Creates a phrase for `number`. It is displayed rounded, but conditions compare its exact value.
-    ///
-    /// [`Value`] is a released API and has no variant for more than three decimal places. Such a number is therefore stored as a string,
-    /// preceded by an empty `Parts` that distinguishes it from ordinary text.
-    #[doc(hidden)]
+    /// Creates a phrase for `number`: a [`Value::Decimal`] if thousandths hold it, and otherwise a [`Value::Real`].
     pub fn real(number: f64) -> Self {
-        match digits::whole_thousandths(number) {
-            Some(thousandths) => Self::Value(Value::Decimal(thousandths)),
-            None => Self::Parts(vec![Self::Parts(vec![]), digits::text(number).phrase()]),
-        }
-    }
-
-    /// Returns the number if [`Phrase::real`] stored it as a string because thousandths could not represent it; otherwise `None`.
-    pub(crate) fn as_real(&self) -> Option<f64> {
-        self.real_digits()?.parse().ok()
-    }
-
-    const fn real_digits(&self) -> Option<&Cow<'static, str>> {
-        let Self::Parts(parts) = self else { return None };
-        match parts.as_slice() {
-            [Self::Parts(marker), Self::Text(digits)] if marker.is_empty() => Some(digits),
-            _ => None,
-        }
+        Self::Value(
+            digits::whole_thousandths(number).map_or(Value::Real(Real(number.to_bits())), Value::Decimal),
+        )
     }
 
     /// Formats the phrase as a sentence, taking node names from `roster`.
@@ -157,13 +152,11 @@ impl Phrase {
     /// Returns the phrase's numbers in order. A ballot gives its round and its owner's index: 12 and 2 for `12.n3`. Times are
     /// in microseconds, decimals in thousandths.
     pub fn numbers(&self) -> Vec<i64> {
-        if let Some(number) = self.as_real() {
-            return vec![(number * 1e3).round() as i64];
-        }
         match self {
             Self::Value(Value::Number(number) | Value::Decimal(number) | Value::Time(number)) => {
                 vec![*number]
             }
+            Self::Value(Value::Real(real)) => vec![(real.to_f64() * 1e3).round() as i64],
             Self::Value(Value::Ballot(round, owner)) => {
                 [i64::from(*round)].into_iter().chain(owner.map(|owner| owner.0.into())).collect()
             }
@@ -187,8 +180,7 @@ impl Phrase {
 
     /// Returns whether the phrase is a single number or time, which can be aligned in a column.
     pub const fn is_number(&self) -> bool {
-        matches!(self, Self::Value(Value::Number(_) | Value::Decimal(_) | Value::Time(_)))
-            || self.real_digits().is_some()
+        matches!(self, Self::Value(Value::Number(_) | Value::Decimal(_) | Value::Real(_) | Value::Time(_)))
     }
 
     /// Joins `parts` with the separator `between`.

@@ -68,7 +68,7 @@ impl Invocations {
             tried = [MemberKind::Server, MemberKind::Client].into_iter().flat_map(of).flatten().collect();
         }
         let values = |arg: &'static ArgSpec| {
-            if is_complete { every_value(&arg) } else { some_values(arg, &names, &extra.values) }
+            if is_complete { every_value(arg) } else { some_values(arg, &names, &extra.values) }
         };
         let all = tried.iter().flat_map(|(index, spec)| {
             combinations(spec.args.iter().map(values)).into_iter().map(|args| (*index, args))

@@ -34,7 +34,6 @@ pub(super) fn delivery(session: &Session, before: &Frame, flight: &FlightFrame) 
 
 /// Describes the last answer at each node of a program. Each line comes with the id of its request.
 pub(super) fn answers(session: &Session) -> Vec<(OperationId, String)> {
-    let session = session;
     let answers = Answers::of(session);
     let members = session.names.roster.iter().enumerate();
     members

@@ -132,7 +132,7 @@ pub(super) fn args(
         let named = left.iter().position(|arg| words.takes(preposition(arg)) || words.takes(arg.id));
         let skipped = left.iter().take(named.unwrap_or(0));
         args.extend(skipped.map(|arg| Arg::Value(arg.default)));
-        let Some(next) = spec.args.iter().nth(args.len()) else {
+        let Some(next) = spec.args.get(args.len()) else {
             let names: Vec<_> = spec.args.iter().map(preposition).collect();
             let takes = if names.is_empty() { "no arguments".into() } else { names.join(", ") };
             let hint = format!(": “{}” takes {takes}", verb(spec));

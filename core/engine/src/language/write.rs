@@ -240,7 +240,7 @@ pub fn operation_text(spec: &'static OperationSpec, args: &[u64]) -> String {
         return third_person(&phrase);
     }
     let args = spec.args.iter().zip(args).map(|(arg, value)| {
-        let name = preposition(&arg);
+        let name = preposition(arg);
         // Other argument names would not read as a sentence.
         let name = if ["via", "to", "by"].contains(&name) { format!("{name} ") } else { String::new() };
         format!(" {name}{}", arg.show(*value))

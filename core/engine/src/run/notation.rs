@@ -1,7 +1,7 @@
 //! The parts of a picture that a tour hides until its text has named them.
 
 use crate::view::Annotations;
-use crate::view::figure::sets::{MarkedSets, SizeRule};
+use crate::view::figure::sets::SizeRule;
 use crate::view::figure::{Figure, FigureBody};
 
 /// A part of the picture that means nothing to a newcomer. See `Tour::notation`.
@@ -71,7 +71,7 @@ impl Notation {
                 let bands = sequence.stages.iter_mut().flat_map(|stage| &mut stage.bands);
                 bands.flat_map(|band| &mut band.threshold).for_each(|threshold| threshold.formula = None);
             }
-            (Self::Formulas, FigureBody::Sets(sets) | FigureBody::MarkedSets(MarkedSets { sets, .. })) => {
+            (Self::Formulas, FigureBody::Sets(sets)) => {
                 let SizeRule { formula, numbers, meaning, remark } = &mut sets.rule;
                 [formula, numbers, meaning, remark].into_iter().for_each(String::clear);
             }
@@ -80,10 +80,10 @@ impl Notation {
                     meaning.truncate(meaning.find(',').unwrap_or(meaning.len()));
                 }
             }
-            (Self::Details, FigureBody::Sets(sets) | FigureBody::MarkedSets(MarkedSets { sets, .. })) => {
+            (Self::Details, FigureBody::Sets(sets)) => {
                 sets.elements.iter_mut().for_each(|element| element.detail.clear());
             }
-            (Self::LowerSet, FigureBody::Sets(sets) | FigureBody::MarkedSets(MarkedSets { sets, .. })) => {
+            (Self::LowerSet, FigureBody::Sets(sets)) => {
                 sets.sets[1].name.clear();
             }
             _ => {}

@@ -81,8 +81,7 @@ fn draw_body(figure: &Figure, canvas: &Canvas<'_>) -> Picture {
     match &figure.body {
         FigureBody::Sequence(body) => space_time::sequence(body, canvas),
         FigureBody::Stamped(body) => space_time::stamped(body, canvas),
-        FigureBody::Sets(body) => sets::draw(body, &[], &[], canvas),
-        FigureBody::MarkedSets(body) => sets::draw(&body.sets, &body.transfers, &body.harmed, canvas),
+        FigureBody::Sets(body) => sets::draw(body, &body.transfers, &body.harmed, canvas),
         FigureBody::Grid(body) => grid::draw(body, canvas),
         FigureBody::Logs(body) => logs::draw(body, canvas),
         FigureBody::Intervals(body) => intervals::draw(body, canvas),

@@ -11,11 +11,10 @@ use playground_core::view::figure::{Figure, FigureBody};
 /// A count and its total or threshold: `(2, 3)` for `2 of 3`.
 type Share = (usize, usize);
 
-/// Returns the figure's sets, with or without marks.
+/// Returns the figure's sets.
 pub(super) const fn sets_of(figure: &Figure) -> Option<&Sets> {
     match &figure.body {
         FigureBody::Sets(sets) => Some(sets),
-        FigureBody::MarkedSets(marked) => Some(&marked.sets),
         _ => None,
     }
 }

@@ -2,8 +2,8 @@
 
 use super::counts::sets_of;
 use playground_core::session::Session;
+use playground_core::view::figure::Figure;
 use playground_core::view::figure::sets::{Set, Sets};
-use playground_core::view::figure::{Figure, FigureBody};
 use playground_core::view::{Annotations, Counter, Frame, OperationView};
 
 /// Returns whether `text` has `name` as a word.
@@ -19,9 +19,7 @@ pub(super) fn running_quorum_left_out(
 ) -> Option<String> {
     let sets = sets_of(figure)?;
     let mut notes = vec![&sets.rule.remark];
-    if let FigureBody::MarkedSets(marked) = &figure.body {
-        notes.extend(marked.transfers.iter().map(|transfer| &transfer.label));
-    }
+    notes.extend(sets.transfers.iter().map(|transfer| &transfer.label));
     let draws = |set: &Set, counter: &Counter| {
         set.members.len() == counter.count && counter.voters.iter().all(|voter| set.contains(voter.index()))
     };

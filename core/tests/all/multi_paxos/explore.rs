@@ -85,7 +85,7 @@ fn a_takeover_keeps_a_slot_that_a_follower_has_learned_beyond_a_gap() {
         drop n1 -> n3 heartbeat
         settle",
     );
-    assert_eq!(complete(&*session, bounds(1, 0)), 3_535);
+    assert_eq!(complete(&session, bounds(1, 0)), 3_535);
 }
 
 #[test]

@@ -16,7 +16,7 @@ fn recipe(commands: impl Strategy<Value = Vec<Command>>) -> impl Strategy<Value 
         |(protocol, params, seed, commands, first_step, gap)| {
             let commands: Vec<_> = (first_step..).step_by(gap as usize).zip(commands).collect();
             let length = commands.last().map_or(first_step, |(step, _)| step + gap);
-            Recipe { protocol, params, seed, commands, length }
+            Recipe { params, seed, commands, length, ..Recipe::new(&protocol) }
         },
     )
 }

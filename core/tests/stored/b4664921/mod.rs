@@ -13,9 +13,9 @@ fn assert_is_read(slug: &str, lines: &str) {
 }
 
 #[test]
-fn every_released_code_names_the_same_kind_of_message_in_a_run_text() {
-    let released = concat!(include_str!("codes.txt"), include_str!("../de95bc7f/codes.txt"));
-    for (slug, codes) in by_system(released) {
+fn every_stored_code_names_the_same_kind_of_message_in_a_run_text() {
+    let stored = concat!(include_str!("codes.txt"), include_str!("../de95bc7f/codes.txt"));
+    for (slug, codes) in by_system(stored) {
         let kinds = find(slug).unwrap().meta.messages;
         for (index, code) in codes.split(", ").enumerate() {
             assert_is_read(
@@ -28,7 +28,7 @@ fn every_released_code_names_the_same_kind_of_message_in_a_run_text() {
 }
 
 #[test]
-fn every_released_situation_is_still_a_condition() {
+fn every_stored_situation_is_still_a_condition() {
     for (slug, situation) in by_system(include_str!("situations.txt")) {
         assert_is_read(slug, &format!("until {situation}"));
     }

@@ -7,9 +7,9 @@ use std::fs;
 use std::path::Path;
 
 #[test]
-fn the_released_situations_and_the_conditions_of_questions_are_still_understood() {
-    let released = concat!(include_str!("conditions.txt"), include_str!("../ac39e536/conditions.txt"));
-    let conditions = Vec::from_iter(by_system(released));
+fn the_stored_situations_and_the_conditions_of_questions_are_still_understood() {
+    let stored = concat!(include_str!("conditions.txt"), include_str!("../ac39e536/conditions.txt"));
+    let conditions = Vec::from_iter(by_system(stored));
     for group in conditions.chunk_by(|one, next| one.0 == next.0) {
         let session = all_systems::open(&Recipe::new(group[0].0)).unwrap();
         for (slug, condition) in group {
@@ -22,7 +22,7 @@ fn the_released_situations_and_the_conditions_of_questions_are_still_understood(
 
 /// A hand-in link names a lesson by its file, and a task by its id.
 #[test]
-fn every_released_lesson_keeps_its_address_and_the_ids_of_its_tasks() {
+fn every_stored_lesson_keeps_its_address_and_the_ids_of_its_tasks() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/course");
     for line in concat!(include_str!("lessons.txt"), include_str!("../ac39e536/lessons.txt")).lines() {
         let (file, ids) = line.split_once(':').unwrap();

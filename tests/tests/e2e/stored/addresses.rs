@@ -30,7 +30,7 @@ fn open(page: &mut Page, name: &str) -> Result<()> {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn links_open_a_failure_in_a_lab_the_answers_of_a_student_a_recording_and_the_tabs_of_the_course() {
-    Visit::wide().still().run("released-addresses", IDLE_PAGE, |page| {
+    Visit::wide().still().run("stored-addresses", IDLE_PAGE, |page| {
         mount_folders(page);
         open(page, "lab-failure")?;
         edits(page, "The greatest bid")?;
@@ -60,7 +60,7 @@ fn links_open_a_failure_in_a_lab_the_answers_of_a_student_a_recording_and_the_ta
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn links_open_a_page_a_presentation_a_vote_homework_and_its_answers() {
-    Visit::wide().still().run("released-class-addresses", IDLE_PAGE, |page| {
+    Visit::wide().still().run("stored-class-addresses", IDLE_PAGE, |page| {
         mount_folders(page);
         // The lesson's own words, from its second page.
         let question = "Who leads afterwards?";

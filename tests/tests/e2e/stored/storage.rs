@@ -1,4 +1,4 @@
-//! The page opens all that the released page has stored.
+//! The page opens all that the stored page has stored.
 //!
 //! Each file of `stored/` is a tab as a user left it: its address, its `history.state`, and all of local and session storage.
 //! `progress-file.json` is from *Export progress*.
@@ -12,7 +12,7 @@ use serde_json::json;
 
 /// Runs a test after a reload of a recorded tab.
 fn after_reload(name: &str, tab: &str, test: impl FnOnce(&mut Page) -> Result<()>) {
-    Visit::wide().new().still().run(&format!("released-{name}"), IDLE_PAGE, |page| {
+    Visit::wide().new().still().run(&format!("stored-{name}"), IDLE_PAGE, |page| {
         mount_folders(page);
         let restore = "const tab = JSON.parse(arguments[0]); \
                        Object.assign(localStorage, tab.local); Object.assign(sessionStorage, tab.session); \
@@ -204,7 +204,7 @@ fn a_lab_keeps_its_code_drafts_and_results_and_a_variant_its_student() {
 #[test]
 #[ignore = "needs a browser and a built site: cargo xtask test"]
 fn a_file_of_progress_is_imported() {
-    Visit::wide().still().run("released-progress-file", "#course", |page| {
+    Visit::wide().still().run("stored-progress-file", "#course", |page| {
         mount_folders(page);
         choose_file(page, "#progress-file", include_bytes!("stored/progress-file.json"))?;
         page.wait_until("return localStorage.getItem('quorum-playground.student') === '1001'")?;

@@ -42,7 +42,7 @@ pub(super) fn Operations(OperationsProps { scene, node }: &OperationsProps) -> H
             let command = Command::Operate {
                 node: node.id,
                 operation,
-                args: default_arguments(&*scene.session.borrow(), node.id, operation),
+                args: default_arguments(&scene.session.borrow(), node.id, operation),
             };
             // The run's parameters may exclude the operation.
             if scene.permissions.allows(&command) && scene.session.borrow().misfit(&command).is_none() {
@@ -191,7 +191,7 @@ fn argument_field(
             />
         }
     } else {
-        let choices = choices(scene.session.borrow().members(), performer.id, &arg).into_iter();
+        let choices = choices(scene.session.borrow().members(), performer.id, arg).into_iter();
         let options: Vec<_> = choices
             .map(|value| SelectOption::new(value.to_string(), scene.with_story_names(arg.show(value))))
             .collect();

@@ -61,7 +61,7 @@ fn SliderField(SliderProps { scene, node, slider }: &SliderProps) -> Html {
     };
 
     let Some(node) = scene.frame.nodes.get(node.index()) else { return Html::default() };
-    let value = (slider.value)(&*scene.session.borrow(), node);
+    let value = (slider.value)(&scene.session.borrow(), node);
     // A playing run renders at every step, which must not move a slider that the user is dragging.
     let dragged = input
         .cast::<HtmlInputElement>()
@@ -99,5 +99,5 @@ fn command_for(
 ) -> Option<Command> {
     let session = session.borrow();
     let node = session.node(node, &Lens::default())?;
-    ((slider.value)(&*session, &node) != Some(value)).then(|| (slider.command)(&*session, &node, value))
+    ((slider.value)(&session, &node) != Some(value)).then(|| (slider.command)(&session, &node, value))
 }

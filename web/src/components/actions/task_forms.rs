@@ -119,7 +119,7 @@ fn message_list(scene: &Scene, node: &NodeFrame) -> Html {
 fn network_settings(scene: &Scene, node: &NodeFrame) -> Html {
     let sliders = scene.meta.sliders.iter().filter(|own| {
         own.id != CLOCK_SPEED.id
-            && scene.permissions.allows(&(own.command)(&*scene.session.borrow(), node, own.range.1))
+            && scene.permissions.allows(&(own.command)(&scene.session.borrow(), node, own.range.1))
     });
     html! { <>{ Html::from_iter(sliders.map(|own| slider(scene, node, own))) }<NetworkForm /></> }
 }

@@ -9,7 +9,7 @@ use yew::prelude::*;
 #[component]
 pub fn MainActions() -> Html {
     let (run, dispatcher) = (use_run(), use_dispatcher());
-    let actions = use_memo(run.id, |_| offered_actions(run.entry, &*run.session.borrow()));
+    let actions = use_memo(run.id, |_| offered_actions(run.entry, &run.session.borrow()));
     let button = |action: MainAction| {
         let dispatcher = dispatcher.clone();
         let onclick = move |_| match action.effect {

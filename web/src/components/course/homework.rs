@@ -118,10 +118,7 @@ fn task_list(lesson: &Lesson, selection: &Selection, set_picked: &UseStateSetter
     let row = |task: &Task| {
         let toggled =
             lesson.tasks().filter(|other| selection.tasks.contains(&other.id) != (other.id == task.id));
-        let next = Selection {
-            tasks: toggled.map(|other| other.id.clone()).collect(),
-            has_hints: selection.has_hints,
-        };
+        let next = Selection { tasks: toggled.map(|other| other.id.clone()).collect(), ..selection.clone() };
         let variation =
             if task.is_varied { "Varies with the student id" } else { "The same for every student" };
         let points = if task.ungraded.is_some() {

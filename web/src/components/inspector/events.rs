@@ -58,7 +58,7 @@ fn event_row(scene: &Scene, step: &StepView, operations: &[OperationView]) -> Ev
         let mut session = scene.session.borrow_mut();
         match session.worded_answer(operation.id) {
             Some(answer) => Some(format!("answer: {answer}")),
-            None => failure_reason(&mut *session, operation).map(|reason| format!("failed: {reason}")),
+            None => failure_reason(&mut session, operation).map(|reason| format!("failed: {reason}")),
         }
     });
     EventRow {

@@ -38,8 +38,7 @@ pub fn PropertyList() -> Html {
         properties.into_iter().partition(|property| property.failure.is_some());
     let goals = scene.session.borrow().goals();
     let verdict = Verdict::worst(findings);
-    let is_undecided =
-        |property| goal_state(&*scene.session.borrow(), property) == Some(GoalState::Undecided);
+    let is_undecided = |property| goal_state(&scene.session.borrow(), property) == Some(GoalState::Undecided);
     let has_undecided_goal = findings.properties.iter().any(is_undecided);
     let summary = summarise(&counted_findings(scene.meta.slug, &run.findings), unanswered)
         + if has_undecided_goal { ", goal undecided" } else { "" };
@@ -48,7 +47,7 @@ pub fn PropertyList() -> Html {
     let row = |property: &&PropertyView| {
         property_row(&scene, run.entry, property, all.iter().find(|own| own.id == property.id), &shared)
     };
-    let absent = unpromised_properties(&*scene.session.borrow(), &all);
+    let absent = unpromised_properties(&scene.session.borrow(), &all);
     html! {
         <section class="properties">
             <h2>
@@ -107,11 +106,11 @@ fn property_row(
     shared: &[&'static str],
 ) -> Html {
     let modes = guarantee.and_then(|own| own.modes.as_ref());
-    let mut assumed = listed_assumptions(&*scene.session.borrow(), entry, property);
+    let mut assumed = listed_assumptions(&scene.session.borrow(), entry, property);
     assumed.retain(|text| !shared.contains(text));
     let undecided = scene.session.borrow().why_undecided(property);
-    let goal = goal_state(&*scene.session.borrow(), property);
-    let name = goal_name(&*scene.session.borrow(), property);
+    let goal = goal_state(&scene.session.borrow(), property);
+    let name = goal_name(&scene.session.borrow(), property);
     let is_repeated = name.as_ref().is_some_and(|name| repeats_goal_name(property.text, name));
     let text = if is_repeated { "This must be true in the end, not at every step." } else { property.text };
     let title = match name {
@@ -184,7 +183,7 @@ pub fn listed_assumptions(session: &Session, entry: &Entry, property: &PropertyV
 /// Returns the assumptions that all `properties` have in common. A single property shares none.
 fn shared_assumptions(scene: &Scene, entry: &Entry, properties: &[PropertyView]) -> Vec<&'static str> {
     let [first, _, ..] = properties else { return vec![] };
-    let mut shared = listed_assumptions(&*scene.session.borrow(), entry, first);
+    let mut shared = listed_assumptions(&scene.session.borrow(), entry, first);
     shared.retain(|text| {
         properties.iter().all(|property| property.assumptions.iter().any(|own| own.text == *text))
     });

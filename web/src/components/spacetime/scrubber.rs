@@ -31,7 +31,7 @@ pub fn Scrubber() -> Html {
     let (meta, frame) = (scene.meta, &scene.frame);
     let memo = use_memo((Rc::as_ptr(&run.marks), run.branch, run.findings.harms().count()), |_| {
         let mut session = scene.session.borrow_mut();
-        let harms = first_harms(&mut *session, frame.head);
+        let harms = first_harms(&mut session, frame.head);
         let mut marks = run.marks.to_vec();
         for (step, _) in &harms {
             insert_anomaly(&mut marks, *step);

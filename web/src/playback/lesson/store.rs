@@ -3,7 +3,7 @@
 //! A lesson's [`Record`] is JSON under `lesson-progress.PATH`,
 //! or `lesson-progress.HOST#TITLE` for a lesson that is no file of the site.
 //! The key of homework ends with `#homework-of=STUDENT`.
-//! The released key, `lesson.ADDRESS` or `lesson.TITLE`, is only read: it lacks the site's folder, so copies of the site share it.
+//! The earlier key, `lesson.ADDRESS` or `lesson.TITLE`, is only read: it lacks the site's folder, so copies of the site share it.
 //!
 //! A tab merges only its own changes into the record, and reads other tabs' work when it gets the focus or turns a page.
 //! What storage refuses stays in memory, where an export finds it.
@@ -19,7 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use web_sys::Url;
 
 pub(super) const RECORD_PREFIX: &str = "lesson-progress.";
-const RELEASED_PREFIX: &str = "lesson.";
+const EARLIER_PREFIX: &str = "lesson.";
 pub(super) const STATUS_PREFIX: &str = "lesson-status.";
 const HOMEWORK_MARK: &str = "#homework-of=";
 const LATEST_KEY: &str = "latest-lesson";
@@ -34,7 +34,7 @@ thread_local! {
 #[derive(Clone)]
 pub struct ProgressStore {
     key: String,
-    released_key: String,
+    earlier_key: String,
     /// The progress as this tab last read or saved it. Only changes since then are written.
     saved: Progress,
     /// What the record would be without other writers.
@@ -48,7 +48,7 @@ impl ProgressStore {
         let owner = if lesson.is_homework { format!("{HOMEWORK_MARK}{student}") } else { String::new() };
         Self {
             key: format!("{RECORD_PREFIX}{}{owner}", name_of(lesson, origin)),
-            released_key: format!("{RELEASED_PREFIX}{}", origin.address.as_ref().unwrap_or(&lesson.title)),
+            earlier_key: format!("{EARLIER_PREFIX}{}", origin.address.as_ref().unwrap_or(&lesson.title)),
             saved: Progress::new(lesson),
             expected: Record::default(),
         }
@@ -89,9 +89,9 @@ impl ProgressStore {
 
     fn read(&self) -> Record {
         let mut record =
-            read_record(&self.key).or_else(|| read_record(&self.released_key)).unwrap_or_default();
-        // A tab with the released page may still be solving tasks.
-        record.merge(read_record(&self.released_key).unwrap_or_default().only_solutions());
+            read_record(&self.key).or_else(|| read_record(&self.earlier_key)).unwrap_or_default();
+        // A tab with an earlier page may still be solving tasks.
+        record.merge(read_record(&self.earlier_key).unwrap_or_default().only_solutions());
         // The same task may have been solved under another title or address.
         // Homework shares solutions only with other homework of the same student.
         let is_shared = |key: &&String| homework_owner(key) == homework_owner(&self.key);
@@ -168,7 +168,7 @@ pub(super) fn record_keys() -> BTreeSet<String> {
 }
 
 pub(super) fn is_of_record(key: &str) -> bool {
-    key.starts_with(RECORD_PREFIX) || key.starts_with(RELEASED_PREFIX)
+    key.starts_with(RECORD_PREFIX) || key.starts_with(EARLIER_PREFIX)
 }
 
 pub(super) fn read_record(key: &str) -> Option<Record> {

@@ -90,8 +90,8 @@ impl Player {
         self.pause();
         let branches = self.run.branch_count();
         let recipe = Recipe::from_link(link).ok().filter(fits_link);
-        let is_added = recipe
-            .is_some_and(|recipe| add_branch(&mut *self.run.session.borrow_mut(), branch, step, recipe));
+        let is_added =
+            recipe.is_some_and(|recipe| add_branch(&mut self.run.session.borrow_mut(), branch, step, recipe));
         self.run.refresh();
         self.after_jump();
         self.hint(match (is_added, self.run.branch_count() > branches) {

@@ -26,7 +26,7 @@ impl Player {
     /// Applies the commands of a main action, or says why the action is not possible.
     pub fn take_main_action(&mut self, action: MainAction) {
         self.finish_movement();
-        let commands = live::commands(self.run.entry, action, &*self.run.session.borrow());
+        let commands = live::commands(self.run.entry, action, &self.run.session.borrow());
         match commands {
             Ok(commands) => self.apply_commands(commands),
             Err(reason) => self.hint(format!("Not possible: {reason}.")),

@@ -99,7 +99,7 @@ fn original_recipe(run: &Run) -> Recipe {
 
 fn rerun_by_steps(run: &Run, params: &[(String, u64)], changes: &str) -> Result<Rerun, RerunError> {
     let ByStep { mut recipe, left_out, missing_node, .. } =
-        replay::by_step(run.entry, &*run.session.borrow(), params)?;
+        replay::by_step(run.entry, &run.session.borrow(), params)?;
     let mut cut_short = missing_node.map(|name| (recipe.length, format!("there is no {name}")));
     if !fits_link(&recipe) {
         return Err(RerunError::LinkFull);

@@ -27,7 +27,7 @@ impl Run {
         let previous = step.checked_sub(1).map(|previous| {
             let mut session = self.session.borrow_mut();
             session.seek(previous);
-            let frame = self.build_frame(&*session, true);
+            let frame = self.build_frame(&session, true);
             session.seek(step);
             Rc::new(frame)
         });
@@ -136,7 +136,7 @@ impl Run {
     /// Updates the frame, the findings, the time window and the marks, and returns the old frame.
     fn replace_frame(&mut self, with_panels: bool) -> Rc<Frame> {
         let session = self.session.borrow();
-        let frame = Rc::new(self.build_frame(&*session, with_panels));
+        let frame = Rc::new(self.build_frame(&session, with_panels));
         self.findings = Rc::new(session.findings());
         self.window.follow(frame.now);
         let marks_version = (frame.head, session.marks().len());

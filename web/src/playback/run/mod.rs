@@ -198,7 +198,7 @@ impl Run {
     /// Makes this run a live cluster, which plays by the clock and never stops by itself while an event is pending.
     #[must_use]
     pub fn into_live(self) -> Self {
-        let live_speed = Some(live::speed(&*self.session.borrow()));
+        let live_speed = Some(live::speed(&self.session.borrow()));
         Self { live_speed, scenario: None, scenario_steps: None, story: None, ..self }
     }
 
@@ -294,7 +294,7 @@ impl Run {
     pub fn advance_seek(&mut self, budget_ms: f64) -> bool {
         let Some(seek) = &mut self.pending_seek else { return true };
         let is_initial = seek.is_initial();
-        let is_done = seek.advance(&mut *self.session.borrow_mut(), budget_ms);
+        let is_done = seek.advance(&mut self.session.borrow_mut(), budget_ms);
         if matches!(is_done, Ok(false)) || !self.advance_restoration(budget_ms) {
             return false;
         }
@@ -355,7 +355,7 @@ impl Run {
     fn finish_seek(&mut self, is_initial: bool) {
         self.pending_seek = None;
         if is_initial {
-            self.window = TimeWindow::initial(&mut *self.session.borrow_mut());
+            self.window = TimeWindow::initial(&mut self.session.borrow_mut());
         }
         self.refresh();
         if is_initial {

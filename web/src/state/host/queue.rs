@@ -161,7 +161,7 @@ impl CommandQueue {
             HostCommand::Command { text } => play_lines(run, &text),
             HostCommand::GetState => {
                 let Sender::Host(id) = sender else { return None };
-                let state = Snapshot::new(&*run.session.borrow(), run.playing, &run.url());
+                let state = Snapshot::new(&run.session.borrow(), run.playing, &run.url());
                 embed::post(&PageMessage::Reply { id, ok: true, state: Some(Box::new(state)) });
                 return None;
             }
@@ -233,7 +233,7 @@ fn previous_action(run: &RunState, start: u64) -> Option<RunAction> {
 }
 
 fn has_event_between(run: &RunState, after: u64, before: u64) -> bool {
-    playground_course::stops::has_event_between(&mut *run.session.borrow_mut(), after, before)
+    playground_course::stops::has_event_between(&mut run.session.borrow_mut(), after, before)
 }
 
 /// Returns the fragment of a URL. Any other text is a fragment already.

@@ -138,7 +138,7 @@ impl RunState {
 
     /// Returns the fragment that opens the current branch at the current step: `v1.…@94`.
     pub fn fragment(&self) -> String {
-        fragment::of_session(&*self.session.borrow(), self.target_step)
+        fragment::of_session(&self.session.borrow(), self.target_step)
     }
 
     /// Returns the address of the full page at the current step. During a task, that is the link to hand in.

@@ -211,7 +211,7 @@ impl RandomRun<'_> {
         let release = self.session.holds_messages().then_some(Command::Manual(false));
         let (is_test, is_continued) = (self.plan.mix == Mix::Test, self.plan.parent.is_some());
         // Each run of a test begins with a seed of its own.
-        let reseed = (if is_test { is_continued } else { number > 0 }).then(|| Command::Reseed(number));
+        let reseed = (if is_test { is_continued } else { number > 0 }).then_some(Command::Reseed(number));
         if release.into_iter().chain(reseed).any(|command| self.apply(command)) {
             return true;
         }

@@ -58,7 +58,7 @@ pub(super) fn settle_and_ask(
             continue;
         };
         let earlier = session.operations().len();
-        for args in final_arguments(&spec) {
+        for args in final_arguments(spec) {
             for node in nodes_where(&frame, &|node| node.kind == spec.on) {
                 session.command(Command::Operate { node, operation, args: args.clone() }).ok();
             }

@@ -67,7 +67,7 @@ const LAYOUTS: [(&str, &str); 6] = [
 pub(super) const APPLY_FUNCTION: &str = "\u{2061}";
 /// The invisible operator between two factors.
 pub(super) const INVISIBLE_TIMES: &str = "\u{2062}";
-/// Macros for the commands that released lessons may use and math-core lacks. Each entry is `name=definition`.
+/// Macros for the commands that stored lessons may use and math-core lacks. Each entry is `name=definition`.
 const MACROS: &str = r"Angstrom=Å Colon=\mathrel{∷} RR=\mathbb{R} astrosun=☉ backdprime=‶ backtrprime=‷ boxbox=\mathbin{⧈}
     boxbslash=\mathbin{⧅} boxslash=\mathbin{⧄} centerdot=\bullet dprime=″ earth=♁ euro=€ jupiter=♃ mars=♂ mercury=☿ neptune=♆
     odv=\frac{\mathrm{d}#1}{\mathrm{d}#2} qprime=⁗ saturn=♄ sun=☼ trprime=‴ uranus=♅ venus=♀ wideparen=\overset{⏜}{#1}";

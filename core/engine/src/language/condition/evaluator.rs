@@ -136,7 +136,6 @@ impl Evaluator {
 
     /// Evaluates the condition after a step of the run. Only steps that change no node may be left out.
     pub fn observe(&mut self, session: &Session) -> bool {
-        let session = session;
         let world = session.any_world();
         let is_next = self.last.is_some_and(|(step, _)| step + 1 == world.step());
         if is_next {

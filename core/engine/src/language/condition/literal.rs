@@ -62,8 +62,9 @@ impl Literal {
             |text: &str| self.texts().any(|own| text.trim_matches(QUOTES).eq_ignore_ascii_case(own));
         match value {
             // A third cannot be written exactly, so the displayed number counts too.
-            _ if value.as_real().is_some() => {
-                self.quantity.zip(value.as_real()).is_some_and(|(own, real)| {
+            Phrase::Value(Value::Real(real)) => {
+                let real = real.to_f64();
+                self.quantity.is_some_and(|own| {
                     !own.is_time() && [real, digits::round(real, digits::DECIMALS)].contains(&own.to_f64())
                 })
             }
@@ -159,6 +160,7 @@ impl Quantity {
             Phrase::Value(Value::Decimal(number)) => Some(Self::Number((*number).into())),
             Phrase::Value(Value::Time(us)) => Some(Self::Time((*us).into())),
             Phrase::Value(Value::Ballot(round, None)) => Some(Self::Number(i128::from(*round) * 1_000)),
+            Phrase::Value(Value::Real(_)) => Self::parse(&value.say(roster)),
             Phrase::Value(_) => None,
             // A time with its sign, as in `+400 ms`.
             Phrase::Text(_) | Phrase::Parts(_) => Self::parse(&value.say(roster)),
@@ -179,9 +181,10 @@ pub(super) fn are_equal(one: &Phrase, other: &Phrase, roster: &[Member]) -> bool
 
 /// Returns the exact values of the numbers in `value` that are displayed rounded (see `Phrase::real`).
 fn reals(value: &Phrase) -> Vec<f64> {
-    match (value.as_real(), value) {
-        (None, Phrase::Parts(parts)) => parts.iter().flat_map(reals).collect(),
-        (number, _) => number.into_iter().collect(),
+    match value {
+        Phrase::Value(Value::Real(real)) => vec![real.to_f64()],
+        Phrase::Parts(parts) => parts.iter().flat_map(reals).collect(),
+        _ => vec![],
     }
 }
 

@@ -31,7 +31,9 @@ fn is_at_stage(log: &LogView, index: u64, done: &str) -> bool {
         return log.last_index >= index && cell.is_none_or(|cell| cell.state != CellState::Gap);
     }
     if let Some(flag) = log.flags.iter().find(|flag| is_stage_of(flag.label, done)) {
-        return flag.index >= index;
+        // An entry beyond a gap can be decided although the flag stands before it.
+        return flag.index >= index
+            || done == log.done && cell.is_some_and(|cell| cell.state == CellState::Committed);
     }
     // Entries that a snapshot has replaced are decided.
     done == log.done && log.last_index >= index && cell.is_none_or(|cell| cell.state == CellState::Committed)

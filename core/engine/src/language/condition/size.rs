@@ -23,6 +23,7 @@ impl Size {
         let (quantity, tie_break) = match value {
             Value::Number(number) => (whole(number), None),
             Value::Decimal(thousandths) => (Quantity::Number(thousandths.into()), None),
+            Value::Real(real) => (Quantity::Real(real.to_f64()), None),
             Value::Time(us) => (Quantity::Time(us.into()), Some(0)),
             Value::Ballot(round, owner) => (whole(round.into()), owner.map(|owner| owner.0.into())),
             _ => return None,
@@ -32,9 +33,6 @@ impl Size {
 
     /// Returns the sort key of the number, time or ballot at the start of `phrase`: 3 for `3 of 5`. Returns `None` for a list.
     fn leading(phrase: &Phrase) -> Option<Self> {
-        if let Some(number) = phrase.as_real() {
-            return Some(Self { quantity: Quantity::Real(number), tie_break: None });
-        }
         let parts = if let Phrase::Parts(parts) = phrase { &parts[..] } else { std::slice::from_ref(phrase) };
         match parts {
             [Phrase::Text(sign), Phrase::Value(Value::Time(us))] => {

@@ -1,4 +1,4 @@
-//! Names messages by the labels of their arrows. The released views name a message by its kind, which the page does not show.
+//! Names messages by the labels of their arrows. A step's view names a message by its kind, which the page does not show.
 
 use super::Session;
 use crate::base::action::Command;

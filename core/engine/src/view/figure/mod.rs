@@ -87,8 +87,6 @@ pub enum FigureBody {
     Sequence(sequence::Sequence),
     /// Sets of nodes that may overlap.
     Sets(sets::Sets),
-    /// Like `Sets`, but also shows values sent to nodes as arrows, and highlights nodes that have lost data.
-    MarkedSets(sets::MarkedSets),
     /// Cells in labelled rows and columns.
     Grid(grid::Grid),
     /// Replicated logs, aligned under a shared axis of log indices.
@@ -123,7 +121,6 @@ impl FigureBody {
         match self {
             Self::Sequence(body) => body.describe(),
             Self::Sets(body) => body.describe(),
-            Self::MarkedSets(body) => body.describe(),
             Self::Grid(body) => body.describe(),
             Self::Logs(body) => body.describe(),
             Self::Intervals(body) => body.describe(),

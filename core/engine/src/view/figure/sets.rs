@@ -3,7 +3,6 @@
 //! The nodes stand in a row, in a fixed order. Each set is a shape around its members, which need not be neighbours. A set
 //! grows towards a required size, and a rule above the picture says whether sets of these sizes must overlap.
 
-use super::FigureBody;
 use crate::view::Tone;
 
 /// Two sets over one row of nodes.
@@ -15,6 +14,10 @@ pub struct Sets {
     pub elements: Vec<Element>,
     /// The set that is labelled above the row, and the one that is labelled below it.
     pub sets: [Set; 2],
+    /// The values sent to nodes, drawn as arrows. A label shared by several arrows is drawn only once.
+    pub transfers: Vec<SetTransfer>,
+    /// The indices in `elements` of the nodes that have lost data. The `status` text of each must mention the loss.
+    pub harmed: Vec<usize>,
 }
 
 /// A rule about the sizes of two sets, with the numbers in force.
@@ -95,7 +98,7 @@ impl Sets {
         self.sets.iter().all(|set| set.contains(element))
     }
 
-    /// Returns the text equivalent: the rule, each node, each set, and their overlap.
+    /// Returns the text equivalent: the rule, each node, each set, their overlap, and each transfer.
     pub fn describe(&self) -> Vec<String> {
         let SizeRule { formula, numbers, meaning, remark } = &self.rule;
         let mut lines = vec![format!("{formula} ({numbers}): {meaning}")];
@@ -108,6 +111,11 @@ impl Sets {
         let shared = self.elements.iter().enumerate().filter(|(index, _)| self.is_shared(*index));
         let shared: Vec<_> = shared.map(|(_, element)| element.name.as_str()).collect();
         lines.push(format!("In both: {}", if shared.is_empty() { "none".into() } else { shared.join(", ") }));
+        for SetTransfer { label, to, delivery, .. } in &self.transfers {
+            lines.extend(
+                self.elements.get(*to).map(|to| format!("{label} to {}, {}", to.name, delivery.words())),
+            );
+        }
         lines
     }
 
@@ -121,18 +129,6 @@ impl Sets {
         }
         line
     }
-}
-
-/// Two sets of nodes, with arrows for the values that are sent to nodes, and marks on the nodes that have lost data.
-#[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct MarkedSets {
-    /// The underlying figure: the nodes and the two sets.
-    pub sets: Sets,
-    /// The values sent to nodes, drawn as arrows. A label shared by several arrows is drawn only once.
-    pub transfers: Vec<SetTransfer>,
-    /// The indices in `Sets::elements` of the nodes that have lost data. The `status` text of each must mention the loss.
-    pub harmed: Vec<usize>,
 }
 
 /// A value that is sent to a node, drawn as an arrow.
@@ -178,27 +174,5 @@ impl SetTransfer {
     /// Creates a transfer.
     pub fn new(label: String, tone: Tone, from: Option<usize>, to: usize, delivery: Delivery) -> Self {
         Self { label, tone, from, to, delivery }
-    }
-}
-
-impl MarkedSets {
-    /// Creates a figure body: plain [`Sets`] if `transfers` and `harmed` are both empty, and otherwise `MarkedSets`.
-    pub fn body(sets: Sets, transfers: Vec<SetTransfer>, harmed: Vec<usize>) -> FigureBody {
-        if transfers.is_empty() && harmed.is_empty() {
-            FigureBody::Sets(sets)
-        } else {
-            FigureBody::MarkedSets(Self { sets, transfers, harmed })
-        }
-    }
-
-    /// Describes the figure as text: the sets, followed by one line for each transfer.
-    pub fn describe(&self) -> Vec<String> {
-        let mut lines = self.sets.describe();
-        for SetTransfer { label, to, delivery, .. } in &self.transfers {
-            if let Some(element) = self.sets.elements.get(*to) {
-                lines.push(format!("{label} to {}, {}", element.name, delivery.words()));
-            }
-        }
-        lines
     }
 }

@@ -6,7 +6,7 @@ const DOCTORS: &str = "transactions; with mode snapshot, doctors on; c1 leaves x
 const NO_WRITE_BACK: &str = "quorum; with versions abd, clients 3, load-ms 0, twin-no-write-back on; c1 puts x 20; until 60.987 ms; \
     c1 puts x 25; until 90.81 ms; cut c1 | n2, n3; until 108.971 ms; cut c2 | n3; cut c3 | n1; c2 gets x";
 
-/// The start of a run, a condition in the released and in the current wording, and the step at which both first hold.
+/// The start of a run, a condition in the stored and in the current wording, and the step at which both first hold.
 const CASES: &[(&str, &str, &str, u64)] = &[
     (
         "cache-leases; with mode memcache; c1 reads",
@@ -61,16 +61,16 @@ const CASES: &[(&str, &str, &str, u64)] = &[
 ];
 
 #[test]
-fn the_released_and_the_current_wording_hold_at_the_same_step() {
-    for &(start, released, current, step) in CASES {
-        for condition in [released, current] {
+fn the_stored_and_the_current_wording_hold_at_the_same_step() {
+    for &(start, stored, current, step) in CASES {
+        for condition in [stored, current] {
             assert_eq!(play_system(&format!("{start}; until {condition}")).length(), step, "{condition}");
         }
     }
 }
 
 #[test]
-fn a_message_is_selected_by_its_displayed_or_its_released_summary() {
+fn a_message_is_selected_by_its_displayed_or_its_stored_summary() {
     for content in ["term 500 ms", "termMs 500"] {
         let session =
             crate::play_system(&format!("cache-leases; c1 reads; step; drop s1 -> c1 saying {content}"));

@@ -222,9 +222,9 @@ fn a_last_write_wins_store_converges_only_with_stricter_services() {
     let source = edited(PROXY, "'lin-kv'", "'lww-kv'");
     for (lines, is_stale) in [("", true), ("run 1 s; ", false), ("crash lww-kv; restart lww-kv; ", false)] {
         let lines = format!("n1 writes 0 1; run 50 ms; {lines}{}run 50 ms", "n2 reads 0; ".repeat(10));
-        assert_ne!(failure(&*play(&source, &lines)), "", "{lines}");
+        assert_ne!(failure(&play(&source, &lines)), "", "{lines}");
         let session = play_from(&with_stricter_services(&source), &lines);
-        assert_eq!(!failure(&*session).is_empty(), is_stale, "{lines}");
+        assert_eq!(!failure(&session).is_empty(), is_stale, "{lines}");
     }
 }
 
@@ -258,7 +258,7 @@ fn the_stricter_services_give_the_answers_that_stored_links_need() {
         ),
     ] {
         let start = with_stricter_services(&edited(source, "seq-kv", service));
-        assert_eq!(logs(&mut *play_from(&start, "run 1500 ms")).join(" "), answers, "{service}");
+        assert_eq!(logs(&mut play_from(&start, "run 1500 ms")).join(" "), answers, "{service}");
     }
 }
 

@@ -86,7 +86,7 @@ pub(super) static MEASURES: [Measure; 6] = [
         text: "Ballots begun, divided by the number of leaders elected. It exceeds one if proposers pre-empt each other. Theory is \
          shown if the range of timeouts is so wide that they rarely do.",
         value: |run| ratio(run.marked(MarkKind::NewTerm), run.marked(MarkKind::Elected)),
-        theory: Some(Theory { formula: "1", value: |setting| has_one_candidate(setting).then(|| 1.0) }),
+        theory: Some(Theory { formula: "1", value: |setting| has_one_candidate(setting).then_some(1.0) }),
     },
     consensus_time_p50(Theory {
         formula: "2 message delays",

@@ -169,7 +169,7 @@ measures! { list MEASURES;
     }));
     "ballots" = "Ballots begun", Count, "Ballots begun by all proposers so far. Theory: one proposer, no faults.",
         |run| Some(run.marked(MarkKind::NewTerm) as f64),
-        expects "1" = |setting| has_one_ballot(setting).then(|| 1.0);
+        expects "1" = |setting| has_one_ballot(setting).then_some(1.0);
 }
 
 /// The message delays, if there is one proposer and it waits long enough for its ballot.

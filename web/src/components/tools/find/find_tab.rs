@@ -121,7 +121,7 @@ struct Origin {
 impl Origin {
     /// Calls `read` with a session that stands there.
     fn read<T>(&self, read: impl FnOnce(&Session) -> T) -> T {
-        if self.is_present { read(&*self.run.session.borrow()) } else { read(&*self.start) }
+        if self.is_present { read(&self.run.session.borrow()) } else { read(&self.start) }
     }
 }
 

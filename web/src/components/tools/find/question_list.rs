@@ -31,7 +31,7 @@ pub(super) fn QuestionList(props: &QuestionListProps) -> Html {
     let matches =
         use_memo((questions.clone(), props.filter.clone()), |(all, filter)| Matches::of(all, filter));
     let is_condition = *use_memo((run.id, props.filter.clone()), |(_, filter)| {
-        Predicate::parse_with(&*start, filter, &run.aliases).is_ok()
+        Predicate::parse_with(&start, filter, &run.aliases).is_ok()
     });
     let condition = if is_condition { props.filter.clone() } else { String::new() };
     let oninput =

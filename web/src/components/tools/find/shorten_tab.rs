@@ -47,7 +47,7 @@ pub fn ShortenTab() -> Html {
         if stored.slug == slug { (*stored).clone() } else { ShortenForm { slug, ..ShortenForm::default() } };
     // Suggestions leave out what is true already, so they are taken at step 0.
     let problem = use_memo((run.id, form.condition.clone()), |(_, condition)| {
-        parse_condition(&*run.session.borrow(), condition, &run.aliases).err().map(AttrValue::from)
+        parse_condition(&run.session.borrow(), condition, &run.aliases).err().map(AttrValue::from)
     });
 
     let (set_form, at_end, condition) =

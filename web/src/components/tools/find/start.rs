@@ -1,7 +1,6 @@
 //! Step 0 of the open run, as a session of its own.
 
 use crate::state::RunState;
-use playground_engine::recipe::Recipe;
 use playground_engine::session::Session;
 use std::rc::Rc;
 use yew::prelude::*;

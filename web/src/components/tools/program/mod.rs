@@ -49,7 +49,7 @@ fn ProgramPanel() -> Html {
     let (state, run, layout, dispatcher) = (use_program(), use_run(), use_layout(), use_dispatcher());
     // The run's lines mean nothing in a text that has changed since.
     let program = run.program().filter(|_| state.is_current);
-    let mistake = state.mistake.clone().or_else(|| program?.error(&*run.session.borrow()));
+    let mistake = state.mistake.clone().or_else(|| program?.error(&run.session.borrow()));
     let shows_run = state.stages.is_none() || layout.shows_lab_run;
     let handler = program.filter(|_| shows_run).and_then(|program| handler_of_step(program, &run));
     let has_status = state.mistake.is_some() || has_news(&state, &run, shows_run);

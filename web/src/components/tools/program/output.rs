@@ -41,7 +41,7 @@ pub(super) fn status(
     let ProgramState { play, test, .. } = state;
     let played =
         play.result().and_then(|result| (*result).clone().ok()).filter(|own| own.recipe == *run.recipe);
-    let failure = run.program().and_then(|_| first_failure(&*run.session.borrow()));
+    let failure = run.program().and_then(|_| first_failure(&run.session.borrow()));
     let (class, content) = if test.phase().is_busy() {
         let has_failed = test.report().is_some_and(|report| report.failure.is_some());
         ("", if has_failed { "A run fails. Shortening it…" } else { "Testing…" }.into())

@@ -78,7 +78,7 @@ fn no_counterexample(
 fn describe_assumptions(run: &RunState) -> Option<String> {
     let session = run.session.borrow();
     let mut texts = Vec::new();
-    for text in run.findings.properties.iter().flat_map(|own| listed_assumptions(&*session, run.entry, own)) {
+    for text in run.findings.properties.iter().flat_map(|own| listed_assumptions(&session, run.entry, own)) {
         if !texts.contains(&text) {
             texts.push(text);
         }

@@ -70,7 +70,7 @@ impl Task for CheckHistory {
             Err((history, misfit)) => (history, unchecked(history, misfit)),
         };
         if let Some(session) = &self.session {
-            add_steps(&mut checked, &*session, history);
+            add_steps(&mut checked, session, history);
         }
         checked
     }

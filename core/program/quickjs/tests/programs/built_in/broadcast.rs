@@ -109,7 +109,7 @@ fn ten_nodes_need_ninety_messages_by_the_formula_alone() {
 }
 
 #[test]
-fn a_run_can_wait_for_the_released_sentence_about_holding_back() {
+fn a_run_can_wait_for_the_stored_sentence_about_holding_back() {
     let lines = format!("with mode fifo; {OVERTAKING}; until n3 holds back n2.2, which needs n2.1");
     assert_eq!(play(&lines).present(), 6);
 }

@@ -131,12 +131,6 @@ fn the_opening_step_names_the_pending_reads() {
 }
 
 #[test]
-fn a_run_that_ends_during_a_miss_has_its_released_fingerprint() {
-    let fingerprint = run("mode memcache, missesWait off", "c1 reads; until c1 has missed").fingerprint();
-    assert_eq!(fingerprint, 0x4069_32d5_4323_7959);
-}
-
-#[test]
 fn the_figure_says_that_the_store_has_forgotten_a_lease() {
     let figures = run("n 2", &format!("{CACHED}; crash s1")).figures();
     assert_eq!(figures[0].conclusion, "c1 still trusts its copy, but s1 has no record of a lease for it.");

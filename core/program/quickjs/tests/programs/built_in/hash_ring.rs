@@ -75,7 +75,7 @@ fn the_figure_tells_an_announcement_from_a_finished_handover() {
 }
 
 #[test]
-fn a_useless_change_says_why_and_the_released_words_still_match() {
+fn a_useless_change_says_why_and_the_stored_words_still_match() {
     for lines in [
         "s1 joins; until d1 has nothing to change",
         "s1 joins; until d1 has nothing to change: s1 is already a member",

@@ -120,7 +120,7 @@ fn the_risk_table_names_its_formulas() {
 }
 
 #[test]
-fn the_released_sentences_are_conditions() {
+fn the_stored_sentences_are_conditions() {
     let mut session = scenario("double-spend");
     let end = session.length();
     session.seek(0);

@@ -387,7 +387,7 @@ fn the_schedule_shows_locks_being_taken_and_released() {
 }
 
 #[test]
-fn a_condition_can_quote_the_released_sentence_of_a_write_conflict() {
+fn a_condition_can_quote_the_earlier_sentence_of_a_write_conflict() {
     let session = play_system(
         "transactions; with mode snapshot; links take 15 ms; c1 increments x; until 60 ms; wait 10 ms; c2 increments x; \
          until s1 votes no on T2: T1 has written x since its snapshot",

@@ -16,8 +16,8 @@ use playground_engine::id::NodeId;
 use playground_engine::protocol::{Past, Tone};
 use playground_engine::value::Say;
 use playground_engine::view::Status;
-use playground_engine::view::figure::Figure;
-use playground_engine::view::figure::sets::{Element, MarkedSets, Set, SetMember, Sets, SizeRule};
+use playground_engine::view::figure::sets::{Element, Set, SetMember, Sets, SizeRule};
+use playground_engine::view::figure::{Figure, FigureBody};
 pub(super) use rounds::subject;
 use rounds::{PastRound, clients};
 
@@ -140,15 +140,17 @@ impl Quorum {
             Some(sibling) => write_set(past, &pair, pair.sibling, sibling.needed),
             None => read_set(past, &rounds, &pair, r),
         };
+        let is_red = |id: NodeId| past.example().is_none() || past.is_marked(id);
+        let harmed = gone_back().filter(|own| is_red(own.node)).map(|own| own.node.index()).collect();
         let sets = Sets {
             rule: self.size_rule(past, &rounds, &pair, [r, w]),
             elements: servers.map(|id| self.element(past, id, &newest, is_pending, &forgotten)).collect(),
             sets: [write_set(past, &pair, pair.write, w), second],
+            transfers: copies::transfers(past, &rounds, &pair),
+            harmed,
         };
         let replicas = if self.n == 1 { "replica" } else { "replicas" };
-        let is_red = |id: NodeId| past.example().is_none() || past.is_marked(id);
-        let harmed = gone_back().filter(|own| is_red(own.node)).map(|own| own.node.index()).collect();
-        let body = MarkedSets::body(sets, copies::transfers(past, &rounds, &pair), harmed);
+        let body = FigureBody::Sets(sets);
         let mut drawn = [pair.write, pair.read, pair.sibling].into_iter().flatten().map(PastRound::subject);
         let figure = Figure::new(format!("Quorums over N = {} {replicas} of x", self.n), body)
             .about(drawn.find(|subject| *subject == past.subject).unwrap_or_default());
