@@ -4,6 +4,7 @@
 
 use crate::catalogue::is_built_in_program;
 use crate::definition::about::About;
+use crate::definition::checks::id_of;
 use crate::definition::{Definition, PLAIN_ROLE, SERVICE_ROLE, members, names, operations};
 use crate::reader::leaked;
 use crate::services;
@@ -69,6 +70,7 @@ pub(crate) fn meta(slug: &'static str, definition: &'static Definition) -> Meta 
     ];
     let on = if definition.clients.is_some() { MemberKind::Client } else { MemberKind::Server };
     let About { group, question, without, summary, sources, .. } = definition.about;
+    let capitalised = definition.always.iter().filter(|(name, _)| name.contains(char::is_uppercase));
     Meta {
         origin: if is_built_in_program(slug) { Origin::BuiltInProgram } else { Origin::UserProgram },
         group,
@@ -83,6 +85,7 @@ pub(crate) fn meta(slug: &'static str, definition: &'static Definition) -> Meta 
         params: definition.params,
         twins: definition.twins,
         operations: operations::specs(&definition.operations, on),
+        property_names: leaked(capitalised.map(|(name, _)| (&*id_of(name).leak(), name.as_str()))),
         measures: definition.measures.all,
         messages: messages(definition),
         roles: leaked(roles.chain(other_roles.into_iter().flatten())),

@@ -37,7 +37,6 @@ pub mod mutants;
 mod pending;
 mod program;
 mod properties;
-mod property_names;
 mod protocol;
 mod reader;
 mod recorder;
@@ -60,7 +59,6 @@ pub use description::REPORT_RULE;
 pub use error::ProgramError;
 pub use playground_engine::internal::{PROGRAM_PREFIX, ProgramSource, SOURCE_BYTES_MAX};
 pub use program::Program;
-pub use property_names::property_words;
 pub use workload::WORKLOADS;
 
 /// Programs to start from, each with a line on what it shows. None may solve a lab.

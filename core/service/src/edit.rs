@@ -127,7 +127,7 @@ fn describe(session: &mut Session, step: u64, remarks: &str) -> Replayed {
 /// Returns the step and the sentence of the first failure up to the current step.
 pub fn first_failure(session: &Session) -> Option<(u64, String)> {
     let (property, step, witness) = first_violation(session)?;
-    Some((step, failure_sentence(session.meta().slug, property, step, &witness)))
+    Some((step, failure_sentence(session.meta(), property, step, &witness)))
 }
 
 /// Replaces the word after `protocol` in a run text.

@@ -3,6 +3,7 @@
 use playground_engine::entry::Entry;
 use playground_engine::internal::Guarantee;
 use playground_engine::param::node_numbers;
+use playground_engine::protocol::Meta;
 use playground_engine::session::Session;
 pub use playground_recording::text::grouped;
 
@@ -11,9 +12,10 @@ pub fn counted(number: u64, noun: &str) -> String {
     format!("{} {noun}{}", grouped(number), if number == 1 { "" } else { "s" })
 }
 
-/// Returns the name of the property `id` of the system `slug`, in quotation marks: `“election safety”`. Conditions accept that spelling too.
-pub fn property_name(slug: &str, id: &str) -> String {
-    format!("“{}”", playground_program::property_words(slug, id))
+/// Returns the name of the property `id` of a system, in quotation marks: `“election safety”`. Conditions accept that spelling too.
+pub fn property_name(meta: &Meta, id: &str) -> String {
+    let declared = meta.property_names.iter().find(|(own, _)| *own == id);
+    format!("“{}”", declared.map_or(id, |(_, name)| name).replace('-', " "))
 }
 
 /// Returns a sentence for each property that the run's mode does not check, which names the modes that do.
@@ -29,7 +31,7 @@ pub fn unpromised_properties(session: &Session, guarantees: &[Guarantee]) -> Vec
         }
     }
     let sentences = absent.into_iter().map(|(id, modes)| {
-        let name = property_name(session.meta().slug, id);
+        let name = property_name(session.meta(), id);
         format!("The property {name} is checked only with {modes}.")
     });
     sentences.collect()

@@ -44,11 +44,6 @@ const STATE: &[(&str, &str, &str)] = &[
     ("core/program/src/meter.rs", "GAUGE", METER),
     ("core/program/src/meter.rs", "SHOULD_STOP", METER),
     ("core/program/src/meter.rs", "WORK", METER),
-    (
-        "core/program/src/property_names.rs",
-        "NAMES",
-        "The key is a slug, which determines the source, and there is no limit.",
-    ),
     ("core/protocols/byzantine/src/pbft/signing.rs", "SIGNATURES", SIGNING),
     ("core/protocols/byzantine/src/pbft/signing.rs", "VERDICTS", SIGNING),
     (

@@ -214,7 +214,7 @@ impl Exploration {
             Verdict::NoProof(_) => ExploreOutcome::Inconclusive,
         };
         let caveat = (*verdict == Verdict::Proved).then(|| Verdict::PROOF_CAVEAT.into());
-        let sentences = [report.failed_before_sentence(), Some(verdict.sentence(&WORDING)), caveat];
+        let sentences = [report.failed_before_sentence, Some(verdict.sentence(&WORDING)), caveat];
         let counterexample = verdict.counterexample().cloned().map(|found| Counterexample {
             property: found.property,
             text: found.text,

@@ -89,8 +89,8 @@ fn no_counterexample(report: &mut Report, search: &Search) {
     if let Some(partial) = search.partial {
         report.paragraph(WARNING, partial.notice());
     }
-    let (verdict, failed_before) = (&search.report.verdict, search.report.failed_before_sentence());
-    if let Some(sentence) = &failed_before {
+    let (verdict, failed_before) = (&search.report.verdict, &search.report.failed_before_sentence);
+    if let Some(sentence) = failed_before {
         report.paragraph(WARNING, sentence);
     }
     if *verdict != Verdict::Proved {

@@ -35,7 +35,7 @@ impl Shorten {
     pub(in crate::commands) fn run(&self, console: &mut Console<'_>) -> Result<Status> {
         let (run, aliases) = self.bad_run.open(console)?;
         let request = Request { run, outcome: self.bad_run.outcome(), aliases };
-        let title = catalogue().find(&request.run.protocol)?.meta.title;
+        let meta = catalogue().find(&request.run.protocol)?.meta;
         let mut task = shorten::Shorten::start(catalogue(), request).map_err(explain)?;
         let monitor = Monitor::start(console.environment, &self.time_limit);
         monitor.phase("{human_pos} of {human_len} actions left, {msg}");
@@ -50,8 +50,7 @@ impl Shorten {
         console.offer(|| Some(Page::run(&recipe)));
         if self.format.wants_summary(console) {
             console.report(|report| {
-                report
-                    .paragraph(STRONG, &format!("{title}: {}", describe_outcome(&recipe.protocol, &reading)));
+                report.paragraph(STRONG, &format!("{}: {}", meta.title, describe_outcome(meta, &reading)));
                 let change = |before: u64, after: u64| format!("{} → {}", grouped(before), grouped(after));
                 report.facts([
                     ("actions", change(progress.actions_before as u64, progress.actions as u64)),

@@ -54,6 +54,8 @@ pub struct Meta {
     pub objects: Option<Objects>,
     /// The twins: variants of the protocol that are broken on purpose.
     pub twins: &'static [Twin],
+    /// The id and the declared name of each property whose name has a capital letter: `("fifo-order", "FIFO order")`.
+    pub property_names: &'static [(&'static str, &'static str)],
     /// The protocol's own measures, in addition to [`crate::measure::common()`].
     pub measures: &'static [Measure],
     /// Every [role](crate::view::NodeView::role) that a node can show, except `crashed`. The run language rejects any other role
@@ -112,6 +114,7 @@ impl Meta {
             behaviours: &[],
             objects: None,
             twins: &[],
+            property_names: &[],
             measures: &[],
             roles: &[],
             activities: &[],

@@ -1,6 +1,7 @@
 //! Finds and describes the failure of a property in a run.
 
 use crate::text::property_name;
+use playground_engine::protocol::Meta;
 use playground_engine::recipe::Recipe;
 use playground_engine::script;
 use playground_engine::session::Session;
@@ -42,11 +43,11 @@ pub(super) fn witness_of(property: &PropertyView) -> Option<String> {
     Some(text)
 }
 
-pub(crate) fn failure_sentence(slug: &str, property: &str, step: u64, witness: &str) -> String {
+pub(crate) fn failure_sentence(meta: &Meta, property: &str, step: u64, witness: &str) -> String {
     let what = if property == NO_ERRORS {
         "Error".into()
     } else {
-        format!("Failed: {} is violated", property_name(slug, property))
+        format!("Failed: {} is violated", property_name(meta, property))
     };
     format!("{what} at step {step}: {}.", witness.trim_end_matches('.'))
 }

@@ -35,7 +35,7 @@ impl Report {
     pub(super) fn of(check: &Check) -> Self {
         let failure = check.failed.as_ref().map(|failed| failed.failure.clone());
         let (verdict, sentence) = match (&check.failed, doubt(check)) {
-            (Some(failed), _) => (Verdict::Failed, failed.sentence()),
+            (Some(failed), _) => (Verdict::Failed, failed.sentence(check.program.entry.meta)),
             (None, Some(doubt)) => {
                 (Verdict::Inconclusive, format!("Inconclusive: no run fails, but {doubt}."))
             }

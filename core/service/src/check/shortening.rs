@@ -4,6 +4,7 @@ use super::failure::{Failure, failure_sentence, witness_of};
 use crate::Status;
 use playground_analysis::search::Shortener;
 use playground_engine::id::NodeId;
+use playground_engine::protocol::Meta;
 use playground_engine::session::Session;
 use playground_program::Program;
 
@@ -44,11 +45,11 @@ impl FailedRun {
         Self { failure, shortening: Shortening::Impossible }
     }
 
-    pub(super) fn sentence(&self) -> String {
+    pub(super) fn sentence(&self, meta: &Meta) -> String {
         let Failure { property, witness, recipe } = &self.failure;
         match self.shortening {
             Shortening::Impossible => format!("Failed: {witness}."),
-            _ => failure_sentence(&recipe.protocol, property, recipe.length, witness),
+            _ => failure_sentence(meta, property, recipe.length, witness),
         }
     }
 

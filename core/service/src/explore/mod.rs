@@ -8,6 +8,7 @@ mod verdict;
 pub use report::{Progress, Report, TwinScenario};
 pub use verdict::{Counterexample, NoProof, Verdict, Wording};
 
+use crate::text::property_name;
 use crate::{Status, Task};
 use playground_analysis::chaos::Search;
 use playground_engine::entry::{Entry, OpenError};
@@ -83,6 +84,7 @@ impl Explore {
         };
         let found = Counterexample {
             property: found.property.into(),
+            name: property_name(self.entry.meta, found.property),
             text: found.text.into(),
             witness: found.witness.clone(),
             steps: found.recipe.length - self.start.length,
@@ -143,10 +145,12 @@ impl Task for Explore {
     fn report(&self) -> Report {
         let (verdict, exploration) = (self.verdict(), self.search.exploration());
         let failed = self.findings.properties.iter().filter(|property| property.failure.is_some());
+        let names = Vec::from_iter(failed.clone().map(|own| property_name(self.entry.meta, own.id)));
         Report {
             sentence: verdict.sentence(&Wording::PLAIN),
             verdict,
-            protocol: self.start.protocol.clone(),
+            failed_before_sentence: (!names.is_empty())
+                .then(|| format!("Failed before the search began: {}.", names.join(", "))),
             failed_before: failed.map(|property| property.id.into()).collect(),
             is_complete: self.coverage().is_complete(),
             bounds: self.bounds.clone(),

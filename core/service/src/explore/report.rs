@@ -1,21 +1,20 @@
 //! The progress and the result of a search.
 
 use super::Verdict;
-use crate::text::property_name;
 use playground_engine::explore::Bounds;
 use serde::{Deserialize, Serialize};
 
 /// The result of a search.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Report {
-    /// The slug of the system.
-    pub protocol: String,
     /// What the search has shown.
     pub verdict: Verdict,
     /// The verdict as a sentence, in [`Wording::PLAIN`](super::Wording::PLAIN).
     pub sentence: String,
     /// The ids of the properties that had failed before the search began.
     pub failed_before: Vec<String>,
+    /// The sentence that names those properties, if there are any.
+    pub failed_before_sentence: Option<String>,
     /// Whether the model checker ran out of states without skipping any random choice. A proof needs more: see the verdict.
     pub is_complete: bool,
     /// The bounds that were used.
@@ -28,14 +27,6 @@ pub struct Report {
     pub bytes_per_state: u64,
     /// If the run has a twin switched on, a scenario that shows its failure. The search may miss that.
     pub twin_scenario: Option<TwinScenario>,
-}
-
-impl Report {
-    /// Returns the sentence that names the properties that had failed before the search began, if any had.
-    pub fn failed_before_sentence(&self) -> Option<String> {
-        let names: Vec<_> = self.failed_before.iter().map(|id| property_name(&self.protocol, id)).collect();
-        (!names.is_empty()).then(|| format!("Failed before the search began: {}.", names.join(", ")))
-    }
 }
 
 /// How far a search has come.

@@ -1,6 +1,6 @@
 //! What a search has shown, and the sentence that says so.
 
-use crate::text::{counted, property_name};
+use crate::text::counted;
 use playground_analysis::search;
 use playground_engine::explore::{Ending, Omissions};
 use playground_engine::recipe::Recipe;
@@ -45,18 +45,10 @@ impl Verdict {
     pub fn sentence(&self, wording: &Wording) -> String {
         match self {
             Self::Counterexample(found) => {
-                format!(
-                    "Counterexample: {} is broken {}.",
-                    property_name(&found.recipe.protocol, &found.property),
-                    found.when()
-                )
+                format!("Counterexample: {} is broken {}.", found.name, found.when())
             }
             Self::NotGuaranteed { found, caveat } => {
-                format!(
-                    "{} fails {}, but is not guaranteed here: {caveat}.",
-                    property_name(&found.recipe.protocol, &found.property),
-                    found.when()
-                )
+                format!("{} fails {}, but is not guaranteed here: {caveat}.", found.name, found.when())
             }
             Self::Proved => "No counterexample: every state within these bounds was checked.".into(),
             Self::NoProof(gap) => gap.sentence(wording),
@@ -69,6 +61,8 @@ impl Verdict {
 pub struct Counterexample {
     /// The id of the property.
     pub property: String,
+    /// The name of the property, in quotation marks.
+    pub name: String,
     /// The property in prose.
     pub text: String,
     /// How it fails, as a clause.

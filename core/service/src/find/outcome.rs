@@ -26,11 +26,7 @@ pub(super) fn last_step(session: &mut Session) -> Option<String> {
 pub(super) fn violated_assumption(session: &Session, predicate: &Predicate) -> Option<String> {
     let mut failed = named_properties(session, predicate).filter(|own| own.failure.is_some());
     failed.find_map(|own| {
-        Some(format!(
-            "{} is not guaranteed here: {}.",
-            property_name(session.meta().slug, own.id),
-            own.caveat()?
-        ))
+        Some(format!("{} is not guaranteed here: {}.", property_name(session.meta(), own.id), own.caveat()?))
     })
 }
 

@@ -54,12 +54,9 @@ impl StageTest {
                         None,
                     );
                 };
-                let sentence = failure_sentence(
-                    &found.recipe.protocol,
-                    &found.property,
-                    found.recipe.length,
-                    &found.witness,
-                );
+                let entry = catalogue.find(&found.recipe.protocol).expect("the test has loaded this program");
+                let sentence =
+                    failure_sentence(entry.meta, &found.property, found.recipe.length, &found.witness);
                 return result(Verdict::Failed, sentence, Some(found.recipe.clone()));
             }
         };

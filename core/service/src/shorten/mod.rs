@@ -8,6 +8,7 @@ use crate::text::{counted, property_name};
 use crate::{Status, Task};
 use playground_analysis::search::{Outcome, SearchError, ShortenProgress, Shortened, Shortener};
 use playground_engine::entry::Entry;
+use playground_engine::protocol::Meta;
 use playground_engine::recipe::Recipe;
 use playground_engine::script::{self, Aliases};
 use playground_program::Catalogue;
@@ -69,7 +70,7 @@ impl Task for Shorten {
             "No action has been removed".into()
         };
         let Understanding { reading, caveat } = self.understanding.clone();
-        let kept = describe_outcome(self.entry.meta.slug, &reading);
+        let kept = describe_outcome(self.entry.meta, &reading);
         let mut sentence = match (verdict, progress.actions) {
             (Verdict::Unfinished, _) => format!("The run reaches {kept}, but may need fewer actions."),
             (Verdict::Minimal, 0) => format!("The run needs no action to reach {kept}."),
@@ -120,10 +121,10 @@ pub enum Verdict {
 }
 
 /// Returns an outcome's condition in quotation marks, or the property that fails in it, and when it must hold.
-pub fn describe_outcome(slug: &str, Outcome { condition, at_end }: &Outcome) -> String {
+pub fn describe_outcome(meta: &Meta, Outcome { condition, at_end }: &Outcome) -> String {
     let property = |verb| {
         let id = condition.strip_suffix(verb)?;
-        id.chars().all(|letter| letter.is_ascii_lowercase() || letter == '-').then(|| property_name(slug, id))
+        id.chars().all(|letter| letter.is_ascii_lowercase() || letter == '-').then(|| property_name(meta, id))
     };
     let what = match (property(" is broken"), property(" has failed")) {
         (Some(name), _) => format!("a violation of {name}"),

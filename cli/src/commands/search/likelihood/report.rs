@@ -25,7 +25,7 @@ pub(super) fn summarize(
     partial: Option<Partial>,
 ) {
     let Experiment { step, later, until, .. } = &result.experiment;
-    let outcome = describe_outcome(entry.meta.slug, &result.reading);
+    let outcome = describe_outcome(entry.meta, &result.reading);
     report.paragraph(STRONG, &format!("{}: {outcome}, at step {step}", entry.meta.title));
     let samples = counted(result.curve.samples().into(), "continuation");
     report.paragraph(FAINT, &format!("{samples}, each until {until}. {}", later.describe()));

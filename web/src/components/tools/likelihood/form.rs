@@ -34,7 +34,7 @@ pub(super) struct OptionsFormProps {
 pub(super) fn OptionsForm(
     OptionsFormProps { options, completions, on_change, on_submit }: &OptionsFormProps,
 ) -> Html {
-    let slug = use_run().entry.meta.slug;
+    let meta = use_run().entry.meta;
     let input = |event: &Event| event.target_unchecked_into::<HtmlInputElement>();
     let on_condition =
         edit(options, on_change, move |own, event: InputEvent| own.condition = input(&event).value());
@@ -49,7 +49,7 @@ pub(super) fn OptionsForm(
     html! {
         <details class="likelihood-options">
             <summary>
-                <span>{ outcome.as_ref().map_or("Options".into(), |own| format!("Options: {}", describe_outcome(slug, own))) }</span>
+                <span>{ outcome.as_ref().map_or("Options".into(), |own| format!("Options: {}", describe_outcome(meta, own))) }</span>
             </summary>
             <form {onsubmit}>
                 <label for="likelihood-condition">{ "A continuation ends badly if" }</label>

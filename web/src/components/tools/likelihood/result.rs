@@ -42,7 +42,7 @@ pub(super) fn CurveResult(CurveResultProps { measurement }: &CurveResultProps) -
             <h3>
                 if let Some(experiment) = experiment {
                     { "Share of continuations with " }
-                    <b>{ describe_outcome(run.entry.meta.slug, explanation.map_or(&experiment.outcome, |own| &own.report.reading)) }</b>
+                    <b>{ describe_outcome(run.entry.meta, explanation.map_or(&experiment.outcome, |own| &own.report.reading)) }</b>
                 } else {
                     { "Replaying the run…" }
                 }

@@ -9,7 +9,6 @@ use crate::worker::jobs::CompareProtocols;
 use crate::worker::jobs::measure::format_value;
 use playground_analysis::compare::{CONTESTANTS, FAULTY_MAX, SCRIPTS};
 use playground_engine::measure::{Milli, Unit};
-use playground_engine::recipe::Recipe;
 use playground_scene::words::grouped;
 use playground_service::compare::protocols::{CAVEAT, Request, Row, Verdict};
 use yew::html::ChildrenProps;
@@ -172,14 +171,13 @@ fn results_table(results: &[Row], dispatcher: &Dispatcher) -> Html {
 
 fn column_header(result: &Row, dispatcher: &Dispatcher) -> Html {
     let onclick = dispatcher.callback(RunAction::OpenFragment(result.link.clone()));
-    let slug = Recipe::from_link(&result.link).map(|run| run.protocol).unwrap_or_default();
     html! {
         <th scope="col">
             <button type="button" class="link" title={format!("Open the run of {}", result.title)} {onclick}>
                 { &result.title }
             </button>
             if let Some(property) = &result.broken {
-                <p class="lost">{ format!("violates {}", playground_service::text::property_name(&slug, property)) }</p>
+                <p class="lost">{ format!("violates “{}”", property.replace('-', " ")) }</p>
             }
         </th>
     }

@@ -56,7 +56,7 @@ fn no_counterexample(
     html! {
         <>
             <p>{ &report.sentence }</p>
-            if let Some(failed) = report.failed_before_sentence() {
+            if let Some(failed) = &report.failed_before_sentence {
                 <p>{ failed }</p>
             }
             if let Some(assumptions) = assumptions {

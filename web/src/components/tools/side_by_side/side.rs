@@ -11,6 +11,7 @@ use crate::playback::Painter;
 use crate::playback::lesson::Permissions;
 use crate::state::{RunAction, Scene, Selection, use_dispatcher};
 use crate::ui::{dom, select_all_text};
+use playground_engine::protocol::Meta;
 use playground_engine::time::Time;
 use playground_engine::view::{Findings, Standing};
 use playground_program::listing::counted_findings;
@@ -42,7 +43,7 @@ pub(super) fn Side(props: &SideProps) -> Html {
     let (frame, letter) = (&snapshot.frame, LETTERS[*side]);
     let (title, link) = &comparison.pair[*side];
     let scene = use_side_scene(props);
-    let slug = scene.meta.slug;
+    let meta = scene.meta;
     let has_ended = *at > comparison.alignment.end_times[*side] || frame.step == frame.head;
     let position = format!("Step {} of {}, at {}", frame.step, frame.head, frame.now);
     html! {
@@ -71,7 +72,7 @@ pub(super) fn Side(props: &SideProps) -> Html {
                 >
                     { frame.last.as_ref().map_or_else(|| "Nothing has happened yet".into(), sentence) }{ "." }
                 </p>
-                { findings_list(slug, &snapshot.findings, snapshot.unanswered, letter) }
+                { findings_list(meta, &snapshot.findings, snapshot.unanswered, letter) }
             </div>
         </section>
     }
@@ -113,7 +114,7 @@ fn picture(SideProps { side, snapshot, differing, prefers_figure, .. }: &SidePro
 }
 
 /// Lists the summary of the verdicts, each property that has failed, and each anomaly.
-fn findings_list(slug: &str, findings: &Findings, unanswered: usize, letter: &str) -> Html {
+fn findings_list(meta: &Meta, findings: &Findings, unanswered: usize, letter: &str) -> Html {
     let item = |verdict: Verdict, title: String, detail: String| {
         html! { <li><VerdictIcon {verdict} /><p><b>{ title }</b>{ detail }</p></li> }
     };
@@ -126,7 +127,7 @@ fn findings_list(slug: &str, findings: &Findings, unanswered: usize, letter: &st
         };
         Some(item(
             Verdict::of(property),
-            format!("The property {} {state}", property_name(slug, property.id)),
+            format!("The property {} {state}", property_name(meta, property.id)),
             format!(": {failure}."),
         ))
     });
@@ -139,7 +140,7 @@ fn findings_list(slug: &str, findings: &Findings, unanswered: usize, letter: &st
     });
     html! {
         <ul class="side-by-side-findings" tabindex="0" aria-label={format!("Guarantees of run {letter}")}>
-            { item(Verdict::worst(findings), summarise(&counted_findings(slug, findings), unanswered), String::new()) }
+            { item(Verdict::worst(findings), summarise(&counted_findings(meta.slug, findings), unanswered), String::new()) }
             { for failures.chain(anomalies) }
         </ul>
     }
